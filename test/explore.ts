@@ -23,6 +23,9 @@ npm run explore -- --sequence JSON [--shape two|three] [--profile P]
   --replay         plays the sequence of that seed once, with every page
   --sequence JSON  the same for a sequence as a finding tells it, or for a file that holds one`;
 
+/** A long search reports its progress after this many sequences. */
+const SEQUENCES_PER_LINE = 250;
+
 const text = { type: 'string' } as const;
 const options = {
   ...{ runs: text, seed: text, jobs: text, shape: text, profile: text, minutes: text, shrinks: text, sequence: text },
@@ -55,6 +58,7 @@ await runProgram('explore', async () => {
     jobs,
     onResult: ({ found }) => {
       played += 1;
+      if (played % SEQUENCES_PER_LINE === 0 && played < runs) say(`${played} of ${runs} sequences`);
       if (!found) return;
       bad += 1;
       say(`\n✗ ${found.kind} (seed ${found.seed})\n${found.course.join('\n')}\n  => ${found.text}`);

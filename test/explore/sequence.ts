@@ -44,10 +44,19 @@ export const sequenceOf = (seed: number, regions: number): Sequence => {
   const length = 1 + Math.floor(dice() * mostSteps);
   return {
     automation: oneOf(['auto', 'approve'], dice),
-    steps: Array.from({ length }, step),
+    steps: withoutIdleStart(Array.from({ length }, step)),
     lastsMinutes: oneOf(lasting, dice),
   };
 };
+
+/**
+ * If every step waits for an event, nothing causes one, and all steps stop waiting at the same instant. They begin at
+ * once instead, which plays the same course without the idle time before it.
+ */
+const withoutIdleStart = (steps: readonly Step[]): readonly Step[] =>
+  steps.some(({ after }) => after === 'the beginning')
+    ? steps
+    : steps.map((step) => ({ ...step, after: 'the beginning' }));
 
 /** Simpler variants that may reproduce the same finding, the simplest first. */
 const simpler = (sequence: Sequence): readonly Sequence[] => {
