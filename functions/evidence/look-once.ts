@@ -54,7 +54,11 @@ export const lookOnce = async (ports: LookPorts, subject: Subject): Promise<Look
   ]);
   const own = answered(member);
   const role = roleOf(memberIn(answered(group), subject)?.role, own);
-  const touched = await touch(ports, subject, { role, own });
+  const mayBeUnreadPrimary = role === 'unknown' ? group.outcome !== 'answered' : role === 'PRIMARY' && !own;
+  const [touched] = await Promise.all([
+    touch(ports, subject, { role, own }),
+    mayBeUnreadPrimary && beatIfPublished(ports, subject),
+  ]);
   const readAt = clock.now().getTime();
   const memoryBefore = await remembered;
   if (memoryBefore.outcome !== 'answered') throw new Error(`the journal cannot be read: ${memoryBefore.detail}`);
@@ -116,4 +120,17 @@ const touch = async (
     beat: role === 'PRIMARY',
     record: answered(record),
   });
+};
+
+/**
+ * Writes the heartbeat while ElastiCache's API fails, if this Region publishes itself as the primary. A Region may lose
+ * its API minutes before its cache. Without heartbeats those minutes would count as lost writes, and `LossAboveLimit`
+ * would stop the automatic failover.
+ *
+ * The record may be stale: a replica refuses the write. For the same reason, the answer is not used as evidence.
+ */
+const beatIfPublished = async (ports: LookPorts, subject: Subject): Promise<void> => {
+  const { here, name } = subject;
+  const ownRecord = answered(await readPublishedIn(ports, { region: here, name }));
+  if (ownRecord?.primaryRegion === here) await touchCaches(ports, { ...subject, ownRecord, beat: true });
 };

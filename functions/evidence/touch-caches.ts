@@ -13,6 +13,8 @@ export interface TouchOrder {
   readonly datastore: Pick<Datastore, 'access' | 'network'>;
   /** This Region's own member: every shard of it is read. */
   readonly member?: MemberView | undefined;
+  /** A record that names this Region as the primary. Its endpoint takes the place of a missing `member`. */
+  readonly ownRecord?: PublishedEndpoint;
   /** Write this Region's heartbeat. */
   readonly beat?: boolean;
   /** Write and read back a key that expires, on every shard of this Region's own cache. */
@@ -29,12 +31,12 @@ export interface TouchOrder {
  */
 export const touchCaches = (
   { functions, secrets }: Pick<Ports, 'functions' | 'secrets'>,
-  { here, name, datastore, member, beat = false, canary = false, count, record, resolve }: TouchOrder,
+  { here, name, datastore, member, ownRecord, beat = false, canary = false, count, record, resolve }: TouchOrder,
 ): Promise<Look<TouchAnswer>> =>
   observed(async () => {
     const { access } = datastore;
     const own = { access, credentials: await secrets.credentials(name, here) };
-    const local = member && localTarget(member, own);
+    const local = member ? localTarget(member, own) : ownRecord && publishedTarget(ownRecord, own);
     // An IAM token is valid for one cache only. Any other login is the same for all caches, and is read only once.
     const isSigned = access.auth !== 'none' && 'iam' in access.auth;
     const remote =

@@ -100,6 +100,18 @@ export const defaultPolicy: readonly Scenario[] = [
     expect: { ...promoted, movedWithin: movedWithin + minute },
   }),
   byDefault({
+    name: 'api-lost-before-the-region',
+    about:
+      "ElastiCache's API fails in the primary Region ten minutes before all of it does: heartbeats go on, and the secondary is promoted without a question.",
+    play: async (stage) => {
+      stage.faults.add({ service: 'elasticache', region: stage.primary }, { kind: '500-before' });
+      await stage.advance(10 * minute);
+      await loseAtAnyTime(stage);
+      await untilPublished(stage);
+    },
+    expect: { promotions: 1, primary: 'us-west-2' },
+  }),
+  byDefault({
     name: 'alarms-lost',
     about: 'Every alarm of the loss is lost on its way: Reconcile looks for itself each minute, and promotes.',
     play: async (stage) => {
