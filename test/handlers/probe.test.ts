@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals';
 import { probe } from '../../functions/handlers/probe.ts';
 import { type Stage, stage } from '../support/ports.ts';
-import { probeMemory } from '../support/readings.ts';
-import { type Change, dataArrives, fails, really, turnSwitch } from '../support/run.ts';
-import { ago, configWith, now, outside, west } from '../support/sessions.ts';
+import { probeMemory, recordOf } from '../support/readings.ts';
+import { type Change, dataArrives, fails, publishedAs, really, turnSwitch } from '../support/run.ts';
+import { ago, configWith, east, endpointOf, now, outside, west } from '../support/sessions.ts';
 
 const look = (it: Stage, input: { looks?: number } = { looks: 1 }) => probe(it.ports, it.settings)(input);
 const values = ({ metrics }: Stage) => Object.fromEntries(metrics.map(({ name, value }) => [name, value]));
@@ -84,6 +84,29 @@ test('only the Region of the primary writes the heartbeat', async () => {
     await look({ ...it, ports: { ...it.ports, functions: { ...functions, touch } } });
     expect([...new Set(beats)]).toEqual([beat]);
   }
+});
+
+test.each([
+  [west, [endpointOf(west)]],
+  [east, []],
+])("without ElastiCache's API, and with %s published, the heartbeat goes to %j", async (published, hosts) => {
+  const it = stage();
+  const { functions, topology } = it.ports;
+  const beaten: string[] = [];
+  const dark = async () => ({ outcome: 'dark', detail: 'no answer' }) as const;
+  const touch: typeof functions.touch = (name, request) => {
+    if (request.local?.beat) beaten.push(request.local.target.host);
+    return functions.touch(name, request);
+  };
+  publishedAs(recordOf(published, 2))(it);
+  const ports = {
+    ...it.ports,
+    functions: { ...functions, touch },
+    topology: { ...topology, readGroup: dark, readMember: dark },
+  };
+  await look({ ...it, ports });
+  expect([...new Set(beaten)]).toEqual(hosts);
+  expect(values(it)).toEqual({});
 });
 
 test('Probe looks as often in a minute as the profile says, at fixed times', async () => {
