@@ -20,7 +20,7 @@ export interface Service {
    * Regions are not misled.
    */
   readonly misled?: readonly Region[];
-  /** The finding may be out of date, because the API of the primary's Region does not answer. */
+  /** The finding may be out of date, because it rests on data that arrived earlier, and a newer check failed. */
   readonly isDoubtful?: boolean;
 }
 
@@ -159,7 +159,7 @@ export const serviceIn = ({
   if (roles.here === 'PRIMARY')
     return isReached ? served(`${here} takes writes`) : unknown(`${here} is the primary, and no write was tried`);
   if (badSince === undefined && isReached) return served(`${primary} answers ${here}`);
-  if (badSince === undefined && dataArriving.verdict === 'arriving') return served(`data arrives from ${primary}`);
+  if (badSince === undefined && dataArriving.verdict === 'arriving') return servedByData(primary, confirmations);
   if (badSince === undefined && dataArriving.verdict !== 'stopped') return unknown(dataArriving.detail);
   const isUp = confirmations.some(({ verdict }) => verdict === 'up');
   // Replication alone may be broken, or replication and an API. If no test write was tried, the client alarms count.
@@ -171,4 +171,18 @@ export const serviceIn = ({
   // From here, a broken link looks like a lost primary. Only an observer outside this Region can tell them apart.
   const isConfirmed = confirmations.some(({ verdict, outside }) => verdict === 'down' && outside);
   return isUp && !isConfirmed ? { ...gone, where: here } : gone;
+};
+
+/** Data counts as arriving for two intervals of `Probe`. The primary may have been lost within that time. */
+const servedByData = (primary: string, confirmations: readonly Confirmation[]): Service => {
+  const failed = confirmations.find(({ by, verdict }) => (by === 'primaryApi' ? verdict !== 'up' : verdict === 'down'));
+  return failed
+    ? { ...served(`data arrived from ${primary}, but ${doubts[failed.by]}`), isDoubtful: true }
+    : served(`data arrives from ${primary}`);
+};
+
+const doubts: Readonly<Record<Confirmation['by'], string>> = {
+  ownReach: 'a test write to it fails now',
+  primaryApi: 'its ElastiCache API cannot be read now',
+  clientView: 'a client alarm is in ALARM',
 };

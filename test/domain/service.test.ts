@@ -85,3 +85,14 @@ test('clients that read only this Region are misled if its parameter is lost', (
   expect(watch(healthy(east), undefined).situation.service).toMatchObject({ state: 'served', misled: [west] });
   expect(watch(healthy(west), undefined).situation.service).not.toHaveProperty('misled');
 });
+
+test.each<[isDoubtful: boolean, ...Parameters<typeof confirmation>]>([
+  [true, 'ownReach', 'down'],
+  [true, 'primaryApi', 'unknown'],
+  [true, 'clientView', 'down'],
+  [false, 'ownReach', 'unknown'],
+  [false, 'primaryApi', 'up'],
+])('data that arrived is doubted as a proof of service: %s, if %s is %s', (isDoubtful, ...seen) => {
+  const service = serviceIn({ ...justPromotable, ...arriving, confirmations: [confirmation(...seen)] });
+  expect([service.state, service.isDoubtful === true]).toEqual(['served', isDoubtful]);
+});
