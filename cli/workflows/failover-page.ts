@@ -3,7 +3,7 @@ import { RunState } from '../../functions/contract/run-state.ts';
 import { ownerOf } from '../../functions/domain/claims.ts';
 import { look } from '../../functions/domain/darkness.ts';
 import { overrideOf } from '../../functions/domain/override.ts';
-import { lossLine } from '../../functions/domain/pages/evidence-lines.ts';
+import { lossLines } from '../../functions/domain/pages/evidence-lines.ts';
 import { helpPage, promotionCommand } from '../../functions/domain/pages/help-page.ts';
 import { outcomePage } from '../../functions/domain/pages/outcome-page.ts';
 import { overrideRequest } from '../../functions/domain/pages/override-request.ts';
@@ -56,7 +56,7 @@ export const failoverPage = async (session: Session, { arn, end, state }: EndedR
 /** People confirm a failover after its dry run, so that must tell what they would lose. */
 const plannedLoss = ({ run, assessment }: RunState, { outcome }: Outcome): readonly string[] =>
   outcome === 'planned' && run.mode !== 'switchover' && assessment?.evidence.roles.here === 'SECONDARY'
-    ? [lossLine(assessment.evidence)]
+    ? lossLines(assessment.evidence)
     : [];
 
 /** Puts the old and new value below each other, so that the difference is easy to see. */

@@ -67,7 +67,7 @@ export const questionFirst = (evidence: Evidence, waived: readonly Objection[]):
   const losing = waived.find(({ guard }) => dataLosingGuards.includes(guard));
   if (losing) return `the override of ${losing.guard} may lose data: ${losing.reason}`;
   return evidence.trigger === 'automatic' && evidence.automation === 'approve'
-    ? 'everything speaks for a promotion, and the policy asks people first'
+    ? 'no guard objects, and automation is set to approve'
     : undefined;
 };
 

@@ -1,8 +1,10 @@
 import type { Confirmation, Evidence, Objection, Trigger } from '../contract/evidence.ts';
 import type { Policy } from '../contract/policy.ts';
 import { type Guard, guards, switchoverGuards } from '../contract/request.ts';
+import { durationOf } from './duration.ts';
 import { journalBehindBy } from './journal-behind.ts';
 import { preferredTurnMs } from './preferred-turn.ts';
+import { reportedLoss } from './reported-loss.ts';
 
 /** Returns why a guard speaks against the promotion, or undefined if it does not. */
 type Check = (evidence: Evidence, policy: Policy, now: number) => string | undefined;
@@ -52,9 +54,9 @@ const coolingDown: Check = (evidence, policy, now) => {
   const since = now - lastPromotedAt;
   if (since >= policy.cooldown * 1000 || (acknowledgement && 'by' in acknowledgement)) return undefined;
   const ignored = acknowledgement ? `; the acknowledgement ${acknowledgement.problem}` : '';
-  const rest = seconds(policy.cooldown * 1000 - since);
+  const rest = durationOf(policy.cooldown * 1000 - since);
   const next = evidence.automation === 'approve' ? 'asks people' : 'promotes by itself';
-  return `the last promotion was ${seconds(since)} ago, and no run ${next} for another ${rest}${ignored}`;
+  return `the last promotion was ${durationOf(since)} ago, and no run ${next} for another ${rest}${ignored}`;
 };
 
 const dataStillArriving: Check = ({ dataArriving }) =>
@@ -77,7 +79,7 @@ export const changeReason = ({ status }: NonNullable<Evidence['change']>): strin
 export const changeBy: FactCheck = ({ change }) => change && changeReason(change);
 
 const notPersistent: Check = ({ badSince }, policy, now) => {
-  if (badSince === undefined) return 'the last look from here was not all bad';
+  if (badSince === undefined) return 'the last check from this Region found no outage';
   const held = now - badSince;
   return held < policy.persistence * 1000 ? `bad for ${seconds(held)} of ${policy.persistence} s` : undefined;
 };
@@ -95,11 +97,14 @@ const notPreferred: Check = (evidence, policy, now) => {
 
 const journalBehind: Check = ({ unjournaled }) => unjournaled && journalBehindBy(unjournaled);
 
-const lossAboveLimit: Check = ({ target }, policy) => {
-  if (target.lossBoundMs === undefined) return 'how much could be lost is unknown';
-  return target.lossBoundMs > policy.lossLimit * 1000
-    ? `up to ${seconds(target.lossBoundMs)} of writes could be lost, the limit is ${policy.lossLimit} s`
-    : undefined;
+const lossAboveLimit: Check = (evidence, { lossLimit }) => {
+  const { lossBoundMs } = evidence.target;
+  if (lossBoundMs === undefined) return 'how much could be lost is unknown';
+  if (lossBoundMs <= lossLimit * 1000) return undefined;
+  // Pages show this reason beside the reported loss, which is never smaller than the bound.
+  const reported = reportedLoss(evidence);
+  const loss = reported === undefined ? `${seconds(lossBoundMs)} or more` : `up to ${seconds(reported)}`;
+  return `${loss} of writes could be lost, the limit is ${lossLimit} s`;
 };
 
 const alreadyPrimary: FactCheck = ({ roles, here }) =>

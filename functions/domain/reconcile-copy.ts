@@ -35,7 +35,7 @@ export const copyStep = (readings: Readings, record: PublishedEndpoint): Reconci
 };
 
 /**
- * Replaces a copy that somebody edited: under the same epoch, it says something else than the Region that it names
+ * Replaces a copy that somebody edited: under the same epoch, it says something other than the Region that it names
  * publishes itself.
  */
 const editedCopy = (readings: Readings, mine: PublishedEndpoint): Reconciliation | undefined => {

@@ -1,4 +1,5 @@
 import type { Evidence } from '../contract/evidence.ts';
+import { probeIntervalSeconds } from '../contract/policy.ts';
 
 /**
  * The loss that people are told, in milliseconds: how long after the recovery point the old primary may have taken
@@ -19,6 +20,17 @@ export const reportedLoss = (evidence: Pick<Evidence, 'badSince' | 'confirmation
   if (recoveryPoint === undefined) return lossBoundMs;
   const untilGoneMs = badSince - recoveryPoint;
   return untilGoneMs > lossBoundMs + longestUnseenMs ? undefined : Math.max(lossBoundMs, untilGoneMs);
+};
+
+/**
+ * Whether data went on arriving after the last heartbeat, for example because `Probe` failed in the primary's Region.
+ * That data has no timestamp, so the reported loss includes it.
+ */
+export const isOverestimate = (evidence: Evidence): boolean => {
+  const { lossBoundMs = 0, recoveryPoint } = evidence.target;
+  const { lastMovedAt } = evidence.dataArriving;
+  if (reportedLoss(evidence) === undefined || recoveryPoint === undefined || lastMovedAt === undefined) return false;
+  return lastMovedAt - recoveryPoint > lossBoundMs + probeIntervalSeconds.economy * 1000;
 };
 
 /** What says that the target lost its keys, or those of a shard. The delay of replication tells nothing about them. */

@@ -3,6 +3,7 @@ import type { Evidence } from '../contract/evidence.ts';
 import type { ProbeMemory, ShardMemory } from '../contract/journal.ts';
 import { probeIntervalSeconds } from '../contract/policy.ts';
 import type { ShardLook } from '../contract/touch.ts';
+import { durationOf } from './duration.ts';
 import { isWithinDay } from './outage-duration.ts';
 import { answered, type Readings } from './readings.ts';
 import { movedSince } from './shard-memory.ts';
@@ -53,7 +54,7 @@ export const weighData = (
   return {
     verdict: 'stopped',
     lastMovedAt,
-    detail: `nothing arrived for ${Math.round((readAt - lastMovedAt) / 1000)} s`,
+    detail: `nothing arrived for ${durationOf(readAt - lastMovedAt)}`,
   };
 };
 

@@ -54,7 +54,7 @@ export class DatastoreAlarms extends Construct {
     // Three minutes in every profile: one minute without data can lie between two invocations of Probe.
     const ran = new Alarm(this, 'ProbeRan', {
       alarmName: names.probeRanAlarm(name),
-      alarmDescription: `Nobody looked at ${name} for 3 minutes: an outage would go unnoticed. In the first 10 minutes after it was deployed this ends by itself. ${whatToDo(runbook, 'probe-ran')}`,
+      alarmDescription: `Nobody looked at ${name} for 3 minutes: an outage would go unnoticed. In the first 10 minutes after it was deployed, or after this Region came back from an outage, this ends by itself. ${whatToDo(runbook, 'probe-ran')}`,
       metric: metricOf(metrics.probeRan, { name, every: Duration.minutes(1), statistic: Stats.SUM }),
       ...belowOne,
       evaluationPeriods: 3,

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { Acknowledgement } from '../../functions/contract/by-people.ts';
-import type { Evidence } from '../../functions/contract/evidence.ts';
+import type { Evidence, Verdict } from '../../functions/contract/evidence.ts';
 import type { Outcome } from '../../functions/contract/execution.ts';
 import { FailoverRequest } from '../../functions/contract/request.ts';
 import { promotionProposed, requestOf } from '../../functions/domain/approval.ts';
@@ -25,19 +25,18 @@ const datastore = 'sessions';
 const outage = instant(ago(120));
 const served: Service = { state: 'served', detail: 'every shard of us-west-2 takes writes' };
 const unserved: Service = { state: 'unserved', detail: 'us-east-1 does not answer us-west-2' };
-const ended = (parts: Partial<Outcome>, others?: string[]): Message => {
-  const outcome: Outcome = {
-    datastore,
-    outcome: 'lossy',
-    degraded: [],
-    reason: 'r',
-    region: west,
-    objections: [],
-    closedAt: instant(now),
-    ...parts,
-  };
-  return textOf(outcomePage({ outcome, run: aRun(), service: unserved, others, outage }));
-};
+const outcomeWith = (parts: Partial<Outcome>): Outcome => ({
+  datastore,
+  outcome: 'lossy',
+  degraded: [],
+  reason: 'r',
+  region: west,
+  objections: [],
+  closedAt: instant(now),
+  ...parts,
+});
+const ended = (parts: Partial<Outcome>, others?: string[]): Message =>
+  textOf(outcomePage({ outcome: outcomeWith(parts), run: aRun(), service: unserved, others, outage }));
 const help = (parts: Partial<Parameters<typeof helpPage>[0]> = {}): Message =>
   textOf(
     helpPage({
@@ -104,6 +103,52 @@ test.each<[what: string, page: ReturnType<typeof ask>, facts: string[]]>([
   expect(body).toContain("aws stepfunctions send-task-success --region us-west-2 --task-token 'AQC+/=='");
   expect(body).toContain("aws stepfunctions send-task-failure --region us-west-2 --task-token 'AQC+/=='");
   for (const fact of facts) expect(body).toContain(fact);
+});
+
+/** The two pages on which people decide about a failover: the question, and the hold of a run. */
+const decisions = (facts: Partial<Evidence>, run = aRun()): string[] => {
+  const outcome = outcomeWith({ outcome: 'held', overrideWith: { datastore } });
+  const held = outcomePage({ outcome, run, service: unserved, evidence: assessmentOf(facts).evidence });
+  return [ask(facts, { run }).body, textOf(held).body];
+};
+
+test.each<[risks: string[], what: string, ownReach: Verdict, primaryApi: Verdict, clientView: Verdict]>([
+  [[], 'the primary Region is dark', 'down', 'down', 'down'],
+  [['waiting'], 'only its cache is down', 'down', 'up', 'down'],
+  [['a failover'], 'only replication is broken', 'up', 'up', 'up'],
+  [['a failover', 'waiting'], 'the link or the cache may be down', 'down', 'up', 'unknown'],
+])('people who decide read the risks of %j if %s', (risks, _, ...[reach, api, clients]) => {
+  const confirmations = [
+    confirmation('ownReach', reach),
+    confirmation('primaryApi', api),
+    confirmation('clientView', clients),
+  ];
+  for (const body of decisions({ confirmations })) expect(body.match(/(?<=^Risk of )[^:]+/gm) ?? []).toEqual(risks);
+});
+
+test('a Region that is not preferred sends people to the preferred one, unless that cannot act or they chose', () => {
+  const defers = (body: string) => body.includes(`Look first for a page of ${outside}`);
+  expect(decisions({ preferred: outside }).map(defers)).toEqual([true, true]);
+  expect(decisions({ preferred: outside, preferredUnable: 'it is dark' }).map(defers)).toEqual([false, false]);
+  expect(decisions({ preferred: outside }, byHand).map(defers)).toEqual([false, false]);
+});
+
+test.each([
+  [true, 'heartbeats stopped before the data did', 200_000],
+  [false, 'replication lagged', 390_000],
+])('a page doubts its estimate of the loss: %s, if %s', (isDoubted, _, lossBoundMs) => {
+  const facts: Partial<Evidence> = {
+    badSince: ago(120),
+    dataArriving: { verdict: 'stopped', lastMovedAt: ago(130), detail: 'nothing arrived' },
+    target: { faults: [], lossBoundMs, recoveryPoint: ago(520) },
+  };
+  for (const body of decisions(facts)) expect(body.includes('may be far smaller')).toBe(isDoubted);
+  expect(ask(facts).body).toMatch(/Loss to expect: about 400.0 s.*LossAboveLimit: up to 400 s/s);
+});
+
+test('the page of an approved failover lists its objections as waived', () => {
+  const objections = [{ guard: 'LossAboveLimit' as const, reason: 'r' }];
+  expect(ended({ objections, approvedBy: 'bob' }).body).toContain('Waived LossAboveLimit');
 });
 
 test('the page of a held run lists each objection, and the request that overrides them', () => {

@@ -1,5 +1,5 @@
 import type { Evidence } from '../../contract/evidence.ts';
-import { keysGone, reportedLoss } from '../reported-loss.ts';
+import { isOverestimate, keysGone, reportedLoss } from '../reported-loss.ts';
 
 const lossOf = (evidence: Evidence): string => {
   const { lossBoundMs, recoveryPoint } = evidence.target;
@@ -28,11 +28,20 @@ const promotionLines = (evidence: Evidence): string[] => [
   `Data: ${evidence.dataArriving.verdict} (${evidence.dataArriving.detail})`,
   ...evidence.confirmations.map(({ by, verdict, detail }) => `${confirmationNames[by]}: ${verdict} (${detail})`),
   `Cluster to promote: ${evidence.target.faults.join('; ') || 'fit'}`,
-  lossLine(evidence),
+  ...lossLines(evidence),
 ];
 
 /** What a promotion would lose now. */
-export const lossLine = (evidence: Evidence): string => `Loss to expect: ${lossOf(evidence)}`;
+export const lossLines = (evidence: Evidence): string[] => [
+  `Loss to expect: ${lossOf(evidence)}`,
+  ...overestimateLines(evidence),
+];
+
+/** Says so if the reported loss rests on a stale heartbeat. */
+export const overestimateLines = (evidence: Evidence): string[] =>
+  isOverestimate(evidence)
+    ? ['The loss may be far smaller: it counts from the last heartbeat, and data still arrived after that.']
+    : [];
 
 const confirmationNames = {
   ownReach: 'Primary, by a test write',

@@ -8,7 +8,8 @@ import { unnamed } from '../principal.ts';
 import { describeFinding } from '../readiness.ts';
 import type { Service } from '../service.ts';
 import { clientsLine } from './clients-line.ts';
-import { lossLine } from './evidence-lines.ts';
+import { lossLines, overestimateLines } from './evidence-lines.ts';
+import { riskLines } from './failover-cautions.ts';
 import { requestsOf, todoOf } from './outcome-todo.ts';
 import { inSeconds, type Page, type PageKind } from './page.ts';
 import { rebuilding } from './runbook-section.ts';
@@ -41,15 +42,16 @@ export const outcomePage = ({ outcome, run, service, before, evidence, others = 
     region,
     outage,
     clients: isDone ? `Clients are served: ${region} is the primary, and takes writes.` : clientsLine(service),
-    todo: todoOf(outcome, run, service),
+    todo: todoOf(outcome, run, { service, evidence }),
     facts: [
       ...verdictOf(outcome),
       // People may have to decide about a failover, and need to know what it would lose.
       ...(evidence && outcome.outcome === 'held' && run.mode !== 'switchover' && mayFailOver(evidence, before)
-        ? [lossLine(evidence)]
+        ? [...lossLines(evidence), ...riskLines(evidence)]
         : []),
       ...(outcome.epoch ? [`Published under epoch ${formatEpoch(outcome.epoch)}.`] : []),
       ...(run.mode === 'switchover' ? figuresOfSwitchover(outcome, run) : figures(outcome, before)),
+      ...(evidence && outcome.rpoBoundMs !== undefined ? overestimateLines(evidence) : []),
       ...degraded.map((text) => `Left to do: ${text}. ${followUpOn(text, evidence)}`),
       ...byPeople(outcome),
       ...(outcome.readiness ?? []).map(describeFinding),
@@ -74,8 +76,9 @@ const mayFailOver = ({ roles }: Evidence, before: Service | undefined): boolean 
   roles.here === 'SECONDARY' && before?.state !== 'served';
 
 /** The reason, and every objection. If the reason ends with the text of an objection, that text is not repeated. */
-const verdictOf = ({ reason, objections }: Outcome): string[] => {
-  const against = objections.map((objection) => `${objection.guard}: ${objection.reason}`);
+const verdictOf = ({ outcome, reason, objections, approvedBy }: Outcome): string[] => {
+  const waived = outcome !== 'held' && approvedBy !== undefined ? 'Waived ' : '';
+  const against = objections.map((objection) => `${waived}${objection.guard}: ${objection.reason}`);
   const first = against.find((text) => reason.endsWith(text)) ?? '';
   const own = reason.slice(0, reason.length - first.length).trim();
   return [...(own === '' ? [] : [own]), ...against];

@@ -1,12 +1,18 @@
+import type { Evidence } from '../../contract/evidence.ts';
 import type { Outcome, Run } from '../../contract/execution.ts';
 import type { Service } from '../service.ts';
+import { deferToPreferred } from './failover-cautions.ts';
 import { overrideRequest } from './override-request.ts';
 import type { PageRequest } from './page.ts';
 
 type Asked = Pick<Run, 'mode' | 'trigger'>;
 
 /** What to do after a run, in one sentence. */
-export const todoOf = (outcome: Outcome, run: Asked, service: Service): string => {
+export const todoOf = (
+  outcome: Outcome,
+  run: Asked,
+  { service, evidence }: { readonly service: Service; readonly evidence: Evidence | undefined },
+): string => {
   const { region, degraded, overrideWith } = outcome;
   if (outcome.outcome === 'separated')
     return 'Keep writers away from the old primary, and rebuild the Global Datastore.';
@@ -24,13 +30,21 @@ export const todoOf = (outcome: Outcome, run: Asked, service: Service): string =
     return 'This run changed nothing. If clients cannot write, see whether another run is at work, and answer it if it asks.';
   if (isOvertaken(outcome))
     return 'Nothing to do at once: the last look found a change, which is named below. The next page says whether clients are served.';
-  if (needsFailover(outcome, run, service))
-    return isChanging(outcome)
-      ? 'Wait some minutes for the change that is under way. If clients cannot write then, decide whether to fail over.'
-      : 'Decide whether to fail over: this run changed nothing, for the reasons below. If a page APPROVE? is still open, answer that first: a new request replaces it.';
+  if (needsFailover(outcome, run, service)) return whatToDecide(outcome, run, evidence);
   return isMovable(outcome, service)
     ? 'This run changed nothing, since clients are served. To move the primary all the same, start a switchover: it holds writes back, and obeys the switch.'
     : 'This run changed nothing. Read below why, and override it only if you know better.';
+};
+
+const whatToDecide = (outcome: Outcome, { trigger }: Asked, evidence: Evidence | undefined): string => {
+  if (isChanging(outcome))
+    return 'Wait some minutes for the change that is under way. If clients cannot write then, decide whether to fail over.';
+  // Whoever starts a run has chosen the Region already.
+  const deferral = trigger === 'automatic' && evidence ? deferToPreferred(evidence) : undefined;
+  return (
+    deferral ??
+    'Decide whether to fail over: this run changed nothing, for the reasons below. If a page APPROVE? is still open, answer that first: a new request replaces it.'
+  );
 };
 
 /** What people may start after a run. */

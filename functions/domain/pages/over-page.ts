@@ -1,4 +1,5 @@
 import type { Region } from '../../contract/region.ts';
+import { durationOf } from '../duration.ts';
 import type { Service } from '../service.ts';
 import { clientsLine } from './clients-line.ts';
 import type { OutageFacts } from './outage-page.ts';
@@ -32,7 +33,7 @@ export const overPage = (
     clients: clientsLine(service),
     todo: `${isEmptied ? 'Fill the cache again: it came back empty. ' : ''}${whatRemains(remains, isEmptied)} Ignore any open request for approval.`,
     facts: [
-      `As ${region} sees it, clients have been served since ${timeOf(Date.parse(until))}.`,
+      `As ${region} sees it, clients have been served since ${timeOf(Date.parse(until))}, ${durationOf(Date.parse(until) - Date.parse(outage))} after it first saw the outage.`,
       ...(moved
         ? [
             `${moved.to} is published as the primary. The last failover, or promotion by hand, was at ${timeOf(Date.parse(moved.at))}: the last writes before it may be lost.`,
@@ -69,7 +70,10 @@ export const followsPage = (
     headline: `${old} is back`,
     clients: clientsLine(service),
     todo: `Nothing to do: ElastiCache shows ${old} as a secondary, and its clients are led to ${region}. If no data arrives there, the alarms of ${old} say so.`,
-    facts: [`What only ${old} had acknowledged is lost. Failing back is your decision, and never automatic.`],
+    facts: [
+      `What only ${old} had acknowledged is lost. Failing back is your decision, and never automatic.`,
+      `If the alarm probe-ran of ${old} has paged you, it should end within minutes, without another page.`,
+    ],
     about: ['After it is over'],
   };
 };

@@ -5,6 +5,7 @@ import { unnamed } from '../principal.ts';
 import { serviceIn } from '../service.ts';
 import { clientsLine } from './clients-line.ts';
 import { evidenceLines } from './evidence-lines.ts';
+import { deferToPreferred, riskLines } from './failover-cautions.ts';
 import { minuteOf, type Page } from './page.ts';
 import { rebuilding } from './runbook-section.ts';
 import { separationQuestion } from './separation-lines.ts';
@@ -29,6 +30,9 @@ export const questionPage = (facts: Facts): Page => {
   const { run, assessment, request, region, token, outage } = facts;
   const { asked, expiresAt } = request;
   const answer = JSON.stringify({ approvedBy: unnamed, ...asked });
+  const decide = `Decide by ${minuteOf(expiresAt)}, and answer with one of the commands below.`;
+  const isAutomaticPromotion = run.trigger === 'automatic' && asked.action === 'promote';
+  const deferral = isAutomaticPromotion ? deferToPreferred(assessment.evidence) : undefined;
   return {
     kind: 'question',
     datastore: run.datastore,
@@ -36,7 +40,7 @@ export const questionPage = (facts: Facts): Page => {
     outage,
     headline: titles[asked.action](region),
     clients: clientsLine(serviceIn(assessment.evidence)),
-    todo: `Decide by ${minuteOf(expiresAt)}, and answer with one of the commands below.`,
+    todo: deferral === undefined ? decide : `${deferral} ${decide}`,
     facts: [
       ...question(facts),
       '',
@@ -48,7 +52,7 @@ export const questionPage = (facts: Facts): Page => {
       'The evidence is read again before anything is changed. A later request replaces this one.',
       ...(needsSecondPerson(run, asked.action)
         ? [
-            `Somebody else than ${run.requestedBy ?? 'whoever started the run'} must approve it: two people decide this.`,
+            `Somebody other than ${run.requestedBy ?? 'whoever started the run'} must approve it: two people decide this.`,
           ]
         : []),
     ],
@@ -85,7 +89,9 @@ const titles: Readonly<Record<Asked['action'], (region: string) => string>> = {
 const question = ({ run, assessment, request, region, detail }: Facts): string[] =>
   request.asked.action === 'promote'
     ? [
-        `${run.datastore}: may ${region} become the primary?${askedAbout(assessment.decision).length > 0 ? '' : ` ${assessment.decision.reason}.`}`,
+        `${run.datastore}: may ${region} become the primary?`,
+        ...(askedAbout(assessment.decision).length > 0 ? [] : [`Why you are asked: ${assessment.decision.reason}.`]),
+        ...riskLines(assessment.evidence),
       ]
     : separationQuestion({
         datastore: run.datastore,

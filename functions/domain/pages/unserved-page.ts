@@ -5,6 +5,7 @@ import { overrideOf } from '../override.ts';
 import type { Service } from '../service.ts';
 import { clientsLine } from './clients-line.ts';
 import { evidenceLines } from './evidence-lines.ts';
+import { deferToPreferred } from './failover-cautions.ts';
 import { promotionCommand } from './help-page.ts';
 import type { OutageFacts } from './outage-page.ts';
 import { overrideRequest } from './override-request.ts';
@@ -92,12 +93,12 @@ const whatToDecide = (
     unread,
   }: { readonly service: Service; readonly isAlone: boolean; readonly unread: string | undefined },
 ): string => {
-  const { roles, change, preferred = region, preferredUnable } = evidence;
+  const { roles, change } = evidence;
   const { here, disagree } = roles;
   if (evidence.separated === region)
     return `Mend the cluster in ${region}: it left its Global Datastore, and no other Region takes over from it.`;
-  if (here !== 'PRIMARY' && preferred !== region && preferredUnable === undefined)
-    return `Look first for a page of ${preferred}: it is to take over, and may be asking you. Fail over to ${region} only if it cannot.`;
+  const deferral = deferToPreferred(evidence);
+  if (deferral !== undefined) return deferral;
   if (here !== 'PRIMARY' && change && evidence.readAt - change.since < usualChangeMs)
     return 'Wait some minutes for the change that is under way. If clients cannot write then, decide whether to fail over.';
   if (here !== 'PRIMARY' && unread !== undefined && service.state === 'unknown')
