@@ -68,8 +68,8 @@ const isOutdated = (readings: Readings): boolean => {
 const byEpochs = (standing: Standing): Reconciliation => {
   const { readings, owner } = standing;
   const { here, groups, incident } = readings;
-  // A run that only waits is no obstacle. `Reconcile` takes over its claim if the claim is unchanged, and the run then
-  // stops at its next step.
+  // A run that only waits is no obstacle. `Reconcile` takes over its claim if the claim is unchanged. If it then
+  // publishes another epoch, the run stops at its next step.
   if (incident.claim && owner !== 'dead' && !incident.claim.yielding) return hold('RunAtWork', incident.claim.owner);
 
   const look = groups.get(here);

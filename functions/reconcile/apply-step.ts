@@ -35,8 +35,9 @@ interface Work {
 
 /**
  * Takes a step under the datastore's claim, never while a run is at work. The claim of a run that only waits is taken
- * over. If the switch forbids the step, this returns what would have been done. Otherwise this returns nothing. The
- * switch is read again before each change. Throws `SwitchedOff` if it was turned off in the meantime.
+ * over, and given back after a repair. If the switch forbids the step, this returns what would have been done.
+ * Otherwise this returns nothing. The switch is read again before each change. Throws `SwitchedOff` if it was turned
+ * off in the meantime.
  */
 export const applyStep = async (ports: ReconcilePorts, turn: Turn, work: Work): Promise<string | undefined> => {
   const { next, readings, allowed } = work;
@@ -46,15 +47,22 @@ export const applyStep = async (ports: ReconcilePorts, turn: Turn, work: Work): 
 
   const owner = `reconcile/${turn.requestId}`;
   const claim = { owner, since: ports.clock.now().toISOString(), yielding: false };
-  if (!(await ports.journal.claim(turn.name, { claim, from: readings.incident.claim })))
-    throw new ClaimLost('another run was faster');
+  const found = readings.incident.claim;
+  if (!(await ports.journal.claim(turn.name, { claim, from: found }))) throw new ClaimLost('another run was faster');
   try {
     await take(ports, turn, { ...work, owner, ahead });
   } finally {
-    await ports.journal.release(turn.name, owner);
+    // Without its claim, a run that asks people would be replaced by another, which asks them again.
+    if (found?.yielding && isRepair(work)) await ports.journal.claim(turn.name, { claim: found, from: claim });
+    else await ports.journal.release(turn.name, owner);
   }
   return undefined;
 };
+
+/** Whether the step keeps the published epoch. A waiting run is then still needed. */
+const isRepair = ({ next, readings: { here, published } }: Work): boolean =>
+  next.kind === 'settled' ||
+  (next.kind === 'copy' && sameEpoch(answered(published.get(here))?.epoch, next.record.epoch));
 
 const leadsRecord = ({ readings, isTtlTooLong }: Work, record: PublishedEndpoint | undefined): boolean =>
   record !== undefined && (isTtlTooLong || dnsDiffers(readings, record));
