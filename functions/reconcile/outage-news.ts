@@ -14,6 +14,8 @@ export interface Seen {
   readonly runsNow: boolean;
   /** This turn started a run, for the first time in some minutes. Such a run tells people itself. */
   readonly isStarting: boolean;
+  /** This turn published this Region as the primary, so its readings of the outage are stale. */
+  readonly hasPublished: boolean;
   /** A difference of this turn already tells people about the outage. */
   readonly isTold: boolean;
   /** The difference that people are told of at once, if this turn found one. */

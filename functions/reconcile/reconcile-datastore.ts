@@ -45,13 +45,9 @@ export const reconcileDatastore = async (ports: ReconcilePorts, turn: Turn): Pro
   const runsNow = claim !== undefined && owner !== 'dead';
   const isServed = watched.situation.service.state === 'served';
   const ahead = await checkAhead(ports, { settings: turn.settings, readings, memory, isServed });
+  const obstacle = await settle(ports, turn, { next, readings, memory, isTtlTooLong: ahead.isTtlTooLong });
   const found =
-    (await settle(ports, turn, {
-      next,
-      readings,
-      memory,
-      isTtlTooLong: ahead.isTtlTooLong,
-    })) ?? otherDifference(turn, { next, readings, watched, owner, runsNow, ahead, now: ports.clock.now() });
+    obstacle ?? otherDifference(turn, { next, readings, watched, owner, runsNow, ahead, now: ports.clock.now() });
   const difference = found && withoutEcho(found, readings, watched);
   const level = await startIfDown(ports, turn, { readings, watched, memory, runsNow });
   const { change } = watched.evidence;
@@ -68,6 +64,7 @@ export const reconcileDatastore = async (ports: ReconcilePorts, turn: Turn): Pro
     watched,
     runsNow: runsNow && !claim.yielding,
     isStarting: isFreshStart(memory, level),
+    hasPublished: obstacle === undefined && (next.kind === 'finish' || next.kind === 'adopt'),
     isTold:
       difference !== undefined &&
       tellsOfOutage(difference, watched) &&

@@ -16,14 +16,14 @@ import type { Turn } from './turn.ts';
 /** The page about an outage that lasts, if no run has told people what this turn sees. */
 export const whileDown = (
   { name, datastore: { policy }, settings: { region } }: Turn,
-  { readings, watched, runsNow, isStarting, isTold }: Seen,
+  { readings, watched, runsNow, isStarting, hasPublished, isTold }: Seen,
   { outage, now }: { outage: Outage; now: number },
 ): News | undefined => {
   const { evidence, situation } = watched;
   const downMs = now - Date.parse(outage.downSince ?? outage.since);
   const takesOver = evidence.preferred === region || evidence.preferred === undefined;
   const patienceMs = policy.persistence * 1000 + (takesOver ? firstWordMs : otherWordMs);
-  if (isTold || isStarting || downMs < patienceMs) return undefined;
+  if (isTold || isStarting || hasPublished || downMs < patienceMs) return undefined;
   if (hasTheWord(runsNow, readings.incident, { policy, now })) return undefined;
   const question = openQuestion(readings.incident, now);
   if (question) {
