@@ -76,6 +76,8 @@ const seenBy = (readings: Readings, { evidence, published }: Seen): Service => {
   if (published === here) {
     if (takesWrites(readings)) return served(`every shard of ${here} takes writes`);
     if (remote?.wrote) return served(`${here} takes writes where clients are led`);
+    if (remote === undefined && isWritableSecondary(readings, evidence))
+      return unknown(`ElastiCache shows ${here} as a secondary, its nodes are not demoted yet, and no write was tried`);
     if (evidence.roles.here === 'SECONDARY')
       return unlessRecord(readings, `they are led to ${here}, which is a secondary now`);
     if (untriedWrites(readings) !== undefined) return unknown(noWrites(readings));
@@ -101,19 +103,23 @@ const seenBy = (readings: Readings, { evidence, published }: Seen): Service => {
   if (remote?.wrote) return served(`${published} takes writes from ${here}`);
   if (refusesClients(remote)) return unlessRecord(readings, `${published} answers ${remote?.refusal} to a write`);
   // During its promotion this Region's own writes look like data that arrives.
-  if (evidence.roles.here === 'SECONDARY' && answered(touch)?.local?.shards.some(({ role }) => role === 'master'))
+  if (isWritableSecondary(readings, evidence))
     return unknown(`${here} is becoming the primary, and ElastiCache does not show it yet`);
   const seen = serviceIn(evidence);
   const primary = published ?? evidence.roles.primary ?? here;
   const isOwnData = evidence.roles.here === 'PRIMARY';
-  // No other Region was asked whether the primary answers there.
-  return seen.state !== 'served' && groups.get(primary)?.outcome === 'dark'
+  // No other Region was asked whether the primary answers there. This Region's own API may fail beside a healthy cache.
+  return seen.state !== 'served' && primary !== here && groups.get(primary)?.outcome === 'dark'
     ? {
         ...unserved(`${primary} does not answer${isOwnData ? '' : `, and ${evidence.dataArriving.detail}`}`),
         where: here,
       }
     : seen;
 };
+
+/** During a promotion, the role that ElastiCache shows and the role of the nodes change at different times. */
+const isWritableSecondary = ({ touch }: Readings, { roles }: Evidence): boolean =>
+  roles.here === 'SECONDARY' && (answered(touch)?.local?.shards ?? []).some(({ role }) => role === 'master');
 
 /**
  * Clients cannot write where the parameters lead them. Clients of the DNS record may be served, if that record leads
@@ -154,6 +160,8 @@ export const serviceIn = ({
   const refused = confirmations.find(refusesWrites);
   if (refused && roles.requested !== undefined && dataArriving.verdict === 'arriving')
     return unknown(`where ${here} leads them, writes fail (${refused.detail}), and data arrives from ${primary}`);
+  if (refused && roles.primary === undefined)
+    return unknown(`${refused.detail}, and ${here} cannot see whether another Region has taken over`);
   if (refused) return unserved(refused.detail);
   const isReached = says('ownReach', 'up') && !confirmations.some(refusesLogin);
   if (roles.here === 'PRIMARY')

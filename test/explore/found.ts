@@ -389,4 +389,94 @@ export const found: readonly {
       lastsMinutes: 15,
     },
   },
+  {
+    fault: 'Reconcile takes the claim of a run that asks people, each minute, and they are asked again and again.',
+    profile: 'economy',
+    sequence: {
+      automation: 'approve',
+      steps: [
+        { act: 'the cache of @ hangs', region: 0, after: 'it was published', seconds: 5, minutes: 0 },
+        {
+          act: 'the host in the parameter of @ gets a typo',
+          region: 0,
+          after: 'a promoted Region takes writes',
+          seconds: 120,
+          minutes: 0,
+        },
+      ],
+      lastsMinutes: 11,
+    },
+  },
+  {
+    fault: 'The turn that publishes an emptied primary also pages that clients cannot write.',
+    profile: 'economy',
+    sequence: {
+      automation: 'auto',
+      steps: [
+        {
+          act: 'the item reconcile of the journal of @ is lost',
+          region: 1,
+          after: 'a promoted Region takes writes',
+          seconds: 20,
+          minutes: 5,
+        },
+        { act: '@ is dark', region: 0, after: 'the beginning', seconds: 120, minutes: 0 },
+        {
+          act: 'the cache of @ restarts empty',
+          region: 1,
+          after: 'a promoted Region takes writes',
+          seconds: 0,
+          minutes: 2,
+        },
+      ],
+      lastsMinutes: 18,
+    },
+  },
+  {
+    fault:
+      '"Clients cannot write" comes from a Region that ElastiCache shows as a secondary, while its nodes take writes.',
+    profile: 'economy',
+    sequence: {
+      automation: 'approve',
+      steps: [
+        { act: 'the parameter of @ is deleted', region: 0, after: 'the beginning', seconds: 120, minutes: 0 },
+        { act: 'the cache of @ hangs', region: 1, after: 'the beginning', seconds: 20, minutes: 10 },
+        { act: 'two people move the primary to @', region: 1, after: 'the beginning', seconds: 0, minutes: 0 },
+      ],
+      lastsMinutes: 6,
+    },
+  },
+  {
+    fault: 'A Region with a stale parameter and no ElastiCache API says that clients cannot write.',
+    profile: 'economy',
+    sequence: {
+      automation: 'approve',
+      steps: [
+        { act: '@ is promoted in the console', region: 1, after: 'the beginning', seconds: 60, minutes: 0 },
+        { act: 'two people move the primary to @', region: 0, after: 'the beginning', seconds: 600, minutes: 0 },
+        { act: 'the switch of @ is turned off', region: 0, after: 'the beginning', seconds: 1, minutes: 0 },
+        { act: 'ElastiCache of @ fails', region: 0, after: 'the beginning', seconds: 300, minutes: 10 },
+      ],
+      lastsMinutes: 3,
+    },
+  },
+  {
+    fault: 'A primary Region that can read nothing takes its own failing API for a lost cache.',
+    profile: 'economy',
+    sequence: {
+      automation: 'auto',
+      steps: [
+        {
+          act: 'no link leads from @ to other Regions',
+          region: 1,
+          after: 'it was published',
+          seconds: 180,
+          minutes: 0,
+        },
+        { act: 'ElastiCache of @ fails', region: 0, after: 'it was published', seconds: 180, minutes: 10 },
+        { act: 'Parameter Store of @ fails', region: 0, after: 'the beginning', seconds: 1, minutes: 0 },
+      ],
+      lastsMinutes: 8,
+    },
+  },
 ];
