@@ -1,5 +1,4 @@
 import type { Evidence } from '../contract/evidence.ts';
-import { probeIntervalSeconds } from '../contract/policy.ts';
 
 /**
  * The loss that people are told, in milliseconds: how long after the recovery point the old primary may have taken
@@ -23,15 +22,11 @@ export const reportedLoss = (evidence: Pick<Evidence, 'badSince' | 'confirmation
 };
 
 /**
- * Whether data went on arriving after the last heartbeat, for example because `Probe` failed in the primary's Region.
- * That data has no timestamp, so the reported loss includes it.
+ * Whether more than a minute of the reported loss is only assumed. That happens if heartbeats stopped before the data
+ * did, or if this Region checked late.
  */
-export const isOverestimate = (evidence: Evidence): boolean => {
-  const { lossBoundMs = 0, recoveryPoint } = evidence.target;
-  const { lastMovedAt } = evidence.dataArriving;
-  if (reportedLoss(evidence) === undefined || recoveryPoint === undefined || lastMovedAt === undefined) return false;
-  return lastMovedAt - recoveryPoint > lossBoundMs + probeIntervalSeconds.economy * 1000;
-};
+export const isOverestimate = (evidence: Evidence): boolean =>
+  (reportedLoss(evidence) ?? 0) - (evidence.target.lossBoundMs ?? 0) > 60_000;
 
 /** What says that the target lost its keys, or those of a shard. The delay of replication tells nothing about them. */
 export const keysGone = ({ faults }: Evidence['target']): string | undefined =>

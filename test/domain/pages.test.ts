@@ -139,7 +139,6 @@ test.each([
 ])('a page doubts its estimate of the loss: %s, if %s', (isDoubted, _, lossBoundMs) => {
   const facts: Partial<Evidence> = {
     badSince: ago(120),
-    dataArriving: { verdict: 'stopped', lastMovedAt: ago(130), detail: 'nothing arrived' },
     target: { faults: [], lossBoundMs, recoveryPoint: ago(520) },
   };
   for (const body of decisions(facts)) expect(body.includes('may be far smaller')).toBe(isDoubted);

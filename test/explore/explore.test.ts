@@ -37,7 +37,7 @@ const story = ({ from = 0, to = 0, ...more }: Partial<Story> & { from?: number; 
 
 const page = (at: number, subject: string, message = ''): SeenPage => ({
   ...{ at: at * minute, region: 'us-west-2', subject, message },
-  truth: { lossMs: 0, running: [], keys: 0, leadsRight: false },
+  truth: { lossMs: 0, idleMs: 0, running: [], keys: 0, leadsRight: false },
 });
 
 test.each<[kind: string, what: string, story: Story]>([

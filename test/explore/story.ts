@@ -41,6 +41,8 @@ export interface SeenPage {
      * old primary.
      */
     readonly lossMs: number;
+    /** The part of `lossMs` in which the old primary took no writes, for example because its Region was dark. */
+    readonly idleMs: number;
     /** ARNs of the executions that were running. */
     readonly running: readonly string[];
     /** How many keys the Region of the page holds. */
@@ -131,7 +133,7 @@ const seenPage = (stage: Stage, story: Story, { at, region = '', detail = {} }: 
   return {
     ...{ at, region, subject: String(detail.subject), message: String(detail.message) },
     truth: {
-      lossMs: lossOf(stage, story, region),
+      ...lossOf(stage, story, region),
       running: running.map(({ arn }) => arn),
       keys: stage.caches.keys(region),
       leadsRight: stage.regions.some((to) => see.takesWrites(to) && see.host(to) === see.published(region)?.primary),
@@ -140,11 +142,19 @@ const seenPage = (stage: Stage, story: Story, { at, region = '', detail = {} }: 
 };
 
 /** Counts only writes that the old primary took after its own promotion and after its last empty restart. */
-const lossOf = ({ see }: Stage, { writes, promotions, emptiedAt }: Story, region: string): number => {
+const lossOf = (
+  { see }: Stage,
+  { writes, promotions, emptiedAt }: Story,
+  region: string,
+): Pick<SeenPage['truth'], 'lossMs' | 'idleMs'> => {
   const old = writes.findLast(({ by }) => by !== region)?.by;
-  if (old === undefined) return 0;
+  if (old === undefined) return { lossMs: 0, idleMs: 0 };
   const since = promotions.findLast(({ to, until }) => to === old && until < Infinity)?.until ?? 0;
   const theirs = writes.filter(({ by, at }) => by === old && at > Math.max(since, emptiedAt[old] ?? 0));
   const lost = theirs.find(({ tag }) => !see.holds(region, tag));
-  return lost ? (theirs.at(-1)?.at ?? lost.at) - lost.at : 0;
+  const times = lost ? theirs.slice(theirs.indexOf(lost)).map(({ at }) => at) : [];
+  const gaps = times.map((at, index) => at - (times[index - 1] ?? at));
+  return { lossMs: sum(gaps), idleMs: sum(gaps.filter((ms) => ms > lookEveryMs)) };
 };
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0);

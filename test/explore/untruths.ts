@@ -106,17 +106,20 @@ const keptNothing: Claim = (story, { at, message, truth: { keys: here } }) => {
 /**
  * A failover page states a wrong loss. The stated loss may be too small by `lossLimit` and three minutes if replication
  * broke shortly before the primary did (docs/safety.md). It may be too great if the old primary came back before it was
- * demoted, because it then still delivers its writes. It may also be greater if the journal lost readings.
+ * demoted, because it then still delivers its writes. It may also be greater if the journal lost readings, or
+ * if the Region was dark itself and the page says that the loss may be far smaller.
  */
-const lossToldWrong: Claim = (story, { at, region, subject, message, truth: { lossMs } }) => {
+const lossToldWrong: Claim = (story, { at, region, subject, message, truth: { lossMs, idleMs } }) => {
   const { policy, promotions, healedAt, events } = story;
   const toldMs = Number(/about its last ([\d.]+) s/.exec(message)?.[1] ?? Number.NaN) * 1000;
   if (!subject.includes('FAILED OVER') || Number.isNaN(toldMs)) return undefined;
   const text = `it tells of ${toldMs / 1000} s, and it is ${lossMs / 1000} s`;
-  if (toldMs < lossMs - policy.lossLimit * 1000 - 3 * MINUTE_MS) return { kind: 'loss told too small', text };
+  if (toldMs < lossMs - idleMs - policy.lossLimit * 1000 - 3 * MINUTE_MS) return { kind: 'loss told too small', text };
   const isBack = healedAt <= at && healedAt > (promotions.findLast((each) => each.at <= at)?.at ?? at);
   const isForgetful = events.some(({ what }) => /DynamoDB|journal/.test(what) && what.includes(` of ${region}`));
-  const unseenMs = 2 * MINUTE_MS + (isForgetful ? longestUnseenMs : 0);
+  const isAdmitted =
+    message.includes('may be far smaller') && events.some(({ what }) => what.startsWith(`${region} is dark`));
+  const unseenMs = 2 * MINUTE_MS + (isForgetful || isAdmitted ? longestUnseenMs : 0);
   if (!isBack && toldMs > lossMs + policy.persistence * 1000 + unseenMs) return { kind: 'loss told too great', text };
   return undefined;
 };

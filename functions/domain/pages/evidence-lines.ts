@@ -37,10 +37,10 @@ export const lossLines = (evidence: Evidence): string[] => [
   ...overestimateLines(evidence),
 ];
 
-/** Says so if the reported loss rests on a stale heartbeat. */
+/** Says so if much of the reported loss is only assumed. */
 export const overestimateLines = (evidence: Evidence): string[] =>
   isOverestimate(evidence)
-    ? ['The loss may be far smaller: it counts from the last heartbeat, and data still arrived after that.']
+    ? ['The loss may be far smaller: it counts all the time from the last heartbeat to the first failed check.']
     : [];
 
 const confirmationNames = {

@@ -136,7 +136,9 @@ const figures = (
       : [
           `What the old primary held at ${recoveryPoint}, by its Region's clock, was here when the promotion was called.`,
         ]),
-    ...(outcome === 'separated' ? aftermath({ datastore, region }) : []),
+    ...(outcome === 'separated'
+      ? aftermath({ datastore, region })
+      : ['Writes that the old primary still takes before it is demoted may be lost too.']),
   ];
 };
 
