@@ -59,6 +59,8 @@ export const ShardLook = z.strictObject({
   /** This node is receiving all data of its primary anew (full resync). */
   copying: z.boolean().optional(),
   keys: z.number().int().optional(),
+  /** Set if the shard holds two keys, and ElastiCache's own timestamp is seen not to be one of them. */
+  lacksTimestamp: z.boolean().optional(),
   /** How many of the keys expire, and their average time to live. */
   expiring: z.number().int().optional(),
   averageTtlMs: z.number().int().optional(),

@@ -52,11 +52,11 @@ const shardFaults = ({ member, touch }: Readings): string[] => {
 };
 
 /**
- * The keys on a shard that are no data: our heartbeat, and `ElastiCacheMasterReplicationTimestamp`, which ElastiCache
- * adds to every cluster. A canary key is deleted as soon as it was read.
- * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/Clusters.Create.html
+ * Two keys on a shard are no data: our heartbeat, and ElastiCache's timestamp unless it is seen to be absent. A canary
+ * key is deleted as soon as it was read.
  */
-const ourKeys = 2;
+const holdsNoData = ({ keys, lacksTimestamp }: ShardLook): boolean =>
+  keys !== undefined && keys <= (lacksTimestamp ? 1 : 2);
 
 /** The shortest time between two heartbeats of `Probe`. */
 const leastBeatMs = 5000;
@@ -80,7 +80,7 @@ export const lostKeys = (
  * heartbeat, so a shard without any key has lost its keys.
  */
 const keyFaults = (shards: readonly ShardLook[]): string[] => {
-  if (shards.every(({ keys }) => keys !== undefined && keys <= ourKeys)) return ['it holds no keys but ours'];
+  if (shards.every(holdsNoData)) return ['it holds no keys but ours'];
   return shards.flatMap(({ shard, keys }) => {
     if (keys === undefined) return [`the number of keys on shard ${shard} is unknown`];
     return keys === 0 ? [`shard ${shard} holds no keys`] : [];

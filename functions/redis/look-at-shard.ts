@@ -57,17 +57,33 @@ export const lookAtShard = async (
 
   const [refusal] = refusals;
   const databases = databasesIn(keyspace);
+  const total = isCount(keys)
+    ? databases.reduce((sum, each) => sum + (each.number === 0 ? 0 : each.keys), keys)
+    : undefined;
+  // Only with exactly one key beside the heartbeat does it matter whose key that is.
+  const lacksTimestamp = total === 2 && (await isAbsent(node, timestampKey));
   return {
     shard: tag,
     ...replication,
     ...(heartbeat && { heartbeat }),
-    ...(isCount(keys) && { keys: databases.reduce((sum, each) => sum + (each.number === 0 ? 0 : each.keys), keys) }),
+    ...(total !== undefined && { keys: total }),
+    ...(lacksTimestamp && { lacksTimestamp }),
     ...(task.count && typeof keyspace === 'string' && expiryOf(databases)),
     ...(task.canary && { wrote: wrote === true }),
     ...(task.beat && { beat: beaten === 'OK' }),
     ...(refusal && { refusal }),
   };
 };
+
+/** ElastiCache adds this key to clusters: https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/Clusters.Create.html */
+const timestampKey = 'ElastiCacheMasterReplicationTimestamp';
+
+/** False if the key cannot be read: an access string or another hash slot may forbid that, and the shard is still fine. */
+const isAbsent = (node: CacheConnection, key: string): Promise<boolean> =>
+  node.call('GET', key).then(
+    (value) => value === null,
+    () => false,
+  );
 
 /**
  * True if the value that was written was read back. The key is deleted at once, so that only the users' keys are

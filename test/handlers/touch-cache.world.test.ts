@@ -5,6 +5,7 @@ import path from 'node:path';
 import { afterEach, expect, test } from '@jest/globals';
 import { build } from 'esbuild';
 import { type Target, TouchAnswer, type TouchRequest } from '../../functions/contract/touch.ts';
+import { lostKeys } from '../../functions/domain/weigh-target.ts';
 import { touchCacheStep } from '../../functions/handlers/touch-cache.ts';
 import { lookAtShard } from '../../functions/redis/look-at-shard.ts';
 import { networkWith } from '../../functions/redis/real-network.ts';
@@ -77,6 +78,21 @@ test('a primary accepts the test writes, and the keys of users stay unchanged', 
   // A full cache evicts keys that expire.
   expect(await client.ttl('failover:heartbeat:{0}')).toBe(-1);
   expect((await client.keys('*')).sort()).toEqual(['a-users-key', 'failover:heartbeat:{0}']);
+});
+
+test.each([
+  [false, 'leaderboard', '~*'],
+  [true, 'ElastiCacheMasterReplicationTimestamp', '~*'],
+  [true, 'ElastiCacheMasterReplicationTimestamp', '~failover:*'],
+])('a cache counts as empty: %s, with a heartbeat and %s, if we may read %s', async (isEmpty, key, readable) => {
+  const { port, client } = await server();
+  await client.set(key, '1');
+  await client.call('ACL', 'SETUSER', 'default', 'resetkeys', readable);
+  await both(at(port));
+
+  const { shards = [] } = (await touch({ local: { target: at(port), beat: false, canary: false } })).local ?? {};
+  expect(shards.map(({ keys, refusal }) => [keys, refusal])).toEqual([[2, undefined]]);
+  expect(lostKeys(shards, { calledAt: new Date(0).toISOString(), now: 0 }) !== undefined).toBe(isEmpty);
 });
 
 test('a replica is alive, shows the heartbeat and stream of its primary, and refuses writes', async () => {
