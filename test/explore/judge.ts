@@ -33,10 +33,12 @@ const harmless = (story: Story): readonly Finding[] => {
   if (story.events.some(({ by }) => by === 'fault' || by === 'record')) return [];
   const offAt = story.events.find(({ switchesOff }) => switchesOff)?.at ?? story.healedAt;
   return story.regions.flatMap((region) => {
-    const gaps = gapsOf(story, region).map(([from, to]) => {
-      const promoting = story.promotions.reduce((sum, { at, until }) => sum + overlap([from, to], [at, until]), 0);
-      return { from, ms: to - from - promoting - overlap([from, to], [offAt, story.healedAt]) };
-    });
+    const gaps = gapsOf(story, region)
+      .flatMap((gap) => splitAtPromotions(story, gap))
+      .map(([from, to]) => {
+        const promoting = story.promotions.reduce((sum, { at, until }) => sum + overlap([from, to], [at, until]), 0);
+        return { from, ms: to - from - promoting - overlap([from, to], [offAt, story.healedAt]) };
+      });
     return gaps
       .filter(({ ms }) => ms > 3 * MINUTE_MS)
       .map(({ from, ms }) => ({
@@ -44,6 +46,15 @@ const harmless = (story: Story): readonly Finding[] => {
         text: `clients in ${region} cannot write for ${minutes(ms)} from ${clockOf(story, from)} on`,
       }));
   });
+};
+
+/** Each promotion is an action of its own. People may call the next one before clients have followed the last. */
+const splitAtPromotions = (
+  { promotions }: Story,
+  [from, to]: readonly [number, number],
+): (readonly [number, number])[] => {
+  const starts = [from, ...promotions.map(({ at }) => at).filter((at) => at > from && at < to)];
+  return starts.map((at, index) => [at, starts[index + 1] ?? to]);
 };
 
 /**
