@@ -4,7 +4,7 @@ import { highestRecord, noWrites, takesWrites, untriedWrites } from './own-role.
 import { hostsOf, isGarbled } from './published-record.ts';
 import { answered, type Readings } from './readings.ts';
 import { isLoginRefusal } from './redis-errors.ts';
-import { refusesLogin, refusesWrites } from './weigh-confirmations.ts';
+import { findsNoHost, refusesLogin, refusesWrites } from './weigh-confirmations.ts';
 
 /**
  * Whether clients can write to the endpoint that is published for them. `unknown`: nothing shows that they can, and
@@ -178,7 +178,10 @@ export const serviceIn = ({
   const gone = unserved(`${silent}, and ${dataArriving.detail}`);
   // From here, a broken link looks like a lost primary. Only an observer outside this Region can tell them apart.
   const isConfirmed = confirmations.some(({ verdict, outside }) => verdict === 'down' && outside);
-  return isUp && !isConfirmed ? { ...gone, where: here } : gone;
+  if (!isUp || isConfirmed) return gone;
+  return confirmations.some(findsNoHost)
+    ? unknown(`the host in the parameter of ${here} does not resolve, and ${dataArriving.detail}`)
+    : { ...gone, where: here };
 };
 
 /** Data counts as arriving for two intervals of `Probe`. The primary may have been lost within that time. */

@@ -479,4 +479,31 @@ export const found: readonly {
       lastsMinutes: 8,
     },
   },
+  {
+    fault: 'A typo in the parameter of a secondary is paged as a primary that does not answer.',
+    profile: 'economy',
+    sequence: {
+      automation: 'approve',
+      steps: [
+        { act: 'somebody declines in @', region: 0, after: 'a promoted Region takes writes', seconds: 60, minutes: 0 },
+        { act: 'a switchover to @ is started', region: 0, after: 'it was published', seconds: 60, minutes: 0 },
+        { act: 'every switch is turned off', region: 0, after: 'the beginning', seconds: 300, minutes: 0 },
+        {
+          act: 'the host in the parameter of @ gets a typo',
+          region: 1,
+          after: 'a promotion was called',
+          seconds: 90,
+          minutes: 0,
+        },
+        {
+          act: 'replication between @ and others is cut',
+          region: 1,
+          after: 'a promotion was called',
+          seconds: 120,
+          minutes: 10,
+        },
+      ],
+      lastsMinutes: 3,
+    },
+  },
 ];
