@@ -77,9 +77,13 @@ export const lookOnce = async (ports: LookPorts, subject: Subject): Promise<Look
   const reach = weighOwnReach(facts).verdict;
   if (role === 'SECONDARY') {
     const highResolution = probeIntervalSeconds[datastore.profile] < 60;
+    const data = arriving(facts);
+    // After an outage, the primary may take a write one reading before data is seen. If its alarm recovered first,
+    // `replication-broken` would page.
+    const isRecovering = memoryBefore.value?.badSince !== undefined && reach === 'up' && data !== 'up';
     const values = [
-      ...metricOf(metrics.dataArriving, arriving(facts)),
-      ...metricOf(metrics.primaryReachable, reach),
+      ...metricOf(metrics.dataArriving, data),
+      ...metricOf(metrics.primaryReachable, isRecovering ? 'unknown' : reach),
     ].map((value) => ({ ...value, highResolution }));
     meter.record(values, dimensions);
   }

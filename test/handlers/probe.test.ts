@@ -40,6 +40,15 @@ test.each<[what: string, published: object, remembered: object, happen: Change]>
   if (!('ProbeRan' in published)) expect(it.lines[0]).toMatchObject({ message: 'look saw nothing' });
 });
 
+test('after an outage, PrimaryReachable waits one look for DataArriving, and no longer', async () => {
+  const it = stage();
+  it.reality.dark.clear();
+  await look(it);
+  expect(values(it)).toEqual({ ProbeRan: 1, DataArriving: 0 });
+  await look(it);
+  expect(values(it)).toEqual({ ProbeRan: 1, DataArriving: 0, PrimaryReachable: 1 });
+});
+
 test('after a gap between two looks, the outage counts from the new look', async () => {
   for (const [seconds, badSince] of [
     [130, ago(200)],
