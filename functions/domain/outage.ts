@@ -9,7 +9,7 @@ const againMs = 60 * minuteMs;
 const mostTold = 8;
 
 /** The subject of a page about an outage. The text after the colon has details, such as the guards that hold a run. */
-export type Topic = 'began' | 'question' | 'over' | 'follows' | `held:${string}` | `failed:${string}`;
+export type Topic = 'began' | 'ignored' | 'question' | 'over' | 'follows' | `held:${string}` | `failed:${string}`;
 
 /** Topics that tell the end of an outage. The next page after them is always news. */
 const ends: readonly string[] = ['over', 'follows'];

@@ -18,6 +18,8 @@ export interface Seen {
   readonly hasPublished: boolean;
   /** A difference of this turn already tells people about the outage. */
   readonly isTold: boolean;
+  /** That difference is `OutageIgnored`: automation is off, so no run reports the outage. */
+  readonly isIgnored: boolean;
   /** The difference that people are told of at once, if this turn found one. */
   readonly remains: string | undefined;
   /** What is published agrees with reality. */

@@ -69,6 +69,7 @@ export const reconcileDatastore = async (ports: ReconcilePorts, turn: Turn): Pro
       difference !== undefined &&
       tellsOfOutage(difference, watched) &&
       !wasPagedBefore(memory, difference, readings.incident.outage?.downSince),
+    isIgnored: difference?.reason === 'OutageIgnored',
     remains: remainsAfter(difference, { watched, memory }),
     isSettled: next.kind === 'settled' && (difference === undefined || difference.isReminder === true),
   });

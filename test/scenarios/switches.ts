@@ -8,6 +8,7 @@ import {
   minute,
   second,
   staysFor,
+  untilPaged,
   untilPublished,
 } from './moves.ts';
 
@@ -50,6 +51,20 @@ export const switches: readonly Scenario[] = [
       await untilPublished(stage);
     },
     expect: { promotions: 1, primary: 'us-west-2', pages: ['OutageIgnored'] },
+  },
+  {
+    name: 'switch-off-and-the-cache-returns-empty',
+    about: 'The primary cache is down while the switch is off, and comes back empty: the last page reports the loss.',
+    play: async (stage) => {
+      await stage.people.turnSwitch(stage.preferred, 'off');
+      await stage.advance(5 * minute);
+      stage.caches.kill(stage.primary);
+      await untilPaged(stage, 'OutageIgnored');
+      stage.caches.restart(stage.primary);
+      await untilPaged(stage, 'As us-west-2 sees it, clients have been served since', 6 * minute);
+      await untilPaged(stage, 'it came back empty', minute);
+    },
+    expect: { promotions: 0, primary: 'us-east-1' },
   },
   {
     name: 'switch-forgotten-during-a-loss',
