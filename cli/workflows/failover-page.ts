@@ -26,7 +26,7 @@ export const failoverPage = async (session: Session, { arn, end, state }: EndedR
   const outcome = knownParts(Outcome, end.output);
   const whole = knownParts(RunState, state);
   if (outcome && whole) {
-    const service = serviceBy(whole.assessment, { servedSince: undefined, now });
+    const service = serviceBy(whole.assessment, { servedSince: undefined, now, heldBy: outcome.heldBy });
     const evidence = whole.assessment?.evidence;
     const before = evidence && serviceIn(evidence);
     const page = outcomePage({ outcome: { ...outcome, plan: [] }, run: whole.run, service, before, evidence });

@@ -1,4 +1,4 @@
-import type { Assessment } from '../contract/execution.ts';
+import type { Assessment, Outcome } from '../contract/execution.ts';
 import { timeOf } from './pages/page.ts';
 import { type Service, serviceIn } from './service.ts';
 
@@ -31,12 +31,17 @@ export const servedSinceLook = (
  */
 export const serviceBy = (
   assessment: Assessment | undefined,
-  { servedSince, now }: { readonly servedSince: string | undefined; readonly now: Date },
+  {
+    servedSince,
+    now,
+    heldBy,
+  }: { readonly servedSince: string | undefined; readonly now: Date } & Pick<Outcome, 'heldBy'>,
 ): Service => {
   if (servedSince !== undefined)
     return { state: 'served', detail: `they were again from ${timeOf(Date.parse(servedSince))} on` };
   if (assessment === undefined) return { state: 'unknown', detail: 'this run did not look' };
-  return ageMs(assessment, now) < freshMs
+  // Whoever took the claim may have published another primary since the assessment.
+  return heldBy !== 'ClaimLost' && ageMs(assessment, now) < freshMs
     ? unlessUnpublished(unlessCutOff(serviceIn(assessment.evidence), assessment), assessment)
     : { state: 'unknown', detail: `this run last looked at ${timeOf(Date.parse(assessment.assessedAt))}` };
 };

@@ -72,7 +72,9 @@ const seenBy = (readings: Readings, { evidence, published }: Seen): Service => {
   const { here, touch, groups, lead } = readings;
   const remote = answered(touch)?.remote;
   const unread = unreadPrimary(readings, { evidence, published });
-  if (unread !== undefined) return unknown(`${unread} is the primary, and its parameter is missing or cannot be read`);
+  // This Region's view of the roles may be stale. A write to the published primary is newer evidence.
+  if (unread !== undefined && !lead?.wrote)
+    return unknown(`ElastiCache here shows ${unread} as the primary, and its parameter is missing or cannot be read`);
   if (published === here) {
     if (takesWrites(readings)) return served(`every shard of ${here} takes writes`);
     if (remote?.wrote) return served(`${here} takes writes where clients are led`);

@@ -111,7 +111,7 @@ const tellOutcome = async (
     replaced: isHeld || wasServed || outcome.outcome === 'adopted' ? undefined : replaced,
     page: (outage, servedSince) => {
       const over = servedSinceLook(servedSince, assessment);
-      const service = serviceBy(assessment, { servedSince: over, now: ports.clock.now() });
+      const service = serviceBy(assessment, { servedSince: over, now: ports.clock.now(), heldBy: outcome.heldBy });
       const named = run.trigger === 'planned' ? undefined : outage;
       return outcomePage({ outcome, run, service, before, evidence, others, outage: named });
     },

@@ -6,6 +6,7 @@ import { weighOwnReach } from '../../functions/domain/weigh-confirmations.ts';
 import { confirmation, justPromotable } from '../support/evidence.ts';
 import { answered, primaryLost, probeMemory, recordOf, shardLook, touchAnswer } from '../support/readings.ts';
 import { ago, east, endpointOf, groupView, sessions, west } from '../support/sessions.ts';
+import { third } from '../support/three-regions.ts';
 
 /** How a refusal of our test write by the published primary is weighed. */
 const refusing = (refusal: string) =>
@@ -95,4 +96,12 @@ test.each<[isDoubtful: boolean, ...Parameters<typeof confirmation>]>([
 ])('data that arrived is doubted as a proof of service: %s, if %s is %s', (isDoubtful, ...seen) => {
   const service = serviceIn({ ...justPromotable, ...arriving, confirmations: [confirmation(...seen)] });
   expect([service.state, service.isDoubtful === true]).toEqual(['served', isDoubtful]);
+});
+
+test('a write to the published primary proves service, although this Region still sees the old primary', () => {
+  const lost = primaryLost();
+  const published = new Map([...lost.published, [third, answered(recordOf(third, 2))]]);
+  const lead = { reach: 'alive', wrote: true } as const;
+  expect(watch({ ...lost, published }, undefined).situation.service.state).toBe('unknown');
+  expect(watch({ ...lost, published, lead }, undefined).situation.service.state).toBe('served');
 });

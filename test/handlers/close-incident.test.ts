@@ -144,3 +144,17 @@ test('if nobody needs a page about the run, CloseIncident succeeds without the e
   const untold = [expect.stringContaining('machines')];
   expect(await close(it, { run: aRun({ claim: 'refused' }) })).toMatchObject({ outcome: 'held', degraded: untold });
 });
+
+test('a run that lost its claim does not report the outage that it saw before', async () => {
+  const it = stage();
+  const stopped = { Error: 'ClaimLost', Cause: 'another run took sessions over' };
+  await close(it, { run: aRun({ trigger: 'manual' }), assessment: assessmentOf({}), stopped });
+  expect(it.pages[0]?.body).toMatch(/^Whether clients can write is not known: .*\nFollow the other pages/);
+});
+
+test('a run that was refused the claim sends people to the run at work', async () => {
+  const it = stage();
+  await close(it, { run: aRun({ trigger: 'manual', claim: 'refused', claimedBy: arnOf('other') }) });
+  expect(it.pages[0]?.body).toContain('Wait for the run named below');
+  expect(it.pages[0]?.body).toContain(arnOf('other'));
+});

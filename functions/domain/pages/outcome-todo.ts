@@ -26,6 +26,10 @@ export const todoOf = (
   if (run.mode === 'switchover')
     return 'The primary was not moved. Read below why; once that is settled, start the switchover again.';
   if (isNeedless(run, service)) return 'Nothing to do: clients are served, and this run changed nothing.';
+  if (outcome.heldBy === 'ClaimRefused')
+    return 'Wait for the run named below, which is already at work. If it asks for approval, answer it.';
+  if (outcome.heldBy === 'ClaimLost')
+    return 'Follow the other pages about this datastore: this run no longer counts. `gdf status` shows the present state.';
   if (!overrideWith)
     return 'This run changed nothing. If clients cannot write, see whether another run is at work, and answer it if it asks.';
   if (isOvertaken(outcome))

@@ -96,7 +96,7 @@ const whatToDecide = (
   const { roles, change } = evidence;
   const { here, disagree } = roles;
   if (evidence.separated === region)
-    return `Mend the cluster in ${region}: it left its Global Datastore, and no other Region takes over from it.`;
+    return `Repair the cluster in ${region}: it left its Global Datastore, and no other Region takes over from it.`;
   const deferral = deferToPreferred(evidence);
   if (deferral !== undefined) return deferral;
   if (here !== 'PRIMARY' && change && evidence.readAt - change.since < usualChangeMs)
@@ -106,7 +106,7 @@ const whatToDecide = (
   if (here !== 'PRIMARY')
     return 'Decide whether to fail over: nothing is promoted as long as the following speaks against it.';
   if (hasNoOther(evidence))
-    return `Mend the cluster in ${region}: its Global Datastore has no other Region that could take over. Nodes that are replaced come back empty.`;
+    return `Repair the cluster in ${region}: its Global Datastore has no other Region that could take over. Nodes that are replaced come back empty.`;
   if (change)
     return `Wait for the change that is under way${isAlone ? '' : ', or fail over to another Region: start a run there'}.`;
   if (disagree.length === 0 && service.state === 'unknown')
@@ -115,7 +115,7 @@ const whatToDecide = (
     return `Look first for a page of another Region: none answers ${region}. If only ${region} is cut off, another one may take over. If not, mend the cluster here.`;
   return disagree.length > 0
     ? `Find out first which Region is the primary: another one may serve clients, and ${region} would follow it.`
-    : `Mend the cluster in ${region}, or fail over to another Region: start a run there.`;
+    : `Repair the cluster in ${region}, or fail over to another Region: answer its open request for approval, or start a run there.`;
 };
 
 /**
