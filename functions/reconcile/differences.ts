@@ -9,6 +9,7 @@ import { isPaged, obstaclePatience } from '../domain/readiness.ts';
 import { answered, type Readings } from '../domain/readings.ts';
 import type { Reconciliation } from '../domain/reconciliation-step.ts';
 import type { Watched } from '../domain/situation.ts';
+import { standbyDown } from '../domain/standby-down.ts';
 import type { Ahead } from './check-ahead.ts';
 import { someMinutesMs, switchOn } from './settle.ts';
 import type { Difference, Turn } from './turn.ts';
@@ -31,6 +32,7 @@ export const otherDifference = (turn: Turn, seen: Seen): Difference | undefined 
   ignoredOutage(turn, seen) ??
   ignoredAcknowledgement(turn, seen) ??
   notFollowing(seen) ??
+  lostStandby(seen) ??
   unknownMember(seen) ??
   aloneAsPrimary(seen) ??
   obstructed(seen);
@@ -81,6 +83,18 @@ const aloneAsPrimary = ({ next, readings, watched }: Seen): Difference | undefin
   // know of it are not told again after the outage.
   const patienceMs = watched.situation.service.state === 'served' ? aloneMs : Number.POSITIVE_INFINITY;
   return detail === undefined ? undefined : { reason: 'NoStandby', detail, patienceMs, isReminder: true };
+};
+
+/** How long the cache of a secondary may be down before people are told. A restart of a node passes by itself. */
+const standbyDownMs = 3 * 60_000;
+
+/** While clients are not served, the pages about the outage report the state of this Region's cache. */
+const lostStandby = ({ readings, watched: { evidence, situation } }: Seen): Difference | undefined => {
+  if (evidence.roles.here !== 'SECONDARY' || situation.service.state !== 'served') return undefined;
+  const detail = standbyDown(readings);
+  return detail === undefined
+    ? undefined
+    : { reason: 'StandbyDown', detail, patienceMs: standbyDownMs, isReminder: true };
 };
 
 /**

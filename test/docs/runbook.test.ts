@@ -71,6 +71,7 @@ const otherReasons = [
   'SwitchUnreadable',
   'AcknowledgementIgnored',
   ...Object.keys(readiness).filter((name) => name !== 'RecordConflict'),
+  'StandbyDown',
   'UnknownMember',
   'RecordNotChanged',
 ];

@@ -55,7 +55,7 @@ export const history: readonly Entry[] = [
   entry(60, 'fault', 'heal', { region: east }),
   put(61, east, published(west)),
   effect(62, 'elasticache:demoted', east),
-  entry(63, 'page', 'failover', { subject: 'us-east-1 is back' }),
+  entry(63, 'page', 'failover', { subject: 'us-east-1 follows' }),
 ];
 
 export const write = (client: string, seconds: number, region: string): Write => ({

@@ -24,6 +24,17 @@ const ailing: readonly Scenario[] = errors.map(({ ailment, about }) => ({
 export const caches: readonly Scenario[] = [
   ...ailing,
   {
+    name: 'standby-cache-down',
+    about: 'The cache of the secondary is down while clients are served: people are told, and told when it is back.',
+    play: async (stage) => {
+      stage.caches.kill(stage.preferred);
+      await untilPaged(stage, 'StandbyDown: the cache in us-west-2 does not answer', 6 * minute);
+      stage.caches.restart(stage.preferred);
+      await untilPaged(stage, 'StandbyDown is over', 6 * minute);
+    },
+    expect: { promotions: 0, primary: 'us-east-1' },
+  },
+  {
     name: 'primary-cache-asks-for-a-password',
     about:
       'The password of the primary cache is changed, and neither clients nor functions know it: a server that answers is alive, so nothing is promoted.',

@@ -177,6 +177,9 @@ const advice: ReadonlyMap<string, { readonly todo: string; readonly changed?: st
     SwitchUnreadable: {
       todo: 'Correct the switch, or delete it: until it can be read, no automatic run acts.',
     },
+    StandbyDown: {
+      todo: 'Repair the cache in this Region, or the access to it: until then this Region cannot take over by itself.',
+    },
     UnknownMember: {
       todo: 'Add that Region to failover.config.ts, or destroy its old stack: that one may still promote and publish its Region.',
     },
@@ -198,7 +201,7 @@ const advice: ReadonlyMap<string, { readonly todo: string; readonly changed?: st
       todo: 'Say which Region is the primary: until then this one publishes and promotes nothing of its own.',
     },
     TakesNoWrites: {
-      todo: 'Mend the cluster here: clients follow once every shard takes writes. But nodes that are replaced come back empty, and the other Regions copy that: save the data first.',
+      todo: 'Repair the cluster here: clients follow once every shard takes writes. But nodes that are replaced come back empty, and the other Regions copy that: save the data first.',
     },
     CameBackEmpty: {
       todo: 'Decide whether clients shall use the empty cache: it is published by itself after the time for an approval.',

@@ -52,7 +52,7 @@ const whatRemains = (difference: string | undefined, isEmptied: boolean): string
     : `The outage is over, but ${difference} remains: do what its page says.`;
 };
 
-/** The Region of the old primary is back, as a secondary of the new primary. */
+/** The Region of the old primary follows the new primary. Only that Region can tell whether its cache works again. */
 export const followsPage = (
   facts: Omit<OutageFacts, 'outage'> & {
     /** Undefined if that Region was replaced in an earlier outage than the noted one. */
@@ -67,12 +67,12 @@ export const followsPage = (
     datastore,
     region,
     outage,
-    headline: `${old} is back`,
+    headline: `${old} follows`,
     clients: clientsLine(service),
-    todo: `Nothing to do: ElastiCache shows ${old} as a secondary, and its clients are led to ${region}. If no data arrives there, the alarms of ${old} say so.`,
+    todo: `Nothing to do: ElastiCache shows ${old} as a secondary, and its clients are led to ${region}. If its cache is still down or gets no data, ${old} pages that itself.`,
     facts: [
       `What only ${old} had acknowledged is lost. Failing back is your decision, and never automatic.`,
-      `If the alarm probe-ran of ${old} has paged you, it should end within minutes, without another page.`,
+      `The alarm probe-ran of ${old} may page for this outage too, even after this page. It ends without a page once the cache there can be read.`,
     ],
     about: ['After it is over'],
   };
