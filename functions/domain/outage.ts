@@ -1,4 +1,4 @@
-import type { Outage } from '../contract/journal.ts';
+import type { Outage, ReconcileMemory } from '../contract/journal.ts';
 
 const minuteMs = 60_000;
 /** If clients fail again within this time after they were served, it is still the same outage. */
@@ -9,7 +9,7 @@ const againMs = 60 * minuteMs;
 const mostTold = 8;
 
 /** The subject of a page about an outage. The text after the colon has details, such as the guards that hold a run. */
-export type Topic = 'began' | 'ignored' | 'question' | 'over' | 'follows' | `held:${string}` | `failed:${string}`;
+export type Topic = 'began' | 'difference' | 'question' | 'over' | 'follows' | `held:${string}` | `failed:${string}`;
 
 /** Topics that tell the end of an outage. The next page after them is always news. */
 const ends: readonly string[] = ['over', 'follows'];
@@ -75,6 +75,13 @@ export const wasEndTold = ({ told }: Outage): boolean => {
   const last = told.at(-1)?.topic;
   return last === 'over' || last === 'follows';
 };
+
+/** How long other pages wait for the page about the end. A Region that does not follow may delay that page for long. */
+const endDueMs = 5 * minuteMs;
+
+/** Whether clients are served again, and the page that says so is about to be sent. */
+export const isEndPending = (outage: Outage, now: number): boolean =>
+  outage.servedSince !== undefined && now - Date.parse(outage.servedSince) < endDueMs && !wasEndTold(outage);
 
 const begin = (before: Outage | undefined, { since, now }: { since: number; now: number }): Outage => {
   const served = before?.servedSince === undefined ? 0 : now - Date.parse(before.servedSince);
@@ -151,4 +158,18 @@ export const noteTold = (before: Outage | undefined, { topic, now, since, replac
     ...(isOver && { downSince: undefined, servedSince: outage.servedSince ?? instant(now) }),
     ...(replaced !== undefined && { replaced }),
   });
+};
+
+/** The differences whose page reports an outage. */
+const outageReasons: readonly string[] = ['OutageIgnored', 'TakesNoWrites'];
+
+/**
+ * Notes the page of a difference, if no other page has reported the outage. Only an outage with a noted page gets a page
+ * at its end, with its duration and its loss.
+ */
+export const noteDifference = (outage: Outage, standing: ReconcileMemory['standing'] = []): Outage => {
+  const { downSince } = outage;
+  if (downSince === undefined || toldSinceEnd(outage).length > 0) return outage;
+  const paged = standing.find(({ reason, pagedAt = '' }) => outageReasons.includes(reason) && pagedAt > downSince);
+  return paged?.pagedAt ? noteTold(outage, { topic: 'difference', now: Date.parse(paged.pagedAt) }) : outage;
 };

@@ -1,5 +1,5 @@
 import type { Outage } from '../contract/journal.ts';
-import { failureAlone, followOutage, isNews, noteTold } from '../domain/outage.ts';
+import { failureAlone, followOutage, isEndPending, noteDifference } from '../domain/outage.ts';
 import { answered } from '../domain/readings.ts';
 import { tellNews } from '../telling/tell-news.ts';
 import { onceServed } from './once-served.ts';
@@ -23,10 +23,8 @@ export const tellOutage = async (ports: ReconcilePorts, turn: Turn, seen: Seen):
   const lead = answered(readings.published.get(readings.here))?.primaryRegion;
   // A primary whose own record is wrong is published again, and still awaits the replaced Region.
   const isReplaced = lead !== undefined && lead !== readings.here && evidence.roles.here === 'SECONDARY';
-  const followed = followOutage(before, { isServed, since: evidence.badSince ?? now, now, isReplaced });
-  // Only an outage with a noted page gets a page at its end, with its duration and its loss.
-  const outage =
-    seen.isIgnored && isNews(followed, 'ignored', now) ? noteTold(followed, { topic: 'ignored', now }) : followed;
+  const noted = before && noteDifference(before, seen.standing);
+  const outage = followOutage(noted, { isServed, since: evidence.badSince ?? now, now, isReplaced });
   if (outage !== before && !(await ports.journal.changeOutage(turn.name, { from: before, to: outage })))
     return { since: before?.since };
   const news = outage && newsOf(turn, seen, { outage, now });
@@ -43,6 +41,7 @@ export const tellOutage = async (ports: ReconcilePorts, turn: Turn, seen: Seen):
     }));
   return {
     since: outage?.downSince === undefined || failureAlone(outage) !== undefined ? undefined : outage.since,
+    isEndPending: outage !== undefined && isEndPending(outage, now),
     ...(isTold && news.topic === 'over' && { overToldAt: new Date(now).toISOString() }),
   };
 };
@@ -50,6 +49,7 @@ export const tellOutage = async (ports: ReconcilePorts, turn: Turn, seen: Seen):
 interface Followed {
   /** Since when the outage lasts. Undefined if there is none. */
   readonly since: string | undefined;
+  readonly isEndPending?: boolean;
   /** When this turn told people that the outage is over. */
   readonly overToldAt?: string;
 }

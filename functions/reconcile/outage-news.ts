@@ -1,4 +1,4 @@
-import type { Incident } from '../contract/journal.ts';
+import type { Incident, ReconcileMemory } from '../contract/journal.ts';
 import type { Policy } from '../contract/policy.ts';
 import type { Region } from '../contract/region.ts';
 import type { Topic } from '../domain/outage.ts';
@@ -18,8 +18,8 @@ export interface Seen {
   readonly hasPublished: boolean;
   /** A difference of this turn already tells people about the outage. */
   readonly isTold: boolean;
-  /** That difference is `OutageIgnored`: automation is off, so no run reports the outage. */
-  readonly isIgnored: boolean;
+  /** The differences of earlier turns, and when they were paged. */
+  readonly standing: ReconcileMemory['standing'];
   /** The difference that people are told of at once, if this turn found one. */
   readonly remains: string | undefined;
   /** What is published agrees with reality. */

@@ -69,14 +69,23 @@ export const reconcileDatastore = async (ports: ReconcilePorts, turn: Turn): Pro
       difference !== undefined &&
       tellsOfOutage(difference, watched) &&
       !wasPagedBefore(memory, difference, readings.incident.outage?.downSince),
-    isIgnored: difference?.reason === 'OutageIgnored',
+    standing: memory?.standing,
     remains: remainsAfter(difference, { watched, memory }),
     isSettled: next.kind === 'settled' && (difference === undefined || difference.isReminder === true),
   });
   const { service } = watched.situation;
-  const outage = followed.since;
+  const { since: outage, isEndPending = false } = followed;
   const overToldAt = followed.overToldAt ?? endToldAt(readings);
-  await rememberAndTell(ports, turn, { stored: remembered, memory, remember, difference, service, outage, overToldAt });
+  await rememberAndTell(ports, turn, {
+    stored: remembered,
+    memory,
+    remember,
+    difference,
+    service,
+    outage,
+    isEndPending,
+    overToldAt,
+  });
   if (claim && owner === 'dead' && (await freeDeadClaim(ports, turn, claim)))
     if (intent?.owner === claim.owner && intent.publishedAt && watched.evidence.roles.here === 'PRIMARY')
       await tellFinished(ports, turn, readings);

@@ -18,6 +18,8 @@ interface Seen {
   readonly service: Service;
   /** When the outage began, if there is one. */
   readonly outage: string | undefined;
+  /** The page about the end of an outage is about to be sent. It covers the differences that ended with the outage. */
+  readonly isEndPending: boolean;
   /** When people were told that an outage is over, if that was only some minutes ago. */
   readonly overToldAt: string | undefined;
 }
@@ -30,7 +32,7 @@ interface Seen {
 export const rememberAndTell = async (
   { clock, meter, journal, log, pager }: ReconcilePorts,
   { name, settings: { region } }: Turn,
-  { stored, memory: before, remember, difference, service, outage, overToldAt }: Seen,
+  { stored, memory: before, remember, difference, service, outage, isEndPending, overToldAt }: Seen,
 ): Promise<void> => {
   const { page, memory, afterPage } = standingPage(before, { found: difference, now: clock.now() });
   if (difference) {
@@ -48,7 +50,7 @@ export const rememberAndTell = async (
   const over = endedDifferences(memory, { now: clock.now(), overToldAt });
   // A turn that has just published something read the situation before that, when clients could not write yet.
   const isServed = service.state === 'served' && !service.misled?.includes(region);
-  if (!over.isOver || difference || outage !== undefined || !isServed) return;
+  if (!over.isOver || difference || outage !== undefined || isEndPending || !isServed) return;
   if (over.news.length > 0)
     await pager.page(textOf(settledPage({ datastore: name, region, service, reasons: over.news })));
   await journal.writeReconcile({ datastore: name, ...remember, ...over.memory });

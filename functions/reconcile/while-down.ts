@@ -1,11 +1,12 @@
 import type { ApprovalRequest } from '../contract/approval.ts';
 import type { Evidence } from '../contract/evidence.ts';
 import type { Incident, Outage } from '../contract/journal.ts';
+import type { Region } from '../contract/region.ts';
 import { decide } from '../domain/decide.ts';
 import { agreedElsewhere } from '../domain/led-elsewhere.ts';
 import { isNews, lastHold, type Topic, wasFailureTold } from '../domain/outage.ts';
 import { readByRuns } from '../domain/outage-seen.ts';
-import { untriedWrites } from '../domain/own-role.ts';
+import { highestRecord, untriedWrites } from '../domain/own-role.ts';
 import { unpublishedPage } from '../domain/pages/difference-page.ts';
 import { reminderPage } from '../domain/pages/outage-page.ts';
 import { unservedPage } from '../domain/pages/unserved-page.ts';
@@ -42,7 +43,7 @@ export const whileDown = (
       : primary && !evidence.separated
         ? agreedElsewhere(readings, primary)
         : undefined;
-  if (detail !== undefined && primary !== undefined && primary !== region) {
+  if (detail !== undefined && primary !== undefined && primary !== region && !isLostWithRecord(readings, primary)) {
     const topic = 'held:PrimaryUnpublished';
     const facts = { datastore: name, region, outage: outage.since, situation: { ...situation, detail }, primary };
     return isNews(outage, topic, now) ? { topic, page: unpublishedPage(facts) } : undefined;
@@ -73,6 +74,10 @@ export const whileDown = (
     }),
   };
 };
+
+/** The primary's Region is dark, and no other Region has a copy of its record. Nobody can start a run there. */
+const isLostWithRecord = (readings: Readings, primary: Region): boolean =>
+  readings.groups.get(primary)?.outcome === 'dark' && highestRecord(readings) === undefined;
 
 /** Whether no other Region answers here. */
 const isAlone = ({ here, groups }: Readings): boolean =>

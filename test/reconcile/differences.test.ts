@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { type Stage, stage, switchParameter } from '../support/ports.ts';
+import { endpointParameter, type Stage, stage, switchParameter } from '../support/ports.ts';
 import { recordOf } from '../support/readings.ts';
 import {
   afterCall,
@@ -151,4 +151,25 @@ test.each<[string, (since: string) => Change]>([
   expect(await after(longest + 1)).toMatchObject([
     { subject: expect.stringContaining('RunAtWork'), body: expect.stringContaining(arnOf('run-1')) },
   ]);
+});
+
+test('if the only record is lost with the primary Region, no page sends people to that Region', async () => {
+  const it = stage();
+  it.ports.parameters.set(west, endpointParameter, 'nonsense');
+  await minutes(it, 10);
+  const pages = it.pages.map(({ body }) => body).join('\n');
+  expect(pages).toContain('"failover" in us-west-2');
+  expect(pages).not.toContain('"failover" in us-east-1');
+});
+
+test('the end of an outage is told once, also if a difference ended before it', async () => {
+  const it = stage();
+  turnSwitch('off')(it);
+  await minutes(it, 2);
+  turnSwitch('observe')(it);
+  await minutes(it, 4);
+  it.reality.dark.clear();
+  await minutes(it, 8);
+  const ends = it.pages.filter(({ subject }) => subject.startsWith('OK'));
+  expect(ends).toMatchObject([{ subject: expect.stringContaining('outage of') }]);
 });

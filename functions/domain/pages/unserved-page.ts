@@ -115,7 +115,7 @@ const whatToDecide = (
     return `Look first for a page of another Region: none answers ${region}. If only ${region} is cut off, another one may take over. If not, mend the cluster here.`;
   return disagree.length > 0
     ? `Find out first which Region is the primary: another one may serve clients, and ${region} would follow it.`
-    : `Repair the cluster in ${region}, or fail over to another Region: answer its open request for approval, or start a run there.`;
+    : `Repair the cluster in ${region}, or fail over to another Region: start a run there, unless it already asks for approval.`;
 };
 
 /**
