@@ -14,6 +14,8 @@ export interface Failing {
   readonly detail: string;
   readonly since: number;
   readonly lastAt: number;
+  /** How many turns have failed in a row. */
+  readonly turns: number;
   readonly toldAt?: number;
 }
 
@@ -25,7 +27,8 @@ const againMs = 60 * minuteMs;
 /** Adds a failed turn to what is remembered. Pure. */
 export const failedAgain = (before: Failing | undefined, { error, now }: { error: unknown; now: number }): Failing => {
   const { name, message } = error instanceof Error ? error : new Error(String(error));
-  return { ...before, reason: name, detail: message, since: before?.since ?? now, lastAt: now };
+  const turns = (before?.turns ?? 0) + 1;
+  return { ...before, reason: name, detail: message, since: before?.since ?? now, lastAt: now, turns };
 };
 
 /**
@@ -65,6 +68,8 @@ const withoutMemory = ({ journal }: ReconcilePorts): ReconcilePorts['journal'] =
  * it is over.
  */
 const knownAfterMs = 2 * minuteMs;
+/** The alarm counts three failures. They may lie less than two minutes apart, because the scheduler has jitter. */
+const knownAfterTurns = 3;
 
 /** The differences that the journal remembers, together with the failure that is over. */
 export const withFailure = (
@@ -72,8 +77,8 @@ export const withFailure = (
   failing: Failing | undefined,
 ): ReconcileMemory | undefined => {
   if (memory === undefined || failing === undefined) return memory;
-  const { reason, since, lastAt, toldAt = lastAt } = failing;
-  if (lastAt - since < knownAfterMs) return memory;
+  const { reason, since, lastAt, turns, toldAt = lastAt } = failing;
+  if (lastAt - since < knownAfterMs && turns < knownAfterTurns) return memory;
   const entry = { reason, lastSeenAt: new Date(lastAt).toISOString(), pagedAt: new Date(toldAt).toISOString() };
   return { ...memory, standing: [...(memory.standing ?? []).filter((one) => one.reason !== reason), entry] };
 };

@@ -506,4 +506,17 @@ export const found: readonly {
       lastsMinutes: 3,
     },
   },
+  {
+    fault: 'The journal fails for three minutes, a run pages HELP, and no page says that it is over.',
+    profile: 'economy',
+    shape: 'three',
+    sequence: {
+      automation: 'auto',
+      steps: [
+        { act: 'DynamoDB of @ fails', region: 2, after: 'the beginning', seconds: 600, minutes: 5 },
+        { act: '@ is dark', region: 0, after: 'the beginning', seconds: 300, minutes: 5 },
+      ],
+      lastsMinutes: 3,
+    },
+  },
 ];
