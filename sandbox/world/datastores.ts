@@ -95,13 +95,16 @@ const isFree = (port: number): Promise<boolean> =>
     server.listen({ host: '0.0.0.0', port }, () => server.close(() => resolve(true)));
   });
 
+/** Ports are handed out in turn, so that two callers that have not bound theirs yet get different ones. */
+let nextPort: number = Math.floor(Math.random() * 1000);
+
 /**
  * A TCP port that was free a moment ago. It is below the range that systems use for outgoing connections, because a
  * lost Region gives up its port and later needs the same port again. Processes that run side by side choose from
  * different thousands, so none takes the port of another one's lost Region.
  */
 export const freePort = async (): Promise<number> => {
-  const port = 10_240 + (process.pid % 22) * 1000 + Math.floor(Math.random() * 1000);
+  const port = 10_240 + (process.pid % 22) * 1000 + (nextPort++ % 1000);
   return (await isFree(port)) ? port : freePort();
 };
 

@@ -146,7 +146,7 @@ test('with cluster mode, every shard is checked; a lost shard takes no write, an
   const two = await clusterNode();
   await one.client.call('CLUSTER', 'ADDSLOTSRANGE', 0, 8191);
   await two.client.call('CLUSTER', 'ADDSLOTSRANGE', 8192, 16383);
-  await one.client.call('CLUSTER', 'MEET', '127.0.0.1', two.port);
+  await one.client.call('CLUSTER', 'MEET', '127.0.0.1', two.port, two.busPort);
   for (const { client } of [one, two])
     await eventually(async () => expect(String(await client.call('CLUSTER', 'INFO'))).toContain('cluster_state:ok'));
   const target = at(one.port, { cluster: true });
@@ -180,7 +180,7 @@ test('the bundle of TouchCache has no AWS SDK', async () => {
 test('with cluster mode, the heartbeat is read from a replica too', async () => {
   const [primary, replica] = [await clusterNode(), await clusterNode()];
   await primary.client.cluster('ADDSLOTSRANGE', 0, 16_383);
-  await replica.client.cluster('MEET', '127.0.0.1', primary.port);
+  await replica.client.call('CLUSTER', 'MEET', '127.0.0.1', primary.port, primary.busPort);
   const id = String(await primary.client.cluster('MYID'));
   await eventually(async () => {
     expect(await replica.client.cluster('REPLICATE', id)).toBe('OK');

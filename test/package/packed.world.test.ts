@@ -1,13 +1,13 @@
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import config from '../../failover.config.ts';
 import { freshAssembly } from '../../sandbox/world/assembly.ts';
+import { freePort } from '../../sandbox/world/datastores.ts';
 import { eventually } from '../support/eventually.ts';
 
 /** A user's CDK app, outside of the checkout. */
@@ -71,7 +71,7 @@ test('the package installs one dependency and the command gdf', async () => {
 
 test('the installed gdf can start a sandbox and plan a failover in it', async () => {
   const gdf = path.join(app, 'node_modules/.bin/gdf');
-  const port = await freePort();
+  const port = String(await freePort());
   const sandbox = spawn(gdf, ['sandbox', 'up', '--json', '--port', port], {
     cwd: app,
     stdio: ['ignore', 'pipe', 'inherit'],
@@ -90,11 +90,3 @@ test('the installed gdf can start a sandbox and plan a failover in it', async ()
     await once(sandbox, 'close');
   }
 });
-
-const freePort = async (): Promise<string> => {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  server.close();
-  return String(port);
-};

@@ -1,7 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
@@ -12,6 +11,7 @@ import { realClock } from '../../sandbox/clock.ts';
 import { History } from '../../sandbox/history.ts';
 import { Network } from '../../sandbox/network.ts';
 import { type RedisServers, startRedis } from '../../sandbox/redis.ts';
+import { freePort } from '../../sandbox/world/datastores.ts';
 import { callService } from '../support/call-service.ts';
 import { eventually } from '../support/eventually.ts';
 
@@ -22,14 +22,6 @@ const closing: (() => unknown)[] = [];
 afterEach(async () => {
   for (const close of closing.splice(0).reverse()) await close();
 });
-
-const freePort = async (): Promise<number> => {
-  const server = createServer();
-  await once(server.listen(0, '127.0.1.1'), 'listening');
-  const address = server.address();
-  await new Promise((resolve) => server.close(resolve));
-  return address !== null && typeof address === 'object' ? address.port : 0;
-};
 
 const world = async () => {
   const history = new History(realClock);

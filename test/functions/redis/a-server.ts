@@ -20,7 +20,10 @@ export const aServer = async (...directives: string[]) => {
     '--repl-diskless-load',
     'swapdb',
   ];
-  const child = spawn(program, [...usual, ...directives]);
+  // The default port of the cluster bus is 10,000 higher, where an outgoing connection may hold it.
+  const busPort = await freePort();
+  const bus = directives.includes('--cluster-enabled') ? ['--cluster-port', `${busPort}`] : [];
+  const child = spawn(program, [...usual, ...bus, ...directives]);
   let output = '';
   await new Promise<void>((resolve, reject) => {
     child.once('error', reject).once('exit', () => reject(new Error(output)));
@@ -33,6 +36,8 @@ export const aServer = async (...directives: string[]) => {
   client.on('error', () => {});
   return {
     port,
+    /** In cluster mode, other nodes meet this one on that port. */
+    busPort,
     /** A client without credentials, with which the test looks at the server. */
     client,
     pause: () => child.kill('SIGSTOP'),

@@ -1,5 +1,4 @@
 import { mkdtempSync, rmSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
@@ -9,17 +8,10 @@ import { realClock } from '../../../sandbox/clock.ts';
 import { History } from '../../../sandbox/history.ts';
 import { Network } from '../../../sandbox/network.ts';
 import { startRedis } from '../../../sandbox/redis.ts';
+import { freePort } from '../../../sandbox/world/datastores.ts';
 import { aServer } from '../../functions/redis/a-server.ts';
 import { eventually } from '../../support/eventually.ts';
 import { type Condition, type ContractStage, east, type LoneServer, west } from './contract-stage.ts';
-
-const freePort = (): Promise<number> =>
-  new Promise((resolve) => {
-    const server = createServer().listen(0, '127.0.1.1', () => {
-      const address = server.address();
-      server.close(() => resolve(address !== null && typeof address === 'object' ? address.port : 0));
-    });
-  });
 
 export const realStage = async (): Promise<ContractStage> => {
   const network = new Network(['us-east-1', 'us-west-2', 'eu-west-1'], new History(realClock));
