@@ -96,11 +96,12 @@ const begin = (before: Outage | undefined, { since, now }: { since: number; now:
 };
 
 const changed = (outage: Outage, parts: Partial<Outage>): Outage => {
-  const { downSince, servedSince, ...rest } = { ...outage, ...parts };
+  const { downSince, servedSince, replaced, ...rest } = { ...outage, ...parts };
   return {
     ...rest,
     ...(downSince !== undefined && { downSince }),
     ...(servedSince !== undefined && { servedSince }),
+    ...(replaced !== undefined && { replaced }),
     revision: outage.revision + 1,
   };
 };
@@ -153,8 +154,11 @@ export const noteTold = (before: Outage | undefined, { topic, now, since, replac
   const outage = before && !isAfter(before, beganAt) ? before : begin(before, { since: beganAt ?? now, now });
   const told = [...outage.told, { topic, at: instant(now) }].slice(-mostTold);
   const isOver = topic === 'over';
+  // People hear once that a Region follows. A later end of the same outage does not await it again.
+  const hasFollowed = outage.told.findLast((page) => ends.includes(page.topic))?.topic === 'follows';
   return changed(outage, {
     told,
+    ...(isOver && hasFollowed && { replaced: undefined }),
     ...(isOver && { downSince: undefined, servedSince: outage.servedSince ?? instant(now) }),
     ...(replaced !== undefined && { replaced }),
   });

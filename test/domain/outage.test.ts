@@ -50,3 +50,16 @@ test('a Region that was replaced stays awaited through a later outage of its suc
   // Its successor was replaced, too.
   expect(followOutage(before, { ...calm, isReplaced: true })).toBeUndefined();
 });
+
+test.each<[awaited: string | undefined, when: string, before: Topic[], replaced?: string]>([
+  [east, 'it has not followed yet', ['began']],
+  [undefined, 'it has followed', ['follows']],
+  [undefined, 'it followed before a relapse', ['follows', 'began']],
+  [east, 'it has followed and is replaced again', ['follows', 'began'], east],
+])('a second end of an outage awaits the replaced Region (%s) if %s', (...[awaited, , before, replaced]) => {
+  const outage = before.reduce(
+    (each, topic) => noteTold(each, { topic, now: minuteMs }),
+    noteTold(undefined, { topic: 'over', now: 0, replaced: east }),
+  );
+  expect(noteTold(outage, { topic: 'over', now: 2 * minuteMs, replaced }).replaced).toBe(awaited);
+});
