@@ -78,9 +78,9 @@ export const lookOnce = async (ports: LookPorts, subject: Subject): Promise<Look
   if (role === 'SECONDARY') {
     const highResolution = probeIntervalSeconds[datastore.profile] < 60;
     const data = arriving(facts);
-    // After an outage, the primary may take a write one reading before data is seen. If its alarm recovered first,
-    // `replication-broken` would page.
-    const isRecovering = memoryBefore.value?.badSince !== undefined && reach === 'up' && data !== 'up';
+    // After an outage, `replication-broken` would page if the alarm on the primary recovered before the alarm on the
+    // data. Data may be seen one reading later, and an alarm without datapoints recovers with its first good one.
+    const isRecovering = memoryBefore.value?.badSince !== undefined && reach === 'up';
     const values = [
       ...metricOf(metrics.dataArriving, data),
       ...metricOf(metrics.primaryReachable, isRecovering ? 'unknown' : reach),

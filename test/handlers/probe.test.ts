@@ -23,6 +23,16 @@ test.each<[what: string, published: object, remembered: object, happen: Change]>
     (it) => {
       it.reality.dark.clear();
       dataArrives(it);
+      delete memoryOf(it)?.badSince;
+    },
+  ],
+  [
+    'as SECONDARY at the end of an outage',
+    { ProbeRan: 1, DataArriving: 1 },
+    { primaryReachedAt: now },
+    (it) => {
+      it.reality.dark.clear();
+      dataArrives(it);
     },
   ],
   ['as PRIMARY', { ProbeRan: 1 }, { role: 'PRIMARY' }, really({ primary: west })],
