@@ -1,8 +1,9 @@
 import type { Decision, Evidence, Objection } from '../contract/evidence.ts';
 import type { Policy } from '../contract/policy.ts';
 import type { Guard } from '../contract/request.ts';
-import { changeReason, dataLosingGuards, guardTable, objections, separatedReason } from './guards.ts';
+import { dataLosingGuards, guardTable, objections } from './guards.ts';
 import { journalBehindBy } from './journal-behind.ts';
+import { situations } from './situation.ts';
 
 type Consequence = 'hold' | 'wait' | 'ask';
 
@@ -97,15 +98,17 @@ const decideAdoption = (evidence: Evidence, policy: Policy, now: number): Decisi
   return { action, reason: reasonOf(first), objections: open, waived };
 };
 
-const adoptionObjections = ({ roles, here, unjournaled, separated, change }: Evidence): Objection[] => {
+const adoptionObjections = (evidence: Evidence): Objection[] => {
+  const { roles, here, unjournaled } = evidence;
+  const moving = situations.moving.why({ evidence });
+  const separated = situations.separated.why({ evidence });
   const found: Objection[] = [];
   // Another Region may be taking over. Until the change ends, nobody knows which Region will be the primary.
-  if (change) found.push({ guard: 'ChangeInProgress', reason: changeReason(change) });
+  if (moving !== undefined) found.push({ guard: 'ChangeInProgress', reason: moving });
   // If the separated Region is PRIMARY again, people have rebuilt the Global Datastore with it. Any other Region has
   // older data.
-  if (separated !== undefined && separated !== here)
-    found.push({ guard: 'Separated', reason: separatedReason(separated) });
-  if (roles.primary !== here || roles.disagree.length > 0)
+  if (separated !== undefined && evidence.separated !== here) found.push({ guard: 'Separated', reason: separated });
+  if (situations.contested.why({ evidence }) !== undefined)
     found.push({
       guard: 'RolesUnclear',
       reason: `${here} may not be the primary any more: ${roles.disagree.join('; ') || 'it sees two'}`,

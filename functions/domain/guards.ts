@@ -5,12 +5,10 @@ import { durationOf } from './duration.ts';
 import { journalBehindBy } from './journal-behind.ts';
 import { preferredTurnMs } from './preferred-turn.ts';
 import { reportedLoss } from './reported-loss.ts';
+import { situations } from './situation.ts';
 
 /** Returns why a guard speaks against the promotion, or undefined if it does not. */
 type Check = (evidence: Evidence, policy: Policy, now: number) => string | undefined;
-
-/** A check that depends on the evidence alone, and not on the policy or the time. */
-type FactCheck = (evidence: Evidence) => string | undefined;
 
 const seconds = (ms: number): string => `${Math.round(ms / 100) / 10} s`;
 
@@ -21,25 +19,11 @@ const automationOff: Check = (evidence) => {
   return automation === 'off' || automation === 'observe' ? `the switch is at ${automation}${because}` : undefined;
 };
 
-/**
- * After a separation, people must rebuild the Global Datastore. Until then no Region can be promoted, and no other
- * Region may publish itself.
- */
-export const separatedReason = (separated: string): string =>
-  `${separated} is published as separated from its Global Datastore, until people have rebuilt it and publish it anew`;
-
-/**
- * `separatedBy`, `disagreementIn` and `changeBy` report facts that hold for every policy and every trigger.
- * `situation.ts` uses them too.
- */
-export const separatedBy: FactCheck = (evidence) =>
-  evidence.separated === undefined ? undefined : separatedReason(evidence.separated);
-
-export const disagreementIn: FactCheck = ({ roles, here }) => {
-  if (roles.primary === undefined) return `${here} does not see exactly one PRIMARY`;
-  if (roles.here === 'unknown') return `${here} does not see its own role`;
-  return roles.disagree.length > 0 ? `other Regions see it differently: ${roles.disagree.join('; ')}` : undefined;
-};
+/** A guard that speaks whenever a row of the situation table applies, for every policy and every trigger. */
+const whileSo =
+  (name: 'separated' | 'moving' | 'contested'): Check =>
+  (evidence) =>
+    situations[name].why({ evidence });
 
 const unexpectedPrimary: Check = ({ roles }) =>
   roles.expected !== undefined && roles.primary !== undefined && roles.primary !== roles.expected
@@ -74,10 +58,6 @@ const tooFewConfirmations: Check = ({ confirmations }) => {
   return `${missing}: ${confirmations.map(describe).join(', ')}`;
 };
 
-export const changeReason = ({ status }: NonNullable<Evidence['change']>): string => `the datastore is ${status}`;
-
-export const changeBy: FactCheck = ({ change }) => change && changeReason(change);
-
 const notPersistent: Check = ({ badSince }, policy, now) => {
   if (badSince === undefined) return 'the last check from this Region found no outage';
   const held = now - badSince;
@@ -107,7 +87,7 @@ const lossAboveLimit: Check = (evidence, { lossLimit }) => {
   return `${loss} of writes could be lost, the limit is ${lossLimit} s`;
 };
 
-const alreadyPrimary: FactCheck = ({ roles, here }) =>
+const alreadyPrimary: Check = ({ roles, here }) =>
   roles.here === 'PRIMARY' ? `${here} is the primary already` : undefined;
 
 /**
@@ -115,7 +95,7 @@ const alreadyPrimary: FactCheck = ({ roles, here }) =>
  * arrived here, the primary works, whatever `Probe` remembers: its last reading may be older than the last change of
  * the primary.
  */
-const outageInProgress: FactCheck = ({ badSince, dataArriving, move, roles }) => {
+const outageInProgress: Check = ({ badSince, dataArriving, move, roles }) => {
   const dark = move?.dark.find((region) => region === roles.primary) ?? move?.dark[0];
   if (dark !== undefined)
     return `${dark} does not answer: ${dark === roles.primary ? 'start a failover if it is lost' : 'wait for it'}`;
@@ -131,12 +111,12 @@ const outageInProgress: FactCheck = ({ badSince, dataArriving, move, roles }) =>
  */
 export const mostLagMs = 5000;
 
-const lagTooHigh: FactCheck = ({ move }) =>
+const lagTooHigh: Check = ({ move }) =>
   move?.lag === 'late' ? `a write did not arrive here within ${seconds(mostLagMs)}` : undefined;
 
 /** Each obstacle to the fence is a guard with its own name, so that people find its section in the runbook. */
 const obstacle =
-  (name: Guard): FactCheck =>
+  (name: Guard): Check =>
   ({ move }) =>
     move?.obstacle?.guard === name ? move.obstacle.reason : undefined;
 
@@ -202,8 +182,8 @@ const isPreferredsTurn: GuardRow['passes'] = ({ preferred, preferredUnable, badS
 /** All guards. docs/runbook.md has a section with the same name for each. */
 export const guardTable: Readonly<Record<Guard, GuardRow>> = {
   AutomationOff: { speaks: automationOff, binds: 'switched', otherwise: 'hold' },
-  Separated: { speaks: separatedBy, binds: 'everybody', otherwise: 'hold' },
-  RolesUnclear: { speaks: disagreementIn, binds: 'everybody', otherwise: 'hold' },
+  Separated: { speaks: whileSo('separated'), binds: 'everybody', otherwise: 'hold' },
+  RolesUnclear: { speaks: whileSo('contested'), binds: 'everybody', otherwise: 'hold' },
   UnexpectedPrimary: { speaks: unexpectedPrimary, binds: 'everybody', otherwise: 'hold' },
   JournalBehind: { speaks: journalBehind, binds: 'everybody', otherwise: 'hold' },
   TargetUnfit: { speaks: targetUnfit, binds: 'everybody', otherwise: 'hold', passes: mayBeConfirmed },
@@ -228,7 +208,7 @@ export const guardTable: Readonly<Record<Guard, GuardRow>> = {
     otherwise: 'ask where the policy asks people',
     passes: mayBeConfirmed,
   },
-  ChangeInProgress: { speaks: changeBy, binds: 'everybody', otherwise: 'ask', passes: isWithinGrace },
+  ChangeInProgress: { speaks: whileSo('moving'), binds: 'everybody', otherwise: 'ask', passes: isWithinGrace },
   NotPersistent: { speaks: notPersistent, binds: 'failovers', otherwise: 'hold', passes: isBad },
   NotPreferred: { speaks: notPreferred, binds: 'automatic', otherwise: 'ask', passes: isPreferredsTurn },
   LossAboveLimit: { speaks: lossAboveLimit, binds: 'failovers', otherwise: 'ask', losesData: true },

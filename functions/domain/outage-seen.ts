@@ -1,6 +1,6 @@
 import type { Policy } from '../contract/policy.ts';
 import { guardTable, objections } from './guards.ts';
-import type { Watched } from './situation.ts';
+import type { Watched } from './watch.ts';
 
 /** Guards that only a run can check: `Reconcile` reads neither the witness nor the client alarms. */
 export const readByRuns: readonly string[] = ['TooFewConfirmations'];

@@ -3,12 +3,12 @@ import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import { longestExecutionMs } from './claims.ts';
 import { dnsDiffers } from './dns-differs.ts';
 import { compareEpochs } from './epoch.ts';
-import { disagreementIn } from './guards.ts';
 import { isNewName } from './journal-behind.ts';
 import { noWrites, ownIntent, sameEpoch, takesWrites } from './own-role.ts';
 import { namesEndpointsOf } from './published-record.ts';
 import { answered, type Readings } from './readings.ts';
 import { hold, type Reconciliation, type Standing } from './reconciliation-step.ts';
+import { situations } from './situation.ts';
 import { highestReadEpoch } from './weigh.ts';
 import { lostKeys } from './weigh-target.ts';
 
@@ -42,7 +42,7 @@ export const primaryStep = (standing: Standing, record: PublishedEndpoint | unde
     return whyUnused(standing, intent) ?? { kind: 'finish', epoch: intent.epoch };
   }
 
-  const disagreement = disagreementIn(watched.evidence);
+  const disagreement = situations.contested.why(watched);
   if (disagreement !== undefined)
     return hold('RolesUnclear', `${here} sees itself as PRIMARY, but ${disagreement}`, {
       region: here,

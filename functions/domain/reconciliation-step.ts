@@ -5,7 +5,7 @@ import type { Region } from '../contract/region.ts';
 import type { Guard } from '../contract/request.ts';
 import type { OwnerState } from './claims.ts';
 import type { Readings } from './readings.ts';
-import type { Watched } from './situation.ts';
+import type { Watched } from './watch.ts';
 
 /**
  * What `Reconcile` does about the publication of one datastore in this Region. If no step is safe, `Reconcile` holds

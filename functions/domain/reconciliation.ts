@@ -1,7 +1,6 @@
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import type { OwnerState } from './claims.ts';
-import { disagreementIn } from './guards.ts';
 import { journalBehindBy, unjournaledEpoch } from './journal-behind.ts';
 import { highestRecord, sameEpoch, takesWrites } from './own-role.ts';
 import { isGarbled } from './published-record.ts';
@@ -52,9 +51,7 @@ const overruled: readonly HoldReason[] = ['Unconfirmed', 'PrimaryUnpublished', '
  */
 const isUndisputed = ({ readings, watched: { evidence, situation } }: Standing): boolean =>
   evidence.roles.primary === readings.here &&
-  evidence.separated === undefined &&
-  situation.name !== 'moving' &&
-  disagreementIn(evidence) === undefined &&
+  !['separated', 'moving', 'contested'].includes(situation.name) &&
   takesWrites(readings);
 
 /** Whether something was published, but not this Region under the highest epoch. */

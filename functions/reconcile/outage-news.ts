@@ -4,7 +4,7 @@ import type { Region } from '../contract/region.ts';
 import type { Topic } from '../domain/outage.ts';
 import type { Page } from '../domain/pages/page.ts';
 import type { Readings } from '../domain/readings.ts';
-import type { Watched } from '../domain/situation.ts';
+import type { Watched } from '../domain/watch.ts';
 
 /** What a turn of `Reconcile` knows when it decides whether people need a page about an outage. */
 export interface Seen {

@@ -5,7 +5,7 @@ import { rememberHosts } from '../domain/published-record.ts';
 import type { Readings } from '../domain/readings.ts';
 import { reconciliation } from '../domain/reconciliation.ts';
 import { rememberRole } from '../domain/remember-role.ts';
-import { type Watched, watch } from '../domain/situation.ts';
+import { type Watched, watch } from '../domain/watch.ts';
 import { gatherReadings } from '../evidence/gather-readings.ts';
 import { ownerSeen } from '../evidence/owner-state.ts';
 import { checkAhead } from './check-ahead.ts';

@@ -3,7 +3,7 @@ import { isSeparationAsked } from '../domain/approval.ts';
 import { type Level, levelTrigger } from '../domain/level-trigger.ts';
 import { outageIn } from '../domain/outage-seen.ts';
 import type { Readings } from '../domain/readings.ts';
-import type { Watched } from '../domain/situation.ts';
+import type { Watched } from '../domain/watch.ts';
 import { startRun } from './start-run.ts';
 import type { ReconcilePorts, Turn } from './turn.ts';
 

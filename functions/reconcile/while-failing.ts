@@ -1,7 +1,7 @@
 import type { Incident, ReconcileMemory } from '../contract/journal.ts';
 import { textOf } from '../domain/pages/page.ts';
 import { blindPage } from '../domain/pages/unserved-page.ts';
-import { watch } from '../domain/situation.ts';
+import { watch } from '../domain/watch.ts';
 import { gatherReadings } from '../evidence/gather-readings.ts';
 import type { ReconcilePorts, Turn } from './turn.ts';
 

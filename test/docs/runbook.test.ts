@@ -10,6 +10,7 @@ import { anotherError, runbookSection } from '../../functions/domain/pages/runbo
 import { readiness } from '../../functions/domain/readiness.ts';
 import type { HoldReason } from '../../functions/domain/reconciliation-step.ts';
 import type { Service } from '../../functions/domain/service.ts';
+import { situations } from '../../functions/domain/situation.ts';
 import { aRun } from '../support/run.ts';
 import { instant, now, west } from '../support/sessions.ts';
 import { anchorsOf, pageOf } from './markdown.ts';
@@ -49,6 +50,12 @@ test.each(errors.map(({ name, remedy }) => [name, remedy] as const))(
     expect(failures.get(name) ?? holds.get(name)).toEqual({ Means: sentence, Changed: sentence, Do: remedy });
   },
 );
+
+test('the runbook lists the situations in the order of their table, each with what ends it', () => {
+  const [, part = ''] = /^## Situations$(.*?)^## /ms.exec(runbook.prose) ?? [];
+  const rows = [...part.matchAll(/^\| `(\w+)` \|[^|]+\| ([^|]+) \|/gm)].map(([, name, endsBy]) => [name, endsBy]);
+  expect(rows).toEqual(Object.entries(situations).map(([name, row]) => [name, 'endsBy' in row ? row.endsBy : '–']));
+});
 
 /** All reasons of a hold. If one is missing here, the compiler reports it. */
 const holdReasons: Readonly<Record<HoldReason, true>> = {

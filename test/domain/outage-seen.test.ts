@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import { outageIn } from '../../functions/domain/outage-seen.ts';
 import { primaryDown } from '../../functions/domain/primary-down.ts';
 import type { Readings } from '../../functions/domain/readings.ts';
-import { watch } from '../../functions/domain/situation.ts';
+import { watch } from '../../functions/domain/watch.ts';
 import type { AlarmView } from '../../functions/ports.ts';
 import { answered, failed, primaryLost, probeMemory, recordOf, shardLook, touchAnswer } from '../support/readings.ts';
 import { ago, east, groupView, instant, metricAlarm, now, sessions, west } from '../support/sessions.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { Evidence } from '../../functions/contract/evidence.ts';
 import { type Service, serviceIn } from '../../functions/domain/service.ts';
-import { watch } from '../../functions/domain/situation.ts';
+import { watch } from '../../functions/domain/watch.ts';
 import { weighOwnReach } from '../../functions/domain/weigh-confirmations.ts';
 import { confirmation, justPromotable } from '../support/evidence.ts';
 import { answered, primaryLost, probeMemory, recordOf, shardLook, touchAnswer } from '../support/readings.ts';

@@ -2,11 +2,11 @@ import { expect, test } from '@jest/globals';
 import type { RunState } from '../../functions/contract/run-state.ts';
 import { promotionProposed, requestOf } from '../../functions/domain/approval.ts';
 import { closeIncident } from '../../functions/handlers/close-incident.ts';
-import { assessmentOf } from '../support/evidence.ts';
+import { assessmentOf, confirmation } from '../support/evidence.ts';
 import { type Stage, stage } from '../support/ports.ts';
 import { recordOf } from '../support/readings.ts';
 import { aRun, arnOf, claimedBy, fails, holding, incidentOf, setIncident } from '../support/run.ts';
-import { instant, now, west } from '../support/sessions.ts';
+import { east, instant, now, west } from '../support/sessions.ts';
 
 const held = { assessment: assessmentOf({ badSince: undefined }) };
 const close = (it: Stage, state = holding(it, aRun({ trigger: 'manual' }), held)) =>
@@ -111,6 +111,27 @@ test('the page about a promotion has the command that ends the cooldown in the o
       it.pages[0]?.body ?? '',
     ) ?? [];
   expect(JSON.parse(value)).toMatchObject({ epoch: 2, region: west, promotedAt });
+});
+
+test.each<[line: string, facts: Parameters<typeof assessmentOf>[0]]>([
+  ['unserved (us-east-1 does not answer us-west-2, and nothing arrived for 150 s). What ends it: the return', {}],
+  ['moving (the datastore is modifying). What ends it: the end', { change: { status: 'modifying', since: now } }],
+  [
+    'unpublished (the primary is us-east-1, and clients are led to us-west-2)',
+    { roles: { primary: east, here: 'SECONDARY', disagree: [], expected: west } },
+  ],
+  [
+    'served (us-east-1 answers us-west-2).\n',
+    {
+      badSince: undefined,
+      confirmations: [confirmation('ownReach', 'up')],
+      roles: { primary: east, here: 'SECONDARY', disagree: [], expected: west, requested: west },
+    },
+  ],
+])('a dry run names the situation %s', async (line, facts) => {
+  const it = stage();
+  await close(it, { run: aRun({ mode: 'dry-run', claim: 'none' }), assessment: assessmentOf(facts) });
+  expect(it.pages[0]?.body).toContain(`\nSituation: ${line}`);
 });
 
 test('a dry run is reported and noted, but releases no claim', async () => {

@@ -4,7 +4,7 @@ import { highestEpoch } from '../../functions/domain/epoch.ts';
 import type { Readings } from '../../functions/domain/readings.ts';
 import { reconciliation } from '../../functions/domain/reconciliation.ts';
 import type { Reconciliation, Standing } from '../../functions/domain/reconciliation-step.ts';
-import { watch } from '../../functions/domain/situation.ts';
+import { watch } from '../../functions/domain/watch.ts';
 import type { GroupView, Look } from '../../functions/ports.ts';
 import { answered, failed, primaryLost, recordOf, shardLook, touchAnswer } from './readings.ts';
 import { east, groupView, instant, memberView, now, west } from './sessions.ts';
