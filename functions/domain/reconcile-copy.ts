@@ -3,7 +3,7 @@ import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import { compareEpochs, highestEpoch } from './epoch.ts';
 import { publishedEpochs } from './journal-behind.ts';
 import { isConfirmed, noWrites, ownIntent, sameEpoch, takesWrites } from './own-role.ts';
-import { isGarbled, sameRecord } from './published-record.ts';
+import { isGarbled, namesEndpointsOf, sameRecord } from './published-record.ts';
 import { answered, type Readings } from './readings.ts';
 import { hold, type Reconciliation } from './reconciliation-step.ts';
 import { onlyPrimary } from './weigh-roles.ts';
@@ -27,11 +27,17 @@ export const copyStep = (readings: Readings, record: PublishedEndpoint): Reconci
   if (confirmed && original && compareEpochs(original.epoch, record.epoch) === 0)
     return { kind: 'copy', record: original };
   // This Region's own record was lost here, and another Region still has a copy.
-  if (confirmed && record.primaryRegion === here)
-    return takesWrites(readings) ? { kind: 'copy', record } : hold('TakesNoWrites', noWrites(readings));
+  if (confirmed && record.primaryRegion === here) return restoreOwn(readings, record);
   if (isMended) return undefined;
   const why = confirmed ? 'is not seen to publish that itself' : 'its own API does not confirm it';
   return hold('Unconfirmed', `${record.primaryRegion} is published at a higher epoch, and ${why}`);
+};
+
+/** A copy that somebody edited is not restored. This Region then publishes the endpoints that ElastiCache reports. */
+const restoreOwn = (readings: Readings, record: PublishedEndpoint): Reconciliation | undefined => {
+  const member = answered(readings.member);
+  if (member && !namesEndpointsOf(record, member, readings.datastore.access.tls)) return undefined;
+  return takesWrites(readings) ? { kind: 'copy', record } : hold('TakesNoWrites', noWrites(readings));
 };
 
 /**

@@ -19,16 +19,17 @@ export const primaryStep = (standing: Standing, record: PublishedEndpoint | unde
   const highest = highestReadEpoch(readings);
   const isOurs = record?.primaryRegion === here && (!highest || compareEpochs(highest, record.epoch) <= 0);
   const member = answered(readings.member);
-  // Another Region's copy of the record has the same epoch, and may be right while the record here was edited.
-  const mine = answered(readings.published.get(here)) ?? record;
+  // Under the same epoch, the record here and another Region's copy differ if somebody edited one of them.
+  const own = answered(readings.published.get(here));
+  const mine = sameEpoch(own?.epoch, record?.epoch) ? own : record;
   const isReal =
     member === undefined || (mine !== undefined && namesEndpointsOf(mine, member, readings.datastore.access.tls));
   // This Region's parameter was deleted, or overwritten with text that is no record: the record is published again.
-  const isLost = answered(readings.published.get(here)) === undefined;
+  const isLost = own === undefined;
   const writes = takesWrites(readings);
   // The DNS record is changed only if ElastiCache could confirm the published endpoints. It is not changed either while
   // test writes fail here: a stale view still says PRIMARY after another Region was promoted.
-  const settled = member && record;
+  const settled = member && mine;
   if (isOurs && !record.byHand && isReal && !isLost)
     return dnsDiffers(readings, settled) && !writes
       ? hold('TakesNoWrites', noWrites(readings))

@@ -184,6 +184,7 @@ const adopted: readonly Row[] = [
 /** us-west-2 was promoted and published. us-east-1, the old primary, still publishes itself. */
 const moved = { ...agreed, here: east, mine: east1, theirs: west2 };
 const kept = { ...agreed, other: failed('dark'), mine: west2, theirs: recordOf(west, 5) };
+const editedElsewhere = { ...kept, theirs: { ...recordOf(west, 5), port: 1 } };
 const third = (theirs: PublishedLook) =>
   published([outside, answered(recordOf(east, 9))], [east, theirs], [west, answered(east1)]);
 const done = intent(2, { publishedAt: instant(now) });
@@ -210,6 +211,8 @@ const copied: readonly Row[] = [
   ],
   ['copy 5 us-west-2', 'it is the own record, which was lost here', kept],
   ['copy 5 us-west-2', 'it is the own record, and nothing is left here', { ...kept, mine: 'none' }],
+  ['adopt', 'it is an edited copy of the own record, which is older here', editedElsewhere],
+  ['adopt', 'it is an edited copy of the own record, and nothing is left here', { ...editedElsewhere, mine: 'none' }],
   ['Unconfirmed', 'it is the own record, and another Region is the primary', { ...kept, own: seen(east) }],
   ['finish 2 us-west-2', 'the own one replaced it, and was deleted', { ...replaced, rest: noted(done) }],
   [

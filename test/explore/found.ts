@@ -519,4 +519,22 @@ export const found: readonly {
       lastsMinutes: 3,
     },
   },
+  {
+    fault: 'The record of the primary is deleted, the only copy has a typo, and neither is ever repaired.',
+    profile: 'economy',
+    sequence: {
+      automation: 'approve',
+      steps: [
+        {
+          act: 'the host in the parameter of @ gets a typo',
+          region: 1,
+          after: 'the beginning',
+          seconds: 0,
+          minutes: 0,
+        },
+        { act: 'the parameter of @ is deleted', region: 0, after: 'the beginning', seconds: 0, minutes: 0 },
+      ],
+      lastsMinutes: 3,
+    },
+  },
 ];
