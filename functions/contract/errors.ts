@@ -81,7 +81,7 @@ export class PromotionTimedOut extends FailoverError {
 export class PrimaryTakesNoWrites extends FailoverError {
   override readonly name = 'PrimaryTakesNoWrites';
   readonly remedy =
-    'The promotion worked: mend the cache, or what keeps TouchCache from it, as the cause says. Reconcile publishes it once every shard takes writes.';
+    'This Region is the primary: repair its cache, or what keeps TouchCache from it, as the cause says. Reconcile publishes it once every shard takes writes.';
 }
 
 /** This Region was promoted and takes writes, but the keys that it held before are gone. It is not published yet. */

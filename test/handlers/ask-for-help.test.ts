@@ -84,6 +84,16 @@ test.each<[says: string, what: string, happen: (it: Stage) => unknown]>([
   expect(it.pages[0]?.body).toContain(says);
 });
 
+test('the page of a run that only had to publish its Region tells of no promotion and no old primary', async () => {
+  const it = stage();
+  afterCall(it, { kind: 'adopt', from: west });
+  await ask(it, { run: aRun(), error: { Error: 'PrimaryTakesNoWrites' } });
+  expect(it.pages[0]?.body).toContain(
+    'the other Regions copy that. If one of them has the data, fail over to it first',
+  );
+  expect(it.pages[0]?.body).not.toMatch(/promotion|failover failed|may still take writes/);
+});
+
 test('AskForHelp does not release the claim of another run', async () => {
   const it = stage();
   claimedBy(arnOf('other'))(it);

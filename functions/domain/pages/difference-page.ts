@@ -161,7 +161,7 @@ const advice: ReadonlyMap<string, { readonly todo: string; readonly changed?: st
       todo: 'Associate the hosted zone with the networks of your clients, or correct its id: clients by DNS do not find the primary.',
     },
     RecordBusy: { todo: tryAgain, changed: recordStays },
-    PublicationFailed: { todo: tryAgain, changed: 'The parameter named below is not up to date.' },
+    PublicationFailed: { todo: tryAgain, changed: 'What this Region publishes may be out of date.' },
     ParameterEncrypted: {
       todo: 'Delete the parameter named below: it is written again within a minute. Until then clients read an old address, or none.',
       changed: 'The parameter was not written.',

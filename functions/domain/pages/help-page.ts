@@ -52,7 +52,7 @@ export const helpPage = (facts: Facts): Page => {
           ? `Fill the cache again: the data is gone in ${region}, and the old primary copies that. Reconcile leads clients there at once.`
           : (remedy ?? 'Read the cause, and the state below, before anything else.'),
     facts: [
-      `The ${isPlanned ? 'switchover' : 'failover'} failed: ${error.Error}: ${sentenceOf(error)}`,
+      `The ${isPlanned ? 'switchover' : isAdoption(facts.intent) ? 'run' : 'failover'} failed: ${error.Error}: ${sentenceOf(error)}`,
       'What was done:',
       ...done(facts),
       ...warning(facts),
@@ -89,6 +89,9 @@ export const helpPage = (facts: Facts): Page => {
 const hasMoved = ({ Error: name }: CaughtError): boolean =>
   name === 'PrimaryTakesNoWrites' || name === 'PrimaryCameBackEmpty';
 
+/** Whether the run found this Region to be the primary already, and only had to publish it. */
+const isAdoption = (intent: Facts['intent']): boolean => intent !== 'unreadable' && intent?.kind === 'adopt';
+
 const isVerified = (intent: Facts['intent']): boolean =>
   intent !== undefined && intent !== 'unreadable' && intent.verifiedAt !== undefined;
 
@@ -116,6 +119,8 @@ const serviceAfter = (facts: Facts): Service => {
     return over === undefined ? unlessCalled(service, facts) : service;
   }
   const detail = `${region} is the primary, and ${error.Error === 'PrimaryTakesNoWrites' ? 'takes no writes' : 'not published, for its keys are gone'}`;
+  // A primary that this run did not promote may only be out of the reach of our functions.
+  if (isAdoption(noted)) return { state: 'unknown', detail: `${region} is the primary, and no test write passed` };
   // An old primary that still served clients takes writes until it is demoted.
   return state.assessment && serviceIn(state.assessment.evidence).state === 'unserved'
     ? { state: 'unserved', detail }
@@ -137,6 +142,10 @@ const warning = ({ error, intent, region, state }: Facts): string[] => {
   // After a switchover the old primary is healthy, and has already copied the empty cache.
   const isCopied = state.run?.trigger === 'planned' && error.Error === 'PrimaryCameBackEmpty';
   if (!hasMoved(error) || isCopied) return [];
+  if (isAdoption(intent))
+    return [
+      `Before nodes are replaced in ${region}: they come back empty, and the other Regions copy that. If one of them has the data, fail over to it first.`,
+    ];
   const from = intent !== undefined && intent !== 'unreadable' ? intent.from : 'the old primary';
   return [
     `Before nodes are replaced: they come back empty, and ${from} copies the empty cache of ${region} as soon as it is back. If only ${from} has the data, save it from there first.`,
