@@ -1,6 +1,5 @@
 import { names } from '../contract/names.ts';
 import { mistakenAcknowledgement } from '../domain/acknowledgement.ts';
-import { describeSwitch, inForceOf } from '../domain/automation.ts';
 import { isOverdue, type OwnerState } from '../domain/claims.ts';
 import { compareEpochs, formatEpoch } from '../domain/epoch.ts';
 import { noStandby } from '../domain/no-standby.ts';
@@ -11,6 +10,7 @@ import type { Reconciliation } from '../domain/reconciliation-step.ts';
 import { standbyDown } from '../domain/standby-down.ts';
 import type { Watched } from '../domain/watch.ts';
 import type { Ahead } from './check-ahead.ts';
+import { ignoredOutage } from './ignored-outage.ts';
 import { someMinutesMs, switchOn } from './settle.ts';
 import type { Difference, Turn } from './turn.ts';
 
@@ -115,28 +115,6 @@ const obstructed = ({ ahead: { obstacles }, watched }: Seen): Difference | undef
   if (!first) return undefined;
   const detail = [first.detail, ...others.map((other) => `${other.reason}: ${other.detail}`)].join('; ');
   return { reason: first.reason, detail, patienceMs: obstaclePatience(first), isReminder: true };
-};
-
-/**
- * An outage that no run works on, and for which none starts because automation is off. Whoever turned the switch off
- * may have forgotten it.
- */
-const ignoredOutage = (turn: Turn, { readings, watched, runsNow, now }: Seen): Difference | undefined => {
-  const { evidence, situation } = watched;
-  const { policy } = readings.datastore;
-  const isLong = evidence.badSince !== undefined && now.getTime() - evidence.badSince >= policy.persistence * 1000;
-  if (runsNow || readings.automation !== 'off' || situation.name !== 'unserved' || !isLong) return undefined;
-  const off =
-    policy.automation === 'off'
-      ? 'failover.config.ts says off'
-      : `the switch is ${describeSwitch(inForceOf(readings))}`;
-  const { region } = turn.settings;
-  return {
-    reason: 'OutageIgnored',
-    detail: `${situation.detail}, but ${off}`,
-    patienceMs: 0,
-    requests: [{ why: `To fail over to ${region}`, region, input: { datastore: turn.name } }],
-  };
 };
 
 /** A Region that was replaced, or that was away, copies the record within some minutes. */

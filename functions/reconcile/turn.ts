@@ -24,6 +24,8 @@ export interface Turn {
 export interface Difference extends Pick<Page, 'requests' | 'commands'> {
   readonly reason: string;
   readonly detail: string;
+  /** Further lines for the page. */
+  readonly facts?: readonly string[];
   /** How long the difference may last before it is paged, because it may pass by itself. */
   readonly patienceMs: number;
   /** People know it already, so it is paged only once a day. */

@@ -114,6 +114,21 @@ test('while the switch is off, an outage is paged at once and every hour, with t
   expect(configured.pages[0]?.body).toContain('but failover.config.ts says off\n');
 });
 
+test('the page about an ignored outage offers a plain failover, unless a guard would hold it', async () => {
+  const plain = stage();
+  turnSwitch('off')(plain);
+  await turn(plain);
+  expect(plain.pages[0]?.body).toMatch(
+    /\nCluster to promote: fit\nLoss to expect: .*with:\n\{"datastore":"sessions"\}\n/s,
+  );
+
+  const unread = stage();
+  turnSwitch('off')(unread);
+  fails('functions.touch')(unread);
+  await turn(unread);
+  expect(unread.pages[0]?.body).toMatch(/\nTargetUnfit: its cache could not be read\n.*"override":\["TargetUnfit"/s);
+});
+
 const off = turnSwitch('off');
 test.each<[string, readonly Change[]]>([
   ['automation acts', []],

@@ -14,6 +14,7 @@ interface Facts extends Pick<Page, 'requests' | 'commands' | 'outage'> {
   readonly region: Region;
   readonly reason: string;
   readonly detail: string;
+  readonly facts?: readonly string[];
   readonly service: Service;
 }
 
@@ -30,6 +31,7 @@ export const differencePage = ({ service, reason, detail, ...facts }: Facts): Pa
     facts: [
       `${reason}: ${detail}`,
       changed,
+      ...(facts.facts ?? []),
       ...(isSeparated ? rebuildLines({ ...facts, region: 'the separated Region' }) : []),
     ],
     commands: [

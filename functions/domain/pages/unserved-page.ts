@@ -28,7 +28,6 @@ export const unservedPage = (
   const { datastore, region, outage, service, decision, evidence, declinedAt, isAlone = false, unread } = facts;
   // `Reconcile` reads neither the witness nor the client alarms. Only a run can report them.
   const objections = decision.objections.filter(({ guard }) => guard !== 'TooFewConfirmations');
-  const seen = { ...evidence, confirmations: evidence.confirmations.filter(({ by }) => by === 'ownReach') };
   const [first = 'Holds', ...others] = objections.map(({ guard }) => guard);
   return {
     kind: 'held',
@@ -47,12 +46,7 @@ export const unservedPage = (
         ? objections.map(({ guard, reason }) => `${guard}: ${reason}`)
         : [whyNothing(outage, declinedAt)]),
       '',
-      ...evidenceLines(seen),
-      ...(evidence.roles.here === 'SECONDARY' && service.where !== undefined
-        ? [
-            `More is lost if ${evidence.roles.primary ?? 'the primary'} still serves clients elsewhere: only a run finds that out.`,
-          ]
-        : []),
+      ...seenLines(evidence, service),
     ],
     requests:
       evidence.roles.here === 'SECONDARY'
@@ -64,6 +58,18 @@ export const unservedPage = (
         : [],
     about: [first, ...others],
   };
+};
+
+/** The evidence that `Reconcile` has. Without the witness and the client alarms, it may underestimate the loss. */
+export const seenLines = (evidence: Evidence, { state, where }: Service): string[] => {
+  const { roles, confirmations } = evidence;
+  const mayServeOthers = roles.here === 'SECONDARY' && (where !== undefined || state === 'unknown');
+  return [
+    ...evidenceLines({ ...evidence, confirmations: confirmations.filter(({ by }) => by === 'ownReach') }),
+    ...(mayServeOthers
+      ? [`More is lost if ${roles.primary ?? 'the primary'} still serves clients elsewhere: only a run finds that out.`]
+      : []),
+  ];
 };
 
 /** ElastiCache shows a Global Datastore without a secondary as `primary-only`, until people add one. */

@@ -1,0 +1,60 @@
+import { describeSwitch, inForceOf } from '../domain/automation.ts';
+import { decide } from '../domain/decide.ts';
+import { readByRuns } from '../domain/outage-seen.ts';
+import { overrideOf } from '../domain/override.ts';
+import { overrideRequest } from '../domain/pages/override-request.ts';
+import { seenLines } from '../domain/pages/unserved-page.ts';
+import type { Readings } from '../domain/readings.ts';
+import type { Watched } from '../domain/watch.ts';
+import type { Difference, Turn } from './turn.ts';
+
+interface Seen {
+  readonly readings: Readings;
+  readonly watched: Watched;
+  readonly runsNow: boolean;
+  readonly now: Date;
+}
+
+/**
+ * An outage that no run works on, and for which none starts because automation is off. Whoever turned the switch off
+ * may have forgotten it.
+ */
+export const ignoredOutage = (turn: Turn, { readings, watched, runsNow, now }: Seen): Difference | undefined => {
+  const { evidence, situation } = watched;
+  const { policy } = readings.datastore;
+  const isLong = evidence.badSince !== undefined && now.getTime() - evidence.badSince >= policy.persistence * 1000;
+  if (runsNow || readings.automation !== 'off' || situation.name !== 'unserved' || !isLong) return undefined;
+  const off =
+    policy.automation === 'off'
+      ? 'failover.config.ts says off'
+      : `the switch is ${describeSwitch(inForceOf(readings))}`;
+  return {
+    reason: 'OutageIgnored',
+    detail: `${situation.detail}, but ${off}`,
+    patienceMs: 0,
+    ...failoverByHand(turn, watched, now),
+  };
+};
+
+/** What people must know before they start a failover here, and the request that starts it. */
+const failoverByHand = (
+  { name: datastore, datastore: { policy }, settings: { region } }: Turn,
+  { evidence, situation }: Watched,
+  now: Date,
+): Pick<Difference, 'facts' | 'requests'> => {
+  const decided = decide({ ...evidence, trigger: 'manual' }, policy, now.getTime());
+  const objections = decided.objections.filter(({ guard }) => !readByRuns.includes(guard));
+  const override = overrideOf({ datastore, decision: { ...decided, objections }, evidence });
+  return {
+    facts: [
+      ...objections.map(({ guard, reason }) => `${guard}: ${reason}`),
+      '',
+      ...seenLines(evidence, situation.service),
+    ],
+    requests: [
+      objections.length > 0
+        ? overrideRequest(region, override, { isOutage: true })
+        : { why: `To fail over to ${region}`, region, input: { datastore } },
+    ],
+  };
+};
