@@ -48,7 +48,13 @@ const dataStillArriving: Check = ({ dataArriving }) =>
 
 const dataUnknown: Check = ({ dataArriving }) => (dataArriving.verdict === 'unknown' ? dataArriving.detail : undefined);
 
-const describe = ({ by, verdict, detail }: Confirmation): string => `${by} ${verdict} (${detail})`;
+const sources: Readonly<Record<Confirmation['by'], string>> = {
+  ownReach: 'a test write',
+  primaryApi: "the primary's API",
+  clientView: 'client alarms',
+};
+
+const describe = ({ by, verdict, detail }: Confirmation): string => `${verdict} by ${sources[by]} (${detail})`;
 
 const tooFewConfirmations: Check = ({ confirmations }) => {
   const down = confirmations.filter(({ verdict }) => verdict === 'down');
