@@ -7,12 +7,15 @@ import type { Look } from '../ports.ts';
  * every shard must show a heartbeat, its replication offset and the number of its keys. While it is PRIMARY, every shard
  * must accept a heartbeat. With less, `Probe` could not detect an outage, or no run could end it, and nothing else would
  * report that.
+ *
+ * A cache that cannot be reached at all is a finding and no blindness. `Reconcile` pages it, and pages its end too.
  */
 export const blindness = (role: ProbeMemory['role'], touch: Look<TouchAnswer>): string | undefined => {
   if (role === 'unknown') return "this Region's own role could not be read";
   if (touch.outcome !== 'answered') return `TouchCache: ${touch.detail}`;
   const { local } = touch.value;
   if (!local) return "no address of this Region's own cache is known";
+  if (local.reach === 'unreachable') return undefined;
   if (local.reach !== 'alive' || local.shards.length === 0)
     return `this Region's cache does not answer: ${local.detail ?? local.reach}`;
 

@@ -63,9 +63,11 @@ const splitAtPromotions = (
  */
 const told = (story: Story): readonly Finding[] =>
   gapsOf(story).flatMap(([from, to]) => {
+    // This alarm does not say whether clients are served.
+    const pages = story.pages.filter(({ subject }) => !subject.includes('probe-ran'));
     const found: Finding[] = [];
     for (let a = from - TOLD_WITHIN_MS, b = from + TOLD_WITHIN_MS; b < to; a = b, b += 60 * MINUTE_MS) {
-      const isTold = story.pages.some((page) => page.at > a && page.at <= b && (page.at > from || tellsOfOutage(page)));
+      const isTold = pages.some((page) => page.at > a && page.at <= b && (page.at > from || tellsOfOutage(page)));
       const looks = story.looks.filter(({ at }) => at > Math.max(a, from) && at <= b);
       if (isTold || looks.filter(({ canTell }) => canTell).length <= looks.length / 2) continue;
       found.push({
@@ -122,7 +124,7 @@ const rules: readonly (readonly [string, (story: Story) => readonly Finding[]])[
 export const isAlarm = ({ subject }: SeenPage): boolean => subject.startsWith('ALARM: "');
 
 const tellsOfOutage = ({ subject }: SeenPage): boolean =>
-  !subject.includes('probe-ran') && /^ALARM|^HELP|^HELD|^APPROVE|OutageIgnored|TakesNoWrites/.test(subject);
+  /^ALARM|^HELP|^HELD|^APPROVE|OutageIgnored|TakesNoWrites/.test(subject);
 
 /**
  * The last page that matters to everybody. Bad news about a run that people started is left out, because it only

@@ -25,12 +25,20 @@ export const caches: readonly Scenario[] = [
   ...ailing,
   {
     name: 'standby-cache-down',
-    about: 'The cache of the secondary is down while clients are served: people are told, and told when it is back.',
+    about:
+      'The cache of the secondary is down while clients are served: people get one page, and one more when it is back.',
     play: async (stage) => {
+      const before = stage.see.pages().length;
       stage.caches.kill(stage.preferred);
       await untilPaged(stage, 'StandbyDown: the cache in us-west-2 does not answer', 6 * minute);
+      await staysFor(stage, 5 * minute);
       stage.caches.restart(stage.preferred);
       await untilPaged(stage, 'StandbyDown is over', 6 * minute);
+      const subjects = stage.see
+        .pages()
+        .slice(before)
+        .map(({ detail }) => detail?.subject);
+      if (subjects.length !== 2) throw new Error(`people got these pages: ${subjects.join('; ')}`);
     },
     expect: { promotions: 0, primary: 'us-east-1' },
   },

@@ -72,7 +72,7 @@ export const followsPage = (
     todo: `Nothing to do: ElastiCache shows ${old} as a secondary, and its clients are led to ${region}. If its cache is still down or gets no data, ${old} pages that itself.`,
     facts: [
       `What only ${old} had acknowledged is lost. Failing back is your decision, and never automatic.`,
-      `The alarm probe-ran of ${old} may page for this outage too, even after this page. It ends without a page once the cache there can be read.`,
+      `If all of ${old} was away, its alarm probe-ran may page once, even after this page. That alarm ends by itself.`,
     ],
     about: ['After it is over'],
   };
