@@ -1,4 +1,4 @@
-import { executionIn, isGood, type SeenPage, type Story } from './story.ts';
+import { executionIn, isForgotten, isGood, type SeenPage, type Story } from './story.ts';
 import { untruths } from './untruths.ts';
 
 /** An expectation that a run did not meet. Findings of the same kind usually have the same cause. */
@@ -98,13 +98,6 @@ const over = (story: Story): readonly Finding[] => {
     { kind: `last word is ${wordOf(last)}`, text: `all is well, and the last page, ${ago} ago, is "${last.subject}"` },
   ];
 };
-
-/**
- * Only the journal records what people were told. The record is lost if the journal was lost after the page, or if the
- * page was sent in the four minutes between a backup of the journal and its restore.
- */
-const isForgotten = ({ events }: Story, { at, region }: SeenPage): boolean =>
-  events.some((event) => event.what.includes(`journal of ${region}`) && event.at > at - 4 * MINUTE_MS);
 
 /** The last page, if it asks people to act. */
 export const openWord = (story: Story): SeenPage | undefined => {

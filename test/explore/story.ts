@@ -59,6 +59,13 @@ export const executionIn = ({ message }: SeenPage): string | undefined => /^Exec
 export const isGood = ({ subject }: SeenPage): boolean =>
   /^(OK|ADOPTED|FAILED OVER|SWITCHED OVER|DEGRADED|SEPARATED)/.test(subject);
 
+/**
+ * Only the journal records what people were told. The record is lost if the journal was lost after the page, or if the
+ * page was sent in the four minutes between a backup of the journal and its restore.
+ */
+export const isForgotten = ({ events }: Story, { at, region }: SeenPage): boolean =>
+  events.some((event) => event.what.includes(`journal of ${region}`) && event.at > at - 4 * 60_000);
+
 /** What truly happened in one run, whatever our functions believed. */
 export interface Story {
   readonly regions: readonly string[];

@@ -1,6 +1,6 @@
 import { longestUnseenMs } from '../../functions/domain/reported-loss.ts';
 import type { Finding } from './judge.ts';
-import { executionIn, isGood, type SeenPage, type Story } from './story.ts';
+import { executionIn, isForgotten, isGood, type SeenPage, type Story } from './story.ts';
 
 const MINUTE_MS = 60_000;
 
@@ -50,12 +50,13 @@ const failoverHidden: Claim = ({ pages, promotions, events }, { at, region, subj
 };
 
 /** The page reports a failover that its run did not finish, but an earlier page has already reported that failover. */
-const failoverToldAgain: Claim = ({ pages, promotions }, { at, region, message }) => {
+const failoverToldAgain: Claim = (story, { at, region, message }) => {
+  const { pages, promotions } = story;
   const last = promotions.findLast((each) => each.to === region && each.at <= at);
   const before = pages.find(
     (page) => page.region === region && page.at > (last?.at ?? at) && page.at < at && /^FAILED OVER/.test(page.subject),
   );
-  return before && message.includes('did not finish that')
+  return before && message.includes('did not finish that') && !isForgotten(story, before)
     ? { kind: 'a failover is told again', text: `"${before.subject}" came before` }
     : undefined;
 };
