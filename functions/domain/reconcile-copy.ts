@@ -29,6 +29,17 @@ export const copyStep = (readings: Readings, record: PublishedEndpoint): Reconci
   // This Region's own record was lost here, and another Region still has a copy.
   if (confirmed && record.primaryRegion === here) return restoreOwn(readings, record);
   if (isMended) return undefined;
+  const views = [own, answered(groups.get(record.primaryRegion))];
+  // The views prove nothing about a cluster that has left the Global Datastore.
+  if (!record.separated && views.every((view) => view !== undefined && onlyPrimary(view) === here))
+    return hold(
+      'PrimaryUnpublished',
+      `${here} is PRIMARY, but ${record.primaryRegion} is published at a higher epoch`,
+      {
+        region: here,
+        override: [],
+      },
+    );
   const why = confirmed ? 'is not seen to publish that itself' : 'its own API does not confirm it';
   return hold('Unconfirmed', `${record.primaryRegion} is published at a higher epoch, and ${why}`);
 };

@@ -1,8 +1,9 @@
+import type { Epoch } from '../contract/epoch.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import type { OwnerState } from './claims.ts';
 import { journalBehindBy, unjournaledEpoch } from './journal-behind.ts';
-import { highestRecord, sameEpoch, takesWrites } from './own-role.ts';
+import { highestRecord, noWrites, sameEpoch, takesWrites } from './own-role.ts';
 import { isGarbled } from './published-record.ts';
 import type { Readings } from './readings.ts';
 import { copyStep } from './reconcile-copy.ts';
@@ -79,13 +80,7 @@ const byEpochs = (standing: Standing): Reconciliation => {
   // same, and then the journal is up to date again.
   const unjournaled =
     copy?.kind === 'copy' && copy.record.primaryRegion !== here ? undefined : unjournaledEpoch(readings);
-  const isPrimaryHere = standing.watched.evidence.roles.here === 'PRIMARY';
-  if (unjournaled)
-    return hold(
-      'JournalBehind',
-      journalBehindBy(unjournaled),
-      isPrimaryHere ? { region: here, override: ['JournalBehind'] } : undefined,
-    );
+  if (unjournaled) return journalBehind(standing, unjournaled);
   if (copy) return copy;
   const separated = separatedStep(standing, record);
   if (separated) return separated;
@@ -99,6 +94,13 @@ const byEpochs = (standing: Standing): Reconciliation => {
   if (primary === undefined) return hold('RolesUnclear', `${here} does not see exactly one PRIMARY`);
   if (primary !== here) return asSecondary(readings, { primary, record });
   return primaryStep(standing, record);
+};
+
+/** A primary that takes no writes cannot be published by any override. Its cluster must be repaired first. */
+const journalBehind = ({ readings, watched: { evidence, situation } }: Standing, epoch: Epoch): Reconciliation => {
+  if (evidence.roles.here !== 'PRIMARY') return hold('JournalBehind', journalBehindBy(epoch));
+  if (situation.name === 'unserved' && !takesWrites(readings)) return hold('TakesNoWrites', noWrites(readings));
+  return hold('JournalBehind', journalBehindBy(epoch), { region: readings.here, override: ['JournalBehind'] });
 };
 
 const notAMember = ({ here, datastore }: Readings): string =>

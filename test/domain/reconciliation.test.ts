@@ -173,6 +173,16 @@ const adopted: readonly Row[] = [
     'its journal was lost, and one Region does not answer',
     { ...agreed, other: failed('dark'), mine: west3, rest: behind },
   ],
+  [
+    'TakesNoWrites',
+    'its journal was lost, and its cache is down',
+    { ...agreed, mine: west3, theirs: west3, rest: { ...behind, ...silent } },
+  ],
+  [
+    'PrimaryUnpublished',
+    'a change is under way, and the Region of a higher epoch names this one',
+    { ...agreed, other: answered(groupView(west, 'modifying')), mine: east1, theirs: east5 },
+  ],
   ['JournalBehind', 'its journal was lost, and another Region is the primary', { mine: west3, rest: behind }],
   [
     'copy 5 us-east-1',
