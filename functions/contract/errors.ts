@@ -54,7 +54,8 @@ export class PromotionRefused extends FailoverError {
 /** ElastiCache throttled the promotion call. Nothing was promoted; the workflow tries again some seconds later. */
 export class PromotionThrottled extends FailoverError {
   override readonly name = 'PromotionThrottled';
-  readonly remedy = 'Nothing by hand: the workflow tries again, and then Reconcile starts a new run every minute.';
+  readonly remedy =
+    'If people started this run, start it again. After an automatic run there is nothing to do: Reconcile starts a new one every minute.';
 }
 
 /**

@@ -38,7 +38,7 @@ export const serviceBy = (
   }: { readonly servedSince: string | undefined; readonly now: Date } & Pick<Outcome, 'heldBy'>,
 ): Service => {
   if (servedSince !== undefined)
-    return { state: 'served', detail: `they were again from ${timeOf(Date.parse(servedSince))} on` };
+    return { state: 'served', detail: `they have been since ${timeOf(Date.parse(servedSince))}` };
   if (assessment === undefined) return { state: 'unknown', detail: 'this run did not look' };
   // Whoever took the claim may have published another primary since the assessment.
   return heldBy !== 'ClaimLost' && ageMs(assessment, now) < freshMs

@@ -138,6 +138,9 @@ const endToldAt = ({ incident: { outage }, readAt }: Readings): string | undefin
 
 const hourMs = 3_600_000;
 
+/** Differences whose correction ends no outage of the primary. */
+const chores: readonly string[] = ['AcknowledgementIgnored', 'SwitchUnreadable', 'UnknownMember'];
+
 /**
  * Delays pages that would repeat what people know. During an outage, a difference that may pass by itself is not paged,
  * because the outage's own pages say what stands in the way. The page about a failover already says if the DNS record
@@ -148,8 +151,9 @@ const withoutEcho = (
   { incident: { outage }, readAt }: Readings,
   { situation, evidence }: Watched,
 ): Difference => {
-  const isOutage = situation.service.state !== 'served' && evidence.roles.here !== 'PRIMARY';
-  if (isOutage && difference.patienceMs > 0) return { ...difference, patienceMs: Number.POSITIVE_INFINITY };
+  const isAside = evidence.roles.here !== 'PRIMARY' || chores.includes(difference.reason);
+  if (situation.service.state !== 'served' && isAside && difference.patienceMs > 0)
+    return { ...difference, patienceMs: Number.POSITIVE_INFINITY };
   const last = outage?.told.at(-1);
   const isEcho = difference.reason === 'RecordNotChanged' && last?.topic === 'over';
   return isEcho && readAt - Date.parse(last.at) < hourMs ? { ...difference, patienceMs: hourMs } : difference;

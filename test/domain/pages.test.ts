@@ -12,7 +12,7 @@ import { followsPage, overPage } from '../../functions/domain/pages/over-page.ts
 import { type Message, textOf } from '../../functions/domain/pages/page.ts';
 import { questionPage } from '../../functions/domain/pages/question-page.ts';
 import { separationCommand } from '../../functions/domain/pages/separation-lines.ts';
-import { unservedPage } from '../../functions/domain/pages/unserved-page.ts';
+import { blindPage, unservedPage } from '../../functions/domain/pages/unserved-page.ts';
 import type { Service } from '../../functions/domain/service.ts';
 import { assessmentOf, confirmation } from '../support/evidence.ts';
 import { approvalIn, aRun } from '../support/run.ts';
@@ -297,6 +297,39 @@ test('during an outage, people are told to wait for a change, and a primary does
   expect(page({ roles, change: { status: 'primary-only', since: now } })).toContain(
     'no other Region that could take over',
   );
+});
+
+test('a Region that cannot read its own role weighs no promotion of itself', () => {
+  const seen = assessmentOf({ roles: { here: 'unknown', disagree: [] }, preferred: east });
+  const { body } = textOf(unservedPage({ ...facts, ...seen, service: unserved }));
+  expect(body).toContain('us-west-2 cannot read its own role');
+  expect(body).not.toMatch(/Fail over to|NotPreferred|Loss to expect/);
+});
+
+test.each<[advice: string, state: Service['state'], preferred: string]>([
+  ['Fail over by hand if clients cannot wait', 'unserved', west],
+  ['Look first for a page of eu-central-1', 'unserved', 'eu-central-1'],
+  ['Find out first whether clients can write', 'unknown', west],
+])('a Region in which Reconcile fails says "%s" if clients are %s and %s is preferred', (advice, state, preferred) => {
+  const { evidence } = assessmentOf({ preferred });
+  const failure = { since: outage, reason: 'InternalServerError', detail: 'd' };
+  const page = blindPage({ ...facts, evidence, failure, service: { state, detail: 'd' }, settings: sessions });
+  expect(page.todo).toContain(advice);
+});
+
+test('a switchover that an outage holds offers the failover', () => {
+  const outcome = outcomeWith({ outcome: 'held', objections: [{ guard: 'OutageInProgress', reason: 'r' }] });
+  const page = (service: Service) => outcomePage({ outcome, run: aRun({ mode: 'switchover' }), service });
+  expect(page(unserved)).toMatchObject({
+    todo: expect.stringMatching(/^Decide/),
+    requests: [{ input: { datastore } }],
+  });
+  expect(page(served)).toMatchObject({ todo: expect.stringMatching(/switchover again/), requests: [] });
+});
+
+test('a page that cannot tell whether clients are served says that the loss may be greater', () => {
+  const { body } = textOf(unservedPage({ ...facts, ...assessmentOf(), service: { state: 'unknown', detail: 'd' } }));
+  expect(body).toContain('More is lost if us-east-1 still serves clients');
 });
 
 const unclear = assessmentOf({ dataArriving: { verdict: 'unknown', detail: 'no heartbeat can be read' } });

@@ -96,6 +96,16 @@ test('an invalid acknowledgement is reported within minutes', async () => {
   expect(subjects(it)).toEqual(['AcknowledgementIgnored']);
 });
 
+test('a primary that takes no writes pages that, and not its invalid acknowledgement', async () => {
+  const it = calm();
+  really({ primary: west })(it);
+  await minutes(it, 2);
+  really({ promotion: 'refuses-writes' })(it);
+  it.ports.parameters.set(west, '/failover/sessions/acknowledged', 'yes, ada');
+  await minutes(it, 8);
+  expect(it.pages.map(({ body }) => body.split('\n')[1])).toEqual([expect.stringMatching(/^Repair the cluster/)]);
+});
+
 test('while the switch is off, an outage is paged at once and every hour, with the name of who turned it off', async () => {
   const it = stage();
   const until = instant(now + 86_400_000);

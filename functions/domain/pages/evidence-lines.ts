@@ -19,9 +19,13 @@ const unknownLoss = (lossBoundMs: number | undefined): string =>
  * that is the primary already.
  */
 export const evidenceLines = (evidence: Evidence): string[] => [
-  `Primary, as ${evidence.here} sees it: ${evidence.roles.primary ?? 'unclear'}`,
-  ...evidence.roles.disagree.map((text) => `But ${text}`),
+  ...roleLines(evidence),
   ...(evidence.roles.here === 'PRIMARY' ? [] : promotionLines(evidence)),
+];
+
+export const roleLines = ({ here, roles }: Evidence): string[] => [
+  `Primary, as ${here} sees it: ${roles.primary ?? 'unclear'}`,
+  ...roles.disagree.map((text) => `But ${text}`),
 ];
 
 const promotionLines = (evidence: Evidence): string[] => [

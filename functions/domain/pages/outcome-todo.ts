@@ -23,6 +23,8 @@ export const todoOf = (
       : `Look again in a minute: if ${region} is still the primary, lead clients there with the request below.`;
   if (outcome.outcome !== 'held')
     return degraded.length > 0 ? 'Nothing to do at once: read below what is left.' : 'Nothing to do now.';
+  if (isSwitchoverInOutage(outcome, service))
+    return 'Decide whether to fail over: a switchover cannot move a primary that is lost.';
   if (run.mode === 'switchover')
     return 'The primary was not moved. Read below why; once that is settled, start the switchover again.';
   if (isNeedless(run, service)) return 'Nothing to do: clients are served, and this run changed nothing.';
@@ -57,6 +59,8 @@ export const requestsOf = (outcome: Outcome, run: Asked, service: Service): read
   if (outcome.outcome === 'held' && isNeedless(run, service)) return [];
   // The request would belong to the situation before that change. The next run or page has one that fits.
   if (run.trigger === 'automatic' && isOvertaken(outcome)) return [];
+  if (isSwitchoverInOutage(outcome, service))
+    return [{ why: `To fail over to ${region}`, region, input: { datastore } }];
   if (overrideWith) {
     const isOutage = run.mode !== 'switchover' && needsFailover(outcome, run, service);
     return [
@@ -76,6 +80,13 @@ const isNeedless = ({ trigger }: Asked, { state }: Service): boolean => trigger 
 
 const isAlreadyPrimary = ({ objections }: Outcome): boolean =>
   objections.some(({ guard }) => guard === 'AlreadyPrimary');
+
+/** Whether an outage held a switchover. Waiting does not help then, unless a change is under way. */
+const isSwitchoverInOutage = (outcome: Outcome, { state }: Service): boolean =>
+  outcome.outcome === 'held' &&
+  state === 'unserved' &&
+  outcome.objections.some(({ guard }) => guard === 'OutageInProgress') &&
+  !isChanging(outcome);
 
 /**
  * Whether somebody asked for a failover although the primary serves clients. A switchover is better: it holds writes

@@ -4,7 +4,7 @@ import type { Region } from '../../contract/region.ts';
 import { overrideOf } from '../override.ts';
 import type { Service } from '../service.ts';
 import { clientsLine } from './clients-line.ts';
-import { evidenceLines } from './evidence-lines.ts';
+import { evidenceLines, roleLines } from './evidence-lines.ts';
 import { deferToPreferred } from './failover-cautions.ts';
 import { promotionCommand } from './help-page.ts';
 import type { OutageFacts } from './outage-page.ts';
@@ -27,7 +27,10 @@ export const unservedPage = (
 ): Page => {
   const { datastore, region, outage, service, decision, evidence, declinedAt, isAlone = false, unread } = facts;
   // `Reconcile` reads neither the witness nor the client alarms. Only a run can report them.
-  const objections = decision.objections.filter(({ guard }) => guard !== 'TooFewConfirmations');
+  // A Region that cannot see its own role may be the primary itself, so nothing is weighed for its promotion.
+  const objections = decision.objections.filter(({ guard }) =>
+    isRoleUnknown(evidence) ? guard === 'RolesUnclear' : guard !== 'TooFewConfirmations',
+  );
   const [first = 'Holds', ...others] = objections.map(({ guard }) => guard);
   return {
     kind: 'held',
@@ -63,6 +66,7 @@ export const unservedPage = (
 /** The evidence that `Reconcile` has. Without the witness and the client alarms, it may underestimate the loss. */
 export const seenLines = (evidence: Evidence, { state, where }: Service): string[] => {
   const { roles, confirmations } = evidence;
+  if (isRoleUnknown(evidence)) return roleLines(evidence);
   const mayServeOthers = roles.here === 'SECONDARY' && (where !== undefined || state === 'unknown');
   return [
     ...evidenceLines({ ...evidence, confirmations: confirmations.filter(({ by }) => by === 'ownReach') }),
@@ -71,6 +75,8 @@ export const seenLines = (evidence: Evidence, { state, where }: Service): string
       : []),
   ];
 };
+
+const isRoleUnknown = ({ roles, separated }: Evidence): boolean => roles.here === 'unknown' && separated === undefined;
 
 /** ElastiCache shows a Global Datastore without a secondary as `primary-only`, until people add one. */
 const hasNoOther = ({ change }: Evidence): boolean => change?.status === 'primary-only';
@@ -103,6 +109,8 @@ const whatToDecide = (
   const { here, disagree } = roles;
   if (evidence.separated === region)
     return `Repair the cluster in ${region}: it left its Global Datastore, and no other Region takes over from it.`;
+  if (isRoleUnknown(evidence))
+    return `Look for a page of another Region, and at the AWS Health Dashboard: ${region} cannot read its own role, and no run promotes it until it can.`;
   const deferral = deferToPreferred(evidence);
   if (deferral !== undefined) return deferral;
   if (here !== 'PRIMARY' && change && evidence.readAt - change.since < usualChangeMs)
@@ -124,6 +132,12 @@ const whatToDecide = (
     : `Repair the cluster in ${region}, or fail over to another Region: start a run there, unless it already asks for approval.`;
 };
 
+/** The advice of a secondary that cannot act. It may not even know whether the primary is lost. */
+const byHand = (evidence: Evidence, { state }: Service): string =>
+  state === 'unknown'
+    ? 'Find out first whether clients can write, and fail over by hand only if the primary is lost.'
+    : (deferToPreferred(evidence) ?? 'Fail over by hand if clients cannot wait.');
+
 /**
  * `Reconcile` keeps failing, so this Region promotes and publishes nothing, and nothing shows that clients are served.
  */
@@ -144,7 +158,7 @@ export const blindPage = (facts: {
     headline: 'nothing here can fail over',
     clients: clientsLine(service),
     todo: isTarget
-      ? `Fail over by hand if clients cannot wait: ${region} does not act by itself until the failure below is over.`
+      ? `${byHand(evidence, service)} ${region} does not act by itself until the failure below is over.`
       : `Look at the cluster in ${region}, and at the failure below: until it is over nothing is published from here.`,
     facts: [
       `Reconcile has failed since ${timeOf(Date.parse(failure.since))}: ${failure.reason}: ${failure.detail}`,
