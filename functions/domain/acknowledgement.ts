@@ -26,7 +26,7 @@ export const weighAcknowledgement = (
   if (read === undefined) return undefined;
   if (read.outcome !== 'answered') return { problem: `cannot be read: ${read.detail}` };
   if (read.value === undefined) return undefined;
-  if (read.value.isEncrypted) return { problem: 'is none: it is a SecureString, expected a String' };
+  if (read.value.isEncrypted) return { problem: 'is invalid: it is a SecureString, expected a String' };
   const given = acknowledgementOf(read.value.value);
   if ('problem' in given) return given;
 
@@ -74,11 +74,11 @@ const acknowledgementOf = (text: string): Acknowledgement | { readonly problem: 
     const parsed = Acknowledgement.safeParse(JSON.parse(text.trim()));
     if (parsed.success) {
       const person = principalOf(parsed.data.by);
-      return 'problem' in person ? { problem: `is none: by: ${person.problem}` } : parsed.data;
+      return 'problem' in person ? { problem: `is invalid: by: ${person.problem}` } : parsed.data;
     }
     const wrong = parsed.error.issues.map(({ path, message }) => `${path.join('.') || 'the value'}: ${message}`);
-    return { problem: `is none: ${wrong.join('; ')}` };
+    return { problem: `is invalid: ${wrong.join('; ')}` };
   } catch {
-    return { problem: 'is none: it is no JSON' };
+    return { problem: 'is invalid: it is not JSON' };
   }
 };

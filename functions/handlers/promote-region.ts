@@ -16,6 +16,7 @@ import { StepInput } from '../contract/run-state.ts';
 import { coveredBy, promotionProposed } from '../domain/approval.ts';
 import { datastoreOf } from '../domain/datastore.ts';
 import { decide } from '../domain/decide.ts';
+import { lastCheckFound } from '../domain/last-check.ts';
 import { missingMs, mostMissingMs } from '../domain/missing-time.ts';
 import { afterApproval } from '../domain/next-step.ts';
 import { beganPage } from '../domain/pages/outage-page.ts';
@@ -128,7 +129,7 @@ const confirmed = (
 ): Confirmed => {
   const { action, reason } = answer === undefined ? decision : afterApproval(decision, answer.waives);
   if (action === 'adopt') return { kind: action };
-  if (action !== 'promote') throw new PlanChanged(`the second look came to ${action}: ${reason}`);
+  if (action !== 'promote') throw new PlanChanged(lastCheckFound(action, reason));
   if (answer === undefined) return { kind: action };
   const doing = promotionProposed(run.datastore, { decision, evidence });
   const request = readings.incident.approval;

@@ -11,6 +11,7 @@ import type { Fence } from '../contract/fence.ts';
 import { StepInput } from '../contract/run-state.ts';
 import { datastoreOf } from '../domain/datastore.ts';
 import { decide } from '../domain/decide.ts';
+import { lastCheckFound } from '../domain/last-check.ts';
 import { stopIfRedriven } from '../domain/redriven.ts';
 import { weigh } from '../domain/weigh.ts';
 import { gatherOutage } from '../evidence/gather-outage.ts';
@@ -47,12 +48,15 @@ export const switchOver =
     const trial = { lag: assessment?.evidence.move?.lag };
     const evidence = weigh(readings, { ...run, changeSince: assessment?.changeSince, trial });
     const { action, reason } = decide(evidence, policy, ports.clock.now().getTime());
-    if (action !== 'promote') throw new PlanChanged(`the second look came to ${action}: ${reason}`);
+    if (action !== 'promote') throw new PlanChanged(lastCheckFound(action, reason));
 
     // A run that people stopped must not move anything, but this function continues after the stop.
     const stopIfStopped = async (): Promise<void> => {
       const state = await ownerSeen(ports, readings.incident.claim);
-      if (state !== 'alive') throw new PlanChanged(`this run was stopped, or cannot be seen to go on: ${state}`);
+      if (state !== 'alive')
+        throw new PlanChanged(
+          state === 'unknown' ? 'Step Functions does not tell whether this run was stopped' : 'this run was stopped',
+        );
     };
     const call = async (raised?: Fence) => {
       // People may have stopped the run because clients wait.

@@ -92,7 +92,10 @@ const publishedByRun = ({ publication }: RunState): PublishedEndpoint => {
   if (parameters && 'record' in parameters) return parameters.record;
   const failed = parameters?.failed;
   if (failed?.Error === 'SwitchedOff') throw new SwitchedOff(sentenceOf(failed));
-  throw new PublicationFailed(failed ? `${failed.Error}: ${sentenceOf(failed)}` : 'nothing was published');
+  if (!failed) throw new PublicationFailed('nothing was published');
+  throw new PublicationFailed(
+    `${failed.Error === 'PublicationFailed' ? '' : `${failed.Error}: `}${sentenceOf(failed)}`,
+  );
 };
 
 const differencesOf = ({ publication, check }: RunState): string[] => {

@@ -27,7 +27,11 @@ test.each([
 });
 
 test.each([
-  ['that is no acknowledgement', 'acknowledged', /is none: it is no JSON; expected {"epoch":4,"region":"us-east-1"/],
+  [
+    'that is no acknowledgement',
+    'acknowledged',
+    /is invalid: it is not JSON; expected {"epoch":4,"region":"us-east-1"/,
+  ],
   ['of an earlier promotion', { ...right, epoch: 3 }, undefined],
   ['that counts', right, undefined],
 ])('people are told only of a mistaken acknowledgement, tried with one %s', (_, value, told) => {

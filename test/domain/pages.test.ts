@@ -4,6 +4,7 @@ import type { Evidence, Verdict } from '../../functions/contract/evidence.ts';
 import type { Outcome } from '../../functions/contract/execution.ts';
 import { FailoverRequest } from '../../functions/contract/request.ts';
 import { promotionProposed, requestOf } from '../../functions/domain/approval.ts';
+import { lastCheckFound } from '../../functions/domain/last-check.ts';
 import { differencePage, finishedPage, settledPage } from '../../functions/domain/pages/difference-page.ts';
 import { helpPage, promotionCommand } from '../../functions/domain/pages/help-page.ts';
 import { beganPage, reminderPage } from '../../functions/domain/pages/outage-page.ts';
@@ -168,7 +169,7 @@ test('the page of a held run lists each objection, and the request that override
 });
 
 test('an approval that comes after the Region was promoted by hand does not lead to another decision', () => {
-  const reason = 'the second look came to hold: us-west-2 is the primary already; Reconcile publishes it';
+  const reason = lastCheckFound('hold', 'us-west-2 is the primary already; Reconcile publishes it');
   const page = ended({ outcome: 'held', heldBy: 'PlanChanged', reason, overrideWith: { datastore } });
   expect(page.body).toContain('Nothing to do at once');
   expect(requestsIn(page)).toEqual([]);

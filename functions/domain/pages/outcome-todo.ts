@@ -1,5 +1,6 @@
 import type { Evidence } from '../../contract/evidence.ts';
 import type { Outcome, Run } from '../../contract/execution.ts';
+import { foundNoNeed } from '../last-check.ts';
 import type { Service } from '../service.ts';
 import { deferToPreferred } from './failover-cautions.ts';
 import { overrideRequest } from './override-request.ts';
@@ -103,9 +104,7 @@ const isChanging = ({ objections, reason }: Outcome): boolean =>
  * Whether the last look before the promotion saw data arrive from the primary, or saw that somebody else had promoted
  * this Region. That look is newer than the assessment by which the page tells whether clients are served.
  */
-const isOvertaken = ({ heldBy, reason }: Outcome): boolean =>
-  heldBy === 'PlanChanged' &&
-  /came to (hold|adopt): (DataStillArriving|NotPersistent|\S+ is the primary already)\b/.test(reason);
+const isOvertaken = ({ heldBy, reason }: Outcome): boolean => heldBy === 'PlanChanged' && foundNoNeed(reason);
 
 /** Whether clients wait for a failover, or may be waiting for one. */
 const needsFailover = (outcome: Outcome, { trigger }: Asked, { state }: Service): boolean =>
