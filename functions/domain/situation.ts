@@ -81,8 +81,9 @@ export const situationIn = (evidence: Evidence, service: Service): Situation => 
   return situationOf({ evidence, service, published: requested === undefined ? (expected ?? primary) : primary });
 };
 
-/** The situation and what ends it, as a line of a page. */
-export const situationLine = ({ name, detail }: Situation): string => {
+/** The situation and what ends it, for a page. A run that could not tell whether clients are served claims no outage. */
+export const situationLines = ({ name, detail, service }: Situation): string[] => {
+  if (name === 'unserved' && service.state === 'unknown') return [];
   const { endsBy }: Row = situations[name];
-  return `Situation: ${name} (${detail}).${endsBy === undefined ? '' : ` What ends it: ${endsBy}.`}`;
+  return [`Situation: ${name} (${detail}).${endsBy === undefined ? '' : ` What ends it: ${endsBy}.`}`];
 };

@@ -134,6 +134,13 @@ test.each<[line: string, facts: Parameters<typeof assessmentOf>[0]]>([
   expect(it.pages[0]?.body).toContain(`\nSituation: ${line}`);
 });
 
+test('a dry run in a primary that tried no write does not call it unserved', async () => {
+  const it = stage();
+  const assessment = assessmentOf({ roles: { primary: west, here: 'PRIMARY', disagree: [] }, confirmations: [] });
+  await close(it, { run: aRun({ mode: 'dry-run', claim: 'none' }), assessment });
+  expect(it.pages[0]?.body).toMatch(/^Whether clients can write is not known(?!.*unserved)/s);
+});
+
 test('a dry run is reported and noted, but releases no claim', async () => {
   const it = stage();
   claimedBy(arnOf('other'))(it);

@@ -7,7 +7,7 @@ import { formatEpoch } from '../epoch.ts';
 import { unnamed } from '../principal.ts';
 import { describeFinding } from '../readiness.ts';
 import type { Service } from '../service.ts';
-import { situationIn, situationLine } from '../situation.ts';
+import { situationIn, situationLines } from '../situation.ts';
 import { clientsLine } from './clients-line.ts';
 import { lossLines, overestimateLines } from './evidence-lines.ts';
 import { riskLines } from './failover-cautions.ts';
@@ -45,7 +45,7 @@ export const outcomePage = ({ outcome, run, service, before, evidence, others = 
     clients: isDone ? `Clients are served: ${region} is the primary, and takes writes.` : clientsLine(service),
     todo: todoOf(outcome, run, { service, evidence }),
     facts: [
-      ...(evidence && outcome.outcome === 'planned' ? [situationLine(situationIn(evidence, service))] : []),
+      ...(evidence && outcome.outcome === 'planned' ? situationLines(situationIn(evidence, service)) : []),
       ...verdictOf(outcome),
       // People may have to decide about a failover, and need to know what it would lose.
       ...(evidence && outcome.outcome === 'held' && run.mode !== 'switchover' && mayFailOver(evidence, before)
