@@ -14,7 +14,7 @@ import {
   incidentOf,
   setIncident,
 } from '../support/run.ts';
-import { instant, now, west } from '../support/sessions.ts';
+import { east, instant, now, west } from '../support/sessions.ts';
 
 const failure = { Error: 'PromotionTimedOut', Cause: '{"errorMessage":"301 s after the call"}' };
 const ask = (it: Stage, state: object = holding(it)) =>
@@ -92,6 +92,21 @@ test('the page of a run that only had to publish its Region tells of no promotio
     'the other Regions copy that. If one of them has the data, fail over to it first',
   );
   expect(it.pages[0]?.body).not.toMatch(/promotion|failover failed|may still take writes/);
+});
+
+test('a run whose note the journal has lost does not deny its promotion', async () => {
+  const it = stage();
+  const at = instant(now);
+  const promotion = {
+    outcome: 'requested',
+    epoch: { counter: 2, region: west },
+    from: east,
+    calledAt: at,
+    evidenceReadAt: at,
+  };
+  await ask(it, { run: aRun(), promotion, error: { Error: 'PromotionNotCalled' } });
+  expect(it.pages[0]?.body).toMatch(/\nRead the state: the promotion was called.*was called at .* and was accepted/s);
+  expect(it.pages[0]?.body).not.toMatch(/nothing was promoted|failover-global-replication-group/);
 });
 
 test('AskForHelp does not release the claim of another run', async () => {

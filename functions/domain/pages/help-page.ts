@@ -44,13 +44,7 @@ export const helpPage = (facts: Facts): Page => {
     outage,
     headline: isOver ? `a run ended with ${error.Error}` : error.Error,
     clients: clientsLine(serviceAfter(facts)),
-    todo: isOver
-      ? 'Nothing to do: the outage was over before this run ended.'
-      : isPlanned && !hasMoved(error) && !isVerified(facts.intent)
-        ? 'Read the state: the primary may be where it was, or have moved. Reconcile publishes it within minutes. Then start the switchover again, if you still want it.'
-        : isPlanned && error.Error === 'PrimaryCameBackEmpty'
-          ? `Fill the cache again: the data is gone in ${region}, and the old primary copies that. Reconcile leads clients there at once.`
-          : (remedy ?? 'Read the cause, and the state below, before anything else.'),
+    todo: isOver ? 'Nothing to do: the outage was over before this run ended.' : whatToDo(facts, isPlanned),
     facts: [
       `The ${isPlanned ? 'switchover' : isAdoption(facts.intent) ? 'run' : 'failover'} failed: ${error.Error}: ${sentenceOf(error)}`,
       'What was done:',
@@ -70,7 +64,7 @@ export const helpPage = (facts: Facts): Page => {
         why: 'To read the state',
         command: `aws elasticache describe-global-replication-groups --show-member-info --region ${region}`,
       },
-      ...(facts.byHand && !isOver && !isPlanned && !hasMoved(error) && !isVerified(facts.intent)
+      ...(facts.byHand && !isOver && !isPlanned && !wasNoteLost(facts) && !hasMoved(error) && !isVerified(facts.intent)
         ? [
             {
               why: `Only if ${region} must take over and nothing of ours works (${runbookSection('Break glass')})`,
@@ -85,12 +79,27 @@ export const helpPage = (facts: Facts): Page => {
   };
 };
 
+const whatToDo = (facts: Facts, isPlanned: boolean): string => {
+  const { region, error, intent, remedy } = facts;
+  if (isPlanned && !hasMoved(error) && !isVerified(intent))
+    return 'Read the state: the primary may be where it was, or have moved. Reconcile publishes it within minutes. Then start the switchover again, if you still want it.';
+  if (isPlanned && error.Error === 'PrimaryCameBackEmpty')
+    return `Fill the cache again: the data is gone in ${region}, and the old primary copies that. Reconcile leads clients there at once.`;
+  if (wasNoteLost(facts) && error.Error === 'PromotionNotCalled')
+    return `Read the state: the promotion was called. Once ${region} is the primary, start the request below, unless a page says that clients are served.`;
+  return remedy ?? 'Read the cause, and the state below, before anything else.';
+};
+
 /** Whether the promotion itself worked, and the new primary failed afterwards. */
 const hasMoved = ({ Error: name }: CaughtError): boolean =>
   name === 'PrimaryTakesNoWrites' || name === 'PrimaryCameBackEmpty';
 
 /** Whether the run found this Region to be the primary already, and only had to publish it. */
 const isAdoption = (intent: Facts['intent']): boolean => intent !== 'unreadable' && intent?.kind === 'adopt';
+
+/** Whether the run called the promotion, although the journal has no such note: it was lost, restored or replaced. */
+const wasNoteLost = ({ intent, state }: Facts): boolean =>
+  intent === undefined && state.promotion?.outcome === 'requested';
 
 const isVerified = (intent: Facts['intent']): boolean =>
   intent !== undefined && intent !== 'unreadable' && intent.verifiedAt !== undefined;
@@ -131,7 +140,9 @@ const serviceAfter = (facts: Facts): Service => {
 const unlessCalled = (service: Service, facts: Facts): Service => {
   const { intent } = facts;
   const mayMove =
-    intent === 'unreadable' || (intent !== undefined && isPromotion(intent) && becameOf(facts) !== 'had no effect');
+    intent === 'unreadable' ||
+    wasNoteLost(facts) ||
+    (intent !== undefined && isPromotion(intent) && becameOf(facts) !== 'had no effect');
   return service.state === 'served' && mayMove
     ? { state: 'unknown', detail: `by the last look ${service.detail}, but a promotion may have been called since` }
     : service;
@@ -195,6 +206,11 @@ const becameOf = ({ error, intent, state }: Facts): string => {
 const done = (facts: Facts): string[] => {
   const { intent, state } = facts;
   if (intent === 'unreadable') return ['- the journal cannot be read: a promotion may have been called'];
+  if (wasNoteLost(facts))
+    return [
+      `- the promotion of ${facts.region} was called at ${state.promotion?.calledAt}, and was accepted`,
+      '- the journal no longer holds the note of that call, so this run does not know what became of it',
+    ];
   if (!intent) return ['- nothing was promoted and nothing was published by this run'];
   const parameters = state.publication?.[0];
   const dns = state.publication?.[1];
