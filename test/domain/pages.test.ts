@@ -318,6 +318,13 @@ test.each<[advice: string, state: Service['state'], preferred: string]>([
   expect(page.todo).toContain(advice);
 });
 
+test('a request that nobody approved is not offered again while clients are served', () => {
+  const outcome = outcomeWith({ outcome: 'held', heldBy: 'Unanswered', overrideWith: { datastore } });
+  const page = (service: Service) => outcomePage({ outcome, run: byHand, service });
+  expect(page(served)).toMatchObject({ todo: expect.stringMatching(/^Nothing to do/), requests: [] });
+  expect(page(unserved).requests).toHaveLength(1);
+});
+
 test('a switchover that an outage holds offers the failover', () => {
   const outcome = outcomeWith({ outcome: 'held', objections: [{ guard: 'OutageInProgress', reason: 'r' }] });
   const page = (service: Service) => outcomePage({ outcome, run: aRun({ mode: 'switchover' }), service });

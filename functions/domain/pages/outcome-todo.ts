@@ -29,6 +29,8 @@ export const todoOf = (
   if (run.mode === 'switchover')
     return 'The primary was not moved. Read below why; once that is settled, start the switchover again.';
   if (isNeedless(run, service)) return 'Nothing to do: clients are served, and this run changed nothing.';
+  if (isUnapprovedMove(outcome, service))
+    return 'Nothing to do: clients are served, and this run was not approved. `gdf status` shows the present primary.';
   if (outcome.heldBy === 'ClaimRefused')
     return 'Wait for the run named below, which is already at work. If it asks for approval, answer it.';
   if (outcome.heldBy === 'ClaimLost')
@@ -57,7 +59,7 @@ const whatToDecide = (outcome: Outcome, { trigger }: Asked, evidence: Evidence |
 /** What people may start after a run. */
 export const requestsOf = (outcome: Outcome, run: Asked, service: Service): readonly PageRequest[] => {
   const { datastore, region, overrideWith } = outcome;
-  if (outcome.outcome === 'held' && isNeedless(run, service)) return [];
+  if (outcome.outcome === 'held' && (isNeedless(run, service) || isUnapprovedMove(outcome, service))) return [];
   // The request would belong to the situation before that change. The next run or page has one that fits.
   if (run.trigger === 'automatic' && isOvertaken(outcome)) return [];
   if (isSwitchoverInOutage(outcome, service))
@@ -78,6 +80,10 @@ export const requestsOf = (outcome: Outcome, run: Asked, service: Service): read
 
 /** Whether the run was started for an outage that is over. */
 const isNeedless = ({ trigger }: Asked, { state }: Service): boolean => trigger === 'automatic' && state === 'served';
+
+/** Whether a request for approval expired or was declined, and nobody waits for it. The primary may have moved since. */
+const isUnapprovedMove = ({ heldBy }: Outcome, { state }: Service): boolean =>
+  state === 'served' && (heldBy === 'Unanswered' || heldBy === 'ApprovalDeclined');
 
 const isAlreadyPrimary = ({ objections }: Outcome): boolean =>
   objections.some(({ guard }) => guard === 'AlreadyPrimary');
