@@ -4,6 +4,7 @@ import type { Guard } from '../contract/request.ts';
 import { dataLosingGuards, guardTable, objections } from './guards.ts';
 import { journalBehindBy } from './journal-behind.ts';
 import { situations } from './situation.ts';
+import { cacheDown } from './weigh-target.ts';
 
 type Consequence = 'hold' | 'wait' | 'ask';
 
@@ -115,6 +116,12 @@ const adoptionObjections = (evidence: Evidence): Objection[] => {
     });
   if (roles.requested !== undefined && roles.requested !== here)
     found.push({ guard: 'UnexpectedPrimary', reason: `the primary is ${here}, expected was ${roles.requested}` });
+  // The run would take an epoch and wait for writes. That epoch could outrank the failover of another Region.
+  if (evidence.target.faults.includes(cacheDown))
+    found.push({
+      guard: 'TargetUnfit',
+      reason: `${here} is the primary, and ${cacheDown}: repair it, or fail over to another Region`,
+    });
   if (unjournaled) found.push({ guard: 'JournalBehind', reason: journalBehindBy(unjournaled) });
   return found;
 };

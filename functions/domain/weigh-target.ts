@@ -37,9 +37,12 @@ const membershipFaults = (readings: Readings): string[] => {
   return [...faults, ...sick.map(({ id, status }) => `shard ${id} is ${status}`)];
 };
 
+export const cacheDown = 'its cache does not answer';
+
 const shardFaults = ({ member, touch }: Readings): string[] => {
   const expected = answered(member)?.shards.length;
   const shards = answered(touch)?.local?.shards ?? [];
+  if (answered(touch)?.local?.reach === 'unreachable') return [cacheDown];
   if (shards.length === 0) return ['its cache could not be read'];
   const faults = shards.flatMap(({ shard, refusal, copying }) => {
     // Until the copy is complete, the shard holds old data.

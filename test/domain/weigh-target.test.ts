@@ -24,6 +24,11 @@ test('an associated SECONDARY with all shards and with keys is fit for a promoti
 });
 
 test.each<[fault: string | undefined, what: string, parts: Partial<Readings>]>([
+  [
+    'does not answer',
+    'its cache is down',
+    { touch: answered(touchAnswer({ local: { reach: 'unreachable', shards: [] } })) },
+  ],
   ['PRIMARY', 'it is PRIMARY', inGroup({ role: 'PRIMARY' })],
   ['disassociating', 'its membership is ending', inGroup({ status: 'disassociating' })],
   ['not a member', 'another cluster of this Region is the member', inGroup({ replicationGroupId: 'x' })],

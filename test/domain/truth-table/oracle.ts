@@ -125,13 +125,14 @@ const byPeople = (
 };
 
 /**
- * A primary is never promoted. People may have it published if no change is under way and the published Region answers
- * and agrees.
+ * A primary is never promoted. People may have it published if no change is under way, its cache answers, and the
+ * published Region answers and agrees.
  */
-const whenPrimary = ({ roles, api, timing }: Sources, asked: Asked): Action => {
+const whenPrimary = ({ roles, api, timing, data }: Sources, asked: Asked): Action => {
   if (asked === 'automatic') return 'hold';
   if (timing === 'changing' && !asked.includes('ChangeInProgress')) return 'wait';
   if (timing === 'changingForLong' && !asked.includes('ChangeInProgress')) return 'hold';
+  if (data === 'unreadable' && !asked.includes('TargetUnfit')) return 'hold';
   const clear = roles === 'here' && api === 'agrees';
   return clear || asked.includes('RolesUnclear') ? 'adopt' : 'hold';
 };
