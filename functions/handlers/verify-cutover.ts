@@ -26,7 +26,7 @@ type Used = Pick<Ports, 'clock' | 'functions' | 'parameters' | 'secrets'>;
  * Task state `VerifyCutover`: reads the parameter back, and writes and reads through exactly the endpoint in it.
  *
  * Only the parameter or the cache can make it fail. If the DNS record could not be changed, that is a difference, which
- * degrades the outcome. Changes nothing but a canary key and the fence of a switchover. May be retried.
+ * degrades the outcome. Changes nothing but a canary key, the heartbeat and the fence of a switchover. May be retried.
  */
 export const verifyCutover =
   (ports: Used, { config, region: here }: Settings) =>
@@ -50,13 +50,18 @@ export const verifyCutover =
     return { verifiedAt, differences: differencesOf(state), ...(fence && { fence }) };
   };
 
-/** Writes as clients do. Throws `VerificationFailed` if the write fails. */
+/**
+ * Writes as clients do. Throws `VerificationFailed` if the write fails.
+ *
+ * Also writes the first heartbeat of the new primary. `Probe` may come two minutes later. If this Region were lost
+ * before that, the reported loss would count from the last heartbeat of the previous primary.
+ */
 const writeThrough = async (
   ports: Used,
   { here, name, datastore }: Subject,
   record: PublishedEndpoint,
 ): Promise<void> => {
-  const look = await touchCaches(ports, { here, name, datastore, record });
+  const look = await touchCaches(ports, { here, name, datastore, record, ownRecord: record, beat: true });
   const remote = answered(look)?.remote;
   const why = look.outcome === 'answered' ? (remote?.refusal ?? remote?.detail ?? 'no answer') : look.detail;
   if (!remote?.wrote) throw new VerificationFailed(`a write through the published endpoint failed: ${why}`);

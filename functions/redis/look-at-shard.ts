@@ -128,9 +128,9 @@ const expiryOf = (databases: readonly Database[]): Pick<ShardLook, 'expiring' | 
 };
 
 /**
- * Only `Probe` in the primary Region writes the heartbeat, so reading and writing it need not be atomic. The heartbeat
- * never expires: a full cache evicts keys that expire (`volatile-lru` is ElastiCache's default), and without its
- * heartbeat it would look as if it had lost all keys.
+ * Reading and writing the heartbeat need not be atomic: if `Probe` and `VerifyCutover` write at the same time, the count
+ * still grows. The heartbeat never expires: a full cache evicts keys that expire (`volatile-lru` is ElastiCache's
+ * default), and without its heartbeat it would look as if it had lost all keys.
  */
 const beat = (node: CacheConnection, { tag, count, now }: { tag: string; count: number; now: Date }) =>
   node.call('SET', heartbeatKey(tag), JSON.stringify({ writtenAt: now.getTime(), count: count + 1 }));

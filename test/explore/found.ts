@@ -537,4 +537,16 @@ export const found: readonly {
       lastsMinutes: 3,
     },
   },
+  {
+    fault: 'A new primary is lost before its first heartbeat, and the reported loss counts from before the switchover.',
+    profile: 'economy',
+    sequence: {
+      automation: 'auto',
+      steps: [
+        { act: 'a switchover to @ is started', region: 1, after: 'the beginning', seconds: 0, minutes: 0 },
+        { act: '@ is dark', region: 1, after: 'the beginning', seconds: 120, minutes: 10 },
+      ],
+      lastsMinutes: 15,
+    },
+  },
 ];
