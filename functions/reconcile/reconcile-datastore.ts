@@ -138,8 +138,8 @@ const endToldAt = ({ incident: { outage }, readAt }: Readings): string | undefin
 
 const hourMs = 3_600_000;
 
-/** Differences whose correction ends no outage of the primary. */
-const chores: readonly string[] = ['AcknowledgementIgnored', 'SwitchUnreadable', 'UnknownMember'];
+/** Differences whose correction does not help a published primary that takes no writes. */
+const chores: readonly string[] = ['AcknowledgementIgnored', 'SwitchUnreadable', 'UnknownMember', 'Unreadable'];
 
 /**
  * Delays pages that would repeat what people know. During an outage, a difference that may pass by itself is not paged,
@@ -151,7 +151,8 @@ const withoutEcho = (
   { incident: { outage }, readAt }: Readings,
   { situation, evidence }: Watched,
 ): Difference => {
-  const isAside = evidence.roles.here !== 'PRIMARY' || chores.includes(difference.reason);
+  const isAside =
+    evidence.roles.here !== 'PRIMARY' || (situation.name === 'unserved' && chores.includes(difference.reason));
   if (situation.service.state !== 'served' && isAside && difference.patienceMs > 0)
     return { ...difference, patienceMs: Number.POSITIVE_INFINITY };
   const last = outage?.told.at(-1);

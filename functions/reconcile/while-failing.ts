@@ -1,6 +1,6 @@
 import type { Incident, ReconcileMemory } from '../contract/journal.ts';
+import { blindPage } from '../domain/pages/blind-page.ts';
 import { textOf } from '../domain/pages/page.ts';
-import { blindPage } from '../domain/pages/unserved-page.ts';
 import { watch } from '../domain/watch.ts';
 import { gatherReadings } from '../evidence/gather-readings.ts';
 import type { ReconcilePorts, Turn } from './turn.ts';
@@ -50,7 +50,7 @@ export const tellWhileFailing = async (ports: ReconcilePorts, turn: Turn, failin
   const { since, reason, detail } = failing;
   const failure = { since: new Date(since).toISOString(), reason, detail };
   await ports.pager.page(
-    textOf(blindPage({ datastore: name, region, service: situation.service, evidence, failure, settings: datastore })),
+    textOf(blindPage({ datastore: name, region, situation, evidence, failure, settings: datastore })),
   );
   return { ...failing, toldAt: now };
 };

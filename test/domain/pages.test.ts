@@ -5,6 +5,7 @@ import type { Outcome } from '../../functions/contract/execution.ts';
 import { FailoverRequest } from '../../functions/contract/request.ts';
 import { promotionProposed, requestOf } from '../../functions/domain/approval.ts';
 import { lastCheckFound } from '../../functions/domain/last-check.ts';
+import { blindPage } from '../../functions/domain/pages/blind-page.ts';
 import { differencePage, finishedPage, settledPage } from '../../functions/domain/pages/difference-page.ts';
 import { helpPage, promotionCommand } from '../../functions/domain/pages/help-page.ts';
 import { beganPage, reminderPage } from '../../functions/domain/pages/outage-page.ts';
@@ -13,8 +14,9 @@ import { followsPage, overPage } from '../../functions/domain/pages/over-page.ts
 import { type Message, textOf } from '../../functions/domain/pages/page.ts';
 import { questionPage } from '../../functions/domain/pages/question-page.ts';
 import { separationCommand } from '../../functions/domain/pages/separation-lines.ts';
-import { blindPage, unservedPage } from '../../functions/domain/pages/unserved-page.ts';
+import { unservedPage } from '../../functions/domain/pages/unserved-page.ts';
 import type { Service } from '../../functions/domain/service.ts';
+import { situationOf } from '../../functions/domain/situation.ts';
 import { assessmentOf, confirmation } from '../support/evidence.ts';
 import { approvalIn, aRun } from '../support/run.ts';
 import { ago, east, instant, now, outside, sessions, west } from '../support/sessions.ts';
@@ -307,16 +309,20 @@ test('a Region that cannot read its own role weighs no promotion of itself', () 
   expect(body).not.toMatch(/Fail over to|NotPreferred|Loss to expect/);
 });
 
-test.each<[advice: string, state: Service['state'], preferred: string]>([
-  ['Fail over by hand if clients cannot wait', 'unserved', west],
-  ['Look first for a page of eu-central-1', 'unserved', 'eu-central-1'],
-  ['Find out first whether clients can write', 'unknown', west],
-])('a Region in which Reconcile fails says "%s" if clients are %s and %s is preferred', (advice, state, preferred) => {
-  const { evidence } = assessmentOf({ preferred });
-  const failure = { since: outage, reason: 'InternalServerError', detail: 'd' };
-  const page = blindPage({ ...facts, evidence, failure, service: { state, detail: 'd' }, settings: sessions });
-  expect(page.todo).toContain(advice);
-});
+test.each<[advice: string, state: Service['state'], preferred: string, published: string]>([
+  ['Fail over by hand if clients cannot wait', 'unserved', west, east],
+  ['Look first for a page of eu-central-1', 'unserved', 'eu-central-1', east],
+  ['Find out first whether clients can write', 'unknown', west, east],
+  ['Lead clients to us-east-1', 'unserved', west, west],
+])(
+  'a Region in which Reconcile fails says "%s" (%s, %s preferred, %s published)',
+  (advice, ...[state, preferred, published]) => {
+    const { evidence } = assessmentOf({ preferred });
+    const situation = situationOf({ evidence, published, service: { state, detail: 'd' } });
+    const failure = { since: outage, reason: 'InternalServerError', detail: 'd' };
+    expect(blindPage({ ...facts, evidence, situation, failure, settings: sessions }).todo).toContain(advice);
+  },
+);
 
 test('a request that nobody approved is not offered again while clients are served', () => {
   const outcome = outcomeWith({ outcome: 'held', heldBy: 'Unanswered', overrideWith: { datastore } });

@@ -1,4 +1,3 @@
-import type { Datastore } from '../../contract/config.ts';
 import type { Decision, Evidence } from '../../contract/evidence.ts';
 import type { Region } from '../../contract/region.ts';
 import { overrideOf } from '../override.ts';
@@ -6,7 +5,6 @@ import type { Service } from '../service.ts';
 import { clientsLine } from './clients-line.ts';
 import { evidenceLines, roleLines } from './evidence-lines.ts';
 import { deferToPreferred } from './failover-cautions.ts';
-import { promotionCommand } from './help-page.ts';
 import type { OutageFacts } from './outage-page.ts';
 import { overrideRequest } from './override-request.ts';
 import { type Page, timeOf } from './page.ts';
@@ -126,54 +124,8 @@ const whatToDecide = (
   if (disagree.length === 0 && service.state === 'unknown')
     return 'Find out first whether clients can write: only the functions of this Region may be kept from the cluster.';
   if (disagree.length === 0 && isAlone)
-    return `Look first for a page of another Region: none answers ${region}. If only ${region} is cut off, another one may take over. If not, mend the cluster here.`;
+    return `Look first for a page of another Region: none answers ${region}. If only ${region} is cut off, another one may take over. If not, repair the cluster here.`;
   return disagree.length > 0
     ? `Find out first which Region is the primary: another one may serve clients, and ${region} would follow it.`
     : `Repair the cluster in ${region}, or fail over to another Region: start a run there, unless it already asks for approval.`;
-};
-
-/** The advice of a secondary that cannot act. It may not even know whether the primary is lost. */
-const byHand = (evidence: Evidence, { state }: Service): string =>
-  state === 'unknown'
-    ? 'Find out first whether clients can write, and fail over by hand only if the primary is lost.'
-    : (deferToPreferred(evidence) ?? 'Fail over by hand if clients cannot wait.');
-
-/**
- * `Reconcile` keeps failing, so this Region promotes and publishes nothing, and nothing shows that clients are served.
- */
-export const blindPage = (facts: {
-  readonly datastore: string;
-  readonly region: Region;
-  readonly service: Service;
-  readonly evidence: Evidence;
-  readonly failure: { readonly since: string; readonly reason: string; readonly detail: string };
-  readonly settings: Datastore;
-}): Page => {
-  const { datastore, region, service, evidence, failure, settings } = facts;
-  const isTarget = evidence.roles.here === 'SECONDARY';
-  return {
-    kind: 'failed',
-    datastore,
-    region,
-    headline: 'nothing here can fail over',
-    clients: clientsLine(service),
-    todo: isTarget
-      ? `${byHand(evidence, service)} ${region} does not act by itself until the failure below is over.`
-      : `Look at the cluster in ${region}, and at the failure below: until it is over nothing is published from here.`,
-    facts: [
-      `Reconcile has failed since ${timeOf(Date.parse(failure.since))}: ${failure.reason}: ${failure.detail}`,
-      '',
-      // Neither the witness nor the client alarms were asked, and what `Probe` remembers cannot be read.
-      ...evidenceLines({ ...evidence, confirmations: [] }),
-    ],
-    commands: isTarget
-      ? [
-          {
-            why: `To promote ${region} by hand, once you know that the primary is lost`,
-            command: promotionCommand(settings, region),
-          },
-        ]
-      : [],
-    about: ['reconcile-failing', 'Break glass'],
-  };
 };
