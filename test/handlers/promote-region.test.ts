@@ -262,7 +262,9 @@ describe('after people approved', () => {
     const it = stage();
     remember({ lastDelayMs: undefined })(it);
     const run = byHand(['LossAboveLimit']);
-    await expect(promote(it, holding(it, run))).rejects.toThrow(/came to ask: the override of LossAboveLimit/);
+    await expect(promote(it, holding(it, run))).rejects.toThrow(
+      /must approve the promotion: the override of LossAboveLimit/,
+    );
     const { answer, state } = await asked(it, run);
     await expect(promote(it, state({ ...answer, approvedBy: ' ADA ' }))).rejects.toThrow(
       'somebody else must approve it',
