@@ -339,6 +339,10 @@ test('a switchover that an outage holds offers the failover', () => {
     requests: [{ input: { datastore } }],
   });
   expect(page(served)).toMatchObject({ todo: expect.stringMatching(/switchover again/), requests: [] });
+  // Clients cannot write during a colleague's promotion either.
+  const objections = [...outcome.objections, { guard: 'ChangeInProgress', reason: 'r' } as const];
+  const run = aRun({ mode: 'switchover' });
+  expect(outcomePage({ outcome: { ...outcome, objections }, run, service: unserved }).requests).toEqual([]);
 });
 
 test('a page that cannot tell whether clients are served says that the loss may be greater', () => {

@@ -325,3 +325,9 @@ test('a SECONDARY Region remembers the highest epoch that it has read', () => {
   for (const own of [failed('dark'), answered({ ...groupView(east), members: [] })])
     expect(rememberRole(undefined, readings({ own }))).toEqual({ sawItselfSecondary: false });
 });
+
+test('the DNS record follows the record of the primary, and not the edited copy of another Region', () => {
+  const edited = { ...west2, primary: 'typo.example.com' };
+  const { rest } = published([east, answered(edited)], [west, answered(west2)]);
+  expect(step({ ...agreed, rest: { ...rest, ...noted(done) } })).toEqual({ kind: 'settled', record: west2 });
+});

@@ -2,6 +2,7 @@ import { expect, test } from '@jest/globals';
 import * as catalogue from '../../functions/contract/errors.ts';
 import { askForHelp } from '../../functions/handlers/ask-for-help.ts';
 import { assessHealth } from '../../functions/handlers/assess-health.ts';
+import { assessmentOf, confirmation } from '../support/evidence.ts';
 import { type Stage, stage } from '../support/ports.ts';
 import {
   afterCall,
@@ -104,7 +105,9 @@ test('a run whose note the journal has lost does not deny its promotion', async 
     calledAt: at,
     evidenceReadAt: at,
   };
-  await ask(it, { run: aRun(), promotion, error: { Error: 'PromotionNotCalled' } });
+  const assessment = assessmentOf({ badSince: undefined, confirmations: [confirmation('ownReach', 'up')] });
+  await ask(it, { run: aRun(), assessment, promotion, error: { Error: 'PromotionNotCalled' } });
+  expect(it.pages[0]?.body).toMatch(/^Whether clients can write is not known: .* a promotion may have been called/);
   expect(it.pages[0]?.body).toMatch(/\nRead the state: the promotion was called.*was called at .* and was accepted/s);
   expect(it.pages[0]?.body).not.toMatch(/nothing was promoted|failover-global-replication-group/);
 });

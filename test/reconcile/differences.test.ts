@@ -96,14 +96,47 @@ test('an invalid acknowledgement is reported within minutes', async () => {
   expect(subjects(it)).toEqual(['AcknowledgementIgnored']);
 });
 
-test('a primary that takes no writes pages that, and not its invalid acknowledgement', async () => {
+/** Parameter Store of us-west-2 does not answer for the published record. That of us-east-1 does. */
+const ownRecordUnreadable: Change = ({ ports: { parameters } }) => {
+  const { read } = parameters;
+  const dark = { outcome: 'dark', detail: 'no answer' } as const;
+  Object.assign(parameters, {
+    read: async (region: string, name: string) =>
+      region === west && name === endpointParameter ? dark : read(region, name),
+  });
+};
+
+/** us-west-2 is the published primary, and both Regions are healthy. */
+const asPrimary = async (): Promise<Stage> => {
   const it = calm();
   really({ primary: west })(it);
   await minutes(it, 2);
+  return it;
+};
+
+test.each<[string, Change]>([
+  ['its invalid acknowledgement', ({ ports }) => ports.parameters.set(west, '/failover/sessions/acknowledged', 'yes')],
+  [
+    'its unreadable parameter',
+    (it) => {
+      publishedAs(recordOf(west, 2), east)(it);
+      ownRecordUnreadable(it);
+    },
+  ],
+])('a primary that takes no writes pages that, and not %s', async (_, happen) => {
+  const it = await asPrimary();
   really({ promotion: 'refuses-writes' })(it);
-  it.ports.parameters.set(west, '/failover/sessions/acknowledged', 'yes, ada');
+  happen(it);
   await minutes(it, 8);
   expect(it.pages.map(({ body }) => body.split('\n')[1])).toEqual([expect.stringMatching(/^Repair the cluster/)]);
+});
+
+test('a new primary that cannot read its parameter pages that, because nothing else says why it is not published', async () => {
+  const it = calm();
+  really({ primary: west })(it);
+  ownRecordUnreadable(it);
+  await minutes(it, 8);
+  expect(subjects(it)).toEqual(['Unreadable']);
 });
 
 test('while the switch is off, an outage is paged at once and every hour, with the name of who turned it off', async () => {
