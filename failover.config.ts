@@ -60,6 +60,12 @@ export default defineConfig({
         },
       },
 
+      /**
+       * The memory of TouchCache and FenceCache, in MB. The default is enough for 90 shards. More shards need 1769, with
+       * which Lambda allots a whole core. Default: 1024 with TLS, 256 without.
+       */
+      // functionMemory: 1769,
+
       /** The CNAME that clients use, or 'none' if clients only read the parameter. */
       dns: { zone: 'Z0SESSIONS0EXAMPLE', record: 'sessions.example.internal', ttl: 5 },
 

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { Access, Dns, Network, perRegion, ReplicationGroupId, SecurityGroups } from './cache-access.ts';
+import { Access, Dns, FunctionMemory, Network, perRegion, ReplicationGroupId, SecurityGroups } from './cache-access.ts';
 import { Region } from './region.ts';
 
 /** The name of a backed-up cache. The names of its snapshots add the time, and may have 40 characters. */
@@ -63,6 +63,11 @@ export const BackedUpCache = z.strictObject({
   access: Access,
   /** For each Region: the network in which the functions run that connect to the cache. */
   network: perRegion(Network),
+  /**
+   * The memory of the function that connects to the cache, in MB. Lambda allots CPU in proportion to it. Default: 1024
+   * with TLS and 256 without, which is enough for 90 shards. A cache with more shards needs 1769, a whole core.
+   */
+  functionMemory: FunctionMemory.optional(),
   /** The DNS record that clients use, or 'none' if clients read only the parameter. */
   dns: Dns,
   /** Also write the host names and the port as separate plain-text parameters, for clients that cannot parse JSON. */

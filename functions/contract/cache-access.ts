@@ -89,4 +89,7 @@ export const Dns = z.union([
 ]);
 export type Dns = z.infer<typeof Dns>;
 
+/** In megabytes. 256 is the smallest default, and 10,240 is the most that Lambda allots. */
+export const FunctionMemory = z.number().int().min(256).max(10_240);
+
 export const ReplicationGroupId = z.string().regex(/^[a-z][a-z0-9-]{0,39}$/);

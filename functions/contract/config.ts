@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { BackedUpCache, CacheName } from './backups.ts';
-import { Access, Dns, Network, perRegion, ReplicationGroupId } from './cache-access.ts';
+import { Access, Dns, FunctionMemory, Network, perRegion, ReplicationGroupId } from './cache-access.ts';
 import { runbookPath } from './names.ts';
 import { Policy, Profile } from './policy.ts';
 import { DatastoreName, Region } from './region.ts';
@@ -54,6 +54,11 @@ export const Datastore = z.strictObject({
   access: Access,
   /** For each member Region: the network in which the functions run that connect to the caches. */
   network: perRegion(Network),
+  /**
+   * The memory of the functions that connect to the cache, in MB. Lambda allots CPU in proportion to it. Default: 1024
+   * with TLS and 256 without, which is enough for 90 shards. A cache with more shards needs 1769, a whole core.
+   */
+  functionMemory: FunctionMemory.optional(),
   /** The DNS record that clients use, or 'none' if clients read only the parameter. */
   dns: Dns,
   /**

@@ -25,7 +25,7 @@ const networkInterfaces = [
 export interface TouchCacheProps {
   readonly place: Place;
   readonly name: string;
-  readonly datastore: Pick<Datastore, 'access' | 'network'>;
+  readonly datastore: Pick<Datastore, 'access' | 'network' | 'functionMemory'>;
   /**
    * `datastores`: writes may be held back, so `FenceCache` is created too. `backups`: a cache that is only backed up.
    */
@@ -46,7 +46,7 @@ export class TouchCache extends Construct {
       config: place.config,
       timeout: Duration.seconds(5),
       // Lambda allots CPU in proportion to memory, and TLS costs a handshake for each shard.
-      memorySize: datastore.access.tls ? 1024 : 256,
+      memorySize: datastore.functionMemory ?? (datastore.access.tls ? 1024 : 256),
       tracing: Tracing.DISABLED,
     };
     const touch = new TaskFunction(this, 'TouchCache', {
