@@ -309,6 +309,21 @@ test('statistics combine single values, values with counts and statistic sets', 
   expect(MetricDataResults).toMatchObject([56, 8, 7, 0.5, 30].map((value) => ({ Values: [value] })));
 });
 
+test('people find a metric by one of its dimensions, and read its statistics with their unit', async () => {
+  const { call } = cloudwatchBench();
+  const lag = (Value: string) => ({ MetricName: 'lag', Dimensions: [{ Name: 'Datastore', Value }] });
+  const MetricData = [1, 3].map((Value) => ({ ...lag('sessions'), Value, Unit: 'Seconds' }));
+  await call('PutMetricData', { Namespace: 'test', MetricData: [...MetricData, { ...lag('carts'), Value: 9 }] });
+
+  const metric = { Namespace: 'test', ...lag('sessions') };
+  expect(await call('ListMetrics', { Dimensions: metric.Dimensions })).toEqual({ Metrics: [metric] });
+  const hour = { StartTime: new Date('2026-11-23T07:00:00Z'), EndTime: new Date('2026-11-23T08:00:00Z'), Period: 60 };
+  expect(await call('GetMetricStatistics', { ...metric, ...hour, Statistics: ['Sum', 'Maximum'] })).toEqual({
+    Label: 'lag',
+    Datapoints: [{ Timestamp: new Date('2026-11-23T07:50:00Z'), Sum: 4, Maximum: 3, Unit: 'Seconds' }],
+  });
+});
+
 test('a log line in the embedded metric format becomes a metric for each set of dimensions', () => {
   const line = JSON.stringify({
     _aws: {

@@ -5,6 +5,8 @@ import type {
   DisableAlarmActionsCommandInput,
   EnableAlarmActionsCommandInput,
   GetMetricDataCommandInput,
+  GetMetricStatisticsCommandInput,
+  ListMetricsCommandInput,
   MetricDatum,
   PutCompositeAlarmCommandInput,
   PutMetricAlarmCommandInput,
@@ -23,7 +25,9 @@ import {
 } from './cloudwatch/change-alarms.ts';
 import { describeAlarms } from './cloudwatch/describe-alarms.ts';
 import { createEvaluation, type Evaluation } from './cloudwatch/evaluation.ts';
+import { listMetrics } from './cloudwatch/list-metrics.ts';
 import { getMetricData } from './cloudwatch/metric-data.ts';
+import { getMetricStatistics } from './cloudwatch/metric-statistics.ts';
 import { MetricStore } from './cloudwatch/metric-store.ts';
 import { type CloudwatchDependencies, cloudwatchDelays, invalidValue } from './cloudwatch/ports.ts';
 import { samplesOf } from './cloudwatch/put-metric-data.ts';
@@ -107,6 +111,8 @@ export const createOperations = ({ clock, history, account, home, transitions, p
     GetMetricData: (input: GetMetricDataCommandInput, call) => getMetricData(input, source(call)),
     DescribeAlarmHistory: (input: DescribeAlarmHistoryCommandInput, { region }) =>
       describeAlarmHistory(input, { region, entries: history.entries }),
+    GetMetricStatistics: (input: GetMetricStatisticsCommandInput, call) => getMetricStatistics(input, source(call)),
+    ListMetrics: (input: ListMetricsCommandInput, call) => listMetrics(input, home(call.region).metrics),
     DescribeAlarms: (input: DescribeAlarmsCommandInput, call) =>
       describeAlarms(input, { home: home(call.region), seesComposites: call.allows('*') }),
     PutMetricAlarm: (input: PutMetricAlarmCommandInput, call) => {

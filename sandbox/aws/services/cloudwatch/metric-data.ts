@@ -7,7 +7,7 @@ import type {
 import { datapoints, isStatistic, type MetricStore, type Statistic } from './metric-store.ts';
 import { missing, validationError } from './ports.ts';
 
-interface Source {
+export interface Source {
   readonly store: MetricStore;
   readonly now: number;
 }
@@ -43,7 +43,7 @@ export const getMetricData = (
 };
 
 /** 1, 5, 10, 20, 30 or a multiple of 60 seconds (GetMetricData). */
-const isPeriod = (seconds: number): boolean =>
+export const isPeriod = (seconds: number): boolean =>
   [1, 5, 10, 20, 30].includes(seconds) || (seconds > 0 && seconds % 60 === 0);
 
 /** Validates a query for one metric. */

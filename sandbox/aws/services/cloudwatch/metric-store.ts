@@ -54,6 +54,10 @@ export class MetricStore {
     const samples = this.#metrics.get(keyOf(id))?.samples ?? [];
     return samples.filter(({ at, visibleAt }) => at >= from && at < to && visibleAt <= seenAt);
   }
+
+  list(): readonly MetricId[] {
+    return [...this.#metrics.values()].map(({ id }) => id);
+  }
 }
 
 const sum = (samples: readonly Sample[]): number => samples.reduce((total, sample) => total + sample.sum, 0);

@@ -72,5 +72,7 @@ export const invalidValue = (value: unknown, parameter: string): AwsError =>
 export const missing = (parameter: string): AwsError =>
   new AwsError('MissingParameter', `The parameter ${parameter} is required.`);
 
+export const badCombination = (message: string): AwsError => new AwsError('InvalidParameterCombination', message);
+
 export const resourceNotFound = (message: string): AwsError =>
   new AwsError('ResourceNotFound', message, { status: 404 });
