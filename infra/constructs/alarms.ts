@@ -63,7 +63,7 @@ export class DatastoreAlarms extends Construct {
     });
     ran.addAlarmAction(page);
 
-    for (const composite of compositeAlarms(this, { name, runbook, page, receive }))
+    for (const composite of compositeAlarms(this, { name, datastore, runbook, page, receive }))
       composite.node.addDependency(...evidence);
   }
 }

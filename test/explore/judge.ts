@@ -63,8 +63,8 @@ const splitAtPromotions = (
  */
 const told = (story: Story): readonly Finding[] =>
   gapsOf(story).flatMap(([from, to]) => {
-    // This alarm does not say whether clients are served.
-    const pages = story.pages.filter(({ subject }) => !subject.includes('probe-ran'));
+    // These alarms do not say whether clients are served, and a datastore with game days has no page of `primary-down`.
+    const pages = story.pages.filter(({ subject }) => !/probe-ran|primary-down/.test(subject));
     const found: Finding[] = [];
     for (let a = from - TOLD_WITHIN_MS, b = from + TOLD_WITHIN_MS; b < to; a = b, b += 60 * MINUTE_MS) {
       const isTold = pages.some((page) => page.at > a && page.at <= b && (page.at > from || tellsOfOutage(page)));

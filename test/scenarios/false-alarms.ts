@@ -20,7 +20,7 @@ export const falseAlarms: readonly Scenario[] = [
       losePrimary(stage);
       await untilPublished(stage);
     },
-    expect: { promotions: 1, primary: 'us-west-2' },
+    expect: { promotions: 1, primary: 'us-west-2', pages: [`ALARM: "${primaryDown}"`] },
   },
   {
     name: 'forced-alarms-over-healthy-data',
