@@ -21,6 +21,8 @@ const cloudwatch: Rows = {
     return [{ action: 'cloudwatch:PutMetricData', resources: ['*'], conditions }];
   },
   'monitoring:GetMetricData': onAll,
+  'monitoring:GetMetricStatistics': onAll,
+  'monitoring:ListMetrics': onAll,
   // The resource is `alarm:*`, whatever alarms the request names. Composite alarms need a grant on `*`:
   // `call.allows('*')`.
   'monitoring:DescribeAlarms': (_, site) => [arn(site, 'cloudwatch', 'alarm:*')],
