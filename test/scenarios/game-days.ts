@@ -31,6 +31,8 @@ export const gameDays: readonly Scenario[] = [
       await rehearse(stage, { requestedBy: 'ada' });
       await untilPaged(stage, 'GAME DAY');
       await stage.advance(minute);
+      if (stage.see.pages().some(({ detail }) => String(detail?.subject).includes('primary-down')))
+        throw new Error('the forced alarm paged people');
     },
     expect: { promotions: 2, primary: home, pages: ['GAME DAY: sessions in us-west-2: passed'] },
   },

@@ -1,3 +1,4 @@
+import { isByFunction } from '../../checkers/reading/agreement.ts';
 import { lostWrites } from '../measure.ts';
 import { type Check, unless } from '../observation.ts';
 import { isVerdict } from '../play.ts';
@@ -34,7 +35,8 @@ export const peopleReadIt: Check = {
   title: ({ scene }) => `people read once that the primary moved to ${scene.standby}`,
   violations: ({ entries, milestones: { began } }) => {
     const pages = entries.filter(({ kind, at }) => kind === 'page' && began !== undefined && at >= began);
-    const subjects = pages.map(({ detail }) => String(detail?.subject));
+    // CloudWatch's own alarms come on top: `primary-down` fires if the move takes long.
+    const subjects = pages.filter(isByFunction).map(({ detail }) => String(detail?.subject));
     return unless(
       subjects.length === 1 && subjects[0]?.startsWith('SWITCHED OVER') === true,
       `the pages were: ${subjects.join('; ') || 'none'}`,

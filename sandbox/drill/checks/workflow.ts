@@ -1,3 +1,4 @@
+import { isByFunction } from '../../checkers/reading/agreement.ts';
 import type { Entry } from '../../history.ts';
 import { type Check, unless } from '../observation.ts';
 
@@ -70,7 +71,9 @@ export const peopleWereTold: Check = {
   title: ({ scene }) => `people were paged from ${scene.standby}: it began, it is over, ${scene.home} follows`,
   violations: ({ entries, scene, milestones }) => {
     const { began = Number.POSITIVE_INFINITY, verified, toldFollowing } = milestones;
-    const pages = entries.filter(({ kind, region, at }) => kind === 'page' && region === scene.standby && at >= began);
+    const pages = entries
+      .filter(({ kind, region, at }) => kind === 'page' && region === scene.standby && at >= began)
+      .filter(isByFunction);
     const after = pages.filter(({ at }) => verified !== undefined && at >= verified);
     return [
       ...unless(pages.length > after.length, 'no page before clients were back'),
