@@ -1,6 +1,8 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { SandboxError } from '../sandbox/world/options.ts';
 import type { DemoAssembly } from './demo-assembly.ts';
 import { functionsIn } from './function-archive.ts';
 
@@ -21,4 +23,17 @@ export const freshAssembly = async (): Promise<{ directory: string; synthesised:
     writeFileSync(path.join(directory, asset, 'index.mjs'), `${assembly.configuration}${code[name]}`);
   }
   return { directory, synthesised: false };
+};
+
+/** The CDK of the project that installed the package. Only a configuration other than the demo needs it. */
+export const loadCdk = async () => {
+  const require = createRequire(import.meta.url);
+  try {
+    return { App: require('aws-cdk-lib').App, addFailoverStacks: require('../index.js').addFailoverStacks };
+  } catch (cause) {
+    if (Object(cause).code !== 'MODULE_NOT_FOUND') throw cause;
+    throw new SandboxError('--config and --tls need the CDK beside this package: npm install aws-cdk-lib constructs', {
+      cause,
+    });
+  }
 };
