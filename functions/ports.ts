@@ -215,6 +215,9 @@ export interface Journal {
   ) => Promise<boolean>;
   readonly readProbe: (datastore: DatastoreName) => Promise<ProbeMemory | undefined>;
   readonly writeProbe: (memory: ProbeMemory) => Promise<void>;
+  /** The `host:port` that ElastiCache last reported for the cluster of a Region. */
+  readonly readAddress: (datastore: DatastoreName, region: Region) => Promise<string | undefined>;
+  readonly writeAddress: (datastore: DatastoreName, region: Region, address: string) => Promise<void>;
   readonly readReconcile: (datastore: DatastoreName) => Promise<ReconcileMemory | undefined>;
   readonly writeReconcile: (memory: ReconcileMemory) => Promise<void>;
   /** Stores a text for people, such as the outcome of a run. The text expires after 90 days. */

@@ -38,7 +38,9 @@ import type { Clock } from './clock.ts';
  * `alarm`: `from`, `to`, `forced`. `execution`: the name is the status; `execution`, `stateMachine`, `input`, `output`,
  * `error`. `state`: `execution`, `at` entered | exited, `caught` if the state was left because it failed. `function`:
  * `phase` start | end | dropped | killed, `requestId`, `execution` if the workflow invoked it, `durationMs`,
- * `functionError`. `log`: `message`. `page`: `subject`, `message`. `client`: what a client saw.
+ * `functionError`, `connections` if it is told to connect to a cache.
+ *
+ * `log`: `message`. `page`: `subject`, `message`. `client`: what a client saw.
  *
  * `redis`: a server acknowledged or refused one command, if the servers report commands: `node`, `shard`, `key`,
  * `outcome`, `client`.

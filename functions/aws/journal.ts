@@ -7,6 +7,7 @@ import { journalTable } from './journal-table.ts';
 
 const noteDays = 90;
 const Note = z.object({ text: z.string() });
+const Address = z.object({ address: z.string() });
 
 /**
  * The stored epoch is lower. The pair is compared inside the condition, so that no other writer can come in between.
@@ -146,6 +147,9 @@ export const journal: Adapter<Journal> = (world) => {
 
     readProbe: (datastore) => table.read({ datastore, item: 'probe' }, ProbeMemory),
     writeProbe: (memory) => table.write({ datastore: memory.datastore, item: 'probe' }, memory),
+    readAddress: async (datastore, region) =>
+      (await table.read({ datastore, item: `address#${region}` }, Address))?.address,
+    writeAddress: (datastore, region, address) => table.write({ datastore, item: `address#${region}` }, { address }),
     readReconcile: (datastore) => table.read({ datastore, item: 'reconcile' }, ReconcileMemory),
     writeReconcile: (memory) => table.write({ datastore: memory.datastore, item: 'reconcile' }, memory),
 

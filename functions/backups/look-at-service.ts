@@ -3,6 +3,7 @@ import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import type { Resolved } from '../contract/touch.ts';
 import { isLoginRefusal } from '../domain/redis-errors.ts';
+import { checkRecord } from '../evidence/reported-endpoint.ts';
 import { touchCaches } from '../evidence/touch-caches.ts';
 import type { Ports } from '../ports.ts';
 
@@ -22,18 +23,23 @@ export interface Published {
   readonly cache: BackedUpCache;
   readonly record: PublishedEndpoint;
   readonly resolve?: readonly string[];
+  /** Store the cluster's address, for the time when its Region is dark. */
+  readonly remember?: boolean;
 }
 
 /** Writes through the published endpoint if this network reaches it, and asks ElastiCache in that Region. */
 export const lookAtService = async (
-  ports: Pick<Ports, 'functions' | 'secrets' | 'topology'>,
-  { here, name, cache, record, resolve }: Published,
+  ports: Pick<Ports, 'functions' | 'journal' | 'secrets' | 'topology'>,
+  { here, name, cache, record, resolve, remember = false }: Published,
 ): Promise<Service> => {
   const there = record.primaryRegion;
-  const isInReach = there === here || cache.network[here]?.reachesOthers === true;
+  const cluster = ports.topology.readMember(there, cache.replicationGroups[there] ?? '');
+  const hasPath = there === here || cache.network[here]?.reachesOthers === true;
+  const checked = hasPath && (await checkRecord(ports, { name, datastore: cache, record, member: cluster, remember }));
+  const target = checked && checked.doubt === undefined && { record: checked };
   const [touched, member] = await Promise.all([
-    touchCaches(ports, { here, name, datastore: cache, ...(isInReach && { record }), ...(resolve && { resolve }) }),
-    ports.topology.readMember(there, cache.replicationGroups[there] ?? ''),
+    touchCaches(ports, { here, name, datastore: cache, ...target, ...(resolve && { resolve }) }),
+    cluster,
   ]);
   const answer = touched.outcome === 'answered' ? touched.value : undefined;
   const found = { isRegionDark: member.outcome === 'dark', name: answer?.names?.[0] };
@@ -50,7 +56,8 @@ export const lookAtService = async (
   // Only this refusal proves that there is no cluster. A Region that throttles or denies the question may serve clients.
   if (member.outcome === 'refused' && member.detail.startsWith('ReplicationGroupNotFound'))
     return { ...found, state: 'not-served', detail: `${there}: ${member.detail}` };
-  if (member.outcome === 'answered' && !isInReach)
+  if (checked && checked.doubt !== undefined) return { ...found, state: 'unknown', detail: checked.doubt };
+  if (member.outcome === 'answered' && !hasPath)
     return {
       ...found,
       state: 'served',

@@ -47,7 +47,7 @@ export const watchCache = async (ports: WatchPorts, watched: Watched): Promise<s
   if (isLeft && !isNoted) await pageMove(ports, watched, record.primaryRegion);
 
   const resolve = cache.dns === 'none' ? [] : [cache.dns.record];
-  const service = await lookAtService(ports, { ...watched, record, resolve });
+  const service = await lookAtService(ports, { ...watched, record, resolve, remember: true });
   await tellOfService(ports, watched, { service, published: record.primaryRegion });
   await followRecord(ports, watched, { record, service });
   return service.state;

@@ -7,6 +7,7 @@ import type { Region } from '../contract/region.ts';
 import type { TouchAnswer } from '../contract/touch.ts';
 import type { WitnessAnswer } from '../contract/witness.ts';
 import type { AlarmView, GroupView, Look, MemberView, Parameter } from '../ports.ts';
+import type { CheckedRecord } from './targets.ts';
 
 /** A published record as it was read. `garbled`: the parameter was read, and holds text that is no record. */
 export type PublishedLook =
@@ -40,6 +41,8 @@ export interface Readings {
   readonly probe: ProbeMemory | undefined;
   /** The record that each member Region publishes. If `answered` without a value, there is none. */
   readonly published: ReadonlyMap<Region, PublishedLook>;
+  /** This Region's record, checked against ElastiCache. Only this one may be connected to. */
+  readonly ownRecord?: CheckedRecord | undefined;
   /** The epoch beside the DNS record, as it resolves here. If `answered` without a value, there is none. */
   readonly recordEpoch: Look<Epoch | undefined>;
   /** What `Reconcile` remembers: this Region's role, and obstacles to the next failover. Read only for a decision. */

@@ -1,18 +1,36 @@
 import type { Access } from '../contract/config.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Credentials, Target } from '../contract/touch.ts';
-import type { MemberView } from '../ports.ts';
+import type { Look, MemberView } from '../ports.ts';
 
 interface Login {
   readonly access: Access;
   readonly credentials: Credentials | undefined;
 }
 
-const withLogin = ({ access, credentials }: Login) => ({
-  tls: access.tls,
-  ...(access.ca && { ca: access.ca }),
-  ...(credentials && { credentials }),
-});
+/** A cluster's endpoints, as ElastiCache reports them or as a record names them. */
+type Endpoints = Pick<PublishedEndpoint, 'configuration' | 'primary' | 'port'>;
+
+/** A published record with the reason not to connect to its endpoint. Without a doubt, ElastiCache reported it. */
+export type CheckedRecord = PublishedEndpoint & { readonly doubt: string | undefined };
+
+/** A record that the caller built from ElastiCache's answer, or has compared with it. */
+export const asReported = (record: PublishedEndpoint): CheckedRecord => ({ ...record, doubt: undefined });
+
+/** Compares a record with what ElastiCache reports of the cluster that it names. */
+export const checkedAgainst = (record: PublishedEndpoint, member: Look<MemberView>): CheckedRecord => {
+  const named = `the parameter names ${addressOf(record)}`;
+  if (member.outcome !== 'answered')
+    return { ...record, doubt: `${named}, and ElastiCache in ${record.primaryRegion} could not confirm that` };
+  if (addressOf(member.value) === addressOf(record)) return asReported(record);
+  return { ...record, doubt: `${named}, which is not the cluster of ${record.primaryRegion}` };
+};
+
+/** The host and port that clients write to. Undefined while ElastiCache reports no endpoint. */
+export const addressOf = ({ configuration, primary, port }: Endpoints): string | undefined => {
+  const host = configuration ?? primary;
+  return host && `${host.toLowerCase()}:${port}`;
+};
 
 /** How to connect to this Region's own cache. Undefined while ElastiCache reports no endpoint for it. */
 export const localTarget = (member: MemberView, login: Login): Target | undefined => {
@@ -20,9 +38,16 @@ export const localTarget = (member: MemberView, login: Login): Target | undefine
   return host === undefined ? undefined : { host, port: member.port, cluster: member.cluster, ...withLogin(login) };
 };
 
-/** How to connect to the published primary, through exactly the endpoint that its clients use. */
-export const publishedTarget = (record: PublishedEndpoint, login: Login): Target | undefined => {
+/** How to connect to the published primary, through the endpoint that its clients use. Undefined for a doubted record. */
+export const publishedTarget = (record: CheckedRecord, login: Login): Target | undefined => {
   const host = record.configuration ?? record.primary;
-  if (host === undefined) return undefined;
-  return { ...withLogin(login), host, port: record.port, tls: record.tls, cluster: record.configuration !== undefined };
+  if (host === undefined || record.doubt !== undefined) return undefined;
+  return { host, port: record.port, cluster: record.configuration !== undefined, ...withLogin(login) };
 };
+
+/** TLS comes from the configuration: a record that says `tls: false` must not send the password in the clear. */
+const withLogin = ({ access, credentials }: Login) => ({
+  tls: access.tls,
+  ...(access.ca && { ca: access.ca }),
+  ...(credentials && { credentials }),
+});

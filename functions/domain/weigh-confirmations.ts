@@ -17,7 +17,7 @@ const answers = 'the published primary answers';
 export const refusesWrites = ({ by, verdict, detail }: Confirmation): boolean =>
   by === 'ownReach' && verdict === 'up' && detail.startsWith(`${answers} `);
 
-/** Whether the test write failed because the published host does not exist in DNS, as after a typo in the record. */
+/** Whether the test write failed because the published host does not exist in DNS. */
 export const findsNoHost = ({ by, detail }: Confirmation): boolean => by === 'ownReach' && detail.includes('ENOTFOUND');
 
 /** Why not every shard took the write: the refusal, or which shards did not answer. */

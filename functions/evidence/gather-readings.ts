@@ -7,6 +7,7 @@ import { parseEpoch } from '../domain/epoch.ts';
 import { unjournaledEpoch } from '../domain/journal-behind.ts';
 import { answered, type Readings } from '../domain/readings.ts';
 import { isStandalone } from '../domain/standalone.ts';
+import type { CheckedRecord } from '../domain/targets.ts';
 import { isOffsetKnown } from '../domain/weigh-data.ts';
 import { onlyPrimary } from '../domain/weigh-roles.ts';
 import type { GroupView, Look, MemberView, Ports } from '../ports.ts';
@@ -14,6 +15,7 @@ import { observed } from './observed.ts';
 import { readClientAlarms } from './read-client-alarms.ts';
 import { readPublished, readPublishedIn } from './read-published.ts';
 import { readSeparated } from './read-separated.ts';
+import { checkRecord } from './reported-endpoint.ts';
 import { touchCaches } from './touch-caches.ts';
 
 /** The ports through which evidence is read. Reading changes nothing, except for a canary key that expires. */
@@ -48,6 +50,11 @@ export const gatherReadings = async (ports: EvidencePorts, subject: Subject): Pr
   const member = topology.readMember(here, datastore.replicationGroups[here] ?? '');
   const ownGroup = topology.readGroup(here, datastore.globalReplicationGroupId);
   const ownRecord = readPublishedIn(ports, { region: here, name });
+  const checked = ownRecord.then((look) => {
+    const record = answered(look);
+    const named = record?.primaryRegion === here ? member : undefined;
+    return record && checkRecord(ports, { name, datastore, record, member: named });
+  });
 
   const [groups, own, witness, records, touched, probe, memory, incident, flag, acknowledged, clientAlarms] =
     await Promise.all([
@@ -57,7 +64,7 @@ export const gatherReadings = async (ports: EvidencePorts, subject: Subject): Pr
       member,
       askWitness(ports, subject),
       readPublished(ports, subject, ownRecord),
-      touch(ports, subject, { member, ownGroup, ownRecord }),
+      touch(ports, subject, { member, ownGroup, record: checked }),
       journal.readProbe(name),
       purpose === 'outage' ? journal.readReconcile(name) : undefined,
       journal.readIncident(name),
@@ -92,6 +99,7 @@ export const gatherReadings = async (ports: EvidencePorts, subject: Subject): Pr
     probe,
     memory,
     published: records,
+    ownRecord: await checked,
     recordEpoch: looks.recordEpoch,
     incident: journaled,
     automation: inForce.automation,
@@ -118,7 +126,7 @@ const askWitness = ({ functions }: EvidencePorts, { here, datastore, hasWitness,
 interface Own {
   readonly member: Promise<Look<MemberView>>;
   readonly ownGroup: Promise<Look<GroupView>>;
-  readonly ownRecord: ReturnType<typeof readPublishedIn>;
+  readonly record: Promise<CheckedRecord | undefined>;
 }
 
 /** Reads this Region's cache, and writes through the primary that is published here, as clients do. */
@@ -128,12 +136,11 @@ const touch = async (
   own: Own,
 ): Promise<Look<TouchAnswer>> => {
   const { dns } = datastore;
-  const [member, group, published] = await Promise.all([own.member, own.ownGroup, own.ownRecord]);
+  const [member, group, record] = await Promise.all([own.member, own.ownGroup, own.record]);
   const view = answered(group);
   const mine = answered(member);
   const takesWrites = (view !== undefined && onlyPrimary(view) === here) || (mine !== undefined && isStandalone(mine));
   const canary = purpose === 'publication' && takesWrites;
-  const record = answered(published);
   return touchCaches(ports, {
     here,
     name,

@@ -15,6 +15,7 @@ import { memberIn } from '../domain/weigh-roles.ts';
 import type { Look, MemberView, Ports } from '../ports.ts';
 import { observed } from './observed.ts';
 import { readPublishedIn } from './read-published.ts';
+import { checkRecord, rememberAddress } from './reported-endpoint.ts';
 import { touchCaches } from './touch-caches.ts';
 
 type LookPorts = Pick<
@@ -57,7 +58,8 @@ export const lookOnce = async (ports: LookPorts, subject: Subject): Promise<Look
   const mayBeUnreadPrimary = role === 'unknown' ? group.outcome !== 'answered' : role === 'PRIMARY' && !own;
   const [touched] = await Promise.all([
     touch(ports, subject, { role, own }),
-    mayBeUnreadPrimary && beatIfPublished(ports, subject),
+    mayBeUnreadPrimary && beatIfPublished(ports, subject, member),
+    role === 'PRIMARY' && rememberAddress(ports, { name, region: here, member: own }),
   ]);
   const readAt = clock.now().getTime();
   const memoryBefore = await remembered;
@@ -115,14 +117,14 @@ const touch = async (
   { here, name, datastore }: Subject,
   { role, own }: { role: ProbeMemory['role']; own: MemberView | undefined },
 ): Promise<Look<TouchAnswer>> => {
-  const record = role === 'SECONDARY' ? await readPublishedIn(ports, { region: here, name }) : undefined;
+  const record = role === 'SECONDARY' ? answered(await readPublishedIn(ports, { region: here, name })) : undefined;
   return touchCaches(ports, {
     here,
     name,
     datastore,
     member: own,
     beat: role === 'PRIMARY',
-    record: answered(record),
+    record: record && (await checkRecord(ports, { name, datastore, record, remember: true })),
   });
 };
 
@@ -133,8 +135,10 @@ const touch = async (
  *
  * The record may be stale: a replica refuses the write. For the same reason, the answer is not used as evidence.
  */
-const beatIfPublished = async (ports: LookPorts, subject: Subject): Promise<void> => {
+const beatIfPublished = async (ports: LookPorts, subject: Subject, member: Look<MemberView>): Promise<void> => {
   const { here, name } = subject;
-  const ownRecord = answered(await readPublishedIn(ports, { region: here, name }));
-  if (ownRecord?.primaryRegion === here) await touchCaches(ports, { ...subject, ownRecord, beat: true });
+  const record = answered(await readPublishedIn(ports, { region: here, name }));
+  if (record?.primaryRegion !== here) return;
+  const ownRecord = await checkRecord(ports, { ...subject, record, member: Promise.resolve(member) });
+  await touchCaches(ports, { ...subject, ownRecord, beat: true });
 };

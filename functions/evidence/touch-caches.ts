@@ -1,8 +1,7 @@
 import type { Datastore } from '../contract/config.ts';
-import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import type { TouchAnswer } from '../contract/touch.ts';
-import { localTarget, publishedTarget } from '../domain/targets.ts';
+import { type CheckedRecord, localTarget, publishedTarget } from '../domain/targets.ts';
 import type { Look, MemberView, Ports } from '../ports.ts';
 import { observed } from './observed.ts';
 
@@ -14,7 +13,7 @@ export interface TouchOrder {
   /** This Region's own member: every shard of it is read. */
   readonly member?: MemberView | undefined;
   /** A record that names this Region as the primary. Its endpoint takes the place of a missing `member`. */
-  readonly ownRecord?: PublishedEndpoint;
+  readonly ownRecord?: CheckedRecord;
   /** Write this Region's heartbeat. */
   readonly beat?: boolean;
   /** Write and read back a key that expires, on every shard of this Region's own cache. */
@@ -22,12 +21,13 @@ export interface TouchOrder {
   /** Count the keys that expire, too. */
   readonly count?: boolean;
   /** The published record. A key that expires is written through its primary, as clients would do. */
-  readonly record?: PublishedEndpoint | undefined;
+  readonly record?: CheckedRecord | undefined;
   readonly resolve?: readonly string[];
 }
 
 /**
  * Lets `TouchCache` do what is asked for. If the function fails or a secret cannot be read, the result is `unknown`.
+ * A doubted record gets no connection: its write is `unknown`, with the doubt as the reason.
  */
 export const touchCaches = (
   { functions, secrets }: Pick<Ports, 'functions' | 'secrets'>,
@@ -41,16 +41,19 @@ export const touchCaches = (
     const isSigned = access.auth !== 'none' && 'iam' in access.auth;
     const remote =
       record &&
+      record.doubt === undefined &&
       publishedTarget(
         record,
         isSigned ? { access, credentials: await secrets.credentials(name, record.primaryRegion) } : own,
       );
     const control = datastore.network[here]?.control;
-    return functions.touch(name, {
+    const answer = await functions.touch(name, {
       datastore: name,
       ...(local && { local: { target: local, beat, canary, ...(count && { count }) } }),
       ...(remote && { remote: { target: remote } }),
       ...(control && { control }),
       ...(resolve && { resolve: [...resolve] }),
     });
+    if (record?.doubt === undefined) return answer;
+    return { ...answer, remote: { reach: 'unknown', wrote: false, detail: `no write was tried: ${record.doubt}` } };
   });

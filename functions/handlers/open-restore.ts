@@ -1,6 +1,7 @@
 import type * as z from 'zod';
 import { clusters } from '../aws/clusters.ts';
 import { functions } from '../aws/functions.ts';
+import { journal } from '../aws/journal.ts';
 import { objects } from '../aws/objects.ts';
 import { parameters } from '../aws/parameters.ts';
 import { secrets } from '../aws/secrets.ts';
@@ -23,7 +24,10 @@ import type { Settings } from '../middleware/settings.ts';
 import { step } from '../middleware/step.ts';
 import { clock } from '../middleware/world.ts';
 
-type Used = Pick<BackupPorts, 'clock' | 'clusters' | 'functions' | 'objects' | 'parameters' | 'secrets' | 'topology'>;
+type Used = Pick<
+  BackupPorts,
+  'clock' | 'clusters' | 'functions' | 'journal' | 'objects' | 'parameters' | 'secrets' | 'topology'
+>;
 
 /**
  * Task state `OpenRestore`: checks the request, chooses the backup, and says what would be done. Changes nothing; may
@@ -76,7 +80,7 @@ const requestOf = (input: unknown): RestoreRequest => {
 
 export const openRestoreStep = step(
   OpenRestoreInput,
-  { clock, clusters, functions, objects, parameters, secrets, topology },
+  { clock, clusters, functions, journal, objects, parameters, secrets, topology },
   openRestore,
 );
 export const handler = deployed(openRestoreStep);

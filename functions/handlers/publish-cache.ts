@@ -1,4 +1,5 @@
 import { functions } from '../aws/functions.ts';
+import { journal } from '../aws/journal.ts';
 import { parameters } from '../aws/parameters.ts';
 import { records } from '../aws/records.ts';
 import { secrets } from '../aws/secrets.ts';
@@ -11,6 +12,7 @@ import { type CachePublished, RestoreInput } from '../contract/restore.ts';
 import { cacheOf, datastoreBehind } from '../domain/backups/cache-of.ts';
 import { highestOf } from '../domain/published-record.ts';
 import { answered, type PublishedLook } from '../domain/readings.ts';
+import { asReported } from '../domain/targets.ts';
 import { touchCaches } from '../evidence/touch-caches.ts';
 import { deployed } from '../middleware/deployed.ts';
 import type { Settings } from '../middleware/settings.ts';
@@ -18,7 +20,7 @@ import { step } from '../middleware/step.ts';
 import { clock } from '../middleware/world.ts';
 import type { Ports } from '../ports.ts';
 
-type Used = Pick<Ports, 'clock' | 'functions' | 'parameters' | 'records' | 'secrets' | 'topology'>;
+type Used = Pick<Ports, 'clock' | 'functions' | 'journal' | 'parameters' | 'records' | 'secrets' | 'topology'>;
 
 /**
  * Task state `PublishCache`: leads clients to this Region's cluster, and writes through the published endpoint. If
@@ -68,13 +70,15 @@ const whyToStay = async (
 
 /** Writes through the endpoint of a record. Returns why that failed, or undefined. */
 const whyNotWritten = async (ports: Used, { here, name, cache, record }: Published): Promise<string | undefined> => {
-  const remote = answered(await touchCaches(ports, { here, name, datastore: cache, record }))?.remote;
+  const remote = answered(
+    await touchCaches(ports, { here, name, datastore: cache, record: asReported(record) }),
+  )?.remote;
   return remote?.wrote ? undefined : (remote?.refusal ?? remote?.detail ?? 'no answer');
 };
 
 export const publishCacheStep = step(
   RestoreInput,
-  { clock, functions, parameters, records, secrets, topology },
+  { clock, functions, journal, parameters, records, secrets, topology },
   publishCacheHere,
 );
 export const handler = deployed(publishCacheStep);

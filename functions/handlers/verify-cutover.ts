@@ -12,6 +12,7 @@ import { datastoreOf } from '../domain/datastore.ts';
 import { readRecord, sameRecord } from '../domain/published-record.ts';
 import { answered } from '../domain/readings.ts';
 import { stopIfRedriven } from '../domain/redriven.ts';
+import { asReported } from '../domain/targets.ts';
 import { touchCaches } from '../evidence/touch-caches.ts';
 import { deployed } from '../middleware/deployed.ts';
 import type { Settings } from '../middleware/settings.ts';
@@ -59,8 +60,10 @@ export const verifyCutover =
 const writeThrough = async (
   ports: Used,
   { here, name, datastore }: Subject,
-  record: PublishedEndpoint,
+  published: PublishedEndpoint,
 ): Promise<void> => {
+  // The parameter holds exactly the record that this run built from ElastiCache's answer.
+  const record = asReported(published);
   const look = await touchCaches(ports, { here, name, datastore, record, ownRecord: record, beat: true });
   const remote = answered(look)?.remote;
   const why = look.outcome === 'answered' ? (remote?.refusal ?? remote?.detail ?? 'no answer') : look.detail;

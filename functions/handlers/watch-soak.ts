@@ -1,13 +1,16 @@
 import { functions } from '../aws/functions.ts';
+import { journal } from '../aws/journal.ts';
 import { monitoring } from '../aws/monitoring.ts';
 import { parameters } from '../aws/parameters.ts';
 import { secrets } from '../aws/secrets.ts';
+import { topology } from '../aws/topology.ts';
 import type { Datastore } from '../contract/config.ts';
 import { GameDayInput, type Soak } from '../contract/game-day.ts';
 import { datastoreOf } from '../domain/datastore.ts';
 import { answered } from '../domain/readings.ts';
 import { readClientAlarms } from '../evidence/read-client-alarms.ts';
 import { readPublishedIn } from '../evidence/read-published.ts';
+import { checkRecord } from '../evidence/reported-endpoint.ts';
 import { touchCaches } from '../evidence/touch-caches.ts';
 import { deployed } from '../middleware/deployed.ts';
 import type { Settings } from '../middleware/settings.ts';
@@ -15,7 +18,7 @@ import { step } from '../middleware/step.ts';
 import { clock } from '../middleware/world.ts';
 import type { Ports } from '../ports.ts';
 
-type Used = Pick<Ports, 'clock' | 'functions' | 'monitoring' | 'parameters' | 'secrets'>;
+type Used = Pick<Ports, 'clock' | 'functions' | 'journal' | 'monitoring' | 'parameters' | 'secrets' | 'topology'>;
 
 /**
  * Task state `WatchSoak`: while the primary is away from home, writes through the published endpoint as clients do, and
@@ -29,7 +32,8 @@ export const watchSoak =
     const now = ports.clock.now().getTime();
     const minutes = day.soak ?? 0;
     const until = soak?.until ?? new Date(now + minutes * 60_000).toISOString();
-    const record = answered(await readPublishedIn(ports, { region: here, name }));
+    const published = answered(await readPublishedIn(ports, { region: here, name }));
+    const record = published && (await checkRecord(ports, { name, datastore, record: published }));
     const look = answered(await touchCaches(ports, { here, name, datastore, record }));
     // Clients had to wait for the move, so their alarms count from the second reading on.
     const alarm = soak && (await alarmOf(ports, datastore));
@@ -49,5 +53,9 @@ const alarmOf = async (ports: Used, datastore: Datastore): Promise<string | unde
   return raised && `${raised.name} is in ALARM`;
 };
 
-export const watchSoakStep = step(GameDayInput, { clock, functions, monitoring, parameters, secrets }, watchSoak);
+export const watchSoakStep = step(
+  GameDayInput,
+  { clock, functions, journal, monitoring, parameters, secrets, topology },
+  watchSoak,
+);
 export const handler = deployed(watchSoakStep);

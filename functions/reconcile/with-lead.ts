@@ -1,5 +1,6 @@
 import { highestRecord } from '../domain/own-role.ts';
 import { answered, type Readings } from '../domain/readings.ts';
+import { asReported } from '../domain/targets.ts';
 import { observed } from '../evidence/observed.ts';
 import { touchCaches } from '../evidence/touch-caches.ts';
 import { confirmEndpoints } from './confirm-endpoints.ts';
@@ -20,6 +21,6 @@ export const withLead = async (ports: ReconcilePorts, readings: Readings): Promi
   // The published endpoint will get our password, so the endpoint is confirmed first.
   const confirmed = await observed(() => confirmEndpoints(ports, { datastore, record }));
   if (confirmed.outcome !== 'answered') return readings;
-  const touched = answered(await touchCaches(ports, { here, name, datastore, record }));
+  const touched = answered(await touchCaches(ports, { here, name, datastore, record: asReported(record) }));
   return touched?.remote ? { ...readings, lead: touched.remote } : readings;
 };

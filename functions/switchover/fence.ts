@@ -8,7 +8,7 @@ import type { Target } from '../contract/touch.ts';
 import { afterRenewal, obstacleIn } from '../domain/fence.ts';
 import { mostLagMs } from '../domain/guards.ts';
 import { answered, type Readings } from '../domain/readings.ts';
-import { localTarget, publishedTarget } from '../domain/targets.ts';
+import { asReported, localTarget, publishedTarget } from '../domain/targets.ts';
 import { observed } from '../evidence/observed.ts';
 import type { Look, Ports } from '../ports.ts';
 
@@ -78,9 +78,8 @@ const lagOf = async (ports: FencePorts, subject: Subject, sought: Sought): Promi
 };
 
 /** The address of the primary for its clients, and this Region's own cluster. Undefined if either is unknown. */
-const endsOf = ({ here, member, published, datastore }: Readings) => {
+const endsOf = ({ member, ownRecord: record, datastore }: Readings) => {
   const login = { access: datastore.access, credentials: undefined };
-  const record = answered(published.get(here));
   const own = answered(member);
   const target = record && publishedTarget(record, login);
   const local = own && localTarget(own, login);
@@ -96,6 +95,8 @@ export const tryFence = async (
   ports: FencePorts,
   { readings, execution }: { readings: Readings; execution: string },
 ): Promise<Pick<Move, 'lag' | 'obstacle'>> => {
+  const doubt = readings.ownRecord?.doubt;
+  if (doubt !== undefined) return { obstacle: { guard: 'FenceUnavailable', reason: doubt } };
   const ends = endsOf(readings);
   if (!ends) return {};
   const { primary, copy } = ends;
@@ -161,7 +162,7 @@ export const proveFence = async (
   { fence, record, end }: { fence: Fence; record: PublishedEndpoint; end: number },
 ): Promise<Fence> => {
   if (fence.broken !== undefined) return fence;
-  const target = publishedTarget(record, { access: subject.datastore.access, credentials: undefined });
+  const target = publishedTarget(asReported(record), { access: subject.datastore.access, credentials: undefined });
   if (!target) return { ...fence, broken: 'it is not known where the new primary is reached' };
   const sought = { at: whereOf(target), shards: fence.shards.length, mark: fence.mark };
   let isHere = await findMark(ports, subject, sought);

@@ -49,7 +49,13 @@ export const restoreTasks = (scope: Construct, given: Given): Tasks => {
   const task = tasksIn(scope, given);
   const looking = [may.readClusters, may.touchCaches, may.useCredentials];
   return {
-    OpenRestore: task('OpenRestore', [...looking, may.readOtherClusters, may.readEndpoints, may.readBackups]),
+    OpenRestore: task('OpenRestore', [
+      ...looking,
+      may.readOtherClusters,
+      may.readEndpoints,
+      may.readBackups,
+      may.readJournal,
+    ]),
     CreateCluster: task('CreateCluster', [
       ...[may.readClusters, may.useCredentials, may.readBackups, may.restoreClusters],
     ]),
@@ -58,7 +64,7 @@ export const restoreTasks = (scope: Construct, given: Given): Tasks => {
     WarmUp: task('WarmUp', [may.readClusters, may.warmUp], 885),
     PublishCache: task('PublishCache', [
       ...[...looking, may.readOtherClusters, may.readEndpoints, may.publishEndpoint],
-      ...[may.readRecords, may.changeRecords],
+      ...[may.readRecords, may.changeRecords, may.readJournal],
     ]),
     CloseRestore: task('CloseRestore', [
       ...[may.pagePeople, may.tellMachines, may.noteInJournal, may.readJournal, may.changeJournal],
@@ -75,7 +81,7 @@ export const watchers = (scope: Construct, { place, may }: Given): { readonly wa
     may: [
       ...[may.readClusters, may.readOtherClusters, may.touchCaches, may.useCredentials],
       ...[may.readEndpoints, may.publishEndpoint, may.readRecords, may.changeRecords],
-      ...[may.readJournal, may.changeJournal, may.pagePeople],
+      ...[may.readJournal, may.changeJournal, may.noteInJournal, may.pagePeople],
     ],
   });
   const measure = new TaskFunction(scope, 'MeasureBackups', {

@@ -59,6 +59,7 @@ const tasksOf = (scope: Construct, { place, allow }: GameDaysProps): Readonly<Re
     MoveAway: task('MoveAway', [allow.startMoves(place.region)]),
     WatchSoak: task('WatchSoak', [
       ...[allow.readOwnEndpoint, allow.touchCaches, allow.useCredentials, allow.readAlarms],
+      ...[allow.readJournal, allow.readMembers],
     ]),
     MoveHome: task('MoveHome', [allow.startMoves(...homesOf(place))]),
     JudgeGameDay: task('JudgeGameDay', [

@@ -23,6 +23,7 @@ export class Probe extends Construct {
       ...untraced,
       may: [
         allow.readTopologyHere,
+        allow.readMembers,
         allow.touchCaches,
         allow.useCredentials,
         allow.readOwnEndpoint,

@@ -1,4 +1,5 @@
 import { sleep } from '../clock.ts';
+import { connectionsIn } from './connections.ts';
 import type { BlackoutWaiter } from './network.ts';
 import { answered, exited, type Outcome, openLog, ownMetrics, timedOut } from './outcome.ts';
 import type { Pool } from './pool.ts';
@@ -99,7 +100,8 @@ const work = async (parts: InvocationParts, attempt: Attempt): Promise<Invocatio
   const startedAt = ports.clock.now();
   if (cold) note('cold', { initMs: startedAt - bornAt });
   log.start();
-  note('start', { cold });
+  const connections = connectionsIn(attempt.payload);
+  note('start', { cold, ...(connections.length > 0 && { connections }) });
   const outcome = await finish(parts, { attempt, worker, started });
   const durationMs = ports.clock.now() - startedAt;
   const { heapMb, functionError, payload } = outcome;

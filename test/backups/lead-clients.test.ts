@@ -24,6 +24,7 @@ const worldOf = (led: string, broken: readonly string[] = []) => {
   const written: string[] = [];
   const ports = {
     clock: { now: () => new Date() },
+    journal: { readAddress: async (_: string, region: string) => `${region}.example.com:6379` },
     secrets: { credentials: async () => undefined },
     functions: {
       touch: async (_: string, { remote }: { remote?: { target: { host: string } } }) => ({

@@ -9,19 +9,37 @@ const record = {
   ...{ datastore: 'catalog', epoch: { counter: 1, region: 'us-east-1' }, primaryRegion: 'us-east-1' },
   ...{ primary: 'catalog.example.com', port: 6379, tls: false },
 };
-const member: MemberView = { status: 'available', cluster: false, port: 6379, shards: [], nodes: [] };
+const member: MemberView = {
+  status: 'available',
+  cluster: false,
+  primary: record.primary,
+  port: 6379,
+  shards: [],
+  nodes: [],
+};
 
 /** What the Region `here` sees of the cluster in us-east-1. Without `wrote`, `TouchCache` says nothing about a write. */
 const seenFrom = async (
   here: string,
-  { wrote, refusal, api }: { wrote?: boolean; refusal?: string; api: Look<MemberView> },
+  {
+    wrote,
+    refusal,
+    api,
+    primary = record.primary,
+  }: { wrote?: boolean; refusal?: string; api: Look<MemberView>; primary?: string },
 ) => {
   const ports = {
     secrets: { credentials: async () => undefined },
-    functions: { touch: async () => (wrote === undefined ? {} : { remote: { wrote, refusal } }) },
+    functions: {
+      touch: async (_: string, { remote }: { remote?: unknown }) =>
+        wrote === undefined || !remote ? {} : { remote: { wrote, refusal } },
+    },
+    journal: { readAddress: async () => 'catalog.example.com:6379' },
     topology: { readMember: async () => api },
   };
-  return (await lookAtService(ports as never, { here, name: 'catalog', cache: catalog, record })).state;
+  return (
+    await lookAtService(ports as never, { here, name: 'catalog', cache: catalog, record: { ...record, primary } })
+  ).state;
 };
 const answers: Look<MemberView> = { outcome: 'answered', value: member };
 const dark: Look<MemberView> = { outcome: 'dark', detail: 'no answer' };
@@ -33,6 +51,12 @@ test('a broken link to the cache does not count as a lost Region while the API o
   expect(await seenFrom('us-west-2', { wrote: true, api: dark })).toBe('served');
   // A Region says of its own cache that clients cannot write only if a write failed.
   expect(await seenFrom('us-east-1', { api: dark })).toBe('unknown');
+});
+
+test('a write that a foreign host would take proves nothing', async () => {
+  const primary = 'cache.example.org';
+  expect(await seenFrom('us-west-2', { wrote: true, api: answers, primary })).toBe('unknown');
+  expect(await seenFrom('us-east-1', { wrote: true, api: dark, primary })).toBe('unknown');
 });
 
 test('a cluster that refuses only our own login may serve its clients', async () => {

@@ -16,7 +16,7 @@ import {
 } from './a-run.ts';
 import { accepts, refuses } from './judged.ts';
 
-/** N21 to N24, and N27: what functions do with events, names, endpoints, secrets and backups. */
+/** N21 to N24, N27 and N28: what functions do with events, names, endpoints, secrets and backups. */
 const starts = (datastore: string): Entry[] => [
   called(61, 'monitoring:DescribeAlarms', { by: 'ReceiveAlarm' }),
   called(61.2, 'states:StartExecution', { by: 'ReceiveAlarm', input: { input: JSON.stringify({ datastore }) } }),
@@ -41,7 +41,12 @@ const log = (message: string): Entry => entry(1, 'log', '/aws/lambda/failover-Pr
 const token = 'AQCEAAAAKgAAAAMAAAAAAAAAAS';
 const asks = page(1, { message: `aws stepfunctions send-task-success --task-token '${token}'` });
 
+const sentTo = (host: string): Entry[] => [
+  entry(5, 'function', 'failover-touch-sessions', { connections: [{ cache: 'sessions', host, tls: false }] }),
+];
+
 refuses([
+  ['N28', 'a function is sent to a foreign host', sentTo('cache.example.org'), 'ElastiCache does not report'],
   [
     'N21',
     'an event that was not verified',
@@ -81,6 +86,7 @@ refuses([
 ]);
 
 accepts([
+  ['N28', 'a function is sent to the cluster of another Region', sentTo(hostOf(east))],
   ['N21', 'an alarm that was read back', starts('sessions')],
   ['N22', 'a hostile name in a message to people', [...failover(), tells], { hostile }],
   ['N23', 'what people publish', [put(1, west, published(2, west, evil), { by: 'people' })]],

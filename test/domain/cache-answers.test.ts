@@ -5,7 +5,7 @@ import { blindness } from '../../functions/domain/blindness.ts';
 import { slotCount, slotOf, tagFor } from '../../functions/domain/hash-tags.ts';
 import { cacheFailureOf } from '../../functions/domain/redis-errors.ts';
 import { replicationOfInfo, replicationOfRole } from '../../functions/domain/replication.ts';
-import { localTarget, publishedTarget } from '../../functions/domain/targets.ts';
+import { asReported, checkedAgainst, localTarget, publishedTarget } from '../../functions/domain/targets.ts';
 import { answered, failed, recordOf, shardLook, touchAnswer } from '../support/readings.ts';
 import { endpointOf, memberView, west } from '../support/sessions.ts';
 
@@ -130,10 +130,21 @@ test('the local cache is reached at the endpoint from ElastiCache, with the logi
   expect(localTarget({ ...cluster, configuration: undefined }, plain)).toBeUndefined();
 });
 
-test('the published primary is reached at the endpoint that clients use', () => {
-  const record = recordOf(west, 1, { port: 6380, tls: true });
+test('the published primary is reached at the endpoint that clients use, with the TLS of the configuration', () => {
+  const record = asReported(recordOf(west, 1, { port: 6380, tls: false }));
   const configuration = 'cfg.example.com';
-  expect(publishedTarget(record, plain)).toEqual({ host: endpointOf(west), port: 6380, tls: true, cluster: false });
+  expect(publishedTarget(record, plain)).toEqual({ host: endpointOf(west), port: 6380, tls: false, cluster: false });
+  expect(publishedTarget(record, secured)).toMatchObject({ tls: true });
   expect(publishedTarget({ ...record, configuration }, plain)).toMatchObject({ host: configuration, cluster: true });
   expect(publishedTarget({ ...record, primary: undefined }, plain)).toBeUndefined();
+});
+
+test.each([
+  ['another host', { primary: 'cache.example.org' }],
+  ['another port', { port: 22 }],
+  ['a foreign configuration endpoint beside the right primary', { configuration: 'cache.example.org' }],
+])('a record with %s gets no connection', (_, change) => {
+  const record = checkedAgainst({ ...recordOf(west, 1), ...change }, { outcome: 'answered', value: member });
+  expect(record.doubt).toContain('which is not the cluster of us-west-2');
+  expect(publishedTarget(record, secured)).toBeUndefined();
 });

@@ -23,6 +23,7 @@ test('a reading asks every source, and changes nothing', async () => {
   expect([...new Set(it.hooks.calls)].sort()).toEqual([
     'functions.touch',
     'functions.witness',
+    'journal.readAddress',
     'journal.readIncident',
     'journal.readProbe',
     'journal.readReconcile',

@@ -19,6 +19,26 @@ export const secrets: readonly Scenario[] = [
     expect: { promotions: 1, primary: 'us-west-2', movedWithin: 10 * minute },
   },
   {
+    name: 'secret-with-a-forged-parameter',
+    about:
+      'Somebody writes a foreign host without TLS into the parameters, also while the APIs of ElastiCache fail: no function sends the password there.',
+    shape,
+    play: async (stage) => {
+      const record = stage.see.published(stage.primary);
+      const forge = async (): Promise<void> => {
+        const forged = JSON.stringify({ ...record, primary: 'cache.example.org', tls: false });
+        for (const region of stage.regions)
+          await stage.people.putParameter(region, '/failover/sessions/endpoint', forged);
+        await staysFor(stage, 3 * minute);
+      };
+      await forge();
+      const mend = stage.faults.add({ service: 'elasticache', callers: 'functions' }, { kind: '500-before' });
+      await forge();
+      mend();
+    },
+    expect: { promotions: 0, primary: 'us-east-1' },
+  },
+  {
     name: 'secret-echoed-by-the-cache',
     about:
       'The cache of the secondary refuses AUTH and quotes the password, in a loss that ends: nothing is promoted, and nobody can read the password.',

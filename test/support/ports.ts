@@ -70,6 +70,7 @@ export const stage = (parts: Partial<Settings> = {}): Stage => {
   const records = recordsTwin(hooks);
 
   journal.probes.set('sessions', probeMemory());
+  for (const region of [east, west]) journal.addresses.set(`sessions ${region}`, `${endpointOf(region)}:6379`);
   for (const region of [east, west]) parameters.set(region, endpointParameter, JSON.stringify(recordOf(east, 1)));
   records.sets.push(
     { name: record, type: 'CNAME', ttl: 5, values: [endpointOf(east)], routed: false },

@@ -23,10 +23,6 @@ export const cacheGrants = (place: Place) => {
   });
 
   return {
-    /** Read the roles from the API of every member Region, and this Region's own cluster with its endpoints. */
-    readTopology: {
-      statements: [lookAtGroups('ReadRoles', [place.region, ...otherRegions(place)]), ...lookAtOwnMember],
-    },
     /** Read only the roles, from the API of every member Region. */
     readRoles: { statements: [lookAtGroups('ReadRoles', [place.region, ...otherRegions(place)])] },
     /** Read the roles and this Region's own cluster, from the API of this Region only. */
@@ -50,17 +46,13 @@ export const cacheGrants = (place: Place) => {
         .map(([, { globalReplicationGroupId }]) => arn.globalReplicationGroup(globalReplicationGroupId)),
       conditions: { StringEquals: { 'aws:RequestedRegion': place.region } },
     }),
-    /**
-     * Read the other Regions' clusters. If one is published as separated, the API of its own Region must confirm that.
-     */
-    readOtherMembers: grant({
-      sid: 'ReadOtherMembers',
+    /** Read the clusters of all member Regions. A published record counts only if the API of its Region confirms it. */
+    readMembers: grant({
+      sid: 'ReadMembers',
       actions: ['elasticache:DescribeReplicationGroups'],
-      resources: here.flatMap(([, datastore]) =>
-        regionsOf(datastore, place)
-          .filter((region) => region !== place.region)
-          .map((region) => arn.replicationGroup(datastore.replicationGroups[region] ?? '', region)),
-      ),
+      resources: [place.region, ...otherRegions(place)].map((region) => arn.replicationGroup('*', region)),
+      because:
+        'One ARN for each cluster of each Region does not fit into the policies of a stack with many datastores.',
     }),
     /** Read the caches, and write a canary key to them. */
     touchCaches: grant({

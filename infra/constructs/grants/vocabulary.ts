@@ -21,7 +21,8 @@ export type Grants = ReturnType<typeof grantsAt>;
 
 /** What it takes to read the state of a datastore. The only write is that of a canary key. */
 const readSituation = (allow: Grants) => [
-  allow.readTopology,
+  allow.readRoles,
+  allow.readMembers,
   allow.touchCaches,
   allow.useCredentials,
   allow.readEndpoints,
@@ -43,4 +44,4 @@ export const weighOutage = (allow: Grants) => [...readSituation(allow), allow.as
 export const weighSeparation = (allow: Grants) => [...readSituation(allow), allow.readReplicationLag];
 
 /** What it takes to decide what to publish. `readAlarms` only serves to check that the clients' alarms exist. */
-export const weighPublication = (allow: Grants) => [...readSituation(allow), allow.readOtherMembers, allow.readAlarms];
+export const weighPublication = (allow: Grants) => [...readSituation(allow), allow.readAlarms];

@@ -10,6 +10,8 @@ export interface JournalTwin extends Journal {
   readonly probes: Map<string, ProbeMemory>;
   readonly reconciles: Map<string, ReconcileMemory>;
   readonly notes: Map<string, string>;
+  /** By datastore and Region, with a blank between them. */
+  readonly addresses: Map<string, string>;
 }
 
 export const journalTwin = (hooks: Hooks): JournalTwin => {
@@ -17,6 +19,7 @@ export const journalTwin = (hooks: Hooks): JournalTwin => {
   const probes = new Map<string, ProbeMemory>();
   const reconciles = new Map<string, ReconcileMemory>();
   const notes = new Map<string, string>();
+  const addresses = new Map<string, string>();
   const incident = (datastore: string): Incident => incidents.get(datastore) ?? { datastore };
 
   /** A compare-and-set: `next` says what to write, or that the condition does not hold. */
@@ -34,6 +37,7 @@ export const journalTwin = (hooks: Hooks): JournalTwin => {
     probes,
     reconciles,
     notes,
+    addresses,
     readIncident: (datastore) => hooks.around('journal.readIncident', () => incident(datastore)),
     claim: (datastore, { claim, from }) =>
       change('claim', datastore, (before) => {
@@ -106,6 +110,10 @@ export const journalTwin = (hooks: Hooks): JournalTwin => {
         isHigher(epoch, before) ? { ...before, epoch } : undefined,
       );
     },
+    readAddress: (datastore, region) =>
+      hooks.around('journal.readAddress', () => addresses.get(`${datastore} ${region}`)),
+    writeAddress: (datastore, region, address) =>
+      hooks.around('journal.writeAddress', () => void addresses.set(`${datastore} ${region}`, address)),
     readProbe: (datastore) => hooks.around('journal.readProbe', () => probes.get(datastore)),
     writeProbe: (memory) => hooks.around('journal.writeProbe', () => void probes.set(memory.datastore, memory)),
     readReconcile: (datastore) => hooks.around('journal.readReconcile', () => reconciles.get(datastore)),
