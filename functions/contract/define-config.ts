@@ -3,6 +3,7 @@ import { Config, type ConfigInput, Datastore } from './config.ts';
 import { checkDatastore, type Surroundings } from './config-checks.ts';
 import { type Problem, problemLine, schemaProblems } from './config-problem.ts';
 import { checkRegions, type Named } from './config-regions.ts';
+import { tokensIn } from './config-tokens.ts';
 
 /** A configuration that cannot be deployed. The message has one line per problem, and people need no stack trace. */
 export class InvalidConfig extends Error {
@@ -18,7 +19,12 @@ export class InvalidConfig extends Error {
 /** Checks a configuration and fills in its defaults. Throws one `InvalidConfig` that lists all problems. */
 export const defineConfig = (input: ConfigInput): Config => {
   const parsed = Config.safeParse(input);
-  const problems = [...(parsed.success ? [] : schemaProblems(parsed.error, input)), ...contradictions(input)];
+  const tokens = tokensIn(input);
+  // The other checks would take a token for a misspelt value.
+  const problems =
+    tokens.length > 0
+      ? tokens
+      : [...(parsed.success ? [] : schemaProblems(parsed.error, input)), ...contradictions(input)];
   if (parsed.success && problems.length === 0) return parsed.data;
   const invalid = new InvalidConfig(problems.map(problemLine));
   // The stack trace begins at the caller, because the mistake is in the caller's file.
@@ -49,7 +55,23 @@ const contradictions = (input: unknown): readonly Problem[] => {
       })),
     ),
     ...checkUnique(whole),
+    ...checkCount(whole),
   ];
+};
+
+/** A stack has at most 500 resources. Each datastore takes ten, so more than these never fit. */
+const mostDatastores = 40;
+
+const checkCount = (whole: readonly Named[]): readonly Problem[] => {
+  const members = whole.flatMap(([, { replicationGroups }]) => Object.keys(replicationGroups));
+  return [...new Set(members)]
+    .map((region) => ({ region, count: members.filter((each) => each === region).length }))
+    .filter(({ count }) => count > mostDatastores)
+    .map(({ region, count }) => ({
+      path: ['datastores'],
+      expected: `no more with a member in ${region} than fit into its stack (about 39, with game days about 35)`,
+      got: String(count),
+    }));
 };
 
 /** Two datastores that share one of these would publish over each other, or promote each other's clusters. */

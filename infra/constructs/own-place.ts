@@ -1,6 +1,9 @@
 import { Aws, Stack, Token } from 'aws-cdk-lib';
 import type { Construct } from 'constructs';
 import type { Config } from '../../functions/contract/config.ts';
+import { problemLine } from '../../functions/contract/config-problem.ts';
+import { tokensIn } from '../../functions/contract/config-tokens.ts';
+import { InvalidConfig } from '../../functions/contract/define-config.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { Place } from './place.ts';
 
@@ -17,6 +20,10 @@ interface Wanted {
  * configuration. Throws an error of one line that says what to correct.
  */
 export const ownPlace = (scope: Construct, { config, region: named, among }: Wanted): Place => {
+  // The app may have added to the configuration after `defineConfig` checked it.
+  const tokens = tokensIn(config);
+  if (tokens.length > 0) throw new InvalidConfig(tokens.map(problemLine));
+
   const { account, region: found } = Stack.of(scope);
   const region = Token.isUnresolved(found) ? named : found;
   const refuse = (line: string) => new Error(`${scope.node.path}: ${line}`);

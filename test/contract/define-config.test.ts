@@ -5,6 +5,7 @@ import { awsRegions } from '../../functions/contract/aws-regions.ts';
 import { Config, type ConfigInput } from '../../functions/contract/config.ts';
 import { defineConfig, InvalidConfig } from '../../functions/contract/define-config.ts';
 import { names } from '../../functions/contract/names.ts';
+import { manyDatastores } from '../support/many-datastores.ts';
 
 type Sessions = ConfigInput['datastores'][string];
 
@@ -191,4 +192,11 @@ test('with the longest datastore name, every derived name stays within the limit
     expect(alarm(longest).length).toBeLessThanOrEqual(255);
   expect(problemsOf({ ...config, datastores: { [longest]: sessions } })).toEqual([]);
   expect(problemsOf({ ...config, datastores: { [`${longest}d`]: sessions } })).toHaveLength(1);
+});
+
+test('more datastores than can fit into a stack are refused before any synthesis', () => {
+  expect(() => manyDatastores(40)).not.toThrow();
+  expect(() => manyDatastores(41)).toThrow(
+    /^datastores: expected no more with a member in us-east-1 than fit .* got 41$/m,
+  );
 });
