@@ -1,9 +1,10 @@
 import { expect, test } from '@jest/globals';
-import { App, Stack, type StackProps } from 'aws-cdk-lib';
-import { Match, Template } from 'aws-cdk-lib/assertions';
+import { App, CfnParameter, Fn, Stack, type StackProps } from 'aws-cdk-lib';
+import { Annotations, Match, Template } from 'aws-cdk-lib/assertions';
 import { Port, SecurityGroup, Vpc } from 'aws-cdk-lib/aws-ec2';
+import { PolicyStatement, ServicePrincipal } from 'aws-cdk-lib/aws-iam';
 import { Key } from 'aws-cdk-lib/aws-kms';
-import { Topic } from 'aws-cdk-lib/aws-sns';
+import { CfnTopicPolicy, Topic, TopicPolicy } from 'aws-cdk-lib/aws-sns';
 import demo from '../../failover.config.ts';
 import { pagingTopic } from '../../infra/constructs/paging.ts';
 import { TaskFunction } from '../../infra/constructs/task-function.ts';
@@ -18,6 +19,7 @@ const newApp = () =>
     builtinCloudFormationValidation: false,
     context: { 'aws:cdk:bundling-stacks': [] },
   });
+const newStack = (app = newApp(), id = 'Mine') => new Stack(app, id, { env: { account, region } });
 const failoverIn = (app: App, env: StackProps['env'], id = 'Mine') =>
   new GlobalDatastoreFailover(new Stack(app, id, env && { env }), 'Failover', { config: demo });
 
@@ -49,7 +51,7 @@ const config = defineConfig({
 });
 
 test('the construct accepts a VPC and an encrypted topic of the app in place of ids', () => {
-  const stack = new Stack(newApp(), 'Mine', { env: { account, region } });
+  const stack = newStack();
   const vpc = new Vpc(stack, 'Vpc');
   const caches = new SecurityGroup(stack, 'Caches', { vpc });
   const topic = new Topic(stack, 'Pager', { masterKey: new Key(stack, 'Key') });
@@ -76,11 +78,89 @@ test.each([
   ['without a policy still takes what the account publishes', undefined, ['AccountPublishes', 'AlarmsPage']],
   ['with a policy gets no other access', true, ['AllowPublishThroughSSLOnly', 'AlarmsPage']],
 ])("the app's own topic %s", (_, enforceSSL, statements) => {
-  const stack = new Stack(newApp(), 'Mine', { env: { account, region } });
+  const stack = newStack();
   pagingTopic(stack, { config, region }, new Topic(stack, 'Pager', { enforceSSL }));
   Template.fromStack(stack).hasResourceProperties('AWS::SNS::TopicPolicy', {
     PolicyDocument: { Statement: statements.map((Sid) => Match.objectLike({ Sid })) },
   });
+});
+
+const sidsIn = (stack: Stack) =>
+  Object.values(Template.fromStack(stack).findResources('AWS::SNS::TopicPolicy')).map(({ Properties }) =>
+    Properties.PolicyDocument.Statement.map(({ Sid }: { Sid: string }) => Sid),
+  );
+const rulesPage = (topic: Topic) => {
+  const principals = [new ServicePrincipal('events.amazonaws.com')];
+  const statement = { sid: 'RulesPage', principals, actions: ['sns:Publish'], resources: [topic.topicArn] };
+  new TopicPolicy(topic.stack, 'Who', { topics: [topic] }).document.addStatements(new PolicyStatement(statement));
+};
+
+test.each(['before', 'after'])(
+  "a TopicPolicy that the app defines %s the construct stays its topic's only one",
+  (when) => {
+    const stack = newStack();
+    const topic = new Topic(stack, 'Pager');
+    if (when === 'before') rulesPage(topic);
+    pagingTopic(stack, { config, region }, topic);
+    if (when === 'after') rulesPage(topic);
+    expect(sidsIn(stack)).toEqual([['RulesPage', 'AlarmsPage']]);
+  },
+);
+
+test('the policy of another topic with the same logical id is left alone', () => {
+  const app = newApp();
+  const [mine, other] = [newStack(app), newStack(app, 'Other')];
+  rulesPage(new Topic(other, 'Pager'));
+  pagingTopic(mine, { config, region }, new Topic(mine, 'Pager'));
+  expect([mine, other].map(sidsIn)).toEqual([[['AccountPublishes', 'AlarmsPage']], [['RulesPage']]]);
+});
+
+test('a policy to which nothing can be added stays, and a warning says what it must allow', () => {
+  const stack = newStack();
+  const topic = new Topic(stack, 'Pager');
+  new CfnTopicPolicy(stack, 'Raw', { topics: [topic.topicArn], policyDocument: { Statement: [{ Sid: 'Mine' }] } });
+  pagingTopic(stack, { config, region }, topic);
+  expect(sidsIn(stack)).toEqual([['Mine']]);
+  Annotations.fromStack(stack).hasWarning('*', Match.stringLikeRegexp('^Mine/Raw is the policy .* sns:Publish'));
+});
+
+test.each([
+  [`arn:aws:sns:us-west-2:${account}:pager`, /^Mine: topic: expected a topic in us-east-1, .* got one in us-west-2$/],
+  [`arn:aws:sns:${region}:${account}:pager.fifo`, /^Mine: topic: expected a standard topic/],
+])('a topic through which no page would arrive is refused: %s', (arn, line) => {
+  const stack = newStack();
+  expect(() => pagingTopic(stack, { config, region }, Topic.fromTopicArn(stack, 'Pager', arn))).toThrow(line);
+});
+
+test.each([
+  ['key/1234', 'unless that allows kms:GenerateDataKey. and kms:Decrypt to cloudwatch.amazonaws.com'],
+  ['alias/aws/sns', '^No alarm will page'],
+])('a topic with the imported key %s gets a warning', (key, words) => {
+  const stack = newStack();
+  const arns = {
+    topicArn: `arn:aws:sns:${region}:${account}:pager`,
+    keyArn: `arn:aws:kms:${region}:${account}:${key}`,
+  };
+  pagingTopic(stack, { config, region }, Topic.fromTopicAttributes(stack, 'Pager', arns));
+  Annotations.fromStack(stack).hasWarning('*', Match.stringLikeRegexp(words));
+});
+
+test.each<[string, (stack: Stack) => object]>([
+  ['clientAlarms[0].name', () => ({ clientAlarms: [{ region, name: `${Fn.ref('Stage')}-errors` }] })],
+  ['preference[0]', () => ({ preference: Fn.getAzs() })],
+  [
+    'policy.cooldown',
+    (stack) => ({ policy: { cooldown: new CfnParameter(stack, 'S', { type: 'Number' }).valueAsNumber } }),
+  ],
+  ['network.<a key>', () => ({ network: { [Fn.ref('AWS::Region')]: {} } })],
+  ['plainParameters', () => ({ plainParameters: Fn.conditionIf('IsOld', true, false) })],
+])('a token of the CDK is refused with its path, also if it is added after defineConfig: %s', (path, change) => {
+  const stack = newStack();
+  const datastores = Object.entries(demo.datastores).map(([name, each]) => [name, { ...each, ...change(stack) }]);
+  const changed = { ...demo, datastores: Object.fromEntries(datastores) };
+  const line = `datastores.sessions.${path}: expected a value that is known at synthesis`;
+  expect(() => defineConfig(changed)).toThrow(line);
+  expect(() => new GlobalDatastoreFailover(stack, 'Failover', { config: changed })).toThrow(line);
 });
 
 test.each([
@@ -97,7 +177,7 @@ test.each([
 });
 
 test('the error for a datastore without a network names its place in the configuration', () => {
-  const stack = new Stack(newApp(), 'Mine', { env: { account, region } });
+  const stack = newStack();
   expect(() => new GlobalDatastoreFailover(stack, 'Failover', { config })).toThrow(
     /^datastores\.sessions\.network\.us-east-1: expected vpc, subnets and securityGroups/,
   );
