@@ -52,11 +52,8 @@ export class Workflow extends Construct {
     this.stateMachine = new StateMachine(this, 'StateMachine', {
       stateMachineName: name,
       // The definition is inlined, so that templates and diffs show it.
-      definitionBody: DefinitionBody.fromString(
-        readFileSync(path.join(root, 'state-machines', `${name}.asl.json`), 'utf8'),
-      ),
+      definitionBody: DefinitionBody.fromString(definitionOf(name, place)),
       definitionSubstitutions: {
-        Partition: arns(place).partition,
         ...(page && { Topic: page.environment?.[variables.topicArn] ?? '' }),
         ...Object.fromEntries(tasks.map(([state, task]) => [state, task.functionArn])),
       },
@@ -79,3 +76,10 @@ export class Workflow extends Construct {
     });
   }
 }
+
+/** The partition is written here, because cfn-lint reports an ARN with a placeholder in that place as an error. */
+const definitionOf = (name: string, place: Place): string =>
+  readFileSync(path.join(root, 'state-machines', `${name}.asl.json`), 'utf8').replace(
+    /\$\{Partition\}/g,
+    arns(place).partition,
+  );

@@ -48,7 +48,9 @@ test('each task state has its function, whose timeout is shorter than that of th
 test('the state machine may invoke exactly these functions, and logs no data, because it would include tokens', () => {
   const [machine] = west.ofType('AWS::StepFunctions::StateMachine');
   expect(grantsIn(west).find(({ sid }) => sid === 'RunTasks')?.resources).toHaveLength(tasks.length);
-  expect(JSON.parse(String(machine?.Properties.DefinitionString))).toEqual(JSON.parse(text));
+  expect(JSON.parse(String(machine?.Properties.DefinitionString))).toEqual(
+    JSON.parse(text.replace(/\$\{Partition\}/g, 'aws')),
+  );
   expect(machine?.Properties).toMatchObject({
     StateMachineName: names.stateMachine,
     LoggingConfiguration: { Level: 'ALL', IncludeExecutionData: false },
