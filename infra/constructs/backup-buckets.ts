@@ -5,6 +5,7 @@ import { Construct } from 'constructs';
 import type { Config } from '../../functions/contract/config.ts';
 import { names } from '../../functions/contract/names.ts';
 import { acknowledgeWildcard } from './acknowledge.ts';
+import { inOwnAccount } from './grants/backups.ts';
 import { ownPlace } from './own-place.ts';
 import { arns, cachesAt, type Place, regionsOf } from './place.ts';
 
@@ -111,7 +112,7 @@ const allowReplication = (role: Role, place: Place): void => {
   const own = arn.bucket(names.backupBucket(config.account, region));
   const others = new Set(cachesAt(place).flatMap(([, cache]) => regionsOf(cache, place).slice(1)));
   const allow = (sid: string, actions: string[], resources: string[]) =>
-    role.addToPrincipalPolicy(new PolicyStatement({ sid, actions, resources }));
+    role.addToPrincipalPolicy(new PolicyStatement({ sid, actions, resources, conditions: inOwnAccount(place) }));
   allow('ReadRules', ['s3:GetReplicationConfiguration', 's3:ListBucket'], [own]);
   allow(
     'ReadVersions',

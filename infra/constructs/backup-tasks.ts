@@ -30,8 +30,10 @@ export const backupTasks = (scope: Construct, given: Given): Tasks => {
   const task = tasksIn(scope, given);
   return {
     OpenBackup: task('OpenBackup', [may.readClusters, may.readEndpoints, may.touchCaches, may.useCredentials]),
-    TakeSnapshot: task('TakeSnapshot', [...[may.readClusters, may.readSnapshots, may.takeSnapshots, may.readBackups]]),
-    ExportSnapshot: task('ExportSnapshot', [may.readSnapshots, may.exportSnapshots]),
+    TakeSnapshot: task('TakeSnapshot', [
+      ...[may.readClusters, may.readSnapshots, may.takeSnapshots, may.useKeysOfClusters, may.readBackups],
+    ]),
+    ExportSnapshot: task('ExportSnapshot', [may.readSnapshots, may.exportSnapshots, may.useKeysOfClusters]),
     WriteManifest: task('WriteManifest', [
       ...[may.readSnapshots, may.removeSnapshots, may.readBackups, may.writeManifests],
     ]),
@@ -57,7 +59,7 @@ export const restoreTasks = (scope: Construct, given: Given): Tasks => {
       may.readJournal,
     ]),
     CreateCluster: task('CreateCluster', [
-      ...[may.readClusters, may.useCredentials, may.readBackups, may.restoreClusters],
+      ...[may.readClusters, may.useCredentials, may.readBackups, may.loadBackups, may.restoreClusters],
     ]),
     CheckCluster: task('CheckCluster', [...looking, may.pagePeople]),
     /** The timeout is long because this function waits for the user's own function. */

@@ -42,6 +42,10 @@ export const otherRegions = (place: Place): readonly Region[] => [
 export const arns = ({ config: { account }, region: here }: Place) => {
   const partition = partitionOf(here) ?? 'aws';
   const arn = (service: string, region: string, rest: string) => `arn:${partition}:${service}:${region}:${rest}`;
+  // ElastiCache stores every name in lower case, and IAM compares ARNs letter by letter.
+  // https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/IAM.ResourceLevelPermissions.html
+  const elastiCache = (region: string, resource: string) =>
+    arn('elasticache', region, `${account}:${resource.toLowerCase()}`);
 
   return {
     partition,
@@ -51,20 +55,23 @@ export const arns = ({ config: { account }, region: here }: Place) => {
     stateMachine: arn('states', here, `${account}:stateMachine:${names.stateMachine}`),
     workflow: (name: string) => arn('states', here, `${account}:stateMachine:${name}`),
     executions: arn('states', here, `${account}:execution:${names.stateMachine}:*`),
+    executionsOf: (workflow: string) => arn('states', here, `${account}:execution:${workflow}:*`),
     /** The failover workflow of any member Region. */
     stateMachineIn: (region: string) => arn('states', region, `${account}:stateMachine:${names.stateMachine}`),
     executionsIn: (region: string) => arn('states', region, `${account}:execution:${names.stateMachine}:*`),
     defaultBus: arn('events', here, `${account}:event-bus/default`),
     scheduleGroup: arn('scheduler', here, `${account}:schedule-group/default`),
     /** A global replication group's ARN has no Region in it. */
-    globalReplicationGroup: (id: string) => arn('elasticache', '', `${account}:globalreplicationgroup:${id}`),
-    replicationGroup: (id: string, region: string) => arn('elasticache', region, `${account}:replicationgroup:${id}`),
-    snapshot: (name: string) => arn('elasticache', here, `${account}:snapshot:${name}`),
-    cluster: (id: string) => arn('elasticache', here, `${account}:cluster:${id}`),
+    globalReplicationGroup: (id: string) => elastiCache('', `globalreplicationgroup:${id}`),
+    replicationGroup: (id: string, region: string) => elastiCache(region, `replicationgroup:${id}`),
+    snapshot: (name: string) => elastiCache(here, `snapshot:${name}`),
+    cluster: (id: string) => elastiCache(here, `cluster:${id}`),
     /** A setting of a new cluster: `kind` is `subnetgroup`, `parametergroup` or `usergroup`. */
-    cacheSetting: (kind: string, name: string) => arn('elasticache', here, `${account}:${kind}:${name}`),
+    cacheSetting: (kind: string, name: string) => elastiCache(here, `${kind}:${name}`),
     bucket: (name: string) => `arn:${partition}:s3:::${name}`,
-    cacheUser: (id: string, region: string) => arn('elasticache', region, `${account}:user:${id}`),
+    cacheUser: (id: string, region: string) => elastiCache(region, `user:${id}`),
+    /** Any KMS key of this Region, also one that another account shares. */
+    anyKey: arn('kms', here, '*:key/*'),
     zone: (id: string) => arn('route53', '', `:hostedzone/${id}`),
   };
 };

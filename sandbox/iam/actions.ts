@@ -1,7 +1,7 @@
 import type { Principal, ServiceId } from '../aws/service.ts';
 import type { Access, Authorize, Verdict } from '../iam.ts';
 import { backups } from './actions/backups.ts';
-import type { Row } from './actions/row.ts';
+import { type Row, viaService } from './actions/row.ts';
 import { runtime } from './actions/runtime.ts';
 import { stores } from './actions/stores.ts';
 import type { Conditions } from './conditions.ts';
@@ -39,8 +39,11 @@ export const judge = (authorize: Authorize, site: Site, input: unknown) => {
   const accesses = accessOf(site, input);
   const verdict = accesses ? verdictOf(authorize, site, accesses) : notInTable(site);
   const first = accesses?.[0];
-  const allows = (resource: string, action = first?.action): boolean =>
-    !first || !action || authorize(site.principal, { ...first, action, resources: [resource] }).allowed;
+  const allows = (resource: string, action = first?.action): boolean => {
+    if (!first || !action) return true;
+    const conditions = { ...first.conditions, ...(action.startsWith('kms:') && viaService(site)) };
+    return authorize(site.principal, { action, resources: [resource], conditions }).allowed;
+  };
   return { verdict, allows };
 };
 

@@ -1,3 +1,4 @@
+import { Effect } from 'aws-cdk-lib/aws-iam';
 import { names, plainMembers } from '../../../functions/contract/names.ts';
 import { arns, cachesAt, type Place, regionsOf } from '../place.ts';
 import { useCredentials } from './caches.ts';
@@ -10,6 +11,21 @@ import { recordGrants } from './records.ts';
  */
 const withTags = (action: string): string[] => [`elasticache:${action}`, 'elasticache:AddTagsToResource'];
 
+/** A bucket's name belongs to whoever creates it first, also again after it was deleted. */
+export const inOwnAccount = ({ config }: Place) => ({ StringEquals: { 's3:ResourceAccount': config.account } });
+
+/**
+ * ElastiCache uses a customer's key with the permissions of its caller. AWS asks for both names of the service.
+ * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/at-rest-encryption.html
+ */
+const throughElastiCache = ({ region }: Place) => ({
+  sid: 'UseKeys',
+  actions: ['kms:DescribeKey', 'kms:CreateGrant', 'kms:GenerateDataKey', 'kms:Decrypt'],
+  conditions: {
+    StringEquals: { 'kms:ViaService': ['elasticache', 'dax'].map((service) => `${service}.${region}.amazonaws.com`) },
+  },
+});
+
 /** All permissions for caches without a standby, by name. None of them allows the deletion of a cluster. */
 export const backupGrants = (place: Place) => {
   const { config, region } = place;
@@ -21,6 +37,7 @@ export const backupGrants = (place: Place) => {
   const copies = arn.bucket(names.copyBucket(config.account, region));
   const snapshots = caches.map(([name]) => arn.snapshot(`${name}-*`));
   const because = 'A backup is named when it is made, by the cache and the time.';
+  const conditions = inOwnAccount(place);
   const endpoints = (of: readonly string[]) =>
     caches.flatMap(([name]) => of.map((each) => arn.parameter(names.endpointParameter(name), each)));
 
@@ -73,8 +90,13 @@ export const backupGrants = (place: Place) => {
       resources: snapshots,
     }),
     takeSnapshots: grant({
-      ...{ sid: 'TakeSnapshots', actions: withTags('CreateSnapshot'), because },
-      resources: [...snapshots, ...groups.flatMap((id) => [arn.replicationGroup(id, region), arn.cluster(`${id}-*`)])],
+      ...{ sid: 'TakeSnapshots', actions: withTags('CreateSnapshot') },
+      resources: [...snapshots, ...groups.map((id) => arn.replicationGroup(id, region)), arn.cluster('*')],
+      because: `${because} A node that is older than its group has a name of its own.`,
+    }),
+    useKeysOfClusters: grant({
+      ...{ ...throughElastiCache(place), resources: [arn.anyKey] },
+      because: 'The configuration does not name the key of an existing cluster. Only ElastiCache can use it this way.',
     }),
     removeSnapshots: grant({
       ...{ sid: 'RemoveSnapshots', actions: ['elasticache:DeleteSnapshot'], because },
@@ -96,31 +118,40 @@ export const backupGrants = (place: Place) => {
           resources: [own],
         }).statements,
         ...grant({
-          ...{ sid: 'WriteFiles', actions: ['s3:PutObject', 's3:DeleteObject'], because },
-          resources: [`${own}/*.rdb`],
+          ...{ sid: 'WriteFiles', actions: ['s3:PutObject', 's3:GetObject', 's3:DeleteObject'], because },
+          resources: [`${own}/*`],
         }).statements,
-        ...grant({ ...{ sid: 'ReadFiles', actions: ['s3:GetObject'], because }, resources: [`${own}/*`] }).statements,
+        ...grant({
+          ...{ sid: 'SpareManifests', effect: Effect.DENY, actions: ['s3:PutObject', 's3:DeleteObject'] },
+          resources: [`${own}/*.json`],
+        }).statements,
         ...grant({
           ...{ sid: 'ListBuckets', actions: ['s3:ListAllMyBuckets'], resources: ['*'] },
           because: 'S3 takes no resource for this call.',
         }).statements,
       ],
     } satisfies Grant,
+    /** A listing has the size and the ETag of each file, so nobody needs to read the data for them. */
     readBackups: {
       statements: [
-        ...grant({ sid: 'ListBackups', actions: ['s3:ListBucket'], resources: [own, copies] }).statements,
+        ...grant({ sid: 'ListBackups', actions: ['s3:ListBucket'], resources: [own, copies], conditions }).statements,
         ...grant({
-          ...{ sid: 'ReadBackups', actions: ['s3:GetObject'], because },
-          resources: [`${own}/*`, `${copies}/*`],
+          ...{ sid: 'ReadManifests', actions: ['s3:GetObject'], conditions, because },
+          resources: [`${own}/*.json`, `${copies}/*.json`],
         }).statements,
       ],
     } satisfies Grant,
+    /** ElastiCache loads only files that its caller may read. */
+    loadBackups: grant({
+      ...{ sid: 'LoadBackups', actions: ['s3:GetObject'], because },
+      resources: caches.some(([, { restore }]) => restore[region]) ? [`${own}/*`, `${copies}/*`] : [],
+    }),
     writeManifests: grant({
-      ...{ sid: 'WriteManifests', actions: ['s3:PutObject'], because },
+      ...{ sid: 'WriteManifests', actions: ['s3:PutObject'], conditions, because },
       resources: [`${own}/*.json`],
     }),
     removeBackups: grant({
-      ...{ sid: 'RemoveBackups', actions: ['s3:DeleteObject'], because },
+      ...{ sid: 'RemoveBackups', actions: ['s3:DeleteObject'], conditions, because },
       resources: [`${own}/*`, `${copies}/*`],
     }),
     restoreClusters: restoreClusters(place),
@@ -145,7 +176,7 @@ const connectNodes = [
   'ec2:DescribeVpcs',
 ];
 
-/** Allows the creation of exactly the configured clusters, with exactly the configured settings. */
+/** Allows the creation of exactly the configured clusters, in the configured subnets and with the configured users. */
 const restoreClusters = (place: Place): Grant => {
   const arn = arns(place);
   const { region } = place;
@@ -163,7 +194,8 @@ const restoreClusters = (place: Place): Grant => {
           arn.replicationGroup(id, region),
           arn.cluster(`${id}-*`),
           arn.cacheSetting('subnetgroup', settings.subnetGroup),
-          arn.cacheSetting('parametergroup', settings.parameterGroup ?? 'default.*'),
+          // For a request that names no parameter group, IAM checks the literal `parametergroup:*`.
+          arn.cacheSetting('parametergroup', settings.parameterGroup ?? '*'),
           ...(settings.userGroups ?? []).map((group) => arn.cacheSetting('usergroup', group)),
         ]),
         because: 'ElastiCache names the nodes, and the default parameter group by the engine.',
@@ -172,7 +204,7 @@ const restoreClusters = (place: Place): Grant => {
         ...{ sid: 'ConnectNodes', actions: connectNodes, resources: restored.length > 0 ? ['*'] : [] },
         because: 'ElastiCache makes the network interfaces of the nodes in the name of its caller.',
       }).statements,
-      ...grant({ sid: 'UseKeys', actions: ['kms:DescribeKey', 'kms:CreateGrant'], resources: keys }).statements,
+      ...grant({ ...throughElastiCache(place), resources: keys }).statements,
     ],
   };
 };

@@ -1,21 +1,31 @@
 import type { Access } from '../../iam.ts';
 import type { Site } from '../actions.ts';
-import { arn, type Input, type Row, type Rows, recordsOf, textOf, textsOf } from './row.ts';
+import { arn, type Input, type Row, type Rows, recordsOf, textOf, textsOf, viaService } from './row.ts';
 
 const bucketArn = (name = '*'): string => `arn:aws:s3:::${name}`;
 const objectArn = (input: Input): string => `${bucketArn(textOf(input, 'Bucket'))}/${textOf(input, 'Key') ?? '*'}`;
 
+/** Every bucket of the sandbox belongs to its one account. */
+const ownedBy = ({ account }: Site) => ({ 's3:ResourceAccount': account });
+
 const onObject =
   (action: string): Row =>
-  (input) => [{ action: textOf(input, 'VersionId') ? `${action}Version` : action, resources: [objectArn(input)] }];
+  (input, site) => [
+    {
+      action: textOf(input, 'VersionId') ? `${action}Version` : action,
+      resources: [objectArn(input)],
+      conditions: ownedBy(site),
+    },
+  ];
 
 const s3: Rows = {
-  's3:PutObject': (input) => [objectArn(input)],
+  's3:PutObject': onObject('s3:PutObject'),
   's3:GetObject': onObject('s3:GetObject'),
   's3:HeadObject': onObject('s3:GetObject'),
   's3:DeleteObject': onObject('s3:DeleteObject'),
-  's3:ListObjectsV2': (input) => {
-    const conditions = { 's3:prefix': textOf(input, 'Prefix') ?? '', 's3:delimiter': textOf(input, 'Delimiter') ?? '' };
+  's3:ListObjectsV2': (input, site) => {
+    const listed = { 's3:prefix': textOf(input, 'Prefix') ?? '', 's3:delimiter': textOf(input, 'Delimiter') ?? '' };
+    const conditions = { ...listed, ...ownedBy(site) };
     return [{ action: 's3:ListBucket', resources: [bucketArn(textOf(input, 'Bucket'))], conditions }];
   },
   's3:GetBucketLocation': (input) => [bucketArn(textOf(input, 'Bucket'))],
@@ -30,8 +40,11 @@ const onSnapshot: Row = (input, site) => {
   return resources.length > 0 ? resources : ['*'];
 };
 
-/** What the caller must also be allowed to do to export to a bucket (user guide "Exporting a backup"). */
-const toBucket = (bucket: string, name: string): readonly Access[] => [
+/**
+ * What the caller must also be allowed to do to export to a bucket. The user guide ("Exporting a backup") asks for all
+ * its objects, and does not say which ones ElastiCache touches.
+ */
+const toBucket = (bucket: string): readonly Access[] => [
   { action: 's3:ListAllMyBuckets', resources: ['*'] },
   ...['s3:GetBucketLocation', 's3:ListBucket', 's3:GetBucketAcl'].map((action) => ({
     action,
@@ -39,7 +52,7 @@ const toBucket = (bucket: string, name: string): readonly Access[] => [
   })),
   ...['s3:PutObject', 's3:GetObject', 's3:DeleteObject'].map((action) => ({
     action,
-    resources: [`${bucketArn(bucket)}/${name}-0001.rdb`],
+    resources: [`${bucketArn(bucket)}/*`],
   })),
 ];
 
@@ -54,6 +67,16 @@ const toNetwork: readonly Access[] = [
   'ec2:DescribeVpcs',
 ].map((action) => ({ action, resources: ['*'] }));
 
+/** ElastiCache uses a customer's key with the permissions of its caller (user guide "At-Rest Encryption"). */
+const toKey = (key: string | undefined, site: Site): readonly Access[] =>
+  key === undefined
+    ? []
+    : ['kms:DescribeKey', 'kms:CreateGrant', 'kms:GenerateDataKey', 'kms:Decrypt'].map((action) => ({
+        action,
+        resources: [key],
+        conditions: viaService(site),
+      }));
+
 const elasticache: Rows = {
   'elasticache:CreateSnapshot': (input, site) => [
     ...named(site, 'snapshot', textOf(input, 'SnapshotName')),
@@ -63,7 +86,7 @@ const elasticache: Rows = {
   'elasticache:CopySnapshot': (input, site) => {
     const [target = '', bucket] = [textOf(input, 'TargetSnapshotName'), textOf(input, 'TargetBucket')];
     const snapshots = [textOf(input, 'SourceSnapshotName'), target].flatMap((name) => named(site, 'snapshot', name));
-    return [...snapshots, ...(bucket === undefined ? [] : toBucket(bucket, target))];
+    return [...snapshots, ...(bucket === undefined ? [] : toBucket(bucket))];
   },
   'elasticache:DescribeSnapshots': onSnapshot,
   'elasticache:DeleteSnapshot': onSnapshot,
@@ -72,12 +95,13 @@ const elasticache: Rows = {
     const files = textsOf(input, 'SnapshotArns');
     return [
       ...group,
-      // Without a named parameter group, AWS uses the engine's default group.
-      ...named(site, 'parametergroup', textOf(input, 'CacheParameterGroupName') ?? 'default.engine'),
+      // Without a named parameter group, IAM is asked for the literal `parametergroup:*`, not for the default group.
+      ...named(site, 'parametergroup', textOf(input, 'CacheParameterGroupName') ?? '*'),
       ...named(site, 'subnetgroup', textOf(input, 'CacheSubnetGroupName')),
       ...textsOf(input, 'UserGroupIds').flatMap((id) => named(site, 'usergroup', id)),
       ...(recordsOf(input, 'Tags').length > 0 ? [{ action: 'elasticache:AddTagsToResource', resources: group }] : []),
       ...toNetwork,
+      ...toKey(textOf(input, 'KmsKeyId'), site),
       ...(files.length > 0 ? [{ action: 's3:GetObject', resources: files }] : []),
     ];
   },

@@ -1,5 +1,6 @@
 import type { Access } from '../../iam.ts';
 import type { Site } from '../actions.ts';
+import type { Conditions } from '../conditions.ts';
 
 /**
  * What one operation needs, derived from its input. A string is a resource for the action with the operation's own
@@ -26,6 +27,11 @@ export const onArn =
 /** `arn:aws:<service>:<region>:<account>:<resource>` in the call's own Region and account. */
 export const arn = ({ region, account }: Site, service: string, resource: string): string =>
   `arn:aws:${service}:${region}:${account}:${resource}`;
+
+/** The condition of a request that the called service makes to KMS for its caller. */
+export const viaService = ({ service, region }: Site): Conditions => ({
+  'kms:ViaService': `${service}.${region}.amazonaws.com`,
+});
 
 export const textOf = (input: Input, member: string): string | undefined => {
   const value = input[member];

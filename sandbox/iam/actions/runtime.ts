@@ -26,6 +26,8 @@ const cloudwatch: Rows = {
   // The resource is `alarm:*`, whatever alarms the request names. Composite alarms need a grant on `*`:
   // `call.allows('*')`.
   'monitoring:DescribeAlarms': (_, site) => [arn(site, 'cloudwatch', 'alarm:*')],
+  // Without a grant on `*`, the history of composite alarms is left out.
+  'monitoring:DescribeAlarmHistory': onAll,
   'monitoring:SetAlarmState': onAlarms,
   'monitoring:PutMetricAlarm': putAlarm('cloudwatch:PutMetricAlarm'),
   'monitoring:PutCompositeAlarm': putAlarm('cloudwatch:PutCompositeAlarm'),
@@ -50,6 +52,7 @@ const functionArn = (input: Input, site: Site): string => {
 const lambda: Rows = {
   'lambda:Invoke': (input, site) => [{ action: 'lambda:InvokeFunction', resources: [functionArn(input, site)] }],
   'lambda:GetFunction': (input, site) => [functionArn(input, site)],
+  'lambda:GetFunctionConfiguration': (input, site) => [functionArn(input, site)],
   'lambda:GetAccountSettings': onAll,
   'lambda:ListFunctions': onAll,
 };

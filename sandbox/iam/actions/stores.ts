@@ -56,6 +56,7 @@ const onName: Row = (input, site) => [parameter(site, textOf(input, 'Name'))];
 
 const ssm: Rows = {
   'ssm:GetParameter': onName,
+  'ssm:GetParameterHistory': onName,
   'ssm:DeleteParameter': onName,
   'ssm:GetParameters': (input, site) => textsOf(input, 'Names').map((name) => parameter(site, name)),
   'ssm:PutParameter': (input, site) => {

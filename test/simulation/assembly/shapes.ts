@@ -107,7 +107,12 @@ export const configOf = (shape: Shape, setting: Setting = {}): Config => {
 const catalog = {
   home: east.region,
   replicationGroups: { [east.region]: 'catalog-use1', [west.region]: 'catalog-usw2' },
-  restore: { [west.region]: { subnetGroup: 'caches', securityGroups: ['sg-01111111111111111'] } },
+  restore: {
+    [west.region]: {
+      ...{ subnetGroup: 'caches', securityGroups: ['sg-01111111111111111'] },
+      kmsKey: `arn:aws:kms:${west.region}:${account}:key/0a0a0a0a-0a0a-0a0a-0a0a-0a0a0a0a0a0a`,
+    },
+  },
   access: { tls: false },
   network: { [east.region]: network(0), [west.region]: network(1) },
   dns: { zone: 'Z0SESSIONS0EXAMPLE', record: 'catalog.example.internal' },

@@ -30,6 +30,7 @@ export const orderOf = (input: CreateReplicationGroupMessage): Omit<NewCluster, 
     authToken: password !== undefined,
     automaticFailover: input.AutomaticFailoverEnabled ? 'enabled' : 'disabled',
     ...(password !== undefined && { password }),
+    ...(input.KmsKeyId !== undefined && { kmsKey: input.KmsKeyId }),
   };
 };
 

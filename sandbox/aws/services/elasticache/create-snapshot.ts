@@ -20,6 +20,9 @@ export const createSnapshot =
     const { core, snapshots, conditions } = state;
     const name = identifier(required(input.SnapshotName, 'SnapshotName'), 'SnapshotName');
     const { cluster, node } = sourceOf(state, input, call);
+    // AWS makes a grant for each backup (user guide "At-Rest Encryption"), and does not say with whose permissions.
+    if (cluster.kmsKey !== undefined && !call.allows(cluster.kmsKey, 'kms:CreateGrant'))
+      throw refusals.value(`Access to the KMS key ${cluster.kmsKey} is denied.`);
     if (liveSnapshots(state, call.region).some((other) => other.name === name)) throw refusals.snapshotExists(name);
     const now = core.clock.now();
     const recent = snapshots.filter(

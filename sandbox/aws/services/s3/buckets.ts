@@ -106,12 +106,12 @@ export class Buckets {
    */
   #replicate(copy: Copy): void {
     const { bucket, key, version, rule } = copy;
-    const { clock, network, history, authorize } = this.#options;
+    const { clock, network, history } = this.#options;
     clock.after(this.#delays.replication, () => {
       const target = this.#buckets.get(rule.bucket);
       if (!target) return;
       const arrive = (): void => {
-        const isAllowed = mayCopy(authorize, copy);
+        const isAllowed = mayCopy(this.#options, copy);
         if (isAllowed) this.#add(target, key, version);
         const detail = { bucket: target.name, key, deleted: version.content === undefined };
         const name = isAllowed ? 's3:replicated' : 's3:replication-failed';

@@ -19,9 +19,14 @@ export interface Copy {
 }
 
 /** https://docs.aws.amazon.com/AmazonS3/latest/userguide/setting-repl-config-perm-overview.html */
-export const mayCopy = (authorize: Authorize, { bucket, key, version, rule }: Copy): boolean => {
+export const mayCopy = (
+  { authorize, account }: { readonly authorize: Authorize; readonly account: string },
+  { bucket, key, version, rule }: Copy,
+): boolean => {
+  const conditions = { 's3:ResourceAccount': account };
   const allows = (action: string, name: string): boolean =>
-    authorize({ kind: 'role', roleArn: rule.role }, { action, resources: [`arn:aws:s3:::${name}/${key}`] }).allowed;
+    authorize({ kind: 'role', roleArn: rule.role }, { action, resources: [`arn:aws:s3:::${name}/${key}`], conditions })
+      .allowed;
   return (
     allows('s3:GetObjectVersionForReplication', bucket.name) &&
     allows('s3:GetObjectVersionAcl', bucket.name) &&
