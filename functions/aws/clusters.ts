@@ -55,6 +55,7 @@ export const clusters: Adapter<Clusters> = (world) => {
   };
 };
 
+/** ElastiCache stores the names of subnet groups, parameter groups and user groups in lower case. */
 const requestOf = (order: ClusterOrder): CreateReplicationGroupCommandInput => ({
   ReplicationGroupId: order.replicationGroupId,
   ReplicationGroupDescription: descriptionOf(order),
@@ -70,11 +71,11 @@ const requestOf = (order: ClusterOrder): CreateReplicationGroupCommandInput => (
   MultiAZEnabled: order.replicas > 0,
   SnapshotArns: [...order.files],
   SnapshotRetentionLimit: 1,
-  CacheSubnetGroupName: order.subnetGroup,
+  CacheSubnetGroupName: order.subnetGroup.toLowerCase(),
   SecurityGroupIds: [...order.securityGroups],
   TransitEncryptionEnabled: order.tls,
   AtRestEncryptionEnabled: true,
-  ...(order.parameterGroup !== undefined && { CacheParameterGroupName: order.parameterGroup }),
-  ...(order.userGroups && { UserGroupIds: [...order.userGroups] }),
+  ...(order.parameterGroup !== undefined && { CacheParameterGroupName: order.parameterGroup.toLowerCase() }),
+  ...(order.userGroups && { UserGroupIds: order.userGroups.map((id) => id.toLowerCase()) }),
   ...(order.kmsKey !== undefined && { KmsKeyId: order.kmsKey }),
 });

@@ -1,7 +1,6 @@
 import {
   DeleteObjectCommand,
   GetObjectCommand,
-  HeadObjectCommand,
   ListObjectsV2Command,
   PutObjectCommand,
   S3Client,
@@ -21,18 +20,12 @@ export const objects: Adapter<Objects> = (world) => {
         (ContinuationToken) => client.send(new ListObjectsV2Command({ Bucket, Prefix, ContinuationToken })),
         (page) => page.NextContinuationToken,
       );
-      return pages.flatMap(({ Contents = [] }) => Contents.map(({ Key }) => given(Key, 'a key')));
-    },
-
-    look: async (Bucket, Key) => {
-      try {
-        const { ContentLength, ETag } = await client.send(new HeadObjectCommand({ Bucket, Key }));
-        return { bytes: given(ContentLength, 'a size'), etag: given(ETag, 'an ETag') };
-      } catch (error) {
-        // A HEAD has no body that could name the error.
-        if (Object(error).$metadata?.httpStatusCode === 404) return undefined;
-        throw error;
-      }
+      return pages
+        .flatMap(({ Contents = [] }) => Contents)
+        .map(({ Key, Size, ETag, LastModified }) => ({
+          ...{ key: given(Key, 'a key'), bytes: given(Size, 'a size'), etag: given(ETag, 'an ETag') },
+          writtenAt: given(LastModified, 'a time').toISOString(),
+        }));
     },
 
     read: async (Bucket, Key) => {

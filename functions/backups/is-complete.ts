@@ -11,5 +11,4 @@ export const isComplete = async (
   { objects }: Pick<BackupPorts, 'objects'>,
   { config, region }: Pick<Settings, 'config' | 'region'>,
   backup: string,
-): Promise<boolean> =>
-  (await objects.look(names.backupBucket(config.account, region), manifestKey(backup))) !== undefined;
+): Promise<boolean> => (await objects.list(names.backupBucket(config.account, region), manifestKey(backup))).length > 0;

@@ -17,8 +17,11 @@ export interface SnapshotView {
 
 /** A file in a bucket. */
 export interface ObjectView {
+  readonly key: string;
   readonly bytes: number;
   readonly etag: string;
+  /** When it was written. A copy in another Region has the time of its original. */
+  readonly writtenAt: string;
 }
 
 /** A cluster that may have been restored. */
@@ -53,9 +56,8 @@ export interface Clusters {
 
 /** S3. */
 export interface Objects {
-  /** The names of all objects with this prefix, in order. */
-  readonly list: (bucket: string, prefix: string) => Promise<readonly string[]>;
-  readonly look: (bucket: string, key: string) => Promise<ObjectView | undefined>;
+  /** All objects with this prefix, in the order of their keys. */
+  readonly list: (bucket: string, prefix: string) => Promise<readonly ObjectView[]>;
   readonly read: (bucket: string, key: string) => Promise<string>;
   readonly write: (bucket: string, key: string, text: string) => Promise<void>;
   readonly remove: (bucket: string, key: string) => Promise<void>;

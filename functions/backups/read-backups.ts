@@ -4,7 +4,7 @@ import { parseJson } from '../contract/parse-json.ts';
 import { backupOf, manifestKey } from '../domain/backups/backup-name.ts';
 import type { FoundBackup } from '../domain/backups/choose-backup.ts';
 import type { Settings } from '../middleware/settings.ts';
-import type { BackupPorts } from './ports.ts';
+import type { BackupPorts, ObjectView } from './ports.ts';
 
 type Used = Pick<BackupPorts, 'objects'>;
 
@@ -29,13 +29,10 @@ interface Place {
   readonly isCopy: boolean;
 }
 
-const readBucket = async (ports: Used, { bucket, isCopy }: Place, cache: string): Promise<readonly FoundBackup[]> => {
-  const keys = await ports.objects.list(bucket, `${cache}-`);
-  const byBackup = Map.groupBy(keys, (key) => backupOf(cache, key));
+const readBucket = async (ports: Used, place: Place, cache: string): Promise<readonly FoundBackup[]> => {
+  const byBackup = Map.groupBy(await ports.objects.list(place.bucket, `${cache}-`), ({ key }) => backupOf(cache, key));
   return Promise.all(
-    [...byBackup].flatMap(([name, its]) =>
-      name === undefined ? [] : [readBackup(ports, { name, bucket, keys: its }, isCopy)],
-    ),
+    [...byBackup].flatMap(([name, files]) => (name === undefined ? [] : [readBackup(ports, { name, files }, place)])),
   );
 };
 
@@ -46,19 +43,19 @@ const readBucket = async (ports: Used, { bucket, isCopy }: Place, cache: string)
  */
 const readBackup = async (
   { objects }: Used,
-  found: Pick<FoundBackup, 'name' | 'bucket' | 'keys'>,
-  isCopy: boolean,
+  { name, files }: { readonly name: string; readonly files: readonly ObjectView[] },
+  { bucket, isCopy }: Place,
 ): Promise<FoundBackup> => {
-  const { name, bucket, keys } = found;
-  if (!keys.includes(manifestKey(name))) return { ...found, manifest: undefined, missing: [] };
-  const parsed = Manifest.safeParse(parseJson(await objects.read(bucket, manifestKey(name))));
-  if (!parsed.success) return { ...found, manifest: undefined, missing: [manifestKey(name)] };
-  const shards = await Promise.all(
-    parsed.data.shards.map(async ({ key, bytes, etag }) => {
-      const look = keys.includes(key) ? await objects.look(bucket, key) : undefined;
-      const isSame = look?.etag === etag || (isCopy && etag.includes('-'));
-      return look?.bytes === bytes && isSame ? [] : [key];
-    }),
-  );
-  return { ...found, manifest: parsed.data, missing: shards.flat() };
+  const keys = files.map(({ key }) => key);
+  const lastWrite = Math.max(...files.map(({ writtenAt }) => Date.parse(writtenAt)));
+  const unfinished = { name, bucket, keys, at: lastWrite, manifest: undefined };
+  if (!keys.includes(manifestKey(name))) return { ...unfinished, missing: [] };
+  const { data: manifest } = Manifest.safeParse(parseJson(await objects.read(bucket, manifestKey(name))));
+  if (!manifest) return { ...unfinished, missing: [manifestKey(name)] };
+  const missing = manifest.shards.flatMap(({ key, bytes, etag }) => {
+    const file = files.find((each) => each.key === key);
+    const isSame = file?.etag === etag || (isCopy && etag.includes('-'));
+    return file?.bytes === bytes && isSame ? [] : [key];
+  });
+  return { name, bucket, keys, at: Date.parse(manifest.dataFrom), manifest, missing };
 };

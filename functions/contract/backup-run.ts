@@ -23,24 +23,27 @@ export const Contents = Manifest.pick({ keys: true, expiring: true, averageTtlMs
 export type Contents = z.infer<typeof Contents>;
 
 /** Output of `OpenBackup`. Every later state uses it. */
-export const Backup = z.strictObject({
-  cache: CacheName,
-  /** The name of the backup, and of ElastiCache's snapshot. */
-  name: z.string(),
-  accept: z.boolean(),
-  openedAt: Instant,
-  execution: Execution,
-  /**
-   * The cluster that clients use. Absent if that cluster is in another Region, because only that Region makes backups.
-   */
-  source: z
-    .strictObject({
-      replicationGroupId: z.string(),
-      ...Manifest.pick({ cluster: true, port: true, replicas: true }).shape,
-      contents: Contents,
-    })
-    .optional(),
-});
+export const Backup = z
+  .strictObject({
+    cache: CacheName,
+    /** The name of the backup, and of ElastiCache's snapshot. */
+    name: z.string(),
+    accept: z.boolean(),
+    openedAt: Instant,
+    execution: Execution,
+    /**
+     * The cluster that clients use. Absent if that cluster is in another Region, because only that Region makes backups.
+     */
+    source: z
+      .strictObject({
+        replicationGroupId: z.string(),
+        ...Manifest.pick({ cluster: true, port: true, replicas: true }).shape,
+        contents: Contents,
+      })
+      .optional(),
+  })
+  // Otherwise a payload could file the data of one cache under the name of another.
+  .refine(({ cache, name }) => name.replace(/-\d{12}$/, '') === cache, 'expected the name of a backup of that cache');
 export type Backup = z.infer<typeof Backup>;
 
 /** Output of the states that wait for ElastiCache. */

@@ -8,7 +8,7 @@ import { readOwnMember } from '../backups/publish-cache.ts';
 import { RestoreFailed } from '../contract/errors.ts';
 import { names } from '../contract/names.ts';
 import { type ClusterCheck, RestoreInput } from '../contract/restore.ts';
-import { cacheOf } from '../domain/backups/cache-of.ts';
+import { cacheOf, clusterIn } from '../domain/backups/cache-of.ts';
 import { deletionOf } from '../domain/backups/deletion.ts';
 import { isUsable } from '../domain/backups/is-usable.ts';
 import { textOf } from '../domain/pages/page.ts';
@@ -39,7 +39,9 @@ export const checkCluster =
   (ports: Used, { config, region: here }: Settings) =>
   async ({ state }: RestoreInput): Promise<ClusterCheck> => {
     const { restore, cluster: before } = state;
-    const { replicationGroupId: id, manifest } = restore;
+    const { manifest } = restore;
+    const cache = cacheOf(config, restore.cache);
+    const id = clusterIn(cache, here);
     const found = await ports.clusters.read(id);
     const toDelete = `Delete it: ${deletionOf(here, id)}`;
     if (!found) throw new RestoreFailed(`${id} was deleted`);
@@ -58,7 +60,6 @@ export const checkCluster =
     };
     if (!isUsable(found.status)) return waiting(`${id} is ${found.status}`);
 
-    const cache = cacheOf(config, restore.cache);
     const member = await readOwnMember(ports, { here, cache });
     const look = await touchCaches(ports, { here, name: restore.cache, datastore: cache, member });
     const shards = answered(look)?.local?.shards ?? [];

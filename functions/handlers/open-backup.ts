@@ -20,6 +20,9 @@ import type { Ports } from '../ports.ts';
 
 type Used = Pick<Ports, 'clock' | 'functions' | 'parameters' | 'secrets' | 'topology'>;
 
+/** The clocks of the scheduler and of Step Functions differ by less than this. */
+const skewMs = 60_000;
+
 /**
  * Task state `OpenBackup`: checks the request, and whether clients use this Region's cluster. Counts the keys of the
  * cluster. Changes nothing; may be retried.
@@ -36,6 +39,9 @@ export const openBackup =
     if (replicationGroupId === undefined) throw new InvalidRequest(`cache: ${name} has no cluster in ${here}`);
 
     const at = new Date(scheduledAt ?? execution.startedAt);
+    // The backup would take the name of a later one, which would then count as made already.
+    if (at.getTime() > Date.parse(execution.startedAt) + skewMs)
+      throw new InvalidRequest(`scheduledAt: ${scheduledAt} is in the future; {"cache": "${name}"} is enough`);
     const backup = {
       cache: name,
       name: backupName(name, at),

@@ -9,7 +9,6 @@ import { topology } from '../aws/topology.ts';
 import { lookAtService } from '../backups/look-at-service.ts';
 import type { BackupPorts } from '../backups/ports.ts';
 import { readBackups } from '../backups/read-backups.ts';
-import { partitionOf } from '../contract/aws-regions.ts';
 import { InvalidRequest } from '../contract/errors.ts';
 import { problems } from '../contract/problems.ts';
 import { OpenRestoreInput, type Restoration, RestoreRequest } from '../contract/restore.ts';
@@ -53,10 +52,9 @@ export const openRestore =
     const now = ports.clock.now();
     const servedBy = service?.state === 'served' ? record?.primaryRegion : undefined;
     const elsewhere = Object.keys(cache.restore).find((each) => each !== region);
-    const partition = partitionOf(region) ?? 'aws';
     const { obstacles, notes, backup, order } = planRestore(
       { request, region, replicationGroupId, found, cluster, servedBy, elsewhere, now },
-      (chosen) => clusterOrder(chosen, { cache, region, partition, nodeType: request.nodeType }),
+      (chosen) => clusterOrder(chosen, { cache, region, nodeType: request.nodeType }),
     );
     const warmUp = request.existing ? undefined : cache.restore[region]?.warmUp;
     return {

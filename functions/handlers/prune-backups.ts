@@ -9,6 +9,7 @@ import { needlessBackups } from '../domain/backups/choose-backup.ts';
 import { deployed } from '../middleware/deployed.ts';
 import type { Settings } from '../middleware/settings.ts';
 import { step } from '../middleware/step.ts';
+import { clock } from '../middleware/world.ts';
 
 /**
  * Task state `PruneBackups`: deletes backups of this Region that newer ones make unnecessary. While a cluster is being
@@ -16,14 +17,14 @@ import { step } from '../middleware/step.ts';
  * file for some days.
  */
 export const pruneBackups =
-  (ports: Pick<BackupPorts, 'clusters' | 'objects'>, settings: Settings) =>
+  (ports: Pick<BackupPorts, 'clock' | 'clusters' | 'objects'>, settings: Settings) =>
   async ({ state: { backup } }: BackupInput): Promise<Pruned> => {
     const cache = cacheOf(settings.config, backup.cache);
     const cluster = await ports.clusters.read(cache.replicationGroups[settings.region] ?? '');
     if (cluster?.status === 'creating') return { removed: [] };
 
     const found = await readBackups(ports, settings, backup.cache);
-    const needless = needlessBackups(found, cache.keep);
+    const needless = needlessBackups(found, { ...cache, now: ports.clock.now() });
     for (const { name, bucket, keys } of needless) {
       // The manifest is deleted first. Without a manifest there is no backup, so half of a backup never looks complete.
       const [manifest, ...files] = [manifestKey(name), ...keys.filter((key) => key !== manifestKey(name))];
@@ -33,5 +34,5 @@ export const pruneBackups =
     return { removed: needless.map(({ name }) => name) };
   };
 
-export const pruneBackupsStep = step(BackupInput, { clusters, objects }, pruneBackups);
+export const pruneBackupsStep = step(BackupInput, { clock, clusters, objects }, pruneBackups);
 export const handler = deployed(pruneBackupsStep);

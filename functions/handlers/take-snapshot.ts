@@ -5,6 +5,7 @@ import { isComplete } from '../backups/is-complete.ts';
 import type { BackupPorts } from '../backups/ports.ts';
 import { BackupInput, type Progress } from '../contract/backup-run.ts';
 import { BackupFailed } from '../contract/errors.ts';
+import { cacheOf, clusterIn } from '../domain/backups/cache-of.ts';
 import { deployed } from '../middleware/deployed.ts';
 import type { Settings } from '../middleware/settings.ts';
 import { step } from '../middleware/step.ts';
@@ -18,9 +19,10 @@ export const takeSnapshot =
   (ports: Pick<BackupPorts, 'clock' | 'objects' | 'snapshots'>, settings: Settings) =>
   async ({ state: { backup } }: BackupInput): Promise<Progress> => {
     if (!backup.source) throw new BackupFailed('clients do not use the cluster of this Region');
+    const id = clusterIn(cacheOf(settings.config, backup.cache), settings.region);
     const found = await ports.snapshots.read(backup.name);
     if (!found && (await isComplete(ports, settings, backup.name))) return { isOver: true, detail: 'complete' };
-    if (!found) await ports.snapshots.take(backup.name, backup.source.replicationGroupId);
+    if (!found) await ports.snapshots.take(backup.name, id);
     if (found?.status === 'failed') throw new BackupFailed(`ElastiCache could not make the snapshot ${backup.name}`);
     return inTime(ports.clock, backup, { isOver: found?.status === 'available', detail: found?.status ?? 'begun' });
   };

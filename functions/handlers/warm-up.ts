@@ -25,13 +25,14 @@ const longestMs = 2 * 3_600_000;
 export const warmUp =
   (ports: Pick<BackupPorts, 'clock' | 'hooks' | 'topology'>, { config, region: here }: Settings) =>
   async ({ state: { restore, warm } }: RestoreInput): Promise<WarmedUp> => {
-    const { warmUp: hook, cache: name, manifest } = restore;
+    const { cache: name, manifest } = restore;
+    const cache = cacheOf(config, name);
+    const hook = cache.restore[here]?.warmUp;
     const now = ports.clock.now();
     const since = warm?.since ?? now.toISOString();
     if (hook === undefined) return { isOver: true, since };
     if (now.getTime() - Date.parse(since) > longestMs) throw new WarmUpFailed(`${hook} is not done since ${since}`);
 
-    const cache = cacheOf(config, name);
     const { primary, configuration, port } = await readOwnMember(ports, { here, cache });
     const answer = Answer.safeParse(
       await ports.hooks.call(hook, {

@@ -32,16 +32,15 @@ export const writeManifest =
     if (!snapshot || !source) throw new BackupFailed(`the snapshot ${name} is gone`);
 
     const files = filesOf(name, await objects.list(bucket, name));
-    const shards = await Promise.all(
-      snapshot.shards.map(async ({ slots }, shard) => {
-        const { [shard]: key = `file ${shard + 1} of ${name}` } = files;
-        const file = await objects.look(bucket, key);
-        if (!file) throw new BackupFailed(`${key} is not in ${bucket}`);
-        return { key, ...file, ...(slots !== undefined && { slots }) };
-      }),
-    );
+    const shards = snapshot.shards.map(({ slots }, shard) => {
+      const { [shard]: file } = files;
+      if (!file) throw new BackupFailed(`file ${shard + 1} of ${name} is not in ${bucket}`);
+      return { key: file.key, bytes: file.bytes, etag: file.etag, ...(slots !== undefined && { slots }) };
+    });
+    // The oldest time of all shards, because later writes may be missing in one of them.
+    const dataFrom = snapshot.shards.flatMap((shard) => shard.dataFrom ?? []).sort()[0] ?? backup.openedAt;
     const { contents, cluster, port, replicas } = source;
-    const older = found.filter((each) => each.name < name);
+    const older = found.filter((each) => each.at < Date.parse(dataFrom));
     const counted = older.filter((each) => each.manifest?.keys !== undefined);
     const doubt = accept
       ? undefined
@@ -49,9 +48,7 @@ export const writeManifest =
         doubtAboutSize({ shards }, newestBackup(older)?.manifest));
     const { engine, engineVersion, nodeType } = snapshot;
     const manifest: Manifest = {
-      ...{ version: 1, cache, backup: name, region: settings.region },
-      // The oldest time of all shards, because later writes may be missing in one of them.
-      dataFrom: snapshot.shards.flatMap(({ dataFrom }) => dataFrom ?? []).sort()[0] ?? backup.openedAt,
+      ...{ version: 1, cache, backup: name, region: settings.region, dataFrom },
       ...{ engine, engineVersion, nodeType, cluster, port, replicas, shards },
       ...contents,
       ...(doubt !== undefined && { doubt }),

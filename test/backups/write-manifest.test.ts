@@ -13,12 +13,17 @@ test('the backup of a cache that lost its data is in doubt, although its keys we
   const ports = {
     objects: {
       list: async (bucket: string) =>
-        bucket.includes('copies') ? [] : [`${before}.json`, file(before).key, file(name).key],
-      look: async (_: string, key: string) => [file(before), file(name)].find((each) => each.key === key),
+        (bucket.includes('copies') ? [] : [{ key: `${before}.json` }, file(before), file(name)]).map((each) => ({
+          ...each,
+          writtenAt: '2026-12-23T00:10:00.000Z',
+        })),
       read: async () => JSON.stringify(manifest),
       write: async () => {},
     },
-    snapshots: { read: async () => ({ ...facts, shards: [{ dataFrom }] }), remove: async () => {} },
+    snapshots: {
+      read: async () => ({ ...facts, shards: [{ dataFrom: '2026-12-23T00:00:00.000Z' }] }),
+      remove: async () => {},
+    },
   };
   const backup = { cache: 'catalog', name, accept: false, source: { ...place, contents: {} } };
   const written = writeManifest(ports as never, { config, region: 'us-east-1' } as never);

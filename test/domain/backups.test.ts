@@ -24,7 +24,14 @@ const manifest = (backup: string, more: Partial<Manifest> = {}): Manifest => ({
   ...{ shards: [], keys: 100, ...more },
 });
 const found = (name: string, more: Partial<FoundBackup> = {}): FoundBackup => ({
-  ...{ name, bucket: 'copies', keys: [`${name}.json`], manifest: manifest(name), missing: [] },
+  ...{
+    name,
+    bucket: 'copies',
+    keys: [`${name}.json`],
+    at: Number(name.at(-1)) * hourMs,
+    manifest: manifest(name),
+    missing: [],
+  },
   ...more,
 });
 const monday = found('monday-1');
@@ -44,12 +51,27 @@ test('the newest complete backup without a doubt is restored, or the one that pe
   expect(chooseBackup([], undefined)).toEqual({ none: 'there is no complete backup here' });
 });
 
+const needless = (all: readonly FoundBackup[], { keep = 1, hours = 100 } = {}) =>
+  needlessBackups(all, { keep, every: '2h', now: new Date(hours * hourMs) });
+
 test('an old backup is deleted only if a newer one is complete', () => {
-  expect(needlessBackups([monday, tuesday, half, small], 1)).toEqual([monday]);
-  expect(needlessBackups([monday, half, small], 1)).toEqual([]);
-  expect(needlessBackups([found('monday-0', { manifest: undefined }), monday], 2)).toMatchObject([
+  expect(needless([monday, tuesday, half, small])).toEqual([monday]);
+  expect(needless([monday, half, small])).toEqual([]);
+  expect(needless([found('monday-0', { manifest: undefined }), monday], { keep: 2 })).toMatchObject([
     { name: 'monday-0' },
   ]);
+});
+
+test('backups by hand push out none that is younger than keep × every', () => {
+  const all = [monday, tuesday, found('monday-3'), found('monday-4')];
+  expect([4.9, 5].map((hours) => needless(all, { keep: 2, hours }))).toEqual([[], [monday]]);
+});
+
+test('backups are ordered by the time of their data, whatever their names say', () => {
+  const misnamed = found('sunday-0');
+  expect(chooseBackup([misnamed, monday], undefined)).toBe(monday);
+  expect(whyNoNewer([misnamed, monday], monday)).toBeUndefined();
+  expect(needless([misnamed, monday])).toEqual([misnamed]);
 });
 
 test('a backup with less than half the keys of the previous one is doubtful', () => {
@@ -116,7 +138,8 @@ test('a file belongs to a backup only if its name begins with the name of the ba
     'catalog-eu-202612222004-0001.rdb',
     'notes.txt',
   ];
-  expect(filesOf(name, files)).toEqual([`${name}-0001.rdb`, `${name}-0002.rdb`]);
+  const listed = files.map((key) => ({ key }));
+  expect(filesOf(name, listed).map(({ key }) => key)).toEqual([`${name}-0001.rdb`, `${name}-0002.rdb`]);
   expect(files.map((file) => backupOf('catalog', file))).toEqual([name, name, name, undefined, undefined]);
 });
 
@@ -124,7 +147,7 @@ test('a restored cluster with cluster mode gets its slot ranges and a parameter 
   const orderOf = (slots: readonly string[], more: Partial<Manifest> = {}) => {
     const shards = slots.map((each, index) => ({ key: `a-000${index + 1}.rdb`, bytes: 1, etag: '"1"', slots: each }));
     const backup = { bucket: 'copies', manifest: manifest('a', { cluster: true, shards, ...more }) };
-    return clusterOrder(backup, { cache, region: 'us-west-2', partition: 'aws' });
+    return clusterOrder(backup, { cache, region: 'us-west-2' });
   };
   const uneven = ['0-99', '100-16383'];
   expect(orderOf(uneven)).toMatchObject({ slots: uneven, parameterGroup: 'default.valkey8.cluster.on' });

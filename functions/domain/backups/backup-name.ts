@@ -1,4 +1,4 @@
-/** The names of backups and of their files. For one cache, the order of the names is the order of time. */
+/** The names of backups and of their files. A request can choose the time in a name, so names order nothing. */
 
 /**
  * For example `catalog-202612222004`. ElastiCache's snapshot has this name, and the names of all files begin with it.
@@ -9,12 +9,14 @@ export const backupName = (cache: string, at: Date): string =>
 export const manifestKey = (backup: string): string => `${backup}.json`;
 
 /**
- * The data files of a backup among all names in its bucket: one file for each shard, in the order of the shards.
+ * The data files of a backup among all files in its bucket: one file for each shard, in the order of the shards.
  * ElastiCache adds its own suffix to each name.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/backups-exporting.html
  */
-export const filesOf = (backup: string, keys: readonly string[]): readonly string[] =>
-  keys.filter((key) => key.startsWith(`${backup}-`) && key.endsWith('.rdb')).sort();
+export const filesOf = <File extends { readonly key: string }>(backup: string, files: readonly File[]): File[] =>
+  files
+    .filter(({ key }) => key.startsWith(`${backup}-`) && key.endsWith('.rdb'))
+    .sort((a, b) => (a.key < b.key ? -1 : 1));
 
 /** The backup that a file belongs to. Undefined if the file belongs to another cache, or is no backup file. */
 export const backupOf = (cache: string, key: string): string | undefined => {

@@ -13,6 +13,15 @@ export const cacheOf = ({ backups = {} }: Config, name: string): BackedUpCache =
   throw new UnknownDatastore(`no cache under backups is called ${JSON.stringify(name)}; configured: ${known}`);
 };
 
+/** The id of a cache's cluster in a Region. */
+export const clusterIn = ({ replicationGroups }: BackedUpCache, region: string): string => {
+  const id = replicationGroups[region];
+  if (id !== undefined) return id;
+  throw new UnknownDatastore(
+    `the cache has no cluster in ${region}, only in ${Object.keys(replicationGroups).join(' and ')}`,
+  );
+};
+
 /** The backed-up caches that run or can be restored in a Region, with their names. */
 export const cachesIn = ({ backups = {} }: Config, region: string): [string, BackedUpCache][] =>
   Object.entries(backups).filter(([, { replicationGroups }]) => Object.hasOwn(replicationGroups, region));

@@ -1,3 +1,4 @@
+import { type BackedUpCache, intervalMs } from '../../contract/backups.ts';
 import type { Manifest } from '../../contract/manifest.ts';
 
 /** A backup that was found in a bucket of this Region. */
@@ -6,6 +7,11 @@ export interface FoundBackup {
   readonly bucket: string;
   /** The keys of all its files, including the manifest. */
   readonly keys: readonly string[];
+  /**
+   * The time of its data by ElastiCache, as Unix time in milliseconds. Without a manifest, when S3 got its last file.
+   * No request can choose either.
+   */
+  readonly at: number;
   /**
    * Undefined while the backup is unfinished, because the manifest is written last. Also undefined if the manifest
    * cannot be parsed.
@@ -26,7 +32,7 @@ export interface CompleteBackup extends FoundBackup {
 const isComplete = (backup: FoundBackup): backup is CompleteBackup =>
   backup.manifest !== undefined && backup.missing.length === 0;
 
-const newestFirst = (a: FoundBackup, b: FoundBackup): number => (a.name < b.name ? 1 : -1);
+const newestFirst = (a: FoundBackup, b: FoundBackup): number => b.at - a.at;
 
 /** The backup that is restored if people name none: the newest complete backup without a `doubt`. */
 export const newestBackup = (found: readonly FoundBackup[]): CompleteBackup | undefined =>
@@ -56,7 +62,7 @@ export const chooseBackup = (
 
 /** Why the backups that are newer than the chosen one were not chosen. Undefined if there are none. */
 export const whyNoNewer = (found: readonly FoundBackup[], chosen: FoundBackup): string | undefined => {
-  const newer = found.filter(({ name }) => name > chosen.name);
+  const newer = found.filter(({ at }) => at > chosen.at);
   return newer.length > 0 ? whyNot(newer) : undefined;
 };
 
@@ -95,14 +101,18 @@ const bytesOf = ({ shards }: Pick<Manifest, 'shards'>): number => shards.reduce(
 
 /**
  * The backups that may be deleted because newer ones replace them. `keep` counts backups with and without a `doubt`
- * separately. An unfinished backup never replaces an older one.
+ * separately. An unfinished backup never replaces an older one. None that is younger than `keep` × `every` is deleted:
+ * otherwise a few backups by hand, of data that is damaged already, would push all good ones out.
  */
-export const needlessBackups = (found: readonly FoundBackup[], keep: number): readonly FoundBackup[] => {
+export const needlessBackups = (
+  found: readonly FoundBackup[],
+  { keep, every, now }: Pick<BackedUpCache, 'keep' | 'every'> & { readonly now: Date },
+): readonly FoundBackup[] => {
   const newest = newestBackup(found);
-  const [sound, doubtful] = [
+  const replaced = [
     found.filter((each) => isComplete(each) && each.manifest.doubt === undefined),
     found.filter((each) => isComplete(each) && each.manifest.doubt !== undefined),
-  ].map((those) => those.toSorted(newestFirst).slice(keep));
-  const unfinished = found.filter((each) => !isComplete(each) && newest !== undefined && each.name < newest.name);
-  return [...(sound ?? []), ...(doubtful ?? []), ...unfinished];
+  ].flatMap((those) => those.toSorted(newestFirst).slice(keep));
+  const unfinished = found.filter((each) => !isComplete(each) && newest !== undefined && each.at < newest.at);
+  return [...replaced, ...unfinished].filter(({ at }) => now.getTime() - at >= keep * intervalMs(every));
 };

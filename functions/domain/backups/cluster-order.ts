@@ -1,3 +1,4 @@
+import { partitionOf } from '../../contract/aws-regions.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import type { ClusterOrder } from '../../contract/restore.ts';
 import type { CompleteBackup } from './choose-backup.ts';
@@ -8,12 +9,7 @@ import type { CompleteBackup } from './choose-backup.ts';
  */
 export const clusterOrder = (
   { manifest, bucket }: Pick<CompleteBackup, 'manifest' | 'bucket'>,
-  {
-    cache,
-    region,
-    partition,
-    nodeType,
-  }: { cache: BackedUpCache; region: string; partition: string; nodeType?: string | undefined },
+  { cache, region, nodeType }: { cache: BackedUpCache; region: string; nodeType?: string | undefined },
 ): ClusterOrder | undefined => {
   const { [region]: settings } = cache.restore;
   const { [region]: replicationGroupId } = cache.replicationGroups;
@@ -31,7 +27,7 @@ export const clusterOrder = (
     port: manifest.port,
     replicas: manifest.replicas,
     slots: manifest.cluster ? rangesOf(manifest.shards) : [],
-    files: manifest.shards.map(({ key }) => `arn:${partition}:s3:::${bucket}/${key}`),
+    files: manifest.shards.map(({ key }) => `arn:${partitionOf(region) ?? 'aws'}:s3:::${bucket}/${key}`),
     tls: cache.access.tls,
   };
 };
