@@ -48,6 +48,8 @@ export const lookAtService = async (
   const failure = remote && `a write to ${there} failed: ${remote.refusal ?? remote.detail ?? 'no answer'}`;
   // The cluster answers, and its clients may use another login than ours.
   if (failure && isLoginRefusal(remote?.refusal)) return { ...found, state: 'unknown', detail: failure };
+  if (failure && remote?.cutShort === 'working' && !remote.refusal)
+    return { ...found, state: 'unknown', detail: failure };
   if (failure && there === here) return { ...found, state: 'not-served', detail: failure };
   if (member.outcome === 'dark' && there !== here) {
     const silence = `ElastiCache in ${there} does not answer`;

@@ -16,7 +16,7 @@ export const Target = z.strictObject({
 export type Target = z.infer<typeof Target>;
 
 /**
- * What `TouchCache` is asked to do. All parts run at once, each with its own deadline of 2 s. Every part is optional,
+ * What `TouchCache` is asked to do. All parts run at once, each waits for at most 2 s. Every part is optional,
  * and the answer has only the parts that were asked for.
  */
 export const TouchRequest = z.strictObject({
@@ -46,6 +46,13 @@ export type TouchRequest = z.infer<typeof TouchRequest>;
  */
 export const Reach = z.enum(['alive', 'unreachable', 'unknown']);
 export type Reach = z.infer<typeof Reach>;
+
+/**
+ * Why the time ended before every shard was done. `working`: the function itself was too slow, which says nothing about
+ * the cache. `waiting`: the answers came too slowly.
+ */
+export const CutShort = z.enum(['working', 'waiting']);
+export type CutShort = z.infer<typeof CutShort>;
 
 /** One shard, as its node in this Region reports it. */
 export const ShardLook = z.strictObject({
@@ -95,6 +102,7 @@ export const TouchAnswer = z.strictObject({
       /** The error code, if the cache refused to list its shards. Then no shard is in the answer. */
       refusal: z.string().optional(),
       detail: z.string().optional(),
+      cutShort: CutShort.optional(),
       shards: z.array(ShardLook),
     })
     .optional(),
@@ -106,6 +114,7 @@ export const TouchAnswer = z.strictObject({
       /** The error code of a refused command. READONLY means that the published primary is no longer the primary. */
       refusal: z.string().optional(),
       detail: z.string().optional(),
+      cutShort: CutShort.optional(),
     })
     .optional(),
   control: z.strictObject({ reach: Reach }).optional(),
