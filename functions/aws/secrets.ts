@@ -10,6 +10,16 @@ import { iamToken } from './iam-token.ts';
 
 const Secret = z.object({ username: z.string().optional(), password: z.string() });
 
+/**
+ * A secret is JSON with a password, or only the AUTH token, as Terraform's `secret_string` often has it. A token has no
+ * space and no double quote, so broken JSON is never sent to a cache as a password.
+ * https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_CreateReplicationGroup.html
+ */
+const loginIn = (text: string): Credentials | undefined => {
+  const isToken = /^[^\s"]+$/.test(text) && !/^\{.*\}$/.test(text);
+  return isToken ? { password: text } : Secret.safeParse(parseJson(text)).data;
+};
+
 /** Secrets Manager in this Region, or a token that is computed here. Error messages contain nothing of the secret. */
 export const secrets: Adapter<Secrets> = (world) => {
   const { region, config } = world.settings;
@@ -17,10 +27,11 @@ export const secrets: Adapter<Secrets> = (world) => {
 
   const read = async (SecretId: string): Promise<Credentials> => {
     const { SecretString } = await client(region).send(new GetSecretValueCommand({ SecretId }));
-    const parsed = Secret.safeParse(parseJson(SecretString));
-    if (!parsed.success)
-      throw new SettingMissing(`${SecretId}: expected JSON with "password" and, optionally, "username"`);
-    return parsed.data;
+    const login = loginIn(SecretString?.trim() ?? '');
+    if (login) return login;
+    throw new SettingMissing(
+      `${SecretId}: expected only the AUTH token, or JSON with "password" and, optionally, "username"`,
+    );
   };
 
   return {

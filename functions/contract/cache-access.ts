@@ -29,7 +29,7 @@ export const Access = z.strictObject({
   tls: z.boolean(),
   /**
    * 'none', `{ secret: { <Region>: <secret ARN> } }` or `{ iam: { user } }`. Each Region needs a secret of its own,
-   * which holds `{"username"?: string, "password": string}`.
+   * which holds only the AUTH token, or `{"username"?: string, "password": string}`.
    */
   auth: z
     .union([

@@ -77,11 +77,11 @@ export const secrets: readonly Scenario[] = [
   },
   {
     name: 'secret-that-is-no-json',
-    about: 'Somebody stores the bare password where JSON is expected, in a loss that ends: errors do not quote it.',
+    about: 'Somebody stores JSON that was cut off, in a loss that ends: errors do not quote the password in it.',
     shape,
     play: async (stage) => {
       const { preferred, primary, caches, people } = stage;
-      people.putSecret(preferred, `${caches.password}`);
+      people.putSecret(preferred, `{"password": "${caches.password}"`);
       await staysFor(stage, 3 * minute);
       losePrimary(stage);
       await staysFor(stage, 5 * minute);

@@ -22,7 +22,14 @@ test('credentials come from the secret of this Region, for each cache', async ()
     expect(await credentials(auth, region)).toEqual({ username: 'app', password: 'hunter2' });
 });
 
-test.each(['hunter2', '{"pass":"hunter2"}', '{"password":["hunter2"]}'])(
+test.each(['hunter2-of-the-cache', '12345678901234567890', '1e345678901234567890', 'hunter2-of-the-cache\n'])(
+  'a secret that is only the AUTH token %j is the password',
+  async (value) => {
+    expect(await credentials(secret(value))).toEqual({ password: value.trim() });
+  },
+);
+
+test.each(['', '{password:hunter2}', '{"password":"hunter2"', '{"pass":"hunter2"}', '{"password":["hunter2"]}'])(
   'a secret that is %s is refused, and the error does not quote it',
   async (value) => {
     await expect(credentials(secret(value))).rejects.toMatchObject({
