@@ -59,10 +59,9 @@ export class AdjustableClock implements Clock {
   #arm(timer: Timer): void {
     timer.disarm();
     const waitMs = Math.max(0, timer.due - this.now());
-    timer.disarm =
-      waitMs > longestMs
-        ? realClock.after(longestMs, () => this.#arm(timer))
-        : realClock.after(waitMs, () => this.#fire(timer));
+    // Node's timers may fire a millisecond before `Date` has reached their time.
+    const onceDue = (): void => (this.now() < timer.due ? this.#arm(timer) : this.#fire(timer));
+    timer.disarm = realClock.after(Math.min(waitMs, longestMs), onceDue);
   }
 
   #fire(timer: Timer): void {

@@ -45,3 +45,12 @@ test('a timer that is due in a month does not fire now', async () => {
   expect(happened).toEqual([]);
   cancel();
 });
+
+test('no callback runs before the clock shows its time', async () => {
+  const clock = new AdjustableClock();
+  const due = clock.now() + 5;
+  const calledAt = new Promise<number>((resolve) => clock.after(5, () => resolve(clock.now())));
+  // The machine's timer is now ahead of the clock, as it can be by a millisecond.
+  clock.lead[0] = -200;
+  expect(await calledAt).toBeGreaterThanOrEqual(due);
+});
