@@ -1,6 +1,5 @@
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import config from '../failover.config.ts';
 import { realClock } from './clock.ts';
 import { addressCard, cardLines } from './commands/address-card.ts';
 import { runProgram } from './commands/command-line.ts';
@@ -20,6 +19,7 @@ await runProgram('script/drill', async () => {
     console.log(help);
     return 0;
   }
+  const config = await (await import('./commands/played-config.ts')).playedConfig(flags);
   const screen = flags.json ? silentScreen : screenFor(process.stdout);
   /** What a signal must end, newest first. */
   const ending: (() => Promise<void>)[] = [];

@@ -11,6 +11,7 @@ const help = [
     ([name, { arguments: takes, summary }]) => `  ${`${name} ${takes}`.padEnd(66)} ${summary}`,
   ),
   '',
+  'up --config FILE plays your own configuration. up --tls gives every cache TLS and a secret.',
   'All but up act on the sandbox that is running; --port N chooses where several are.',
 ].join('\n');
 

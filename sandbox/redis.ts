@@ -5,13 +5,16 @@ import type { Place } from './aws/service.ts';
 import type { Backing, ClusterRef } from './aws/services/elasticache/model.ts';
 import { type Content, contentOfFile } from './aws/services/s3.ts';
 import type { Network } from './network.ts';
+import { type Certificate, issueCertificate } from './redis/certificates.ts';
 import { createFleet, type Fleet } from './redis/fleet.ts';
 import { endpointsOf, openRelays, type RedisCluster, type RedisEndpoint, type Relays } from './redis/relays.ts';
-import { findRedisServer, RedisServerUnusable } from './redis/server.ts';
+import { findRedisServer, type Login, RedisServerUnusable } from './redis/server.ts';
+import { openTlsFronts } from './redis/tls-fronts.ts';
 import type { Address } from './relay.ts';
+import { Cleanup } from './world/options.ts';
 
 export type { RedisCluster } from './redis/relays.ts';
-export { findRedisServer, RedisServerUnusable } from './redis/server.ts';
+export { findRedisServer, type Login, RedisServerUnusable } from './redis/server.ts';
 export { type Address, AddressUnavailable } from './relay.ts';
 
 interface RedisOptions {
@@ -21,6 +24,8 @@ interface RedisOptions {
   /** One cluster per Region, without cluster mode. The others copy the one that is `primary`. */
   readonly clusters: readonly RedisCluster[];
   readonly primary: ClusterRef;
+  /** @default every client is let in */
+  readonly login?: Login | undefined;
   /** Keys of users, stored before anything else happens. */
   readonly content?: Readonly<Record<string, string>>;
   /** Initial data, as such a server saved it. */
@@ -31,10 +36,20 @@ interface RedisOptions {
   readonly server?: string;
 }
 
+/** What a client needs besides an address, as options of ioredis. Empty for a cache without TLS and login. */
+export interface ClientOptions {
+  readonly tls?: { readonly ca: string; readonly servername: string };
+  readonly password?: string;
+}
+
 /** Real servers of all Regions, behind relays that follow the state of the network. */
 export interface RedisServers extends Omit<Backing, 'create'> {
   /** Node ids as ElastiCache names them, for example `sessions-use1-001`. */
   readonly nodes: readonly string[];
+  /** For a client of any endpoint: one certificate names them all. */
+  readonly clientOptions: ClientOptions;
+  /** The file with the authority of the certificate. Undefined without TLS. */
+  readonly caFile: string | undefined;
   /** The servers' processes, for measurements. */
   readonly pids: () => number[];
   /** Every endpoint name → the loopback address for clients outside every Region, for a DNS server. */
@@ -72,20 +87,22 @@ export const startRedis = async (options: RedisOptions): Promise<RedisServers> =
       endpointsOf(cluster, options.network.places.indexOf(cluster.region) + 1, options.clustersAtPort),
     )
     .map((endpoint) => (isAmbiguous ? { ...endpoint, node: `${endpoint.node}-${endpoint.region}` } : endpoint));
-  const fleet = createFleet(server, [...new Set(endpoints.map(({ node }) => node))]);
+  const cleanup = new Cleanup();
   try {
-    const socketOf = (node: string): string => fleet.node(node).socket;
-    const relays = await openRelays({ network: options.network, port: options.port, endpoints, socketOf });
-    const servers = serversOf({ options, endpoints, fleet, relays });
-    try {
-      await startAll({ options, endpoints, fleet, relays });
-      return servers;
-    } catch (error) {
-      await relays.close();
-      throw error;
-    }
+    const fleet = createFleet(server, { ids: [...new Set(endpoints.map(({ node }) => node))], login: options.login });
+    cleanup.add(fleet.stop);
+    const hosts = endpoints.map(({ host }) => host);
+    const certificate = options.clusters.some(({ tls }) => tls) ? issueCertificate(hosts, fleet.folder) : undefined;
+    const fronts = certificate && (await openTlsFronts(fleet, certificate));
+    cleanup.add(() => fronts?.close());
+    const sockets = { socketOf: (node: string) => fleet.node(node).socket, clientSocketOf: fronts?.socketOf };
+    const relays = await openRelays({ network: options.network, port: options.port, endpoints, ...sockets });
+    cleanup.add(relays.close);
+    const parts = { options, endpoints, fleet, relays, certificate };
+    await startAll(parts);
+    return { ...serversOf(parts), stop: () => cleanup.run() };
   } catch (error) {
-    await fleet.stop();
+    await cleanup.run();
     throw error;
   }
 };
@@ -95,6 +112,7 @@ interface RedisParts {
   readonly endpoints: readonly RedisEndpoint[];
   readonly fleet: Fleet;
   readonly relays: Relays;
+  readonly certificate: Certificate | undefined;
 }
 
 /** The node behind a cluster's primary endpoint. */
@@ -139,9 +157,14 @@ const inSync = async (fleet: Fleet, primary: string): Promise<void> => {
     }
 };
 
-const serversOf = (parts: RedisParts): RedisServers => {
-  const { options, fleet, relays } = parts;
+const serversOf = (parts: RedisParts): Omit<RedisServers, 'stop'> => {
+  const { options, endpoints, fleet, relays, certificate } = parts;
   return {
+    clientOptions: {
+      ...(certificate && { tls: { ca: certificate.ca, servername: endpoints[0]?.host ?? '' } }),
+      ...(options.login && { password: options.login.password }),
+    },
+    caFile: certificate?.caFile,
     promote: (cluster) => fleet.node(leaderOf(parts, cluster)).follow(undefined),
     demote: (cluster, primary) =>
       fleet.node(leaderOf(parts, cluster)).follow(sourceFor(parts, cluster.region, primary)),
@@ -162,9 +185,5 @@ const serversOf = (parts: RedisParts): RedisServers => {
     pause: (node) => fleet.node(node).signal('SIGSTOP'),
     resume: (node) => fleet.node(node).signal('SIGCONT'),
     restart: (node) => fleet.node(node).start(),
-    stop: async () => {
-      await relays.close();
-      await fleet.stop();
-    },
   };
 };

@@ -1,4 +1,5 @@
 import { createFront, type Listening } from './aws/front.ts';
+import type { ClusterRef } from './aws/services/elasticache.ts';
 import { AdjustableClock } from './clock.ts';
 import { deployAssembly, Trusts } from './cloudformation.ts';
 import { type Dns, startDns } from './dns.ts';
@@ -7,6 +8,7 @@ import { History } from './history.ts';
 import { Network } from './network.ts';
 import { type Base, connectServices, orchestratorOf } from './world/connect-services.ts';
 import { plannedCaches, plannedDatastores, populate, regionsOf } from './world/datastores.ts';
+import { loginByUserGroup } from './world/logins.ts';
 import { Cleanup, SandboxError, seededRandom, type WorldOptions } from './world/options.ts';
 import { startWorldRedis, type WorldRedis } from './world/redis-of-world.ts';
 import { servicesOf } from './world/services.ts';
@@ -14,6 +16,7 @@ import type { World } from './world/world.ts';
 import { worldOf } from './world/world-of.ts';
 
 export { freshAssembly } from './world/assembly.ts';
+export { assemblyOf } from './world/assembly-of.ts';
 export { clientErrors, type PlannedDatastore } from './world/datastores.ts';
 export { noWorldDelays, SandboxError, type WorldDelays, type WorldOptions } from './world/options.ts';
 export type { DatastoreServers } from './world/redis-of-world.ts';
@@ -98,7 +101,8 @@ const redisOf = async ({
 }: Base & { cleanup: Cleanup }): Promise<WorldRedis> => {
   const onStarted = (servers: { stop: () => Promise<void> }) => cleanup.add(() => servers.stop());
   const datastores = [...global, ...plannedCaches(config)];
-  return await startWorldRedis({ datastores, network, port: options.redisPort ?? 0, onStarted });
+  const loginOfUsers = (cluster: ClusterRef) => loginByUserGroup(config, cluster);
+  return await startWorldRedis({ datastores, network, port: options.redisPort ?? 0, onStarted, loginOfUsers });
 };
 
 const onPort = async <T extends Listening | Dns>(

@@ -1,5 +1,6 @@
 import { endpointNames } from '../aws/services/elasticache.ts';
 import type { PlannedDatastore } from '../world/datastores.ts';
+import { cachePassword } from '../world/logins.ts';
 import type { World } from '../world.ts';
 import type { MemberHosts, RunRecord, Truth } from './checker.ts';
 import { intervalsOf } from './reading/true-state.ts';
@@ -19,6 +20,7 @@ export const recordOf = (world: Recorded, truth: Partial<Truth> = {}): RunRecord
     endedAt: world.clock.now(),
     primaries: Object.fromEntries(world.datastores.map(({ name, primary }) => [name, primary.region])),
     hosts: Object.fromEntries(world.datastores.map((planned) => [planned.name, hostsOf(planned)])),
+    secrets: [cachePassword],
     ...truth,
   };
   const healedAt = truth.healedAt ?? healedIn({ entries, config, truth: plain }, world.regions);

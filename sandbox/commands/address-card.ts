@@ -9,6 +9,10 @@ export interface AddressCard {
   readonly dns: { readonly host: string; readonly port: number };
   /** By datastore, then by endpoint name: the address that serves it. */
   readonly redis: Readonly<Record<string, Readonly<Record<string, string>>>>;
+  /** By datastore with TLS or a login: the file with the authority of its certificate, and its password. */
+  readonly access: Readonly<
+    Record<string, { readonly caFile?: string | undefined; readonly password?: string | undefined }>
+  >;
   /** The ARN of the workflow's state machine, by Region. */
   readonly stateMachines: Readonly<Record<string, string>>;
   readonly commands: readonly string[];
@@ -23,6 +27,17 @@ export const addressCard = (world: World): AddressCard => {
       Object.fromEntries([...servers.names()].map(([host, address]) => [host, `${address}:${servers.port}`])),
     ]),
   );
+  const access = Object.fromEntries(
+    [...world.redis].flatMap(
+      ([
+        name,
+        {
+          caFile,
+          clientOptions: { password },
+        },
+      ]) => ((caFile ?? password) ? [[name, { caFile, password }]] : []),
+    ),
+  );
   const [gameDay] = Object.entries(machinesOf(world, names.gameDay));
   const [datastore] = datastores;
   const region = datastore?.secondaries[0]?.region ?? regions[0] ?? '';
@@ -33,7 +48,7 @@ export const addressCard = (world: World): AddressCard => {
   const request = (where: string, machine: string | undefined, more: object): string =>
     start(where, machine, { datastore: datastore?.name, ...more });
   return {
-    ...{ endpoint, account, regions, redis, stateMachines },
+    ...{ endpoint, account, regions, redis, access, stateMachines },
     dns: { host: dns.host, port: dnsPort },
     commands: [
       `${aws} elasticache describe-global-replication-groups --show-member-info`,
@@ -72,17 +87,23 @@ const machinesOf = ({ stacks }: World, name: string): Readonly<Record<string, st
   );
 
 /** The card as text. */
-export const cardLines = ({ endpoint, account, regions, dns, redis, stateMachines, commands }: AddressCard) => [
+export const cardLines = ({ endpoint, account, regions, dns, redis, access, stateMachines, commands }: AddressCard) => [
   `AWS            ${endpoint}   account ${account}, any credentials`,
   `Regions        ${regions.join(', ')}`,
   `DNS            ${dns.host}:${dns.port}`,
   ...Object.entries(redis).flatMap(([datastore, endpoints]) => [
     `Redis          ${datastore}, port ${Object.values(endpoints)[0]?.split(':')[1]}. In /etc/hosts these lines let any program find it:`,
     ...Object.entries(endpoints).map(([host, address]) => `${address.replace(/:.*/, '').padEnd(14)} ${host}`),
+    ...loginLines(access[datastore]),
   ]),
   'State machines',
   ...Object.entries(stateMachines).map(([region, arn]) => `  ${region.padEnd(14)} ${arn}`),
   'Try',
   '  export AWS_ACCESS_KEY_ID=sandbox AWS_SECRET_ACCESS_KEY=sandbox',
   ...commands.map((command) => `  ${command}`),
+];
+
+const loginLines = ({ caFile, password }: AddressCard['access'][string] = {}): readonly string[] => [
+  ...(caFile === undefined ? [] : [`  TLS          trust the authority in ${caFile}`]),
+  ...(password === undefined ? [] : [`  password     ${password}`]),
 ];

@@ -4,6 +4,8 @@ import { onSignals } from './on-signals.ts';
 import { announce } from './running.ts';
 
 const options = {
+  config: { type: 'string' },
+  tls: { type: 'boolean' },
   port: { type: 'string' },
   'redis-port': { type: 'string' },
   'dns-port': { type: 'string' },
@@ -25,11 +27,10 @@ export const up: Command = {
       for (const end of ending.reverse()) await end();
     });
     // Imported only here, so that the other commands start fast.
-    const { freshAssembly, startWorld } = await import('../world.ts');
-    const { directory, synthesised } = await freshAssembly();
-    if (synthesised && !values.json) console.error('synthesised cdk.out anew');
+    const config = await (await import('./played-config.ts')).playedConfig(values);
+    const { assemblyOf, startWorld } = await import('../world.ts');
     const world = await startWorld({
-      ...{ assembly: directory, port: awsPort, schedules: 'running', alarms: 'running' },
+      ...{ config, assembly: await assemblyOf(config), port: awsPort, schedules: 'running', alarms: 'running' },
       ...(redisPort && { redisPort }),
       ...(dnsPort && { dnsPort }),
     });

@@ -1,7 +1,8 @@
 import { parse, UsageError, wholeNumber } from '../commands/command-line.ts';
+import type { ConfigFlags } from '../commands/played-config.ts';
 import type { DrillKind } from './scene.ts';
 
-export interface Flags {
+export interface Flags extends ConfigFlags {
   readonly help: boolean;
   readonly json: boolean;
   readonly keep: boolean;
@@ -19,6 +20,8 @@ export const help = `script/drill: loses a whole Region of the sandbox, and show
   --switchover    lose nothing: move the primary on purpose
   --game-day      lose nothing: rehearse with an alarm, and move the primary away and home again
   --restore       lose the Region of a cache without a standby, and restore its backup in the other one
+  --tls           give every cache TLS and a secret, as in production; needs openssl
+  --config FILE   play this configuration                                   (default: failover.config.ts)
   --keys N        with --restore: how many keys the cache holds              (default 1000000)
   --seed N        of everything that is drawn by lot, to repeat a run       (default 1)
   --timeout N     seconds from the start; what has not happened by then has failed (default 180)
@@ -55,6 +58,8 @@ export const readFlags = (args: readonly string[]): Flags => {
     switchover: { type: 'boolean' },
     'game-day': { type: 'boolean' },
     restore: { type: 'boolean' },
+    tls: { type: 'boolean' },
+    config: text,
     keys: text,
     seed: text,
     timeout: text,
@@ -70,6 +75,8 @@ export const readFlags = (args: readonly string[]): Flags => {
     help: values.help ?? false,
     json: values.json ?? false,
     keep: values.keep ?? false,
+    ...(values.tls && { tls: true }),
+    ...(values.config !== undefined && { config: values.config }),
     kind: kindOf(values),
     restore: values.restore ?? false,
     keys: wholeNumber('--keys', values.keys, { least: 10, most: 10_000_000 }) ?? 1_000_000,

@@ -76,7 +76,7 @@ const serverVersion = async ({ redis }: World): Promise<string> => {
   const [servers] = redis.values();
   const [host] = servers?.names().values() ?? [];
   if (!servers || host === undefined) return 'none';
-  const client = new Redis({ host, port: servers.port, commandTimeout: 2000 });
+  const client = new Redis({ host, port: servers.port, ...servers.clientOptions, commandTimeout: 2000 });
   client.on('error', () => {});
   try {
     const text = await client.info('server');

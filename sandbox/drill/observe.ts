@@ -41,7 +41,7 @@ export const observe = async (
     byDefault: byDefault.acknowledged,
     published,
     record: await recordIn(world, scene),
-    stored: await storedAt({ host: servers.names().get(endpoint), port: servers.port, keys, now: world.clock.now }),
+    stored: await storedAt({ host: servers.names().get(endpoint), servers, keys, now: world.clock.now }),
     oldPrimaryLink: await oldPrimaryLink(world, scene),
     broken: checkAll(recordOf(world)),
     timeToLiveMs: clientSettings.timeToLiveMs,
@@ -98,17 +98,17 @@ const recordIn = async (world: World, { record, epochRecord }: Scene): Promise<O
 
 interface Lookup {
   readonly host: string | undefined;
-  readonly port: number;
+  readonly servers: DatastoreServers;
   readonly keys: readonly string[];
   readonly now: () => number;
 }
 
 const BATCH = 500;
 
-const storedAt = async ({ host, port, keys, now }: Lookup): Promise<ReadonlyMap<string, Stored>> => {
+const storedAt = async ({ host, servers, keys, now }: Lookup): Promise<ReadonlyMap<string, Stored>> => {
   const stored = new Map<string, Stored>();
   if (host === undefined) return stored;
-  const redis = new Redis({ host, port, commandTimeout: 5000 });
+  const redis = new Redis({ host, port: servers.port, ...servers.clientOptions, commandTimeout: 5000 });
   redis.on('error', () => {});
   try {
     for (let start = 0; start < keys.length; start += BATCH)

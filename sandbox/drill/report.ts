@@ -1,5 +1,7 @@
 import * as z from 'zod';
+import { shellWord } from '../../cli/text.ts';
 import { Report } from '../../report/contract.ts';
+import type { ConfigFlags } from '../commands/played-config.ts';
 import { toldIn } from './checks/clients.ts';
 import type { Verdict } from './checks.ts';
 import { lateWrites, lostWrites, outageOf, survivors } from './measure.ts';
@@ -65,7 +67,7 @@ export const DrillReport = z.strictObject({
 export type DrillReport = z.infer<typeof DrillReport>;
 
 /** What the observation does not contain. */
-interface Circumstances {
+interface Circumstances extends ConfigFlags {
   readonly startedAt: number;
   readonly setUpMs: number;
   readonly endedAt: number;
@@ -79,7 +81,7 @@ interface Circumstances {
 export const reportOf = (
   observation: Observation,
   verdicts: readonly Verdict[],
-  { startedAt, setUpMs, endedAt, seed, versions, arranged, peakMemoryMb }: Circumstances,
+  { startedAt, setUpMs, endedAt, seed, versions, arranged, peakMemoryMb, config, tls }: Circumstances,
 ): DrillReport => {
   const { scene, clients } = observation;
   return {
@@ -89,7 +91,15 @@ export const reportOf = (
     durationMs: endedAt - startedAt,
     setUpMs,
     seed,
-    command: `script/drill${scene.kind === 'loss' ? '' : ` --${scene.kind}`} --seed ${seed}`,
+    command: [
+      'script/drill',
+      scene.kind !== 'loss' && `--${scene.kind}`,
+      tls && '--tls',
+      config && `--config ${shellWord(config)}`,
+      `--seed ${seed}`,
+    ]
+      .filter(Boolean)
+      .join(' '),
     versions,
     scene: {
       datastore: scene.datastore,

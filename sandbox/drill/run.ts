@@ -1,7 +1,7 @@
 import type { Config } from '../../functions/contract/config.ts';
 import { reportOf } from '../../report/main.ts';
 import { seededRandom } from '../world/options.ts';
-import { freshAssembly, startWorld, type World } from '../world.ts';
+import { assemblyOf, startWorld, type World } from '../world.ts';
 import { judge, type Verdict } from './checks.ts';
 import { startClients } from './clients/start-clients.ts';
 import type { Flags } from './flags.ts';
@@ -18,7 +18,7 @@ import { type Screen, Show } from './show.ts';
 
 interface Setting {
   readonly config: Config;
-  readonly flags: Pick<Flags, 'seed' | 'ports' | 'timeoutMs' | 'keep' | 'kind'>;
+  readonly flags: Pick<Flags, 'seed' | 'ports' | 'timeoutMs' | 'keep' | 'kind' | 'config' | 'tls'>;
   readonly screen: Screen;
   readonly now: () => number;
   /** Called as soon as the world exists, so that a signal can end it. */
@@ -50,7 +50,8 @@ export const runDrill = async (setting: Setting): Promise<Drilled> => {
     const arranged = flags.kind === 'loss' ? arrangements : [];
     const incident = source && reportOf({ ...source, observed: observedIn(observation, { verdicts, arranged }) });
     const report = drillReportOf(observation, verdicts, {
-      ...{ startedAt, setUpMs, endedAt: now(), seed: flags.seed, versions, arranged, peakMemoryMb },
+      ...flags,
+      ...{ startedAt, setUpMs, endedAt: now(), versions, arranged, peakMemoryMb },
     });
     return { report: { ...report, ...(incident && { incident: incident.json }) }, html: incident?.html };
   } catch (error) {
@@ -64,12 +65,11 @@ export const runDrill = async (setting: Setting): Promise<Drilled> => {
 
 /** Schedules and alarms run as in AWS. The delays of the simulated AWS are shorter. */
 const startDrillWorld = async (config: Config, { seed, ports }: Pick<Flags, 'seed' | 'ports'>): Promise<World> => {
-  const { directory } = await freshAssembly();
   return await startWorld({
     ...ports,
     config,
     seed,
-    assembly: directory,
+    assembly: await assemblyOf(config),
     delays: drillDelays,
     schedules: 'running',
     alarms: 'running',

@@ -1,6 +1,6 @@
 import type { Config } from '../../functions/contract/config.ts';
 import { names } from '../../functions/contract/names.ts';
-import { plannedDatastores } from '../world/datastores.ts';
+import { type PlannedDatastore, plannedDatastores } from '../world/datastores.ts';
 import { SandboxError } from '../world.ts';
 
 /** A Region is lost, or the primary is moved on purpose: once, or away and home again. */
@@ -27,36 +27,48 @@ export interface Scene {
   readonly kind: DrillKind;
 }
 
-/** Takes the first datastore that can fail over automatically. Throws `SandboxError` if there is none. */
+/** Takes the first datastore that suits the drill. Throws `SandboxError` with what the first one lacks if none does. */
 export const sceneOf = (config: Config, kind: DrillKind = 'loss'): Scene => {
-  const scenes = plannedDatastores(config).flatMap((planned): Scene[] => {
-    const datastore = config.datastores[planned.name];
-    const home = planned.primary.region;
-    const standby = datastore?.preference.find((region) => region !== home);
-    const alarm = datastore?.clientAlarms.find(({ region }) => !config.regions.includes(region));
-    if (!datastore || standby === undefined || !alarm || datastore.dns === 'none') return [];
-    if (datastore.policy.automation !== 'auto' || planned.tls || planned.authToken) return [];
-    return [
-      {
-        datastore: planned.name,
-        globalReplicationGroupId: planned.globalReplicationGroupId,
-        home,
-        standby,
-        heir: standby,
-        members: [home, ...planned.secondaries.map(({ region }) => region)],
-        clientsAt: alarm.region,
-        clientAlarm: alarm.name,
-        parameter: names.endpointParameter(planned.name),
-        record: datastore.dns.record,
-        epochRecord: names.epochRecord(datastore.dns.record),
-        persistenceSeconds: datastore.policy.persistence,
-        kind,
-      },
-    ];
-  });
-  const [scene] = scenes;
+  const found = plannedDatastores(config).map((planned) => sceneOrLack(config, { planned, kind }));
+  const scene = found.find((each) => typeof each !== 'string');
   if (scene) return scene;
   throw new SandboxError(
-    "failover.config.ts has no datastore to drill with: one needs automation 'auto', dns, no TLS and no auth, and a client alarm in a Region without members",
+    found.length === 0
+      ? 'the configuration has no datastore: drill its backups with --restore'
+      : `${found[0]}. The command sandbox up plays a configuration as it is`,
   );
+};
+
+const sceneOrLack = (
+  config: Config,
+  { planned, kind }: { planned: PlannedDatastore; kind: DrillKind },
+): Scene | string => {
+  const { name, globalReplicationGroupId, primary, secondaries } = planned;
+  const { preference = [], clientAlarms = [], dns = 'none', policy, gameDays } = config.datastores[name] ?? {};
+  const home = primary.region;
+  const standby = preference.find((region) => region !== home) ?? home;
+  const alarm = clientAlarms.find(({ region }) => !config.regions.includes(region));
+  const lacks = [
+    ...(policy?.automation === 'auto' ? [] : ["policy.automation 'auto'"]),
+    ...(dns === 'none' ? ['a record under dns'] : []),
+    ...(alarm ? [] : ['one of clientAlarms in a Region without members']),
+    ...(kind === 'game-day' && gameDays?.home !== home ? [`gameDays.home '${home}'`] : []),
+  ];
+  if (lacks.length > 0 || !policy || !alarm || dns === 'none')
+    return `datastores.${name}: the drill needs ${lacks.join(', and ')}`;
+  return {
+    datastore: name,
+    globalReplicationGroupId,
+    home,
+    standby,
+    heir: standby,
+    members: [home, ...secondaries.map(({ region }) => region)],
+    clientsAt: alarm.region,
+    clientAlarm: alarm.name,
+    parameter: names.endpointParameter(name),
+    record: dns.record,
+    epochRecord: names.epochRecord(dns.record),
+    persistenceSeconds: policy.persistence,
+    kind,
+  };
 };

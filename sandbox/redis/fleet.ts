@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { RedisNode } from './redis-node.ts';
-import { startWatchdog } from './server.ts';
+import { type Login, startWatchdog } from './server.ts';
 
 /** All server processes of a sandbox, and the folder they live in. */
 export interface Fleet {
@@ -17,7 +17,10 @@ export interface Fleet {
 }
 
 /** Prepares one node per id, but starts none. No server outlives this process, however the process ends. */
-export const createFleet = (server: string, ids: readonly string[]): Fleet => {
+export const createFleet = (
+  server: string,
+  { ids, login }: { ids: readonly string[]; login: Login | undefined },
+): Fleet => {
   // The path must be short: a Unix socket's path may have about 100 characters.
   const folder = mkdtempSync(path.join(tmpdir(), 'gdf-'));
   const watchdog = startWatchdog(folder);
@@ -25,7 +28,7 @@ export const createFleet = (server: string, ids: readonly string[]): Fleet => {
   const pids = (): number[] => [...nodes.values()].flatMap(({ pid }) => pid ?? []);
   const password = randomUUID();
   const onProcess = (): void => watchdog.guard(pids());
-  for (const id of ids) nodes.set(id, new RedisNode({ id, server, folder, password, onProcess }));
+  for (const id of ids) nodes.set(id, new RedisNode({ id, server, folder, password, login, onProcess }));
   const endAll = (): void => {
     for (const node of nodes.values()) node.signal('SIGKILL');
     rmSync(folder, { recursive: true, force: true });

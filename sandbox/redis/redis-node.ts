@@ -6,7 +6,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { Redis } from 'ioredis';
 import type { Content } from '../aws/services/s3.ts';
 import type { Address } from '../relay.ts';
-import { controlUser, RedisServerUnusable, serverConfig } from './server.ts';
+import { controlUser, type Login, RedisServerUnusable, serverConfig } from './server.ts';
 
 interface RedisNodeOptions {
   readonly id: string;
@@ -14,6 +14,7 @@ interface RedisNodeOptions {
   /** A folder that all nodes of a world share. */
   readonly folder: string;
   readonly password: string;
+  readonly login: Login | undefined;
   /** Called after each start and end of the process. */
   readonly onProcess: () => void;
 }
@@ -137,12 +138,12 @@ export class RedisNode {
   }
 
   #writeConfig(): string {
-    const { folder, id, password } = this.#options;
+    const { folder, id, password, login } = this.#options;
     const own = path.join(folder, id);
     rmSync(own, { recursive: true, force: true });
     mkdirSync(own);
     const file = path.join(folder, `${id}.conf`);
-    const config = serverConfig({ folder: own, socket: this.socket, password, follows: this.#follows });
+    const config = serverConfig({ folder: own, socket: this.socket, password, login, follows: this.#follows });
     writeFileSync(file, config, { mode: 0o600 });
     return file;
   }

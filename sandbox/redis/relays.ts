@@ -21,6 +21,8 @@ interface RelaysOptions {
   readonly endpoints: readonly RedisEndpoint[];
   /** Path of the Unix socket of a node. */
   readonly socketOf: (node: string) => string;
+  /** The same for clients, if they must speak TLS. Replicas never do. @default `socketOf` */
+  readonly clientSocketOf?: ((node: string) => string) | undefined;
 }
 
 /**
@@ -35,12 +37,15 @@ export const openRelays = async (options: RelaysOptions): Promise<Relays> => {
     await stopHanging();
     await Promise.all(opened.map((each) => each.close()));
   };
-  const open = async (from: Place, endpoint: RedisEndpoint, listen: Address): Promise<Address> => {
-    const gate = networkGate(network, from, endpoint.region);
-    const one = await relay({ listen, gate, target: () => ({ path: options.socketOf(endpoint.node) }) });
-    opened.push(one);
-    return one.address;
-  };
+  const opener =
+    (socketOf: RelaysOptions['socketOf']): Open =>
+    async (from, endpoint, listen) => {
+      const gate = networkGate(network, from, endpoint.region);
+      const one = await relay({ listen, gate, target: () => ({ path: socketOf(endpoint.node) }) });
+      opened.push(one);
+      return one.address;
+    };
+  const open = opener(options.clientSocketOf ?? options.socketOf);
   const nodes = new Map<string, Address>();
   const tables = new Map<Place, Map<string, Address>>();
   try {
@@ -49,7 +54,13 @@ export const openRelays = async (options: RelaysOptions): Promise<Relays> => {
       await table(endpoints, (endpoint) => open('outside', endpoint, { host: endpoint.loopback, port })),
     );
     stopHanging = hangWhileDark({ network, endpoints, relays: [...opened] });
-    for (const from of network.regions) tables.set(from, await hiddenTable({ from, endpoints, nodes, open }));
+    for (const from of network.regions) {
+      const forReplicas = await hiddenTable({ from, endpoints, nodes, open: opener(options.socketOf) });
+      tables.set(
+        from,
+        options.clientSocketOf ? await hiddenTable({ from, endpoints, nodes: new Map(), open }) : forReplicas,
+      );
+    }
   } catch (error) {
     await close();
     throw error;
@@ -65,6 +76,8 @@ export const openRelays = async (options: RelaysOptions): Promise<Relays> => {
     close,
   };
 };
+
+type Open = (from: Place, endpoint: RedisEndpoint, listen: Address) => Promise<Address>;
 
 const table = async (
   endpoints: readonly RedisEndpoint[],
@@ -119,7 +132,7 @@ interface Hidden {
   readonly from: string;
   readonly endpoints: readonly RedisEndpoint[];
   readonly nodes: Map<string, Address>;
-  readonly open: (from: Place, endpoint: RedisEndpoint, listen: Address) => Promise<Address>;
+  readonly open: Open;
 }
 
 /** Endpoints of the same node share one relay here, because nobody sees its address. */
@@ -142,6 +155,7 @@ export interface RedisEndpoint {
 
 export interface RedisCluster extends ClusterRef {
   readonly hash?: string;
+  readonly tls?: boolean;
   readonly nodesPerShard?: number;
 }
 

@@ -32,7 +32,17 @@ export class RedisServerUnusable extends Error {
   readonly exitStatus = 2;
 }
 
+/** What a cache asks of its clients. */
+export interface Login {
+  /** Of the default user, like an AUTH token. */
+  readonly password: string;
+  /** A user that logs in with an IAM token. A server cannot check such a token, and takes any. */
+  readonly iamUser?: string;
+}
+
 interface ServerConfig {
+  /** Undefined lets every client in. */
+  readonly login: Login | undefined;
   readonly folder: string;
   readonly socket: string;
   readonly password: string;
@@ -53,11 +63,13 @@ const restricted = [
   ...['slaveof', 'sync'],
 ];
 
+const rights = `~* &* +@all ${restricted.map((name) => `-${name}`).join(' ')} +acl|whoami`;
+
 /**
  * A small node without persistence and without a TCP port. It listens on a Unix socket, so that every client and every
  * replica comes through a relay. Timeouts are short, so that a cut link has an effect within seconds.
  */
-export const serverConfig = ({ folder, socket, password, follows }: ServerConfig): string =>
+export const serverConfig = ({ folder, socket, password, follows, login }: ServerConfig): string =>
   `${[
     'port 0',
     `unixsocket "${socket}"`,
@@ -73,12 +85,17 @@ export const serverConfig = ({ folder, socket, password, follows }: ServerConfig
     'repl-diskless-sync-delay 0',
     'replica-read-only yes',
     'replica-serve-stale-data yes',
-    `user default on nopass ~* &* +@all ${restricted.map((name) => `-${name}`).join(' ')} +acl|whoami`,
+    ...Object.entries(usersOf(login)).map(([user, password]) => `user ${user} on ${password} ${rights}`),
     `user ${controlUser} on >${password} ~* &* +@all`,
     `masteruser ${controlUser}`,
     `masterauth ${password}`,
     ...(follows ? [`replicaof ${follows.host} ${follows.port}`] : []),
   ].join('\n')}\n`;
+
+const usersOf = (login: Login | undefined): Readonly<Record<string, string>> => ({
+  default: login ? `>${login.password}` : 'nopass',
+  ...(login?.iamUser && { [login.iamUser]: 'nopass' }),
+});
 
 interface Watchdog {
   /** Sets the process groups that must not outlive this process. */

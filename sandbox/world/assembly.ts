@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, globSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { SandboxError } from './options.ts';
 
@@ -60,6 +60,12 @@ export const freshAssembly = async (
   return { directory, synthesised: true };
 };
 
+/** What synthesises a configuration in this process. It takes seconds to load. */
+export const loadCdk = async () => {
+  const [{ App }, { addFailoverStacks }] = await Promise.all([import('aws-cdk-lib'), import('../../infra/index.ts')]);
+  return { App, addFailoverStacks };
+};
+
 const digestOf = (root: string): string => {
   const digest = createHash('sha256');
   for (const { file, content } of filesOf(root)) digest.update(`${file}\0${content.length}\0`).update(content);
@@ -78,7 +84,13 @@ const cdkSynth =
   (directory) =>
     new Promise((resolve, reject) => {
       const args = ['synth', '--quiet', '--output', directory];
-      const cdk = spawn(join(root, 'node_modules/.bin/cdk'), args, { cwd: root, stdio: ['ignore', 'pipe', 'pipe'] });
+      // cdk.json calls `node`, which must be the one that runs this: the machine's own may not read TypeScript.
+      const env = { ...process.env, PATH: `${dirname(process.execPath)}${delimiter}${process.env.PATH}` };
+      const cdk = spawn(join(root, 'node_modules/.bin/cdk'), args, {
+        cwd: root,
+        env,
+        stdio: ['ignore', 'pipe', 'pipe'],
+      });
       let output = '';
       for (const stream of [cdk.stdout, cdk.stderr])
         stream.on('data', (chunk) => {

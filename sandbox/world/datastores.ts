@@ -1,9 +1,11 @@
 import { createServer } from 'node:net';
-import type { Config, Datastore } from '../../functions/contract/config.ts';
+import type { Access, Config, Datastore } from '../../functions/contract/config.ts';
 import { idPrefix } from '../aws/services/elasticache/names.ts';
 import type { ClusterRef } from '../aws/services/elasticache.ts';
+import type { Login } from '../redis.ts';
 import { administratorCall } from './administrator.ts';
 import type { Base } from './connect-services.ts';
+import { loginOf, plannedSecrets } from './logins.ts';
 import type { WorldRedis } from './redis-of-world.ts';
 import type { Services } from './services.ts';
 
@@ -15,6 +17,7 @@ export interface PlannedDatastore {
   readonly secondaries: readonly ClusterRef[];
   readonly tls: boolean;
   readonly authToken: boolean;
+  readonly login?: Login | undefined;
 }
 
 /** One cluster in one Region. */
@@ -38,8 +41,7 @@ export const plannedDatastores = ({ regions, datastores }: Config): readonly Pla
     const primary = home ?? clusters[0];
     if (!primary) throw new RangeError(`datastore ${name} has no replication group in any Region`);
     const secondaries = clusters.filter((cluster) => cluster !== primary);
-    const authToken = access.auth !== 'none';
-    return { name, globalReplicationGroupId, primary, secondaries, tls: access.tls, authToken };
+    return { name, globalReplicationGroupId, primary, secondaries, ...protectionOf(access) };
   });
 
 /** Caches that are backed up and belong to no Global Datastore, each in its home Region. */
@@ -48,11 +50,15 @@ export const plannedCaches = (config: Config): readonly PlannedCache[] => {
   return Object.entries(config.backups ?? {}).flatMap(([name, { home, replicationGroups, access }]) => {
     const id = replicationGroups[home];
     if (id === undefined || members.some((member) => member.region === home && member.id === id)) return [];
-    return [
-      { name, primary: { region: home, id }, secondaries: [], tls: access.tls, authToken: access.auth !== 'none' },
-    ];
+    return [{ name, primary: { region: home, id }, secondaries: [], ...protectionOf(access) }];
   });
 };
+
+const protectionOf = (access: Access) => ({
+  tls: access.tls,
+  authToken: access.auth !== 'none',
+  login: loginOf(access),
+});
 
 /** The hosted zones that the configuration names. The zone's own name is the record's without its first label. */
 export const plannedZones = ({ datastores, backups = {} }: Config) =>
@@ -108,7 +114,7 @@ export const freePort = async (): Promise<number> => {
   return (await isFree(port)) ? port : freePort();
 };
 
-/** Creates what exists before the deployment: caches, zones, and the application's own alarms. */
+/** Creates what exists before the deployment: caches, secrets, zones, and the application's own alarms. */
 export const populate = async (
   services: Services,
   { config, account, datastores, redis }: Base & { redis: WorldRedis },
@@ -123,6 +129,7 @@ export const populate = async (
     const port = redis.of.get(name)?.port ?? 6379;
     services.elasticache.addReplicationGroup({ ...primary, port, tls, authToken });
   }
+  for (const { region, arn, value } of plannedSecrets(config)) services.secretsmanager.putSecret(region, arn, value);
   for (const zone of plannedZones(config)) services.route53.createZone(zone);
   for (const { region, input } of plannedClientAlarms(config))
     await administratorCall(services.cloudwatch.service, 'PutMetricAlarm', { input, region, account });

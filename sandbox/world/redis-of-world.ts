@@ -2,7 +2,15 @@ import type { Place } from '../aws/service.ts';
 import { type Backing, type ClusterRef, type NewCluster, nullBacking } from '../aws/services/elasticache.ts';
 import type { Content } from '../aws/services/s3.ts';
 import type { Network } from '../network.ts';
-import { type Address, AddressUnavailable, type RedisServers, RedisServerUnusable, startRedis } from '../redis.ts';
+import {
+  type Address,
+  AddressUnavailable,
+  type ClientOptions,
+  type Login,
+  type RedisServers,
+  RedisServerUnusable,
+  startRedis,
+} from '../redis.ts';
 import { freePort, type PlannedDatastore } from './datastores.ts';
 import { SandboxError } from './options.ts';
 
@@ -17,6 +25,7 @@ export interface WorldRedis extends Backing {
   readonly of: ReadonlyMap<string, DatastoreServers>;
   readonly names: () => Map<string, string>;
   readonly addressFor: (from: Place, host: string, port: number) => Address | undefined;
+  readonly clientOptionsAt: (endpoint: Address) => ClientOptions;
 }
 
 /** For a world without Redis servers, where ElastiCache is only a model. */
@@ -25,13 +34,18 @@ export const noRedis: WorldRedis = {
   of: new Map(),
   names: () => new Map(),
   addressFor: () => undefined,
+  clientOptionsAt: () => ({}),
 };
 
 /** Data that users stored earlier, because an empty cache would be no valid target of a failover. */
 const sessions = { 'session:ada': 'signed in', 'session:grace': 'signed in', 'session:edsger': 'signed in' };
 
 interface Request {
-  readonly datastores: readonly Pick<PlannedDatastore, 'name' | 'primary' | 'secondaries'>[];
+  readonly datastores: readonly (Pick<PlannedDatastore, 'name' | 'primary' | 'secondaries' | 'login'> & {
+    readonly tls?: boolean;
+  })[];
+  /** The login of a cluster that is created without an AUTH token. @default none */
+  readonly loginOfUsers?: (cluster: ClusterRef) => Login | undefined;
   readonly network: Network;
   /** Port of the first datastore. 0 takes a free port for each. */
   readonly port: number;
@@ -43,18 +57,18 @@ interface Request {
  * Starts the servers of every datastore, and of every cache that belongs to none, each on a port of its own. Throws
  * `SandboxError`.
  */
-export const startWorldRedis = async ({ datastores, network, port, onStarted }: Request): Promise<WorldRedis> => {
-  const common = { network };
+export const startWorldRedis = async (request: Request): Promise<WorldRedis> => {
+  const { datastores, network, port, onStarted, loginOfUsers } = request;
   const of = new Map<string, DatastoreServers>();
   const byCluster = new Map<string, DatastoreServers>();
   const keep = (clusters: readonly ClusterRef[], servers: DatastoreServers): void => {
     onStarted(servers);
     for (const cluster of clusters) byCluster.set(keyOf(cluster), servers);
   };
-  for (const [index, { name, primary, secondaries }] of datastores.entries()) {
-    const clusters = [primary, ...secondaries];
+  for (const [index, { name, primary, secondaries, tls = false, login }] of datastores.entries()) {
+    const clusters = [primary, ...secondaries].map((cluster) => ({ ...cluster, tls }));
     const wanted = port === 0 ? undefined : port + index;
-    const servers = await start({ ...common, clusters, primary, content: sessions }, wanted);
+    const servers = await start({ network, login, clusters, primary, content: sessions }, wanted);
     of.set(name, servers);
     keep(clusters, servers);
   }
@@ -70,7 +84,12 @@ export const startWorldRedis = async ({ datastores, network, port, onStarted }: 
     demote: (cluster, newPrimary) => serving(cluster).demote(cluster, newPrimary),
     separate: (cluster) => serving(cluster).separate(cluster),
     dump: (cluster, node) => serving(cluster).dump(cluster, node),
-    create: async (cluster, contents) => keep([cluster], await startCreated(common, cluster, contents)),
+    create: async (cluster, contents) => {
+      const login = cluster.password === undefined ? loginOfUsers?.(cluster) : { password: cluster.password };
+      keep([cluster], await startCreated({ network, login }, cluster, contents));
+    },
+    clientOptionsAt: ({ host, port }) =>
+      all().find((servers) => servers.addressFor('outside', host, port))?.clientOptions ?? {},
     names: () => new Map(all().flatMap((servers) => [...servers.names()])),
     addressFor: (from, host, asked) =>
       all()
@@ -88,7 +107,7 @@ type Options = Parameters<typeof startRedis>[0];
  * here.
  */
 const startCreated = async (
-  common: Pick<Options, 'network'>,
+  common: Pick<Options, 'network' | 'login'>,
   cluster: NewCluster,
   contents: readonly Content[],
   clustersAtPort = 0,

@@ -46,6 +46,7 @@ export const worldOf = (parts: Parts): World => {
     config: parts.config,
     ...{ endpoint, regions, account, clock, history, network, dns, dnsPort: dns.port, datastores, stacks },
     ...{ services, orchestrator, iam, elasticache, ssm, lambda, redis: parts.redis.of },
+    clientOptionsAt: parts.redis.clientOptionsAt,
     blackout: (region) => network.blackout(region),
     heal: (region) => network.heal(region),
     cut: (a, b) => network.cut(a, b),

@@ -11,7 +11,7 @@ import type { LambdaRuntime } from '../lambda.ts';
 import type { Network } from '../network.ts';
 import type { Orchestrator } from './connect-services.ts';
 import type { PlannedDatastore } from './datastores.ts';
-import type { DatastoreServers } from './redis-of-world.ts';
+import type { DatastoreServers, WorldRedis } from './redis-of-world.ts';
 import type { Services } from './services.ts';
 
 /** What an SDK client needs to connect to the sandbox. */
@@ -42,6 +42,8 @@ export interface World {
   readonly datastores: readonly PlannedDatastore[];
   /** The real servers that the world started with, by the name of the datastore or the backed-up cache. */
   readonly redis: ReadonlyMap<string, DatastoreServers>;
+  /** What a client of an endpoint needs besides its address, also at a restored cluster. */
+  readonly clientOptionsAt: WorldRedis['clientOptionsAt'];
   readonly clock: AdjustableClock;
   readonly history: History;
   readonly network: Network;

@@ -4,8 +4,8 @@ import type { Clock } from '../../clock.ts';
 import { AwsError, type Call, type Service } from '../service.ts';
 
 interface SecretsManager extends Service {
-  /** Stores a secret's value in one Region and returns the ARN. Earlier values are not kept. */
-  readonly putSecret: (region: string, name: string, value: string) => string;
+  /** Stores a secret's value in one Region, by its name or complete ARN. Returns the ARN. No earlier value is kept. */
+  readonly putSecret: (region: string, id: string, value: string) => string;
 }
 
 interface Secret {
@@ -40,11 +40,12 @@ export const createSecretsManager = ({ clock, account }: { clock: Clock; account
   return {
     id: 'secretsmanager',
     operations: { GetSecretValue: getSecretValue },
-    putSecret: (region, name, value) => {
-      const arn = secretArn({ region, account, name });
+    putSecret: (region, id, value) => {
+      const [, name = id] = /^arn:.*:secret:(.+)-\w{6}$/.exec(id) ?? [];
+      const secrets = regions.get(region) ?? new Map<string, Secret>();
+      const arn = name === id ? (secrets.get(name)?.arn ?? secretArn({ region, account, name })) : id;
       const createdAt = clock.now();
       const versionId = uuid(`${arn} ${createdAt} ${value}`);
-      const secrets = regions.get(region) ?? new Map<string, Secret>();
       regions.set(region, secrets.set(name, { arn, name, value, versionId, createdAt }));
       return arn;
     },

@@ -1,5 +1,6 @@
 import { Redis } from 'ioredis';
 import { type Clock, sleep } from '../../clock.ts';
+import type { ClientOptions } from '../../redis.ts';
 import type { Address } from '../../relay.ts';
 import type { Acknowledged } from './session-client.ts';
 import type { Source, Target } from './sources.ts';
@@ -7,7 +8,7 @@ import type { Source, Target } from './sources.ts';
 interface Options {
   /** Used only to find the first primary: a client that sees no error does not look for another one. */
   readonly source: Pick<Source, 'target'>;
-  readonly addressOf: (target: Target) => Address | undefined;
+  readonly addressOf: (target: Target) => (Address & ClientOptions) | undefined;
   readonly clock: Clock;
   readonly timeToLiveMs: number;
 }

@@ -1,5 +1,6 @@
 import { Redis } from 'ioredis';
 import { type Clock, sleep } from '../../clock.ts';
+import type { ClientOptions } from '../../redis.ts';
 import type { Address } from '../../relay.ts';
 import type { Source, Target } from './sources.ts';
 
@@ -16,8 +17,8 @@ export interface Acknowledged {
 interface Options {
   readonly name: string;
   readonly source: Source;
-  /** The address behind a published one, as seen from the client's Region; undefined if there is none. */
-  readonly addressOf: (target: Target) => Address | undefined;
+  /** The address behind a published one, as seen from the client's Region, with TLS and login. Undefined if there is none. */
+  readonly addressOf: (target: Target) => (Address & ClientOptions) | undefined;
   readonly clock: Clock;
   readonly random: () => number;
   readonly writesPerSecond: number;
@@ -102,10 +103,9 @@ export class SessionClient {
 }
 
 /** A connection that never reconnects by itself. Rejects after the deadline. */
-const connect = async ({ host, port }: Address, deadlineMs: number): Promise<Redis> => {
+const connect = async (address: Address & ClientOptions, deadlineMs: number): Promise<Redis> => {
   const redis = new Redis({
-    host,
-    port,
+    ...address,
     lazyConnect: true,
     connectTimeout: deadlineMs,
     commandTimeout: deadlineMs,

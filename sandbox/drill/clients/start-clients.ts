@@ -28,7 +28,10 @@ export const startClients = (world: World, scene: Scene, random: () => number): 
   const { port } = servers;
   const { pollMs, deadlineMs } = clientSettings;
 
-  const addressOf = (target: Target) => servers.addressFor(clientsAt, target.host, target.port);
+  const addressOf = (target: Target) => {
+    const address = servers.addressFor(clientsAt, target.host, target.port);
+    return address && { ...address, ...servers.clientOptions };
+  };
   const start = (name: string, source: Source): SessionClient =>
     new SessionClient({
       ...clientSettings,

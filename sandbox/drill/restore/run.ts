@@ -6,7 +6,7 @@ import { Redis } from 'ioredis';
 import type { Config } from '../../../functions/contract/config.ts';
 import { names } from '../../../functions/contract/names.ts';
 import { PublishedEndpoint } from '../../../functions/contract/published-endpoint.ts';
-import { freshAssembly, SandboxError, startWorld, type World } from '../../world.ts';
+import { assemblyOf, SandboxError, startWorld, type World } from '../../world.ts';
 import type { Flags } from '../flags.ts';
 import { drillDelays } from '../settings.ts';
 import type { Screen } from '../show.ts';
@@ -39,14 +39,14 @@ interface Setting {
 /** Backs a cache up, loses its Region, restores it in the other one, and compares every key. */
 export const runRestoreDrill = async ({ config, flags, screen, now, onWorld }: Setting): Promise<RestoreReport> => {
   const [found] = Object.entries(config.backups ?? {});
-  if (!found) throw new SandboxError('failover.config.ts has no cache under backups to drill with');
+  if (!found) throw new SandboxError('the configuration has no cache under backups to drill with');
   const [cache, { home, replicationGroups }] = found;
   const standby = Object.keys(replicationGroups).find((region) => region !== home) ?? '';
   const startedAt = now();
   const say = (text: string): void => screen.line(`${((now() - startedAt) / 1000).toFixed(1).padStart(7)} s  ${text}`);
 
   say('setting up: templates, servers, AWS');
-  const { directory: assembly } = await freshAssembly();
+  const assembly = await assemblyOf(config);
   const delays = { ...drillDelays, elasticache: { ...drillDelays.elasticache, ...restoreDelays } };
   const world = await startWorld({ ...flags.ports, config, seed: flags.seed, assembly, delays, schedules: 'running' });
   onWorld(world);
@@ -115,8 +115,9 @@ const withPublished = async <T>(
   const record = await published(world, { cache, region });
   const resolver = new Resolver();
   resolver.setServers([`127.0.0.1:${world.dnsPort}`]);
-  const [host] = await resolver.resolve4(record.configuration ?? record.primary ?? '');
-  const client = new Redis({ host: host ?? '', port: record.port, maxRetriesPerRequest: 1 });
+  const [host = ''] = await resolver.resolve4(record.configuration ?? record.primary ?? '');
+  const address = { host, port: record.port };
+  const client = new Redis({ ...address, ...world.clientOptionsAt(address), maxRetriesPerRequest: 1 });
   try {
     return await work(client);
   } finally {

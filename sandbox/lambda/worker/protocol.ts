@@ -22,6 +22,9 @@ export interface NetworkShare {
   readonly port: MessagePort;
 }
 
+/** The key of the environment data that holds the authority of the caches' certificates, if any cache has TLS. */
+export const authorityKey = 'sandbox:authority';
+
 export interface InvokeMessage {
   readonly requestId: string;
   readonly payload: string;

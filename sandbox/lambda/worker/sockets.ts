@@ -4,6 +4,8 @@ import http from 'node:http';
 import https from 'node:https';
 import { Socket } from 'node:net';
 import tls from 'node:tls';
+import { getEnvironmentData } from 'node:worker_threads';
+import { authorityKey } from './protocol.ts';
 import { destinationOf, type Route } from './route.ts';
 
 /**
@@ -31,14 +33,19 @@ export const replaceSockets = (route: Route): void => {
   replaceTls();
 };
 
-/** The sandbox's front speaks plain HTTP. So connections to AWS have no TLS layer, but still emit its events. */
+/**
+ * The sandbox's front speaks plain HTTP. So connections to AWS have no TLS layer, but still emit its events. Caches have
+ * real TLS, and the sandbox's authority takes the place of whichever one the function trusts.
+ */
 const replaceTls = (): void => {
   const connect = tls.connect;
+  const ca = getEnvironmentData(authorityKey);
+  const trust = typeof ca === 'string' && { secureContext: tls.createSecureContext({ ca }) };
   const sandboxConnect = (...args: unknown[]): Socket => {
     const { options, callback } = connectArguments(args);
     const { host = 'localhost', port = 443, timeout, signal } = options;
-    // The arguments are passed on unchanged; their type is a union of overloads.
-    if (options.socket || destinationOf(host).kind !== 'aws') return Reflect.apply(connect, tls, args);
+    if (options.socket || destinationOf(host).kind !== 'aws')
+      return Reflect.apply(connect, tls, [{ ...options, ...trust }, callback]);
     const socket = new Socket({ ...(signal && { signal }) });
     Object.assign(socket, { encrypted: true, authorized: true, alpnProtocol: false });
     if (callback) socket.once('secureConnect', callback);
@@ -64,10 +71,12 @@ const connectArguments = (args: readonly unknown[]) => {
   // Node passes its own normalised arguments as one array.
   const list: readonly unknown[] = Array.isArray(args[0]) ? args[0] : args;
   const last = list.at(-1);
-  const callback = typeof last === 'function' ? () => last() : undefined;
+  const callback = isListener(last) ? last : undefined;
   const given = list.find((each) => typeof each === 'object' && each !== null) ?? {};
   return { options: { ...positional(list), ...given } satisfies ConnectOptions as ConnectOptions, callback };
 };
+
+const isListener = (value: unknown): value is () => void => typeof value === 'function';
 
 const positional = ([first, second]: readonly unknown[]): ConnectOptions => {
   if (typeof first !== 'number' && typeof first !== 'string') return {};

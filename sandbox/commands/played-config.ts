@@ -1,0 +1,46 @@
+import { readConfig, sandboxConfig } from '../../cli/config.ts';
+import { Mistake } from '../../cli/mistake.ts';
+import type { Config, Datastore } from '../../functions/contract/config.ts';
+import { secretArn } from '../aws/services/secretsmanager.ts';
+import { UsageError } from './command-line.ts';
+
+/** The flags that choose what the sandbox and the drill play. */
+export interface ConfigFlags {
+  readonly config?: string | undefined;
+  readonly tls?: boolean | undefined;
+}
+
+/** The configuration that the flags ask for. Throws `UsageError` if its file cannot be used. */
+export const playedConfig = async ({ config: file, tls }: ConfigFlags): Promise<Config> => {
+  const config = await (file === undefined ? sandboxConfig() : readConfig(file)).catch((cause: unknown) => {
+    throw cause instanceof Mistake ? new UsageError(cause.message, { cause }) : cause;
+  });
+  const played = <T extends Cache>(caches: Readonly<Record<string, T>>): Record<string, T> =>
+    mapValues(caches, (cache, name) => ({
+      ...cache,
+      network: mapValues(cache.network, (network) => ({ ...anyVpc, ...network })),
+      ...(tls && { access: secured(cache, { name, account: config.account }) }),
+    }));
+  return {
+    ...config,
+    datastores: played(config.datastores),
+    ...(config.backups && { backups: played(config.backups) }),
+  };
+};
+
+type Cache = Pick<Datastore, 'access' | 'network' | 'replicationGroups'>;
+
+/** For a configuration whose VPC is given to the construct. The sandbox has one network in each Region. */
+const anyVpc = { vpc: 'vpc-0', subnets: ['subnet-0'], securityGroups: ['sg-0'] };
+
+/** TLS, and a secret unless the cache has a login already. */
+const secured = ({ access, replicationGroups }: Cache, secret: { name: string; account: string }): Cache['access'] => ({
+  ...access,
+  tls: true,
+  ...(access.auth === 'none' && {
+    auth: { secret: mapValues(replicationGroups, (_, region) => secretArn({ ...secret, region })) },
+  }),
+});
+
+const mapValues = <T, U>(values: Readonly<Record<string, T>>, map: (value: T, key: string) => U): Record<string, U> =>
+  Object.fromEntries(Object.entries(values).map(([key, value]) => [key, map(value, key)]));

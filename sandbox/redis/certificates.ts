@@ -1,0 +1,68 @@
+import { execFileSync } from 'node:child_process';
+import { randomInt } from 'node:crypto';
+import { readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { setEnvironmentData } from 'node:worker_threads';
+import { authorityKey } from '../lambda/worker/protocol.ts';
+import { RedisServerUnusable } from './server.ts';
+
+/** A certificate with its key and its authority, as PEM text. */
+export interface Certificate {
+  readonly key: string;
+  readonly cert: string;
+  readonly ca: string;
+  /** The authority again, for programs such as redis-cli. */
+  readonly caFile: string;
+}
+
+/** One authority for this process, in place of Amazon's. The threads of the functions trust it. */
+let authority: { readonly key: string; readonly cert: string } | undefined;
+
+const settings = (hosts: readonly string[]): string => `[req]
+distinguished_name = name
+[name]
+[authority]
+basicConstraints = critical, CA:TRUE
+keyUsage = critical, keyCertSign
+subjectKeyIdentifier = hash
+[server]
+extendedKeyUsage = serverAuth
+authorityKeyIdentifier = keyid
+subjectAltName = ${hosts.map((host) => `DNS:${host}`).join(', ')}
+`;
+
+/**
+ * Issues a certificate for these host names, and leaves it in `folder` as cert.pem, key.pem and ca.pem. Node cannot write
+ * certificates, so this needs the program openssl. Throws `RedisServerUnusable` without it.
+ */
+export const issueCertificate = (hosts: readonly string[], folder: string): Certificate => {
+  const read = (name: string): string => readFileSync(path.join(folder, name), 'utf8');
+  const write = (name: string, text: string): void => writeFileSync(path.join(folder, name), text, { mode: 0o600 });
+  const newKey = 'req -config openssl.cnf -newkey rsa:2048 -nodes';
+  write('openssl.cnf', settings(hosts));
+  if (!authority) {
+    openssl(
+      `${newKey} -x509 -sha256 -days 365 -extensions authority -subj /CN=sandbox -keyout ca.key -out ca.pem`,
+      folder,
+    );
+    authority = { key: read('ca.key'), cert: read('ca.pem') };
+    setEnvironmentData(authorityKey, authority.cert);
+  }
+  write('ca.key', authority.key);
+  write('ca.pem', authority.cert);
+  openssl(`${newKey} -subj /CN=cache -keyout key.pem -out request.pem`, folder);
+  const signed = `-CA ca.pem -CAkey ca.key -set_serial ${randomInt(2 ** 47)} -sha256 -days 365`;
+  openssl(`x509 -req -in request.pem ${signed} -extfile openssl.cnf -extensions server -out cert.pem`, folder);
+  return { key: read('key.pem'), cert: read('cert.pem'), ca: authority.cert, caFile: path.join(folder, 'ca.pem') };
+};
+
+const openssl = (args: string, cwd: string): void => {
+  try {
+    execFileSync('openssl', args.split(' '), { cwd, stdio: 'pipe' });
+  } catch (cause) {
+    if (Object(cause).code !== 'ENOENT') throw cause;
+    throw new RedisServerUnusable('a cache with TLS needs a certificate, and openssl is not on the PATH: install it', {
+      cause,
+    });
+  }
+};

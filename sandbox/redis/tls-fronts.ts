@@ -1,0 +1,37 @@
+import { once } from 'node:events';
+import { createConnection, type Socket } from 'node:net';
+import path from 'node:path';
+import { createServer } from 'node:tls';
+import { carry } from '../relay.ts';
+import type { Certificate } from './certificates.ts';
+import type { Fleet } from './fleet.ts';
+
+export interface TlsFronts {
+  /** Path of the Unix socket at which a node speaks TLS. */
+  readonly socketOf: (node: string) => string;
+  readonly close: () => void;
+}
+
+const alwaysOpen = { open: () => true, onChange: () => () => {} };
+
+/**
+ * Ends TLS in front of each node. A server has no TLS on its Unix socket, and may be built without any. The fronts lie
+ * behind the relays, so no handshake passes a cut link.
+ */
+export const openTlsFronts = async (fleet: Fleet, { key, cert }: Certificate): Promise<TlsFronts> => {
+  const ids = [...fleet.nodes.keys()];
+  const socketOf = (node: string): string => path.join(fleet.folder, `tls-${ids.indexOf(node)}.sock`);
+  const servers = ids.map((node) => {
+    const connect = (): Socket => createConnection(fleet.node(node).socket);
+    return createServer({ key, cert }, (client) => carry(client, { gate: alwaysOpen, connect }))
+      .on('tlsClientError', (_, client) => client.destroy())
+      .listen(socketOf(node));
+  });
+  await Promise.all(servers.map((server) => once(server, 'listening')));
+  return {
+    socketOf,
+    close: () => {
+      for (const server of servers) server.close();
+    },
+  };
+};

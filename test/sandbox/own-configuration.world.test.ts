@@ -1,0 +1,87 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { createInterface } from 'node:readline';
+import { GetParameterCommand, SSMClient } from '@aws-sdk/client-ssm';
+import { afterAll, expect, test } from '@jest/globals';
+import { Redis, type RedisOptions } from 'ioredis';
+import demo from '../../failover.config.ts';
+import type { AddressCard } from '../../sandbox/commands/address-card.ts';
+import { run } from '../script/run-script.ts';
+import { eventually } from '../support/eventually.ts';
+
+const folder = mkdtempSync(path.join(tmpdir(), 'own-configuration-'));
+const ending: (() => unknown)[] = [() => rmSync(folder, { recursive: true })];
+afterAll(async () => {
+  for (const end of ending.reverse()) await end();
+});
+
+const secret = Object.fromEntries(
+  demo.regions.map((region) => [region, `arn:aws:secretsmanager:${region}:${demo.account}:secret:prod/cache-Ab12Cd`]),
+);
+/** As `gdf init` writes it: no client alarm, no DNS record, and people approve. The VPC is the construct's. */
+const datastore = (name: string, auth: object) => ({
+  globalReplicationGroupId: `ldgnf-${name}`,
+  replicationGroups: { 'us-east-1': `${name}-east`, 'us-west-2': `${name}-west` },
+  access: { tls: true, auth },
+  network: { 'us-east-1': {}, 'us-west-2': {} },
+  dns: 'none',
+  preference: ['us-west-2', 'us-east-1'],
+});
+const datastores = { carts: datastore('carts', { secret }), users: datastore('users', { iam: { user: 'failover' } }) };
+const file = path.join(folder, 'failover.config.mjs');
+writeFileSync(file, `export default ${JSON.stringify({ ...demo, backups: undefined, datastores })};`);
+
+const up = async (): Promise<AddressCard> => {
+  const args = ['sandbox/main.ts', 'up', '--json', '--port', '0', '--config', file];
+  const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
+  const ended = once(child, 'exit');
+  ending.push(() => child.kill('SIGINT') && ended);
+  const [line] = await Promise.race([once(createInterface(child.stdout), 'line'), ended]);
+  return JSON.parse(String(line));
+};
+
+const write = async (options: RedisOptions): Promise<string> => {
+  const client = new Redis({ ...options, retryStrategy: null, protocol: 2 }).on('error', () => {});
+  return await client
+    .set('key', 'value')
+    .catch(({ message }) => message)
+    .finally(() => client.disconnect());
+};
+
+test('the sandbox plays a configuration with TLS and logins: the functions get in, and so do clients that bring both', async () => {
+  const card = await up();
+  const credentials = { accessKeyId: 'sandbox', secretAccessKey: 'sandbox' };
+  const store = new SSMClient({ endpoint: card.endpoint, region: 'us-east-1', credentials });
+  ending.push(() => store.destroy());
+
+  for (const name of Object.keys(datastores)) {
+    const { Parameter } = await eventually(() =>
+      store.send(new GetParameterCommand({ Name: `/failover/${name}/endpoint` })),
+    );
+    const { primary, port } = JSON.parse(Parameter?.Value ?? '');
+    const { caFile = '', password = '' } = card.access[name] ?? {};
+    const address = { host: card.redis[name]?.[primary]?.split(':')[0] ?? '', port };
+    const tls = { ca: readFileSync(caFile), servername: primary };
+
+    expect(await write({ ...address, tls, password })).toBe('OK');
+    expect(await write({ ...address, tls })).toMatch(/^NOAUTH/);
+    expect(await write({ ...address, password })).not.toBe('OK');
+
+    const client = new Redis({ ...address, tls, password });
+    ending.push(() => client.disconnect());
+    await eventually(async () => (await client.exists('failover:heartbeat:{0}')) === 1);
+  }
+});
+
+test.each([
+  [file, /^script\/drill: datastores\.carts: the drill needs policy\.automation 'auto', and .*\n$/],
+  ['missing.ts', /^script\/drill: --config: there is no file .*missing\.ts\n$/],
+])('a configuration that the drill cannot play gets one line (%#)', async (config, line) => {
+  expect(await run(process.execPath, ['sandbox/drill.ts', '--config', config])).toMatchObject({
+    status: 2,
+    err: expect.stringMatching(line),
+  });
+});
