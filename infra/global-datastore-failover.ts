@@ -62,6 +62,11 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
    * Allows people to answer requests for approval. Attached to nobody. Give it to other people than `operatorPolicy`.
    */
   readonly approverPolicy: IManagedPolicy;
+  /**
+   * Allows people to read what `gdf` shows, and no backups. Attached to nobody. It is not deployed if the stack has 500
+   * resources without it.
+   */
+  readonly readerPolicy: IManagedPolicy;
   /** The functions in `vpc`, which must be able to connect to the caches. Empty if no `vpc` is given. */
   readonly connections: Connections;
 
@@ -86,8 +91,10 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
     });
     this.stateMachine = stateMachine;
     this.gameDay = hasGameDays(place) ? new GameDays(this, 'GameDays', { place, allow }).stateMachine : undefined;
-    const { operatorPolicy, approverPolicy } = new People(this, 'People', place);
-    [this.operatorPolicy, this.approverPolicy] = [operatorPolicy, approverPolicy];
+    const people = new People(this, 'People', { place, journal: this.journal });
+    this.operatorPolicy = people.operatorPolicy;
+    this.approverPolicy = people.approverPolicy;
+    this.readerPolicy = people.readerPolicy;
 
     const { receiveAlarm } = new Triggers(this, 'Triggers', { place, allow, topic: this.topic });
     const probe = new Probe(this, 'Probe', { place, allow });

@@ -43,7 +43,8 @@ export const secrets: Adapter<Secrets> = (world) => {
       if (auth === 'none') return undefined;
       if ('secret' in auth) return read(settingFor(auth.secret, { name: `${name}.access.auth.secret`, region }));
 
-      const { user } = auth.iam;
+      // ElastiCache stores a user's id in lower case, and the name of an IAM user must be the same as its id.
+      const user = auth.iam.user.toLowerCase();
       const place = { name: `${name}.replicationGroups`, region: cacheRegion };
       const cache = settingFor(datastore.replicationGroups, place);
       // The token is signed with the same credentials as our calls to AWS.

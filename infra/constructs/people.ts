@@ -1,10 +1,12 @@
 import { CfnOutput } from 'aws-cdk-lib';
+import type { ITable } from 'aws-cdk-lib/aws-dynamodb';
 import { type IManagedPolicy, ManagedPolicy, PolicyStatement } from 'aws-cdk-lib/aws-iam';
 import { Construct } from 'constructs';
 import { names } from '../../functions/contract/names.ts';
 import { acknowledgeWildcard } from './acknowledge.ts';
 import { hasGameDays } from './game-days.ts';
 import { arns, cachesAt, type Place } from './place.ts';
+import { ReaderPolicy } from './reader-policy.ts';
 
 /** The workflows that people can start in this Region. */
 const workflowsAt = (place: Place): readonly string[] => [
@@ -14,15 +16,16 @@ const workflowsAt = (place: Place): readonly string[] => [
 ];
 
 /**
- * Two managed policies for two groups of people: operators start runs and turn the switch, and approvers answer
- * requests for approval. Nobody has them by default. Only by giving them to different people do you ensure that an
+ * Managed policies for people: operators start runs and turn the switch, approvers answer requests for approval, and
+ * readers only look. Nobody has them by default. Only by giving the first two to different people do you ensure that an
  * approval takes two: the names in requests and answers are not verified.
  */
 export class People extends Construct {
   readonly operatorPolicy: IManagedPolicy;
   readonly approverPolicy: IManagedPolicy;
+  readonly readerPolicy: IManagedPolicy;
 
-  constructor(scope: Construct, id: string, place: Place) {
+  constructor(scope: Construct, id: string, { place, journal }: { readonly place: Place; readonly journal: ITable }) {
     super(scope, id);
     const arn = arns(place);
     const words = [arn.parameter(names.switchParameter('*')), arn.parameter(names.acknowledgedParameter('*'))];
@@ -44,6 +47,8 @@ export class People extends Construct {
         resources: [arn.stateMachine],
       },
     ]);
+    const reader = new ReaderPolicy(this, 'Reader', { place, journal, workflows: workflowsAt(place) });
+    this.readerPolicy = ManagedPolicy.fromManagedPolicyArn(this, 'ReaderByArn', reader.ref);
   }
 
   private policy(

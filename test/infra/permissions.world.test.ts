@@ -212,6 +212,7 @@ test('people who may start runs may not approve them, and the reverse', () => {
     {
       Statement: [{ Effect: 'Allow', Action: ['states:SendTaskSuccess', 'states:SendTaskFailure'], Resource: machine }],
     },
+    { Statement: expect.arrayContaining([expect.objectContaining({ Sid: 'ReadRuns' })]) },
   ]);
   // Users attach these policies themselves.
   for (const policy of policies)

@@ -1,0 +1,82 @@
+import { CfnOutput, CfnResource, Lazy, Stack } from 'aws-cdk-lib';
+import type { ITable } from 'aws-cdk-lib/aws-dynamodb';
+import { CfnManagedPolicy, PolicyDocument, PolicyStatement } from 'aws-cdk-lib/aws-iam';
+import type { Construct } from 'constructs';
+import { names } from '../../functions/contract/names.ts';
+import { acknowledgeWildcard } from './acknowledge.ts';
+import type { Statement } from './grants/grant.ts';
+import { recordGrants } from './grants/records.ts';
+import { arns, type Place } from './place.ts';
+
+interface Props {
+  readonly place: Place;
+  readonly journal: ITable;
+  /** The names of this Region's state machines. */
+  readonly workflows: readonly string[];
+}
+
+/** https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/cloudformation-limits.html */
+const mostResources = 500;
+
+/**
+ * What `gdf status`, `history` and `report` read in this Region. AWS's own `ReadOnlyAccess` would also download every
+ * backup. No failover needs this policy, so a stack that is full without it goes without it, and its output says so.
+ */
+export class ReaderPolicy extends CfnManagedPolicy {
+  constructor(scope: Construct, id: string, props: Props) {
+    const statements = reads(props);
+    // IAM cannot update a description. A new text would make a new policy, which nobody has, and delete this one.
+    const description = 'Read the state and the runs of the failover, and no backups';
+    super(scope, id, {
+      description,
+      policyDocument: new PolicyDocument({ statements: statements.map((each) => new PolicyStatement(each)) }),
+    });
+    for (const { resources, because } of statements)
+      if (because !== undefined) acknowledgeWildcard(this, { resources, because });
+    const value = Lazy.uncachedString({
+      produce: () => (this.shouldSynthesize() ? this.ref : `none: the stack has ${mostResources} resources without it`),
+    });
+    new CfnOutput(scope, `${id}PolicyArn`, { value, description }).overrideLogicalId(`${id}PolicyArn`);
+  }
+
+  /** The CDK asks this last, when the app has added its own resources and the CDK has split long policies. */
+  protected override shouldSynthesize(): boolean {
+    const resources = this.stack.node.findAll().filter((each) => CfnResource.isCfnResource(each));
+    return resources.filter((each) => Stack.of(each) === this.stack).length <= mostResources;
+  }
+}
+
+const reads = ({ place, journal, workflows }: Props): readonly Statement[] => {
+  const arn = arns(place);
+  return [
+    {
+      sid: 'ReadCachesAndAlarms',
+      actions: [
+        ...['elasticache:DescribeGlobalReplicationGroups', 'elasticache:DescribeReplicationGroups'],
+        ...['cloudwatch:DescribeAlarms', 'cloudwatch:DescribeAlarmHistory', 'cloudwatch:GetMetricData'],
+        'states:ListStateMachines',
+      ],
+      resources: ['*'],
+      conditions: { StringEquals: { 'aws:RequestedRegion': place.region } },
+      because: 'Lists, metrics and composite alarms can be read only with a grant on *.',
+    },
+    {
+      sid: 'ReadParameters',
+      actions: ['ssm:GetParameter', 'ssm:GetParameters', 'ssm:GetParameterHistory'],
+      resources: [names.endpointParameter, names.switchParameter, names.acknowledgedParameter].map((name) =>
+        arn.parameter(name('*')),
+      ),
+      because: 'One pattern stands for the same parameter of every datastore.',
+    },
+    {
+      sid: 'ReadRuns',
+      actions: ['states:ListExecutions', 'states:DescribeExecution', 'states:GetExecutionHistory'],
+      resources: workflows.flatMap((name) => [arn.workflow(name), arn.executionsOf(name)]),
+      because: 'An execution is named when it starts; these are the executions of our state machines only.',
+    },
+    // The name of the journal's table is in the environment of `Reconcile`.
+    { sid: 'FindJournal', actions: ['lambda:GetFunctionConfiguration'], resources: [arn.function(names.reconcile)] },
+    { sid: 'ReadJournal', actions: ['dynamodb:GetItem', 'dynamodb:Query'], resources: [journal.tableArn] },
+    ...recordGrants(place).readRecords.statements,
+  ];
+};

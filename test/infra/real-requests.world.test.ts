@@ -1,0 +1,167 @@
+import { spawnSync } from 'node:child_process';
+import { expect, test } from '@jest/globals';
+import demo from '../../failover.config.ts';
+import type { ServiceId } from '../../sandbox/aws/service.ts';
+import { judge } from '../../sandbox/iam/actions.ts';
+import { type Access, createIam } from '../../sandbox/iam.ts';
+import { synthesise } from './synthesised.ts';
+import { stackOf } from './templates.ts';
+
+/** The synthesised policies, asked as AWS asks them, for a configuration with names as people write them. */
+const { account } = demo;
+const region = 'us-west-2';
+const kmsKey = `arn:aws:kms:${region}:${account}:key/0a0a`;
+const { catalog } = demo.backups ?? {};
+if (!catalog) throw new Error('the demo names its cache catalog');
+const restore = { subnetGroup: 'Caches', securityGroups: ['sg-0'], userGroups: ['Shop-Users'], kmsKey };
+const access = { tls: true, auth: { iam: { user: 'Failover' } } };
+const datastores = Object.entries(demo.datastores).map(([name, datastore]) => [name, { ...datastore, access }]);
+const stack = stackOf(
+  synthesise(
+    {
+      ...demo,
+      datastores: Object.fromEntries(datastores),
+      backups: { catalog: { ...catalog, access, restore: { [region]: restore } } },
+    },
+    { validate: true },
+  ),
+  `failover-${region}`,
+);
+
+/** Somebody with the policies whose logical ids contain `name`. A reference stands for the table `journal`. */
+const holderOf = (name: string) => {
+  const iam = createIam();
+  const journal = JSON.stringify(`arn:aws:dynamodb:${region}:${account}:table/journal`);
+  for (const [id, { Type, Properties }] of Object.entries(stack.resources))
+    if (/^AWS::IAM::(Managed)?Policy$/.test(Type) && id.includes(name))
+      iam.allow(
+        name,
+        JSON.parse(JSON.stringify(Properties.PolicyDocument).replace(/\{"(Ref|Fn::GetAtt)":.*?\}/g, journal)),
+      );
+  const principal = { kind: 'role', roleArn: name } as const;
+  return {
+    call: (called: `${ServiceId}:${string}`, input: object = {}) => {
+      const [service, operation = ''] = called.split(':') as [ServiceId, string];
+      return judge(iam.authorize, { service, operation, region, account, principal }, input);
+    },
+    may: (asked: Access) => iam.authorize(principal, asked).allowed,
+  };
+};
+const allowed = { allowed: true };
+const [own, copies] = ['backups', 'copies'].map((kind) => `failover-${kind}-${account}-${region}`);
+const backup = 'catalog-202612222000';
+
+test('a cluster may be restored without a named parameter group, with capitals in its names, and with its own key', () => {
+  const { verdict } = holderOf('CreateCluster').call('elasticache:CreateReplicationGroup', {
+    ...{ ReplicationGroupId: 'catalog-usw2', SnapshotArns: [`arn:aws:s3:::${copies}/${backup}-0001.rdb`] },
+    ...{ CacheSubnetGroupName: restore.subnetGroup, UserGroupIds: restore.userGroups, KmsKeyId: kmsKey },
+  });
+  expect(verdict).toEqual(allowed);
+});
+
+test('a user with a capital in its name may log in to datastores and to caches', () => {
+  const resources = [`arn:aws:elasticache:${region}:${account}:user:failover`];
+  for (const name of ['ProbeProbe', 'WatchCaches'])
+    expect([name, holderOf(name).may({ action: 'elasticache:Connect', resources })]).toEqual([name, true]);
+});
+
+test('a node may be backed up whatever its name is, but only under the name of a backup', () => {
+  const take = (SnapshotName: string) =>
+    holderOf('TakeSnapshot').call('elasticache:CreateSnapshot', {
+      SnapshotName,
+      CacheClusterId: 'older-than-its-group',
+    });
+  expect(take(backup).verdict).toEqual(allowed);
+  expect(take('mine').verdict.allowed).toBe(false);
+});
+
+test('keys may be used only through ElastiCache', () => {
+  for (const name of ['CreateCluster', 'TakeSnapshot', 'ExportSnapshot'])
+    for (const action of ['kms:CreateGrant', 'kms:Decrypt']) {
+      const may = (conditions = {}) => holderOf(name).may({ action, resources: [kmsKey], conditions });
+      expect([name, may(), may({ 'kms:ViaService': `elasticache.${region}.amazonaws.com` })]).toEqual([
+        name,
+        false,
+        true,
+      ]);
+    }
+});
+
+test('the export has what AWS documents, and can neither write nor delete a manifest', () => {
+  const { call } = holderOf('ExportSnapshot');
+  const input = { SourceSnapshotName: backup, TargetSnapshotName: backup, TargetBucket: own };
+  expect(call('elasticache:CopySnapshot', input).verdict).toEqual(allowed);
+  for (const called of ['s3:PutObject', 's3:DeleteObject'] as const)
+    expect(call(called, { Bucket: own, Key: `${backup}.json` }).verdict.allowed).toBe(false);
+});
+
+test('only the export and the creation of a cluster may read the data of a backup', () => {
+  const roles = ['TakeSnapshot', 'ExportSnapshot', 'WriteManifest', 'PruneBackups', 'MeasureBackups', 'OpenRestore'];
+  const mayRead = (name: string) =>
+    [own, copies].some(
+      (Bucket) => holderOf(name).call('s3:GetObject', { Bucket, Key: `${backup}-0001.rdb` }).verdict.allowed,
+    );
+  expect([...roles, 'CreateCluster', 'PeopleReader'].filter(mayRead)).toEqual(['ExportSnapshot', 'CreateCluster']);
+});
+
+test('backups are neither copied to a bucket of another account, nor taken from one', () => {
+  const asked = [
+    ['BucketReplication', 's3:ReplicateObject', `failover-copies-${account}-us-east-1/${backup}.json`],
+    ['OpenRestore', 's3:GetObject', `${copies}/${backup}.json`],
+  ] as const;
+  for (const [name, action, object] of asked) {
+    const mayIn = (owner: string) =>
+      holderOf(name).may({
+        action,
+        resources: [`arn:aws:s3:::${object}`],
+        conditions: { 's3:ResourceAccount': owner },
+      });
+    expect([name, mayIn(account), mayIn('999999999999')]).toEqual([name, true, false]);
+  }
+});
+
+test('readers may make the calls of gdf status, history and report', () => {
+  const Name = '/failover/sessions/endpoint';
+  const executionArn = `arn:aws:states:${region}:${account}:execution:restore:one`;
+  const calls: Readonly<Record<`${ServiceId}:${string}`, object>> = {
+    'elasticache:DescribeGlobalReplicationGroups': { GlobalReplicationGroupId: 'ldgnf-sessions' },
+    'elasticache:DescribeReplicationGroups': {},
+    'monitoring:GetMetricData': {},
+    'monitoring:DescribeAlarmHistory': {},
+    'ssm:GetParameters': { Names: [Name, '/failover/sessions/switch'] },
+    'ssm:GetParameter': { Name },
+    'ssm:GetParameterHistory': { Name },
+    'lambda:GetFunctionConfiguration': { FunctionName: 'failover-Reconcile' },
+    'dynamodb:GetItem': { TableName: 'journal' },
+    'dynamodb:Query': { TableName: 'journal' },
+    'route53:ListResourceRecordSets': { HostedZoneId: 'Z0SESSIONS0EXAMPLE' },
+    'states:ListStateMachines': {},
+    'states:ListExecutions': { stateMachineArn: `arn:aws:states:${region}:${account}:stateMachine:failover` },
+    'states:DescribeExecution': { executionArn },
+    'states:GetExecutionHistory': { executionArn },
+  };
+  const { call } = holderOf('PeopleReader');
+  expect(Object.entries(calls).filter(([called, input]) => !call(called as never, input).verdict.allowed)).toEqual([]);
+});
+
+test('a stack that is full without the policy for readers goes without it', () => {
+  const program = `
+    import { App, CfnResource, Stack } from 'aws-cdk-lib';
+    import demo from './failover.config.ts';
+    import { Journal } from './infra/constructs/journal.ts';
+    import { People } from './infra/constructs/people.ts';
+    const app = new App({ analyticsReporting: false, builtinCloudFormationValidation: false });
+    for (const others of [499, 500]) {
+      const stack = new Stack(app, 'With' + others);
+      new People(stack, 'People', { place: { config: demo, region: '${region}' }, journal: new Journal(stack, 'Journal') });
+      for (let count = 3; count < others; count++)
+        new CfnResource(stack, 'Other' + count, { type: 'AWS::CloudFormation::WaitConditionHandle' });
+    }
+    const found = app.synth().stacks.map(({ template }) => [Object.keys(template.Resources).length, template.Outputs.ReaderPolicyArn.Value]);
+    console.log(JSON.stringify(found));`;
+  const { stdout } = spawnSync(process.execPath, ['--input-type=module', '-e', program], { encoding: 'utf8' });
+  expect(JSON.parse(stdout)).toEqual([
+    [500, { Ref: expect.any(String) }],
+    [500, 'none: the stack has 500 resources without it'],
+  ]);
+});
