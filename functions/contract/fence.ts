@@ -19,6 +19,10 @@ export const FenceRequest = z.strictObject({
   mark: z.string().min(1),
   /** When the fence ends by itself, as Unix time in milliseconds. A request that arrives later holds nothing back. */
   until: z.number(),
+  /**
+   * Asks for `changes` in the answer. Earlier versions refuse a request with this member, and an answer with that one.
+   */
+  count: z.literal(true).optional(),
 });
 export type FenceRequest = z.infer<typeof FenceRequest>;
 
@@ -27,6 +31,16 @@ export type FenceRequest = z.infer<typeof FenceRequest>;
  * shortens a pause.
  */
 export const longestLeaseMs = 15_000;
+
+/**
+ * How many changes a node has made to its data since it last saved it, and when that was, as Unix time in seconds. A
+ * write raises the count. What else goes into the replication stream does not.
+ */
+const Changes = z.strictObject({ count: z.number().int(), savedAt: z.number().int() });
+export type Changes = z.infer<typeof Changes>;
+
+/** The changes of each shard when its fence was raised. */
+export const FenceChanges = z.record(z.string(), Changes);
 
 /** One shard, as its node reports it. */
 const FencedShard = z.strictObject({
@@ -40,6 +54,7 @@ const FencedShard = z.strictObject({
   process: z.string().optional(),
   /** The node's position in its replication stream, in bytes. */
   position: z.number().int().optional(),
+  changes: Changes.optional(),
   /** The error code of a refused command, such as OOM. */
   refusal: z.string().optional(),
 });
@@ -62,6 +77,8 @@ export const Fence = z.strictObject({
   /** When the fence ends unless it is renewed, as Unix time in milliseconds. */
   until: z.number(),
   shards: z.array(z.strictObject({ shard: z.string(), process: z.string(), position: z.number().int() })),
+  /** Absent if the old primary's Region runs an earlier version. The journal keeps this beside the fence. */
+  changes: FenceChanges.optional(),
   /** Since when every node of the old primary answers as a replica. */
   demotedAt: Instant.optional(),
   /** When writes were let through again, although the primary had not moved. */

@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import { ApprovalRequest } from './approval.ts';
 import { Epoch } from './epoch.ts';
-import { Fence } from './fence.ts';
+import { Fence, FenceChanges } from './fence.ts';
 import { DatastoreName, Instant, Region } from './region.ts';
 
 /**
@@ -48,6 +48,8 @@ export const Intent = z.object({
    * it even if `SwitchOver` fails.
    */
   fence: Fence.optional().catch(undefined),
+  /** The `changes` of that fence. Earlier versions would drop a fence that has this member, and not renew it. */
+  fenceChanges: FenceChanges.optional().catch(undefined),
   /**
    * When ElastiCache was asked to let this Region's cluster leave its Global Datastore. Noted before the call, once per
    * epoch.
@@ -117,6 +119,10 @@ const ShardMemory = z.object({
   stream: z.string().optional(),
   position: z.number().optional(),
   offsetMovedAt: z.number().optional(),
+  /** The stream in which its node received a heartbeat as a secondary, although it said `role:master`. */
+  copiedAsMaster: z.string().optional(),
+  /** Set if its node took writes itself at the last reading. Then what moves there need not come from a primary. */
+  isWritable: z.boolean().optional(),
   /** When its heartbeat was last read. */
   readAt: z.number().optional(),
 });

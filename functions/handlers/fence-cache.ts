@@ -13,9 +13,9 @@ import { detailOf, onEveryShard, type Surroundings } from '../redis/on-every-sha
  */
 export const fenceCache =
   (surroundings: Surroundings) =>
-  async ({ target, act, mark, until }: FenceRequest): Promise<FenceAnswer> => {
+  async ({ target, until, ...asked }: FenceRequest): Promise<FenceAnswer> => {
     const leaseMs = Math.min(longestLeaseMs, Math.round(until - surroundings.clock.now().getTime()));
-    const order = { act, mark, leaseMs };
+    const order = { ...asked, leaseMs };
     const { results } = await onEveryShard(surroundings, target, (node, tag) => fenceShard(node, { tag, order }));
     return { shards: results.flatMap(({ value }) => value ?? []), ...detailOf(results) };
   };

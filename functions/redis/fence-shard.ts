@@ -11,7 +11,7 @@ const trialTtlMs = 10_000;
 /** Each run has a key of its own, so that it cannot take another run's mark for its own. */
 const markKey = (tag: string, mark: string): string => `failover:fence:${mark}:{${tag}}`;
 
-interface Order extends Pick<FenceRequest, 'act' | 'mark'> {
+interface Order extends Pick<FenceRequest, 'act' | 'mark' | 'count'> {
   /** For how long writes are held back from now on, in milliseconds. */
   readonly leaseMs: number;
 }
@@ -25,9 +25,10 @@ export const fenceShard = async (
   { tag, order }: { tag: string; order: Order },
 ): Promise<FencedShard> => {
   const refusal = await refusalOf(acts[order.act](node, tag, order));
-  const [server, replication, marked] = await Promise.all([
+  const [server, replication, persistence, marked] = await Promise.all([
     node.call('INFO', 'server'),
     node.call('INFO', 'replication'),
+    order.count ? node.call('INFO', 'persistence') : '',
     isOurs(node, tag, order).catch((error: unknown) => {
       // While a node loads the data of its new primary, it tells its role, but not the mark.
       if (order.act !== 'renew' || cacheFailureOf(error).refusal !== 'LOADING') throw error;
@@ -41,6 +42,7 @@ export const fenceShard = async (
     marked,
     ...identityOf(String(server)),
     ...(offset && { position: offset.position }),
+    ...changesOf(String(persistence)),
     ...(refusal && { refusal }),
   };
 };
@@ -105,10 +107,19 @@ const refusalOf = async (work: Promise<void>): Promise<string | undefined> => {
   }
 };
 
+const fieldOf = (info: string, name: string): string | undefined =>
+  new RegExp(`^${name}:([\\w.-]{1,64})\\r?$`, 'm').exec(info)?.[1];
+
+/** From `INFO persistence`. */
+const changesOf = (info: string): Pick<FencedShard, 'changes'> => {
+  const count = Number(fieldOf(info, 'rdb_changes_since_last_save'));
+  const savedAt = Number(fieldOf(info, 'rdb_last_save_time'));
+  return Number.isSafeInteger(count) && Number.isSafeInteger(savedAt) ? { changes: { count, savedAt } } : {};
+};
+
 /** From `INFO server`. Valkey also reports a Redis version, for old clients. */
 const identityOf = (info: string): Pick<FencedShard, 'engine' | 'process'> => {
-  const field = (name: string): string | undefined => new RegExp(`^${name}:([\\w.-]{1,64})\\r?$`, 'm').exec(info)?.[1];
-  const [valkey, redis, process] = [field('valkey_version'), field('redis_version'), field('run_id')];
+  const [valkey, redis, process] = ['valkey_version', 'redis_version', 'run_id'].map((name) => fieldOf(info, name));
   const engine = valkey === undefined ? redis && `redis ${redis}` : `valkey ${valkey}`;
   return { ...(engine && { engine }), ...(process && { process }) };
 };
