@@ -1,5 +1,6 @@
 import type { Logger } from '@smithy/types';
 import type { Region } from '../contract/region.ts';
+import { isDenial } from '../domain/darkness.ts';
 import type { World } from '../middleware/world.ts';
 import type { Deadlines, Transport } from './transport.ts';
 
@@ -57,7 +58,7 @@ const denialsOnly = (log: World['log']): Logger => ({
   warn: () => {},
   error: (entry: unknown) => {
     const { error, commandName } = Object(entry);
-    if (/^(AccessDenied|AuthorizationError)/.test(String(Object(error).name)))
+    if (isDenial(String(Object(error).name)))
       log.warn('denied', { command: String(commandName), reason: String(Object(error).message) });
   },
 });

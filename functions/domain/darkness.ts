@@ -10,6 +10,9 @@ export type Darkness = 'dark' | 'refused' | 'unknown';
 /** Throttling errors. Most services send them as 4xx, some as 503. Both prove that the service is alive. */
 const throttled = /throttl|^TooManyRequests|^RequestLimitExceeded$|^SlowDown$|^PriorRequestNotComplete$/i;
 
+/** Whether an error's name, or a text that begins with it, says that a policy does not allow the call. */
+export const isDenial = (name: string): boolean => /^(AccessDenied|AuthorizationError)/.test(name);
+
 export const isThrottled = (error: unknown): boolean => throttled.test(shapeOf(Object(error)).name ?? '');
 
 /**
@@ -61,5 +64,7 @@ const oneSentence = (error: unknown): string => {
   if (typeof error !== 'object' || error === null || !('message' in error))
     return plainLine(String(error).slice(0, 300));
   const first = inPlainWords(String(error.message).split('\n', 1).join());
-  return plainLine(`${shapeOf(error).name ?? 'Error'}: ${first || 'no message'}`.slice(0, 300));
+  const { name = 'Error' } = shapeOf(error);
+  // A denial has up to three ARNs, and names the policy that denied the call only at its end.
+  return plainLine(`${name}: ${first || 'no message'}`.slice(0, isDenial(name) ? 1000 : 300));
 };

@@ -1,6 +1,7 @@
 import { names } from '../../contract/names.ts';
 import { plainLine } from '../../contract/plain-line.ts';
 import type { Region } from '../../contract/region.ts';
+import { policyInTheWay } from '../denial.ts';
 import { runbookSection } from './runbook-section.ts';
 
 /** The words with which the subject of each kind of page begins. People's mail rules match them. */
@@ -82,7 +83,7 @@ export const textOf = (page: Page): Message => {
   const word = kind === 'question' ? words[kind] : `${words[kind]}:`;
   const subject = `${word} ${datastore} in ${region}${name}${headline === undefined ? '' : `: ${headline}`}`;
   const paragraphs = [
-    [page.clients, page.todo],
+    [page.clients, ...onDenial(page.facts), page.todo],
     page.facts,
     ...(page.requests ?? []).map(({ why, region: there, machine = names.stateMachine, input }) => [
       `${why}, start an execution of the state machine "${machine}" in ${there} with:`,
@@ -102,6 +103,13 @@ export const textOf = (page: Page): Message => {
       .join('\n\n'),
   };
 };
+
+/** A line on the policy that denied a call, if the facts show one. It comes before advice that cannot work meanwhile. */
+export const onDenial = (facts: readonly string[]): readonly string[] =>
+  facts
+    .flatMap((fact) => policyInTheWay(fact) ?? [])
+    .slice(0, 1)
+    .map((policy) => `Access is denied: ${policy}.`);
 
 /** `2026-11-23 08:05Z`. */
 export const minuteOf = (instant: string): string => `${instant.slice(0, 16).replace('T', ' ')}Z`;
