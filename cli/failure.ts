@@ -1,4 +1,5 @@
 import { darknessOf } from '../functions/domain/darkness.ts';
+import { deniedIn, policyInTheWay } from '../functions/domain/denial.ts';
 import { interruptible } from './interruptible.ts';
 import { Mistake, OutcomeUnknown } from './mistake.ts';
 import { shellWord } from './text.ts';
@@ -9,6 +10,8 @@ export interface Place {
   readonly account: string;
   readonly profile?: string | undefined;
   readonly isSandbox?: boolean;
+  /** The stacks, and so their policies for people, may not exist yet. */
+  readonly isBeforeDeployment?: boolean;
 }
 
 type Rule = readonly [pattern: RegExp, line: (found: RegExpExecArray, place: Place) => string];
@@ -16,8 +19,24 @@ type Rule = readonly [pattern: RegExp, line: (found: RegExpExecArray, place: Pla
 const login = ({ profile }: Place): string =>
   `aws sso login${profile === undefined ? '' : ` --profile ${shellWord(profile)}`}, or new keys`;
 
-/** Matches an error, as `Name: message`, and explains it with a remedy. The first matching rule counts. */
-const rules: readonly Rule[] = [
+/** Failures on the way to AWS. They may also be the cause inside an error of the credential provider. */
+const ofTheNetwork: readonly Rule[] = [
+  [/\bProxyFailed: (.*)/, ([, said]) => `${said}: check HTTPS_PROXY and NO_PROXY`],
+  [
+    /\bCertificateRejected: ([^;]*)/,
+    ([, said]) => `the server's certificate is not trusted (${said}): name the certificate authority in AWS_CA_BUNDLE`,
+  ],
+  [
+    /^CredentialsProviderError: .*\b(TimeoutError|ENOTFOUND|EAI_AGAIN|ECONNREFUSED|E(?:NET|HOST)UNREACH)\b/,
+    ([, code]) =>
+      `no AWS credentials: the service that issues them does not answer (${code}). Check the network and HTTPS_PROXY, raise --timeout, or choose another --profile`,
+  ],
+];
+
+const rejected =
+  /^(UnrecognizedClient|InvalidClientTokenId|InvalidSignature|SignatureDoesNotMatch|IncompleteSignature|AuthFailure)/;
+
+const ofTheCredentials: readonly Rule[] = [
   [
     /^\w*(ExpiredToken|RequestExpired|TokenRefreshRequired)|(session|token).{0,80}expired/i,
     (_, place) => `the AWS credentials have expired: renew them (${login(place)})`,
@@ -27,18 +46,16 @@ const rules: readonly Rule[] = [
     ([, , said], place) => `no AWS credentials: ${said}. Sign in (${login(place)}) or choose a --profile`,
   ],
   [
-    /^(UnrecognizedClient|InvalidClientTokenId|InvalidSignature|SignatureDoesNotMatch|IncompleteSignature|AuthFailure)/,
+    rejected,
     (_, { region }) => `AWS in ${region} does not accept these credentials: check the keys, or choose a --profile`,
   ],
-  [
-    /^(?:AccessDenied|AuthorizationError).*?not authorized to perform: ([\w:-]+)(?: on resource: (\S+))?/,
-    ([, action, resource], { region }) =>
-      `the permission ${action} is missing in ${region}${resource === undefined ? '' : ` on ${resource}`}: ${whoHas(action ?? '')}`,
-  ],
-  [
-    /^(AccessDenied|AuthorizationError)\w*: (.*)/,
-    ([, , said], { region }) => `AWS in ${region} denies access: ${said}`,
-  ],
+];
+
+/** Matches an error, as `Name: message`, and explains it with a remedy. The first matching rule counts. */
+const rules: readonly Rule[] = [
+  ...ofTheNetwork,
+  ...ofTheCredentials,
+  [/^(?:AccessDenied|AuthorizationError)\w*: (.*)/, ([, said = ''], place) => denial(said, place)],
   [/^Task(TimedOut|DoesNotExist)/, () => 'the question is closed: somebody has answered it, or its time is over'],
   [
     /^StateMachineDoesNotExist|^ResourceNotFoundException: Function not found/,
@@ -53,10 +70,22 @@ const rules: readonly Rule[] = [
   ],
 ];
 
-const whoHas = (action: string): string => {
-  if (/^states:SendTask/.test(action)) return 'the policy in the output ApproverPolicyArn of the stack has it';
-  if (/^states:Start|^ssm:(Put|Delete)/.test(action))
-    return 'the policy in the output OperatorPolicyArn of the stack has it';
+const denial = (said: string, place: Place): string => {
+  const policy = policyInTheWay(said);
+  if (policy !== undefined) return `access is denied in ${place.region}: ${policy}`;
+  const denied = deniedIn(said);
+  if (!denied) return `AWS in ${place.region} denies access: ${said}`;
+  const { action, resource } = denied;
+  return `the permission ${action} is missing in ${place.region}${resource === undefined ? '' : ` on ${resource}`}: ${whoHas(action, place)}`;
+};
+
+const whoHas = (action: string, { isBeforeDeployment }: Place): string => {
+  const inOutput = (output: string): string => `the policy in the output ${output} of the stack has it`;
+  if (/^sts:/.test(action)) return "the role's trust policy must allow it, and so must the caller's own policy";
+  if (isBeforeDeployment)
+    return `AWS's policy ${/^route53:/.test(action) ? 'AmazonRoute53ReadOnlyAccess' : 'AmazonElastiCacheReadOnlyAccess'} has it`;
+  if (/^states:SendTask/.test(action)) return inOutput('ApproverPolicyArn');
+  if (/^states:Start|^ssm:(Put|Delete)/.test(action)) return inOutput('OperatorPolicyArn');
   return "AWS's policy ReadOnlyAccess has it";
 };
 
@@ -70,7 +99,13 @@ export const explain = (said: string, place: Place): string => {
 };
 
 /** Whether a failure means that no call will work, such as invalid credentials. Then it is reported only once. */
-export const concernsAllCalls = (said: string): boolean => rules.slice(0, 3).some(([pattern]) => pattern.test(said));
+export const concernsAllCalls = (said: string): boolean => ofTheCredentials.some(([pattern]) => pattern.test(said));
+
+/** Whether a failure lies with the proxy or the certificates of this machine. */
+export const isOnTheWay = (said: string): boolean => ofTheNetwork.some(([pattern]) => pattern.test(said));
+
+/** Whether a Region does not know the credentials. That is also the answer of a Region that is not enabled. */
+export const isRejected = (said: string): boolean => rejected.test(said);
 
 /** An error as `Name: message`. Only the first line of the message is kept. */
 export const saidBy = (error: unknown): string => {

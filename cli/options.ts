@@ -40,6 +40,13 @@ export const command = (name: string, texts: Texts) =>
     .addOption(group(new Option('--port <number>', 'where the sandbox listens (default: 4566)').env('GDF_PORT')))
     .addOption(
       group(
+        new Option('--timeout <seconds>', 'how long a Region may take to answer (default: 2.5)')
+          .argParser(seconds)
+          .env('GDF_TIMEOUT'),
+      ),
+    )
+    .addOption(
+      group(
         new Option('--output <format>', 'how results are printed')
           .choices(['text', 'json'] as const)
           .default('text' as const),
@@ -61,6 +68,12 @@ const ownFirst: Help['groupItems'] = (all, visible, groupOf) =>
       ([a], [b]) => Number(a === everywhere) - Number(b === everywhere),
     ),
   );
+
+const seconds = (text: string): number => {
+  const number = Number(text);
+  if (/^[\d.]+$/.test(text) && number > 0 && number <= 600) return number;
+  throw new InvalidArgumentError('Expected a number of seconds, more than 0 and at most 600.');
+};
 
 /** Parses a whole number within bounds. */
 export const wholeNumber =

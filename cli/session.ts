@@ -2,9 +2,8 @@ import { setTimeout } from 'node:timers/promises';
 import type { Config } from '../functions/contract/config.ts';
 import type { Region } from '../functions/contract/region.ts';
 import type { World } from '../functions/middleware/world.ts';
-import type { Connect } from '../report/aws/connect.ts';
-import { connectWith, silent } from './aws/connect.ts';
-import { type Access, signIn } from './aws/sign-in.ts';
+import { readAccount, refuseOtherAccount } from './aws/account.ts';
+import { type Access, type Aws, reachAws } from './aws/reach-aws.ts';
 import { readConfig, sandboxConfig } from './config.ts';
 import type { Place } from './failure.ts';
 import { shellWord } from './text.ts';
@@ -16,11 +15,9 @@ export interface Connection extends Access {
 }
 
 /** What a command needs to call AWS: the configuration, and the `World` of each Region for the functions' adapters. */
-export interface Session {
+export interface Session extends Aws {
   readonly config: Config;
   readonly world: (region: Region, more?: Partial<World['settings']>) => World;
-  /** SDK clients for calls that the functions' adapters do not make. */
-  readonly connect: Connect;
   readonly place: (region: Region) => Place;
   /** The options that suggested commands must repeat to reach the same AWS, such as ` --sandbox`. */
   readonly flags: string;
@@ -29,7 +26,10 @@ export interface Session {
   readonly output: Connection['output'];
 }
 
-/** Reads the configuration and finds credentials, once for all Regions. Throws `Mistake` if either is missing. */
+/**
+ * Reads the configuration and finds credentials, once for all Regions. Throws `Mistake` if either is missing, or if they
+ * are of different accounts.
+ */
 export const openSession = async (connection: Connection): Promise<Session> => {
   const { config: named, profile, sandbox } = connection;
   const config = await (sandbox && named === undefined ? sandboxConfig() : readConfig(named));
@@ -37,33 +37,34 @@ export const openSession = async (connection: Connection): Promise<Session> => {
     ...{ region, account: config.account, profile },
     isSandbox: sandbox === true,
   });
-  // People sign in through the witness Region if there is one, so that a lost member Region does not lock them out.
-  const region = config.witness ?? config.regions.at(-1) ?? '';
-  const credentials = await signIn(connection, place(region));
+  // The witness comes first: it is not the Region whose loss made somebody run gdf.
+  const regions = [config.witness ?? [], config.regions.toReversed()].flat();
+  const aws = await reachAws(connection, regions);
+  if (!sandbox) refuseOtherAccount(await readAccount(aws, regions), { account: config.account, profile });
   return {
+    ...aws,
     config,
     place,
-    connect: connectWith(credentials),
     flags: flagsOf(connection),
-    // `signIn` has set the endpoint of the sandbox.
+    // `reachAws` has set the endpoint of the sandbox.
     awsFlags: sandbox ? ` --endpoint-url ${process.env.AWS_ENDPOINT_URL}` : flagsOf({ profile }),
     output: connection.output,
     world: (region, more) => ({
       settings: { region, config, ...more },
       clock: { now: () => new Date(), sleep: async (ms) => setTimeout(ms) },
-      log: silent,
       meter: { count: () => {}, record: () => {} },
-      credentials,
+      ...aws.link,
     }),
   };
 };
 
-export const flagsOf = ({ config, profile, sandbox, port }: Omit<Connection, 'output'>): string =>
+export const flagsOf = ({ config, profile, sandbox, port, timeout }: Omit<Connection, 'output'>): string =>
   [
     config && ` --config ${shellWord(config)}`,
     profile && ` --profile ${shellWord(profile)}`,
     sandbox && ' --sandbox',
     port && ` --port ${port}`,
+    timeout && ` --timeout ${timeout}`,
   ]
     .filter(Boolean)
     .join('');

@@ -10,8 +10,8 @@ export interface Terminal {
   readonly say: (...lines: readonly Line[]) => void;
   /** Asks for one line of input. Throws `Mistake` if nobody can type it. */
   readonly ask: (question: string) => Promise<string>;
-  /** Clears the screen before `--watch` prints the next state. */
-  readonly clear: () => void;
+  /** Clears the screen before `--watch` prints the next state. The given lines stay on it. */
+  readonly clear: (...kept: readonly Line[]) => void;
 }
 
 type Stream = Pick<NodeJS.WriteStream, 'isTTY' | 'hasColors' | 'write'>;
@@ -45,7 +45,9 @@ export const terminal: Terminal = {
   },
   say: writeTo(process.stderr),
   ask,
-  clear: () => {
-    if (process.stdout.isTTY) process.stdout.write('\x1b[H\x1b[2J\x1b[3J');
+  clear: (...kept) => {
+    if (!process.stdout.isTTY) return;
+    process.stdout.write('\x1b[H\x1b[2J\x1b[3J');
+    terminal.say(...kept);
   },
 };

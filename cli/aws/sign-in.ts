@@ -1,38 +1,38 @@
+import { getDefaultRoleAssumer, getDefaultRoleAssumerWithWebIdentity } from '@aws-sdk/client-sts';
 import { defaultProvider } from '@aws-sdk/credential-provider-node';
-import type { Credentials } from '../../functions/aws/transport.ts';
-import { asked, type Place } from '../failure.ts';
-import { Mistake } from '../mistake.ts';
+import type { Credentials, Transport } from '../../functions/aws/transport.ts';
+import type { Region } from '../../functions/contract/region.ts';
+import { darknessOf } from '../../functions/domain/darkness.ts';
 import { terminal } from '../terminal.ts';
 
-/** The options that decide which AWS endpoint and which credentials are used. */
-export interface Access {
-  readonly profile?: string | undefined;
-  readonly sandbox?: true | undefined;
-  readonly port?: string | undefined;
-}
+/** Longer than for other calls, because no command works without credentials. */
+const deadlines = { connectionTimeout: 3000, requestTimeout: 10_000, maxAttempts: 2 };
 
-const usualPort = '4566';
-
-/** Finds credentials, once for all Regions. Calls STS in the Region of `place`. Throws `Mistake` if there are none. */
-export const signIn = async (access: Access, place: Place): Promise<Credentials | (() => Promise<Credentials>)> => {
-  if (access.sandbox) return await signInToSandbox(access.port);
-  const provider = defaultProvider({
-    ...(access.profile !== undefined && { profile: access.profile }),
-    clientConfig: { region: place.region },
+/**
+ * The credentials that the AWS CLI would find, for all Regions. A role is assumed in the first of `regions` whose STS
+ * answers, so that a lost Region locks nobody out.
+ */
+export const credentialsVia = (transport: Transport, regions: readonly Region[]): (() => Promise<Credentials>) => {
+  const network = () => ({ requestHandler: transport(deadlines), maxAttempts: deadlines.maxAttempts });
+  return defaultProvider({
+    // No Region here: it would outrank `sso_region`, the only Region in which IAM Identity Center knows the session.
+    clientConfig: network(),
+    roleAssumer: (source, role) =>
+      inFirstThatAnswers(regions, (region) => getDefaultRoleAssumer({ ...network(), region })(source, role)),
+    roleAssumerWithWebIdentity: (role) =>
+      inFirstThatAnswers(regions, (region) => getDefaultRoleAssumerWithWebIdentity({ ...network(), region })(role)),
     mfaCodeProvider: (device) => terminal.ask(`MFA code for ${device}: `),
   });
-  await asked(place, provider);
-  return provider;
 };
 
-/** The SDK reads the endpoint from the environment. The sandbox accepts any keys. AWS would reject these. */
-const signInToSandbox = async (port = usualPort): Promise<Credentials> => {
-  const address = `http://127.0.0.1:${port}`;
-  process.env.AWS_ENDPOINT_URL = address;
-  await fetch(address, { signal: AbortSignal.timeout(2000) }).catch((cause: unknown) => {
-    const remedy = 'start one with `gdf sandbox up`, or name its --port';
-    throw new Mistake(`no sandbox answers at ${address}: ${remedy}`, { cause });
-  });
-  terminal.say({ text: `On the sandbox at ${address}, not on AWS.`, style: 'dim' });
-  return { accessKeyId: 'sandbox', secretAccessKey: 'sandbox' };
+const inFirstThatAnswers = async <T>(
+  [region = '', ...others]: readonly Region[],
+  call: (region: Region) => Promise<T>,
+): Promise<T> => {
+  try {
+    return await call(region);
+  } catch (error) {
+    if (others.length === 0 || darknessOf(error) !== 'dark') throw error;
+    return inFirstThatAnswers(others, call);
+  }
 };

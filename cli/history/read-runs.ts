@@ -11,7 +11,6 @@ import type { Look } from '../../functions/ports.ts';
 import { knownParts } from '../known-parts.ts';
 import { machineArn, statesIn, type Workflow } from '../runs/start-run.ts';
 import type { Session } from '../session.ts';
-import { inTime } from '../status/read-region.ts';
 
 /** A run that is in progress or has ended. */
 export interface Run {
@@ -36,7 +35,7 @@ export const readRuns = async (
   const read = await Promise.all(
     session.config.regions.map(async (region) => {
       const runs = look(async () => newestOf(session, { region, machines: wanted, limit }));
-      return { region, runs: await inTime(region, runs) };
+      return { region, runs: await session.inTime(region, runs) };
     }),
   );
   return {

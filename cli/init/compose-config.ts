@@ -1,6 +1,6 @@
-import type { ReplicationGroup } from '@aws-sdk/client-elasticache';
-import { awsRegions, partitionOf } from '../../functions/contract/aws-regions.ts';
 import type { ConfigInput } from '../../functions/contract/config.ts';
+import { functionMemoryFor } from '../../functions/domain/function-memory.ts';
+import { chooseRecord } from './choose-record.ts';
 import type { FoundRecord } from './find-record.ts';
 import type { Cluster, RegionEstate } from './read-estate.ts';
 
@@ -14,6 +14,7 @@ export interface Found {
 
 /**
  * The Global Datastores of an account that have a standby. Every member Region reports them, but each is returned once.
+ * A member whose Region could not be read has only its id.
  */
 export const foundIn = (estates: readonly RegionEstate[]): readonly Found[] => {
   const globals = new Map(
@@ -21,30 +22,40 @@ export const foundIn = (estates: readonly RegionEstate[]): readonly Found[] => {
   );
   return [...globals].flatMap(([id = '', { Members = [] }]) => {
     const primaryFirst = Members.toSorted((a, b) => Number(b.Role === 'PRIMARY') - Number(a.Role === 'PRIMARY'));
-    const clusters = primaryFirst.flatMap(
-      ({ ReplicationGroupId, ReplicationGroupRegion }) =>
+    const clusters = primaryFirst.map(
+      ({ ReplicationGroupId, ReplicationGroupRegion: region = '' }) =>
         estates
-          .find(({ region }) => region === ReplicationGroupRegion)
-          ?.clusters.find(({ group }) => group.ReplicationGroupId === ReplicationGroupId) ?? [],
+          .find((estate) => estate.region === region)
+          ?.clusters.find(({ group }) => group.ReplicationGroupId === ReplicationGroupId) ?? {
+          ...{ region, group: { ReplicationGroupId } },
+          ...{ vpc: '', subnets: [], securityGroups: [] },
+        },
     );
     return clusters.length > 1 ? [{ id, clusters }] : [];
   });
 };
 
-/** The host names of a cluster. A DNS record for clients may lead to any of them. */
-export const hostsOf = ({ ConfigurationEndpoint, NodeGroups = [] }: ReplicationGroup): readonly string[] =>
-  [ConfigurationEndpoint, NodeGroups[0]?.PrimaryEndpoint].flatMap((endpoint) => endpoint?.Address?.toLowerCase() ?? []);
+/** All members have as many shards, but a member that could not be read shows none. */
+export const shardsOf = (clusters: readonly Cluster[]): number =>
+  Math.max(...clusters.map(({ group }) => group.NodeGroups?.length ?? 0));
 
 /** The placeholder for values that only people know. The validation of the configuration lists each of them. */
 export const toFillIn = 'FILL IN';
 
+interface Surroundings {
+  readonly account: string;
+  readonly records: readonly FoundRecord[];
+  /** The Regions that listed their caches. Others may be disabled, or denied by a policy. */
+  readonly answering?: readonly string[];
+}
+
 /** The configuration for the Global Datastores that were found, before it is validated. Pure. */
 export const composeConfig = (
   found: readonly Found[],
-  { account, records }: { readonly account: string; readonly records: readonly FoundRecord[] },
+  { account, records, answering = [] }: Surroundings,
 ): ConfigInput => {
   const regions = [...new Set(found.flatMap(({ clusters }) => clusters.map(({ region }) => region)))].sort();
-  const witness = witnessFor(regions);
+  const witness = witnessAmong(answering.filter((region) => !regions.includes(region)));
   return {
     account,
     regions,
@@ -61,32 +72,33 @@ const nameOf = ({ id }: Found): string => id.replace(/^[a-z]{5}-/, '').toLowerCa
 const uniqueName = (one: Found, all: readonly Found[]): string =>
   all.some((other) => other !== one && nameOf(other) === nameOf(one)) ? one.id.toLowerCase() : nameOf(one);
 
-/** A common Region without members, in the same partition. */
-const witnessFor = (regions: readonly string[]): string | undefined => {
-  const others = (awsRegions[partitionOf(regions[0] ?? '') ?? ''] ?? []).filter((region) => !regions.includes(region));
-  return ['us-east-2', 'eu-west-1', 'us-west-2'].find((region) => others.includes(region)) ?? others[0];
-};
+/** A common Region, if there is one. */
+const witnessAmong = (regions: readonly string[]): string | undefined =>
+  ['us-east-2', 'eu-west-1', 'us-west-2'].find((region) => regions.includes(region)) ?? regions[0];
+
+const orToFillIn = (ids: readonly string[]): string[] => (ids.length > 0 ? [...ids] : [toFillIn]);
 
 const datastoreOf = ({ id, clusters }: Found, records: readonly FoundRecord[]): DatastoreInput => {
   const perRegion = <T>(value: (cluster: Cluster) => T): Record<string, T> =>
     Object.fromEntries(clusters.map((cluster) => [cluster.region, value(cluster)]));
-  const [home, ...standbys] = clusters;
-  const record = records.find(({ host }) => clusters.some(({ group }) => hostsOf(group).includes(host)));
+  const record = chooseRecord(clusters, records).taken;
+  const functionMemory = functionMemoryFor(shardsOf(clusters));
   const hasLogin = clusters.some(({ group }) => group.AuthTokenEnabled || group.UserGroupIds?.length);
   return {
     globalReplicationGroupId: id,
     replicationGroups: perRegion(({ group }) => group.ReplicationGroupId ?? ''),
     access: {
-      tls: home?.group.TransitEncryptionEnabled ?? false,
+      tls: clusters.some(({ group }) => group.TransitEncryptionEnabled),
       auth: hasLogin ? { secret: perRegion(() => toFillIn) } : 'none',
     },
     network: perRegion(({ vpc, subnets, securityGroups }) => ({
-      vpc,
-      subnets: [...subnets],
-      securityGroups: [...securityGroups],
+      vpc: vpc || toFillIn,
+      subnets: orToFillIn(subnets),
+      securityGroups: orToFillIn(securityGroups),
     })),
+    ...(functionMemory && { functionMemory }),
     dns: record ? { zone: record.zone, record: record.record, ttl: Math.min(record.ttl, 5) } : 'none',
-    preference: [...standbys, ...clusters.slice(0, 1)].map(({ region }) => region),
+    preference: [...clusters.slice(1), ...clusters.slice(0, 1)].map(({ region }) => region),
     policy: { automation: 'approve' },
   };
 };

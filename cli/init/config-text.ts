@@ -8,7 +8,8 @@ const comments: Readonly<Record<string, string>> = {
   pageTo: 'Who gets the pages: e-mail addresses. Each must confirm its subscription, once per Region.',
   access: "How the functions log in: 'none', { secret: { <Region>: <secret ARN> } } or { iam: { user } }.",
   network:
-    "Where the functions that touch the caches run. These are the caches' own subnets and security groups: a group must let itself in. Add `reachesOthers: true` where this network reaches the other Regions' caches.",
+    "Where the functions that touch the caches run. These are the caches' own subnets and security groups: a group must allow the cache's port from itself (ingress) and to itself (egress). Add `reachesOthers: true` where this network reaches the other Regions' caches.",
+  functionMemory: 'In MB. The functions need more than the default to read this many shards in time.',
   dns: "The CNAME that clients use. 'none' where they read the parameter only.",
   preference: 'The order in which Regions take over.',
   policy: "'approve' asks people before each promotion. Keep it until you trust the system; then choose 'auto'.",

@@ -1,62 +1,88 @@
 import {
   ListHostedZonesCommand,
   ListResourceRecordSetsCommand,
+  type ListResourceRecordSetsCommandInput,
   type ListResourceRecordSetsCommandOutput,
   Route53Client,
 } from '@aws-sdk/client-route-53';
 import { allPages } from '../../functions/aws/pages.ts';
 import { bare } from '../../functions/aws/record-sets.ts';
-import type { Connect } from '../../report/aws/connect.ts';
-import { terminal } from '../terminal.ts';
+import { look } from '../../functions/domain/darkness.ts';
+import type { Look } from '../../functions/ports.ts';
+import type { Aws } from '../aws/reach-aws.ts';
+import { despiteThrottling, type Unread } from './unread.ts';
 
-/** A CNAME record that leads to an endpoint of a cache. */
+/** A CNAME record, and the host to which it leads. */
 export interface FoundRecord {
   readonly zone: string;
   readonly record: string;
   readonly ttl: number;
   readonly host: string;
+  /** Whether it has a routing policy, such as weights. The functions change no such record. */
+  readonly isRouted: boolean;
 }
+
+interface Findings {
+  readonly records: readonly FoundRecord[];
+  readonly unread: readonly Unread[];
+}
+
+type Ask = <T>(call: (client: Route53Client) => Promise<T>) => Promise<Look<T>>;
 
 /** The most pages of 300 records that are read from each zone. */
 const mostPages = 10;
 
-/** Finds every CNAME record in the account's hosted zones that leads to one of these hosts. Reads only. */
-export const findRecords = async (
-  connect: Connect,
-  { region, hosts }: { readonly region: string; readonly hosts: readonly string[] },
-): Promise<readonly FoundRecord[]> => {
+/** Finds the CNAME records of the account's hosted zones. Changes nothing, and never rejects. */
+export const findRecords = async ({ connect, inTime }: Aws, region: string): Promise<Findings> => {
   const client = connect(Route53Client, region);
-  const zones = await allPages(
-    (Marker) => client.send(new ListHostedZonesCommand({ Marker })),
-    (page) => page.NextMarker,
+  const ask: Ask = (call) =>
+    inTime(
+      'Route 53',
+      look(() => despiteThrottling(() => call(client))),
+    );
+  const zones = await ask((client) =>
+    allPages(
+      (Marker) => client.send(new ListHostedZonesCommand({ Marker })),
+      (page) => page.NextMarker,
+    ),
   );
-  const found: FoundRecord[] = [];
-  for (const { Id = '' } of zones.flatMap((page) => page.HostedZones ?? [])) {
-    const zone = Id.replace(/^\/hostedzone\//, '');
-    let StartRecordName: string | undefined;
-    for (let pages = 0; pages < mostPages; pages++) {
-      const page: ListResourceRecordSetsCommandOutput = await client.send(
-        new ListResourceRecordSetsCommand({ HostedZoneId: zone, StartRecordName }),
-      );
-      found.push(...leadingTo(hosts, zone, page));
-      StartRecordName = page.IsTruncated ? page.NextRecordName : undefined;
-      if (StartRecordName === undefined) break;
-    }
-    if (StartRecordName !== undefined)
-      terminal.say({
-        text: `Zone ${zone} was read up to ${StartRecordName} only: a later record may lead to a cache`,
-        style: 'warn',
-      });
-  }
-  return found;
+  if (zones.outcome !== 'answered')
+    return { records: [], unread: [{ what: 'the hosted zones', detail: zones.detail }] };
+  const read: Findings[] = [];
+  // One zone after the other, because of Route 53's quota.
+  for (const { Id = '' } of zones.value.flatMap((page) => page.HostedZones ?? []))
+    read.push(await readZone(ask, Id.replace(/^\/hostedzone\//, '')));
+  return { records: read.flatMap(({ records }) => records), unread: read.flatMap(({ unread }) => unread) };
 };
 
-const leadingTo = (
-  hosts: readonly string[],
-  zone: string,
-  { ResourceRecordSets = [] }: ListResourceRecordSetsCommandOutput,
-): readonly FoundRecord[] =>
-  ResourceRecordSets.flatMap(({ Name = '', Type, TTL = 60, ResourceRecords = [] }) => {
-    const host = bare(ResourceRecords[0]?.Value ?? '');
-    return Type === 'CNAME' && hosts.includes(host) ? [{ zone, record: bare(Name), ttl: TTL, host }] : [];
-  });
+const readZone = async (ask: Ask, zone: string): Promise<Findings> => {
+  const records: FoundRecord[] = [];
+  let next: ListResourceRecordSetsCommandInput = { HostedZoneId: zone };
+  const stopped = (detail: string): Findings => {
+    const rest = next.StartRecordName === undefined ? '' : ` from ${next.StartRecordName} on`;
+    return { records, unread: [{ what: `the zone ${zone}${rest}`, detail }] };
+  };
+  for (let pages = 0; pages < mostPages; pages++) {
+    const page = await ask((client) => client.send(new ListResourceRecordSetsCommand(next)));
+    if (page.outcome !== 'answered') return stopped(page.detail);
+    records.push(...cnamesIn(zone, page.value));
+    const { IsTruncated, NextRecordName, NextRecordType, NextRecordIdentifier } = page.value;
+    if (!IsTruncated) return { records, unread: [] };
+    next = {
+      HostedZoneId: zone,
+      StartRecordName: NextRecordName,
+      StartRecordType: NextRecordType,
+      StartRecordIdentifier: NextRecordIdentifier,
+    };
+  }
+  return stopped(`only the first ${mostPages} pages of a zone are read`);
+};
+
+const cnamesIn = (zone: string, { ResourceRecordSets = [] }: ListResourceRecordSetsCommandOutput): FoundRecord[] =>
+  ResourceRecordSets.filter(({ Type }) => Type === 'CNAME').map(
+    ({ Name = '', TTL = 60, ResourceRecords = [], SetIdentifier }) => ({
+      ...{ zone, record: bare(Name), ttl: TTL },
+      host: bare(ResourceRecords[0]?.Value ?? ''),
+      isRouted: SetIdentifier !== undefined,
+    }),
+  );

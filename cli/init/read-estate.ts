@@ -1,4 +1,6 @@
 import {
+  type CacheCluster,
+  type CacheSubnetGroup,
   DescribeCacheClustersCommand,
   DescribeCacheSubnetGroupsCommand,
   DescribeGlobalReplicationGroupsCommand,
@@ -11,11 +13,11 @@ import {
 import { allPages } from '../../functions/aws/pages.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { look } from '../../functions/domain/darkness.ts';
-import type { Look } from '../../functions/ports.ts';
-import type { Connect } from '../../report/aws/connect.ts';
-import { inTime } from '../status/read-region.ts';
+import { answered } from '../../functions/domain/readings.ts';
+import type { Aws } from '../aws/reach-aws.ts';
+import { despiteThrottling, type Unread } from './unread.ts';
 
-/** A cluster and its network. */
+/** A cluster and its network. What could not be read of the network is empty. */
 export interface Cluster {
   readonly region: Region;
   readonly group: ReplicationGroup;
@@ -33,62 +35,74 @@ export interface RegionEstate {
   readonly others: readonly { readonly name: string; readonly why: string }[];
 }
 
-/** Longer than for other commands, because a large account has many pages and `init` is not urgent. */
-const patienceMs = 15_000;
-
-/** Reads all caches of one Region. Changes nothing, and never rejects. */
-export const readEstate = (connect: Connect, region: Region): Promise<Look<RegionEstate>> =>
-  inTime(
-    region,
-    look(async () => {
-      const client = connect(ElastiCacheClient, region);
-      const [globals, groups, nodes, networks, serverless] = await Promise.all([
+/**
+ * Reads all caches of one Region. A list that fails costs only what is in it. There is no estate if the clusters cannot
+ * be listed. Changes nothing, and never rejects.
+ */
+export const readEstate = async (
+  { connect, inTime }: Aws,
+  region: Region,
+): Promise<{ readonly estate?: RegionEstate; readonly unread: readonly Unread[] }> => {
+  const client = connect(ElastiCacheClient, region);
+  const list = <Page extends { Marker?: string | undefined }>(ask: (Marker: string | undefined) => Promise<Page>) =>
+    inTime(
+      region,
+      look(() =>
         allPages(
-          (Marker) => client.send(new DescribeGlobalReplicationGroupsCommand({ ShowMemberInfo: true, Marker })),
+          (marker) => despiteThrottling(() => ask(marker)),
           (page) => page.Marker,
         ),
-        allPages(
-          (Marker) => client.send(new DescribeReplicationGroupsCommand({ Marker })),
-          (page) => page.Marker,
-        ),
-        allPages(
-          (Marker) => client.send(new DescribeCacheClustersCommand({ Marker })),
-          (page) => page.Marker,
-        ),
-        allPages(
-          (Marker) => client.send(new DescribeCacheSubnetGroupsCommand({ Marker })),
-          (page) => page.Marker,
-        ),
-        client.send(new DescribeServerlessCachesCommand({})),
-      ]);
-      const allNodes = nodes.flatMap((page) => page.CacheClusters ?? []);
-      const allNetworks = networks.flatMap((page) => page.CacheSubnetGroups ?? []);
-      return {
-        region,
-        globals: globals.flatMap((page) => page.GlobalReplicationGroups ?? []),
-        clusters: groups
-          .flatMap((page) => page.ReplicationGroups ?? [])
-          .map((group) => {
-            const node = allNodes.find(({ ReplicationGroupId }) => ReplicationGroupId === group.ReplicationGroupId);
-            const network = allNetworks.find(
-              ({ CacheSubnetGroupName }) => CacheSubnetGroupName === node?.CacheSubnetGroupName,
-            );
-            return {
-              ...{ region, group, vpc: network?.VpcId ?? '' },
-              subnets: (network?.Subnets ?? []).flatMap(({ SubnetIdentifier }) => SubnetIdentifier ?? []),
-              securityGroups: (node?.SecurityGroups ?? []).flatMap(({ SecurityGroupId }) => SecurityGroupId ?? []),
-            };
-          }),
-        others: [
-          ...allNodes
-            .filter(({ Engine }) => Engine === 'memcached')
-            .map(({ CacheClusterId = '' }) => ({ name: CacheClusterId, why: 'Memcached replicates nothing' })),
-          ...(serverless.ServerlessCaches ?? []).map(({ ServerlessCacheName = '' }) => ({
-            name: ServerlessCacheName,
-            why: 'a serverless cache cannot join a Global Datastore',
-          })),
-        ],
-      };
+      ),
+    );
+  const [groups, globals, nodes, networks, serverless] = await Promise.all([
+    list((Marker) => client.send(new DescribeReplicationGroupsCommand({ Marker }))),
+    list((Marker) => client.send(new DescribeGlobalReplicationGroupsCommand({ ShowMemberInfo: true, Marker }))),
+    list((Marker) => client.send(new DescribeCacheClustersCommand({ Marker }))),
+    list((Marker) => client.send(new DescribeCacheSubnetGroupsCommand({ Marker }))),
+    list(async (NextToken) => {
+      const page = await client.send(new DescribeServerlessCachesCommand({ NextToken }));
+      return { ...page, Marker: page.NextToken };
     }),
-    patienceMs,
+  ]);
+  if (groups.outcome !== 'answered') return { unread: [{ what: 'the caches', region, detail: groups.detail }] };
+  const allNodes = answered(nodes)?.flatMap((page) => page.CacheClusters ?? []) ?? [];
+  const allNetworks = answered(networks)?.flatMap((page) => page.CacheSubnetGroups ?? []) ?? [];
+  const estate = {
+    region,
+    globals: answered(globals)?.flatMap((page) => page.GlobalReplicationGroups ?? []) ?? [],
+    clusters: groups.value
+      .flatMap((page) => page.ReplicationGroups ?? [])
+      .map((group) => ({ region, group, ...networkOf(group, { nodes: allNodes, networks: allNetworks }) })),
+    others: [
+      ...allNodes
+        .filter(({ Engine }) => Engine === 'memcached')
+        .map(({ CacheClusterId = '' }) => ({ name: CacheClusterId, why: 'Memcached replicates nothing' })),
+      ...(answered(serverless)?.flatMap((page) => page.ServerlessCaches ?? []) ?? []).map(
+        ({ ServerlessCacheName: name = '' }) => ({ name, why: 'a serverless cache cannot join a Global Datastore' }),
+      ),
+    ],
+  };
+  const lists = {
+    'the Global Datastores': globals,
+    'the nodes': nodes,
+    'the subnet groups': networks,
+    'the serverless caches': serverless,
+  };
+  const unread = Object.entries(lists).flatMap(([what, list]) =>
+    list.outcome === 'answered' ? [] : [{ what, region, detail: list.detail }],
   );
+  return { estate, unread };
+};
+
+const networkOf = (
+  group: ReplicationGroup,
+  { nodes, networks }: { readonly nodes: readonly CacheCluster[]; readonly networks: readonly CacheSubnetGroup[] },
+): Omit<Cluster, 'region' | 'group'> => {
+  const node = nodes.find(({ ReplicationGroupId }) => ReplicationGroupId === group.ReplicationGroupId);
+  const network = networks.find(({ CacheSubnetGroupName }) => CacheSubnetGroupName === node?.CacheSubnetGroupName);
+  return {
+    vpc: network?.VpcId ?? '',
+    subnets: (network?.Subnets ?? []).flatMap(({ SubnetIdentifier }) => SubnetIdentifier ?? []),
+    securityGroups: (node?.SecurityGroups ?? []).flatMap(({ SecurityGroupId }) => SecurityGroupId ?? []),
+  };
+};

@@ -9,24 +9,26 @@ export const unreadMembersIn = (estates: readonly RegionEstate[]): readonly stri
         Members.flatMap(({ ReplicationGroupRegion: member }) =>
           estates.some(({ region }) => region === member)
             ? []
-            : `${id} has a member in ${member}, which could not be read: it is left out`,
+            : `${id} has a member in ${member}, which could not be read: fill in its network`,
         ),
       ),
   ),
 ];
 
-/** One line for each cache that cannot fail over to another Region, with the reason. Pure. */
-export const unservedIn = (estates: readonly RegionEstate[]): readonly string[] =>
-  estates.flatMap(({ region, clusters, globals, others }) => [
+/** One line for each cache that is not in the configuration, with the reason. Pure. */
+export const unservedIn = (estates: readonly RegionEstate[]): readonly string[] => {
+  const globals = estates.flatMap(({ globals }) => globals);
+  return estates.flatMap(({ region, clusters, others }) => [
     ...others.map(({ name, why }) => `${name} in ${region} is left out: ${why}`),
-    ...clusters
-      .filter(({ group }) => {
-        const id = group.GlobalReplicationGroupInfo?.GlobalReplicationGroupId;
-        const members = globals.find((each) => each.GlobalReplicationGroupId === id)?.Members ?? [];
-        return members.length < 2;
-      })
-      .map(
-        ({ group }) =>
-          `${group.ReplicationGroupId} in ${region} is left out: it has no standby in another Region; \`backups\` in the configuration can keep copies there`,
-      ),
+    ...clusters.flatMap(({ group }) => {
+      const id = group.GlobalReplicationGroupInfo?.GlobalReplicationGroupId;
+      const global = globals.find((each) => each.GlobalReplicationGroupId === id);
+      if ((global?.Members ?? []).length > 1) return [];
+      const why =
+        id && !global
+          ? `its Global Datastore ${id} could not be read`
+          : 'it has no standby in another Region; `backups` in the configuration can keep copies there';
+      return `${group.ReplicationGroupId} in ${region} is left out: ${why}`;
+    }),
   ]);
+};

@@ -1,19 +1,21 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { GetCallerIdentityCommand, STSClient } from '@aws-sdk/client-sts';
 import { awsRegions, partitionOf } from '../../functions/contract/aws-regions.ts';
 import type { ConfigInput } from '../../functions/contract/config.ts';
 import { defineConfig, InvalidConfig } from '../../functions/contract/define-config.ts';
+import { parseJson } from '../../functions/contract/parse-json.ts';
 import { answered } from '../../functions/domain/readings.ts';
-import { connectWith } from '../aws/connect.ts';
-import { type Access, signIn } from '../aws/sign-in.ts';
-import { asked, concernsAllCalls, explain } from '../failure.ts';
+import { readAccount } from '../aws/account.ts';
+import { type Access, reachAws, within } from '../aws/reach-aws.ts';
+import { concernsAllCalls, explain } from '../failure.ts';
 import { Mistake } from '../mistake.ts';
 import { terminal } from '../terminal.ts';
-import { composeConfig, foundIn, hostsOf } from './compose-config.ts';
+import { choicesIn, openChoicesIn } from './choices.ts';
+import { composeConfig, type Found, foundIn, toFillIn } from './compose-config.ts';
 import { configText } from './config-text.ts';
 import { findRecords } from './find-record.ts';
 import { readEstate } from './read-estate.ts';
+import { describeUnread } from './unread.ts';
 import { unreadMembersIn, unservedIn } from './unserved.ts';
 
 interface Wanted extends Access {
@@ -21,56 +23,96 @@ interface Wanted extends Access {
   readonly region: string;
 }
 
+/** Longer than for other commands, because a large account has many pages and `init` is not urgent. */
+const leastSeconds = 15;
+
 /**
- * Writes a configuration for the account's Global Datastores. Returns the exit status: 1 if people must complete it.
+ * Writes a configuration for the account's Global Datastores, whatever else could not be read. Returns the exit status:
+ * 1 if people must complete it.
  */
 export const writeConfig = async ({ to, region, ...access }: Wanted): Promise<number> => {
   if (!existsSync(dirname(resolve(to)))) throw new Mistake(`--to: there is no folder ${dirname(resolve(to))}`);
   if (existsSync(to)) throw new Mistake(`${to} is there already: remove it, or write another file with --to`);
   const regions = awsRegions[partitionOf(region) ?? ''];
   if (!regions) throw new Mistake(`--region: '${region}' is no AWS Region that this version knows`);
-  const place = { region, account: 'unknown', profile: access.profile };
-  const connect = connectWith(await signIn(access, place));
-  const { Account: account = '' } = await asked(place, () =>
-    connect(STSClient, region).send(new GetCallerIdentityCommand({})),
-  );
-  terminal.say(`Looking for caches of account ${account} in ${regions.length} Regions.`);
-  const looks = await Promise.all(regions.map((each) => readEstate(connect, each)));
-  const estates = looks.flatMap((look) => answered(look) ?? []);
-  // A Region that is not enabled for the account rejects the credentials. That needs no message.
-  for (const [index, look] of looks.entries())
-    if (look.outcome !== 'answered' && !concernsAllCalls(look.detail))
-      terminal.say({ text: explain(look.detail, { ...place, region: regions[index] ?? '' }), style: 'warn' });
-  for (const line of unservedIn(estates)) terminal.say(line);
+  const aws = { ...(await reachAws(access, [region])), inTime: within(Math.max(leastSeconds, access.timeout ?? 0)) };
+  const place = { region, account: 'unknown', profile: access.profile, isBeforeDeployment: true };
+  const signedIn = await readAccount(aws, [region]);
+  if (signedIn.outcome !== 'answered' && concernsAllCalls(signedIn.detail))
+    throw new Mistake(explain(signedIn.detail, place));
+  const whose = signedIn.outcome === 'answered' ? `account ${signedIn.value}` : 'the account';
 
-  const unread = unreadMembersIn(estates);
-  for (const text of unread) terminal.say({ text, style: 'warn' });
+  terminal.say(`Looking for caches of ${whose} in ${regions.length} Regions.`);
+  const read = await Promise.all(regions.map((each) => readEstate(aws, each)));
+  const estates = read.flatMap(({ estate }) => estate ?? []);
+  warn(
+    describeUnread(
+      read.flatMap(({ unread }) => unread),
+      place,
+    ),
+  );
+  terminal.say(...unservedIn(estates));
+  warn(unreadMembersIn(estates));
   const found = foundIn(estates);
   if (found.length === 0)
-    throw new Mistake(`no Global Datastore with a standby in another Region was found in account ${account}`);
-  const hosts = found.flatMap(({ clusters }) => clusters.flatMap(({ group }) => hostsOf(group)));
-  const records = await asked(place, () => findRecords(connect, { region, hosts }));
-  const config = composeConfig(found, { account, records });
-  writeFileSync(to, configText(config, importedFrom()), { flag: 'wx' });
+    throw new Mistake(
+      `no Global Datastore with a standby was found in ${whose}; ${estates.length} of ${regions.length} Regions could be read`,
+    );
+
+  const { records, unread } = await findRecords(aws, region);
+  warn(describeUnread(unread, place));
+  const account = answered(signedIn) ?? ownerOf(found);
+  if (signedIn.outcome !== 'answered')
+    warn(describeUnread([{ what: 'the account from STS', region, detail: signedIn.detail }], place));
+  const config = composeConfig(found, { account, records, answering: estates.map((estate) => estate.region) });
+  write(to, configText(config, importedFrom()));
   terminal.print(`${to} has ${Object.keys(config.datastores).join(', ')}.`);
-  return Math.max(tellWhatIsLeft(config), unread.length === 0 ? 0 : 1);
+  terminal.say('Chosen for you:', ...choicesIn(config, { found, records }).map(indented));
+  return tellWhatIsLeft([
+    ...problemsOf(config),
+    ...openChoicesIn(config, { found, records, isAllDnsRead: unread.length === 0 }),
+  ]);
+};
+
+const warn = (lines: readonly string[]): void =>
+  terminal.say(...lines.map((text) => ({ text, style: 'warn' as const })));
+
+const indented = (line: string): string => `  ${line}`;
+
+/** The account in the ARN of a cluster. */
+const ownerOf = (found: readonly Found[]): string =>
+  found
+    .flatMap(({ clusters }) => clusters)
+    .find(({ group }) => group.ARN)
+    ?.group.ARN?.split(':')[4] ?? toFillIn;
+
+const write = (file: string, text: string): void => {
+  try {
+    writeFileSync(file, text, { flag: 'wx' });
+  } catch (cause) {
+    throw new Mistake(`${file} cannot be written (${Object(cause).code}): name another file with --to`, { cause });
+  }
 };
 
 /** The module from which the configuration imports `defineConfig`. This repository cannot import its own package. */
 const importedFrom = (): string => {
-  const isCheckout =
-    existsSync('package.json') && JSON.parse(readFileSync('package.json', 'utf8')).name === 'global-datastore-failover';
+  const manifest = existsSync('package.json') ? parseJson(readFileSync('package.json', 'utf8')) : undefined;
+  const isCheckout = Object(manifest).name === 'global-datastore-failover';
   return isCheckout ? './functions/contract/define-config.ts' : 'global-datastore-failover';
 };
 
-const tellWhatIsLeft = (config: ConfigInput): number => {
+const problemsOf = (config: ConfigInput): readonly string[] => {
   try {
     defineConfig(config);
-    terminal.say('Read it, add the addresses that get the pages, and deploy: npx cdk deploy --all');
-    return 0;
+    return [];
   } catch (error) {
     if (!(error instanceof InvalidConfig)) throw error;
-    terminal.say('To correct before you deploy:', ...error.problems.map((problem) => `  ${problem}`));
-    return 1;
+    return error.problems;
   }
+};
+
+const tellWhatIsLeft = (problems: readonly string[]): number => {
+  if (problems.length > 0) terminal.say('To correct before you deploy:', ...problems.map(indented));
+  else terminal.say('Read it, add the addresses that get the pages, and deploy: npx cdk deploy --all');
+  return problems.length > 0 ? 1 : 0;
 };

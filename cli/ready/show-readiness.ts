@@ -1,6 +1,7 @@
 import type { Obstacle } from '../../functions/contract/journal.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { look } from '../../functions/domain/darkness.ts';
+import { onDenial } from '../../functions/domain/pages/page.ts';
 import { leadingTo, runbookSection } from '../../functions/domain/pages/runbook-section.ts';
 import { describeFinding, isBlocking } from '../../functions/domain/readiness.ts';
 import { answered } from '../../functions/domain/readings.ts';
@@ -8,7 +9,6 @@ import { journalIn } from '../aws/journal-in.ts';
 import { datastoresNamed, type Named } from '../datastores.ts';
 import { explain } from '../failure.ts';
 import { type Connection, openSession, type Session } from '../session.ts';
-import { inTime } from '../status/read-region.ts';
 import { terminal } from '../terminal.ts';
 import type { Line } from '../text.ts';
 
@@ -43,7 +43,7 @@ export const showReadiness = async (connection: Connection, name: string | undef
 const isOld = (checkedAt: string): boolean => Date.now() - Date.parse(checkedAt) > 2 * 3_600_000;
 
 const readReadiness = async (session: Session, [datastore]: Named, region: Region): Promise<Readiness> => {
-  const read = await inTime(
+  const read = await session.inTime(
     region,
     look(async () => (await journalIn(session, region)).readReconcile(datastore)),
   );
@@ -80,6 +80,7 @@ export const readinessLines = (
     looked,
     ...findings.flatMap((finding): readonly Line[] => [
       { text: `${where}: ${describeFinding(finding)}`, style: finding.isBlocking ? 'bad' : 'warn' },
+      ...onDenial([finding.detail]).map((line) => `  ${line}`),
       { text: `  ${leadingTo(config.runbook, runbookSection(finding.reason))}`, style: 'dim' },
     ]),
   ];

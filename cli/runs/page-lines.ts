@@ -1,5 +1,5 @@
 import { shown } from '../../functions/contract/config-problem.ts';
-import type { Page, PageRequest } from '../../functions/domain/pages/page.ts';
+import { onDenial, type Page, type PageRequest } from '../../functions/domain/pages/page.ts';
 import { leadingTo, runbookSection } from '../../functions/domain/pages/runbook-section.ts';
 import type { Session } from '../session.ts';
 import { type Line, type Style, shellWord } from '../text.ts';
@@ -12,7 +12,7 @@ export const pageLines = (page: Page, session: Pick<Session, 'config' | 'flags' 
   const { clients, todo, facts, requests = [], commands = [], about, execution } = page;
   return [
     { text: clients, style: styleOf(clients) },
-    { text: todo, style: 'strong' },
+    ...[...onDenial(facts), todo].map((text) => ({ text, style: 'strong' as const })),
     '',
     ...facts.map((fact) => reaching(fact, session)),
     ...requests.flatMap((request) => ['', `${request.why}:`, `  ${commandOf(request)}${session.flags}`]),

@@ -7,7 +7,6 @@ import { Mistake } from '../mistake.ts';
 import { known } from '../nearest.ts';
 import { refuseBadCredentials } from '../refuse-bad-credentials.ts';
 import type { Session } from '../session.ts';
-import { inTime } from '../status/read-region.ts';
 import { terminal } from '../terminal.ts';
 
 /** The Region that takes over: the named one, or the first SECONDARY of the preference that answers. Throws `Mistake`. */
@@ -22,7 +21,7 @@ export const targetOf = async (
     await Promise.all(
       members.map(async (member) => {
         const read = topologyAskedOnce(session.world(member)).readGroup(member, datastore.globalReplicationGroupId);
-        return [member, await inTime(member, read)] as const;
+        return [member, await session.inTime(member, read)] as const;
       }),
     ),
   );

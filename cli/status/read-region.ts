@@ -1,4 +1,3 @@
-import { setTimeout } from 'node:timers/promises';
 import { monitoring } from '../../functions/aws/monitoring.ts';
 import { parameters } from '../../functions/aws/parameters.ts';
 import { topologyAskedOnce } from '../../functions/aws/topology.ts';
@@ -26,22 +25,13 @@ export interface RegionReading {
   readonly lag: Look<number | undefined>;
 }
 
-/** The default time limit for the answer of a Region. */
-const patienceMs = 2500;
-
-export const inTime = async <T>(who: string, asked: Promise<Look<T>>, mostMs = patienceMs): Promise<Look<T>> => {
-  const late = setTimeout(mostMs, undefined, { ref: false });
-  const detail = `${who} did not answer within ${mostMs / 1000} s`;
-  return Promise.race([asked, late.then((): Look<T> => ({ outcome: 'dark', detail }))]);
-};
-
-/** Reads everything from one Region at once. Changes nothing, never rejects, and takes at most 2.5 s. */
+/** Reads everything from one Region at once. Changes nothing, never rejects, and takes at most `--timeout`. */
 export const readRegion = async (
   session: Session,
   { region, name, datastore }: { readonly region: Region; readonly name: string; readonly datastore: Datastore },
 ): Promise<RegionReading> => {
   const world = session.world(region);
-  const inRegion = <T>(asked: Promise<Look<T>>): Promise<Look<T>> => inTime(region, asked);
+  const inRegion = <T>(asked: Promise<Look<T>>): Promise<Look<T>> => session.inTime(region, asked);
   const journal = journalIn(session, region);
   const [group, published, flag, probe, incident, lag] = await Promise.all([
     inRegion(topologyAskedOnce(world).readGroup(region, datastore.globalReplicationGroupId)),

@@ -9,7 +9,7 @@ import { answered } from '../../functions/domain/readings.ts';
 import type { Service } from '../../functions/domain/service.ts';
 import type { Look } from '../../functions/ports.ts';
 import type { Session } from '../session.ts';
-import { inTime, type RegionReading, readRegion } from './read-region.ts';
+import { type RegionReading, readRegion } from './read-region.ts';
 import { serviceSeen } from './service-seen.ts';
 
 /** The state of a datastore as all its Regions report it. */
@@ -60,7 +60,7 @@ const readRecord = (
 ): Promise<Look<string | undefined>> => {
   const world = session.world(session.config.regions[0] ?? '');
   const read = look(async () => (await records(world).read(zone, record)).flatMap(({ values }) => values)[0]);
-  return inTime('Route 53', read);
+  return session.inTime('Route 53', read);
 };
 
 /** The Region whose published endpoint has this host. */

@@ -22,7 +22,7 @@ export const showStatus = async (
       session,
       found.flatMap(({ regions }) => regions.map(({ region, group }) => [region, group] as const)),
     );
-    if (connection.watch) terminal.clear();
+    if (connection.watch) terminal.clear(...session.notices);
     if (connection.output === 'json') terminal.printData(found.map(statusData));
     else
       for (const [index, status] of found.entries())

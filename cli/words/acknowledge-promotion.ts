@@ -11,7 +11,6 @@ import { interruptible } from '../interruptible.ts';
 import { Mistake } from '../mistake.ts';
 import { refuseBadCredentials } from '../refuse-bad-credentials.ts';
 import { type Connection, openSession } from '../session.ts';
-import { inTime } from '../status/read-region.ts';
 import { terminal } from '../terminal.ts';
 import { columns } from '../text.ts';
 
@@ -28,7 +27,7 @@ export const acknowledgePromotion = async (
   const regions = Object.keys(replicationGroups);
   const portOf = (region: string) => parameters(session.world(region));
   const published = await Promise.all(
-    regions.map((region) => inTime(region, readPublishedIn({ parameters: portOf(region) }, { region, name }))),
+    regions.map((region) => session.inTime(region, readPublishedIn({ parameters: portOf(region) }, { region, name }))),
   );
   const record = highestOf(published.map(answered));
   if (!record) {
@@ -46,7 +45,7 @@ export const acknowledgePromotion = async (
     Promise.all(
       others.map(async (region) => {
         const write = look(() => portOf(region).write(names.acknowledgedParameter(datastore), value));
-        return { region, look: await inTime(region, write) };
+        return { region, look: await session.inTime(region, write) };
       }),
     ),
   );

@@ -14,7 +14,6 @@ import { Mistake } from '../mistake.ts';
 import { refuseBadCredentials } from '../refuse-bad-credentials.ts';
 import { statesIn } from '../runs/start-run.ts';
 import type { Session } from '../session.ts';
-import { inTime } from '../status/read-region.ts';
 
 /** A run that waits for people, and the token that answers it. */
 export interface Question {
@@ -35,7 +34,7 @@ export const openQuestions = async (
   const read = await Promise.all(
     regions.map(async (region) => {
       const journal = look(async () => (await journalIn(session, region)).readIncident(name));
-      return { region, incident: await inTime(region, journal) };
+      return { region, incident: await session.inTime(region, journal) };
     }),
   );
   refuseBadCredentials(

@@ -11,7 +11,6 @@ import { membersNamed, type Named, theDatastore } from '../datastores.ts';
 import { explain } from '../failure.ts';
 import { interruptible } from '../interruptible.ts';
 import { type Connection, openSession, type Session } from '../session.ts';
-import { inTime } from '../status/read-region.ts';
 import { terminal } from '../terminal.ts';
 import { columns } from '../text.ts';
 
@@ -62,11 +61,11 @@ const turnIn = async (
 ): Promise<Turned> => {
   const parameter = names.switchParameter(name);
   const port = parameters(session.world(region));
-  const written = await inTime(
+  const written = await session.inTime(
     region,
     look(() => write(session, { region, parameter, to })),
   );
-  const read = written.outcome === 'answered' ? await inTime(region, port.read(region, parameter)) : written;
+  const read = written.outcome === 'answered' ? await session.inTime(region, port.read(region, parameter)) : written;
   if (read.outcome !== 'answered')
     return { region, isDone: false, says: whyNot(session, region, read), inForce: undefined };
   const inForce = automationInForce(datastore.policy.automation, { read, now: new Date() });

@@ -18,7 +18,6 @@ import { knownParts } from '../known-parts.ts';
 import { OutcomeUnknown } from '../mistake.ts';
 import type { EndedRun } from '../runs/run-workflow.ts';
 import type { Session } from '../session.ts';
-import { inTime } from '../status/read-region.ts';
 
 /** The page that people get about a run of the failover workflow, as data. */
 export const failoverPage = async (session: Session, { arn, end, state }: EndedRun): Promise<Page> => {
@@ -78,7 +77,7 @@ const intentOf = async (
   { arn, datastore, region }: { readonly arn: string; readonly datastore: string; readonly region: string },
 ) => {
   const read = look(async () => (await journalIn(session, region)).readIncident(datastore));
-  const incident = await inTime(region, read);
+  const incident = await session.inTime(region, read);
   if (incident.outcome !== 'answered') return 'unreadable' as const;
   return incident.value.intent?.owner === ownerOf({ id: arn }) ? incident.value.intent : undefined;
 };

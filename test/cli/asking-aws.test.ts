@@ -1,6 +1,7 @@
 import { DescribeExecutionCommand, SFNClient } from '@aws-sdk/client-sfn';
 import { expect, test } from '@jest/globals';
 import { journalIn } from '../../cli/aws/journal-in.ts';
+import { within } from '../../cli/aws/reach-aws.ts';
 import { changed } from '../../cli/failure.ts';
 import { readRuns } from '../../cli/history/read-runs.ts';
 import { whyNone } from '../../cli/history/show-history.ts';
@@ -19,7 +20,12 @@ const answering = (answer: object) => {
   return {
     sent,
     connect,
-    session: { config, connect, world: (_: string, settings: object) => ({ settings }) } as unknown as Session,
+    session: {
+      config,
+      connect,
+      inTime: within(60),
+      world: (_: string, settings: object) => ({ settings }),
+    } as unknown as Session,
   };
 };
 const session = { flags: ' --sandbox' };

@@ -45,7 +45,7 @@ test('missing credentials print one line that says how to sign in', async () => 
   const { status, err } = await runGdf(['status'], { AWS_ENDPOINT_URL: 'http://127.0.0.1:9' });
   expect({ status, err }).toEqual({
     status: 2,
-    err: expect.stringMatching(/^gdf: no AWS credentials: .*aws sso login.*\n$/),
+    err: expect.stringMatching(/^All calls go to .*\ngdf: no AWS credentials: .*aws sso login.*\n$/),
   });
 });
 
@@ -60,7 +60,7 @@ test.each([
   const { status, out, err } = await runGdf(command.split(' '), { ...keys, AWS_ENDPOINT_URL: url });
   server.close();
   expect({ status, out }).toEqual({ status: 2, out: '' });
-  expect(err).toMatch(/^gdf: the AWS credentials have expired: renew them \(aws sso login.*\n$/);
+  expect(err).toMatch(/^All calls go to .*\ngdf: the AWS credentials have expired: renew them \(aws sso login.*\n$/);
 });
 
 test.each([
@@ -72,7 +72,8 @@ test.each([
   const children: ChildProcess[] = [];
   const { server, url } = await fakeAws(({ headers }, response) => {
     if (headers['x-amz-target'] === 'AmazonSSM.GetParameters') response.end(JSON.stringify({ Parameters: [record] }));
-    else children.pop()?.kill('SIGINT');
+    else if (headers['x-amz-target']) children.pop()?.kill('SIGINT');
+    else response.end();
   });
   const environment = { ...keys, AWS_ENDPOINT_URL: url };
   const { status, err } = await runGdf([command, 'sessions', '--by', 'ada'], environment, (gdf) => children.push(gdf));

@@ -1,0 +1,102 @@
+import { readFileSync } from 'node:fs';
+import type { ClientRequest } from 'node:http';
+import { Agent, type AgentOptions } from 'node:https';
+import type { Duplex } from 'node:stream';
+import { connect, createSecureContext, type SecureContext } from 'node:tls';
+import { getProfileName, parseKnownFiles } from '@smithy/core/config';
+import { HttpsProxyAgent } from 'https-proxy-agent';
+import type { Transport } from '../../functions/aws/transport.ts';
+import { Mistake } from '../mistake.ts';
+import { isExempt, type ProxySetting, proxyIn } from './proxy.ts';
+
+/** What stands between this machine and AWS. */
+interface Network {
+  readonly proxy?: ProxySetting | undefined;
+  readonly secureContext?: SecureContext | undefined;
+}
+
+/** The proxy and the certificates that the AWS CLI would use. Throws `Mistake` if a setting cannot be used. */
+export const readNetwork = async (): Promise<Network> => ({
+  proxy: proxyIn(process.env),
+  secureContext: await trustedCertificates(),
+});
+
+/** The layer under gdf's SDK clients. It extends every deadline that is shorter than `leastMs`. */
+export const transportOver = ({ proxy, secureContext }: Network, leastMs: number): Transport => {
+  // By default, Node gives each address of a name 250 ms, which is too short for a distant Region.
+  const autoSelectFamilyAttemptTimeout = Math.max(500, Math.round(leastMs / 4));
+  const options = { keepAlive: true, maxSockets: 50, autoSelectFamilyAttemptTimeout, secureContext };
+  return ({ connectionTimeout, requestTimeout }) => ({
+    connectionTimeout: Math.max(connectionTimeout, leastMs),
+    requestTimeout: Math.max(requestTimeout, leastMs),
+    socketTimeout: Math.max(requestTimeout, leastMs),
+    throwOnRequestTimeout: true,
+    // Each client has its own agent, because a client that is destroyed closes all connections of its agent.
+    httpsAgent: proxy ? new Tunnel(proxy, options) : new Direct(options),
+  });
+};
+
+/** As in the AWS CLI, a bundle replaces the usual certificate authorities. Undefined if none is named. */
+const trustedCertificates = async (): Promise<SecureContext | undefined> => {
+  const profile = getProfileName({});
+  const [setting, file] = process.env.AWS_CA_BUNDLE
+    ? ['AWS_CA_BUNDLE', process.env.AWS_CA_BUNDLE]
+    : [`ca_bundle of the profile ${profile}`, (await parseKnownFiles({}))[profile]?.ca_bundle];
+  if (!file) return undefined;
+  const unusable = (why: string): Mistake => new Mistake(`${setting}: ${why}; name a file of PEM certificates`);
+  let ca: string;
+  try {
+    ca = readFileSync(file, 'utf8');
+  } catch (error) {
+    throw unusable(`${file} cannot be read (${Object(error).code})`);
+  }
+  if (!ca.includes('CERTIFICATE-----')) throw unusable(`${file} holds no certificate`);
+  return createSecureContext({ ca });
+};
+
+class Direct extends Agent {
+  override createConnection(...args: Parameters<Agent['createConnection']>): ReturnType<Agent['createConnection']> {
+    const socket = super.createConnection(...args);
+    return socket && namingRejections(socket);
+  }
+}
+
+/** Connects through the proxy, except to the hosts of `NO_PROXY`. */
+class Tunnel extends HttpsProxyAgent<string> {
+  private readonly setting: ProxySetting;
+  private readonly tls: AgentOptions;
+
+  constructor(setting: ProxySetting, options: AgentOptions) {
+    super(setting.url, options);
+    this.setting = setting;
+    this.tls = options;
+  }
+
+  override async connect(request: ClientRequest, target: Parameters<HttpsProxyAgent<string>['connect']>[1]) {
+    const options = Object.assign({}, this.tls, target);
+    if (isExempt(this.setting, { host: target.host ?? '', port: target.port }))
+      return namingRejections(connect(options));
+    let status = 0;
+    request.once('proxyConnect', ({ statusCode }) => {
+      status = statusCode;
+    });
+    const socket = await super.connect(request, options).catch((cause: unknown) => {
+      throw this.failure(`cannot be reached (${Object(cause).code ?? Object(cause).message})`, { cause });
+    });
+    if (status === 200) return namingRejections(socket);
+    // The library would hand the proxy's answer to the SDK as if it came from AWS.
+    const answer = status === 407 ? 'asks for a login (407)' : `answers ${status} for ${target.host}`;
+    throw this.failure(answer, { $metadata: { httpStatusCode: status } });
+  }
+
+  /** Never shows the URL of the proxy, which may hold a password. */
+  private failure(what: string, evidence: object): Error {
+    return Object.assign(new Error(`the proxy ${this.setting.url.host} ${what}`), { name: 'ProxyFailed' }, evidence);
+  }
+}
+
+/** Names the error of a certificate that is not trusted. The SDK passes on only the name and message of some errors. */
+const namingRejections = <Socket extends Duplex>(socket: Socket): Socket =>
+  socket.prependOnceListener('error', (error) => {
+    if (Object(socket).authorizationError) error.name = 'CertificateRejected';
+  });

@@ -1,0 +1,29 @@
+import { Mistake } from '../mistake.ts';
+
+/** The proxy for HTTPS, and the entries of `NO_PROXY`. */
+export interface ProxySetting {
+  readonly url: URL;
+  readonly exempt: readonly string[];
+}
+
+/**
+ * Reads the variables as the AWS CLI does: a name in lower case comes first, and a proxy without a scheme speaks HTTP.
+ * Throws `Mistake` if the proxy cannot be used. Pure.
+ */
+export const proxyIn = (environment: NodeJS.ProcessEnv): ProxySetting | undefined => {
+  const variable = environment.https_proxy === undefined ? 'HTTPS_PROXY' : 'https_proxy';
+  const written = environment[variable];
+  if (!written) return undefined;
+  const text = written.includes('://') ? written : `http://${written}`;
+  if (!/^https?:/i.test(text) || !URL.canParse(text))
+    throw new Mistake(`${variable}: expected the URL of an HTTP proxy, such as http://proxy.example.com:3128`);
+  const exempt = (environment.no_proxy ?? environment.NO_PROXY ?? '').toLowerCase().split(',');
+  return { url: new URL(text), exempt: exempt.map((entry) => entry.trim().replace(/^\.+/, '')).filter(Boolean) };
+};
+
+/** Whether `NO_PROXY` has the host or one of its domains, with or without the port. Pure. */
+export const isExempt = (
+  { exempt }: ProxySetting,
+  { host, port }: { readonly host: string; readonly port: number },
+): boolean =>
+  exempt.some((entry) => entry === '*' || [`.${host}`, `.${host}:${port}`].some((name) => name.endsWith(`.${entry}`)));

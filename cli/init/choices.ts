@@ -1,0 +1,52 @@
+import type { ConfigInput } from '../../functions/contract/config.ts';
+import { chooseRecord, type RecordChoice } from './choose-record.ts';
+import { type Found, shardsOf } from './compose-config.ts';
+import type { FoundRecord } from './find-record.ts';
+
+interface Seen {
+  readonly found: readonly Found[];
+  readonly records: readonly FoundRecord[];
+}
+
+/** One line for each setting that AWS did not dictate, with the reason for its value. Pure. */
+export const choicesIn = ({ witness, datastores }: ConfigInput, { found, records }: Seen): readonly string[] => [
+  witness === undefined
+    ? 'witness: none, because no Region without members answered. Name one that your account may use'
+    : `witness: ${witness}, which has no member and answered to these credentials. It gets a small stack`,
+  ...Object.entries(datastores).flatMap(([name, { globalReplicationGroupId, preference, functionMemory }]) => {
+    const clusters = clustersOf(found, globalReplicationGroupId);
+    return [
+      `preference: ${preference?.join(', ')}; the present primary comes last`,
+      ...(functionMemory ? [`functionMemory: ${functionMemory} MB, to read ${shardsOf(clusters)} shards in time`] : []),
+      ...onRecords(chooseRecord(clusters, records)).map((line) => `dns: ${line}`),
+    ].map((line) => `${name}.${line}`);
+  }),
+  "policy: 'approve', so that people are asked before each promotion",
+  "network: the functions run in the caches' own subnets and security groups. A group must allow the cache's port from itself (ingress) and to itself (egress); a cache's group often has no egress rule",
+];
+
+const onRecords = ({ taken, undecided, leftOut }: RecordChoice): readonly string[] => [
+  taken
+    ? `${named(taken)}, the only plain CNAME of the primary that was found${taken.ttl > 5 ? `. Its TTL of ${taken.ttl} s becomes 5 s` : ''}`
+    : undecided.length > 0
+      ? `'none', because several records lead to the primary: ${undecided.map(named).join(', ')}`
+      : "'none', because no plain CNAME of the primary was found. Clients must read the parameter",
+  ...leftOut.map((record) => `${named(record)} is left out: ${record.why}`),
+];
+
+const named = ({ record, zone }: FoundRecord): string => `${record} in zone ${zone}`;
+
+/** The settings that only people can decide, although the configuration is valid as it is. Pure. */
+export const openChoicesIn = (
+  { datastores }: ConfigInput,
+  { found, records, isAllDnsRead }: Seen & { readonly isAllDnsRead: boolean },
+): readonly string[] =>
+  Object.entries(datastores).flatMap(([name, { globalReplicationGroupId }]) => {
+    const { taken, undecided } = chooseRecord(clustersOf(found, globalReplicationGroupId), records);
+    return taken || (undecided.length === 0 && isAllDnsRead)
+      ? []
+      : [`datastores.${name}.dns: if writers use a DNS record, put its { zone, record } in the place of 'none'`];
+  });
+
+const clustersOf = (found: readonly Found[], id: string): Found['clusters'] =>
+  found.find((each) => each.id === id)?.clusters ?? [];

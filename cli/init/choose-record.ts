@@ -1,0 +1,42 @@
+import type { FoundRecord } from './find-record.ts';
+import type { Cluster } from './read-estate.ts';
+
+/** The record that a failover shall move, and what became of the others that lead to a member. */
+export interface RecordChoice {
+  readonly taken: FoundRecord | undefined;
+  /** Records of which any may be the one that writers use. Only people know which. */
+  readonly undecided: readonly FoundRecord[];
+  readonly leftOut: readonly (FoundRecord & { readonly why: string })[];
+}
+
+/**
+ * Takes a record only if it is the one record that works for writers now: a plain CNAME of the primary's endpoint. The
+ * first cluster is the primary. Pure.
+ */
+export const chooseRecord = (clusters: readonly Cluster[], records: readonly FoundRecord[]): RecordChoice => {
+  const judged = records.flatMap((record) => {
+    const cluster = clusters.find((each) => [writerOf(each), readerOf(each)].includes(record.host));
+    return cluster ? [{ ...record, why: objectionTo(record, { cluster, isPrimary: cluster === clusters[0] }) }] : [];
+  });
+  const fit = judged.filter(({ why }) => why === undefined);
+  return {
+    taken: fit.length === 1 ? fit[0] : undefined,
+    undecided: fit.length > 1 ? fit : [],
+    leftOut: judged.flatMap(({ why, ...record }) => (why === undefined ? [] : [{ ...record, why }])),
+  };
+};
+
+const objectionTo = (
+  { host, isRouted }: FoundRecord,
+  { cluster, isPrimary }: { readonly cluster: Cluster; readonly isPrimary: boolean },
+): string | undefined => {
+  if (isRouted) return `it leads to ${cluster.region} by a routing policy, which a failover cannot change`;
+  if (host !== writerOf(cluster)) return `it leads to the readers' endpoint in ${cluster.region}`;
+  return isPrimary ? undefined : `it leads to the secondary in ${cluster.region}`;
+};
+
+const writerOf = ({ group }: Cluster): string | undefined =>
+  (group.ConfigurationEndpoint ?? group.NodeGroups?.[0]?.PrimaryEndpoint)?.Address?.toLowerCase();
+
+const readerOf = ({ group }: Cluster): string | undefined =>
+  group.NodeGroups?.[0]?.ReaderEndpoint?.Address?.toLowerCase();

@@ -1,0 +1,160 @@
+import { once } from 'node:events';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { text } from 'node:stream/consumers';
+import { expect, test } from '@jest/globals';
+import { runGdf } from './run-gdf.ts';
+
+interface Account {
+  /** CNAME records as `[name, Region of the cluster, more XML]`. */
+  readonly records?: readonly (readonly string[])[];
+  readonly shards?: number;
+  /** The code and the message of an error for a call. */
+  readonly refuse?: (call: { region: string; service: string; action: string }) => readonly string[] | undefined;
+}
+
+const members = { 'us-west-2': 'PRIMARY', 'us-east-1': 'SECONDARY' };
+const hostIn = (region = ''): string => `sessions.${region}.cache.example.com`;
+const tag = (names: string, ...content: readonly string[]): string =>
+  names.split(' ').reduceRight((inner, name) => `<${name}>${inner}</${name}>`, content.join(''));
+
+const elastiCache = (region: string, shards: number): Record<string, string> => {
+  const id = tag('ReplicationGroupId', 'sessions');
+  const globalId = tag('GlobalReplicationGroupId', 'ldgnf-sessions');
+  const subnetGroup = tag('CacheSubnetGroupName', 'caches');
+  const listed = Object.entries(members).map(([each, role]) =>
+    tag('GlobalReplicationGroupMember', id, tag('ReplicationGroupRegion', each), tag('Role', role)),
+  );
+  return {
+    DescribeGlobalReplicationGroups: tag(
+      'GlobalReplicationGroups GlobalReplicationGroup',
+      globalId,
+      tag('Members', ...listed),
+    ),
+    DescribeReplicationGroups: tag(
+      'ReplicationGroups ReplicationGroup',
+      ...[id, tag('GlobalReplicationGroupInfo', globalId)],
+      tag('ARN', `arn:aws:elasticache:${region}:111122223333:replicationgroup:sessions`),
+      tag('NodeGroups', tag('NodeGroup PrimaryEndpoint Address', hostIn(region)).repeat(shards)),
+    ),
+    DescribeCacheClusters: tag(
+      'CacheClusters CacheCluster',
+      id,
+      subnetGroup,
+      tag('SecurityGroups member SecurityGroupId', 'sg-1'),
+    ),
+    DescribeCacheSubnetGroups: tag(
+      'CacheSubnetGroups CacheSubnetGroup',
+      ...[subnetGroup, tag('VpcId', 'vpc-1'), tag('Subnets Subnet SubnetIdentifier', 'subnet-1')],
+    ),
+  };
+};
+
+const route53 = (url: string, records: NonNullable<Account['records']>): string => {
+  if (!url.includes('rrset')) return tag('Response HostedZones HostedZone Id', '/hostedzone/Z1');
+  const sets = records.map(([name = '', region, more = '']) =>
+    tag(
+      'ResourceRecordSet',
+      ...[tag('Name', `${name}.example.internal.`), tag('Type', 'CNAME'), tag('TTL', '60'), more],
+      tag('ResourceRecords ResourceRecord Value', hostIn(region)),
+    ),
+  );
+  return tag('Response ResourceRecordSets', ...sets);
+};
+
+/** Runs `gdf init` against a fake account with one Global Datastore. */
+const init = async ({ records = [], shards = 1, refuse }: Account) => {
+  const server = createServer(async (request, response) => {
+    const action = new URLSearchParams(await text(request)).get('Action') ?? '';
+    const [, , region = '', service = ''] = request.headers.authorization?.split('/') ?? [];
+    const [code, message = ''] = refuse?.({ region, service, action }) ?? [];
+    if (code)
+      return response.writeHead(400).end(tag('ErrorResponse Error', tag('Code', code), tag('Message', message)));
+    if (service === 'route53') return response.end(route53(request.url ?? '', records));
+    const found =
+      service === 'sts' ? tag('Account', '111122223333') : region in members && elastiCache(region, shards)[action];
+    return response.end(tag(`${action}Response ${action}Result`, found || ''));
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const folder = mkdtempSync(path.join(tmpdir(), 'gdf-init-'));
+  const file = path.join(folder, 'failover.config.ts');
+  try {
+    const { status, err } = await runGdf(['init', '--to', file, '--timeout', '60'], {
+      ...{ AWS_ACCESS_KEY_ID: 'key', AWS_SECRET_ACCESS_KEY: 'secret' },
+      AWS_ENDPOINT_URL: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    });
+    return { status, err, written: readFileSync(file, 'utf8') };
+  } finally {
+    server.close();
+    rmSync(folder, { recursive: true });
+  }
+};
+
+test('gdf init takes the one plain record of the primary, despite throttling, and names its choices', async () => {
+  let asked = 0;
+  const { status, err, written } = await init({
+    records: [
+      ['east', 'us-east-1'],
+      ['pool', 'us-west-2', tag('SetIdentifier', 'a')],
+      ['sessions', 'us-west-2'],
+    ],
+    shards: 500,
+    refuse: ({ service }) => (service === 'route53' && ++asked <= 3 ? ['Throttling'] : undefined),
+  });
+  expect(status).toBe(0);
+  expect(written).toMatch(/functionMemory: 1769,.*record: 'sessions.example.internal'/s);
+  for (const line of [
+    /witness: us-east-2/,
+    /functionMemory: 1769 MB, to read 500 shards/,
+    /sessions.example.internal in zone Z1, .* TTL of 60 s becomes 5 s/,
+    /east.example.internal .* left out: it leads to the secondary/,
+    /pool.example.internal .* left out: .* routing policy/,
+    /network: .*egress/,
+  ])
+    expect(err).toMatch(line);
+});
+
+test('gdf init leaves the choice between several records of the primary to people', async () => {
+  const { status, err, written } = await init({
+    records: [
+      ['sessions', 'us-west-2'],
+      ['west', 'us-west-2'],
+    ],
+  });
+  expect({ status, written }).toEqual({ status: 1, written: expect.stringContaining("dns: 'none'") });
+  expect(written).not.toContain('functionMemory');
+  expect(err).toMatch(/several records .* sessions.example.internal .* west.example.internal/);
+});
+
+test('gdf init writes what it found, names what it could not read, and takes no denied Region as the witness', async () => {
+  const denial = (action: string, why = '') => [
+    'AccessDenied',
+    `User: ada is not authorized to perform: ${action} ${why}`,
+  ];
+  const { status, err, written } = await init({
+    refuse: ({ region, service, action }) => {
+      if (service === 'route53') return denial('route53:ListHostedZones');
+      if (service === 'sts' || action === 'DescribeServerlessCaches') return ['InvalidAction', 'no'];
+      if (region === 'af-south-1') return ['InvalidClientTokenId'];
+      if (region === 'us-west-2' || region === 'ca-central-1') return undefined;
+      return denial(`elasticache:${action}`, 'with an explicit deny in a service control policy');
+    },
+  });
+  expect(status).toBe(1);
+  expect(written).toMatch(/account: '111122223333'.*witness: 'ca-central-1'.*'us-east-1': {\s+vpc: 'FILL IN'/s);
+  expect(
+    err
+      .split('\n')
+      .filter((line) => line.startsWith('Could not read'))
+      .sort(),
+  ).toEqual([
+    expect.stringMatching(/the account from STS/),
+    expect.stringMatching(/the caches in af-south-1: .* not enabled/),
+    expect.stringMatching(/the caches in .*us-east-1, us-east-2.*: .*explicit deny in a service control policy/),
+    expect.stringMatching(/the hosted zones: .*AmazonRoute53ReadOnlyAccess/),
+    expect.stringMatching(/the serverless caches in ca-central-1, us-west-2/),
+  ]);
+});

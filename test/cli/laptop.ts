@@ -1,0 +1,131 @@
+import { execFileSync } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer as createPlainServer, type RequestListener, type Server } from 'node:http';
+import { createServer } from 'node:https';
+import { type AddressInfo, connect } from 'node:net';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { text } from 'node:stream/consumers';
+import { afterAll } from '@jest/globals';
+import config from '../../failover.config.ts';
+import { runGdf } from './run-gdf.ts';
+
+/** A request as the fake AWS saw it. `key` is the access key that signed it. */
+export interface Call {
+  readonly host: string;
+  readonly action: string;
+  readonly key: string | undefined;
+  readonly body: string;
+}
+
+/** The status and the body of an answer. Undefined leaves the call to the usual answers. */
+export type Answer = readonly [status: number, body: string] | undefined;
+type Answering = (call: Call) => Answer | Promise<Answer>;
+
+export const ssoRegion = 'eu-central-1';
+export const keys = { AWS_ACCESS_KEY_ID: 'static', AWS_SECRET_ACCESS_KEY: 'secret' };
+
+const folder = mkdtempSync(path.join(tmpdir(), 'gdf-laptop-'));
+const domains = [...config.regions, config.witness, ssoRegion].flatMap((region) => [region, `sso.${region}`]);
+const names = domains.map((domain) => `DNS:*.${domain}.amazonaws.com`).join();
+const request = `req -x509 -newkey rsa:2048 -nodes -subj /CN=aws -addext subjectAltName=${names} -keyout key -out cert`;
+execFileSync('openssl', request.split(' '), { cwd: folder, stdio: 'pipe' });
+export const caFile = path.join(folder, 'cert');
+const certificate = { cert: readFileSync(caFile), key: readFileSync(path.join(folder, 'key')) };
+
+const servers: Server[] = [];
+afterAll(() => {
+  for (const server of servers) server.close().closeAllConnections();
+  rmSync(folder, { recursive: true });
+});
+
+const listening = async (server: Server): Promise<number> => {
+  servers.push(server);
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  return (server.address() as AddressInfo).port;
+};
+
+export const result = (action: string, content: string): Answer => [
+  200,
+  `<${action}Response><${action}Result>${content}</${action}Result></${action}Response>`,
+];
+
+/** As much of STS, IAM Identity Center and Parameter Store as `gdf pause` needs. Each key is named after its issuer. */
+const usualAnswers = (): Answering => {
+  let Value: string | undefined;
+  const expiration = Date.now() + 3_600_000;
+  return ({ host, action, key, body }) => {
+    if (action === 'GetCallerIdentity') return result(action, `<Account>${config.account}</Account>`);
+    if (action.startsWith('AssumeRole'))
+      return result(
+        action,
+        `<Credentials><AccessKeyId>role-of-${key ?? 'web'}</AccessKeyId><SecretAccessKey>s</SecretAccessKey><SessionToken>t</SessionToken><Expiration>${new Date(expiration).toISOString()}</Expiration></Credentials>`,
+      );
+    if (/^(portal\.sso|oidc)\./.test(host) && !host.includes(ssoRegion))
+      return [401, '{"__type":"UnauthorizedException","message":"Session token not found or invalid"}'];
+    if (action === '/token') return [200, '{"accessToken":"renewed","expiresIn":3600}'];
+    const roleCredentials = { accessKeyId: 'sso', secretAccessKey: 's', sessionToken: 't', expiration };
+    if (action === '/federation/credentials') return [200, JSON.stringify({ roleCredentials })];
+    const request = JSON.parse(body || '{}');
+    Value = request.Value ?? Value;
+    const Parameters = [{ Name: request.Names?.[0], Type: 'String', Version: 1, Value }];
+    return [200, JSON.stringify({ Version: 1, Parameters })];
+  };
+};
+
+/** An AWS on this machine: under its real host names with TLS, and at `url` without. */
+export const fakeAws = async (special: Answering = () => undefined) => {
+  const calls: Call[] = [];
+  const usual = usualAnswers();
+  const listener: RequestListener = async (request, response) => {
+    const { headers, url = '' } = request;
+    const body = await text(request);
+    const named = headers['x-amz-target']?.toString().split('.')[1] ?? new URLSearchParams(body).get('Action');
+    const key = /Credential=([^/]+)/.exec(headers.authorization ?? '')?.[1];
+    const call = { host: headers.host ?? '', action: named ?? url.replace(/\?.*/, ''), key, body };
+    calls.push(call);
+    const [status, answer] = (await special(call)) ?? (await usual(call)) ?? [];
+    response.writeHead(status ?? 500).end(answer);
+  };
+  const port = await listening(createServer(certificate, listener));
+  const plainPort = await listening(createPlainServer(listener));
+  const writes = () => calls.filter(({ action }) => action === 'PutParameter');
+  return { port, plainPort, url: `http://127.0.0.1:${plainPort}`, calls, writes };
+};
+type FakeAws = Awaited<ReturnType<typeof fakeAws>>;
+
+/** A proxy that leads every tunnel to the fake AWS, or refuses it with a status. */
+export const fakeProxy = async (aws: FakeAws, refusal?: number) => {
+  const tunnels: { readonly to: string | undefined; readonly login: string | undefined }[] = [];
+  const server = createPlainServer().on('connect', ({ url, headers }, client) => {
+    tunnels.push({ to: url, login: headers['proxy-authorization'] });
+    client.on('error', () => {}).write(`HTTP/1.1 ${refusal ?? 200} Whatever\r\n\r\n`);
+    if (refusal) client.end();
+    else client.pipe(connect(aws.port, '127.0.0.1').on('error', () => {})).pipe(client);
+  });
+  return { address: `127.0.0.1:${await listening(server)}`, tunnels };
+};
+
+interface Laptop {
+  readonly environment?: Readonly<Record<string, string>>;
+  /** The content of ~/.aws, by path. */
+  readonly files?: Readonly<Record<string, string>>;
+}
+
+/** Runs gdf in a home of its own, where every host name leads to the fake AWS. By default, it trusts that. */
+export const gdfOn = (aws: FakeAws, command: string, { environment, files = {} }: Laptop = {}) => {
+  const HOME = mkdtempSync(path.join(folder, 'home-'));
+  mkdirSync(path.join(HOME, '.aws/sso/cache'), { recursive: true });
+  for (const [name, content] of Object.entries(files)) writeFileSync(path.join(HOME, '.aws', name), content);
+  return runGdf(command.split(' '), {
+    HOME,
+    AWS_CONFIG_FILE: path.join(HOME, '.aws/config'),
+    AWS_CA_BUNDLE: caFile,
+    NODE_OPTIONS: `--import=${JSON.stringify(path.join(import.meta.dirname, 'stay-on-loopback.ts'))}`,
+    FAKE_AWS_PORT: String(aws.port),
+    // No test shall depend on the speed of this machine.
+    GDF_TIMEOUT: '60',
+    ...environment,
+  });
+};

@@ -1,0 +1,162 @@
+import { createHash } from 'node:crypto';
+import { describe, expect, test } from '@jest/globals';
+import { transportOver } from '../../cli/aws/network.ts';
+import { isExempt, proxyIn } from '../../cli/aws/proxy.ts';
+import config from '../../failover.config.ts';
+import { deadlines } from '../../functions/aws/clients.ts';
+import { caFile, fakeAws, fakeProxy, gdfOn, keys, result, ssoRegion } from './laptop.ts';
+
+const pause = 'pause sessions --by ada';
+
+const startUrl = 'https://example.awsapps.com/start';
+const cached = (name: string, token: object) => ({
+  [`sso/cache/${createHash('sha1').update(name).digest('hex')}.json`]: JSON.stringify({ accessToken: 'a', ...token }),
+});
+const sso = 'sso_account_id = 111122223333\nsso_role_name = OnCall';
+const role = 'role_arn = arn:aws:iam::111122223333:role/operator';
+const files = {
+  config: [
+    `[sso-session work]\nsso_start_url = ${startUrl}\nsso_region = ${ssoRegion}`,
+    `[profile session]\nsso_session = work\n${sso}`,
+    `[profile legacy]\nsso_start_url = ${startUrl}\nsso_region = ${ssoRegion}\n${sso}`,
+    `[profile role]\nsource_profile = session\n${role}`,
+    `[profile chain]\nsource_profile = role\n${role}`,
+    `[profile web]\nweb_identity_token_file = ${caFile}\n${role}`,
+  ].join('\n'),
+  ...cached(startUrl, { expiresAt: '2099-01-01T00:00:00Z' }),
+  // The token of the session is over, and must be renewed first.
+  ...cached('work', { expiresAt: '2020-01-01T00:00:00Z', clientId: 'c', clientSecret: 's', refreshToken: 'r' }),
+};
+
+describe('signing in', () => {
+  test.each([
+    ['legacy', 'sso'],
+    ['chain', 'role-of-role-of-sso'],
+    ['web', 'role-of-web'],
+  ])('the profile "%s" signs in, and every call goes through the proxy', async (profile, key) => {
+    const aws = await fakeAws();
+    const proxy = await fakeProxy(aws);
+    // Without the proxy, nothing answers with TLS.
+    const environment = { HTTPS_PROXY: `ada:secret@${proxy.address}`, FAKE_AWS_PORT: String(aws.plainPort) };
+    expect(await gdfOn(aws, `${pause} --profile ${profile}`, { files, environment })).toMatchObject({
+      status: 0,
+      err: '',
+    });
+    expect(aws.writes()).toMatchObject([{ key }, { key }]);
+    expect(proxy.tunnels).toContainEqual({
+      to: 'ssm.us-east-1.amazonaws.com:443',
+      login: `Basic ${btoa('ada:secret')}`,
+    });
+  });
+
+  test('a role is assumed in the witness Region, or in a member Region if that is lost', async () => {
+    const aws = await fakeAws(({ host }) => (host.startsWith(`sts.${config.witness}`) ? [503, ''] : undefined));
+    expect(await gdfOn(aws, `${pause} --profile role`, { files })).toMatchObject({ status: 0, err: '' });
+    const asked = aws.calls.filter(({ action }) => action === 'AssumeRole').map(({ host }) => host.split('.')[1]);
+    expect([...new Set(asked)]).toEqual([config.witness, 'us-west-2']);
+  });
+
+  test('a profile that does not exist is refused, and no other credentials are taken', async () => {
+    const { status, err } = await gdfOn(await fakeAws(), `${pause} --profile sesion`, { files, environment: keys });
+    expect({ status, err }).toEqual({ status: 2, err: "gdf: no profile is called 'sesion': did you mean session?\n" });
+  });
+});
+
+describe('the account', () => {
+  test.each([pause, 'status'])(
+    'gdf %s refuses credentials of another account, which one STS proves',
+    async (command) => {
+      const aws = await fakeAws(({ host, action }) =>
+        host.startsWith('sts.us-east-1') ? result(action, '<Account>444455556666</Account>') : [503, ''],
+      );
+      expect(await gdfOn(aws, command, { environment: keys })).toEqual({
+        ...{ status: 2, out: '' },
+        err: 'gdf: the credentials are of account 444455556666, but the configuration is for 111122223333: choose another --profile or --config\n',
+      });
+      expect(aws.calls.filter(({ action }) => action !== 'GetCallerIdentity')).toEqual([]);
+    },
+  );
+
+  test('an STS that fails everywhere blocks nothing, and gdf says what it could not check', async () => {
+    const aws = await fakeAws(({ host }) => (host.startsWith('sts.') ? [503, ''] : undefined));
+    const { status, err } = await gdfOn(aws, pause, { environment: keys });
+    expect({ status, err }).toEqual({ status: 0, err: expect.stringMatching(/^Not checked .* account 111122223333/) });
+  });
+});
+
+describe('an endpoint', () => {
+  test('of the named profile is used and printed, and that of the default profile is not', async () => {
+    const [aws, usual, named] = [await fakeAws(), await fakeAws(), await fakeAws()];
+    const profiles = `[default]\nendpoint_url = ${usual.url}\n[profile local]\nendpoint_url = ${named.url}\naws_access_key_id = k\naws_secret_access_key = s`;
+    const { err } = await gdfOn(aws, `${pause} --profile local`, { files: { config: profiles } });
+    expect(err).toBe(`All calls go to ${named.url}, as endpoint_url of the profile says.\n`);
+    expect([aws, usual, named].map(({ writes }) => writes().length)).toEqual([0, 0, 2]);
+  });
+
+  test('of one service is used and printed', async () => {
+    const [aws, other] = [await fakeAws(), await fakeAws()];
+    const { err } = await gdfOn(aws, pause, { environment: { ...keys, AWS_ENDPOINT_URL_SSM: other.url } });
+    expect(err).toBe(`Calls to SSM go to ${other.url}, as AWS_ENDPOINT_URL_SSM says.\n`);
+    expect(other.writes()).toHaveLength(2);
+  });
+
+  test.each(['AWS_ENDPOINT_URL_SSM', 'AWS_IGNORE_CONFIGURED_ENDPOINT_URLS'])(
+    'of --sandbox outranks %s',
+    async (name) => {
+      const [aws, sandbox] = [await fakeAws(), await fakeAws()];
+      const environment = { [name]: name.endsWith('SSM') ? aws.url : 'true' };
+      await gdfOn(aws, `${pause} --sandbox --port ${sandbox.plainPort}`, { environment });
+      expect([aws.calls.length, sandbox.writes().length]).toEqual([0, 2]);
+    },
+  );
+});
+
+describe('the network', () => {
+  test('a host under NO_PROXY is called directly, with the ca_bundle of the profile', async () => {
+    const aws = await fakeAws();
+    const proxy = await fakeProxy(aws);
+    const environment = { ...keys, AWS_CA_BUNDLE: '', https_proxy: proxy.address, NO_PROXY: 'us-east-1.amazonaws.com' };
+    const { status } = await gdfOn(aws, pause, { environment, files: { config: `[default]\nca_bundle = ${caFile}` } });
+    expect(status).toBe(0);
+    expect(proxy.tunnels.map(({ to }) => to).join()).toMatch(/^(?!.*us-east-1).*ssm\.us-west-2/);
+  });
+
+  test.each<[noProxy: string, isDirect: boolean]>([
+    ['*', true],
+    ['localhost, .AmazonAWS.com', true],
+    ['ssm.us-east-1.amazonaws.com:443', true],
+    ['amazonaws.com:8443', false],
+    ['aws.com', false],
+    [',', false],
+  ])('NO_PROXY="%s" exempts a host as in the AWS CLI: %s', (NO_PROXY, isDirect) => {
+    const proxy = proxyIn({ HTTPS_PROXY: 'proxy:3128', NO_PROXY });
+    expect(proxy && isExempt(proxy, { host: 'ssm.us-east-1.amazonaws.com', port: 443 })).toBe(isDirect);
+  });
+
+  test('a proxy that refuses is named, without its password, and nobody is told to sign in again', async () => {
+    const aws = await fakeAws();
+    const { address } = await fakeProxy(aws, 407);
+    const environment = { HTTPS_PROXY: `http://ada:secret@${address}` };
+    const { err } = await gdfOn(aws, `${pause} --profile legacy`, { files, environment });
+    expect(err).toBe(`gdf: the proxy ${address} asks for a login (407): check HTTPS_PROXY and NO_PROXY\n`);
+  });
+
+  test.each([
+    ['', /^gdf: the server's certificate is not trusted .* AWS_CA_BUNDLE\n$/],
+    ['/no/such.pem', /^gdf: AWS_CA_BUNDLE: \/no\/such.pem cannot be read .*\n$/],
+  ])('with AWS_CA_BUNDLE="%s", one line names that variable', async (AWS_CA_BUNDLE, line) => {
+    const { status, err } = await gdfOn(await fakeAws(), 'status --profile legacy', {
+      files,
+      environment: { AWS_CA_BUNDLE },
+    });
+    expect({ status, err }).toEqual({ status: 2, err: expect.stringMatching(line) });
+  });
+
+  test('--timeout is the time for an answer, also for STS, and extends the deadlines of the SDK', async () => {
+    const silent = await fakeAws(() => new Promise(() => {}));
+    const { out, err } = await gdfOn(silent, 'status sessions --timeout 0.1', { environment: keys });
+    expect(err).toMatch(/STS did not answer within 0.1 s\n.*--timeout/);
+    expect(out).toContain('gdf plan sessions --timeout 0.1');
+    expect(transportOver({}, 9000)(deadlines.there)).toMatchObject({ connectionTimeout: 9000, requestTimeout: 9000 });
+  });
+});
