@@ -34,12 +34,15 @@ export const bundleCommand = (entry: string, outdir: string): Promise<Metafile> 
     plugins: [plainSchemaKeys, noJsonSchemas, instead('checkout', 'packaged-programs')],
   });
 
-/** Bundles a module for applications as one CommonJS file. It needs neither the CDK nor the AWS SDK to be installed. */
+/**
+ * Bundles a module for applications as one file. It needs neither the CDK nor the AWS SDK to be installed. Node loads
+ * the CommonJS file. Bundlers take the `.mjs`, because `require` does not work in the ES module that they may write.
+ */
 export const bundleEndpoint = (entry: string, outfile: string): Promise<Metafile> =>
   written({
     entryPoints: [entry],
     outfile,
-    format: 'cjs',
+    format: outfile.endsWith('.mjs') ? 'esm' : 'cjs',
     minify: true,
     mainFields: ['module', 'main'],
     plugins: [plainSchemaKeys],

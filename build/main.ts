@@ -3,11 +3,13 @@ import { once } from 'node:events';
 import { cpSync, globSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { bundleFunctions } from '../infra/bundle-functions.ts';
+import { packagesIn } from './bundled-packages.ts';
 import { bundleCommand, bundleEndpoint, bundleLibrary } from './bundles.ts';
 import { demoAssembly } from './demo-assembly.ts';
 import { archiveFunctions } from './function-archive.ts';
 import { licencesOf } from './licences.ts';
 import { bundleSandbox } from './sandbox.ts';
+import { sbomOf } from './sbom.ts';
 
 /**
  * `npm run build` writes everything that the package ships into `dist/`. npm runs it before packing, and when it
@@ -36,12 +38,15 @@ const [bundles] = await Promise.all([
     bundleFunctions(inDist('functions')),
     bundleLibrary(source('infra/index.ts'), inDist('index.js')),
     bundleEndpoint(source('client/endpoint.ts'), inDist('endpoint.js')),
+    bundleEndpoint(source('client/endpoint.ts'), inDist('endpoint.mjs')),
     bundleCommand(source('cli/main.ts'), inDist('cli')),
     bundleSandbox(dist),
   ]),
   declareTypes(),
 ]);
-writeFileSync(inDist('LICENSES.txt'), licencesOf(bundles, root));
+const packages = packagesIn(bundles, root);
+writeFileSync(inDist('LICENSES.txt'), licencesOf(packages));
+writeFileSync(inDist('sbom.cdx.json'), sbomOf(packages, root));
 
 const functions = archiveFunctions(inDist('functions'), inDist('functions.json.br'));
 rmSync(inDist('functions'), { recursive: true });

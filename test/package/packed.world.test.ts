@@ -1,10 +1,13 @@
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { build } from 'esbuild';
 import config from '../../failover.config.ts';
 import { freshAssembly } from '../../sandbox/world/assembly.ts';
 import { freePort } from '../../sandbox/world/datastores.ts';
@@ -67,6 +70,57 @@ test('the package installs one dependency and the command gdf', async () => {
   expect(packages.sort()).toEqual(['@types', 'aws-cdk-lib', 'constructs', 'global-datastore-failover', 'zod']);
   const { stdout } = await run(path.join(app, 'node_modules/.bin/gdf'), ['--help']);
   expect(stdout).toMatch(/^Usage: gdf /);
+});
+
+test('gdf reads a configuration in TypeScript on a Node that cannot, such as Node 20', async () => {
+  write(
+    'old.config.ts',
+    `import { defineConfig } from 'global-datastore-failover';\nconst account: string = '1';\nexport default defineConfig({ account });`,
+  );
+  const gdf = ['--no-experimental-strip-types', 'node_modules/.bin/gdf', 'status', '--config', 'old.config.ts'];
+  await expect(run('node', gdf)).rejects.toMatchObject({
+    stderr: expect.stringContaining('account: expected a 12-digit AWS account id, got "1"'),
+  });
+});
+
+test.each(['esm', 'cjs'] as const)(
+  'endpoint() reads the endpoint in an application that is bundled as %s',
+  async (format) => {
+    const record = { epoch: { counter: 1, region: 'us-east-1' }, primary: 'sessions.example.com', port: 6379 };
+    const store = createServer((_, response) =>
+      response.end(JSON.stringify({ Parameters: [{ Value: JSON.stringify(record) }] })),
+    );
+    await once(store.listen(0, '127.0.0.1'), 'listening');
+    write(
+      'service.mjs',
+      `import { endpoint } from 'global-datastore-failover/endpoint';
+    endpoint({ datastore: 'sessions', regions: ['us-east-1'] }).current().then(({ primary }) => console.log(primary));`,
+    );
+    const outfile = path.join(app, format === 'esm' ? 'bundle.mjs' : 'bundle.cjs');
+    await build({ entryPoints: [path.join(app, 'service.mjs')], outfile, format, bundle: true, platform: 'node' });
+    const env = {
+      AWS_ENDPOINT_URL: `http://127.0.0.1:${(store.address() as AddressInfo).port}`,
+      ...{ AWS_ACCESS_KEY_ID: 'application', AWS_SECRET_ACCESS_KEY: 'sandbox', AWS_EC2_METADATA_DISABLED: 'true' },
+    };
+    const { stdout } = await run('node', [outfile], { env }).finally(() => store.close());
+    expect(stdout).toBe(`${record.primary}\n`);
+  },
+);
+
+const shipped = (name: string) => readFileSync(path.join(app, 'node_modules/global-datastore-failover', name), 'utf8');
+
+test('TypeScript 5 with "module": "commonjs", which ignores "exports", is led to the types of endpoint()', () => {
+  const [types] = JSON.parse(shipped('package.json')).typesVersions['*'].endpoint;
+  expect(shipped(types)).toContain('export declare const endpoint');
+});
+
+test('the package lists what it bundles for scanners, without a time or a path of this machine', () => {
+  const text = shipped('dist/sbom.cdx.json');
+  const { devDependencies: versions } = JSON.parse(shipped('package.json'));
+  expect(JSON.parse(text).components.map(({ purl }: { purl: string }) => purl)).toEqual(
+    expect.arrayContaining([`pkg:npm/ioredis@${versions.ioredis}`, `pkg:npm/%40middy/core@${versions['@middy/core']}`]),
+  );
+  expect(text).not.toMatch(/"timestamp"|"serialNumber"|node_modules/);
 });
 
 test('the installed gdf can start a sandbox and plan a failover in it', async () => {

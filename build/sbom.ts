@@ -1,0 +1,33 @@
+import { type Package, packageAt } from './bundled-packages.ts';
+
+/**
+ * The bundled packages as a CycloneDX document, because a scanner does not find them in minified code. It has neither a
+ * time nor a serial number, so that the same input gives the same bytes.
+ * https://cyclonedx.org/docs/1.6/json/
+ */
+export const sbomOf = (packages: readonly Package[], root: string): string => {
+  const component = componentOf(packageAt(root));
+  const components = packages.map(componentOf);
+  const dependencies = [{ ref: component.purl, dependsOn: components.map(({ purl }) => purl) }];
+  const sbom = {
+    bomFormat: 'CycloneDX',
+    specVersion: '1.6',
+    version: 1,
+    metadata: { component },
+    components,
+    dependencies,
+  };
+  return `${JSON.stringify(sbom, undefined, 2)}\n`;
+};
+
+const componentOf = ({ name, version, license }: Package) => {
+  const purl = `pkg:npm/${name.replace('@', '%40')}@${encodeURIComponent(version)}`;
+  return {
+    type: 'library',
+    'bom-ref': purl,
+    name,
+    version,
+    purl,
+    ...(license && { licenses: [{ expression: license }] }),
+  };
+};
