@@ -1,11 +1,12 @@
-import { existsSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, extname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Config } from '../functions/contract/config.ts';
+import type { ParseError } from 'jsonc-parser';
+import type { Config, ConfigInput } from '../functions/contract/config.ts';
 import { defineConfig } from '../functions/contract/define-config.ts';
 import { Mistake } from './mistake.ts';
 
-const usualNames = ['failover.config.ts', 'failover.config.mts', 'failover.config.js', 'failover.config.mjs'];
+const usualNames = ['ts', 'mts', 'js', 'mjs', 'json'].map((extension) => `failover.config.${extension}`);
 
 /** Reads the named configuration, or the one in the current folder. Throws `Mistake` if there is no valid one. */
 export const readConfig = async (named: string | undefined): Promise<Config> => {
@@ -19,22 +20,72 @@ export const readConfig = async (named: string | undefined): Promise<Config> => 
         : `--config: there is no file ${resolve(named)}`,
     );
   try {
-    const { default: written } = await import(pathToFileURL(file).href);
-    if (written === undefined) throw new Mistake(`${file}: expected \`export default defineConfig({ … })\``);
-    return defineConfig(written);
+    // `defineConfig` checks whatever people wrote.
+    return defineConfig((await writtenIn(file)) as ConfigInput);
   } catch (error) {
-    throw error instanceof Mistake ? error : new Mistake(`${file} cannot be used: ${whyOf(error)}`, { cause: error });
+    if (error instanceof Mistake) throw error;
+    throw new Mistake(`${file} cannot be used: ${whyOf(error, file)}`, { cause: error });
   }
 };
 
 /** The configuration that the sandbox deploys. */
 export const sandboxConfig = async (): Promise<Config> => (await import('../failover.config.ts')).default;
 
-const whyOf = (error: unknown): string => {
-  const { code, message } = Object(error);
-  if (code === 'ERR_UNKNOWN_FILE_EXTENSION')
-    return `Node ${process.versions.node} does not read TypeScript; use Node 22.18 or later`;
-  if (/import statement outside a module|Unexpected token 'export'/.test(message))
-    return 'its package.json says "type": "commonjs"; rename it to failover.config.mts, or change that to "module"';
-  return String(message ?? error);
+const writtenIn = async (file: string): Promise<unknown> => {
+  if (/^\.jsonc?$/i.test(extname(file))) return parseJson(file);
+  if (!/^\.[cm]?[jt]s$/i.test(extname(file)))
+    throw new Mistake(`${file}: expected a file of TypeScript, JavaScript or JSON, such as ${usualNames[0]}`);
+  const { default: written } = await load(file);
+  if (written === undefined) throw new Mistake(`${file}: expected \`export default defineConfig({ … })\``);
+  return written;
+};
+
+/**
+ * Node is the fastest where it can load the file. jiti loads the rest: TypeScript before Node 22.18, `import` in a
+ * CommonJS package, imports without an extension. It also knows the line of a syntax error.
+ */
+const load = async (file: string): Promise<{ readonly default?: unknown }> => {
+  try {
+    return await import(pathToFileURL(file).href);
+  } catch (error) {
+    if (isInvalidConfig(error)) throw error;
+    const { createJiti } = await import('jiti/static');
+    // Without the cache, which would keep code in a temporary folder that all users of the machine share.
+    return createJiti(file, { fsCache: false, interopDefault: false }).import(file);
+  }
+};
+
+/** Takes comments and trailing commas, and the byte order marks that Windows writes. */
+const parseJson = async (file: string): Promise<unknown> => {
+  const { parse, printParseErrorCode } = await import('jsonc-parser');
+  const bytes = readFileSync(file);
+  const text = new TextDecoder({ fffe: 'utf-16le', feff: 'utf-16be' }[bytes.toString('hex', 0, 2)]).decode(bytes);
+  const errors: ParseError[] = [];
+  const written: unknown = parse(text, errors, { allowTrailingComma: true });
+  const [first] = errors;
+  if (first === undefined) return written;
+  const what = printParseErrorCode(first.error)
+    .replace(/\B[A-Z]/g, ' $&')
+    .toLowerCase();
+  const line = text.slice(0, first.offset).split(/\r\n?|\n/).length;
+  throw new Mistake(`${file} cannot be used: this is no JSON: ${what} (${basename(file)}:${line})`);
+};
+
+/** By its name, because the configuration may import another copy of the class than gdf's own. */
+const isInvalidConfig = (error: unknown): boolean => Object(error).name === 'InvalidConfig';
+
+/** The problems of an invalid configuration, or else one line with the place of the mistake, if that is known. */
+const whyOf = (error: unknown, file: string): string => {
+  const { message = String(error), stack = '' } = Object(error);
+  if (isInvalidConfig(error)) return message;
+  const [what = '', ...rest] = String(message).split('\n');
+  // jiti writes the place of a syntax error below its message. Other errors have it in their stack.
+  const frames = [
+    ...rest,
+    ...String(stack)
+      .split('\n')
+      .filter((frame) => frame.includes(basename(file))),
+  ];
+  const [place] = frames.flatMap((frame) => /([^\\/]+:\d+):\d+\)?$/.exec(frame)?.[1] ?? []);
+  return place === undefined ? what.trim() : `${what.trim()} (${place})`;
 };

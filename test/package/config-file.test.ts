@@ -1,0 +1,50 @@
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { afterAll, expect, test } from '@jest/globals';
+import config from '../../failover.config.ts';
+
+const folders = mkdtempSync(path.join(tmpdir(), 'failover-config-'));
+afterAll(() => rmSync(folders, { recursive: true }));
+
+const program = `
+  import { readConfig } from '${pathToFileURL('cli/config.ts')}';
+  console.log(await readConfig(process.argv[1]).then(JSON.stringify, (error) => error.message));`;
+
+/** What gdf makes of a folder with these files. Node loads them, so this runs outside of Jest. */
+const read = (files: Readonly<Record<string, string | Buffer>>, ...named: string[]): string => {
+  const cwd = mkdtempSync(path.join(folders, 'app-'));
+  for (const [name, content] of Object.entries(files)) writeFileSync(path.join(cwd, name), content);
+  const args = ['--input-type=module', '-e', program, ...named];
+  return spawnSync(process.execPath, args, { cwd, encoding: 'utf8' }).stdout.trim();
+};
+
+const json = JSON.stringify(config, undefined, 2);
+const fromWindows = `\ufeff${json.replaceAll('\n', '\r\n')}`;
+
+test.each([
+  ['JSON with a comment and a trailing comma', { 'failover.config.json': `// Ours\n${json.replace(/\n}$/, ',}')}` }],
+  ['JSON from Notepad', { 'failover.config.json': fromWindows }],
+  ['JSON from PowerShell', { 'failover.config.json': Buffer.from(fromWindows, 'utf16le') }],
+  [
+    'TypeScript as in an app of cdk init',
+    {
+      'package.json': '{"type": "commonjs"}',
+      'ours.ts': `export const ours: object = ${json};`,
+      'failover.config.ts': "import { ours } from './ours';\nexport default ours;",
+    },
+  ],
+])('gdf reads %s', (_, files) => {
+  expect(read(files)).toBe(JSON.stringify(config));
+});
+
+test.each([
+  ['a.ts', "export default {\n  account: '1'\n  regions: [],\n};", /^.* cannot be used: .*expected "," \(a\.ts:3\)$/],
+  ['a.mjs', '\nexport default { account };', /^.* cannot be used: account is not defined \(a\.mjs:2\)$/],
+  ['a.json', '{\r\n  "account": "1"\r\n  "regions": []\r\n}', /^.* cannot be used: .*comma expected \(a\.json:3\)$/],
+  ['a.yaml', 'account: 1', /^.*a\.yaml: expected a file of TypeScript, JavaScript or JSON, .*$/],
+])('a mistake in %s gets one line that names its place', (name, text, line) => {
+  expect(read({ [name]: text }, name)).toMatch(line);
+});
