@@ -37,10 +37,10 @@ test.each(names)('%s', async (name) => {
 /**
  * Grants that no scenario can use: those that the sandbox does not check, those of schedules, and those that only
  * functions from before an upgrade use. `SeparateRegion` reads metrics only if the replication offset of a cache is
- * unknown.
+ * unknown. `WatchSoak` asks ElastiCache only if the journal does not know the primary's address.
  */
 const isNoCall = (grant: string): boolean =>
-  /^ |EveryMinute| (logs|xray|ec2):| ssm:GetParameter$|^SeparateRegion cloudwatch:/.test(grant);
+  /^ |EveryMinute| (logs|xray|ec2):| ssm:GetParameter$|^SeparateRegion cloudwatch:|^WatchSoak elasticache:/.test(grant);
 
 test('each action that the role of a function allows is used in at least one scenario', async () => {
   await finished;

@@ -93,6 +93,8 @@ export const Evidence = z.strictObject({
      * primary held at that time is here. The time is by the clock of the primary's Region.
      */
     recoveryPoint: z.number().optional(),
+    /** When the API of the primary's Region last answered, if that was after the first bad reading. */
+    primaryApiSeenAt: z.number().optional(),
   }),
   /** A change of the Global Datastore that the API reports, and since when this run sees the change. */
   change: z.strictObject({ status: z.string(), since: z.number() }).optional(),

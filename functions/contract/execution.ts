@@ -2,7 +2,7 @@ import * as z from 'zod';
 import { Epoch } from './epoch.ts';
 import { Decision, Evidence, Trigger } from './evidence.ts';
 import { Fence } from './fence.ts';
-import { Obstacle } from './journal.ts';
+import { ExpectedLoss, Obstacle } from './journal.ts';
 import { PublishedEndpoint } from './published-endpoint.ts';
 import { DatastoreName, Instant, Region } from './region.ts';
 import { Guard } from './request.ts';
@@ -118,6 +118,8 @@ export const PromotionCheck = z.strictObject({
   failure: z.string().optional(),
   /** This Region's cluster left its Global Datastore and takes writes on its own. */
   separated: z.boolean().optional(),
+  /** From the note of the call, so that the outcome has it even if the answer of `PromoteRegion` was lost. */
+  loss: ExpectedLoss.optional(),
   fence: Fence.optional(),
 });
 export type PromotionCheck = z.infer<typeof PromotionCheck>;

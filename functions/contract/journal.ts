@@ -27,6 +27,16 @@ export const Claim = z.object({
 });
 export type Claim = z.infer<typeof Claim>;
 
+/** The loss that people are told of a promotion. An absent member is unknown. */
+export const ExpectedLoss = z.object({
+  /** For how long after the recovery point the old primary may have taken writes. */
+  boundMs: z.number().optional(),
+  recoveryPoint: z.number().optional(),
+  /** Much of `boundMs` is only assumed. */
+  isOverestimate: z.boolean().optional(),
+});
+export type ExpectedLoss = z.infer<typeof ExpectedLoss>;
+
 /**
  * What a run is about to do, written before the run does it. `calledAt` is noted in the same write that accepts the
  * epoch.
@@ -43,6 +53,8 @@ export const Intent = z.object({
    */
   kind: z.enum(['promote', 'switchover', 'adopt', 'first']),
   lossBoundMs: z.number().optional(),
+  /** As of the last check before the call. People may have been asked long before it. */
+  loss: ExpectedLoss.optional().catch(undefined),
   /**
    * The fence that holds writes back during a switchover. The fence is noted here, so that `CheckPromotion` can renew
    * it even if `SwitchOver` fails.
@@ -185,6 +197,8 @@ export const ReconcileMemory = z.object({
     .optional(),
   /** When the change began that the status of the Global Datastore reports, as Unix time in milliseconds. */
   changingSince: z.number().optional(),
+  /** While no data arrives: when ElastiCache's API in the primary's Region last answered, as Unix time in milliseconds. */
+  primaryApiSeenAt: z.number().optional(),
   /** When the things that only the next failover needs were last checked, and the obstacles that were found. */
   checkedAheadAt: Instant.optional(),
   obstacles: z.array(Obstacle).optional(),

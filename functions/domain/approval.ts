@@ -7,6 +7,7 @@ import type { Policy } from '../contract/policy.ts';
 import { guards } from '../contract/request.ts';
 import { nextEpoch } from './epoch.ts';
 import { dataLosingGuards } from './guards.ts';
+import { inSeconds } from './pages/page.ts';
 import { notTwoPeople, principalOf, unnamed } from './principal.ts';
 import { reportedLoss } from './reported-loss.ts';
 
@@ -28,7 +29,7 @@ export const promotionProposed = (datastore: string, look: { decision: Decision;
     target: evidence.here,
     epoch: proposedEpoch(evidence).counter,
     waives: guards.filter((guard) => against.has(guard)),
-    lossBoundMs: evidence.target.lossBoundMs ?? 'unknown',
+    lossBoundMs: reportedLoss(evidence) ?? 'unknown',
   };
 };
 
@@ -45,7 +46,7 @@ export const separationProposed = (
   target: evidence.here,
   epoch: epoch.counter,
   waives: [],
-  lossBoundMs: evidence.target.lossBoundMs ?? 'unknown',
+  lossBoundMs: reportedLoss(evidence) ?? 'unknown',
 });
 
 /**
@@ -53,13 +54,8 @@ export const separationProposed = (
  * asking. The margin is needed because each assessment measures a slightly different loss. If the old primary may take
  * writes until it is demoted, the loss is `unknown`, and people are told so.
  */
-export const withRoom = (
-  proposed: Asked,
-  { evidence, policy }: { evidence: Evidence; policy: Pick<Policy, 'lossLimit'> },
-): Asked => {
-  const told = reportedLoss(evidence);
-  return { ...proposed, lossBoundMs: told === undefined ? 'unknown' : told + policy.lossLimit * 1000 };
-};
+export const withRoom = (proposed: Asked, { lossLimit }: Pick<Policy, 'lossLimit'>): Asked =>
+  proposed.lossBoundMs === 'unknown' ? proposed : { ...proposed, lossBoundMs: proposed.lossBoundMs + lossLimit * 1000 };
 
 /** The request for approval as the journal stores it. */
 export const requestOf = (
@@ -148,7 +144,8 @@ const movedOn = (asked: Asked, doing: Asked): string | undefined => {
     return `people approved epoch ${asked.epoch}, and the next one is ${doing.epoch} now`;
   if (asked.lossBoundMs === 'unknown') return undefined;
   if (doing.lossBoundMs !== 'unknown' && doing.lossBoundMs <= asked.lossBoundMs) return undefined;
-  return `people approved a loss of at most ${asked.lossBoundMs} ms, and it is ${doing.lossBoundMs} now`;
+  const now = doing.lossBoundMs === 'unknown' ? 'unknown' : inSeconds(doing.lossBoundMs);
+  return `people approved a loss of at most ${inSeconds(asked.lossBoundMs)}, and it is ${now} now`;
 };
 
 /**

@@ -80,7 +80,11 @@ export const alarmPathMs = 5 * 60_000;
  * The journal keys under which a game day notes when a rehearsal succeeded. The finding `RehearsalOverdue` is based on
  * them.
  */
-export const rehearsed = { gameDay: 'rehearsed game-day', alarm: 'rehearsed alarm' } as const;
+export const rehearsed = {
+  gameDay: 'rehearsed game-day',
+  alarm: 'rehearsed alarm',
+  promotion: 'rehearsed promotion',
+} as const;
 
 /** The keys of the rehearsals in which a game day succeeded. */
 export const shownBy = ({ verdict, criteria }: GameDayReport): readonly string[] => [

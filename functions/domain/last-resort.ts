@@ -7,6 +7,7 @@ import type { RunState } from '../contract/run-state.ts';
 import type { GroupView, Look } from '../ports.ts';
 import { compareEpochs, formatEpoch } from './epoch.ts';
 import { answered, type Readings } from './readings.ts';
+import { isDenial } from './refusals.ts';
 import { isStandalone } from './standalone.ts';
 import { memberIn, onlyPrimary } from './weigh-roles.ts';
 
@@ -26,6 +27,8 @@ interface Failed {
 export const mayAskForSeparation = ({ failure, state, intent, datastore, group }: Failed): boolean => {
   if (datastore.policy.separation !== 'approve' || intent.kind !== 'promote') return false;
   if (intent.separateCalledAt || state.separation || state.separationError) return false;
+  // Only our role lacks a permission. People can still promote the Region, which keeps the Global Datastore whole.
+  if (isDenial(state.promotionError)) return false;
   const isStuck =
     failure instanceof PromotionTimedOut || (failure instanceof PromotionRefused && primaryWasDark(state));
   return isStuck && canLeave(answered(group), { here: intent.to, datastore });
@@ -62,6 +65,14 @@ export const secondSeparationDoubt = (
   const left = leftBefore(view, at);
   return left && `${left} is leaving the Global Datastore, or has left it: it may take writes by now`;
 };
+
+/** The client alarms are not read again before a separation. The loss is measured with what they said in the question. */
+export const withClientView = (now: Evidence, before: Evidence | undefined): Evidence => ({
+  ...now,
+  confirmations: now.confirmations.map(
+    (each) => (each.by === 'clientView' && before?.confirmations.find(({ by }) => by === each.by)) || each,
+  ),
+});
 
 /**
  * Why this Region must not be separated now, even though people approved it. Undefined if the call may be made. Two

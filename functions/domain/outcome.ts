@@ -1,11 +1,12 @@
 import { Approval } from '../contract/approval.ts';
 import type { Evidence } from '../contract/evidence.ts';
 import { HoldName, isDryRun, type Outcome } from '../contract/execution.ts';
+import type { ExpectedLoss } from '../contract/journal.ts';
 import type { RunState } from '../contract/run-state.ts';
 import { sentenceOf } from './caught-error.ts';
 import { whyUnproven } from './fence.ts';
 import { overrideOf } from './override.ts';
-import { longestUnseenMs, reportedLoss } from './reported-loss.ts';
+import { expectedLoss, longestUnseenMs } from './reported-loss.ts';
 
 /** The outcome of a run that did not fail. Pure: the same state always gives the same outcome. */
 export const outcomeOf = (state: RunState, { region, closedAt }: { region: string; closedAt: string }): Outcome => {
@@ -87,6 +88,10 @@ const apartMs = 120_000;
 const lastServedAt = ({ badSince, dataArriving: { lastMovedAt } }: Evidence): number | undefined =>
   lastMovedAt === undefined || (badSince !== undefined && badSince - lastMovedAt > apartMs) ? badSince : lastMovedAt;
 
+/** The loss as of the last check before the call. A run that began before an upgrade has only its assessment. */
+export const lossAtCall = ({ check, assessment }: RunState): ExpectedLoss =>
+  check?.loss ?? (assessment ? expectedLoss(assessment.evidence) : {});
+
 const promoted = (state: RunState, base: Base): Outcome => {
   const { run, promotion, assessment, check, verification } = state;
   if (promotion?.outcome === 'already-primary')
@@ -106,8 +111,8 @@ const promoted = (state: RunState, base: Base): Outcome => {
     verification !== undefined &&
     calledAt !== undefined &&
     Date.parse(verification.verifiedAt) - Date.parse(calledAt) > longestUnseenMs;
-  const bound = evidence && !isLate ? reportedLoss(evidence) : undefined;
-  const point = evidence?.target.recoveryPoint;
+  const { boundMs, recoveryPoint: point } = lossAtCall(state);
+  const bound = isLate ? undefined : boundMs;
   // If data was seen to arrive only long after it was written, this Region made no readings in between. Then nobody knows
   // since when clients could not write. If no arrival is remembered, the first bad reading takes its place.
   const movedAt = evidence?.dataArriving.lastMovedAt ?? firstSign;

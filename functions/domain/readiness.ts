@@ -89,6 +89,11 @@ export const readiness = {
     level: 'warns',
     todo: 'When it suits you, start a switchover in the Region where the primary belongs.',
   },
+  PromotionUntried: {
+    level: 'warns',
+    todo: 'Move the primary there once with a switchover or a game day, when it suits you.',
+    isQuiet: true,
+  },
   RehearsalOverdue: { level: 'warns', todo: 'Start a game day when it suits you.', isQuiet: true },
 } as const satisfies Readonly<Record<string, Kind>>;
 

@@ -46,7 +46,9 @@ export interface Readings {
   /** The epoch beside the DNS record, as it resolves here. If `answered` without a value, there is none. */
   readonly recordEpoch: Look<Epoch | undefined>;
   /** What `Reconcile` remembers: this Region's role, and obstacles to the next failover. Read only for a decision. */
-  readonly memory?: (RoleMemory & Pick<ReconcileMemory, 'obstacles' | 'knownHosts' | 'changingSince'>) | undefined;
+  readonly memory?:
+    | (RoleMemory & Pick<ReconcileMemory, 'obstacles' | 'knownHosts' | 'changingSince' | 'primaryApiSeenAt'>)
+    | undefined;
   /** The content of this Region's journal: the claim, the intent, and the highest epoch that was accepted. */
   readonly incident: Incident;
   readonly automation: Automation | 'unreadable';

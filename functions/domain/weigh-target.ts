@@ -11,11 +11,13 @@ import { memberIn } from './weigh-roles.ts';
 export const weighTarget = (readings: Readings): Evidence['target'] => {
   const loss = lossBound(readings);
   const point = recoveryPoint(readings);
+  const { primaryApiSeenAt } = readings.memory ?? {};
   return {
     faults: [...membershipFaults(readings), ...shardFaults(readings)],
     ...(loss && { lossBoundMs: loss.boundMs }),
     ...(loss?.grows && { lossGrows: true }),
     ...(point !== undefined && { recoveryPoint: point }),
+    ...(primaryApiSeenAt !== undefined && { primaryApiSeenAt }),
   };
 };
 

@@ -77,6 +77,7 @@ export const checkPromotion =
         epoch: intent.epoch,
         visibleAt: intent.publishedAt ?? now.toISOString(),
         ...seen,
+        ...(intent.loss && { loss: intent.loss }),
         ...(fence && { fence }),
       };
     }

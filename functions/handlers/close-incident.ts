@@ -5,7 +5,8 @@ import { isDryRun, type Outcome } from '../contract/execution.ts';
 import type { Region } from '../contract/region.ts';
 import { type RunState, StepInput } from '../contract/run-state.ts';
 import { datastoreOf } from '../domain/datastore.ts';
-import { outcomeOf } from '../domain/outcome.ts';
+import { rehearsed } from '../domain/game-day.ts';
+import { lossAtCall, outcomeOf } from '../domain/outcome.ts';
 import { outcomePage } from '../domain/pages/outcome-page.ts';
 import { isRedriven } from '../domain/redriven.ts';
 import { serviceIn } from '../domain/service.ts';
@@ -43,6 +44,8 @@ export const closeIncident =
       journal: async () => {
         if (isDeclined(state)) await journal.noteDecline(run.datastore, run.execution.id, closedAt);
         await noteEnd(journal, state, outcome);
+        if (state.promotion?.outcome === 'requested' && state.verification)
+          await journal.keep(run.datastore, rehearsed.promotion, closedAt);
       },
       // After a redrive, a function from before it may still be at work. The claim stays until that function is proven
       // to have ended.
@@ -113,7 +116,8 @@ const tellOutcome = async (
       const over = servedSinceLook(servedSince, assessment);
       const service = serviceBy(assessment, { servedSince: over, now: ports.clock.now(), heldBy: outcome.heldBy });
       const named = run.trigger === 'planned' ? undefined : outage;
-      return outcomePage({ outcome, run, service, before, evidence, others, outage: named });
+      const { isOverestimate } = lossAtCall(state);
+      return outcomePage({ outcome, run, service, before, evidence, others, outage: named, isOverestimate });
     },
   });
 };

@@ -52,7 +52,7 @@ export const requestApproval =
 
     const { policy } = datastoreOf(config, run.datastore);
     const { evidence } = assessment;
-    const asked = withRoom(proposedChange(action, state, assessment), { evidence, policy });
+    const asked = withRoom(proposedChange(action, state, assessment), policy);
     const request = requestOf(asked, { owner: run.execution.id, now: clock.now(), seconds: run.waits.approval });
     if (!(await journal.ask(run.datastore, request))) throw new ClaimLost(`another run took ${run.datastore} over`);
     await tellNews(ports, {

@@ -13,7 +13,7 @@ import { coveredBy, separationProposed } from '../domain/approval.ts';
 import { describeSwitch, inForceOf, mayAct } from '../domain/automation.ts';
 import { datastoreOf } from '../domain/datastore.ts';
 import { freshNow } from '../domain/fresh-evidence.ts';
-import { separationDoubt } from '../domain/last-resort.ts';
+import { separationDoubt, withClientView } from '../domain/last-resort.ts';
 import { peoplesAnswer } from '../domain/peoples-answer.ts';
 import { stopIfRedriven } from '../domain/redriven.ts';
 import { isRefusal } from '../domain/refusals.ts';
@@ -42,6 +42,7 @@ export const separateRegion =
     const { run } = state;
     const { region } = settings;
     const datastore = datastoreOf(settings.config, run.datastore);
+    const before = state.assessment?.evidence;
     const approval = peoplesAnswer(state.separationApproval);
     // The outage was confirmed before the promotion, so the witness and the client alarms are not asked again. Any sign
     // that the outage is over stops the separation.
@@ -58,7 +59,7 @@ export const separateRegion =
 
     if (run.trigger === 'automatic' && !mayAct(readings.automation))
       throw new SwitchedOff(`the switch of ${run.datastore} is ${describeSwitch(inForceOf(readings))}`);
-    const evidence = weigh(readings, run);
+    const evidence = withClientView(weigh(readings, { ...run, badSince: before?.badSince }), before);
     const doubt = separationDoubt(readings, evidence, { intent, failure: state.check?.failure });
     if (doubt !== undefined) throw new PlanChanged(`approved, but ${doubt}`);
     const doing = separationProposed(run.datastore, { epoch: intent.epoch, evidence });

@@ -10,6 +10,7 @@ import { freshNow } from '../domain/fresh-evidence.ts';
 import { publishedHosts } from '../domain/published-record.ts';
 import type { Readings } from '../domain/readings.ts';
 import { isThrottling } from '../domain/refusals.ts';
+import { expectedLoss } from '../domain/reported-loss.ts';
 import { stopIfOvertaken } from '../evidence/stop-if-overtaken.ts';
 import type { Ports } from '../ports.ts';
 
@@ -45,6 +46,7 @@ export const promoteOnce = async (ports: Used, decided: Decided): Promise<Intent
     ...{ kind, epoch, owner, from, to: epoch.region, replaces: publishedHosts(readings) },
     calledAt: freshNow(evidence, ports.clock.now()).toISOString(),
     ...(kind === 'promote' && lossBoundMs !== undefined && { lossBoundMs }),
+    ...(kind === 'promote' && { loss: expectedLoss(evidence) }),
     ...(fence && { fence }),
   };
   if (!(await ports.journal.accept(name, intent, approval)))

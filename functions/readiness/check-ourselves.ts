@@ -1,4 +1,5 @@
 import { awayOf } from '../contract/game-day.ts';
+import { isPromotion } from '../contract/journal.ts';
 import { names } from '../contract/names.ts';
 import { automationInForce, describeSwitch, mayAct } from '../domain/automation.ts';
 import { rehearsed } from '../domain/game-day.ts';
@@ -100,6 +101,20 @@ export const checkHome: ReadinessCheck = async (_, looked) => {
   const { publishedAt } = incident.intent ?? {};
   if (publishedAt === undefined || readAt - Date.parse(publishedAt) < dayMs) return [];
   return [{ reason: 'AwayFromHome', detail: `the primary is ${here}, and belongs to ${home}` }];
+};
+
+/**
+ * Only a real call shows that IAM lets our role promote: AWS documents the grant, but a service control policy or a
+ * check that AWS does not document would first show in the outage. A switchover uses the same grant, and loses nothing.
+ */
+export const checkPromotionTried: ReadinessCheck = async ({ journal }, looked) => {
+  const { here, name, incident } = looked.readings;
+  const { intent } = incident;
+  if (!isStandby(looked) || (intent && isPromotion(intent) && intent.verifiedAt)) return [];
+  if ((await journal.readNote(name, rehearsed.promotion)) !== undefined) return [];
+  return [
+    { reason: 'PromotionUntried', detail: `${here} has never promoted itself, so its permission to do so is unproven` },
+  ];
 };
 
 /** A failover that was not rehearsed for so long may not work. The journal keeps the notes for 90 days, too. */

@@ -1,7 +1,14 @@
 import type { Obstacle } from '../contract/journal.ts';
 import type { Finding } from '../domain/readiness.ts';
 import { checkCaches, checkChange } from './check-caches.ts';
-import { checkConcurrency, checkDeployments, checkHome, checkRehearsals, checkSwitch } from './check-ourselves.ts';
+import {
+  checkConcurrency,
+  checkDeployments,
+  checkHome,
+  checkPromotionTried,
+  checkRehearsals,
+  checkSwitch,
+} from './check-ourselves.ts';
 import { checkRecord, type RecordReadiness } from './check-record.ts';
 import { checkClientAlarms, checkPaging, checkReach, checkTrigger, checkWitness } from './check-watch.ts';
 import type { Looked, ReadinessCheck, ReadinessPorts } from './readiness-check.ts';
@@ -12,6 +19,7 @@ export type { Looked, ReadinessPorts } from './readiness-check.ts';
 const checks: readonly ReadinessCheck[] = [
   ...[checkPaging, checkClientAlarms, checkWitness, checkTrigger, checkCaches],
   ...[checkSwitch, checkHome, checkDeployments, checkConcurrency, checkReach, checkRehearsals, checkChange],
+  checkPromotionTried,
 ];
 
 /**

@@ -24,16 +24,17 @@ export const checkAhead = async (
   const { readings, memory } = looked;
   const now = ports.clock.now();
   const { checkedAheadAt: readAt, obstacles = [] } = memory ?? {};
-  const every = obstacles.length > 0 ? againWhileObstructedMs : againMs;
-  const isDue = readAt === undefined || now.getTime() - Date.parse(readAt) >= every;
+  const every = obstacles.some((each) => isPaged(each) || isBlocking(each)) ? againWhileObstructedMs : againMs;
+  // A promotion changes what this Region needs.
+  const isOutdated = readAt === undefined || (readings.incident.intent?.publishedAt ?? '') > readAt;
+  const isDue = isOutdated || now.getTime() - Date.parse(readAt) >= every;
   // If nothing is published yet, this turn has to publish first. In an outage there is no time for this check.
   const isPublished = answered(readings.published.get(readings.here)) !== undefined;
   if (!isDue || !isServed || !isPublished) return { isTtlTooLong: false, obstacles, readAt };
   try {
     const { isTtlTooLong, findings } = await checkReadiness(ports, looked);
-    // Some blocking findings are not paged from here, because an alarm pages them. `gdf ready` needs these too.
-    const obstacles = findings.filter((finding) => isPaged(finding) || isBlocking(finding));
-    return { isTtlTooLong, obstacles, readAt: now.toISOString() };
+    // Findings that are not paged are kept too, because `gdf ready` shows them.
+    return { isTtlTooLong, obstacles: findings, readAt: now.toISOString() };
   } catch (error) {
     ports.log.warn('what a failover needs cannot be read', { datastore: readings.name, reason: String(error) });
     return { isTtlTooLong: false, obstacles, readAt };

@@ -5,6 +5,7 @@ import { rememberHosts } from '../domain/published-record.ts';
 import type { Readings } from '../domain/readings.ts';
 import { reconciliation } from '../domain/reconciliation.ts';
 import { rememberRole } from '../domain/remember-role.ts';
+import { rememberPrimaryApi } from '../domain/reported-loss.ts';
 import { type Watched, watch } from '../domain/watch.ts';
 import { gatherReadings } from '../evidence/gather-readings.ts';
 import { ownerSeen } from '../evidence/owner-state.ts';
@@ -51,11 +52,13 @@ export const reconcileDatastore = async (ports: ReconcilePorts, turn: Turn): Pro
   const difference = found && withoutEcho(found, readings, watched);
   const level = await startIfDown(ports, turn, { readings, watched, memory, runsNow });
   const { change } = watched.evidence;
+  const primaryApiSeenAt = rememberPrimaryApi(watched.evidence, memory?.primaryApiSeenAt);
   const remember = {
     ...rememberRole(memory, readings),
     knownHosts: rememberHosts(memory?.knownHosts, readings),
     ...level,
     ...(change && { changingSince: change.since }),
+    ...(primaryApiSeenAt !== undefined && { primaryApiSeenAt }),
     ...(ahead.readAt !== undefined && { checkedAheadAt: ahead.readAt }),
     ...(ahead.obstacles.length > 0 && { obstacles: [...ahead.obstacles] }),
   };

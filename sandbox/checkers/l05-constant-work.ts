@@ -36,6 +36,17 @@ const hourly: ReadonlySet<string> = new Set(['lambda:GetAccountSettings']);
  */
 const SPREAD = 12;
 
+/** A turn that waits repeats one read for 45 s, with a pause of 5 s before each. */
+const waiting = { pauseMs: 5000, reads: 9 };
+
+/** The calls of a turn without the reads at its end that only wait. */
+const withoutWaiting = (calls: readonly Entry[]): readonly Entry[] => {
+  const isPoll = (call: Entry, index: number): boolean =>
+    call.name === calls.at(-1)?.name && call.at - (calls[index - 1]?.at ?? call.at) >= waiting.pauseMs;
+  const worked = calls.findLastIndex((call, index) => !isPoll(call, index)) + 1;
+  return calls.slice(0, Math.max(worked, calls.length - waiting.reads));
+};
+
 /** Invocations that failed or never ended: they may have read less than a complete turn. */
 const cutShort = memo((record) => {
   const short = new Set<string>();
@@ -57,7 +68,7 @@ const hadGoodLinks = (record: RunRecord, at: number): boolean => {
 export const l05: Checker = {
   id: 'L5',
   promise:
-    '`Reconcile` converges from every state in which it may act, and holds and pages in the others. It does the same amount of work during a failure as without one.',
+    '`Reconcile` converges from every state in which it may act, and holds and pages in the others. It does the same amount of work during a failure as without one, apart from one read every 5 s while it waits for a promotion or for a Region.',
   check: (record) => {
     const short = cutShort(record);
     const quiet = turns(record).filter(
@@ -68,7 +79,7 @@ export const l05: Checker = {
     const limit = Math.min(least + SPREAD * Object.keys(record.config.datastores).length, most(record));
     return turns(record).flatMap((calls) => {
       const [first] = calls;
-      const reads = calls.filter(isRead).length;
+      const reads = withoutWaiting(calls).filter(isRead).length;
       if (!first || (reads <= limit && calls.length <= most(record))) return [];
       const what = `a turn of Reconcile in ${first.region} at ${clock(record, first.at)} made ${calls.length} calls, ${reads} of them reads that were answered; at most ${most(record)} and ${limit} are its work`;
       return [{ id: 'L5', at: first.at, what, entries: [first] }];

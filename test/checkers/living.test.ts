@@ -86,6 +86,9 @@ const byHand = [
   ...turns(120, 1500),
 ];
 
+const polls = (invocation: string, count: number): Entry[] =>
+  turn(invocation, count).map((call, index) => ({ ...call, at: call.at + 30_000 + index * 5000 }));
+
 refuses([
   ['L1', 'a loss without a promotion', calm(), 'by 300.0 s, and it was not promoted', { mustPromote }],
   ['L1', 'a dark primary and no page', dark, 'nothing was promoted and nobody was told'],
@@ -106,6 +109,7 @@ refuses([
   ],
   ['L4', 'an old page', [...quiet, stale, page(950)], 'with nobody told', { endedAt: at(950 + 75 * 60 + 1) }],
   ['L5', 'a turn that reads more than others', [...turn('a', 11), ...turn('b', 24)], 'at most 99 and 23 are its work'],
+  ['L5', 'a wait without an end', [...turn('a', 11), ...turn('b', 21), ...polls('b', 12)], '24 of them reads'],
   ['L5', 'endless retries', [...turn('a', 11), ...turn('b', 200, 'ThrottlingException')], 'made 200 calls'],
   ['L6', 'a long wait for one call', [gaveUp(20_000)], 'waited 20000 ms for elasticache:DescribeReplicationGroups'],
   ['L6', 'a long step while a Region is dark', assesses(30_000), 'while us-east-1 was dark'],
@@ -135,6 +139,7 @@ accepts([
     'a few more reads, and retries',
     [...turn('a', 11), ...turn('b', 21), ...turn('b', 40, 'ThrottlingException')],
   ],
+  ['L5', 'a turn that repairs, and then waits', [...turn('a', 11), ...turn('b', 21), ...polls('b', 9)]],
   ['L6', 'short waits', [gaveUp(2000), ...assesses(5000)]],
   ['L7', 'a normal end while Route 53 works', [fault(19, 'route53 up'), ...asIfWell]],
   ['L8', 'a page and a run during the outage', [...unserved, page(600), started(4000)], { endedAt }],

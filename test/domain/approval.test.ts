@@ -71,7 +71,8 @@ test.each<[lossBoundMs: number | 'unknown', why: string, parts: Partial<Evidence
   ['unknown', 'no look found the primary gone: it takes writes until it is demoted', { badSince: undefined }],
 ])('the question to people allows a loss of %s ms: %s', (lossBoundMs, _, parts) => {
   const evidence = { ...justPromotable, ...parts };
-  expect(withRoom(asked, { evidence, policy: { lossLimit: 1 } })).toEqual({ ...asked, lossBoundMs });
+  const proposed = separationProposed('sessions', { epoch: { counter: 5, region: west }, evidence });
+  expect(withRoom(proposed, { lossLimit: 1 })).toEqual({ ...proposed, lossBoundMs });
 });
 
 interface Facts {

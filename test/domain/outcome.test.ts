@@ -47,6 +47,11 @@ test.each<[what: string, parts: Partial<RunState>, expected: object]>([
     { assessment: assessmentOf({ target: known }) },
     { rpoBoundMs: 50_000, ...arrived },
   ],
+  [
+    'the loss is that of the last check, not that of the question',
+    { assessment: assessmentOf({ target: known }), check: { ...check, loss: { boundMs: 200_000 } } },
+    { rpoBoundMs: 200_000 },
+  ],
   ['what is left to do', { verification: { verifiedAt: instant(now), differences: ['dns'] } }, { degraded: ['dns'] }],
   ['the check of an older deployment', { check: Object({ done: true, epoch }) }, { reason: 'promoted' }],
   ['a separation', { check: { ...check, separated: true } }, { outcome: 'separated', rpoBoundMs: 60_000 }],

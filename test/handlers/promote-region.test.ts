@@ -51,7 +51,12 @@ test('PromoteRegion accepts the epoch and notes the call in one write, then call
     evidenceReadAt: instant(now),
   };
   expect(await promote(it, state)).toEqual(promotion);
-  expect(incidentOf(it)?.intent).toEqual({ ...promotedIntent, calledAt: instant(now), lossBoundMs: 800 });
+  expect(incidentOf(it)?.intent).toEqual({
+    ...promotedIntent,
+    calledAt: instant(now),
+    lossBoundMs: 800,
+    loss: { boundMs: 10_000, recoveryPoint: now - 60_000 },
+  });
 
   later(3000)(it);
   expect(await promote(it, state)).toMatchObject({ epoch: promotion.epoch, calledAt: instant(now) });

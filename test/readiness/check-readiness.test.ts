@@ -19,7 +19,7 @@ const ready = (): Stage => {
   changedAt(it, endpointParameter, 30 * day);
   const { sessions } = it.settings.config.datastores;
   Object.assign(sessions ?? {}, { gameDays: { home: east, soak: 10, criteria: { outage: 180 } } });
-  for (const what of ['game-day', 'alarm'])
+  for (const what of ['game-day', 'alarm', 'promotion'])
     it.ports.journal.notes.set(`rehearsed ${what}`, new Date(ago(30 * day)).toISOString());
   return it;
 };
@@ -120,6 +120,7 @@ test.each<[reason: keyof typeof readiness, detail: string, spoil: (it: Stage) =>
   ],
   ['SwitchForgotten', 'the switch is off', switchedOff('off', 2 * day)],
   ['ChangeInProgress', 'the datastore is modifying since', changingFor(6 * 3600)],
+  ['PromotionUntried', 'never promoted itself', ({ ports }) => ports.journal.notes.delete('rehearsed promotion')],
   ['RehearsalOverdue', 'no alarm was tried', ({ ports }) => ports.journal.notes.delete('rehearsed alarm')],
   [
     'MetricsMissing',
@@ -181,9 +182,9 @@ test('a dry run checks the readiness again, or says that it could not and report
   ]);
 });
 
-test('findings that an alarm already pages, or that are not urgent, appear in dry runs only', () => {
+test('findings that an alarm already pages, or that are not urgent, are not paged', () => {
   const quiet = Object.keys(readiness).filter((reason) => !isPaged({ reason, detail: '' }));
-  expect(quiet).toEqual(['ReplicationStopped', 'NoStandby', 'RehearsalOverdue']);
+  expect(quiet).toEqual(['ReplicationStopped', 'NoStandby', 'PromotionUntried', 'RehearsalOverdue']);
 });
 
 test('an unreadable quota does not hide other findings', async () => {

@@ -53,6 +53,7 @@ test('without an outage, Reconcile changes nothing, pages nobody, and remembers 
   expect(it.ports.journal.reconciles.get('sessions')).toEqual({
     datastore: 'sessions',
     checkedAheadAt: instant(now),
+    obstacles: [{ reason: 'PromotionUntried', detail: expect.any(String) }],
     sawItselfSecondary: true,
     secondaryAtEpoch: { counter: 1, region: east },
     knownHosts: [endpointOf(east)],

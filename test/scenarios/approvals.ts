@@ -8,6 +8,17 @@ const loseAndBeAsked = async (stage: Stage): Promise<void> => {
   await untilAsked(stage);
 };
 
+/** People are asked about a lost Region. It returns and serves its clients for ten minutes, and replicates nothing. */
+const returnWhileAsked = async (stage: Stage): Promise<void> => {
+  const { network, primary, preferred } = stage;
+  network.cut(primary, preferred, 'cache');
+  await stage.advance(2 * minute);
+  await loseAndBeAsked(stage);
+  network.heal(primary);
+  for (const path of ['cache', 'replication'] as const) network.cut(primary, preferred, path);
+  await stage.advance(10 * minute);
+};
+
 /** All guards that hold the move of a healthy primary. */
 const everything = ['DataStillArriving', 'TooFewConfirmations', 'NotPersistent', 'DataUnknown', 'LossAboveLimit'];
 
@@ -51,6 +62,31 @@ export const approvals: readonly Scenario[] = [
       await staysFor(stage, 3 * minute);
     },
     expect: { promotions: 0, primary: 'us-east-1' },
+  },
+  {
+    name: 'approval-after-the-region-served-again',
+    about:
+      'Without a path or a client alarm, people approve a small loss after the Region has served clients again: nothing is promoted.',
+    ...{ shape: 'default', profile: 'economy', policy },
+    play: async (stage) => {
+      await returnWhileAsked(stage);
+      await stage.people.approve(stage.preferred, 'ann');
+      await staysFor(stage, 2 * minute);
+    },
+    expect: { promotions: 0, primary: 'us-east-1', pages: ['people approved a loss of at most'] },
+  },
+  {
+    name: 'approval-after-the-region-served-and-was-lost-again',
+    about: 'The same, but the Region is lost again before they answer: the minutes in between count as loss.',
+    ...{ shape: 'default', profile: 'economy', policy },
+    play: async (stage) => {
+      await returnWhileAsked(stage);
+      losePrimary(stage);
+      await stage.advance(minute);
+      await stage.people.approve(stage.preferred, 'ann');
+      await staysFor(stage, 2 * minute);
+    },
+    expect: { promotions: 0, primary: 'us-east-1', pages: ['people approved a loss of at most'] },
   },
   {
     name: 'approval-given-twice',

@@ -5,6 +5,7 @@ import {
   losePrimary,
   minute,
   staysFor,
+  untilPaged,
   untilPublished,
   untilPublishedWithApproval,
 } from './moves.ts';
@@ -36,6 +37,22 @@ export const permissions: readonly Scenario[] = [
   indispensable('Probe', 'TouchCaches', 'failover-sessions-probe-ran'),
   indispensable('OpenIncident', 'ChangeJournal', `${denied}: dynamodb:UpdateItem`),
   indispensable('PromoteRegion', 'PromoteThisRegion', `${denied}: elasticache:FailoverGlobalReplicationGroup`),
+  {
+    name: 'promotion-denied-is-promoted-by-hand',
+    about:
+      'IAM denies the promotion in a loss, and the policy allows a separation: nobody is asked to separate, and the page says to promote by hand.',
+    policy: { separation: 'approve' },
+    play: async (stage) => {
+      withdraw(stage, 'PromoteRegion', 'PromoteThisRegion');
+      losePrimary(stage);
+      await untilPaged(stage, 'Promote us-west-2 by hand');
+      if (stage.see.pages().some(({ detail }) => String(detail?.message).includes('disassociate')))
+        throw new Error('a page names the separation');
+      await stage.people.promote(standby);
+      await untilPublished(stage);
+    },
+    expect: { primary: standby },
+  },
   {
     name: 'update-dns-without-change-record',
     about:

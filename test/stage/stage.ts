@@ -36,6 +36,7 @@ export type {
  * The simulated world of a scenario. Every shape has a witness Region and, apart from `three`, two member Regions.
  *
  * - `two`, `three`: one datastore in two or three member Regions.
+ * - `default`: what `gdf init` writes: no network path between the Regions, and no client alarm.
  * - `secret`: the caches need a password, which is stored in Secrets Manager.
  * - `shards`: the caches use cluster mode, with three shards each.
  * - `plain`: host names and port are published as plain parameters too.
@@ -49,6 +50,7 @@ export type {
 export type Shape =
   | 'two'
   | 'three'
+  | 'default'
   | 'secret'
   | 'shards'
   | 'plain'

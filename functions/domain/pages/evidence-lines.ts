@@ -38,13 +38,13 @@ const promotionLines = (evidence: Evidence): string[] => [
 /** What a promotion would lose now. */
 export const lossLines = (evidence: Evidence): string[] => [
   `Loss to expect: ${lossOf(evidence)}`,
-  ...overestimateLines(evidence),
+  ...overestimateLines(isOverestimate(evidence)),
 ];
 
 /** Says so if much of the reported loss is only assumed. */
-export const overestimateLines = (evidence: Evidence): string[] =>
-  isOverestimate(evidence)
-    ? ['The loss may be far smaller: it counts all the time from the last heartbeat to the first failed check.']
+export const overestimateLines = (isAssumed: boolean | undefined): string[] =>
+  isAssumed
+    ? ['The loss may be far smaller: it counts all the time from the last heartbeat until the primary was surely gone.']
     : [];
 
 const confirmationNames = {

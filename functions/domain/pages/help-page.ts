@@ -4,6 +4,7 @@ import type { Region } from '../../contract/region.ts';
 import type { CaughtError, RunState } from '../../contract/run-state.ts';
 import { sentenceOf } from '../caught-error.ts';
 import { formatEpoch } from '../epoch.ts';
+import { isDenial } from '../refusals.ts';
 import { type Service, serviceIn } from '../service.ts';
 import { serviceBy } from '../service-by.ts';
 import { clientsLine } from './clients-line.ts';
@@ -67,12 +68,12 @@ export const helpPage = (facts: Facts): Page => {
       ...(facts.byHand && !isOver && !isPlanned && !wasNoteLost(facts) && !hasMoved(error) && !isVerified(facts.intent)
         ? [
             {
-              why: `Only if ${region} must take over and nothing of ours works (${runbookSection('Break glass')})`,
+              why: `${wasDenied(facts) ? `To promote ${region} with your own credentials` : `Only if ${region} must take over and nothing of ours works`} (${runbookSection('Break glass')})`,
               command: facts.byHand,
             },
           ]
         : []),
-      ...(isOver || isPlanned ? [] : lastResort(facts)),
+      ...(isOver || isPlanned || wasDenied(facts) ? [] : lastResort(facts)),
     ],
     execution,
     about: [remedy === undefined ? anotherError : error.Error],
@@ -81,6 +82,10 @@ export const helpPage = (facts: Facts): Page => {
 
 const whatToDo = (facts: Facts, isPlanned: boolean): string => {
   const { region, error, intent, remedy } = facts;
+  if (wasDenied(facts))
+    return isPlanned
+      ? 'IAM denied the call, and would deny a failover too. Remove the cause that the error names, then start the switchover again.'
+      : `IAM denied the call of our role. Promote ${region} by hand with the command below: Reconcile then leads clients there.`;
   if (isPlanned && !hasMoved(error) && !isVerified(intent))
     return 'Read the state: the primary may be where it was, or have moved. Reconcile publishes it within minutes. Then start the switchover again, if you still want it.';
   if (isPlanned && error.Error === 'PrimaryCameBackEmpty')
@@ -89,6 +94,10 @@ const whatToDo = (facts: Facts, isPlanned: boolean): string => {
     return `Read the state: the promotion was called. Once ${region} is the primary, start the request below, unless a page says that clients are served.`;
   return remedy ?? 'Read the cause, and the state below, before anything else.';
 };
+
+/** Whether IAM denied the promotion call. */
+const wasDenied = ({ error, state }: Facts): boolean =>
+  error.Error === 'PromotionRefused' && isDenial(state.promotionError);
 
 /** Whether the promotion itself worked, and the new primary failed afterwards. */
 const hasMoved = ({ Error: name }: CaughtError): boolean =>

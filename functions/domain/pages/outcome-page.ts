@@ -25,6 +25,8 @@ interface Facts {
   readonly before?: Service | undefined;
   /** The evidence of the run's last assessment. */
   readonly evidence?: Evidence | undefined;
+  /** Much of the outcome's loss is only assumed. */
+  readonly isOverestimate?: boolean | undefined;
   /** The other member Regions, which may take over next. */
   readonly others?: readonly Region[] | undefined;
   readonly outage?: string | undefined;
@@ -34,7 +36,16 @@ interface Facts {
  * The page about a finished run: what happened, what is left to do, and what to paste to override a hold or to end the
  * cooldown in the other Regions.
  */
-export const outcomePage = ({ outcome, run, service, before, evidence, others = [], outage }: Facts): Page => {
+export const outcomePage = ({
+  outcome,
+  run,
+  service,
+  before,
+  evidence,
+  others = [],
+  outage,
+  isOverestimate,
+}: Facts): Page => {
   const { datastore, region, degraded } = outcome;
   const isDone = outcome.outcome !== 'held' && outcome.outcome !== 'planned';
   return {
@@ -48,12 +59,12 @@ export const outcomePage = ({ outcome, run, service, before, evidence, others = 
       ...(evidence && outcome.outcome === 'planned' ? situationLines(situationIn(evidence, service)) : []),
       ...verdictOf(outcome),
       // People may have to decide about a failover, and need to know what it would lose.
-      ...(evidence && outcome.outcome === 'held' && run.mode !== 'switchover' && mayFailOver(evidence, before)
+      ...(evidence && isHeldByEvidence(outcome) && run.mode !== 'switchover' && mayFailOver(evidence, before)
         ? [...lossLines(evidence), ...riskLines(evidence)]
         : []),
       ...(outcome.epoch ? [`Published under epoch ${formatEpoch(outcome.epoch)}.`] : []),
       ...(run.mode === 'switchover' ? figuresOfSwitchover(outcome, run) : figures(outcome, before)),
-      ...(evidence && outcome.rpoBoundMs !== undefined ? overestimateLines(evidence) : []),
+      ...(outcome.rpoBoundMs !== undefined ? overestimateLines(isOverestimate) : []),
       ...degraded.map((text) => `Left to do: ${text}. ${followUpOn(text, evidence)}`),
       ...byPeople(outcome),
       ...(outcome.readiness ?? []).map(describeFinding),
@@ -73,6 +84,9 @@ const followUpOn = (difference: string, evidence: Evidence | undefined): string 
     ? 'Reconcile repeats it every minute.'
     : 'Reconcile does not repeat it before automation is turned on again.';
 };
+
+/** After a changed plan, the last check has outdated the evidence of the assessment. */
+const isHeldByEvidence = ({ outcome, heldBy }: Outcome): boolean => outcome === 'held' && heldBy !== 'PlanChanged';
 
 const mayFailOver = ({ roles }: Evidence, before: Service | undefined): boolean =>
   roles.here === 'SECONDARY' && before?.state !== 'served';
