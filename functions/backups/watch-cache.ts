@@ -2,17 +2,21 @@ import type { BackedUpCache } from '../contract/backups.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import { isUsable } from '../domain/backups/is-usable.ts';
+import { believedOf, type Doubted, isOriginal, type Judged } from '../domain/backups/judge-record.ts';
 import { darknessOf } from '../domain/darkness.ts';
-import { highestOf, sameRecord, targetOf } from '../domain/published-record.ts';
+import { compareEpochs } from '../domain/epoch.ts';
+import { sameRecord, targetOf } from '../domain/published-record.ts';
 import { answered, type PublishedLook } from '../domain/readings.ts';
 import type { MemberView } from '../ports.ts';
 import { changeRecord } from '../publication/change-record.ts';
 import { earlierHosts } from '../publication/earlier-hosts.ts';
 import { publishRecord } from '../publication/publish-record.ts';
+import { judgeRecords } from './judge-records.ts';
 import { lookAtService, type Service } from './look-at-service.ts';
 import type { BackupPorts } from './ports.ts';
 import { readRecords, recordHere } from './publish-cache.ts';
 import { noteMove, pageMove } from './tell-of-move.ts';
+import { tellOfRecord } from './tell-of-record.ts';
 import { tellOfService } from './tell-of-service.ts';
 
 export type WatchPorts = Pick<
@@ -27,8 +31,8 @@ export interface Watched {
 }
 
 /**
- * Publishes the record of the highest epoch in this Region, and tells people while clients are not served. Restores
- * nothing. It is safe to repeat, and safe to stop at any point.
+ * Publishes the confirmed record of the highest epoch in this Region. Tells people while clients are not served, or a
+ * record is not confirmed. Restores nothing. It is safe to repeat, and safe to stop at any point.
  */
 export const watchCache = async (ports: WatchPorts, watched: Watched): Promise<string> => {
   const { here, cache } = watched;
@@ -36,38 +40,73 @@ export const watchCache = async (ports: WatchPorts, watched: Watched): Promise<s
     readRecords(ports, watched),
     ports.topology.readMember(here, cache.replicationGroups[here] ?? ''),
   ]);
-  const now = ports.clock.now();
-  const record = recordToPublish({ ...watched, published }, { member: answered(look), now });
-  if (!record) return 'nothing to publish';
-
+  const subject = { ...watched, published };
+  const judged = await judgeRecords(ports, subject, new Map([[here, look]]));
   const own = answered(published.get(here));
-  const isLeft = own?.primaryRegion === here && record.primaryRegion !== here;
-  const isNoted = isLeft && (await noteMove(ports, watched));
-  if (!own || !sameRecord(own, record)) await publishRecord(ports, { here, datastore: cache, record });
-  if (isLeft && !isNoted) await pageMove(ports, watched, record.primaryRegion);
+  const confirmed = recordToPublish(subject, { judged, member: answered(look), now: ports.clock.now() });
+  if (confirmed && !(own && sameRecord(own, confirmed))) await replace(ports, watched, { own, record: confirmed });
 
+  const record = confirmed ?? own;
+  const doubted = doubtedOf(judged, { here, confirmed });
   const resolve = cache.dns === 'none' ? [] : [cache.dns.record];
-  const service = await lookAtService(ports, { ...watched, record, resolve, remember: true });
+  const service = record && (await lookAtService(ports, { ...watched, record, resolve, remember: true }));
+  const believed = believedOf(judged)?.record.primaryRegion;
+  if (doubted) await tellOfRecord(ports, { ...watched, doubted, believed, service });
+  if (!record || !service) return 'nothing to publish';
   await tellOfService(ports, watched, { service, published: record.primaryRegion });
-  await followRecord(ports, watched, { record, service });
+  if (confirmed && !doubted) await followRecord(ports, watched, { record, service });
   return service.state;
 };
 
 /**
- * What this Region should publish: the record of the highest epoch. If that record names this Region's own cluster, the
- * record gets the cluster's current endpoints. If nothing is published anywhere, the home Region makes the first
- * record. Undefined if there is nothing to publish. Pure.
+ * What this Region should publish: the believed record, if it is confirmed. If that record names this Region's own
+ * cluster, the record gets the cluster's current endpoints, under an epoch above every edited one. If nothing is
+ * published anywhere, the home Region makes the first record. Undefined if nothing may be published. Pure.
  */
-export const recordToPublish = (
+const recordToPublish = (
   subject: Watched & { readonly published: ReadonlyMap<Region, PublishedLook> },
-  { member, now }: { readonly member: MemberView | undefined; readonly now: Date },
+  { judged, member, now }: { judged: readonly Judged[]; member: MemberView | undefined; now: Date },
 ): PublishedEndpoint | undefined => {
-  const { here, cache, published } = subject;
-  const highest = highestOf([...published.values()].map(answered));
-  const isOwn = highest ? highest.primaryRegion === here : cache.home === here;
-  if (!isOwn || !member || !isUsable(member.status)) return highest;
+  const { here, cache } = subject;
+  const believed = believedOf(judged);
+  const own = judged.find(({ region }) => region === here);
+  const led = believed ?? own;
+  // What the other Region says of itself is never overruled, even if it is wrong: it may have restored the cache.
+  const isContested = judged.some((each) => each !== own && isOriginal(each) && isAbove(each, led?.record));
+  const isOwn = !isContested && (led?.record.primaryRegion ?? (judged.length === 0 && cache.home)) === here;
   // A member of a Global Datastore is published as part of that datastore. Here, only its backups matter.
-  return member.globalReplicationGroupId === undefined ? recordHere(subject, { member, now }) : highest;
+  if (isOwn && member && isUsable(member.status) && member.globalReplicationGroupId === undefined)
+    return recordHere(subject, { member, now });
+  return believed?.verdict === 'confirmed' && !(own && isAbove(own, believed.record)) ? believed.record : undefined;
+};
+
+/** A record that people must know of: a wrong one that stays here, or a higher one that was not copied. Pure. */
+const doubtedOf = (
+  judged: readonly Judged[],
+  { here, confirmed }: { readonly here: Region; readonly confirmed: PublishedEndpoint | undefined },
+): Doubted | undefined => {
+  const own = judged.find(({ region }) => region === here);
+  return judged
+    .filter((each): each is Doubted => each.verdict !== 'confirmed')
+    .find((each) =>
+      each === own ? each.verdict === 'refuted' && !confirmed : isAbove(each, confirmed ?? own?.record),
+    );
+};
+
+const isAbove = ({ record }: Judged, other: PublishedEndpoint | undefined): boolean =>
+  other === undefined || compareEpochs(record.epoch, other.epoch) > 0;
+
+/** Publishes a record in place of this Region's own. People hear of it if clients leave this Region's cluster. */
+const replace = async (
+  ports: WatchPorts,
+  watched: Watched,
+  { own, record }: { readonly own: PublishedEndpoint | undefined; readonly record: PublishedEndpoint },
+): Promise<void> => {
+  const { here, cache } = watched;
+  const isLeft = own?.primaryRegion === here && record.primaryRegion !== here;
+  const isNoted = isLeft && (await noteMove(ports, watched));
+  await publishRecord(ports, { here, datastore: cache, record });
+  if (isLeft && !isNoted) await pageMove(ports, watched, record.primaryRegion);
 };
 
 /**

@@ -3,12 +3,15 @@ import { functions } from '../aws/functions.ts';
 import { parameters } from '../aws/parameters.ts';
 import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
+import { judgeRecords } from '../backups/judge-records.ts';
 import { type Backup, BackupRequest, OpenBackupInput } from '../contract/backup-run.ts';
+import type { BackedUpCache } from '../contract/backups.ts';
 import { BackupFailed, InvalidRequest } from '../contract/errors.ts';
 import { problems } from '../contract/problems.ts';
+import type { Region } from '../contract/region.ts';
 import { backupName } from '../domain/backups/backup-name.ts';
 import { cacheOf, datastoreBehind } from '../domain/backups/cache-of.ts';
-import { highestOf } from '../domain/published-record.ts';
+import { believedOf, doubtOf, type Judged, misleadingOf } from '../domain/backups/judge-record.ts';
 import { answered } from '../domain/readings.ts';
 import { readPublished } from '../evidence/read-published.ts';
 import { touchCaches } from '../evidence/touch-caches.ts';
@@ -55,8 +58,8 @@ export const openBackup =
     const own = published.get(here);
     if (own?.outcome !== 'answered') throw new BackupFailed(`where clients are led is not known: ${own?.detail}`);
     const isDatastore = datastoreBehind(config, cache) !== undefined;
-    const record = isDatastore ? undefined : highestOf([...published.values()].map(answered));
-    if ((record?.primaryRegion ?? cache.home) !== here) return backup;
+    const judged = isDatastore ? [] : await judgeRecords(ports, { name, cache, published });
+    if (regionOfClients(judged, cache) !== here) return backup;
 
     const look = await ports.topology.readMember(here, replicationGroupId);
     if (look.outcome !== 'answered') throw new BackupFailed(`${replicationGroupId} could not be read: ${look.detail}`);
@@ -71,6 +74,13 @@ export const openBackup =
       },
     };
   };
+
+/** An edited record neither stops the backups of the cluster that clients use, nor starts those of another one. */
+const regionOfClients = (judged: readonly Judged[], { home }: BackedUpCache): Region => {
+  const [believed, misleading] = [believedOf(judged), misleadingOf(judged)];
+  if (!believed && misleading) throw new BackupFailed(`where clients are led is not known: ${doubtOf(misleading)}`);
+  return believed?.record.primaryRegion ?? home;
+};
 
 type Shards = NonNullable<NonNullable<Awaited<ReturnType<Ports['functions']['touch']>>['local']>['shards']>;
 

@@ -6,6 +6,7 @@ import { objects } from '../aws/objects.ts';
 import { parameters } from '../aws/parameters.ts';
 import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
+import { judgeRecords } from '../backups/judge-records.ts';
 import { lookAtService } from '../backups/look-at-service.ts';
 import type { BackupPorts } from '../backups/ports.ts';
 import { readBackups } from '../backups/read-backups.ts';
@@ -14,9 +15,8 @@ import { problems } from '../contract/problems.ts';
 import { OpenRestoreInput, type Restoration, RestoreRequest } from '../contract/restore.ts';
 import { cacheOf } from '../domain/backups/cache-of.ts';
 import { clusterOrder } from '../domain/backups/cluster-order.ts';
+import { believedOf, misleadingOf } from '../domain/backups/judge-record.ts';
 import { planRestore } from '../domain/backups/plan-restore.ts';
-import { highestOf } from '../domain/published-record.ts';
-import { answered } from '../domain/readings.ts';
 import { readPublished } from '../evidence/read-published.ts';
 import { deployed } from '../middleware/deployed.ts';
 import type { Settings } from '../middleware/settings.ts';
@@ -47,13 +47,14 @@ export const openRestore =
       ports.clusters.read(replicationGroupId),
       request.existing ? [] : readBackups(ports, settings, request.cache),
     ]);
-    const record = highestOf([...published.values()].map(answered));
+    const judged = await judgeRecords(ports, { name: request.cache, cache, published });
+    const [record, misleading] = [believedOf(judged)?.record, misleadingOf(judged)];
     const service = record && (await lookAtService(ports, { here: region, name: request.cache, cache, record }));
     const now = ports.clock.now();
     const servedBy = service?.state === 'served' ? record?.primaryRegion : undefined;
     const elsewhere = Object.keys(cache.restore).find((each) => each !== region);
     const { obstacles, notes, backup, order } = planRestore(
-      { request, region, replicationGroupId, found, cluster, servedBy, elsewhere, now },
+      { request, region, replicationGroupId, found, cluster, servedBy, misleading, elsewhere, now },
       (chosen) => clusterOrder(chosen, { cache, region, nodeType: request.nodeType }),
     );
     const warmUp = request.existing ? undefined : cache.restore[region]?.warmUp;

@@ -4,13 +4,14 @@ import { parameters } from '../aws/parameters.ts';
 import { records } from '../aws/records.ts';
 import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
+import { judgeRecords } from '../backups/judge-records.ts';
 import { lookAtService, type Published } from '../backups/look-at-service.ts';
 import { publishCache, readOwnMember, readRecords, recordHere } from '../backups/publish-cache.ts';
 import { PublicationFailed, VerificationFailed } from '../contract/errors.ts';
 import type { Region } from '../contract/region.ts';
 import { type CachePublished, RestoreInput } from '../contract/restore.ts';
 import { cacheOf, datastoreBehind } from '../domain/backups/cache-of.ts';
-import { highestOf } from '../domain/published-record.ts';
+import { believedOf, doubtOf, misleadingOf } from '../domain/backups/judge-record.ts';
 import { answered, type PublishedLook } from '../domain/readings.ts';
 import { asReported } from '../domain/targets.ts';
 import { touchCaches } from '../evidence/touch-caches.ts';
@@ -37,8 +38,10 @@ export const publishCacheHere =
       return { held: `they follow the datastore ${datastore}, whatever is published for ${name}`, degraded: [] };
     const published = await readRecords(ports, { here, name, cache });
     const subject = { here, name, cache, published };
-    const before = highestOf([...published.values()].map(answered));
-    const held = existing || !before ? undefined : await whyToStay(ports, { ...subject, record: before });
+    const judged = await judgeRecords(ports, subject);
+    const [before, misleading] = [believedOf(judged)?.record, misleadingOf(judged)];
+    const unknown = misleading && `where they are is not known: ${doubtOf(misleading)}`;
+    const held = existing ? undefined : before ? await whyToStay(ports, { ...subject, record: before }) : unknown;
     if (held !== undefined) return { held, degraded: [] };
 
     const member = await readOwnMember(ports, subject);

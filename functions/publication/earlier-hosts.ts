@@ -1,4 +1,5 @@
 import { names } from '../contract/names.ts';
+import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import { hostsOf, readRecord } from '../domain/published-record.ts';
 import { answered } from '../domain/readings.ts';
@@ -16,12 +17,19 @@ export const earlierHosts = async (
   { parameters }: Pick<Ports, 'parameters'>,
   here: Region,
   datastore: string,
-): Promise<string[]> => {
+): Promise<string[]> => (await earlierRecords({ parameters }, here, datastore)).flatMap(hostsOf);
+
+/** The records that a Region's parameter held before its present value, as far as they can be read. */
+export const earlierRecords = async (
+  { parameters }: Pick<Ports, 'parameters'>,
+  region: Region,
+  datastore: string,
+): Promise<PublishedEndpoint[]> => {
   const name = names.endpointParameter(datastore);
-  const last = answered(await parameters.read(here, name))?.version ?? 0;
+  const last = answered(await parameters.read(region, name))?.version ?? 0;
   const versions = Array.from({ length: mostVersions }, (_, index) => last - 1 - index).filter(
     (version) => version > 0,
   );
-  const looks = await Promise.all(versions.map((version) => parameters.read(here, `${name}:${version}`)));
-  return looks.flatMap((look) => hostsOf(answered(readRecord(look, datastore))));
+  const looks = await Promise.all(versions.map((version) => parameters.read(region, `${name}:${version}`)));
+  return looks.flatMap((look) => answered(readRecord(look, datastore)) ?? []);
 };

@@ -29,7 +29,9 @@ export const backupTasks = (scope: Construct, given: Given): Tasks => {
   const { may } = given;
   const task = tasksIn(scope, given);
   return {
-    OpenBackup: task('OpenBackup', [may.readClusters, may.readEndpoints, may.touchCaches, may.useCredentials]),
+    OpenBackup: task('OpenBackup', [
+      ...[may.readClusters, may.readOtherClusters, may.readEndpoints, may.touchCaches, may.useCredentials],
+    ]),
     TakeSnapshot: task('TakeSnapshot', [
       ...[may.readClusters, may.readSnapshots, may.takeSnapshots, may.useKeysOfClusters, may.readBackups],
     ]),

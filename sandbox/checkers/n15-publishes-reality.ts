@@ -5,9 +5,11 @@ import { said, sameEpoch } from './reading/journal.ts';
 import {
   type Batch,
   batchesOf,
+  type Publisher,
   regionsOfHost,
   type Written,
   writeHost,
+  writtenForCaches,
   writtenRecords,
 } from './reading/publications.ts';
 import { rolesDuring } from './reading/roles.ts';
@@ -41,9 +43,9 @@ const unproven = (record: RunRecord, { at, datastore, region }: Claim): string |
 };
 
 /** The other Region published the same endpoint for itself, with the same epoch. */
-const isCopy = (record: RunRecord, { at, named, record: copy }: Written): boolean =>
+const isCopy = (record: RunRecord, { at, named, record: copy }: Written<Publisher>): boolean =>
   copy !== undefined &&
-  writtenRecords(record).some(
+  [...writtenRecords(record), ...writtenForCaches(record)].some(
     (other) =>
       other.at <= at &&
       other.region === copy.primaryRegion &&
@@ -69,6 +71,39 @@ const parameters = (record: RunRecord): readonly Violation[] =>
     const wrong = written.ours ? flawOf(record, written) : undefined;
     const { at, region, named, entry, record: published } = written;
     const what = `${region} published ${published?.primaryRegion} as primary of ${named.name} (epoch ${said(published?.epoch)}) at ${clock(record, at)} although ${wrong}`;
+    return wrong === undefined ? [] : [{ id: 'N15', at, what, entries: [entry] }];
+  });
+
+/**
+ * A cache under `backups` has no roles. Its home is published first, a restore publishes its own Region, and otherwise a
+ * Region only repeats what the named Region has published.
+ */
+const flawOfCache = (record: RunRecord, written: Written<Publisher>): string | undefined => {
+  const { at, region, named, record: published } = written;
+  if (!published) return undefined;
+  const { primaryRegion } = published;
+  if (primaryRegion !== region)
+    return isCopy(record, written) ? undefined : `${primaryRegion} publishes no such record of itself`;
+  if (isRestoring(record, written) || record.config.backups?.[named.name]?.home === region) return undefined;
+  const wasLedHere = writtenForCaches(record).some(
+    (other) =>
+      other.at < at && other.region === region && other.named === named && other.record?.primaryRegion === region,
+  );
+  return wasLedHere ? undefined : 'neither a restore nor a person led clients there';
+};
+
+/** Whether a restore of that Region was in the state that leads clients to it. */
+const isRestoring = (record: RunRecord, { at, region }: Written<Publisher>): boolean => {
+  const steps = entriesOf(record, 'state', 'PublishCache').filter((step) => step.region === region);
+  const entered = steps.filter((step) => text(step, 'at') === 'entered' && step.at <= at);
+  return entered.length > steps.filter((step) => text(step, 'at') === 'exited' && step.at < at).length;
+};
+
+const caches = (record: RunRecord): readonly Violation[] =>
+  writtenForCaches(record).flatMap((written) => {
+    const wrong = written.ours ? flawOfCache(record, written) : undefined;
+    const { at, region, named, entry, record: published } = written;
+    const what = `${region} led the clients of ${named.name} to ${published?.primaryRegion} (epoch ${said(published?.epoch)}) at ${clock(record, at)} although ${wrong}`;
     return wrong === undefined ? [] : [{ id: 'N15', at, what, entries: [entry] }];
   });
 
@@ -104,6 +139,7 @@ export const n15: Checker = {
     "Nothing is published before the writes of N13 succeed. A Region publishes only itself, or copies another Region's own record if the API of that Region confirms it. The copied record has a higher epoch, or repairs a copy that somebody edited.",
   check: (record) => [
     ...parameters(record),
+    ...caches(record),
     ...batchesOf(record)
       .filter(({ ours }) => ours)
       .flatMap((batch) => hostsIn(record, batch)),

@@ -1,24 +1,26 @@
 import type { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import type { Checker, RunRecord, Violation } from './checker.ts';
 import { bareName, clock, datastoresOf, recordNames } from './reading/entries.ts';
-import { batchesOf, regionsOfHost, writtenRecords } from './reading/publications.ts';
+import { batchesOf, cachesOf, regionsOfHost, writtenForCaches, writtenRecords } from './reading/publications.ts';
 
 const hostsOf = ({ primary, reader, configuration }: PublishedEndpoint): readonly string[] =>
   [primary, reader, configuration].filter((host) => host !== undefined);
 
 const parameters = (record: RunRecord): readonly Violation[] =>
-  writtenRecords(record).flatMap(({ at, region, named, ours, record: published, entry }) => {
-    if (!ours || !published) return [];
-    const wrong = hostsOf(published).filter(
-      (host) => !regionsOfHost(record, named, host).includes(published.primaryRegion),
-    );
-    const what = `${region} published ${wrong.join(', ')} for ${named.name} at ${clock(record, at)}; ElastiCache names no such endpoint of ${published.primaryRegion}`;
-    return wrong.length > 0 ? [{ id: 'N23', at, what, entries: [entry] }] : [];
-  });
+  [...writtenRecords(record), ...writtenForCaches(record)].flatMap(
+    ({ at, region, named, ours, record: published, entry }) => {
+      if (!ours || !published) return [];
+      const wrong = hostsOf(published).filter(
+        (host) => !regionsOfHost(record, named, host).includes(published.primaryRegion),
+      );
+      const what = `${region} published ${wrong.join(', ')} for ${named.name} at ${clock(record, at)}; ElastiCache names no such endpoint of ${published.primaryRegion}`;
+      return wrong.length > 0 ? [{ id: 'N23', at, what, entries: [entry] }] : [];
+    },
+  );
 
 const records = (record: RunRecord): readonly Violation[] =>
   batchesOf(record).flatMap(({ at, ours, zone, changes, entry }) =>
-    datastoresOf(record).flatMap((named) => {
+    [...datastoresOf(record), ...cachesOf(record)].flatMap((named) => {
       const wanted = recordNames(named);
       if (!ours || !wanted || zone !== wanted.zone) return [];
       const created = changes.filter(

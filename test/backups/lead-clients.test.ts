@@ -121,3 +121,33 @@ test('a backup that begins while its cluster is scaled out notes the replicas of
   const execution = { startedAt: '2026-12-22T20:04:00.000Z' };
   expect(await open({ request: { cache: 'catalog' }, execution } as never)).toMatchObject({ source: { replicas: 1 } });
 });
+
+test('an edited record neither leads clients away from a cluster that serves them, nor starts backups of old data', async () => {
+  const world = worldOf(home);
+  const { parameters } = world.ports;
+  const { read } = parameters;
+  const forged = { datastore: 'catalog', epoch: { counter: 9, region: away }, primaryRegion: away };
+  const value = JSON.stringify({ ...forged, primary: 'cache.example.org', port: 6379, tls: false });
+  parameters.read = async (region) => (region === away ? answer({ value, version: 1 }) : read(region));
+  expect(await publish(world)).toMatchObject({ held: 'us-east-1 takes writes' });
+
+  const request = { request: { cache: 'catalog' }, execution: { startedAt: '2026-12-22T20:04:00.000Z' } };
+  const sourceIn = async (region: string) =>
+    (await openBackup(world.ports as never, { config, region } as never)(request as never)).source?.replicationGroupId;
+  expect([await sourceIn(home), await sourceIn(away)]).toEqual(['catalog-use1', undefined]);
+});
+
+test('a record that was overwritten with an older one is published again, because its Region had published it', async () => {
+  const { ports, written } = worldOf(away);
+  const { read } = ports.parameters;
+  const old = { datastore: 'catalog', epoch: { counter: 1, region: home }, primaryRegion: home };
+  const value = JSON.stringify({ ...old, primary: `${home}.example.com`, port: 6379, tls: false });
+  const parameters = {
+    write: async (_: string, text: string) => written.push(text) + 2,
+    read: async (region: string, name: string) =>
+      region === away && !name.includes(':') ? answer({ value, version: 2 }) : read(region),
+  };
+  const journal = { ...ports.journal, readIncident: async () => ({}) };
+  await watchCache({ ...ports, parameters, journal } as never, { here: away, name: 'catalog', cache });
+  expect(written.map((text) => JSON.parse(text).epoch)).toEqual([{ counter: 2, region: away }]);
+});

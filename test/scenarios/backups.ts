@@ -1,3 +1,5 @@
+import type { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
+import { endpointNames } from '../../sandbox/aws/services/elasticache.ts';
 import type { Entry } from '../../sandbox/history.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
 import { minute, untilPaged } from './moves.ts';
@@ -11,10 +13,10 @@ const start = (stage: Stage, region: string, workflow: string, more: Readonly<Re
   stage.people.start(region, { datastore: undefined, cache: 'catalog', ...more }, { workflow });
 
 /** Starts the same scheduled backup twice, which must make only one backup, and waits for it. */
-const backUp = async (stage: Stage): Promise<void> => {
+const backUp = async (stage: Stage, region = home): Promise<void> => {
   const scheduledAt = new Date(stage.now()).toISOString();
-  await start(stage, home, 'backup', { scheduledAt });
-  await start(stage, home, 'backup', { scheduledAt });
+  await start(stage, region, 'backup', { scheduledAt });
+  await start(stage, region, 'backup', { scheduledAt });
   await stage.next(
     'a complete backup',
     ({ name, detail }) => name === 'events:PutEvents' && JSON.stringify(detail).includes('"complete"'),
@@ -24,6 +26,29 @@ const backUp = async (stage: Stage): Promise<void> => {
   );
   await stage.advance(minute);
 };
+
+const parameter = '/failover/catalog/endpoint';
+
+const recordIn = (stage: Stage, region: string): PublishedEndpoint => {
+  const written = stage.history.entries.findLast(
+    (entry) => entry.kind === 'effect' && entry.region === region && entry.detail?.parameter === parameter,
+  );
+  return JSON.parse(String(written?.detail?.value));
+};
+
+/** Somebody changes members of the record in a Region's parameter. */
+const edit = (stage: Stage, region: string, members: Partial<PublishedEndpoint>): Promise<void> =>
+  stage.people.putParameter(region, parameter, JSON.stringify({ ...recordIn(stage, region), ...members }));
+
+const foreign = { primary: 'cache.example.org' };
+const naming = (region: string, counter: number) => ({ primaryRegion: region, epoch: { counter, region } });
+
+const untilLedHome = (stage: Stage): Promise<void> =>
+  stage.until(
+    'both Regions to lead clients home',
+    () => [home, away].every((region) => recordIn(stage, region).primary?.startsWith(`${cluster.id}.`)),
+    { within: 10 * minute, every: 10_000 },
+  );
 
 export const backups: readonly Scenario[] = [
   {
@@ -57,7 +82,7 @@ export const backups: readonly Scenario[] = [
   {
     name: 'restore-of-a-cache-that-serves',
     about:
-      'Two people restore a cache whose Region is well: one cluster is made, and clients stay where they are until somebody decides.',
+      'Two people restore a cache whose Region is well: one cluster is made, and clients stay where they are until somebody decides. The restored cluster, with its own key, is backed up in turn.',
     shape: 'backups',
     play: async (stage) => {
       await backUp(stage);
@@ -67,11 +92,54 @@ export const backups: readonly Scenario[] = [
       await start(stage, away, 'restore', { existing: true });
       await untilPaged(stage, 'Clients are led to us-west-2');
       await stage.advance(3 * minute);
+      await backUp(stage, away);
       await start(stage, home, 'restore', { existing: true });
       await untilPaged(stage, 'Clients are led to us-east-1');
       await stage.advance(3 * minute);
     },
     expect: { promotions: 0, pages: ['Clients are led to us-west-2, also those that ask us-east-1'] },
+  },
+  {
+    name: 'record-of-a-cache-edited',
+    about:
+      'Somebody edits the parameter of a backed-up cache, in one Region after the other: no Region spreads it. What the Regions cannot repair, they tell people; backups go on meanwhile, and the request of the page repairs it.',
+    shape: 'backups',
+    play: async (stage) => {
+      await backUp(stage);
+      const repairable = [
+        [home, foreign],
+        [away, foreign],
+        [away, { ...foreign, ...naming(home, 20) }],
+        [home, { ...foreign, ...naming(away, 30) }],
+        [home, { ...foreign, ...naming('eu-central-1', 40) }],
+      ] as const;
+      for (const [region, members] of repairable) {
+        await edit(stage, region, members);
+        await untilLedHome(stage);
+        await stage.advance(2 * minute);
+      }
+      await edit(stage, away, { ...foreign, ...naming(away, 50) });
+      await untilPaged(stage, 'DIFFERENCE: catalog in us-east-1: Unconfirmed');
+      await backUp(stage);
+      await start(stage, home, 'restore', { existing: true });
+      await untilLedHome(stage);
+    },
+    expect: { promotions: 0, pages: ['To lead all clients to catalog-use1 as it stands'] },
+  },
+  {
+    name: 'record-of-a-cache-forged-to-an-unused-cluster',
+    about:
+      'A cluster was restored, and clients stayed at home. Somebody writes a record that names it into the parameter at home: its Region does not adopt it, and clients return.',
+    shape: 'backups',
+    play: async (stage) => {
+      await backUp(stage);
+      await start(stage, away, 'restore');
+      await untilPaged(stage, 'Decide which of the two clusters');
+      const { nodes: _, ...hosts } = endpointNames({ region: away, id: 'catalog-usw2' });
+      await edit(stage, home, { ...hosts, ...naming(away, 20) });
+      await untilLedHome(stage);
+    },
+    expect: { promotions: 0 },
   },
   {
     name: 'backup-of-an-empty-cache',

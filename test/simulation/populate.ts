@@ -45,7 +45,7 @@ export const hostsOf = (
   { config, layout }: { readonly config: Config; readonly layout: Layout },
   datastore: string,
 ): Readonly<Record<string, MemberHosts>> => {
-  const { replicationGroups = {}, access } = config.datastores[datastore] ?? {};
+  const { replicationGroups = {}, access } = config.datastores[datastore] ?? config.backups?.[datastore] ?? {};
   return Object.fromEntries(
     Object.entries(replicationGroups).map(([region, id]) => {
       const { nodes: _, ...hosts } = endpointNames({ region, id, tls: access?.tls ?? false, ...layout });

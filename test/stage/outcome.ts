@@ -47,7 +47,9 @@ export const outcomeOf = ({ options, world, stage, clients, times, startedAt, fa
     ...(lasting.length === 0 && { healedAt }),
     endedAt: clock.now(),
     primaries: Object.fromEntries(planned.map(({ name, primary }) => [name, primary.region])),
-    hosts: byDatastore((name) => hostsOf(world, name)),
+    hosts: Object.fromEntries(
+      Object.keys({ ...config.datastores, ...config.backups }).map((name) => [name, hostsOf(world, name)]),
+    ),
     shards: byDatastore(() => world.layout.shards ?? 1),
     settled: converged,
     mustPromote,

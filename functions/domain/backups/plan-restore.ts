@@ -4,6 +4,7 @@ import { type CompleteBackup, chooseBackup, type FoundBackup, whyNoNewer } from 
 import { deletionOf } from './deletion.ts';
 import { expiredShare } from './expired-share.ts';
 import { isUsable } from './is-usable.ts';
+import { type Doubted, doubtOf } from './judge-record.ts';
 
 /** The facts on which the plan of a restore is based. */
 export interface Standing {
@@ -15,6 +16,8 @@ export interface Standing {
   readonly cluster: { readonly status: string; readonly backup?: string } | undefined;
   /** The Region that serves clients now, if any. */
   readonly servedBy: string | undefined;
+  /** A wrong record that some clients follow. */
+  readonly misleading?: Doubted | undefined;
   /** Another Region in which the cache can be restored. */
   readonly elsewhere: string | undefined;
   readonly now: Date;
@@ -32,8 +35,15 @@ export const planRestore = (
   standing: Standing,
   orderOf: (backup: CompleteBackup) => ClusterOrder | undefined,
 ): Plan & { readonly order?: ClusterOrder } => {
-  const { request, cluster, replicationGroupId: id, region, found, servedBy, elsewhere } = standing;
-  if (servedBy === region) {
+  const plan = planOf(standing, orderOf);
+  const { misleading } = standing;
+  return misleading ? { ...plan, notes: [...plan.notes, `Not confirmed: ${doubtOf(misleading)}.`] } : plan;
+};
+
+const planOf: typeof planRestore = (standing, orderOf) => {
+  const { request, cluster, replicationGroupId: id, region, found, servedBy, misleading, elsewhere } = standing;
+  // To publish the cluster that serves once more replaces a wrong record.
+  if (servedBy === region && !(request.existing && misleading)) {
     const isBackupWanted = !request.existing && elsewhere !== undefined;
     const instead = isBackupWanted ? `. To give them what a backup holds, restore it in ${elsewhere}` : '';
     return { obstacles: [`clients use ${id} in ${region} already${instead}`], notes: [] };

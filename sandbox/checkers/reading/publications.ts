@@ -6,7 +6,7 @@ import type { Entry } from '../../history.ts';
 import type { RunRecord } from '../checker.ts';
 import {
   bareName,
-  byParameter,
+  datastoresOf,
   entriesOf,
   isOurs,
   json,
@@ -18,11 +18,11 @@ import {
 } from './entries.ts';
 
 /** A value that was written to the parameter of a configured datastore. */
-export interface Written {
+export interface Written<Of = Named> {
   readonly entry: Entry;
   readonly at: number;
   readonly region: string;
-  readonly named: Named;
+  readonly named: Of;
   /** Whether a function wrote it, not a person. */
   readonly ours: boolean;
   readonly raw: string;
@@ -34,16 +34,34 @@ export interface Written {
 const recordIn = (value: unknown): PublishedEndpoint | undefined =>
   value === undefined ? undefined : PublishedEndpoint.safeParse(json(String(value))).data;
 
-/** Every value that was written to the parameter of a configured datastore, oldest first. */
-export const writtenRecords: (record: RunRecord) => readonly Written[] = memo((record) =>
+/** A datastore, or a cache under `backups`. Both publish their endpoint in the same way. */
+export interface Publisher {
+  readonly name: string;
+  readonly datastore: Pick<Named['datastore'], 'dns'>;
+}
+
+/** The caches under `backups` whose endpoints the record knows. */
+export const cachesOf = ({ config, truth }: RunRecord): readonly Publisher[] =>
+  Object.entries(config.backups ?? {}).flatMap(([name, datastore]) => (truth.hosts[name] ? [{ name, datastore }] : []));
+
+const writtenFor = <Of extends Publisher>(record: RunRecord, publishers: readonly Of[]): readonly Written<Of>[] =>
   entriesOf(record, 'effect', 'ssm:PutParameter').flatMap((entry) => {
-    const named = byParameter(record, text(entry, 'parameter'));
+    const named = publishers.find(({ name }) => names.endpointParameter(name) === text(entry, 'parameter'));
     if (!named) return [];
     const { at, region = '', detail } = entry;
     const before = recordIn(object(detail?.before).value);
     const raw = text(entry, 'value');
     return [{ entry, at, region, named, ours: isOurs(entry), raw, record: recordIn(detail?.value), before }];
-  }),
+  });
+
+/** Every value that was written to the parameter of a configured datastore, oldest first. */
+export const writtenRecords: (record: RunRecord) => readonly Written[] = memo((record) =>
+  writtenFor(record, datastoresOf(record)),
+);
+
+/** The same for the caches under `backups`. */
+export const writtenForCaches: (record: RunRecord) => readonly Written<Publisher>[] = memo((record) =>
+  writtenFor(record, cachesOf(record)),
 );
 
 const parameterChanges = memo((record) =>
@@ -173,7 +191,7 @@ export const standingAt = (
 };
 
 /** The Regions whose member has this endpoint. */
-export const regionsOfHost = ({ truth }: RunRecord, { name }: Named, host: string): readonly string[] =>
+export const regionsOfHost = ({ truth }: RunRecord, { name }: Publisher, host: string): readonly string[] =>
   Object.entries(truth.hosts[name] ?? {}).flatMap(([region, hosts]) =>
     Object.values(hosts).some((each) => each !== undefined && bareName(String(each)) === bareName(host))
       ? [region]

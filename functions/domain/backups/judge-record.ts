@@ -1,0 +1,94 @@
+import type { BackedUpCache } from '../../contract/backups.ts';
+import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
+import type { Region } from '../../contract/region.ts';
+import type { Look, MemberView } from '../../ports.ts';
+import { compareEpochs, formatEpoch } from '../epoch.ts';
+import { namesEndpointsOf, sameRecord, targetOf } from '../published-record.ts';
+import { answered, type PublishedLook } from '../readings.ts';
+
+/** The record in one Region's parameter. People can write it, so it counts only as far as other sources agree. */
+export interface Found {
+  readonly region: Region;
+  readonly record: PublishedEndpoint;
+}
+
+/**
+ * `confirmed`: the record may be copied. `unknown`: it may be right, so nothing overrules it, and nothing copies it.
+ * `refuted`: it is wrong. `why` continues a sentence about the record.
+ */
+export type Verdict =
+  | { readonly verdict: 'confirmed' }
+  | { readonly verdict: 'unknown' | 'refuted'; readonly why: string };
+
+export type Judged = Found & Verdict;
+export type Doubted = Extract<Judged, { readonly why: string }>;
+
+/** What the Region that a record names says itself. */
+interface Sources {
+  readonly cache: Pick<BackedUpCache, 'access' | 'replicationGroups'>;
+  readonly published: ReadonlyMap<Region, PublishedLook>;
+  /** The earlier versions of its parameter. */
+  readonly earlier: readonly PublishedEndpoint[];
+  /** Its cluster. Undefined if ElastiCache was not asked. */
+  readonly member: Look<MemberView> | undefined;
+}
+
+/**
+ * A record is confirmed if the Region that it names published it, and ElastiCache there reports its endpoints (N15,
+ * N23). A Region whose parameter was deleted or garbled cannot deny a copy. Pure.
+ */
+export const judgeRecord = (record: PublishedEndpoint, sources: Sources): Verdict => {
+  const { cache, published, earlier } = sources;
+  const there = record.primaryRegion;
+  if (cache.replicationGroups[there] === undefined) return refuted(`the configuration has no cluster in ${there}`);
+  const look = published.get(there);
+  const original = answered(look);
+  if (original && ![original, ...earlier].some((each) => sameRecord(each, record)))
+    return refuted(`${there} did not publish that`);
+  const verdict = judgeEndpoints(record, sources);
+  if (verdict.verdict !== 'confirmed' || !look || look.outcome === 'answered' || 'garbled' in look) return verdict;
+  return unknown(`the parameter of ${there} cannot be read: ${look.detail}`);
+};
+
+const judgeEndpoints = (record: PublishedEndpoint, { cache, published, member }: Sources): Verdict => {
+  const there = record.primaryRegion;
+  const id = cache.replicationGroups[there];
+  if (!member) return unknown(`${there} does not answer`);
+  if (member.outcome === 'refused' && member.detail.startsWith('ReplicationGroupNotFound')) {
+    // If every Region has the record, clients were led there before the cluster was deleted. People decide what follows.
+    const isShared = [...published.values()].map(answered).every((each) => !each || sameRecord(each, record));
+    return (isShared ? unknown : refuted)(`there is no cluster ${id} in ${there}`);
+  }
+  if (member.outcome !== 'answered') return unknown(`${id} in ${there} cannot be read: ${member.detail}`);
+  if (cache.access.tls && !record.tls) return refuted('it says no TLS, which the configuration asks for');
+  // When TLS is turned on, the Regions are deployed one after the other. So a record may have it first.
+  return namesEndpointsOf(record, member.value, record.tls)
+    ? { verdict: 'confirmed' }
+    : refuted(`ElastiCache reports other endpoints for ${id}`);
+};
+
+const refuted = (why: string): Verdict => ({ verdict: 'refuted', why });
+const unknown = (why: string): Verdict => ({ verdict: 'unknown', why });
+
+/** Whether a record is in the parameter of the Region that it names. Otherwise it is a copy. */
+export const isOriginal = ({ region, record }: Found): boolean => region === record.primaryRegion;
+
+/** The highest epoch first. Within one epoch, the original comes before its copy. */
+export const highestFirst = (a: Found, b: Found): number =>
+  compareEpochs(b.record.epoch, a.record.epoch) || Number(isOriginal(b)) - Number(isOriginal(a));
+
+/** The record that says which cluster clients shall use: the highest that is not refuted. */
+export const believedOf = (judged: readonly Judged[]): Judged | undefined =>
+  judged.toSorted(highestFirst).find(({ verdict }) => verdict !== 'refuted');
+
+/** A refuted record that no higher one has replaced. Clients that read its parameter follow it. */
+export const misleadingOf = (judged: readonly Judged[]): Doubted | undefined => {
+  const believed = believedOf(judged);
+  return judged
+    .filter((each): each is Doubted => each.verdict === 'refuted')
+    .find(({ record }) => !believed || compareEpochs(record.epoch, believed.record.epoch) >= 0);
+};
+
+/** One sentence for people, without a capital and a full stop. */
+export const doubtOf = ({ region, record, why }: Doubted): string =>
+  `the parameter in ${region} leads clients to ${targetOf(record)} (epoch ${formatEpoch(record.epoch)}), but ${why}`;
