@@ -55,7 +55,7 @@ export const checkReach: ReadinessCheck = async (_, looked) => {
   // The test write went to the primary that is published here. After a failover, that may still be the old one.
   const isCurrent = answered(published.get(here))?.primaryRegion === primary;
   if (!isStandby(looked) || !datastore.network[here]?.reachesOthers || !isCurrent) return [];
-  if (!remote || remote.wrote) return [];
+  if (!remote || remote.wrote || remote.cutShort === 'working') return [];
   return [
     {
       reason: 'PrimaryOutOfReach',
