@@ -20,6 +20,9 @@ const crc16 = (text: string): number => {
 /** The slot of every key that holds `{tag}`. */
 export const slotOf = (tag: string): number => crc16(tag) % slotCount;
 
+/** The slots of the tags 0, 1, 2, …, as far as they were needed. Each of 500 shards tries about 500 tags. */
+const slots: number[] = [];
+
 /**
  * The first of the tags 0, 1, 2, … whose slot is in one of the ranges. The tag depends on the ranges alone, so every
  * Region uses the same key for a shard.
@@ -27,7 +30,8 @@ export const slotOf = (tag: string): number => crc16(tag) % slotCount;
 export const tagFor = (ranges: readonly SlotRange[]): string | undefined => {
   // 2^17 numbers reach every slot several times; a shard without slots has no tag.
   for (let number = 0; number < 131_072; number += 1) {
-    const slot = slotOf(String(number));
+    slots[number] ??= slotOf(String(number));
+    const slot = slots[number] ?? 0;
     if (ranges.some(([first, last]) => slot >= first && slot <= last)) return String(number);
   }
   return undefined;

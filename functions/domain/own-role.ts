@@ -55,9 +55,10 @@ export const takesWrites = ({ member, touch }: Readings): boolean => {
 /** Why it is unknown whether this Region's shards take writes. Undefined if it is known. */
 export const untriedWrites = ({ touch, member }: Pick<Readings, 'touch' | 'member'>): string | undefined => {
   if (touch.outcome !== 'answered') return `TouchCache: ${touch.detail}`;
-  const { refusal: atEntry, shards = [] } = touch.value.local ?? {};
+  const { refusal: atEntry, shards = [], cutShort, detail } = touch.value.local ?? {};
   const refusal = [atEntry, ...shards.map((shard) => shard.refusal)].find((each) => isLoginRefusal(each));
   if (refusal) return `the cache refuses the login of TouchCache: ${refusal}`;
+  if (cutShort === 'working' && shards.every((shard) => shard.refusal === undefined)) return `TouchCache: ${detail}`;
   return member.outcome === 'answered' ? undefined : `the cluster cannot be read: ${member.detail}`;
 };
 

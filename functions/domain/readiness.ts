@@ -1,4 +1,5 @@
 import type { Obstacle } from '../contract/journal.ts';
+import { wholeCore } from './function-memory.ts';
 
 interface Kind {
   /**
@@ -35,6 +36,16 @@ export const readiness = {
     level: 'blocks',
     todo: 'Look at the Global Datastore in the ElastiCache console: a failover would lose what is written to that shard.',
     patienceMinutes: 30,
+  },
+  CacheTooLarge: {
+    level: 'blocks',
+    todo: `Set functionMemory of the datastore to ${wholeCore}, and deploy. If it has that already, see the runbook: a run promotes only a cache that it has read.`,
+    // One slow invocation proves nothing.
+    patienceMinutes: 10,
+  },
+  ManyShards: {
+    level: 'warns',
+    todo: `Set functionMemory of the datastore to ${wholeCore}, and deploy: until then each reading is slow, and may not end in time.`,
   },
   ClientAlarmMissing: {
     level: 'warns',

@@ -49,6 +49,11 @@ export const weighOwnReach = (
     return ownReach('unknown', `no cache could be touched${touch.outcome === 'answered' ? '' : `: ${touch.detail}`}`);
   if (seen.remote?.wrote) return ownReach('up', 'a write through the published primary passed');
   if (isLoginRefusal(seen.remote?.refusal)) return ownReach('up', `${refusesUs}: ${seen.remote?.refusal}`);
+  if (seen.remote?.reach === 'alive' && seen.remote.cutShort && !seen.remote.refusal)
+    return ownReach(
+      'up',
+      `some shards of the published primary took a write before the time ended: ${seen.remote.detail}`,
+    );
   if (seen.remote?.reach === 'alive') return ownReach('up', `${answers} ${unwritten(seen.remote)}`.trim());
   if (!isWithinDay(probe?.primaryReachedAt, readings))
     return ownReach('unknown', 'this network did not reach the primary within a day');

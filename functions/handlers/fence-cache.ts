@@ -14,9 +14,11 @@ import { detailOf, onEveryShard, type Surroundings } from '../redis/on-every-sha
 export const fenceCache =
   (surroundings: Surroundings) =>
   async ({ target, until, ...asked }: FenceRequest): Promise<FenceAnswer> => {
-    const leaseMs = Math.min(longestLeaseMs, Math.round(until - surroundings.clock.now().getTime()));
-    const order = { ...asked, leaseMs };
-    const { results } = await onEveryShard(surroundings, target, (node, tag) => fenceShard(node, { tag, order }));
+    const { results } = await onEveryShard(surroundings, target, (node, tag) => {
+      // The last of many shards is reached seconds after the first, and its fence must end at the same time.
+      const leaseMs = Math.min(longestLeaseMs, Math.round(until - surroundings.clock.now().getTime()));
+      return fenceShard(node, { tag, order: { ...asked, leaseMs } });
+    });
     return { shards: results.flatMap(({ value }) => value ?? []), ...detailOf(results) };
   };
 

@@ -11,8 +11,8 @@ import { resolveName } from '../redis/resolve-name.ts';
 import { touchLocal, touchRemote } from '../redis/touch-cache.ts';
 
 /**
- * Reads and writes the caches, from within their network. Calls no AWS API. All parts run at once, and each answers
- * within 2 s. What could not be seen is part of the answer, so only an invalid request fails.
+ * Reads and writes the caches, from within their network. Calls no AWS API. All parts run at once, and each waits
+ * for at most 2 s. What could not be seen is part of the answer, so only an invalid request fails.
  */
 export const touchCache =
   (surroundings: Surroundings, { region }: Settings) =>
@@ -36,11 +36,11 @@ export const touchCache =
   };
 
 const reachControl = async (
-  { network, clock }: Surroundings,
+  surroundings: Surroundings,
   { host, port }: NonNullable<TouchRequest['control']>,
 ): Promise<NonNullable<TouchAnswer['control']>> => {
   try {
-    await inTime(clock, network.reach(host, port));
+    await inTime(surroundings, surroundings.network.reach(host, port));
     return { reach: 'alive' };
   } catch (error) {
     return { reach: cacheFailureOf(error).reach };

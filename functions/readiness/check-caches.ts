@@ -1,4 +1,5 @@
 import type { ShardMemory } from '../contract/journal.ts';
+import { lacksMemory, memoryInForce, wasTooSlow } from '../domain/function-memory.ts';
 import { noStandby } from '../domain/no-standby.ts';
 import { highestRecord } from '../domain/own-role.ts';
 import type { Finding } from '../domain/readiness.ts';
@@ -7,6 +8,7 @@ import { isStandby, type Looked, type ReadinessCheck } from './readiness-check.t
 
 /** Whether this Region's own cache could serve all clients, judged by what was read already. */
 export const checkCaches: ReadinessCheck = async (_, looked) => [
+  ...size(looked),
   ...redundancy(looked),
   ...replication(looked),
   ...standbys(looked),
@@ -24,6 +26,15 @@ export const checkChange: ReadinessCheck = async (_, looked) => {
   if (automation !== 'auto' || !isStandby(looked)) return [];
   const detail = `the datastore is ${status} ${since(changingSince)}: until that ends, ${here} asks people before it takes over`;
   return [{ reason: 'ChangeInProgress', detail }];
+};
+
+/** Each shard costs `TouchCache` a connection, and a function has only the CPU that its memory buys. */
+const size = ({ readings: { here, datastore, member, touch } }: Looked): readonly Finding[] => {
+  const shards = answered(member)?.shards.length ?? answered(touch)?.local?.shards.length ?? 0;
+  const functions = `the functions in ${here} have ${memoryInForce(datastore)} MB`;
+  if (wasTooSlow({ touch }))
+    return [{ reason: 'CacheTooLarge', detail: `${functions}, and did not get through ${shards} shards in time` }];
+  return lacksMemory(datastore, shards) ? [{ reason: 'ManyShards', detail: `${functions} for ${shards} shards` }] : [];
 };
 
 const redundancy = ({ readings: { member, here } }: Looked): readonly Finding[] => {

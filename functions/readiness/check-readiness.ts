@@ -1,4 +1,5 @@
 import type { Obstacle } from '../contract/journal.ts';
+import { wasTooSlow } from '../domain/function-memory.ts';
 import type { Finding } from '../domain/readiness.ts';
 import { checkCaches, checkChange } from './check-caches.ts';
 import {
@@ -43,7 +44,7 @@ export const readinessNow = async (
   { isServed, ...looked }: Looked & { readonly isServed: boolean },
 ): Promise<readonly Obstacle[]> => {
   const known = looked.readings.memory?.obstacles ?? [];
-  if (!isServed) return known;
+  if (!isServed && !wasTooSlow(looked.readings)) return known;
   try {
     const { findings }: { findings: readonly Finding[] } = await checkReadiness(ports, looked);
     return findings;

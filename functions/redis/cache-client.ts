@@ -1,4 +1,5 @@
 import net from 'node:net';
+import { createSecureContext, type SecureContext } from 'node:tls';
 import { Redis } from 'ioredis';
 import type { Target } from '../contract/touch.ts';
 import { full } from './first-word.ts';
@@ -13,7 +14,7 @@ import { within } from './within.ts';
  */
 export const cacheClient = (node: Node, { target, deadlineMs }: { target: Target; deadlineMs: number }) => {
   const guard = new ReplyGuard();
-  const client = new Redis(optionsOf(node, { target, deadlineMs, guard }));
+  const client = new Redis(optionsOf(node, { target, guard }));
   // A failed call only says that the connection closed. This event says why.
   let why: Error | undefined;
   client.on('error', (error: Error) => {
@@ -35,6 +36,7 @@ export const cacheClient = (node: Node, { target, deadlineMs }: { target: Target
     ready: () => client.connect().catch(explained),
     call: (command, ...args) => {
       guard.ask();
+      sendTogether(client.stream);
       return within(deadlineMs, command, client.call(command, ...args).catch(explained));
     },
     close: () => client.disconnect(),
@@ -42,13 +44,16 @@ export const cacheClient = (node: Node, { target, deadlineMs }: { target: Target
   return connection;
 };
 
-const optionsOf = (
-  { host, port, servername }: Node,
-  { target, deadlineMs, guard }: { target: Target; deadlineMs: number; guard: ReplyGuard },
-) => {
+/** Commands that are called together leave in one packet. Each packet costs a system call, and a record of TLS. */
+const sendTogether = (stream: net.Socket): void => {
+  stream.cork();
+  process.nextTick(() => stream.uncork());
+};
+
+const optionsOf = ({ host, port, servername }: Node, { target, guard }: { target: Target; guard: ReplyGuard }) => {
   const { tls, ca } = target;
   // A certificate is checked against a name, never against an IP address.
-  const secure = tls && { tls: { ...(net.isIP(servername) === 0 && { servername }), ...(ca && { ca }) } };
+  const secure = tls && { tls: { ...(net.isIP(servername) === 0 && { servername }), secureContext: trusting(ca) } };
   return {
     ...secure,
     Connector: guardedConnector({ host, port, ...secure }, guard),
@@ -61,8 +66,23 @@ const optionsOf = (
     disableClientInfo: true,
     retryStrategy: null,
     maxRetriesPerRequest: 0,
-    connectTimeout: deadlineMs,
+    // The caller keeps the deadline, and leaves the function's own work out of it.
+    connectTimeout: 0,
   } as const;
+};
+
+let trusted: { readonly ca: string | undefined; readonly context: SecureContext } | undefined;
+
+/**
+ * Node 24 would add a post-quantum key to each handshake, which nearly doubles its CPU time (`npm run bench -- shards`).
+ * These are the usual curves without it.
+ */
+const ecdhCurve = 'X25519:P-256:P-384:P-521';
+
+/** One context for all connections, because the authorities are read anew for each context. */
+const trusting = (ca: string | undefined): SecureContext => {
+  if (!trusted || trusted.ca !== ca) trusted = { ca, context: createSecureContext({ ecdhCurve, ...(ca && { ca }) }) };
+  return trusted.context;
 };
 
 /**

@@ -1,42 +1,73 @@
 import type { Target } from '../contract/touch.ts';
 import type { Clock } from '../ports.ts';
 import type { CacheConnection, CacheNetwork, Node } from './network.ts';
+import { watchWait } from './within.ts';
 
-/** The deadline of each part of a request, in milliseconds. The answer comes in time, even if a connection hangs. */
+export interface Surroundings {
+  readonly network: CacheNetwork;
+  readonly clock: Clock;
+}
+
+/** How long each part of a request waits, in milliseconds. The answer comes in time, even if a connection hangs. */
 export const partMs = 2000;
+
+/** How long a part may take together with the function's own work. Lambda ends the function a second later. */
+export const longestPartMs = 4000;
+
+/** The function had too much work to wait for as long as a cache may take. That proves nothing about the cache. */
+export class TooSlow extends Error {
+  override readonly name = 'TooSlow';
+
+  constructor() {
+    super(`the function itself needed more than ${longestPartMs / 1000} s: raise functionMemory in the configuration`);
+  }
+}
 
 export type Open = (node: Node, target: Target) => Promise<CacheConnection>;
 
 /**
- * Does one part of a request. Rejects after `partMs`. Every connection that was opened for it is closed, even if it is
+ * Does one part of a request. Rejects as `inTime` does. Every connection that was opened for it is closed, even if it is
  * established later, so that no connection outlives the request.
  */
-export const withConnections = async <T>(
-  { network, clock }: { network: CacheNetwork; clock: Clock },
-  work: (open: Open) => Promise<T>,
-): Promise<T> => {
-  const opened: CacheConnection[] = [];
+export const withConnections = async <T>(surroundings: Surroundings, work: (open: Open) => Promise<T>): Promise<T> => {
+  const { network } = surroundings;
+  const opened = new Set<CacheConnection>();
   let over = false;
+  let turn: Promise<void> | undefined;
   const open: Open = async (node, target) => {
+    // If all began at once, all would end at once: none before the deadline, and each with its memory until then.
+    turn = turn ? turn.then(network.thread?.caughtUp) : Promise.resolve();
+    await turn;
+    if (over) throw new TooSlow();
     const connection = await network.open(node, target);
     if (over) connection.close();
-    opened.push(connection);
-    return connection;
+    else opened.add(connection);
+    return {
+      call: (...command) => connection.call(...command),
+      close: () => opened.delete(connection) && connection.close(),
+    };
   };
 
   try {
-    return await inTime(clock, work(open));
+    return await inTime(surroundings, work(open));
   } finally {
     over = true;
     for (const connection of opened) connection.close();
+    opened.clear();
   }
 };
 
-/** Rejects with a `TimeoutError` after `partMs`. */
-export const inTime = <T>(clock: Clock, work: Promise<T>): Promise<T> =>
-  Promise.race([
-    work,
-    clock.sleep(partMs).then(() => {
-      throw Object.assign(new Error(`no answer within ${partMs} ms`), { name: 'TimeoutError' });
-    }),
-  ]);
+/** Rejects with a `TimeoutError` after `partMs` of waiting, or with `TooSlow` after `longestPartMs` in all. */
+export const inTime = async <T>({ network, clock }: Surroundings, work: Promise<T>): Promise<T> => {
+  const done = work.then((value) => ({ value }));
+  for (let waitMs = partMs, spentMs = 0; waitMs > 0; ) {
+    const sleepMs = Math.min(waitMs, longestPartMs - spentMs);
+    if (sleepMs === 0) throw new TooSlow();
+    const leftMs = watchWait(network.thread, sleepMs);
+    const result = await Promise.race([done, clock.sleep(sleepMs)]);
+    if (result) return result.value;
+    spentMs += sleepMs;
+    waitMs += leftMs() - sleepMs;
+  }
+  throw Object.assign(new Error(`no answer within ${partMs} ms`), { name: 'TimeoutError' });
+};

@@ -17,11 +17,21 @@ export interface CacheConnection {
   readonly close: () => void;
 }
 
+/** The one thread that does the function's work. Each connection costs it time, above all for TLS. */
+export interface Thread {
+  /** For how many milliseconds it has worked so far, instead of waiting. */
+  readonly workedMs: () => number;
+  /** Resolves once it has handled what has arrived. */
+  readonly caughtUp: () => Promise<void>;
+}
+
 /**
  * All of the network that `TouchCache` and `FenceCache` use, so that a model can replace the real servers. Every method
- * keeps a deadline of 1 s by itself.
+ * waits for at most 1 s.
  */
 export interface CacheNetwork {
+  /** Absent in a model, where work takes no time. */
+  readonly thread?: Thread;
   /** Connects, with TLS and credentials as `target` says. Resolves once the node accepts commands. */
   readonly open: (node: Node, target: Target) => Promise<CacheConnection>;
   /** Resolves once a TCP connection was accepted there. */

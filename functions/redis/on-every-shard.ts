@@ -1,15 +1,11 @@
-import type { Reach, Target } from '../contract/touch.ts';
+import type { CutShort, Reach, Target } from '../contract/touch.ts';
 import { onlyTag } from '../domain/hash-tags.ts';
 import { type CacheFailure, cacheFailureOf } from '../domain/redis-errors.ts';
-import type { Clock } from '../ports.ts';
-import { type Open, withConnections } from './connections.ts';
-import type { CacheConnection, CacheNetwork } from './network.ts';
+import { type Open, type Surroundings, TooSlow, withConnections } from './connections.ts';
+import type { CacheConnection } from './network.ts';
 import { entryOf, type Shard, shardsOf } from './shards.ts';
 
-export interface Surroundings {
-  readonly network: CacheNetwork;
-  readonly clock: Clock;
-}
+export type { Surroundings } from './connections.ts';
 
 /** The result on one shard. Without a tag: why the shards could not be reached. */
 export interface ShardResult<T> {
@@ -18,29 +14,44 @@ export interface ShardResult<T> {
   readonly failure?: CacheFailure;
 }
 
+interface Results<T> {
+  readonly reach: Reach;
+  readonly results: readonly ShardResult<T>[];
+  readonly cutShort?: CutShort;
+}
+
 type Act<T> = (node: CacheConnection, tag: string) => Promise<T>;
 
-/** Does the same on each shard of a cache, all at once. Never rejects. */
-export const onEveryShard = async <T>(
-  surroundings: Surroundings,
-  target: Target,
-  act: Act<T>,
-): Promise<{ reach: Reach; results: readonly ShardResult<T>[] }> => {
-  let answered = false;
+/** Does the same on each shard of a cache, side by side. If the time ends, what is done by then counts. Never rejects. */
+export const onEveryShard = async <T>(surroundings: Surroundings, target: Target, act: Act<T>): Promise<Results<T>> => {
+  let listed: readonly Shard[] = [];
+  const done = new Map<Shard, ShardResult<T>>();
   try {
-    return await withConnections(surroundings, async (open) => {
+    const results = await withConnections(surroundings, async (open) => {
       const entry = await open(entryOf(target), target);
       const shards = await shardsOf(target, entry);
       // In cluster mode, the cache has just listed its shards, which counts as an answer. Otherwise it has only answered
       // PING or AUTH, which does not count: if no command after that is answered, no client is served.
-      answered = target.cluster;
-      const results = await Promise.all(shards.map((shard) => onShard({ target, entry, open }, shard, act)));
-      return { reach: reachOf(results, answered), results };
+      if (target.cluster) listed = shards;
+      return await Promise.all(
+        shards.map(async (shard) => {
+          const result = await onShard({ target, entry, open }, shard, act);
+          done.set(shard, result);
+          return result;
+        }),
+      );
     });
+    return { reach: listed.length > 0 ? 'alive' : reachOf(results), results };
   } catch (error) {
     const failure = cacheFailureOf(error);
-    const tag = target.cluster ? {} : { tag: onlyTag };
-    return { reach: answered ? 'unknown' : failure.reach, results: [{ ...tag, failure }] };
+    const isOurs = error instanceof TooSlow;
+    if (listed.length === 0) {
+      const results = [{ ...(!target.cluster && { tag: onlyTag }), failure }];
+      return { reach: failure.reach, results, ...(isOurs && { cutShort: 'working' }) };
+    }
+    const results = listed.map((shard) => done.get(shard) ?? { tag: shard.tag, failure });
+    const reach = reachOf(results) === 'alive' ? 'alive' : 'unknown';
+    return { reach, results, cutShort: isOurs ? 'working' : 'waiting' };
   }
 };
 
@@ -50,20 +61,26 @@ const onShard = async <T>(
   act: Act<T>,
 ): Promise<ShardResult<T>> => {
   try {
-    return { tag, value: await act(target.cluster ? await open(node, target) : entry, tag) };
+    const connection = target.cluster ? await open(node, target) : entry;
+    // Lambda allows 1,024 open files, and both caches of a request may have 500 shards.
+    return { tag, value: await act(connection, tag).finally(connection.close) };
   } catch (error) {
     return { tag, failure: cacheFailureOf(error) };
   }
 };
 
 /** `alive` if anything answered. `unreachable` only if no shard could be reached. */
-const reachOf = (results: readonly ShardResult<unknown>[], answered: boolean): Reach => {
-  if (answered || results.some(({ failure }) => !failure || failure.reach === 'alive')) return 'alive';
+const reachOf = (results: readonly ShardResult<unknown>[]): Reach => {
+  if (results.some(({ failure }) => !failure || failure.reach === 'alive')) return 'alive';
   return results.every(({ failure }) => failure?.reach === 'unreachable') ? 'unreachable' : 'unknown';
 };
 
-/** What failed, in words. */
+/** What failed, in words. Shards that failed alike are named together. */
 export const detailOf = (results: readonly ShardResult<unknown>[]): { detail?: string } => {
-  const failures = results.flatMap(({ tag, failure }) => (failure ? [`shard ${tag ?? '?'}: ${failure.detail}`] : []));
-  return failures.length > 0 ? { detail: failures.join('; ').slice(0, 1000) } : {};
+  const failed = results.flatMap(({ tag = '?', failure }) => (failure ? [{ tag, why: failure.detail }] : []));
+  const lines = [...Map.groupBy(failed, ({ why }) => why)].map(([why, shards]) => {
+    const named = shards.slice(0, 3).map(({ tag }) => tag);
+    return `shard ${named.join(', ')}${shards.length > 3 ? ` and ${shards.length - 3} more` : ''}: ${why}`;
+  });
+  return lines.length > 0 ? { detail: lines.join('; ').slice(0, 1000) } : {};
 };

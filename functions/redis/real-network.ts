@@ -3,7 +3,7 @@ import net from 'node:net';
 import { cacheClient } from './cache-client.ts';
 import { firstWord } from './first-word.ts';
 import type { CacheNetwork } from './network.ts';
-import { within } from './within.ts';
+import { realThread, within } from './within.ts';
 
 /** The deadline of each single operation, and the name servers to ask. Default: the machine's own name servers. */
 interface Ways {
@@ -19,6 +19,8 @@ export const networkWith = ({ deadlineMs, nameServers }: Ways): CacheNetwork => 
     return within(deadlineMs, 'resolve', ask(resolver)).finally(() => resolver.cancel());
   };
   return {
+    thread: realThread,
+
     open: async (node, target) => {
       const connection = cacheClient(node, { target, deadlineMs });
       try {

@@ -11,8 +11,12 @@ const absentCodes: readonly unknown[] = ['ENOTFOUND', 'ENODATA'];
  * Asks for the CNAME and the TXT record of a name at once. `absent` is a positive answer: neither exists. Never
  * rejects.
  */
-export const resolveName = async ({ network, clock }: Surroundings, name: string): Promise<Resolved> => {
-  const [cname, txt] = await Promise.allSettled([inTime(clock, network.cname(name)), inTime(clock, network.txt(name))]);
+export const resolveName = async (surroundings: Surroundings, name: string): Promise<Resolved> => {
+  const { network } = surroundings;
+  const [cname, txt] = await Promise.allSettled([
+    inTime(surroundings, network.cname(name)),
+    inTime(surroundings, network.txt(name)),
+  ]);
   const found = [cname, txt].some((answer) => answer.status === 'fulfilled' && answer.value.length > 0);
   const absent = [cname, txt].every(
     (answer) => answer.status === 'rejected' && absentCodes.includes(Object(answer.reason).code),

@@ -8,12 +8,12 @@ export const touchLocal = async (
   surroundings: Surroundings,
   { target, task }: { target: Target; task: Task },
 ): Promise<NonNullable<TouchAnswer['local']>> => {
-  const { reach, results } = await onEveryShard<ShardLook>(surroundings, target, (node, tag) =>
+  const { results, ...outcome } = await onEveryShard<ShardLook>(surroundings, target, (node, tag) =>
     lookAtShard(node, { tag, task }),
   );
   const refusal = results.find(({ tag }) => tag === undefined)?.failure?.refusal;
   return {
-    reach,
+    ...outcome,
     ...(refusal && { refusal }),
     ...detailOf(results),
     shards: results.flatMap(({ tag, value, failure }) => value ?? (tag === undefined ? [] : notSeen(tag, failure))),
@@ -32,10 +32,12 @@ export const touchRemote = async (
   surroundings: Surroundings,
   { target, token }: { target: Target; token: string },
 ): Promise<NonNullable<TouchAnswer['remote']>> => {
-  const { reach, results } = await onEveryShard(surroundings, target, (node, tag) => writeCanary(node, { tag, token }));
+  const { results, ...outcome } = await onEveryShard(surroundings, target, (node, tag) =>
+    writeCanary(node, { tag, token }),
+  );
   const refusal = results.find(({ failure }) => failure?.refusal)?.failure?.refusal;
   return {
-    reach,
+    ...outcome,
     wrote: results.length > 0 && results.every(({ value }) => value === true),
     ...(refusal && { refusal }),
     ...detailOf(results),

@@ -94,6 +94,22 @@ test.each<[reason: keyof typeof readiness, detail: string, spoil: (it: Stage) =>
   ['NotRedundant', 'shard 0001 has no replica', ownCache({ shards: [{ id: '0001', status: 'available', nodes: 1 }] })],
   ['NotRedundant', 'Multi-AZ is off', ownCache({ isMultiAz: false })],
   [
+    'ManyShards',
+    'have 256 MB for 91 shards',
+    ownCache({ shards: Array(91).fill({ id: '0001', status: 'available' }) }),
+  ],
+  [
+    'CacheTooLarge',
+    'did not get through',
+    ({ ports: { functions } }) => {
+      const { touch } = functions;
+      const local = { reach: 'alive', cutShort: 'working', shards: [] } as const;
+      Object.assign(functions, {
+        touch: async (...asked: Parameters<typeof touch>) => ({ ...(await touch(...asked)), local }),
+      });
+    },
+  ],
+  [
     'LittleConcurrency',
     'in us-west-2 only 10 functions',
     ({ ports }) => Object.assign(ports.functions, { concurrency: async () => 10 }),
