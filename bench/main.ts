@@ -1,3 +1,4 @@
+import { RedisServerUnusable } from '../sandbox/redis.ts';
 import { SandboxError } from '../sandbox/world.ts';
 
 /** Each measurement prints its tables. `npm run bench` runs all, `npm run bench -- bundles cost` runs two. */
@@ -7,6 +8,7 @@ const measurements: Readonly<Record<string, () => Promise<() => Promise<void>>>>
   detection: async () => (await import('./detection.ts')).detection,
   cost: async () => (await import('./cost.ts')).cost,
   switchovers: async () => (await import('./switchovers.ts')).switchovers,
+  shards: async () => (await import('./shards.ts')).shards,
   drill: async () => (await import('./drill.ts')).drill,
 };
 
@@ -24,7 +26,7 @@ for (const [name, load] of Object.entries(measurements)) {
     const measure = await load();
     await measure();
   } catch (error) {
-    if (!(error instanceof SandboxError)) throw error;
+    if (!(error instanceof SandboxError || error instanceof RedisServerUnusable)) throw error;
     console.error(`bench ${name}: ${error.message}`);
     process.exit(2);
   }

@@ -102,6 +102,8 @@ interface Watchdog {
   readonly guard: (pids: readonly number[]) => void;
   /** Ends the watchdog, which removes the folder. For use when no process is left to guard. */
   readonly release: () => Promise<void>;
+  /** Has the watchdog end the guarded processes now, and remove the folder. */
+  readonly strike: () => Promise<void>;
 }
 
 /**
@@ -130,6 +132,10 @@ export const startWatchdog = (folder: string): Watchdog => {
     guard: (pids) => void shell.stdin.write(`${pids.join(' ')}\n`),
     release: async () => {
       shell.stdin.end('\n');
+      await ended;
+    },
+    strike: async () => {
+      shell.stdin.end();
       await ended;
     },
   };

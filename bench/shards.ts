@@ -1,0 +1,68 @@
+import { execFile } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { promisify } from 'node:util';
+import { build } from 'esbuild';
+import { functionMemoryFor, memoryInForce, wholeCore } from '../functions/domain/function-memory.ts';
+import { requireForDependencies } from '../infra/smaller-bundles.ts';
+import { freePort } from '../sandbox/world/datastores.ts';
+import { functionsLogin, Servers } from './production/servers.ts';
+import type { Costs, Order } from './shards/reader.ts';
+import { median, printTable, type Row } from './table.ts';
+
+const sizes = [3, 30, 90, 500];
+const rounds = 5;
+const host = 'cache.example';
+
+/** What a reading and a fence cost `TouchCache` and `FenceCache`, by the number of shards. */
+export const shards = async (): Promise<void> => {
+  const servers = new Servers([host]);
+  const folder = mkdtempSync(path.join(tmpdir(), 'failover-bench-'));
+  try {
+    const reader = await bundleReader(folder);
+    const rows: Row[] = [];
+    for (const tls of [true, false]) {
+      const { port } = await servers.start({ ip: '127.0.0.1', port: await freePort(), tls });
+      const target = { host, port, tls, ca: servers.certificate.ca, cluster: true, credentials: functionsLogin };
+      for (const shards of sizes) {
+        const order: Order = { target, shards, rounds };
+        const { stdout } = await promisify(execFile)(process.execPath, [reader, JSON.stringify(order)]);
+        rows.push(rowOf(order, JSON.parse(stdout)));
+      }
+    }
+    printTable('One reading of both caches, and one fence, by the number of shards', rows, [
+      `CPU time and peak memory are measured: the median of ${rounds} readings, against one real server that stands for all shards.`,
+      `"In Lambda" is an estimate: the CPU time, divided by the share of a core that functionMemory buys (${wholeCore} MB are one). Network and DNS come on top.`,
+    ]);
+  } finally {
+    rmSync(folder, { recursive: true });
+    await servers.stop();
+  }
+};
+
+/** Bundled as the functions are, because Node needs memory to read TypeScript. */
+const bundleReader = async (folder: string): Promise<string> => {
+  const outfile = path.join(folder, 'reader.mjs');
+  const entryPoints = [path.join(import.meta.dirname, 'shards/reader.ts')];
+  const banner = { js: requireForDependencies };
+  await build({ entryPoints, outfile, banner, bundle: true, minify: true, platform: 'node', format: 'esm' });
+  return outfile;
+};
+
+const rowOf = ({ target: { tls }, shards }: Order, { looks, fence, peakMb }: Costs): Row => {
+  const memory = memoryInForce({ access: { tls }, functionMemory: functionMemoryFor(shards) });
+  const inLambda = (cpuMs: number): number => Math.round(cpuMs * Math.max(1, wholeCore / memory));
+  const cpuMs = median(looks.map(({ cpuMs }) => cpuMs));
+  return {
+    TLS: tls ? 'yes' : 'no',
+    shards,
+    functionMemory: memory,
+    'reading CPU ms': Math.round(cpuMs),
+    'in Lambda ms': inLambda(cpuMs),
+    'first in Lambda ms': inLambda(looks[0]?.cpuMs ?? 0),
+    'fence in Lambda ms': inLambda(fence.cpuMs),
+    'peak MB': Math.round(peakMb),
+    'reached every shard': `${[...looks, fence].filter(({ isWhole }) => isWhole).length} of ${looks.length + 1}`,
+  };
+};
