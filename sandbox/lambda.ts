@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { acceptName, acceptPayload, createRegistry, functionNotFound } from './lambda/accept.ts';
+import { createDormancy, type Idleness } from './lambda/dormancy.ts';
 import { FunctionWorker, logStreamName } from './lambda/function-worker.ts';
 import { createBlackoutWaiter } from './lambda/network.ts';
 import { createPool } from './lambda/pool.ts';
@@ -36,6 +37,9 @@ export interface LambdaRuntime {
   readonly invoke: (invocation: Invocation) => Promise<InvocationResult>;
   /** Ends every worker of a function at once, whatever its code is doing. Returns the number of workers. */
   readonly kill: (nameOrArn: string, region?: string) => number;
+  readonly idleness: Idleness;
+  /** Makes a function inactive now. Its next invocation fails, and wakes it. */
+  readonly deactivate: (name: string, region: string) => void;
   /** Physical names of the functions that run now, with their Regions. Functions in a dark Region are omitted. */
   readonly working: () => readonly string[];
   /** Resolves once no asynchronous invocation is queued, running or waiting for a retry. */
@@ -50,6 +54,7 @@ const MAX_WORKERS = 8;
 export const createLambdaRuntime = (ports: LambdaPorts): LambdaRuntime => {
   const { clock, account, uuid = randomUUID } = ports;
   const registry = createRegistry();
+  const dormancy = createDormancy(clock);
   const blackouts = createBlackoutWaiter(ports.network);
   const { environment = (spec, logStream) => new FunctionWorker(spec, ports, logStream) } = ports;
   const start = (spec: FunctionSpec) => environment(spec, logStreamName(clock.now(), uuid()));
@@ -65,6 +70,7 @@ export const createLambdaRuntime = (ports: LambdaPorts): LambdaRuntime => {
     const spec = registry.get(region, name);
     if (!spec) throw functionNotFound({ region, account, name });
     const payload = acceptPayload(invocation);
+    dormancy.admit(spec);
     const requestId = uuid();
     const current = () => registry.isCurrent(spec);
     const attempt = { spec, requestId, payload, functionArn: spec.arn, current };
@@ -84,6 +90,7 @@ export const createLambdaRuntime = (ports: LambdaPorts): LambdaRuntime => {
 
   return {
     deploy: (spec) => {
+      dormancy.deployed(spec);
       const before = registry.put(spec);
       if (before) pool.retire(before);
     },
@@ -97,6 +104,12 @@ export const createLambdaRuntime = (ports: LambdaPorts): LambdaRuntime => {
     kill: (nameOrArn, region = regionOf(nameOrArn)) => {
       const name = functionNameOf(nameOrArn);
       return pool.kill(({ spec }) => spec.name === name && (region === undefined || spec.region === region));
+    },
+    idleness: dormancy.idleness,
+    deactivate: (name, region) => {
+      const spec = registry.get(region, name);
+      if (!spec) throw functionNotFound({ region, account, name });
+      dormancy.deactivate(spec);
     },
     working: () =>
       [...working].flatMap(({ spec: { region, name } }) =>

@@ -100,6 +100,7 @@ const modelled = new Set([
   'ServiceException',
   'ResourceNotFoundException',
   'ResourceNotReadyException',
+  'CodeArtifactUserPendingException',
   'ResourceConflictException',
   'InvalidParameterValueException',
   'InvalidRequestContentException',

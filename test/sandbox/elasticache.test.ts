@@ -25,6 +25,7 @@ const group = 'ldgnf-sessions';
 const delays = {
   promotionWritable: 10_000,
   promotionVisible: 30_000,
+  promotionSettled: 0,
   resync: 5_000,
   disassociate: 60_000,
   create: 300_000,
@@ -118,6 +119,18 @@ test('in a failover, the target takes writes first, then the old primary becomes
   await world.clock.advance(1);
   expect(await world.seen('us-west-2')).toBe('available: sessions-usw2');
   expect(effects(world)).toEqual(['promotion-accepted', 'writable', 'demoted', 'promoted']);
+});
+
+test('after the roles have changed, the group is modifying until it has settled, and refuses another promotion', async () => {
+  const { failover, clock, seen } = twoRegions({ delays: { ...delays, promotionSettled: 60_000 } });
+  await failover(west);
+
+  await clock.advance(89_999);
+  expect(await seen('us-east-1')).toBe('modifying: sessions-usw2');
+  await expect(failover(east)).rejects.toMatchObject({ code: 'InvalidGlobalReplicationGroupState' });
+  await clock.advance(2_001);
+  expect(await seen('us-east-1')).toBe('available: sessions-usw2');
+  await failover(east);
 });
 
 test('with `primary-first`, the old primary becomes a replica before the target takes writes', async () => {

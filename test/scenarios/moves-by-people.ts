@@ -1,5 +1,5 @@
 import type { Scenario, Stage } from '../stage/stage.ts';
-import { minute, second, untilPaged, untilPublished } from './moves.ts';
+import { minute, second, untilPaged, untilPublished, untilSettled } from './moves.ts';
 
 /** A request that moves a healthy primary. It overrides the guards against that, so a second person is asked. */
 const move = {
@@ -70,6 +70,7 @@ export const movesByPeople: readonly Scenario[] = [
       await stage.advance(60 * minute);
       await stage.people.promote(stage.primary);
       await stage.advance(3 * minute);
+      await untilSettled(stage);
       for (const region of stage.regions) await stage.people.turnSwitch(region, undefined);
       await untilClientsAreLed(stage, 2 * minute);
     },

@@ -29,6 +29,14 @@ export const losePrimary = (stage: Stage): void => stage.network.blackout(stage.
 export const untilPublished = (stage: Stage, region = stage.preferred, within = hour): Promise<void> =>
   stage.until(`${region} publishes itself`, () => stage.see.published(region)?.primaryRegion === region, { within });
 
+/** Waits until every Region sees the Global Datastore as `available`, which it is some minutes after a promotion. */
+export const untilSettled = ({ until, elasticache, regions }: Stage): Promise<void> =>
+  until(
+    'the Global Datastore is available',
+    () => regions.every((region) => elasticache.view(elasticache.id, region)?.status === 'available'),
+    { within: hour },
+  );
+
 /** The primary Region goes dark, the preferred one is promoted and published, and a minute passes. */
 export const loseAndBeReplaced = async (stage: Stage): Promise<void> => {
   losePrimary(stage);

@@ -159,6 +159,7 @@ const cachesOf = ({ redis, config, passwords }: SimulatedWorld, datastore: strin
   const allOf = (region: string) => ({ ...clusterIn(region), nodes: 'all' as const });
   return {
     nemesis: redis.nemesis,
+    behaviour: redis.behaviour,
     clusterIn,
     kill: (region) => redis.nemesis.kill(allOf(region)),
     restart: (region) => redis.nemesis.restart(allOf(region)),
@@ -179,6 +180,8 @@ const functionsOf = ({ lambda, stacks, services }: SimulatedWorld): StageFunctio
       const request = { functionName: physical(region, name), region, payload: text, from: 'outside' };
       return JSON.parse((await lambda.invoke({ ...request, invocationType: 'RequestResponse' })).payload || 'null');
     },
+    idleness: lambda.idleness,
+    deactivate: (region, name) => lambda.deactivate(physical(region, name), region),
     setSchedule: (region, name, enabled) => {
       const functionName = physical(region, name);
       const spec = services.schedules

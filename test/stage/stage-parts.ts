@@ -3,7 +3,9 @@ import type { PublishedEndpoint } from '../../functions/contract/published-endpo
 import type { Place } from '../../sandbox/aws/service.ts';
 import type { Behaviour, ClusterRef, Delays, ElastiCache } from '../../sandbox/aws/services/elasticache.ts';
 import type { Entry } from '../../sandbox/history.ts';
+import type { Idleness } from '../../sandbox/lambda/dormancy.ts';
 import type { Nemesis } from '../simulation/redis/model-redis.ts';
+import type { EngineBehaviour } from '../simulation/redis/surroundings.ts';
 
 /** The kind of traffic that a cut affects. If it is left out, the cut affects all traffic. */
 export type Path = 'api' | 'cache' | 'replication' | 'clients';
@@ -65,6 +67,8 @@ export interface StageCaches {
   readonly password: string | undefined;
   /** All other faults of caches, for single nodes too. */
   readonly nemesis: Nemesis;
+  /** How the engine of all caches behaves. */
+  readonly behaviour: EngineBehaviour;
   /** Returns the reference to a Region's cluster that `nemesis` takes. */
   readonly clusterIn: (region: string) => ClusterRef;
 }
@@ -118,6 +122,10 @@ export interface StageFunctions {
   /** Kills every running environment of a function, at any point of its code. Returns how many there were. */
   readonly kill: (region: string, name: string) => number;
   readonly invoke: (region: string, name: string, payload: unknown) => Promise<unknown>;
+  /** When Lambda deactivates an idle function in a VPC, and how long a function takes to wake. */
+  readonly idleness: Idleness;
+  /** Deactivates any function now, as Lambda does after a long time without invocations. */
+  readonly deactivate: (region: string, name: string) => void;
   /** Whether the function's schedule fires. */
   readonly setSchedule: (region: string, name: string, enabled: boolean) => void;
 }

@@ -1,6 +1,6 @@
 import type { Node } from './node.ts';
 import { refusals, replyError } from './refusals.ts';
-import { replicationSection, roleReply, serverSection, slotsReply } from './replies.ts';
+import { persistenceSection, replicationSection, roleReply, serverSection, slotsReply } from './replies.ts';
 
 export interface Running {
   readonly node: Node;
@@ -43,6 +43,7 @@ const info = ({ node, args, now, random, backlogBytes }: Running): string => {
   if (node.ailments.has('garbled-info')) return garbage(random);
   const [section = 'default'] = args;
   if (section.toLowerCase() === 'server') return serverSection(node);
+  if (section.toLowerCase() === 'persistence') return persistenceSection(node);
   if (!['replication', 'default', 'all', 'everything'].includes(section.toLowerCase())) return '';
   return replicationSection(node, now, backlogBytes);
 };

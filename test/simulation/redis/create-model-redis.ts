@@ -10,7 +10,7 @@ import type { ResolverAnswer } from './network-from.ts';
 import { networkFrom } from './network-from.ts';
 import { noNames, openPaths } from './paths.ts';
 import type { Surroundings } from './surroundings.ts';
-import { PastAnswers, unrecorded } from './surroundings.ts';
+import { PastAnswers, unrecorded, usualBehaviour } from './surroundings.ts';
 
 export type * from './model-redis.ts';
 export { type Names, noNames, openPaths, type Paths, pathsOf, type Traffic, type Way } from './paths.ts';
@@ -66,6 +66,7 @@ export const createModelRedis = (options: ModelOptions): ModelRedis => {
       takesWrites: (ref) => find(ref).leaders.every(({ awake, role }) => awake && role === 'master'),
     },
     nemesis,
+    behaviour: around.behaviour,
     endpoints: (ref) => ({ ...endpointNames(find(ref).spec), port: find(ref).port }),
     close: keepTime(clusters, around),
   };
@@ -75,7 +76,8 @@ const surroundingsOf = (options: ModelOptions): Surroundings => {
   const { clock, random, history, paths = openPaths } = options;
   const { replPingPeriodMs = 10_000, replTimeoutMs = 60_000 } = options;
   const times = { replicationLagMs: 80, replPingPeriodMs, replTimeoutMs, replBacklogBytes: 1024 * 1024 };
-  return { clock, random, history, paths, times, earlier: new PastAnswers() };
+  const behaviour = { ...usualBehaviour, ...options.behaviour };
+  return { clock, random, history, paths, times, behaviour, earlier: new PastAnswers() };
 };
 
 const start = (

@@ -5,7 +5,7 @@ import type { EndpointNames, NamedCluster } from '../../../sandbox/aws/services/
 import type { Clock } from '../../../sandbox/clock.ts';
 import type { History } from '../../../sandbox/history.ts';
 import type { Names, Paths, Traffic } from './paths.ts';
-import type { SendOut } from './surroundings.ts';
+import type { EngineBehaviour, SendOut } from './surroundings.ts';
 
 /** One replication group of the model. The defaults are those of ElastiCache: one shard, two nodes, port 6379. */
 export interface ModelCluster extends NamedCluster {
@@ -36,6 +36,7 @@ export interface ModelOptions {
    */
   readonly replPingPeriodMs?: number;
   readonly replTimeoutMs?: number;
+  readonly behaviour?: Partial<EngineBehaviour>;
 }
 
 export interface CacheAddress {
@@ -152,6 +153,7 @@ export interface ModelRedis extends Backing {
   readonly clientFrom: (from: Place) => CacheClient;
   readonly truth: GroundTruth;
   readonly nemesis: Nemesis;
+  readonly behaviour: EngineBehaviour;
   readonly endpoints: (cluster: ClusterRef) => EndpointNames & { readonly port: number };
   /** Stops its timers. */
   readonly close: () => void;

@@ -2,7 +2,7 @@ import type { Cluster } from './cluster.ts';
 import { Dataset } from './dataset.ts';
 import { Link } from './link.ts';
 import type { Ailment } from './model-redis.ts';
-import { type Change, Stream } from './stream.ts';
+import { bytesOf, type Change, Stream } from './stream.ts';
 import { randomId, type Surroundings } from './surroundings.ts';
 
 /** A connection that must learn when the node's process ends. */
@@ -37,9 +37,13 @@ export class Node {
   /** How often its process was started. */
   starts = 1;
   frozen = false;
+  /** How many keys its process has changed. The model never saves its data, which would lower this count. */
+  changes = 0;
   /** What the node replicates. Undefined for a node that takes writes. */
   follows: 'own-primary' | Cluster | undefined;
   #pingedAt: number;
+  /** The bytes of the timestamps that it added by itself while it copied another Region. */
+  #ownBytes = 0;
   /** Messages that arrived while the process was frozen. */
   readonly #waiting: (() => void)[] = [];
   /** Writes that a pause holds back until `#pausedUntil`. */
@@ -67,6 +71,22 @@ export class Node {
 
   get role(): 'master' | 'slave' {
     return this.follows === undefined ? 'master' : 'slave';
+  }
+
+  /** The role that the node reports. */
+  get shownRole(): 'master' | 'slave' {
+    const isMaster =
+      this.role === 'master' || (this.#copiesAnotherRegion && this.#around.behaviour.secondarySaysMaster);
+    return isMaster !== this.ailments.has('role-lies') ? 'master' : 'slave';
+  }
+
+  /** The offset that the node reports. */
+  get shownOffset(): number {
+    return this.stream.offset + this.#ownBytes;
+  }
+
+  get #copiesAnotherRegion(): boolean {
+    return this.follows !== undefined && this.follows !== 'own-primary';
   }
 
   /** The node that this one replicates now. */
@@ -135,6 +155,9 @@ export class Node {
   /** The periodic work that Redis does in its cron. Called every second. */
   tick(now: number): void {
     if (!this.awake) return;
+    const { timestamps, secondaryAddsTimestamps } = this.#around.behaviour;
+    const timestamp = { kind: 'timestamp', at: now } as const;
+    if (secondaryAddsTimestamps && this.#copiesAnotherRegion) this.#ownBytes += bytesOf(timestamp);
     if (this.role === 'master') {
       // During a pause of writes, no key expires either.
       const expired = this.isPaused ? [] : this.data.takeExpired(now);
@@ -143,6 +166,7 @@ export class Node {
         this.#pingedAt = now;
         this.write({ kind: 'ping' });
       }
+      if (this.copies.size > 0 && timestamps) this.write(timestamp);
     } else this.link.tick(now);
   }
 
@@ -158,6 +182,8 @@ export class Node {
     this.#waiting.length = 0;
     this.#held.length = 0;
     this.#pausedUntil = 0;
+    this.changes = 0;
+    this.#ownBytes = 0;
     this.data.clear();
     this.stream.renew(randomId(this.#around.random));
     this.link.drop();
@@ -199,8 +225,13 @@ export class Node {
   }
 
   #apply(change: Change): void {
-    if (change.kind === 'set') this.data.set(change.key, change.value, change.expiresAt);
-    else if (change.kind === 'delete') for (const key of change.keys) this.data.delete(key);
+    if (change.kind === 'set') {
+      this.data.set(change.key, change.value, change.expiresAt);
+      this.changes += 1;
+    } else if (change.kind === 'delete') {
+      for (const key of change.keys) this.data.delete(key);
+      this.changes += change.keys.length;
+    }
   }
 
   #tell(change: Change): void {

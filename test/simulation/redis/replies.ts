@@ -5,13 +5,12 @@ import { noId } from './stream.ts';
 /** `INFO replication` as Redis 7.0 writes it (src/server.c, genRedisInfoString). */
 export const replicationSection = (node: Node, now: number, backlogBytes: number): string => {
   const { stream } = node;
-  const lying = node.ailments.has('role-lies');
-  const isMaster = (node.role === 'master') !== lying;
+  const isMaster = node.shownRole === 'master';
   const copies = [...node.copies];
   const started = stream.offset > 0;
   const lines = [
     '# Replication',
-    `role:${isMaster ? 'master' : 'slave'}`,
+    `role:${node.shownRole}`,
     ...(isMaster ? [] : masterLines(node, now)),
     `connected_slaves:${copies.length}`,
     ...copies.map(
@@ -21,7 +20,7 @@ export const replicationSection = (node: Node, now: number, backlogBytes: number
     'master_failover_state:no-failover',
     `master_replid:${stream.id}`,
     `master_replid2:${stream.formerId}`,
-    `master_repl_offset:${stream.offset}`,
+    `master_repl_offset:${node.shownOffset}`,
     `second_repl_offset:${stream.formerId === noId ? -1 : stream.formerEnd}`,
     `repl_backlog_active:${started ? 1 : 0}`,
     `repl_backlog_size:${backlogBytes}`,
@@ -37,6 +36,10 @@ export const serverSection = ({ id, starts, ailments }: Node): string =>
     '\r\n',
   );
 
+/** The part of `INFO persistence` that counts changes. */
+export const persistenceSection = ({ changes }: Node): string =>
+  ['# Persistence', `rdb_changes_since_last_save:${changes}`, 'rdb_last_save_time:0', ''].join('\r\n');
+
 const masterLines = (node: Node, now: number): string[] => {
   const { state, lastHeard, downSince } = node.link;
   const up = state === 'up';
@@ -48,7 +51,7 @@ const masterLines = (node: Node, now: number): string[] => {
     `master_last_io_seconds_ago:${up ? seconds(now - lastHeard) : -1}`,
     'master_sync_in_progress:0',
     `slave_read_repl_offset:${node.stream.offset}`,
-    `slave_repl_offset:${node.stream.offset}`,
+    `slave_repl_offset:${node.shownOffset}`,
     ...(up ? [] : [`master_link_down_since_seconds:${downSince === undefined ? -1 : seconds(now - downSince)}`]),
     'slave_priority:100',
     'slave_read_only:1',
@@ -59,7 +62,7 @@ const masterLines = (node: Node, now: number): string[] => {
 /** The answer of `ROLE`, as ioredis hands it over. */
 export const roleReply = (node: Node): unknown => {
   const { stream, link } = node;
-  if ((node.role === 'master') !== node.ailments.has('role-lies'))
+  if (node.shownRole === 'master')
     return [
       'master',
       stream.offset,

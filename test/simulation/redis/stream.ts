@@ -1,11 +1,12 @@
 /**
- * What a primary sends to its replicas. A ping moves the offset but changes no data: it shows that the primary is
- * alive.
+ * What a primary sends to its replicas. A ping and a timestamp move the offset but change no data: they show that the
+ * primary is alive.
  */
 export type Change =
   | { readonly kind: 'set'; readonly key: string; readonly value: string; readonly expiresAt: number | undefined }
   | { readonly kind: 'delete'; readonly keys: readonly string[] }
-  | { readonly kind: 'ping' };
+  | { readonly kind: 'ping' }
+  | { readonly kind: 'timestamp'; readonly at: number };
 
 export interface StreamEntry {
   readonly change: Change;
@@ -125,8 +126,9 @@ export class Stream {
 const slack = 4096;
 
 /** The length of the command as RESP, as Redis counts it. SET with an expiry travels as `PXAT`. */
-const bytesOf = (change: Change): number => {
+export const bytesOf = (change: Change): number => {
   if (change.kind === 'ping') return respLength(['PING']);
+  if (change.kind === 'timestamp') return respLength(['REPLCONF', 'TIMESTAMP', String(change.at).padStart(13, '0')]);
   if (change.kind === 'delete') return respLength(['DEL', ...change.keys]);
   const { key, value, expiresAt } = change;
   return respLength(['SET', key, value, ...(expiresAt === undefined ? [] : ['PXAT', String(expiresAt)])]);

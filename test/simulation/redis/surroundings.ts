@@ -11,9 +11,29 @@ export interface Surroundings {
   readonly history: History;
   readonly paths: Paths;
   readonly times: Times;
+  readonly behaviour: EngineBehaviour;
   /** Earlier answers of servers to functions, for `stale` faults. */
   readonly earlier: PastAnswers<Answer>;
 }
+
+/** Where ElastiCache's engine differs from Redis, or may differ. May be changed at run time. */
+export interface EngineBehaviour {
+  /**
+   * A primary puts `REPLCONF TIMESTAMP` into its replication stream every second, also while writes are paused.
+   * https://github.com/tair-opensource/RedisShake/issues/506
+   */
+  timestamps: boolean;
+  /** The primary node of a secondary cluster says `role:master`. No recording of its answer is known. */
+  secondarySaysMaster: boolean;
+  /** That node adds a timestamp to its own offset every second, whether its primary lives or not. */
+  secondaryAddsTimestamps: boolean;
+}
+
+export const usualBehaviour: Readonly<EngineBehaviour> = {
+  timestamps: true,
+  secondarySaysMaster: false,
+  secondaryAddsTimestamps: false,
+};
 
 export interface Times {
   /** The delay of replication to another Region, in addition to the latency of the path. */

@@ -23,8 +23,9 @@ export const failoverGlobalReplicationGroup =
     );
     const region = required(input.PrimaryRegion, 'PrimaryRegion');
     const target = memberOf(view, region, required(input.PrimaryReplicationGroupId, 'PrimaryReplicationGroupId'));
-    // A promotion is allowed at any time, also while another change runs (user guide).
-    if (view.status !== 'available' && view.status !== 'modifying') throw notAvailable(view);
+    // The user guide allows a promotion while another change runs. One that has swapped the roles must settle first.
+    const isSettling = datastore.settlingFrom !== undefined && view.version >= datastore.settlingFrom;
+    if (isSettling || (view.status !== 'available' && view.status !== 'modifying')) throw notAvailable(view);
     if (target.status !== 'associated')
       throw refusals.groupState(
         `Replication group ${target.id} is ${target.status} in Global Replication Group ${view.id}.`,

@@ -30,6 +30,8 @@ export class GlobalDatastore {
   /** The member that takes writes. During a promotion, the roles may still or already name another member. */
   writer: ClusterRef;
   promotion: Promotion | undefined;
+  /** While the group settles after a promotion: the version of the group that first showed the new roles. */
+  settlingFrom: number | undefined;
   /** The Regions whose member is leaving: its separation was accepted and has not ended. */
   readonly leaving = new Set<string>();
   #queue: Promise<void> = Promise.resolve();
@@ -68,7 +70,7 @@ export class GlobalDatastore {
   /** The group's status with these members: `modifying` while a promotion or a separation is under way. */
   statusWith(members: readonly Member[]): GroupStatus {
     const promoting = this.promotion !== undefined && !this.promotion.visible;
-    if (promoting || this.leaving.size > 0) return 'modifying';
+    if (promoting || this.settlingFrom !== undefined || this.leaving.size > 0) return 'modifying';
     return members.length > 1 ? 'available' : 'primary-only';
   }
 

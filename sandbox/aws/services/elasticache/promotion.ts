@@ -7,7 +7,7 @@ import { checkHealth, follow, stepDown } from './old-primary.ts';
 
 /**
  * Accepts a promotion. The group is `modifying` at once; the target is writable and visible as primary each after its
- * own delay. A second promotion during the first is accepted too, and chance decides which one wins (user guide: not
+ * own delay. A second promotion before that is accepted too, and chance decides which one wins (user guide: not
  * guaranteed which).
  */
 export const startPromotion = (
@@ -99,7 +99,9 @@ const showRoles = (datastore: GlobalDatastore, promotion: Promotion): void => {
     role: member.region === target.region ? ('PRIMARY' as const) : ('SECONDARY' as const),
   }));
   promotion.visible = true;
-  const status = datastore.core.behaviour.promotion === 'stays-modifying' ? 'modifying' : datastore.statusWith(members);
+  const isStuck = datastore.core.behaviour.promotion === 'stays-modifying';
+  settleLater(datastore, { target, isStuck });
+  const status = isStuck ? 'modifying' : datastore.statusWith(members);
   datastore.change({
     region: target.region,
     effect: 'promoted',
@@ -107,6 +109,23 @@ const showRoles = (datastore: GlobalDatastore, promotion: Promotion): void => {
     detail: { primary: target.id },
   });
   finish(datastore, promotion);
+};
+
+/** The group settles in its time, even if the new primary's Region is lost meanwhile. */
+const settleLater = (
+  datastore: GlobalDatastore,
+  { target, isStuck }: { target: ClusterRef; isStuck: boolean },
+): void => {
+  const { core } = datastore;
+  if (core.delays.promotionSettled === 0) return;
+  const version = datastore.group.version + 1;
+  datastore.settlingFrom = version;
+  later(core, core.delays.promotionSettled, () => {
+    if (datastore.settlingFrom !== version) return;
+    datastore.settlingFrom = undefined;
+    const { region } = [target, ...datastore.group.members].find((each) => !core.network.isDark(each.region)) ?? target;
+    if (!isStuck) datastore.rest(region, 'settled');
+  });
 };
 
 const finish = (datastore: GlobalDatastore, promotion: Promotion): void => {

@@ -2,8 +2,10 @@
 export interface Delays {
   /** Failover accepted → the new primary takes writes. */
   promotionWritable: number;
-  /** Failover accepted → the Members' roles are swapped and the status is `available` again. */
+  /** Failover accepted → the Members' roles are swapped. */
   promotionVisible: number;
+  /** The roles are swapped → the status is `available` again. Until then another promotion is refused. */
+  promotionSettled: number;
   /** New primary writable and reachable from the old one → the old one is demoted and copies the new one. */
   resync: number;
   /** Disassociation accepted → the member is gone and takes writes on its own. */
@@ -24,12 +26,14 @@ export interface Delays {
 
 /**
  * The defaults. AWS documents none of them. Writable: under a minute (AWS disaster recovery workshop). Visible: one to
- * two minutes (observed by users). Create, of a datastore or a cluster: five minutes (AWS workshop). The others are
- * guesses, and reports say so.
+ * two minutes (observed by users). Settled: some minutes in one live drill, so the number is a guess
+ * (https://github.com/ramirezh84/fo-orchestrator/pull/95). Create, of a datastore or a cluster: five minutes (AWS
+ * workshop). The others are guesses, and reports say so.
  */
 export const usualDelays: Readonly<Delays> = {
   promotionWritable: 40_000,
   promotionVisible: 90_000,
+  promotionSettled: 150_000,
   resync: 5_000,
   disassociate: 120_000,
   create: 300_000,
@@ -44,6 +48,7 @@ export const usualDelays: Readonly<Delays> = {
 export const noDelays: Readonly<Delays> = {
   promotionWritable: 0,
   promotionVisible: 0,
+  promotionSettled: 0,
   resync: 0,
   disassociate: 0,
   create: 0,
