@@ -65,6 +65,8 @@ export const ShardLook = z.strictObject({
   offset: z.strictObject({ stream: z.string(), position: z.number() }).optional(),
   /** This node is receiving all data of its primary anew (full resync). */
   copying: z.boolean().optional(),
+  /** Set if this node is a replica that has not heard from its primary lately. */
+  silent: z.boolean().optional(),
   keys: z.number().int().optional(),
   /** Set if the shard holds two keys, and ElastiCache's own timestamp is seen not to be one of them. */
   lacksTimestamp: z.boolean().optional(),

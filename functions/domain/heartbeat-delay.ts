@@ -1,6 +1,6 @@
 import type { ProbeMemory } from '../contract/journal.ts';
 import type { ShardLook } from '../contract/touch.ts';
-import { movedSince } from './shard-memory.ts';
+import { hasBeaten } from './shard-memory.ts';
 
 /** Readings count as regular if at most this many intervals lie between two of them. */
 const mostMissed = 2;
@@ -30,7 +30,7 @@ export const heartbeatDelay = (
 ): number | undefined => {
   if (!before) return undefined;
   const memory = before.shards.find((each) => each.shard === shard.shard);
-  if (!memory || !shard.heartbeat || !movedSince(memory, shard).heartbeat) return undefined;
+  if (!memory || !shard.heartbeat || !hasBeaten(memory, shard)) return undefined;
   const { writtenAt } = shard.heartbeat;
   const age = Math.max(0, at - writtenAt);
   const { lookedAt, lastDelayMs = age, primaryReachedAt = 0, badSince = 0 } = before;

@@ -41,7 +41,7 @@ export const badSinceOf = (
   const shards = seen?.local?.shards ?? [];
   const isMoving = shards.some((shard) => {
     const memory = probe.shards.find((each) => each.shard === shard.shard);
-    return memory !== undefined && cameSince(memory, shard, probe.badSince);
+    return memory !== undefined && cameSince(memory, shard, { now: readings.readAt, since: probe.badSince });
   });
   if (isMoving) return undefined;
   const lastSign = Math.max(

@@ -2,7 +2,7 @@ import type { ProbeMemory } from '../contract/journal.ts';
 import type { ShardLook, TouchAnswer } from '../contract/touch.ts';
 import { heartbeatDelay } from './heartbeat-delay.ts';
 import { isOneRow, wasOpen } from './outage-duration.ts';
-import { cameSince, rememberShard } from './shard-memory.ts';
+import { cameSince, hasMoved, rememberNode } from './shard-memory.ts';
 
 /**
  * What `Probe` remembers after a reading. Pure.
@@ -29,12 +29,13 @@ export const rememberLook = (
   const delays = shards.flatMap((shard) => heartbeatDelay(before, shard, look) ?? []);
   const lastDelayMs = delays.length > 0 ? Math.max(...delays) : before?.lastDelayMs;
   const primaryReachedAt = answer?.remote?.wrote ? at : before?.primaryReachedAt;
-  const verdict = role === 'SECONDARY' ? verdictOf(before, answer) : role === 'PRIMARY' ? 'good' : 'unknown';
+  const verdict = role === 'SECONDARY' ? verdictOf(before, look) : role === 'PRIMARY' ? 'good' : 'unknown';
   const isUnbroken = before !== undefined && isOneRow(at - before.lookedAt, intervalMs);
   const row = isUnbroken ? before.badSince : undefined;
   const isCutOff = answer?.remote?.reach === 'unreachable' && before !== undefined && wasOpen(before, intervalMs);
   const begins = verdict === 'bad' || (verdict === 'unknown' && role === 'SECONDARY' && isCutOff);
   const badSince = verdict === 'good' ? undefined : (row ?? (begins ? at : undefined));
+  const isCopy = role === 'SECONDARY' && before?.role === 'SECONDARY';
   const stoppedSince = before?.stoppedSince ?? badSince;
   return {
     datastore,
@@ -42,7 +43,7 @@ export const rememberLook = (
     role,
     shards:
       shards.length > 0
-        ? shards.map((shard) => rememberShard(memoryOf(before, shard), shard, at))
+        ? shards.map((shard) => rememberNode(memoryOf(before, shard), shard, { now: at, isCopy }))
         : (before?.shards ?? []),
     ...(lastDelayMs !== undefined && { lastDelayMs }),
     ...(primaryReachedAt !== undefined && { primaryReachedAt }),
@@ -54,14 +55,17 @@ export const rememberLook = (
 const memoryOf = (before: ProbeMemory | undefined, { shard }: ShardLook) =>
   before?.shards.find((memory) => memory.shard === shard);
 
-const verdictOf = (before: ProbeMemory | undefined, answer: TouchAnswer | undefined): 'good' | 'bad' | 'unknown' => {
+const verdictOf = (
+  before: ProbeMemory | undefined,
+  { answer, at }: { readonly answer: TouchAnswer | undefined; readonly at: number },
+): 'good' | 'bad' | 'unknown' => {
   if (answer?.remote?.wrote) return 'good';
   const shards = answer?.local?.shards ?? [];
   if (!before || shards.length === 0 || answer?.local?.reach !== 'alive') return 'unknown';
   const seen = shards.map((shard) => {
     const memory = memoryOf(before, shard);
-    if (!memory || cameSince(memory, shard, before.badSince)) return 'good';
-    return cameSince(memory, shard) ? 'unknown' : 'bad';
+    if (!memory || cameSince(memory, shard, { now: at, since: before.badSince })) return 'good';
+    return hasMoved(memory, shard, at) ? 'unknown' : 'bad';
   });
   return seen.find((verdict) => verdict === 'good') ?? seen.find((verdict) => verdict === 'unknown') ?? 'bad';
 };

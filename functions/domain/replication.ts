@@ -1,7 +1,27 @@
 import type { ShardLook } from '../contract/touch.ts';
 
 /** A node's role, and its position in a replication stream. */
-export type Replication = Pick<ShardLook, 'role' | 'offset' | 'copying'>;
+export type Replication = Pick<ShardLook, 'role' | 'offset' | 'copying' | 'silent'>;
+
+/** The size of a PING in the replication stream. A primary sends one every ten seconds by default. */
+export const pingBytes = 14;
+const pingEverySeconds = 10;
+
+/**
+ * The size of `REPLCONF TIMESTAMP`, which ElastiCache puts into the stream every second.
+ * https://github.com/tair-opensource/RedisShake/issues/506
+ */
+const timestampBytes = 53;
+
+/** Whether timestamps and PINGs alone can add up to these bytes in that time. Two more of each allow for jitter. */
+export const isIdleGrowth = (bytes: number, ms: number): boolean => {
+  const seconds = ms / 1000;
+  // Beyond that many PINGs, the remainders repeat.
+  const mostPings = Math.min(Math.floor(seconds / pingEverySeconds) + 2, timestampBytes);
+  return Array.from({ length: mostPings + 1 }, (_, pings) => (bytes - pings * pingBytes) / timestampBytes).some(
+    (timestamps) => Number.isInteger(timestamps) && timestamps >= 0 && timestamps <= seconds + 2,
+  );
+};
 
 /** Reads `INFO replication`. https://valkey.io/commands/info/ */
 export const replicationOfInfo = (info: string): Replication => {
@@ -16,8 +36,12 @@ export const replicationOfInfo = (info: string): Replication => {
   const isKnown = /^[\w-]{1,64}$/.test(stream) && /^\d{1,15}$/.test(position);
   // This field exists only during a full resync. The primary lives if its last bytes came less than 10 seconds ago.
   const isCopying = role === 'slave' && /^\d$/.test(fields.get('master_sync_last_io_seconds_ago') ?? '');
+  // The value is -1 while the link is down.
+  const heardAgo = Number(fields.get('master_last_io_seconds_ago'));
+  const isSilent = role === 'slave' && (heardAgo < 0 || heardAgo > pingEverySeconds);
   return {
     role,
+    ...(isSilent && { silent: true }),
     ...(isKnown && { offset: { stream, position: Number(position) } }),
     ...(isCopying && { copying: true }),
   };

@@ -5,6 +5,7 @@ import { hostsOf, isGarbled } from './published-record.ts';
 import { answered, type Readings } from './readings.ts';
 import { isLoginRefusal } from './redis-errors.ts';
 import { findsNoHost, refusesLogin, refusesWrites } from './weigh-confirmations.ts';
+import { hasWritableNode } from './weigh-data.ts';
 
 /**
  * Whether clients can write to the endpoint that is published for them. `unknown`: nothing shows that they can, and
@@ -78,7 +79,7 @@ const seenBy = (readings: Readings, { evidence, published }: Seen): Service => {
   if (published === here) {
     if (takesWrites(readings)) return served(`every shard of ${here} takes writes`);
     if (remote?.wrote) return served(`${here} takes writes where clients are led`);
-    if (remote === undefined && isWritableSecondary(readings, evidence))
+    if (remote === undefined && evidence.roles.here === 'SECONDARY' && hasWritableNode(readings))
       return unknown(`ElastiCache shows ${here} as a secondary, its nodes are not demoted yet, and no write was tried`);
     if (evidence.roles.here === 'SECONDARY')
       return unlessRecord(readings, `they are led to ${here}, which is a secondary now`);
@@ -104,8 +105,8 @@ const seenBy = (readings: Readings, { evidence, published }: Seen): Service => {
   }
   if (remote?.wrote) return served(`${published} takes writes from ${here}`);
   if (refusesClients(remote)) return unlessRecord(readings, `${published} answers ${remote?.refusal} to a write`);
-  // During its promotion this Region's own writes look like data that arrives.
-  if (isWritableSecondary(readings, evidence))
+  // During a promotion, the role that ElastiCache shows and the role of the nodes change at different times.
+  if (evidence.roles.here !== 'PRIMARY' && hasWritableNode(readings))
     return unknown(`${here} is becoming the primary, and ElastiCache does not show it yet`);
   const seen = serviceIn(evidence);
   const primary = published ?? evidence.roles.primary ?? here;
@@ -118,10 +119,6 @@ const seenBy = (readings: Readings, { evidence, published }: Seen): Service => {
       }
     : seen;
 };
-
-/** During a promotion, the role that ElastiCache shows and the role of the nodes change at different times. */
-const isWritableSecondary = ({ touch }: Readings, { roles }: Evidence): boolean =>
-  roles.here === 'SECONDARY' && (answered(touch)?.local?.shards ?? []).some(({ role }) => role === 'master');
 
 /**
  * Clients cannot write where the parameters lead them. Clients of the DNS record may be served, if that record leads

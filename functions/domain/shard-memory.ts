@@ -1,43 +1,72 @@
 import type { ShardMemory } from '../contract/journal.ts';
 import type { ShardLook } from '../contract/touch.ts';
+import { isIdleGrowth } from './replication.ts';
+
+/** Whether the heartbeat of a shard has moved since it was remembered. */
+export const hasBeaten = ({ heartbeatCount }: ShardMemory, { heartbeat }: ShardLook): boolean =>
+  heartbeat !== undefined && heartbeatCount !== undefined && heartbeat.count !== heartbeatCount;
 
 /**
- * Whether the heartbeat and the replication offset of a shard have moved since they were remembered. An offset of
- * another stream proves nothing, because positions cannot be compared after a promotion or a restart.
+ * Whether the replication offset of a shard has moved since it was remembered. An offset of another stream proves
+ * nothing, because positions cannot be compared after a promotion or a restart.
+ *
+ * A node may move its offset by itself. So timestamps and PINGs count only if it is seen to hear from a primary.
  */
-export const movedSince = (memory: ShardMemory, look: ShardLook): { heartbeat: boolean; offset: boolean } => ({
-  heartbeat:
-    look.heartbeat !== undefined &&
-    memory.heartbeatCount !== undefined &&
-    look.heartbeat.count !== memory.heartbeatCount,
-  offset:
-    look.offset !== undefined &&
-    memory.position !== undefined &&
-    look.offset.stream === memory.stream &&
-    look.offset.position > memory.position,
-});
+const hasAdvanced = (memory: ShardMemory, look: ShardLook, now: number): boolean => {
+  if (look.offset === undefined || memory.position === undefined || look.offset.stream !== memory.stream) return false;
+  const bytes = look.offset.position - memory.position;
+  const hearsPrimary = hasBeaten(memory, look) || (look.role === 'slave' && !look.silent);
+  return bytes > 0 && (hearsPrimary || !isIdleGrowth(bytes, now - (memory.readAt ?? now)));
+};
+
+/** Whether the heartbeat or the offset of a shard has moved between its memory and a reading at `now`. */
+export const hasMoved = (memory: ShardMemory, look: ShardLook, now: number): boolean =>
+  hasBeaten(memory, look) || hasAdvanced(memory, look, now);
 
 /**
  * Whether data arrived after `since`. If the shard was last read before `since`, the data may have arrived before it,
  * and does not count.
  */
-export const cameSince = (memory: ShardMemory, look: ShardLook, since = 0): boolean => {
-  const { heartbeat, offset } = movedSince(memory, look);
-  return (heartbeat || offset) && (memory.readAt ?? since) >= since;
-};
+export const cameSince = (
+  memory: ShardMemory,
+  look: ShardLook,
+  { now, since = 0 }: { readonly now: number; readonly since?: number | undefined },
+): boolean => hasMoved(memory, look, now) && (memory.readAt ?? since) >= since;
+
+/**
+ * Whether a node takes writes itself. `role:master` shows that, unless the node said so while it copied a primary. A
+ * promotion begins another stream, so that exception ends with it.
+ */
+export const isWritable = (memory: ShardMemory | undefined, { role, offset, wrote }: ShardLook): boolean =>
+  wrote === true || (role === 'master' && (offset === undefined || offset.stream !== memory?.copiedAsMaster));
 
 /** What to remember of a shard after a reading at `now`. The first reading stores values, but no movement. */
 export const rememberShard = (memory: ShardMemory | undefined, look: ShardLook, now: number): ShardMemory => {
-  const moved = memory ? movedSince(memory, look) : { heartbeat: false, offset: false };
   // The count continues after a promotion. A node that came back empty begins again at one.
   const isEmptied = look.heartbeat !== undefined && look.heartbeat.count < (memory?.heartbeatCount ?? 0) / 2;
   return {
     ...memory,
     shard: look.shard,
     ...(look.heartbeat && { heartbeatCount: look.heartbeat.count, readAt: now }),
-    ...(moved.heartbeat && { heartbeatMovedAt: now }),
+    ...(memory && hasBeaten(memory, look) && { heartbeatMovedAt: now }),
     ...(isEmptied && { emptiedAt: now }),
     ...(look.offset && { stream: look.offset.stream, position: look.offset.position }),
-    ...(moved.offset && { offsetMovedAt: now }),
+    ...(memory && hasAdvanced(memory, look, now) && { offsetMovedAt: now }),
   };
+};
+
+/**
+ * Like `rememberShard`, and also what the role of its node means. `isCopy`: this Region was SECONDARY at this reading
+ * and at the one before, so a new heartbeat came from another Region.
+ */
+export const rememberNode = (
+  memory: ShardMemory | undefined,
+  look: ShardLook,
+  { now, isCopy }: { readonly now: number; readonly isCopy: boolean },
+): ShardMemory => {
+  const { copiedAsMaster: known, isWritable: _, ...shard } = rememberShard(memory, look, now);
+  const isFed = isCopy && memory !== undefined && hasBeaten(memory, look) && hasAdvanced(memory, look, now);
+  const copiedAsMaster = look.role === 'master' && isFed ? shard.stream : known;
+  const node = { ...shard, ...(copiedAsMaster !== undefined && look.role !== 'slave' && { copiedAsMaster }) };
+  return { ...node, ...(isWritable(node, look) && { isWritable: true }) };
 };

@@ -2,11 +2,12 @@ import type { Datastore } from '../contract/config.ts';
 import type { Evidence } from '../contract/evidence.ts';
 import type { ProbeMemory, ShardMemory } from '../contract/journal.ts';
 import { probeIntervalSeconds } from '../contract/policy.ts';
+import type { Region } from '../contract/region.ts';
 import type { ShardLook } from '../contract/touch.ts';
 import { durationOf } from './duration.ts';
 import { isWithinDay } from './outage-duration.ts';
 import { answered, type Readings } from './readings.ts';
-import { movedSince } from './shard-memory.ts';
+import { hasMoved, isWritable } from './shard-memory.ts';
 
 /** A replication lag below this value shows that data arrives, if no better evidence exists. */
 const lowLagSeconds = 5;
@@ -69,6 +70,19 @@ export const copyArriving = ({ touch }: Pick<Readings, 'touch'>): DataArriving |
     ? { verdict: 'arriving', detail: 'a full copy of the primary is arriving' }
     : undefined;
 
+/** Whether a node of this Region takes writes itself, whatever role ElastiCache shows. */
+export const hasWritableNode = ({ touch, probe }: Pick<Readings, 'touch' | 'probe'>): boolean =>
+  (answered(touch)?.local?.shards ?? []).some((shard) => isWritable(memoryOf(shard, probe?.shards ?? []), shard));
+
+/**
+ * The verdict for a Region that has a writable node and is not shown as PRIMARY, as during its promotion. Its own writes
+ * move its offsets, so what moves there is no sign of a primary elsewhere.
+ */
+export const besideOwnWrites = (data: DataArriving, here: Region): DataArriving =>
+  data.verdict === 'arriving'
+    ? unknown(`a node in ${here} acts as a primary, so what moves there may be its own writes`)
+    : data;
+
 const memoryOf = (shard: ShardLook, memories: readonly ShardMemory[]): ShardMemory | undefined =>
   memories.find((memory) => memory.shard === shard.shard);
 
@@ -76,8 +90,7 @@ const memoryOf = (shard: ShardLook, memories: readonly ShardMemory[]): ShardMemo
 const lastMoved = (shard: ShardLook, memories: readonly ShardMemory[], readAt: number): number | undefined => {
   const memory = memoryOf(shard, memories);
   if (!memory) return undefined;
-  const { heartbeat, offset } = movedSince(memory, shard);
-  if (heartbeat || offset) return readAt;
+  if (hasMoved(memory, shard, readAt)) return readAt;
   const times = [memory.heartbeatMovedAt, memory.offsetMovedAt].flatMap((time) => time ?? []);
   return times.length > 0 ? Math.max(...times) : undefined;
 };

@@ -10,7 +10,7 @@ import { answered, type Readings } from './readings.ts';
 import { separatedRegion, standsAlone } from './standalone.ts';
 import { weighClientView } from './weigh-client-view.ts';
 import { weighOwnReach, weighPrimaryApi } from './weigh-confirmations.ts';
-import { copyArriving, weighData } from './weigh-data.ts';
+import { besideOwnWrites, copyArriving, hasWritableNode, weighData } from './weigh-data.ts';
 import { preferredTarget, whyUnable } from './weigh-preference.ts';
 import { weighRoles } from './weigh-roles.ts';
 import { weighTarget } from './weigh-target.ts';
@@ -51,7 +51,7 @@ export const weigh = (readings: Readings, occasion: Occasion): Evidence => {
     automation: readings.automation,
     ...(readings.switchNote !== undefined && { switchNote: readings.switchNote }),
     roles: { ...roles, ...(occasion.expectedPrimary && { requested: occasion.expectedPrimary }) },
-    dataArriving: standsAlone(readings) ? nothingArrives(here) : (copyArriving(readings) ?? weighData(readings)),
+    dataArriving: dataArriving(readings, roles),
     ...(badSince !== undefined && { badSince }),
     confirmations: [weighOwnReach(readings), weighPrimaryApi(readings, roles.primary), weighClientView(readings)],
     target: weighTarget(readings),
@@ -77,6 +77,13 @@ export const darkMembers = ({ groups }: Readings): Region[] => {
   const isMember = (region: Region): boolean =>
     views.length === 0 || views.some(({ members }) => members.some((member) => member.region === region));
   return [...groups].flatMap(([region, { outcome }]) => (outcome !== 'answered' && isMember(region) ? [region] : []));
+};
+
+const dataArriving = (readings: Readings, roles: Evidence['roles']): Evidence['dataArriving'] => {
+  if (standsAlone(readings)) return nothingArrives(readings.here);
+  const data = weighData(readings);
+  const isOwn = roles.here !== 'PRIMARY' && hasWritableNode(readings);
+  return copyArriving(readings) ?? (isOwn ? besideOwnWrites(data, readings.here) : data);
 };
 
 /** A cluster that left its Global Datastore receives no data of a primary. Whatever moves there are its own writes. */

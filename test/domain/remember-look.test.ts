@@ -167,3 +167,15 @@ test.each([0, 10_000, 59_000, 61_000, 119_000, 179_000])(
       }
   },
 );
+
+test('`role:master` means a writable node, unless heartbeats arrive in that very stream while its Region is SECONDARY', () => {
+  const fed = shards({ role: 'master', ...beat(0), ...offset('a', 200) });
+  const copy = look(fed);
+  expect(copy.shards[0]).toMatchObject({ copiedAsMaster: 'a' });
+  expect(copy.shards[0]?.isWritable).toBeUndefined();
+  // A promotion begins another stream.
+  expect(look(shards({ role: 'master', ...offset('b', 300) }), { before: copy }).shards[0]?.isWritable).toBe(true);
+  // A deposed primary reads the last heartbeat that it wrote itself.
+  expect(look(fed, { before: probeMemory({ role: 'PRIMARY' }) }).shards[0]?.isWritable).toBe(true);
+  expect(look(shards({ role: 'slave' }), { before: copy }).shards[0]?.copiedAsMaster).toBeUndefined();
+});

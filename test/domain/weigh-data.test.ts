@@ -26,6 +26,7 @@ const two = (look: Partial<ShardLook>, before: Partial<ShardMemory> = {}): Parti
   ...local({}, { shard: '1', ...look }),
   probe: probeMemory({ shards: [memory(), memory({ shard: '1', ...before })] }),
 });
+const read = { readAt: ago(10) };
 const noOffset = shard({ offset: undefined }, { offsetMovedAt: undefined });
 
 test.each<[verdict: string, why: string, parts: Partial<Readings>]>([
@@ -35,6 +36,11 @@ test.each<[verdict: string, why: string, parts: Partial<Readings>]>([
   ['arriving', 'only the heartbeat ever moved', shard({}, { heartbeatMovedAt: ago(5), offsetMovedAt: undefined })],
   ['arriving', 'the heartbeat moves at this look', shard({ heartbeat: { writtenAt: ago(1), count: 8 } })],
   ['arriving', 'the offset moves, and heartbeats stopped', shard(at(101), { heartbeatMovedAt: ago(3 * day) })],
+  ['arriving', 'a replica that hears its primary got a timestamp', shard(at(153))],
+  ['stopped', 'a replica that hears nothing grew by timestamps', shard({ ...at(100 + 10 * 53), silent: true }, read)],
+  ['stopped', 'a master grew by timestamps and a ping', shard({ ...at(100 + 10 * 53 + 14), role: 'master' }, read)],
+  ['arriving', 'a master grew by a write as well', shard({ ...at(100 + 10 * 53 + 27), role: 'master' }, read)],
+  ['arriving', 'a master grew faster than timestamps come', shard({ ...at(100 + 20 * 53), role: 'master' }, read)],
   ['stopped', 'the offset is of another stream, which proves nothing', shard(at(900, 'b'))],
   ['unknown', 'the heartbeat cannot be read', shard({ heartbeat: undefined })],
   ['unknown', 'the heartbeat never moved', shard({}, { heartbeatMovedAt: undefined })],

@@ -1,0 +1,77 @@
+import type { EngineBehaviour } from '../simulation/redis/surroundings.ts';
+import type { Scenario, Stage } from '../stage/stage.ts';
+import { losePrimary, minute, staysFor, untilPaged, untilPublished } from './moves.ts';
+
+interface Model {
+  readonly name: string;
+  readonly does: string;
+  readonly behaviour: Partial<EngineBehaviour>;
+}
+
+/** What the primary node of a secondary cluster may report, if it does not behave like a replica of Redis. */
+const models: readonly Model[] = [
+  { name: 'says-master', does: 'says `role:master`', behaviour: { secondarySaysMaster: true } },
+  {
+    name: 'says-master-and-adds-timestamps',
+    does: 'says `role:master` and moves its offset by itself',
+    behaviour: { secondarySaysMaster: true, secondaryAddsTimestamps: true },
+  },
+  { name: 'adds-timestamps', does: 'moves its offset by itself', behaviour: { secondaryAddsTimestamps: true } },
+];
+
+const blackoutOf = ({ name, does, behaviour }: Model): Scenario => ({
+  name: `secondary-${name}`,
+  about: `The secondary ${does}: nobody is paged in calm times, and a lost primary is replaced as usual.`,
+  play: async (stage) => {
+    Object.assign(stage.caches.behaviour, behaviour);
+    const pages = stage.see.pages().length;
+    await staysFor(stage, 5 * minute);
+    if (stage.see.pages().length > pages) throw new Error('people were paged in calm times');
+    losePrimary(stage);
+    await untilPublished(stage, stage.preferred, 10 * minute);
+  },
+  expect: { promotions: 1, primary: 'us-west-2' },
+});
+
+/** From the promotion call on, the functions cannot read the roles for ten minutes. So nothing is published. */
+const loseRolesAfterTheCall = async (stage: Stage): Promise<void> => {
+  losePrimary(stage);
+  await stage.next('the promotion', ({ name }) => name === 'elasticache:promotion-accepted', { within: 15 * minute });
+  const call = { service: 'elasticache', operation: 'DescribeGlobalReplicationGroups', callers: 'functions' } as const;
+  const end = stage.faults.add(call, { kind: 'timeout-before' });
+  await stage.advance(3 * minute);
+  await stage.people.start(stage.preferred, { mode: 'dry-run' });
+  await stage.advance(7 * minute);
+  const untrue = stage.see.pages().find(({ detail }) => String(detail?.message).includes('Clients are served'));
+  if (untrue) throw new Error(`nobody can write, and a page says: ${untrue.detail?.message}`);
+  end();
+  await untilPublished(stage);
+};
+
+const rolesLostOf = ({ name, does, behaviour }: Model): Scenario => ({
+  name: `roles-unreadable-after-the-call${name && `-secondary-${name}`}`,
+  about: `The secondary ${does}, and the roles cannot be read after its promotion: no page takes its own writes for a living primary.`,
+  play: async (stage) => {
+    Object.assign(stage.caches.behaviour, behaviour);
+    await stage.advance(3 * minute);
+    await loseRolesAfterTheCall(stage);
+  },
+  expect: { promotions: 1, primary: 'us-west-2', pages: ['PromotionTimedOut'] },
+});
+
+/** Whatever the nodes of a secondary report, only what comes from the primary counts as arriving data. */
+export const secondaries: readonly Scenario[] = [
+  ...models.map(blackoutOf),
+  ...[{ name: '', does: 'is a replica', behaviour: {} }, ...models.slice(0, 1)].map(rolesLostOf),
+  {
+    name: 'secondary-says-master-in-a-dry-run',
+    about: 'The secondary says `role:master`: a dry run reports that, and still sees that clients are served.',
+    play: async (stage) => {
+      stage.caches.behaviour.secondarySaysMaster = true;
+      await stage.advance(4 * minute);
+      await stage.people.start(stage.preferred, { mode: 'dry-run' });
+      await untilPaged(stage, 'DRY RUN', minute);
+    },
+    expect: { promotions: 0, pages: ['SecondarySaysMaster', 'Clients are served', 'DataStillArriving'] },
+  },
+];
