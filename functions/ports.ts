@@ -117,6 +117,8 @@ export interface Functions {
   readonly witness: (request: WitnessRequest) => Promise<WitnessAnswer>;
   /** Invokes `FenceCache` in a Region: pauses writes to the cache there, or looks for a fence's mark. */
   readonly fence: (region: Region, request: FenceRequest) => Promise<FenceAnswer>;
+  /** Invokes this Region's `FenceCache` with nothing to do. Does not wait for the result. */
+  readonly warmFence: (datastore: DatastoreName) => Promise<void>;
   /** Starts `Reconcile` in a Region now instead of at its next scheduled minute. Does not wait for the result. */
   readonly nudge: (
     region: Region,

@@ -35,7 +35,19 @@ export const functions: Adapter<Functions> = (world) => {
       return invoke({ in: config.witness, name: names.witness }, request, WitnessAnswer);
     },
 
-    fence: (there, request) => invoke({ in: there, name: names.fenceCache(request.datastore) }, request, FenceAnswer),
+    fence: async (there, request) => {
+      const place = { in: there, name: names.fenceCache(request.datastore) };
+      const { count, ...plain } = request;
+      if (!count) return invoke(place, plain, FenceAnswer);
+      // An earlier version would fail on `count`. With `warmUp` beside it, that version does nothing and answers `warm`.
+      const answer = await invoke(place, { ...request, warmUp: false }, FenceAnswer.or(z.literal('warm')));
+      return answer === 'warm' ? invoke(place, plain, FenceAnswer) : answer;
+    },
+
+    warmFence: async (datastore) => {
+      const event = { FunctionName: names.fenceCache(datastore), InvocationType: 'Event' } as const;
+      await client(region, 'here').send(new InvokeCommand({ ...event, Payload: JSON.stringify({ warmUp: true }) }));
+    },
 
     nudge: (other, input = {}) => {
       const Payload = JSON.stringify(input);

@@ -23,6 +23,8 @@ export const FenceRequest = z.strictObject({
    * Asks for `changes` in the answer. Earlier versions refuse a request with this member, and an answer with that one.
    */
   count: z.literal(true).optional(),
+  /** Has no effect. Earlier versions take any request with this member for a warm-up, so they do not fail on `count`. */
+  warmUp: z.literal(false).optional(),
 });
 export type FenceRequest = z.infer<typeof FenceRequest>;
 

@@ -1,12 +1,10 @@
 import type { Move } from '../contract/evidence.ts';
-import type { Fence, FenceAnswer, FencedShard } from '../contract/fence.ts';
+import type { Changes, Fence, FenceAnswer, FencedShard } from '../contract/fence.ts';
+import type { Intent } from '../contract/journal.ts';
 import type { Look } from '../ports.ts';
+import { pingBytes } from './replication.ts';
 
-/**
- * The size of a PING in the replication stream. A primary that takes no writes sends only PINGs: by default one every
- * ten seconds, and at most one per second.
- */
-const pingBytes = 14;
+/** A primary sends a PING every ten seconds by default, and at most one per second. */
 const pingEveryMs = 1000;
 
 /**
@@ -25,7 +23,7 @@ const isOld = (engine: string): boolean => {
 
 /** Why writes to a primary cannot be paused, according to the answers of its nodes. Undefined if they can. */
 export const obstacleIn = (look: Look<FenceAnswer>): Move['obstacle'] => {
-  if (look.outcome !== 'answered') return { guard: 'FenceUnavailable', reason: `FenceCache: ${look.detail}` };
+  if (look.outcome !== 'answered') return { guard: 'FenceUnavailable', reason: look.detail };
   const { shards, detail } = look.value;
   const [old] = shards.filter(({ engine }) => engine !== undefined && isOld(engine));
   if (old)
@@ -46,8 +44,8 @@ const refusedBy = ({ shard, refusal = 'no answer' }: FencedShard): NonNullable<M
 
 /**
  * The state of a fence after an attempt to renew it until `until`. Any sign that a write may have passed marks the
- * fence as broken for good: a node's process restarted or was replaced, its replication stream grew by more than PINGs,
- * or the fence had expired on a shard before the renewal.
+ * fence as broken for good: a node's process restarted or was replaced, its count of changes is not what it was, or the
+ * fence had expired on a shard before the renewal.
  */
 export const afterRenewal = (
   fence: Fence,
@@ -88,16 +86,36 @@ const whyBroken = (
   if (found === undefined || found.role === 'unknown') return undefined;
   if (found.process !== held.process)
     return `the old primary's node of shard ${held.shard} restarted, or was replaced, while writes were to wait`;
-  // A replica follows the new primary's stream, so its position proves nothing.
+  // A replica follows the new primary's stream, so its changes and its position prove nothing.
   if (found.role === 'slave') return undefined;
   if (found.refusal !== undefined)
     return `shard ${held.shard} of the old primary answered ${found.refusal} while writes were to wait`;
+  const before = fence.changes?.[held.shard];
+  if (before && found.changes) return whyChanged(held.shard, { before, after: found.changes });
+  // Without the count, only a stream of nothing but PINGs is a proof. Writes could hide among ElastiCache's timestamps.
   const grown = (found.position ?? Number.NaN) - held.position;
   const pings = 1 + Math.floor((now.getTime() - Date.parse(fence.raisedAt)) / pingEveryMs);
   return grown % pingBytes === 0 && grown >= 0 && grown <= pings * pingBytes
     ? undefined
-    : `the old primary took writes on shard ${held.shard} while they were to wait`;
+    : `it is not known whether the old primary took writes on shard ${held.shard}: FenceCache in ${fence.region} gave no count of them (deploy this version there)`;
 };
+
+/** A snapshot that ends lowers the count, by an amount that could hide writes. */
+const whyChanged = (shard: string, { before, after }: { before: Changes; after: Changes }): string | undefined => {
+  if (after.count > before.count) return `the old primary took writes on shard ${shard} while they were to wait`;
+  return after.count === before.count && after.savedAt === before.savedAt
+    ? undefined
+    : `a snapshot of shard ${shard} ended while writes were to wait, so the old primary's count of writes proves nothing`;
+};
+
+type Noted = Pick<Intent, 'fence' | 'fenceChanges'>;
+
+/** A fence as the journal keeps it, in a form that earlier versions can read. */
+export const toNote = ({ changes, ...fence }: Fence): Noted => ({ fence, ...(changes && { fenceChanges: changes }) });
+
+/** The fence that was noted with a call. */
+export const fenceOf = ({ fence, fenceChanges }: Noted): Fence | undefined =>
+  fence && { ...fence, ...(fenceChanges && { changes: fenceChanges }) };
 
 /** Why it is not proven that every write that the old primary acknowledged is here. Undefined if it is proven. */
 export const whyUnproven = (fence: Fence | undefined): string | undefined => {

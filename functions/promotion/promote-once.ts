@@ -6,6 +6,7 @@ import type { Promotion } from '../contract/execution.ts';
 import type { Fence } from '../contract/fence.ts';
 import { type Intent, isPromotion } from '../contract/journal.ts';
 import { proposedEpoch } from '../domain/approval.ts';
+import { fenceOf, toNote } from '../domain/fence.ts';
 import { freshNow } from '../domain/fresh-evidence.ts';
 import { publishedHosts } from '../domain/published-record.ts';
 import type { Readings } from '../domain/readings.ts';
@@ -47,7 +48,7 @@ export const promoteOnce = async (ports: Used, decided: Decided): Promise<Intent
     calledAt: freshNow(evidence, ports.clock.now()).toISOString(),
     ...(kind === 'promote' && lossBoundMs !== undefined && { lossBoundMs }),
     ...(kind === 'promote' && { loss: expectedLoss(evidence) }),
-    ...(fence && { fence }),
+    ...(fence && toNote(fence)),
   };
   if (!(await ports.journal.accept(name, intent, approval)))
     throw new ClaimLost(`epoch ${epoch.counter} of ${name} was not ours to accept`);
@@ -105,11 +106,15 @@ const callOnce = async (
 };
 
 /** What the workflow is told about a noted call. */
-export const promotionOf = ({ kind, epoch, from, calledAt, fence }: Intent, readAt: number): Promotion => ({
-  outcome: kind === 'adopt' ? 'already-primary' : 'requested',
-  epoch,
-  from,
-  calledAt,
-  evidenceReadAt: new Date(readAt).toISOString(),
-  ...(fence && { fence }),
-});
+export const promotionOf = (intent: Intent, readAt: number): Promotion => {
+  const { kind, epoch, from, calledAt } = intent;
+  const fence = fenceOf(intent);
+  return {
+    outcome: kind === 'adopt' ? 'already-primary' : 'requested',
+    epoch,
+    from,
+    calledAt,
+    evidenceReadAt: new Date(readAt).toISOString(),
+    ...(fence && { fence }),
+  };
+};

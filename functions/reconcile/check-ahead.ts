@@ -18,7 +18,7 @@ export interface Ahead {
 
 /** Checks at intervals whether the next failover would work, so that people learn of problems before it. */
 export const checkAhead = async (
-  ports: ReadinessPorts & Pick<Ports, 'clock' | 'log'>,
+  ports: ReadinessPorts & Pick<Ports, 'clock' | 'functions' | 'log'>,
   { isServed, ...looked }: Looked & { readonly isServed: boolean; readonly memory: ReconcileMemory | undefined },
 ): Promise<Ahead> => {
   const { readings, memory } = looked;
@@ -32,7 +32,10 @@ export const checkAhead = async (
   const isPublished = answered(readings.published.get(readings.here)) !== undefined;
   if (!isDue || !isServed || !isPublished) return { isTtlTooLong: false, obstacles, readAt };
   try {
-    const { isTtlTooLong, findings } = await checkReadiness(ports, looked);
+    const [{ isTtlTooLong, findings }] = await Promise.all([
+      checkReadiness(ports, looked),
+      keepFenceAwake(ports, readings.name),
+    ]);
     // Findings that are not paged are kept too, because `gdf ready` shows them.
     return { isTtlTooLong, obstacles: findings, readAt: now.toISOString() };
   } catch (error) {
@@ -40,3 +43,12 @@ export const checkAhead = async (
     return { isTtlTooLong: false, obstacles, readAt };
   }
 };
+
+/**
+ * Lambda deactivates a function in a VPC after 14 idle days, and its next invocation fails. Only switchovers use
+ * `FenceCache`, and they are rarer than that. https://docs.aws.amazon.com/lambda/latest/dg/configuration-vpc.html
+ */
+const keepFenceAwake = ({ functions, log }: Pick<Ports, 'functions' | 'log'>, datastore: string): Promise<void> =>
+  functions
+    .warmFence(datastore)
+    .catch((error: unknown) => log.warn('FenceCache could not be kept awake', { datastore, reason: String(error) }));

@@ -1,7 +1,13 @@
 import type { Datastore } from '../contract/config.ts';
 import { PlanChanged } from '../contract/errors.ts';
 import type { Move } from '../contract/evidence.ts';
-import { type Fence, type FenceAnswer, type FenceRequest, longestLeaseMs } from '../contract/fence.ts';
+import {
+  type Fence,
+  type FenceAnswer,
+  type FencedShard,
+  type FenceRequest,
+  longestLeaseMs,
+} from '../contract/fence.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import type { Target } from '../contract/touch.ts';
@@ -9,7 +15,6 @@ import { afterRenewal, obstacleIn } from '../domain/fence.ts';
 import { mostLagMs } from '../domain/guards.ts';
 import { answered, type Readings } from '../domain/readings.ts';
 import { asReported, localTarget, publishedTarget } from '../domain/targets.ts';
-import { observed } from '../evidence/observed.ts';
 import type { Look, Ports } from '../ports.ts';
 
 export type FencePorts = Pick<Ports, 'clock' | 'functions' | 'secrets'>;
@@ -29,17 +34,33 @@ const leaseEnd = ({ clock }: FencePorts): number => clock.now().getTime() + long
 
 type Where = Pick<Target, 'host' | 'port' | 'tls' | 'cluster'>;
 
-const ask = (
+type Order = Omit<FenceRequest, 'datastore' | 'target'> & { readonly region: Region; readonly at: Where };
+
+/** Never rejects. If `FenceCache` gives no answer, the detail names the function and says why. */
+const ask = async (
   { functions, secrets }: FencePorts,
   { name, datastore }: Subject,
-  { region, at, ...order }: Pick<FenceRequest, 'act' | 'mark' | 'until'> & { region: Region; at: Where },
-): Promise<Look<FenceAnswer>> =>
-  observed(async () => {
+  { region, at, ...order }: Order,
+): Promise<Look<FenceAnswer>> => {
+  try {
     const credentials = await secrets.credentials(name, region);
     const { ca } = datastore.access;
     const target = { ...at, ...(ca !== undefined && { ca }), ...(credentials && { credentials }) };
-    return functions.fence(region, { datastore: name, target, ...order });
-  });
+    return { outcome: 'answered', value: await functions.fence(region, { datastore: name, target, ...order }) };
+  } catch (error) {
+    return { outcome: 'unknown', detail: whyUnanswered(region, error) };
+  }
+};
+
+/** What Lambda answers for a function that it has deactivated, and now wakes. */
+const waking: readonly string[] = ['ResourceNotReadyException', 'CodeArtifactUserPendingException'];
+
+const whyUnanswered = (region: Region, error: unknown): string => {
+  const { name, message } = error instanceof Error ? error : new Error(String(error));
+  return waking.includes(name)
+    ? `FenceCache in ${region} was idle, and Lambda is waking it: that takes a minute or more`
+    : `FenceCache in ${region}: ${message}`;
+};
 
 const whereOf = ({ host, port, tls, cluster }: Target): Where => ({ host, port, tls, cluster });
 
@@ -50,29 +71,34 @@ interface Sought {
   readonly mark: string;
 }
 
-/** Whether the mark is on every shard of the given cache in this Region. Undefined if not every shard answered. */
-const findMark = async (
-  ports: FencePorts,
-  subject: Subject,
-  { at, shards, mark }: Sought,
-): Promise<boolean | undefined> => {
-  const look = await ask(ports, subject, { region: subject.here, at, act: 'find', mark, until: 0 });
-  const found = answered(look)?.shards ?? [];
-  return found.length < Math.max(1, shards) ? undefined : found.every(({ marked }) => marked);
+/** Whether the mark is on every shard of the given cache in this Region. Unknown unless every shard answered. */
+const findMark = async (ports: FencePorts, subject: Subject, { at, shards, mark }: Sought): Promise<Look<boolean>> => {
+  const { here } = subject;
+  const look = await ask(ports, subject, { region: here, at, act: 'find', mark, until: 0 });
+  if (look.outcome !== 'answered') return look;
+  const { shards: found, detail = `${found.length} of ${shards} shards answered` } = look.value;
+  return found.length < Math.max(1, shards)
+    ? { outcome: 'unknown', detail: `FenceCache cannot read the cache in ${here}: ${detail}` }
+    : { outcome: 'answered', value: found.every(({ marked }) => marked) };
 };
 
+type Trial = Pick<Move, 'lag' | 'obstacle'>;
+
 /**
- * How long a mark takes to arrive on every shard here, in milliseconds. Undefined if that is longer than a switchover
- * may wait.
+ * How long a mark takes to arrive on every shard here, in milliseconds. It is `late` only if it was seen to be missing
+ * after the time that a switchover may wait. If it cannot be looked for, that is an obstacle.
  */
-const lagOf = async (ports: FencePorts, subject: Subject, sought: Sought): Promise<number | undefined> => {
+const lagOf = async (ports: FencePorts, subject: Subject, sought: Sought): Promise<Trial> => {
   const { clock } = ports;
   const since = clock.now().getTime();
   for (;;) {
-    const isHere = await findMark(ports, subject, sought);
-    const lagMs = clock.now().getTime() - since;
-    if (isHere) return lagMs;
-    if (lagMs > mostLagMs) return undefined;
+    const found = await findMark(ports, subject, sought);
+    const lag = clock.now().getTime() - since;
+    if (answered(found)) return { lag };
+    if (lag > mostLagMs)
+      return found.outcome === 'answered'
+        ? { lag: 'late' }
+        : { obstacle: { guard: 'FenceUnavailable', reason: found.detail } };
     await clock.sleep(200);
   }
 };
@@ -94,7 +120,7 @@ const endsOf = ({ member, ownRecord: record, datastore }: Readings) => {
 export const tryFence = async (
   ports: FencePorts,
   { readings, execution }: { readings: Readings; execution: string },
-): Promise<Pick<Move, 'lag' | 'obstacle'>> => {
+): Promise<Trial> => {
   const doubt = readings.ownRecord?.doubt;
   if (doubt !== undefined) return { obstacle: { guard: 'FenceUnavailable', reason: doubt } };
   const ends = endsOf(readings);
@@ -102,7 +128,7 @@ export const tryFence = async (
   const { primary, copy } = ends;
   const mark = `${execution}/trial`;
   const obstacle = obstacleIn(await ask(ports, readings, { ...primary, act: 'try', mark, until: 0 }));
-  return obstacle ? { obstacle } : { lag: (await lagOf(ports, readings, { ...copy, mark })) ?? 'late' };
+  return obstacle ? { obstacle } : lagOf(ports, readings, { ...copy, mark });
 };
 
 /**
@@ -118,14 +144,12 @@ export const raiseFence = async (
   const { primary, copy } = ends;
   const raisedAt = ports.clock.now().toISOString();
   const until = leaseEnd(ports);
-  const look = await ask(ports, readings, { ...primary, act: 'raise', mark, until });
-  const shards = (answered(look)?.shards ?? []).flatMap(({ shard, process, position }) =>
-    process === undefined || position === undefined ? [] : [{ shard, process, position }],
-  );
-  const fence: Fence = { ...primary, mark, raisedAt, until, shards };
-  const obstacle = obstacleIn(look);
-  const isWhole = shards.length > 0 && shards.length === answered(look)?.shards.length;
-  const isHere = !obstacle && isWhole && (await lagOf(ports, readings, { ...copy, mark })) !== undefined;
+  const look = await ask(ports, readings, { ...primary, act: 'raise', mark, until, count: true });
+  const found = answered(look)?.shards ?? [];
+  const fence: Fence = { ...primary, mark, raisedAt, until, ...startOf(found) };
+  const refused = obstacleIn(look) ?? (fence.shards.length < found.length ? unidentified : undefined);
+  const { lag, obstacle } = refused ? { obstacle: refused } : await lagOf(ports, readings, { ...copy, mark });
+  const isHere = typeof lag === 'number';
   const isShort = fence.until - ports.clock.now().getTime() < enoughMs;
   const held = isHere && isShort ? await renewFence(ports, readings, fence) : fence;
   if (isHere && held.broken === undefined) return held;
@@ -138,11 +162,27 @@ export const raiseFence = async (
   );
 };
 
+const unidentified = {
+  guard: 'FenceUnavailable',
+  reason: 'a node of the primary does not tell its process and its replication offset',
+} as const;
+
+/** The state of the nodes behind a new fence. Each renewal is compared with it. */
+const startOf = (found: readonly FencedShard[]): Pick<Fence, 'shards' | 'changes'> => {
+  const counts = found.flatMap(({ shard, changes }) => (changes ? [[shard, changes] as const] : []));
+  return {
+    shards: found.flatMap(({ shard, process, position }) =>
+      process === undefined || position === undefined ? [] : [{ shard, process, position }],
+    ),
+    ...(counts.length > 0 && { changes: Object.fromEntries(counts) }),
+  };
+};
+
 /** Holds writes back for longer. If the old primary is a replica by now, its waiting clients are released instead. */
 export const renewFence = async (ports: FencePorts, subject: Subject, fence: Fence): Promise<Fence> => {
-  const { region, at, mark } = fence;
+  const { region, at, mark, changes } = fence;
   const until = leaseEnd(ports);
-  const look = await ask(ports, subject, { region, at, mark, act: 'renew', until });
+  const look = await ask(ports, subject, { region, at, mark, act: 'renew', until, ...(changes && { count: true }) });
   return afterRenewal(fence, look, { now: ports.clock.now(), until });
 };
 
@@ -165,10 +205,10 @@ export const proveFence = async (
   const target = publishedTarget(asReported(record), { access: subject.datastore.access, credentials: undefined });
   if (!target) return { ...fence, broken: 'it is not known where the new primary is reached' };
   const sought = { at: whereOf(target), shards: fence.shards.length, mark: fence.mark };
-  let isHere = await findMark(ports, subject, sought);
+  let isHere = answered(await findMark(ports, subject, sought));
   while (isHere === undefined && ports.clock.now().getTime() < end) {
     await ports.clock.sleep(500);
-    isHere = await findMark(ports, subject, sought);
+    isHere = answered(await findMark(ports, subject, sought));
   }
   if (isHere) return fence;
   const broken = isHere === undefined ? 'could not be looked for' : 'was not found';

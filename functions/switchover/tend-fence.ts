@@ -1,5 +1,6 @@
 import type { Fence } from '../contract/fence.ts';
 import type { RunState } from '../contract/run-state.ts';
+import { fenceOf } from '../domain/fence.ts';
 import type { PromotionLook } from '../domain/promotion-progress.ts';
 import { answered } from '../domain/readings.ts';
 import { type FencePorts, lowerFence, renewFence, type Subject } from './fence.ts';
@@ -25,7 +26,7 @@ export const tendFence = async (
   ports: FencePorts,
   { state, look, stage, subject }: Tended,
 ): Promise<Fence | undefined> => {
-  const fence = state.check?.fence ?? state.promotion?.fence ?? look.intent.fence;
+  const fence = state.check?.fence ?? state.promotion?.fence ?? fenceOf(look.intent);
   if (!fence || fence.loweredAt !== undefined) return fence;
   const now = ports.clock.now().getTime();
   // Clients are about to be led here, and should not wait for a renewal as well.

@@ -42,6 +42,7 @@ export class Reconcile extends Construct {
         allow.readSubscriptions,
         allow.readConcurrency,
         allow.askWitness,
+        allow.warmFences,
       ],
     });
     new EveryMinute(this, 'EveryMinute', { place, target: this.function });

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { Fence, FenceAnswer, FencedShard } from '../../functions/contract/fence.ts';
-import { afterRenewal, obstacleIn, whyUnproven } from '../../functions/domain/fence.ts';
+import { afterRenewal, fenceOf, obstacleIn, toNote, whyUnproven } from '../../functions/domain/fence.ts';
 import { ago, east, instant, now } from '../support/sessions.ts';
 
 const second = 1_000;
@@ -29,6 +29,7 @@ test('a fence that held until the old primary became a replica proves that no wr
 });
 
 test.each<[string, Partial<FencedShard>, RegExp]>([
+  ['it gives no count, and its stream grew by a timestamp', { position: 1_000 + 53 }, /not known.*gave no count/],
   ['its stream grew by a write', { position: 1_000 + 14 + 35 }, /took writes on shard 0/],
   ['its stream grew by more pings than it sends', { position: 1_000 + 12 * 14 }, /took writes on shard 0/],
   ['its position is unknown', { position: undefined }, /took writes on shard 0/],
@@ -38,6 +39,23 @@ test.each<[string, Partial<FencedShard>, RegExp]>([
   const broken = renewed(shard);
   expect(whyUnproven(broken)).toMatch(why);
   expect(whyUnproven(renewed({ role: 'slave' }, broken))).toMatch(why);
+});
+
+const counted: Fence = { ...held, changes: { 0: { count: 40, savedAt: 7 } } };
+
+test.each<[string, FencedShard['changes'], RegExp]>([
+  ['is unchanged', { count: 40, savedAt: 7 }, /not seen as a replica yet/],
+  ['rose', { count: 41, savedAt: 7 }, /^the old primary took writes on shard 0/],
+  ['fell', { count: 0, savedAt: 8 }, /a snapshot of shard 0 ended/],
+  ['is the same after a snapshot', { count: 40, savedAt: 8 }, /a snapshot of shard 0 ended/],
+  ['is missing', undefined, /gave no count/],
+])('among timestamps, the count of changes decides whether a write passed: it %s', (_, changes, why) => {
+  expect(whyUnproven(renewed({ position: 1_000 + 10 * 53 + 14, changes }, counted))).toMatch(why);
+});
+
+test('the journal keeps the count beside the fence, which earlier versions parse strictly', () => {
+  expect(toNote(counted).fence).toStrictEqual(held);
+  expect(fenceOf(toNote(counted))).toStrictEqual(counted);
 });
 
 test('a fence proves nothing if a node was out of reach for longer than writes were held back', () => {

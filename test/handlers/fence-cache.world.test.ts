@@ -25,10 +25,14 @@ const [, rules = ''] = /^ {4}(on ~failover:\* .+)$/m.exec(readFileSync('docs/dep
 const credentials = { username: 'failover', password: 'secret' };
 
 const targetAt = (port: number) => ({ host: '127.0.0.1', port, tls: false, cluster: false, credentials });
-const fence = async (port: number, act: FenceRequest['act'], { mark = 'run-1', leaseMs = 3000 } = {}) => {
+const fence = async (
+  port: number,
+  act: FenceRequest['act'],
+  { mark = 'run-1', leaseMs = 3000, count = false } = {},
+) => {
   const { world } = aWorld();
   const until = world.clock.now().getTime() + leaseMs;
-  const request = { datastore: 'sessions', target: targetAt(port), act, mark, until };
+  const request = { datastore: 'sessions', target: targetAt(port), act, mark, until, ...(count && { count }) };
   const { shards, detail } = FenceAnswer.parse(
     await fenceCacheStep.inWorld(world)(request, { awsRequestId: 'request-1' }),
   );
@@ -59,6 +63,20 @@ test('a fence holds writes back until it is lowered, and every earlier write rea
   await write;
   await eventually(async () => (await copy.client.exists('behind')) === 1);
   expect(await fence(primary.port, 'find')).toMatchObject({ marked: false });
+});
+
+test('the count of changes stands still behind a fence, rises with a write, and is told only when asked for', async () => {
+  const { port, client } = await server();
+  await client.set('expiring', '1', 'PX', 200);
+  const { changes } = await fence(port, 'raise', { leaseMs: 15_000, count: true });
+  expect(changes).toMatchObject({ count: 2 });
+  await eventually(async () => (await client.get('expiring')) === null);
+  expect(await fence(port, 'renew', { count: true })).toMatchObject({ changes });
+  expect(await fence(port, 'renew')).not.toHaveProperty('changes');
+
+  await client.client('UNPAUSE');
+  await client.set('behind', '1');
+  expect((await fence(port, 'renew', { count: true })).changes?.count).toBeGreaterThan(2);
 });
 
 test('a fence expires by itself, and a late request raises none', async () => {

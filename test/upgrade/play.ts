@@ -3,11 +3,12 @@
  * outage with its name and its problems. This is a separate program, because Jest loads no code from outside the
  * project.
  */
+import { untilPaged } from '../scenarios/moves.ts';
 import type { Code } from '../simulation/functions/handlers.ts';
 import { simulateRun } from '../simulation.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
 import { promotionsOf } from '../stage/verdict.ts';
-import { releasedHandlers } from './released.ts';
+import { releasedHandlers, withSwitchovers } from './released.ts';
 
 const minute = 60_000;
 
@@ -15,6 +16,8 @@ interface Upgrade {
   readonly name: string;
   /** The member Regions that run the last release at the beginning. */
   readonly old: readonly ('home' | 'target')[];
+  /** @default the last one */
+  readonly release?: string;
   readonly play: (stage: Stage, upgrade: (region: string) => void) => Promise<void>;
 }
 
@@ -50,6 +53,19 @@ const upgrades: readonly Upgrade[] = [
         await stage.advance(seconds * 1000);
         for (const region of stage.regions) upgrade(region);
         await promoted(stage);
+      },
+    }),
+  ),
+  ...(['home', 'target'] as const).map(
+    (old): Upgrade => ({
+      name: `the primary is moved on purpose, and the ${old} Region runs the release`,
+      old: [old],
+      release: withSwitchovers,
+      play: async (stage) => {
+        // With timestamps in the stream, only two Regions of this version can prove that nothing was lost.
+        stage.caches.behaviour.timestamps = false;
+        await stage.people.start(stage.preferred, { mode: 'switchover' });
+        await untilPaged(stage, 'No acknowledged write was lost.', 5 * minute);
       },
     }),
   ),
@@ -98,6 +114,7 @@ const playOne = async (code: ReadonlyMap<string, Code>, { name, old, play }: Upg
   ];
 };
 
-const code = await releasedHandlers();
-for (const upgrade of upgrades)
+for (const upgrade of upgrades) {
+  const code = await releasedHandlers(upgrade.release);
   console.log(JSON.stringify({ name: upgrade.name, problems: await playOne(code, upgrade) }));
+}

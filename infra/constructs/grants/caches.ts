@@ -68,6 +68,12 @@ export const cacheGrants = (place: Place) => {
         regionsOf(datastore, place).map((region) => arn.function(names.fenceCache(name), region)),
       ),
     }),
+    /** Keep this Region's `FenceCache` awake. One pattern, because a policy has no room for another list of datastores. */
+    warmFences: grant({
+      sid: 'WarmFences',
+      actions: ['lambda:InvokeFunction'],
+      resources: here.length > 0 ? [arn.function(names.fenceCache('*'))] : [],
+    }),
     useCredentials: useCredentials(
       here.map(([, datastore]) => datastore),
       place,

@@ -86,6 +86,8 @@ export const functionsTwin = (hooks: Hooks, reality: Reality, records: RecordsTw
         ],
       })),
 
+    warmFence: () => hooks.around('functions.warmFence', () => {}),
+
     touch: (_, { local, remote, control, resolve }) =>
       hooks.around('functions.touch', () => {
         const region = reality.regions.find((each) => endpointOf(each) === remote?.target.host) ?? '';
