@@ -59,7 +59,8 @@ test.each<[name: string, repeated: readonly string[], held: readonly string[], o
   const state = tasks.find((task) => task.name === name)?.state;
   const retried = state?.Retry.flatMap(({ ErrorEquals }) => ErrorEquals) ?? [];
   // After these errors of Lambda itself, the function has not run.
-  expect(retried).toContain('Lambda.TooManyRequestsException');
+  for (const error of ['TooManyRequests', 'ResourceNotReady', 'CodeArtifactUserPending'])
+    expect(retried).toContain(`Lambda.${error}Exception`);
   expect(retried.filter((error) => !/^Lambda\..*Exception$/.test(error))).toEqual(repeated);
   const leadingTo = (next: string) =>
     state?.Catch.filter(({ Next }) => Next === next).flatMap(({ ErrorEquals }) => ErrorEquals);
