@@ -107,7 +107,7 @@ export const PromotionCheck = z.strictObject({
   epoch: Epoch,
   detail: z.string(),
   visibleAt: Instant.optional(),
-  /** The status of the Global Datastore, if it was not yet `available` although writes worked. */
+  /** Not used. A run that began before an upgrade may have it. */
   degraded: z.string().optional(),
   /**
    * Whether people may be asked about a separation: the promotion led to no writes, and the policy allows the question.

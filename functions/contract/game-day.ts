@@ -59,6 +59,8 @@ export const Move = z.strictObject({
   attempt: z.number().int(),
   /** How many of them held because something could not be read. */
   unread: z.number().int().optional(),
+  /** How many of them held because the Global Datastore was changing, and when the first of these ended. */
+  changing: z.strictObject({ attempts: z.number().int(), since: Instant }).optional(),
   isMoved: z.boolean().optional(),
   isLossless: z.boolean().optional(),
   /** How long clients could not write, in milliseconds. */

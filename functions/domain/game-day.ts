@@ -46,25 +46,34 @@ const final = /^(OutageInProgress|UnexpectedPrimary|AlreadyPrimary|Separated|Aut
 /** Holds because something could not be read. AWS may throttle calls for minutes. */
 const unread = /^(RolesUnclear|AutomationOff: the switch cannot be read)/;
 
+/** After a promotion the Global Datastore stays `modifying` for minutes, and ElastiCache refuses another one. */
+const longestChangeMs = 15 * 60_000;
+
 /**
- * Whether a run that held for a temporary reason is started again. Runs that held because something could not be read do
- * not count for the other reasons: after minutes of throttling, the Regions need some more to agree.
+ * Whether a run that held for a temporary reason is started again. Runs that held because something could not be read,
+ * or for a change, do not count for the other reasons: after either, the Regions need some time to agree.
  */
-const isPassing = (reason: string, { attempt, unread: blind = 0 }: Move): boolean => {
-  if (unread.test(reason)) return attempt < 40;
-  return !final.test(reason) && attempt - blind < 5;
+const isPassing = (reason: string, { attempt, unread: blind = 0, changing }: Move): boolean => {
+  const others = attempt - (changing?.attempts ?? 0);
+  if (unread.test(reason)) return others < 40;
+  return !final.test(reason) && others - blind < 5;
 };
 
 /** What the result of a run means for the move that the run was started for. */
 export const moveOf = (output: Partial<Outcome> | undefined, before: Move): Move => {
   const { execution, attempt } = before;
-  const { outcome, rtoMs, reason = 'the run failed: see its execution' } = output ?? {};
+  const { outcome, rtoMs, closedAt = '', objections = [], reason = 'the run failed: see its execution' } = output ?? {};
   const isMoved = outcome === 'lossless' || outcome === 'lossy';
-  const isTriedAgain = outcome === 'held' && isPassing(reason, before);
-  const blind = (before.unread ?? 0) + (unread.test(reason) ? 1 : 0);
+  const isChanging = !final.test(reason) && objections.some(({ guard }) => guard === 'ChangeInProgress');
+  const { attempts, since } = before.changing ?? { attempts: 0, since: closedAt };
+  const changing = isChanging ? { attempts: attempts + 1, since } : before.changing;
+  const mayPass = isChanging ? Date.parse(closedAt) - Date.parse(since) < longestChangeMs : isPassing(reason, before);
+  const isTriedAgain = outcome === 'held' && mayPass;
+  const blind = (before.unread ?? 0) + (!isChanging && unread.test(reason) ? 1 : 0);
   return {
     ...{ isOver: !isTriedAgain, execution, attempt, isMoved, detail: reason },
     ...(blind > 0 && { unread: blind }),
+    ...(changing && { changing }),
     ...(isMoved && { isLossless: outcome === 'lossless' }),
     ...(isMoved && rtoMs !== undefined && { outageMs: rtoMs }),
   };

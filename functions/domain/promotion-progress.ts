@@ -7,7 +7,7 @@ import { onlyPrimary } from './weigh-roles.ts';
 
 /** The progress of a promotion or a separation. */
 export type Progress =
-  | { readonly state: 'done'; readonly detail: string; readonly degraded?: string; readonly separated?: true }
+  | { readonly state: 'done'; readonly detail: string; readonly separated?: true }
   | { readonly state: 'pending'; readonly detail: string }
   /** Another Region was promoted meanwhile. */
   | { readonly state: 'elsewhere'; readonly detail: string };
@@ -22,8 +22,8 @@ export interface PromotionLook {
 
 /**
  * The progress of a promotion. It is done when every shard has taken a test write and this Region's API reports this
- * Region as PRIMARY, or, after this run called for a separation, as a member of no Global Datastore. If the group's
- * status is still `modifying`, that does not delay the result, and is reported as `degraded`.
+ * Region as PRIMARY, or, after this run called for a separation, as a member of no Global Datastore. The group
+ * stays `modifying` for some minutes after that. This neither delays nor degrades the result.
  */
 export const promotionProgress = ({ intent, group, member, touch }: PromotionLook): Progress => {
   const view = answered(group);
@@ -41,10 +41,9 @@ export const promotionProgress = ({ intent, group, member, touch }: PromotionLoo
 
   const doubt = writeDoubt(own, touch);
   if (doubt !== undefined) return { state: 'pending', detail: doubt };
-  const detail = `${intent.to} is PRIMARY and every shard takes writes`;
-  return view.status === 'available'
-    ? { state: 'done', detail }
-    : { state: 'done', detail, degraded: `the group is still ${view.status}` };
+  const settling =
+    view.status === 'available' ? '' : `; the group is still ${view.status}, as is usual for some minutes`;
+  return { state: 'done', detail: `${intent.to} is PRIMARY and every shard takes writes${settling}` };
 };
 
 /** A cluster that left its Global Datastore may be published only if this run called for that. */

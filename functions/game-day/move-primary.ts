@@ -38,7 +38,8 @@ export const movePrimary = async (
     ...{ reason: `game day ${day.execution.name}`, requestedBy: gameDayRequester },
   };
   const execution = await rehearsal.start(to, `${day.execution.name}-${to}-${attempt}`.slice(-80), canonical(input));
-  return { isOver: false, execution, attempt, ...(move?.unread && { unread: move.unread }) };
+  const { unread, changing } = move ?? {};
+  return { isOver: false, execution, attempt, ...(unread && { unread }), ...(changing && { changing }) };
 };
 
 const outcomeIn = (output: string | undefined): Partial<Outcome> | undefined => {

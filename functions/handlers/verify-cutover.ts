@@ -106,14 +106,11 @@ const publishedByRun = ({ publication }: RunState): PublishedEndpoint => {
   );
 };
 
-const differencesOf = ({ publication, check }: RunState): string[] => {
+const differencesOf = ({ publication }: RunState): string[] => {
   const dns = publication?.[1];
-  return [
-    ...(check?.degraded ? [check.degraded] : []),
-    ...(dns && 'failed' in dns
-      ? [`the DNS record was not changed: ${dns.failed.Error}: ${sentenceOf(dns.failed)}`]
-      : []),
-  ];
+  return dns && 'failed' in dns
+    ? [`the DNS record was not changed: ${dns.failed.Error}: ${sentenceOf(dns.failed)}`]
+    : [];
 };
 
 export const verifyCutoverStep = step(StepInput, { clock, functions, parameters, secrets }, verifyCutover);

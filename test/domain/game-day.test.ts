@@ -70,6 +70,21 @@ test('runs that could not read something do not count against a move that is hel
   });
 });
 
+test.each([
+  [899, false],
+  [900, true],
+])('a move that has met a changing Global Datastore for %i s is given up: %s', (seconds, isOver) => {
+  const objections = [{ guard: 'ChangeInProgress' as const, reason: 'the datastore is modifying' }];
+  const before = {
+    execution: run,
+    attempt: 80,
+    isOver: false,
+    changing: { attempts: 79, since: instant(ago(seconds)) },
+  };
+  expect(moveOf({ outcome: 'held', objections, closedAt: instant(now) }, before)).toMatchObject({ isOver });
+  expect(moveOf({ outcome: 'held', reason: 'LagTooHigh: 9 s' }, before)).toMatchObject({ isOver: false });
+});
+
 test('the page of a game day that ended in the other Region says what held the return, not that clients are served', () => {
   const detail = 'OutageInProgress: us-west-2 does not answer';
   const state = { ...passed, movedHome: { ...moved, isMoved: false, detail } };

@@ -24,7 +24,12 @@ const separating = { ...alone, intent: intent(2, { separateCalledAt: instant(now
 
 test.each<[state: string, what: string, parts: Partial<PromotionLook>, more?: object]>([
   ['done', 'this Region is PRIMARY, and every shard took a write', {}],
-  ['done', 'this Region is PRIMARY, and the group is modifying', busy, { degraded: expect.any(String) }],
+  [
+    'done',
+    'this Region is PRIMARY, and the group is modifying',
+    busy,
+    { detail: expect.stringContaining('modifying') },
+  ],
   ['pending', 'the old primary is still PRIMARY', asBefore],
   ['pending', 'there is no primary', { group: answered({ ...groupView(west), members: [] }) }],
   ['pending', "the group's API does not answer", { group: failed('dark') }],

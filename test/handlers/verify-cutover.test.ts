@@ -26,11 +26,9 @@ test('VerifyCutover reads the parameter, and writes through the endpoint in it',
   expect(it.hooks.changes).toEqual([]);
 });
 
-test('an unchanged record and a group that is still modifying are reported as differences, not as failures', async () => {
-  const check = { done: true, epoch: record.epoch, detail: '', degraded: 'the group is still modifying' };
+test('an unchanged record is reported as a difference, not as a failure', async () => {
   const publication: Publication = [done[0], failed('ThrottlingException')];
-  expect((await verify(published(), { publication, check })).differences).toEqual([
-    'the group is still modifying',
+  expect((await verify(published(), { publication })).differences).toEqual([
     'the DNS record was not changed: ThrottlingException: throttled',
   ]);
 });

@@ -31,11 +31,12 @@ export const elasticaches: readonly Scenario[] = [
       'The group stays in `modifying` after the promotion: writes succeed, so it is published, and people are told of the status.',
     play: async (stage) => {
       stage.elasticache.behaviour.promotion = 'stays-modifying';
+      stage.network.route53('up');
       losePrimary(stage);
       await untilPublished(stage);
       await stage.advance(6 * minute);
     },
-    expect: { promotions: 1, primary: 'us-west-2', pages: ['the group is still modifying'] },
+    expect: { promotions: 1, primary: 'us-west-2', pages: ['the group is still modifying', 'Nothing to do now.'] },
   },
   {
     name: 'modifying-for-ever-before-the-loss',

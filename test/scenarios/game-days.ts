@@ -1,5 +1,5 @@
 import type { Scenario, Stage } from '../stage/stage.ts';
-import { losePrimary, minute, untilPaged, untilPublished } from './moves.ts';
+import { losePrimary, minute, untilPaged, untilPublished, untilSettled } from './moves.ts';
 
 const home = 'us-east-1';
 const away = 'us-west-2';
@@ -37,6 +37,33 @@ export const gameDays: readonly Scenario[] = [
     expect: { promotions: 2, primary: home, pages: ['GAME DAY: sessions in us-west-2: passed'] },
   },
   {
+    name: 'game-day-with-a-short-soak',
+    about: 'The soak ends ten minutes before ElastiCache takes another promotion: the game day waits, and passes.',
+    shape: 'game-days',
+    play: async (stage) => {
+      stage.elasticache.delays.promotionSettled = 10 * minute;
+      await rehearse(stage, { soak: 0 });
+      await untilPaged(stage, 'GAME DAY');
+      await stage.advance(minute);
+    },
+    expect: { promotions: 2, primary: home, pages: ['GAME DAY: sessions in us-west-2: passed'] },
+  },
+  {
+    name: 'game-day-of-sleeping-functions',
+    about:
+      'Lambda has deactivated the functions of the game day: the workflow waits for each, and the game day passes.',
+    shape: 'game-days',
+    play: async (stage) => {
+      for (const name of ['OpenGameDay', 'TryAlarmPath', 'MoveAway', 'WatchSoak', 'MoveHome', 'JudgeGameDay'])
+        stage.functions.deactivate(away, name);
+      for (const region of stage.regions) stage.functions.deactivate(region, 'SwitchOver');
+      await rehearse(stage);
+      await untilPaged(stage, 'GAME DAY');
+      await stage.advance(minute);
+    },
+    expect: { promotions: 2, primary: home, pages: ['GAME DAY: sessions in us-west-2: passed'] },
+  },
+  {
     name: 'game-day-then-home-is-lost',
     about:
       'Home is lost while the primary is away on a game day: clients go on, and the game day says where the primary is.',
@@ -62,7 +89,7 @@ export const gameDays: readonly Scenario[] = [
     play: async (stage) => {
       await rehearse(stage);
       await untilPublished(stage, away);
-      await stage.advance(3 * minute);
+      await untilSettled(stage);
       stage.network.blackout(away);
       await untilPublished(stage, home);
       await stage.advance(5 * minute);

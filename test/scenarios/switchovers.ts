@@ -1,6 +1,16 @@
 import type { Ailment } from '../simulation/redis/model-redis.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
-import { afterStep, attempt, kebab, losePrimary, minute, staysFor, untilPaged, untilPublished } from './moves.ts';
+import {
+  afterStep,
+  attempt,
+  kebab,
+  losePrimary,
+  minute,
+  staysFor,
+  untilPaged,
+  untilPublished,
+  untilSettled,
+} from './moves.ts';
 
 const home = 'us-east-1';
 const standby = 'us-west-2';
@@ -89,7 +99,7 @@ const where = (
     Object.assign(stage.elasticache.behaviour, behaviour);
     await switchOver(stage);
     await untilPublished(stage);
-    await stage.advance(2 * minute);
+    await untilSettled(stage);
     await switchOver(stage, { to: home });
     await untilPublished(stage, home);
     await stage.advance(minute);
@@ -120,7 +130,7 @@ export const switchovers: readonly Scenario[] = [
     play: async (stage) => {
       await switchOver(stage);
       await untilPublished(stage);
-      await stage.advance(2 * minute);
+      await untilSettled(stage);
       await switchOver(stage, { to: home });
       await untilPublished(stage, home);
       await stage.advance(minute);
@@ -136,6 +146,18 @@ export const switchovers: readonly Scenario[] = [
       await stage.advance(5 * minute);
       stage.network.blackout(standby);
       await untilPublished(stage, home);
+    },
+    expect: { promotions: 2, primary: home },
+  },
+  {
+    name: 'switchover-then-loss-while-it-settles',
+    about: 'The new primary is lost while the group is still `modifying`: home waits until that ends, and takes over.',
+    play: async (stage) => {
+      await switchOver(stage);
+      await untilPublished(stage);
+      await stage.advance(minute);
+      stage.network.blackout(standby);
+      await untilPublished(stage, home, 10 * minute);
     },
     expect: { promotions: 2, primary: home },
   },
@@ -178,6 +200,47 @@ export const switchovers: readonly Scenario[] = [
   held('FenceUnavailable', 'the run may not use FenceCache', (stage) =>
     stage.withdraw({ region: standby, function: 'AssessHealth' }, ({ sid }) => sid === 'FenceCaches'),
   ),
+  {
+    name: 'switchover-held-by-a-sleeping-function',
+    about: 'Lambda has deactivated FenceCache in the Region that takes over: the page says so, and its advice works.',
+    play: async (stage) => {
+      stage.functions.deactivate(standby, 'FenceCache');
+      await switchOver(stage);
+      await untilPaged(stage, `FenceUnavailable: FenceCache in ${standby} was idle`, minute);
+      await stage.advance(2 * minute);
+      await switchOver(stage);
+      await untilPublished(stage);
+      await stage.advance(minute);
+    },
+    expect: nothingLost,
+  },
+  {
+    name: 'switchover-after-a-long-calm',
+    about: 'Nobody moves the primary for longer than Lambda keeps an idle function: FenceCache is awake all the same.',
+    profile: 'economy',
+    pace: { writeEveryMs: 20_000, lookEveryMs: 20_000 },
+    play: async (stage) => {
+      stage.functions.idleness.inactiveAfterMs = 65 * minute;
+      await stage.advance(66 * minute);
+      await switchOver(stage);
+      await untilPublished(stage, standby, 5 * minute);
+      await stage.advance(minute);
+    },
+    expect: nothingLost,
+  },
+  {
+    name: 'switchover-home-too-soon',
+    about:
+      'People move the primary home while ElastiCache still settles: the run holds, and says for how long to wait.',
+    play: async (stage) => {
+      await switchOver(stage);
+      await untilPublished(stage);
+      await stage.advance(minute);
+      await switchOver(stage, { to: home });
+      await untilPaged(stage, 'ChangeInProgress', minute);
+    },
+    expect: { promotions: 1, primary: standby, pages: ['After a promotion that takes some minutes'] },
+  },
   {
     name: 'switchover-held-by-an-outage',
     about: 'People move the primary on purpose while its Region is lost: the run holds, and the failover goes on.',

@@ -77,7 +77,7 @@ export const outcomePage = ({
   };
 };
 
-/** `Reconcile` corrects the DNS record. ElastiCache itself ends the change of a group. */
+/** `Reconcile` corrects the DNS record. Any other difference does not affect writes. */
 const followUpOn = (difference: string, evidence: Evidence | undefined): string => {
   if (!difference.startsWith('the DNS record')) return 'Writes work: look again later.';
   return evidence === undefined || mayAct(evidence.automation)

@@ -27,7 +27,9 @@ export const todoOf = (
   if (isSwitchoverInOutage(outcome, service))
     return 'Decide whether to fail over: a switchover cannot move a primary that is lost.';
   if (run.mode === 'switchover')
-    return 'The primary was not moved. Read below why; once that is settled, start the switchover again.';
+    return isChanging(outcome)
+      ? 'The primary was not moved. Start the switchover again once the Global Datastore is available. After a promotion that takes some minutes.'
+      : 'The primary was not moved. Read below why; once that is settled, start the switchover again.';
   if (isNeedless(run, service)) return 'Nothing to do: clients are served, and this run changed nothing.';
   if (isUnapprovedMove(outcome, service))
     return 'Nothing to do: clients are served, and this run was not approved. `gdf status` shows the present primary.';
