@@ -1,4 +1,5 @@
 import type { Obstacle, ReconcileMemory } from '../contract/journal.ts';
+import { wasTooSlow } from '../domain/function-memory.ts';
 import { isBlocking, isPaged } from '../domain/readiness.ts';
 import { answered } from '../domain/readings.ts';
 import type { Ports } from '../ports.ts';
@@ -30,7 +31,8 @@ export const checkAhead = async (
   const isDue = isOutdated || now.getTime() - Date.parse(readAt) >= every;
   // If nothing is published yet, this turn has to publish first. In an outage there is no time for this check.
   const isPublished = answered(readings.published.get(readings.here)) !== undefined;
-  if (!isDue || !isServed || !isPublished) return { isTtlTooLong: false, obstacles, readAt };
+  const isCalm = isServed || wasTooSlow(readings);
+  if (!isDue || !isCalm || !isPublished) return { isTtlTooLong: false, obstacles, readAt };
   try {
     const [{ isTtlTooLong, findings }] = await Promise.all([
       checkReadiness(ports, looked),
