@@ -2,7 +2,7 @@ import type { BackedUpCache } from '../contract/backups.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import { isUsable } from '../domain/backups/is-usable.ts';
-import { believedOf, type Doubted, isOriginal, type Judged } from '../domain/backups/judge-record.ts';
+import { believedOf, type Doubted, isContradicted, isOriginal, type Judged } from '../domain/backups/judge-record.ts';
 import { darknessOf } from '../domain/darkness.ts';
 import { compareEpochs } from '../domain/epoch.ts';
 import { sameRecord, targetOf } from '../domain/published-record.ts';
@@ -71,8 +71,10 @@ const recordToPublish = (
   const believed = believedOf(judged);
   const own = judged.find(({ region }) => region === here);
   const led = believed ?? own;
-  // What the other Region says of itself is never overruled, even if it is wrong: it may have restored the cache.
-  const isContested = judged.some((each) => each !== own && isOriginal(each) && isAbove(each, led?.record));
+  // The other Region may have restored the cache. So only a copy with endpoints that do not exist is overruled.
+  const isContested = judged
+    .filter((each) => each.record.primaryRegion !== here && isAbove(each, led?.record))
+    .some((each) => isOriginal(each) || each.verdict !== 'refuted');
   const isOwn = !isContested && (led?.record.primaryRegion ?? (judged.length === 0 && cache.home)) === here;
   // A member of a Global Datastore is published as part of that datastore. Here, only its backups matter.
   if (isOwn && member && isUsable(member.status) && member.globalReplicationGroupId === undefined)
@@ -88,9 +90,7 @@ const doubtedOf = (
   const own = judged.find(({ region }) => region === here);
   return judged
     .filter((each): each is Doubted => each.verdict !== 'confirmed')
-    .find((each) =>
-      each === own ? each.verdict === 'refuted' && !confirmed : isAbove(each, confirmed ?? own?.record),
-    );
+    .find((each) => (each === own ? isContradicted(each) && !confirmed : isAbove(each, confirmed ?? own?.record)));
 };
 
 const isAbove = ({ record }: Judged, other: PublishedEndpoint | undefined): boolean =>

@@ -40,7 +40,7 @@ export const publishCacheHere =
     const subject = { here, name, cache, published };
     const judged = await judgeRecords(ports, subject);
     const [before, misleading] = [believedOf(judged)?.record, misleadingOf(judged)];
-    const unknown = misleading && `where they are is not known: ${doubtOf(misleading)}`;
+    const unknown = misleading && doubtOf(misleading);
     const held = existing ? undefined : before ? await whyToStay(ports, { ...subject, record: before }) : unknown;
     if (held !== undefined) return { held, degraded: [] };
 

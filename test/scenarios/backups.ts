@@ -129,7 +129,7 @@ export const backups: readonly Scenario[] = [
   {
     name: 'record-of-a-cache-forged-to-an-unused-cluster',
     about:
-      'A cluster was restored, and clients stayed at home. Somebody writes a record that names it into the parameter at home: its Region does not adopt it, and clients return.',
+      'A cluster was restored, and clients stayed at home. Somebody writes a record that names it into the parameter at home: its Region does not adopt it, and people are asked which cluster is right.',
     shape: 'backups',
     play: async (stage) => {
       await backUp(stage);
@@ -137,6 +137,8 @@ export const backups: readonly Scenario[] = [
       await untilPaged(stage, 'Decide which of the two clusters');
       const { nodes: _, ...hosts } = endpointNames({ region: away, id: 'catalog-usw2' });
       await edit(stage, home, { ...hosts, ...naming(away, 20) });
+      await untilPaged(stage, 'To lead all clients to catalog-usw2 as it stands');
+      await start(stage, home, 'restore', { existing: true });
       await untilLedHome(stage);
     },
     expect: { promotions: 0 },

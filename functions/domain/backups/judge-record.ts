@@ -12,16 +12,20 @@ export interface Found {
   readonly record: PublishedEndpoint;
 }
 
-/**
- * `confirmed`: the record may be copied. `unknown`: it may be right, so nothing overrules it, and nothing copies it.
- * `refuted`: it is wrong. `why` continues a sentence about the record.
- */
+/** `why` continues a sentence about the record. */
 export type Verdict =
+  /** It may be copied. */
   | { readonly verdict: 'confirmed' }
-  | { readonly verdict: 'unknown' | 'refuted'; readonly why: string };
+  /** A source does not answer. It is believed, and not copied. */
+  | { readonly verdict: 'unknown'; readonly why: string }
+  /** Its Region did not publish it, but its cluster may be real: perhaps that Region's own parameter was replaced. */
+  | { readonly verdict: 'disowned'; readonly why: string }
+  /** ElastiCache or the configuration contradicts it. */
+  | { readonly verdict: 'refuted'; readonly why: string };
 
 export type Judged = Found & Verdict;
 export type Doubted = Extract<Judged, { readonly why: string }>;
+type Contradicted = Extract<Judged, { readonly verdict: 'disowned' | 'refuted' }>;
 
 /** What the Region that a record names says itself. */
 interface Sources {
@@ -43,9 +47,9 @@ export const judgeRecord = (record: PublishedEndpoint, sources: Sources): Verdic
   if (cache.replicationGroups[there] === undefined) return refuted(`the configuration has no cluster in ${there}`);
   const look = published.get(there);
   const original = answered(look);
-  if (original && ![original, ...earlier].some((each) => sameRecord(each, record)))
-    return refuted(`${there} did not publish that`);
   const verdict = judgeEndpoints(record, sources);
+  const isDisowned = original !== undefined && ![original, ...earlier].some((each) => sameRecord(each, record));
+  if (isDisowned && verdict.verdict !== 'refuted') return { verdict: 'disowned', why: `${there} did not publish that` };
   if (verdict.verdict !== 'confirmed' || !look || look.outcome === 'answered' || 'garbled' in look) return verdict;
   return unknown(`the parameter of ${there} cannot be read: ${look.detail}`);
 };
@@ -77,15 +81,19 @@ export const isOriginal = ({ region, record }: Found): boolean => region === rec
 export const highestFirst = (a: Found, b: Found): number =>
   compareEpochs(b.record.epoch, a.record.epoch) || Number(isOriginal(b)) - Number(isOriginal(a));
 
-/** The record that says which cluster clients shall use: the highest that is not refuted. */
-export const believedOf = (judged: readonly Judged[]): Judged | undefined =>
-  judged.toSorted(highestFirst).find(({ verdict }) => verdict !== 'refuted');
+/** Whether a source that answered speaks against a record. */
+export const isContradicted = (judged: Judged): judged is Contradicted =>
+  judged.verdict === 'disowned' || judged.verdict === 'refuted';
 
-/** A refuted record that no higher one has replaced. Clients that read its parameter follow it. */
+/** The record that says which cluster clients shall use: the highest that nothing contradicts. */
+export const believedOf = (judged: readonly Judged[]): Judged | undefined =>
+  judged.toSorted(highestFirst).find((each) => !isContradicted(each));
+
+/** A contradicted record that no higher one has replaced. Clients that read its parameter follow it. */
 export const misleadingOf = (judged: readonly Judged[]): Doubted | undefined => {
   const believed = believedOf(judged);
   return judged
-    .filter((each): each is Doubted => each.verdict === 'refuted')
+    .filter(isContradicted)
     .find(({ record }) => !believed || compareEpochs(record.epoch, believed.record.epoch) >= 0);
 };
 

@@ -105,7 +105,7 @@ export const cacheFollowsPage = ({
 /** A record that `WatchCaches` can neither confirm nor repair. */
 export interface Unconfirmed extends Pick<Seen, 'name' | 'cache' | 'here'> {
   readonly doubted: Doubted;
-  /** The Region that clients shall use, by the records that are not refuted. */
+  /** The Region that clients shall use, by the records that nothing contradicts. */
   readonly believed: Region | undefined;
   /** What became of a write through this Region's parameter, if it has a record. */
   readonly service: { readonly state: 'served' | 'not-served' | 'unknown' } | undefined;
@@ -113,16 +113,17 @@ export interface Unconfirmed extends Pick<Seen, 'name' | 'cache' | 'here'> {
 
 export const cacheUnconfirmedPage = ({ name, cache, here, doubted, believed, service }: Unconfirmed): Page => {
   const isWrong = doubted.verdict === 'refuted';
-  const regions = believed === undefined ? Object.keys(cache.replicationGroups) : [believed];
+  const isForPeople = doubted.verdict !== 'unknown';
+  const regions = isWrong && believed !== undefined ? [believed] : Object.keys(cache.replicationGroups);
   const others = service?.state === 'served' && doubted.region !== here ? ` Those that ask ${here} are served.` : '';
   return {
     ...{ kind: 'difference', datastore: name, region: here, headline: 'Unconfirmed', about: ['Unconfirmed'] },
     clients: `Clients that ask ${doubted.region} follow a record that ${isWrong ? 'is' : 'may be'} wrong.${others}`,
-    todo: isWrong
-      ? `Find out who wrote ${names.endpointParameter(name)} in ${doubted.region} (CloudTrail, PutParameter), or whether the Regions are deployed with different configurations. Then publish the right cluster again.`
+    todo: isForPeople
+      ? `Find out who wrote ${names.endpointParameter(name)} in ${doubted.region} (CloudTrail, PutParameter), or whether the Regions are deployed with different configurations. Then lead all clients to the cluster that has the current data.`
       : `See why ${doubted.record.primaryRegion} does not confirm it. Once it does, ${here} follows by itself.`,
     facts: [`Not confirmed: ${doubtOf(doubted)}.`, `${here} copies it neither to a parameter nor to the DNS record.`],
-    requests: (isWrong ? regions : []).map((region) =>
+    requests: (isForPeople ? regions : []).map((region) =>
       existingRequest(name, region, `To lead all clients to ${cache.replicationGroups[region]} as it stands`),
     ),
   };
