@@ -2,7 +2,14 @@ import type { BackedUpCache } from '../contract/backups.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import { isUsable } from '../domain/backups/is-usable.ts';
-import { believedOf, type Doubted, isContradicted, isOriginal, type Judged } from '../domain/backups/judge-record.ts';
+import {
+  believedOf,
+  type Doubted,
+  isAbsent,
+  isContradicted,
+  isOriginal,
+  type Judged,
+} from '../domain/backups/judge-record.ts';
 import { darknessOf } from '../domain/darkness.ts';
 import { compareEpochs } from '../domain/epoch.ts';
 import { sameRecord, targetOf } from '../domain/published-record.ts';
@@ -44,7 +51,10 @@ export const watchCache = async (ports: WatchPorts, watched: Watched): Promise<s
   const judged = await judgeRecords(ports, subject, new Map([[here, look]]));
   const own = answered(published.get(here));
   const confirmed = recordToPublish(subject, { judged, member: answered(look), now: ports.clock.now() });
-  if (confirmed && !(own && sameRecord(own, confirmed))) await replace(ports, watched, { own, record: confirmed });
+  if (confirmed && !(own && sameRecord(own, confirmed))) {
+    const isLeft = own?.primaryRegion === here && confirmed.primaryRegion !== here && !isAbsent(look);
+    await publish(ports, watched, { record: confirmed, isLeft });
+  }
 
   const record = confirmed ?? own;
   const doubted = doubtedOf(judged, { here, confirmed });
@@ -53,6 +63,8 @@ export const watchCache = async (ports: WatchPorts, watched: Watched): Promise<s
   const believed = believedOf(judged)?.record.primaryRegion;
   if (doubted) await tellOfRecord(ports, { ...watched, doubted, believed, service });
   if (!record || !service) return 'nothing to publish';
+  // What a wrong record leads to says nothing about the cache, and is no reason to restore it.
+  if (doubted?.region === here) return 'unconfirmed';
   await tellOfService(ports, watched, { service, published: record.primaryRegion });
   if (confirmed && !doubted) await followRecord(ports, watched, { record, service });
   return service.state;
@@ -96,14 +108,13 @@ const doubtedOf = (
 const isAbove = ({ record }: Judged, other: PublishedEndpoint | undefined): boolean =>
   other === undefined || compareEpochs(record.epoch, other.epoch) > 0;
 
-/** Publishes a record in place of this Region's own. People hear of it if clients leave this Region's cluster. */
-const replace = async (
+/** Publishes a record in this Region. `isLeft`: clients leave this Region's cluster by it, so people are told. */
+const publish = async (
   ports: WatchPorts,
   watched: Watched,
-  { own, record }: { readonly own: PublishedEndpoint | undefined; readonly record: PublishedEndpoint },
+  { record, isLeft }: { readonly record: PublishedEndpoint; readonly isLeft: boolean },
 ): Promise<void> => {
   const { here, cache } = watched;
-  const isLeft = own?.primaryRegion === here && record.primaryRegion !== here;
   const isNoted = isLeft && (await noteMove(ports, watched));
   await publishRecord(ports, { here, datastore: cache, record });
   if (isLeft && !isNoted) await pageMove(ports, watched, record.primaryRegion);

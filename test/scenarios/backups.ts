@@ -123,6 +123,9 @@ export const backups: readonly Scenario[] = [
       await backUp(stage);
       await start(stage, home, 'restore', { existing: true });
       await untilLedHome(stage);
+      await stage.advance(2 * minute);
+      const untrue = stage.see.pages(away).find(({ detail }) => /^(ALARM|OK): catalog/.test(String(detail?.subject)));
+      if (untrue) throw new Error(`a cluster that never existed was paged: ${untrue.detail?.subject}`);
     },
     expect: { promotions: 0, pages: ['To lead all clients to catalog-use1 as it stands'] },
   },

@@ -58,7 +58,7 @@ const judgeEndpoints = (record: PublishedEndpoint, { cache, published, member }:
   const there = record.primaryRegion;
   const id = cache.replicationGroups[there];
   if (!member) return unknown(`${there} does not answer`);
-  if (member.outcome === 'refused' && member.detail.startsWith('ReplicationGroupNotFound')) {
+  if (isAbsent(member)) {
     // If every Region has the record, clients were led there before the cluster was deleted. People decide what follows.
     const isShared = [...published.values()].map(answered).every((each) => !each || sameRecord(each, record));
     return (isShared ? unknown : refuted)(`there is no cluster ${id} in ${there}`);
@@ -70,6 +70,10 @@ const judgeEndpoints = (record: PublishedEndpoint, { cache, published, member }:
     ? { verdict: 'confirmed' }
     : refuted(`ElastiCache reports other endpoints for ${id}`);
 };
+
+/** Whether ElastiCache said that there is no such cluster. The detail of a refusal begins with its error code. */
+export const isAbsent = (member: Look<MemberView>): boolean =>
+  member.outcome === 'refused' && member.detail.startsWith('ReplicationGroupNotFound');
 
 const refuted = (why: string): Verdict => ({ verdict: 'refuted', why });
 const unknown = (why: string): Verdict => ({ verdict: 'unknown', why });

@@ -37,7 +37,9 @@ export const planRestore = (
 ): Plan & { readonly order?: ClusterOrder } => {
   const plan = planOf(standing, orderOf);
   const { misleading } = standing;
-  return misleading ? { ...plan, notes: [...plan.notes, `Not confirmed: ${doubtOf(misleading)}.`] } : plan;
+  return misleading
+    ? { ...plan, notes: [...plan.notes, `When the run began, a record was not confirmed: ${doubtOf(misleading)}.`] }
+    : plan;
 };
 
 const planOf: typeof planRestore = (standing, orderOf) => {

@@ -23,7 +23,7 @@ interface Seen {
 export const cacheDownPage = (seen: Seen): Page => ({
   ...{ kind: 'began', datastore: seen.name, region: seen.here, outage: seen.outage, about: ['Restore a cache'] },
   // Another Region sees only that ElastiCache does not answer. The caches may serve all the same.
-  clients: `Clients ${seen.published === seen.here ? '' : 'probably '}cannot write: ${seen.detail}.`,
+  clients: `Clients ${seen.published === seen.here ? '' : 'probably '}cannot write: ${seen.detail.replace(/\.$/, '')}.`,
   facts: [],
   ...whatToDo(seen),
 });
@@ -122,7 +122,10 @@ export const cacheUnconfirmedPage = ({ name, cache, here, doubted, believed, ser
     todo: isForPeople
       ? `Find out who wrote ${names.endpointParameter(name)} in ${doubted.region} (CloudTrail, PutParameter), or whether the Regions are deployed with different configurations. Then lead all clients to the cluster that has the current data.`
       : `See why ${doubted.record.primaryRegion} does not confirm it. Once it does, ${here} follows by itself.`,
-    facts: [`Not confirmed: ${doubtOf(doubted)}.`, `${here} copies it neither to a parameter nor to the DNS record.`],
+    facts: [
+      `Not confirmed: ${doubtOf(doubted)}.`,
+      `${here} copies it neither to a parameter nor to the DNS record. You hear of it every hour while that lasts.`,
+    ],
     requests: (isForPeople ? regions : []).map((region) =>
       existingRequest(name, region, `To lead all clients to ${cache.replicationGroups[region]} as it stands`),
     ),
