@@ -125,7 +125,10 @@ export default defineConfig({
       /** The cluster at home, and the id that the restored cluster will get in the other Region. */
       replicationGroups: { 'us-east-1': 'catalog-use1', 'us-west-2': 'catalog-usw2' },
 
-      /** How often, from '2h' to '30d', and how many complete backups are kept. Defaults: '1d' and 2. */
+      /**
+       * How often, from '2h' to '30d', and how many complete backups are kept at least. None that is younger than
+       * `keep` × `every` is deleted. Defaults: '1d' and 2.
+       */
       every: '1d',
       keep: 2,
 

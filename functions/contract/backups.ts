@@ -56,7 +56,7 @@ export const BackedUpCache = z.strictObject({
   replicationGroups: perRegion(ReplicationGroupId),
   /** The interval between two backups: '2h' to '24h', or '1d' to '30d'. */
   every: Interval.default('1d'),
-  /** How many complete backups are kept. */
+  /** How many complete backups are kept at least. None that is younger than `keep` × `every` is deleted. */
   keep: z.number().int().min(1).max(100).default(2),
   /** For the other Region: the settings of the restored cluster. */
   restore: perRegion(Restore),

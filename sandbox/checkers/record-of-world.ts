@@ -1,5 +1,5 @@
+import type { Datastore } from '../../functions/contract/config.ts';
 import { endpointNames } from '../aws/services/elasticache.ts';
-import type { PlannedDatastore } from '../world/datastores.ts';
 import { cachePassword } from '../world/logins.ts';
 import type { World } from '../world.ts';
 import type { MemberHosts, RunRecord, Truth } from './checker.ts';
@@ -19,7 +19,9 @@ export const recordOf = (world: Recorded, truth: Partial<Truth> = {}): RunRecord
     startedAt: entries[0]?.at ?? world.clock.now(),
     endedAt: world.clock.now(),
     primaries: Object.fromEntries(world.datastores.map(({ name, primary }) => [name, primary.region])),
-    hosts: Object.fromEntries(world.datastores.map((planned) => [planned.name, hostsOf(planned)])),
+    hosts: Object.fromEntries(
+      Object.entries({ ...config.datastores, ...config.backups }).map(([name, cache]) => [name, hostsOf(cache)]),
+    ),
     secrets: [cachePassword],
     ...truth,
   };
@@ -27,11 +29,14 @@ export const recordOf = (world: Recorded, truth: Partial<Truth> = {}): RunRecord
   return { entries, config, truth: { ...plain, ...(healedAt !== undefined && { healedAt }) } };
 };
 
-const hostsOf = ({ primary, secondaries, tls }: PlannedDatastore): Record<string, MemberHosts> =>
+const hostsOf = ({
+  replicationGroups,
+  access: { tls },
+}: Pick<Datastore, 'access' | 'replicationGroups'>): Record<string, MemberHosts> =>
   Object.fromEntries(
-    [primary, ...secondaries].map((cluster) => {
-      const { nodes: _, ...hosts } = endpointNames({ ...cluster, tls });
-      return [cluster.region, hosts];
+    Object.entries(replicationGroups).map(([region, id]) => {
+      const { nodes: _, ...hosts } = endpointNames({ region, id, tls });
+      return [region, hosts];
     }),
   );
 
