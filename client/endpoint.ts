@@ -11,6 +11,13 @@ export interface EndpointOptions {
    * itself as the primary.
    */
   readonly regions: readonly string[];
+  /**
+   * The hosts to which a record may lead: whole names, or endings that begin with a dot, such as
+   * `.cache.amazonaws.com`. A record with another host is ignored. Set this if the client logs in, because whoever may
+   * write the parameter in one Region could otherwise have the password sent to a host of theirs.
+   * @default - any host
+   */
+  readonly hosts?: readonly string[];
   /** @default - those that the AWS SDK finds in the environment, a profile or a role */
   readonly credentials?: () => Promise<{ accessKeyId: string; secretAccessKey: string; sessionToken?: string }>;
 }

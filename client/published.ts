@@ -31,7 +31,7 @@ const requestHandler = { ...limits, throwOnRequestTimeout: true };
 /**
  * Reads all Regions at once, and returns the newest endpoint. If there is none, rejects with the reason of each Region.
  */
-export const readPublished = ({ datastore, regions, credentials }: EndpointOptions) => {
+export const readPublished = ({ datastore, regions, hosts, credentials }: EndpointOptions) => {
   const name = `/failover/${datastore}/endpoint`;
   const stores = regions.map(
     (region) => new SSMClient({ region, maxAttempts: 1, requestHandler, ...(credentials && { credentials }) }),
@@ -39,7 +39,12 @@ export const readPublished = ({ datastore, regions, credentials }: EndpointOptio
   const readOne = async (store: SSMClient): Promise<PublishedEndpoint> => {
     const { Parameters: [parameter] = [] } = await store.send(new GetParametersCommand({ Names: [name] }));
     if (parameter?.Value === undefined) throw new Error('nothing is published');
-    return parsed(parameter.Value);
+    const record = parsed(parameter.Value);
+    const named = [record.primary, record.reader, record.configuration];
+    const stranger = hosts && named.find((host) => host !== undefined && !isAmong(host, hosts));
+    if (stranger !== undefined)
+      throw new Error(`the published host ${JSON.stringify(stranger)} is not among \`hosts\``);
+    return record;
   };
 
   return async (): Promise<PublishedEndpoint> => {
@@ -54,10 +59,19 @@ export const readPublished = ({ datastore, regions, credentials }: EndpointOptio
 
 const parsed = (text: string): PublishedEndpoint => {
   const record = JSON.parse(text);
-  if (Number.isInteger(record?.epoch?.counter) && (record.primary ?? record.configuration) && record.port)
+  if (Number.isInteger(record?.epoch?.counter) && (record.primary ?? record.configuration) && isPort(record.port))
     return record;
   throw new Error('what is published is no endpoint');
 };
+
+/** Digits only, because in a URL the port `1@other.example` would lead to another host. */
+const isPort = (port: unknown): boolean => /^[1-9]\d*$/.test(String(port));
+
+/** Only a plain name counts, because in a URL `other.example/.cache.amazonaws.com` would lead to another host. */
+const isAmong = (host: unknown, hosts: readonly string[]): boolean =>
+  typeof host === 'string' &&
+  /^[a-z0-9.-]+$/i.test(host) &&
+  hosts.some((each) => (each.startsWith('.') ? host.endsWith(each) : host === each));
 
 const reasonOf = (answer: PromiseSettledResult<unknown>): string =>
   answer.status === 'rejected' ? String(Object(answer.reason).message ?? answer.reason) : 'answered';

@@ -3,6 +3,9 @@ import { GetParametersCommand, SSMClient } from '@aws-sdk/client-ssm';
 /** Every member Region: the one that is lost does not answer, and one that has just returned may still name itself. */
 const regions = ['us-east-1', 'us-west-2'];
 const name = '/failover/sessions/endpoint';
+// People can write a record, so it must not be able to lead the login to any host.
+const hosts = (process.env.CACHE_HOSTS ?? '.cache.amazonaws.com').split(',');
+const isOurs = (host) => hosts.some((each) => (each.startsWith('.') ? host.endsWith(each) : host === each));
 
 const limits = { connectionTimeout: 1000, requestTimeout: 1000, socketTimeout: 1000 };
 const requestHandler = { ...limits, throwOnRequestTimeout: true };
@@ -16,7 +19,7 @@ const isNewer = ({ epoch: a }, { epoch: b }) =>
 const recordIn = ({ Value }) => {
   try {
     const record = JSON.parse(Value);
-    return record.epoch && record.primary ? [record] : [];
+    return record.epoch && isOurs(record.primary) ? [record] : [];
   } catch {
     return [];
   }

@@ -2,9 +2,12 @@ import { once } from 'node:events';
 import { Redis } from 'ioredis';
 import { newestEndpoint } from './endpoint.mjs';
 
+// The login. It travels only over TLS, whatever a record says.
+const { CACHE_USER: username, CACHE_PASSWORD: password } = process.env;
+
 const connect = ({ primary: host, port, tls }) =>
   new Redis({
-    ...{ host, port, ...(tls && { tls: {} }) },
+    ...{ host, port, username, password, ...((tls || password) && { tls: {} }) },
     // A command fails after a second, is not kept, and is not sent again.
     ...{ connectTimeout: 1000, commandTimeout: 1000, socketTimeout: 1000 },
     ...{ enableOfflineQueue: false, maxRetriesPerRequest: 0 },
@@ -23,7 +26,7 @@ const follow = async (hasFailed) => {
   if (Date.now() < nextLook) return;
   nextLook = Date.now() + 750 + 500 * Math.random();
   const newest = await newestEndpoint(endpoint, hasFailed);
-  if (!newest || newest.primary === endpoint?.primary) return;
+  if (!newest || (newest.primary === endpoint?.primary && newest.port === endpoint.port)) return;
   redis?.disconnect();
   [endpoint, redis] = [newest, connect(newest)];
 };

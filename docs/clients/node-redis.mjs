@@ -2,9 +2,13 @@ import { once } from 'node:events';
 import { createClient } from 'redis';
 import { newestEndpoint } from './endpoint.mjs';
 
+// The login. It travels only over TLS, whatever a record says.
+const { CACHE_USER: username, CACHE_PASSWORD: password } = process.env;
+
 const connect = ({ primary: host, port, tls }) => {
   const client = createClient({
-    socket: { host, port, tls, connectTimeout: 1000 },
+    socket: { host, port, tls: Boolean(tls || password), connectTimeout: 1000 },
+    ...{ username, password },
     // A command fails after a second, also one that was sent, and is not kept.
     disableOfflineQueue: true,
     commandOptions: { timeout: 1000, rejectInFlight: true },
@@ -25,7 +29,7 @@ const follow = async (hasFailed) => {
   if (Date.now() < nextLook) return;
   nextLook = Date.now() + 750 + 500 * Math.random();
   const newest = await newestEndpoint(endpoint, hasFailed);
-  if (!newest || newest.primary === endpoint?.primary) return;
+  if (!newest || (newest.primary === endpoint?.primary && newest.port === endpoint.port)) return;
   redis?.destroy();
   [endpoint, redis] = [newest, connect(newest)];
 };

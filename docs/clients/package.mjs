@@ -2,13 +2,18 @@ import { once } from 'node:events';
 import { endpoint } from 'global-datastore-failover/endpoint';
 import { Cluster, Redis } from 'ioredis';
 
-const sessions = endpoint({ datastore: 'sessions', regions: ['us-east-1', 'us-west-2'] });
+// The login. It travels only over TLS, whatever a record says.
+const { CACHE_USER: username, CACHE_PASSWORD: password } = process.env;
+// People can write a record, so it must not be able to lead the login to any host.
+const hosts = (process.env.CACHE_HOSTS ?? '.cache.amazonaws.com').split(',');
+
+const sessions = endpoint({ datastore: 'sessions', regions: ['us-east-1', 'us-west-2'], hosts });
 
 // A command fails after a second, is not kept, and is not sent again.
 const limits = { connectTimeout: 1000, commandTimeout: 1000, socketTimeout: 1000, maxRetriesPerRequest: 0 };
 
 const connect = ({ primary: host, configuration, port, tls }) => {
-  const redisOptions = { ...limits, ...(tls && { tls: {} }) };
+  const redisOptions = { ...limits, username, password, ...((tls || password) && { tls: {} }) };
   const redis = configuration
     ? new Cluster([{ host: configuration, port }], {
         ...{ redisOptions, enableOfflineQueue: false, slotsRefreshTimeout: 1000, retryDelayOnFailover: 0 },
@@ -35,10 +40,10 @@ let shards;
 /** Sends a command to the primary, wherever it is. The caller decides about a write that failed. */
 export const send = async (command, ...args) => {
   const newest = await sessions.current();
-  const { primary, configuration = primary } = newest;
-  if (configuration !== address) {
+  const wanted = `${newest.configuration ?? newest.primary}:${newest.port}`;
+  if (wanted !== address) {
     redis?.disconnect();
-    [address, redis] = [configuration, connect(newest)];
+    [address, redis] = [wanted, connect(newest)];
     shards = shardsOf(redis);
   }
   const current = redis;

@@ -1,4 +1,5 @@
 import json
+import os
 import random
 import time
 
@@ -11,14 +12,22 @@ from redis.retry import Retry
 # Every member Region: the one that is lost does not answer, and one that has just returned may still name itself.
 REGIONS = ["us-east-1", "us-west-2"]
 NAME = "/failover/sessions/endpoint"
+# The login. It travels only over TLS, whatever a record says.
+USER, PASSWORD = os.environ.get("CACHE_USER"), os.environ.get("CACHE_PASSWORD")
+# People can write a record, so it must not be able to lead the login to any host.
+HOSTS = os.environ.get("CACHE_HOSTS", ".cache.amazonaws.com").split(",")
 QUICK = Config(connect_timeout=1, read_timeout=1, retries={"total_max_attempts": 1})
 stores = [boto3.client("ssm", region_name=region, config=QUICK) for region in REGIONS]
+
+
+def is_ours(host):
+    return any(host.endswith(each) if each.startswith(".") else host == each for each in HOSTS)
 
 
 def published(store):
     try:
         records = [json.loads(found["Value"]) for found in store.get_parameters(Names=[NAME])["Parameters"]]
-        return [record for record in records if record["epoch"] and record["primary"]]
+        return [record for record in records if record["epoch"] and is_ours(record["primary"])]
     except Exception:  # This Region is lost, or what it publishes is no endpoint: the others count.
         return []
 
@@ -31,7 +40,8 @@ def epoch(record):
 def connect(record):
     # A command fails after a second, and is not sent again.
     return redis.Redis(
-        host=record["primary"], port=record["port"], ssl=record["tls"],
+        host=record["primary"], port=record["port"],
+        username=USER, password=PASSWORD, ssl=bool(record["tls"] or PASSWORD), ssl_check_hostname=True,
         socket_connect_timeout=1, socket_timeout=1, retry=Retry(NoBackoff(), 0),
     )
 
@@ -48,7 +58,7 @@ def follow():
     next_look = time.monotonic() + random.uniform(0.75, 1.25)
     records = [record for store in stores for record in published(store)] + ([endpoint] if endpoint else [])
     newest = max(records, key=epoch)
-    if endpoint is None or newest["primary"] != endpoint["primary"]:
+    if endpoint is None or (newest["primary"], newest["port"]) != (endpoint["primary"], endpoint["port"]):
         if client:
             client.close()
         endpoint, client = newest, connect(newest)

@@ -35,8 +35,13 @@ const recordOf = (region: string, counter: number) => ({
   ...{ datastore: 'sessions', epoch: { counter, region }, primaryRegion: region },
   ...{ primary: `sessions.${region}.example.com`, port: 6379, tls: true },
 });
-const follow = () =>
-  endpoint({ datastore: 'sessions', regions, credentials: async () => ({ accessKeyId: 'a', secretAccessKey: 'b' }) });
+const follow = (more: { hosts?: string[] } = {}) =>
+  endpoint({
+    datastore: 'sessions',
+    regions,
+    ...more,
+    credentials: async () => ({ accessKeyId: 'a', secretAccessKey: 'b' }),
+  });
 
 test('endpoint() reads the newest record once, and again after an error that may mean a failover', async () => {
   for (const region of regions) published.set(region, recordOf('us-east-1', 1));
@@ -66,6 +71,25 @@ test('endpoint() leaves a host that somebody mistyped once the record is repaire
 test('endpoint() does not wait for a Region that does not answer', async () => {
   published.set('us-east-1', undefined).set('us-west-2', recordOf('us-west-2', 2));
   expect(await follow().current()).toEqual(recordOf('us-west-2', 2));
+});
+
+test.each([
+  { primary: 'sessions.other.example' },
+  { primary: 'notexample.com' },
+  { primary: 'other.example/.example.com' },
+  { reader: 'sessions.other.example' },
+  { configuration: 'sessions.other.example' },
+  { port: '1@other.example' },
+])('with `hosts`, endpoint() ignores the newest record if it has %j', async (change) => {
+  published.set('us-east-1', recordOf('us-east-1', 1)).set('us-west-2', { ...recordOf('us-west-2', 9), ...change });
+  expect(await follow({ hosts: ['.example.com'] }).current()).toEqual(recordOf('us-east-1', 1));
+});
+
+test('if no record has one of `hosts`, the error names the published host', async () => {
+  published.set('us-east-1', recordOf('us-east-1', 1));
+  await expect(follow({ hosts: ['example.com'] }).current()).rejects.toThrow(
+    'us-east-1: the published host "sessions.us-east-1.example.com" is not among `hosts`',
+  );
 });
 
 test('if nothing is published, the error says so for each Region', async () => {

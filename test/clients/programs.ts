@@ -17,8 +17,13 @@ const nodeProgram = (name: string): readonly string[] => [
   `${root}/docs/clients/${name}.mjs`,
 ];
 
-/** How each program is run. The Python program is left out if its packages are missing. */
-const commands: Readonly<Record<string, readonly string[]>> = {
+type Commands = Readonly<Record<string, readonly string[]>>;
+
+/** GLIDE resolves names in native code, so it cannot be told the sandbox's names. */
+export const glide: Commands = { 'valkey-glide': nodeProgram('glide') };
+
+/** How each other program is run. The Python program is left out if its packages are missing. */
+const commands: Commands = {
   'endpoint()': nodeProgram('package'),
   ioredis: nodeProgram('ioredis'),
   'node-redis': nodeProgram('node-redis'),
@@ -32,15 +37,19 @@ export class Programs {
   readonly written: Readonly<Record<string, readonly Written[]>>;
   readonly #children: ChildProcess[] = [];
 
-  constructor(world: World) {
+  static in(world: World): Programs {
+    const hosts = Object.fromEntries(world.redis.get('sessions')?.names() ?? []);
+    return new Programs({ AWS_ENDPOINT_URL: world.endpoint, SANDBOX_HOSTS: JSON.stringify(hosts) });
+  }
+
+  constructor(settings: NodeJS.ProcessEnv & { readonly AWS_ENDPOINT_URL: string }, more: Commands = {}) {
     const env = {
       ...process.env,
-      AWS_ENDPOINT_URL: world.endpoint,
-      ...{ AWS_ACCESS_KEY_ID: 'application', AWS_SECRET_ACCESS_KEY: 'sandbox' },
-      SANDBOX_HOSTS: JSON.stringify(Object.fromEntries(world.redis.get('sessions')?.names() ?? [])),
+      ...{ AWS_ACCESS_KEY_ID: 'application', AWS_SECRET_ACCESS_KEY: 'sandbox', SANDBOX_HOSTS: '{}' },
+      ...settings,
     };
     this.written = Object.fromEntries(
-      Object.entries(commands).map(([name, command]) => [name, this.#run(command, env)]),
+      Object.entries({ ...commands, ...more }).map(([name, command]) => [name, this.#run(command, env)]),
     );
   }
 
@@ -48,7 +57,11 @@ export class Programs {
     const child = spawn(command, args, { cwd: root, env, stdio: ['ignore', 'pipe', 'inherit'] });
     this.#children.push(child);
     const written: Written[] = [];
-    createInterface({ input: child.stdout }).on('line', (line) => written.push(JSON.parse(line)));
+    // GLIDE writes its log to the same stream.
+    createInterface({ input: child.stdout }).on(
+      'line',
+      (line) => line.startsWith('{') && written.push(JSON.parse(line)),
+    );
     return written;
   }
 

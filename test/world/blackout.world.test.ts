@@ -31,7 +31,7 @@ let programs: Programs;
 beforeAll(async () => {
   world = await settledWorld();
   clients = startClients(world, scene, () => 0.5);
-  programs = new Programs(world);
+  programs = Programs.in(world);
 });
 afterAll(async () => {
   programs.stop();

@@ -1,0 +1,115 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { type AddressInfo, connect, type Server, type Socket } from 'node:net';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { createServer as createTlsServer } from 'node:tls';
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
+import { Redis } from 'ioredis';
+import { issueCertificate } from '../../sandbox/redis/certificates.ts';
+import { findRedisServer } from '../../sandbox/redis/server.ts';
+import { eventually } from '../support/eventually.ts';
+import { glide, Programs } from './programs.ts';
+
+/** The programs of docs/clients.md against real servers that demand TLS, a user and a password. */
+const folder = mkdtempSync(path.join(tmpdir(), 'failover-login-'));
+const { key, cert, caFile } = issueCertificate(['localhost'], folder);
+const login = { username: 'shop', password: 'secret' };
+const endings: (() => unknown)[] = [];
+
+const listening = async (server: Server): Promise<number> => {
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  endings.push(() => server.close());
+  return (server.address() as AddressInfo).port;
+};
+
+const startNode = (name: string) => {
+  const socket = path.join(folder, `${name}.sock`);
+  const server = spawn(findRedisServer() ?? 'redis-server', ['-'], {
+    cwd: folder,
+    stdio: ['pipe', 'ignore', 'inherit'],
+  });
+  const users = `user default off\nuser ${login.username} on >${login.password} ~* +@all`;
+  server.stdin.end(`port 0\nunixsocket "${socket}"\nsave ""\n${users}\n`);
+  const redis = new Redis({ path: socket, ...login }).on('error', () => {});
+  endings.push(
+    () => redis.disconnect(),
+    () => server.kill('SIGKILL'),
+  );
+  return { socket, redis };
+};
+
+/** The endpoint of a cluster. It ends TLS, and leads each new connection to `node`. While it is dark, nothing passes. */
+const startEndpoint = async (node: ReturnType<typeof startNode>) => {
+  const cluster = { node, isDark: false };
+  const carry = (from: Socket, to: Socket) =>
+    from
+      .on('data', (bytes) => cluster.isDark || to.write(bytes))
+      .on('close', () => to.destroy())
+      .on('error', () => {});
+  const front = createTlsServer({ key, cert }, (client) => {
+    const server = connect(cluster.node.socket);
+    carry(client, server);
+    carry(server, client);
+  });
+  return Object.assign(cluster, { port: await listening(front) });
+};
+
+const [east, west] = [await startEndpoint(startNode('east')), await startEndpoint(startNode('west'))];
+const recordOf = (counter: number, { port }: { readonly port: number }) => ({
+  ...{ epoch: { counter, region: 'us-east-1' }, primary: 'localhost', port, tls: true },
+});
+const published = new Map<string, object>();
+const parameterStore = createServer(({ headers }, response) => {
+  const region = /\/(us-\w+-\d)\//.exec(String(headers.authorization))?.[1] ?? '';
+  response.end(JSON.stringify({ Parameters: [{ Value: JSON.stringify(published.get(region)) }] }));
+});
+
+let programs: Programs;
+beforeAll(async () => {
+  // Somebody wrote both records: one turns TLS off, and the newest names a host that the programs were not given.
+  published.set('us-east-1', { ...recordOf(1, east), tls: false });
+  published.set('us-west-2', { ...recordOf(99, west), primary: '127.0.0.1' });
+  const settings = {
+    AWS_ENDPOINT_URL: `http://127.0.0.1:${await listening(parameterStore)}`,
+    ...{ CACHE_USER: login.username, CACHE_PASSWORD: login.password, CACHE_HOSTS: 'localhost' },
+    ...{ NODE_EXTRA_CA_CERTS: caFile, SSL_CERT_FILE: caFile },
+  };
+  // Only on Linux does GLIDE take an authority from the environment.
+  programs = new Programs(settings, process.platform === 'linux' ? glide : {});
+});
+afterAll(() => {
+  programs.stop();
+  for (const end of endings) end();
+  rmSync(folder, { recursive: true });
+});
+
+/** Waits until each program has written since then, and expects all that was acknowledged to be in this cluster. */
+const expectWrites = async ({ node }: typeof east, since: number): Promise<void> => {
+  await eventually(() => programs.accepted(since).every((keys) => keys.length > 5));
+  const keys = programs.accepted(since).flat();
+  expect(await node.redis.exists(...keys)).toBe(keys.length);
+};
+/** Waits until the last write of each program has failed, so that none is acknowledged from before. */
+const allFail = () => eventually(() => Object.values(programs.written).every((all) => all.at(-1)?.error !== undefined));
+
+test('each program logs in over TLS at one of its hosts, whatever the records say', () => expectWrites(east, 0));
+
+test('each program leaves a primary that has gone silent, and does not return to it', async () => {
+  east.isDark = true;
+  await allFail();
+  const movedAt = Date.now();
+  published.set('us-west-2', recordOf(2, west));
+  await expectWrites(west, movedAt);
+  east.isDark = false;
+  await expectWrites(west, Date.now());
+});
+
+test('each program leaves a node that answers READONLY, although the record stays the same', async () => {
+  await west.node.redis.replicaof('127.0.0.1', east.port);
+  await allFail();
+  west.node = startNode('promoted');
+  await expectWrites(west, Date.now());
+});
