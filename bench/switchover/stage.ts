@@ -30,7 +30,9 @@ export const startStage = async (): Promise<Stage> => {
     ...{ config, assembly: directory, seed: 1, schedules: 'running', alarms: 'asked' },
     // Enough workers for all functions: Lambda keeps idle ones warm for minutes, so the sandbox must not stop any.
     maxWorkers: 40,
-    delays: { elasticache: { promotionWritable: promotionMs, promotionVisible: promotionMs, resync: 500 } },
+    delays: {
+      elasticache: { promotionWritable: promotionMs, promotionVisible: promotionMs, promotionSettled: 0, resync: 500 },
+    },
   });
   const scene = sceneOf(config, 'switchover');
   const random = seededRandom(1);

@@ -8,7 +8,13 @@ import type { WorldDelays } from '../world.ts';
  * report lists them.
  */
 export const drillDelays = {
-  elasticache: { promotionWritable: 10_000, promotionVisible: 10_000, resync: 2_000, viewConvergence: 1_000 },
+  elasticache: {
+    promotionWritable: 10_000,
+    promotionVisible: 10_000,
+    promotionSettled: 15_000,
+    resync: 2_000,
+    viewConvergence: 1_000,
+  },
   cloudwatch: { visibilityMs: 0 },
   route53: { apply: 200, insync: 3_000 },
 } as const satisfies WorldDelays;
@@ -26,6 +32,11 @@ export const simulatedDelays: readonly { readonly what: string; readonly ms: num
     what: 'promotion accepted, until the roles are shown swapped',
     ms: elasticache.promotionVisible,
     usualMs: usualDelays.promotionVisible,
+  },
+  {
+    what: 'roles shown swapped, until the Global Datastore is available again',
+    ms: elasticache.promotionSettled,
+    usualMs: usualDelays.promotionSettled,
   },
   { what: 'old primary back, until it copies the new one', ms: elasticache.resync, usualMs: usualDelays.resync },
   {

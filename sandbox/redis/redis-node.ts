@@ -6,7 +6,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { Redis } from 'ioredis';
 import type { Content } from '../aws/services/s3.ts';
 import type { Address } from '../relay.ts';
-import { controlUser, type Login, RedisServerUnusable, serverConfig } from './server.ts';
+import { controlUser, type Login, RedisServerUnusable, serverConfig, timestampCommand } from './server.ts';
 
 interface RedisNodeOptions {
   readonly id: string;
@@ -15,6 +15,8 @@ interface RedisNodeOptions {
   readonly folder: string;
   readonly password: string;
   readonly login: Login | undefined;
+  /** Whether a primary puts a timestamp into its replication stream every second. */
+  readonly timestamps: boolean;
   /** Called after each start and end of the process. */
   readonly onProcess: () => void;
 }
@@ -79,6 +81,16 @@ export class RedisNode {
     ended.catch(() => {});
     this.#options.onProcess();
     await Promise.race([this.control.ping(), ended]);
+    if (this.#options.timestamps) void this.#sendTimestamps(child);
+  }
+
+  /** Goes on until the process ends. A replica passes on its primary's stream, and adds nothing. */
+  async #sendTimestamps(child: ChildProcess): Promise<void> {
+    while (this.#process === child) {
+      // The call fails if the sandbox stops meanwhile.
+      if (!this.#follows) await this.control.call('DEBUG', 'REPLICATE', ...timestampCommand).catch(() => {});
+      await wait(1000, undefined, { ref: false });
+    }
   }
 
   /** Copies the node at `address` from now on. Without an address, the node takes writes. */
@@ -138,12 +150,19 @@ export class RedisNode {
   }
 
   #writeConfig(): string {
-    const { folder, id, password, login } = this.#options;
+    const { folder, id, password, login, timestamps } = this.#options;
     const own = path.join(folder, id);
     rmSync(own, { recursive: true, force: true });
     mkdirSync(own);
     const file = path.join(folder, `${id}.conf`);
-    const config = serverConfig({ folder: own, socket: this.socket, password, login, follows: this.#follows });
+    const config = serverConfig({
+      folder: own,
+      socket: this.socket,
+      password,
+      login,
+      timestamps,
+      follows: this.#follows,
+    });
     writeFileSync(file, config, { mode: 0o600 });
     return file;
   }

@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { accessSync, constants } from 'node:fs';
 import path from 'node:path';
@@ -48,7 +48,20 @@ interface ServerConfig {
   readonly password: string;
   /** The address of the node's primary, as the node reaches it. Undefined for a primary. */
   readonly follows: Address | undefined;
+  /** Whether the control user shall be able to put timestamps into the replication stream. */
+  readonly timestamps: boolean;
 }
+
+/**
+ * ElastiCache puts `REPLCONF TIMESTAMP` into the replication stream every second, also while writes are paused:
+ * https://github.com/tair-opensource/RedisShake/issues/506. Other servers do not know that command, so this one has its
+ * length, 53 bytes, and changes no data either.
+ */
+export const timestampCommand = ['PING', 'timestamp'.padEnd(32, '.')] as const;
+
+/** Whether the server has `DEBUG REPLICATE`, which came with Redis 7. */
+export const canSendTimestamps = (server: string): boolean =>
+  Number(/ v=(\d+)/.exec(spawnSync(server, ['--version'], { encoding: 'utf8' }).stdout ?? '')?.[1]) >= 7;
 
 /** The sandbox's own user, for replication and for what ElastiCache does to its nodes. */
 export const controlUser = 'sandbox-control';
@@ -69,7 +82,7 @@ const rights = `~* &* +@all ${restricted.map((name) => `-${name}`).join(' ')} +a
  * A small node without persistence and without a TCP port. It listens on a Unix socket, so that every client and every
  * replica comes through a relay. Timeouts are short, so that a cut link has an effect within seconds.
  */
-export const serverConfig = ({ folder, socket, password, follows, login }: ServerConfig): string =>
+export const serverConfig = ({ folder, socket, password, follows, timestamps, login }: ServerConfig): string =>
   `${[
     'port 0',
     `unixsocket "${socket}"`,
@@ -84,6 +97,7 @@ export const serverConfig = ({ folder, socket, password, follows, login }: Serve
     'repl-diskless-sync yes',
     'repl-diskless-sync-delay 0',
     'replica-read-only yes',
+    ...(timestamps ? ['enable-debug-command local'] : []),
     'replica-serve-stale-data yes',
     ...Object.entries(usersOf(login)).map(([user, password]) => `user ${user} on ${password} ${rights}`),
     `user ${controlUser} on >${password} ~* &* +@all`,

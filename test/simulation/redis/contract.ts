@@ -91,10 +91,10 @@ export const holdsToContract = (open: () => Promise<ContractStage>): void => {
     const before = await place(eastHost);
     await call(eastHost, 'SET', 'a', '1');
     const after = await place(eastHost);
-    // The command is 27 bytes long: *3 $3 SET $1 a $1 1, each with \r\n. A ping (14 bytes) and a SELECT (23 bytes) may
-    // come in between.
+    // The command is 27 bytes long: *3 $3 SET $1 a $1 1, each with \r\n. A ping (14 bytes), a SELECT (23 bytes) and a
+    // timestamp (53 bytes) may come in between.
     const moved = Number(after.offset?.position) - Number(before.offset?.position);
-    expect([27, 27 + 14, 27 + 23, 27 + 14 + 23]).toContain(moved);
+    expect([27, 27 + 14, 27 + 23, 27 + 14 + 23].flatMap((bytes) => [bytes, bytes + 53])).toContain(moved);
 
     await arrives(westHost, 'a', '1');
     const arrived = await place(westHost);

@@ -76,8 +76,7 @@ const surroundingsOf = (options: ModelOptions): Surroundings => {
   const { clock, random, history, paths = openPaths } = options;
   const { replPingPeriodMs = 10_000, replTimeoutMs = 60_000 } = options;
   const times = { replicationLagMs: 80, replPingPeriodMs, replTimeoutMs, replBacklogBytes: 1024 * 1024 };
-  const behaviour = { ...usualBehaviour, ...options.behaviour };
-  return { clock, random, history, paths, times, behaviour, earlier: new PastAnswers() };
+  return { clock, random, history, paths, times, behaviour: { ...usualBehaviour }, earlier: new PastAnswers() };
 };
 
 const start = (

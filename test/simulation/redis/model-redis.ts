@@ -36,7 +36,6 @@ export interface ModelOptions {
    */
   readonly replPingPeriodMs?: number;
   readonly replTimeoutMs?: number;
-  readonly behaviour?: Partial<EngineBehaviour>;
 }
 
 export interface CacheAddress {

@@ -33,9 +33,7 @@ export const modelWorld = (options: Partial<ModelOptions> = {}) => {
 };
 
 export const modelStage = async (): Promise<ContractStage> => {
-  // The contract is that of Redis, which sends no timestamps.
-  const behaviour = { timestamps: false };
-  const { clock, network, redis } = modelWorld({ replTimeoutMs: 5000, replPingPeriodMs: 1000, behaviour });
+  const { clock, network, redis } = modelWorld({ replTimeoutMs: 5000, replPingPeriodMs: 1000 });
   const { nemesis } = redis;
   const done = passing(clock);
   const victims = (node: string) => ({
