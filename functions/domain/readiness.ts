@@ -75,6 +75,11 @@ export const readiness = {
     // `Reconcile` reads it every minute and pages it as a difference of its own.
     isQuiet: true,
   },
+  SecondarySaysMaster: {
+    level: 'warns',
+    todo: 'A failover works all the same, but a switchover cannot be proven lossless. Please report this, with the output of `INFO replication`.',
+    isQuiet: true,
+  },
   NotRedundant: {
     level: 'warns',
     todo: 'Add a replica in another Availability Zone, and turn Multi-AZ on.',

@@ -12,6 +12,7 @@ export const checkCaches: ReadinessCheck = async (_, looked) => [
   ...redundancy(looked),
   ...replication(looked),
   ...standbys(looked),
+  ...reportedRole(looked),
 ];
 
 /** Longer than an ordinary change takes. To scale out a large cache may take hours. */
@@ -52,6 +53,13 @@ const redundancy = ({ readings: { member, here } }: Looked): readonly Finding[] 
           detail: `in ${here} ${what.join(', and ')}: after a failover, one lost node would be the next outage`,
         },
       ];
+};
+
+const reportedRole = (looked: Looked): readonly Finding[] => {
+  const { here, probe } = looked.readings;
+  const saysMaster = isStandby(looked) && probe?.shards.some(({ copiedAsMaster }) => copiedAsMaster !== undefined);
+  const detail = `the cache in ${here} says role:master although it copies the primary`;
+  return saysMaster ? [{ reason: 'SecondarySaysMaster', detail }] : [];
 };
 
 const standbys = ({ readings }: Looked): readonly Finding[] => {

@@ -153,6 +153,14 @@ test.each<[reason: keyof typeof readiness, detail: string, spoil: (it: Stage) =>
     ({ ports }) => ports.journal.probes.set('sessions', probeMemory({ stoppedSince: ago(180) })),
   ],
   [
+    'SecondarySaysMaster',
+    'the cache in us-west-2 says role:master',
+    ({ ports }) => {
+      const shards = probeMemory().shards.map((shard) => ({ ...shard, copiedAsMaster: 'a' }));
+      ports.journal.probes.set('sessions', probeMemory({ shards }));
+    },
+  ],
+  [
     'ShardNotReplicated',
     'us-west-2 has received nothing from us-east-1 on shard 5 yet',
     ({ ports }) =>
@@ -200,7 +208,13 @@ test('a dry run checks the readiness again, or says that it could not and report
 
 test('findings that an alarm already pages, or that are not urgent, are not paged', () => {
   const quiet = Object.keys(readiness).filter((reason) => !isPaged({ reason, detail: '' }));
-  expect(quiet).toEqual(['ReplicationStopped', 'NoStandby', 'PromotionUntried', 'RehearsalOverdue']);
+  expect(quiet).toEqual([
+    'ReplicationStopped',
+    'NoStandby',
+    'SecondarySaysMaster',
+    'PromotionUntried',
+    'RehearsalOverdue',
+  ]);
 });
 
 test('an unreadable quota does not hide other findings', async () => {
