@@ -7,7 +7,7 @@ import { lostRunMs } from '../../functions/domain/heartbeat-delay.ts';
 import { highestOf } from '../../functions/domain/published-record.ts';
 import { answered } from '../../functions/domain/readings.ts';
 import { type Service, serviceIn } from '../../functions/domain/service.ts';
-import { quietWindowMs } from '../../functions/domain/weigh-data.ts';
+import { besideOwnWrites, quietWindowMs } from '../../functions/domain/weigh-data.ts';
 import { onlyPrimary } from '../../functions/domain/weigh-roles.ts';
 import type { RegionReading } from './read-region.ts';
 
@@ -117,10 +117,12 @@ const lastLook = (
       detail: `${reading.region} sees ${primary} as the primary, and clients are led to ${lead}`,
     };
   const expected = answered(reading.published)?.primaryRegion;
+  const data = arrivingBy(probe, { datastore, now });
+  const isOwn = probe.role !== 'PRIMARY' && probe.shards.some(({ isWritable }) => isWritable);
   const service = serviceIn({
     here: reading.region,
     roles: { here: probe.role, disagree: [], ...(primary && { primary }), ...(expected && { expected }) },
-    dataArriving: arrivingBy(probe, { datastore, now }),
+    dataArriving: isOwn ? besideOwnWrites(data, reading.region) : data,
     badSince: probe.badSince,
     confirmations: isReached(probe, datastore)
       ? [{ by: 'ownReach', verdict: 'up', outside: false, detail: 'it took a write' }]

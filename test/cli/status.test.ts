@@ -98,6 +98,15 @@ test.each([
     'us-west-2 is taking over from us-east-1',
     [look(east), { ...look(west), incident: answered(takingOver) }],
   ],
+  // People promoted us-west-2, and ElastiCache does not show it yet.
+  [
+    'unknown',
+    'what moves there may be its own writes',
+    [
+      { ...lost, group: look(east).group },
+      look(west, { shards: [{ shard: '0', offsetMovedAt: now - 5000, isWritable: true }] }),
+    ],
+  ],
   ['unknown', 'no answer', [{ ...look(east), probe: dark }]],
   ['unknown', 'us-east-1 sees us-east-1 as the primary', [look(east), { ...ledWest, probe: dark }]],
   ['unknown', 'nothing that is published can be read', [lost]],

@@ -78,6 +78,7 @@ test('each function may call only the changing actions on this list', () => {
     'lambda:InvokeFunction lambda:us-west-2::function:failover-TouchCache-sessions': touching,
     'lambda:InvokeFunction lambda:us-east-1::function:failover-FenceCache-sessions': fencing,
     'lambda:InvokeFunction lambda:us-west-2::function:failover-FenceCache-sessions': fencing,
+    'lambda:InvokeFunction lambda:us-west-2::function:failover-FenceCache-*': ['Reconcile'],
     'lambda:InvokeFunction lambda:eu-west-1::function:failover-Witness': [
       'AssessHealth',
       'PromoteRegion',
