@@ -47,7 +47,7 @@ export class People extends Construct {
         resources: [arn.stateMachine],
       },
     ]);
-    const reader = new ReaderPolicy(this, 'Reader', { place, journal, workflows: workflowsAt(place) });
+    const reader = new ReaderPolicy(this, 'Reader', { place, journal });
     this.readerPolicy = ManagedPolicy.fromManagedPolicyArn(this, 'ReaderByArn', reader.ref);
   }
 

@@ -11,8 +11,6 @@ import { arns, type Place } from './place.ts';
 interface Props {
   readonly place: Place;
   readonly journal: ITable;
-  /** The names of this Region's state machines. */
-  readonly workflows: readonly string[];
 }
 
 /** https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/cloudformation-limits.html */
@@ -46,7 +44,10 @@ export class ReaderPolicy extends CfnManagedPolicy {
   }
 }
 
-const reads = ({ place, journal, workflows }: Props): readonly Statement[] => {
+/** Also those that this Region lacks: `gdf history` asks for each, and IAM would deny that before it finds none. */
+const workflows = [names.stateMachine, names.gameDay, names.backup, names.restore];
+
+const reads = ({ place, journal }: Props): readonly Statement[] => {
   const arn = arns(place);
   return [
     {

@@ -144,6 +144,12 @@ test('readers may make the calls of gdf status, history and report', () => {
   expect(Object.entries(calls).filter(([called, input]) => !call(called as never, input).verdict.allowed)).toEqual([]);
 });
 
+test('readers may ask for the runs of a state machine that the Region does not have', () => {
+  const home = stackOf(synthesise({ ...demo, backups: {} }), 'failover-us-east-1');
+  const [, policy] = Object.entries(home.resources).find(([id]) => id.includes('PeopleReader')) ?? [];
+  expect(JSON.stringify(policy)).toMatch(/stateMachine:game-day.*stateMachine:restore/);
+});
+
 test('a stack that is full without the policy for readers goes without it', () => {
   const program = `
     import { App, CfnResource, Stack } from 'aws-cdk-lib';
