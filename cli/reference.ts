@@ -14,8 +14,8 @@ workflows with the same JSON as [the README](../README.md#run-it-by-hand) shows.
     npx --package <git URL or tarball> gdf status          # elsewhere; \`npx gdf\` alone would fetch another package
     npm run -s gdf -- status                               # in a checkout
 
-**The configuration** is \`failover.config.ts\` or \`.js\` in the folder where you are, or the file that \`--config\` names. Node 22.18
-and later read TypeScript; with an older one, write JavaScript.
+**The configuration** is \`failover.config.ts\`, \`.js\` or \`.json\` in the folder where you are, or the file that \`--config\`
+names. gdf reads all three on Node 20 and later. JSON may have comments.
 
 **Try it** without AWS: \`gdf sandbox up\`, and \`--sandbox\` with each command in another terminal. It needs Node 22 and a
 Redis or Valkey server.

@@ -65,7 +65,7 @@ export const writeConfig = async ({ to, region, ...access }: Wanted): Promise<nu
   if (signedIn.outcome !== 'answered')
     warn(describeUnread([{ what: 'the account from STS', region, detail: signedIn.detail }], place));
   const config = composeConfig(found, { account, records, answering: estates.map((estate) => estate.region) });
-  write(to, configText(config, importedFrom()));
+  write(to, /\.jsonc?$/i.test(to) ? `${JSON.stringify(config, undefined, 2)}\n` : configText(config, importedFrom()));
   terminal.print(`${to} has ${Object.keys(config.datastores).join(', ')}.`);
   terminal.say('Chosen for you:', ...choicesIn(config, { found, records }).map(indented));
   return tellWhatIsLeft([
