@@ -1,5 +1,6 @@
-import { darknessOf } from '../functions/domain/darkness.ts';
+import { darknessOf, isDenial } from '../functions/domain/darkness.ts';
 import { deniedIn, policyInTheWay } from '../functions/domain/denial.ts';
+import type { Look } from '../functions/ports.ts';
 import { interruptible } from './interruptible.ts';
 import { Mistake, OutcomeUnknown } from './mistake.ts';
 import { shellWord } from './text.ts';
@@ -75,8 +76,8 @@ const denial = (said: string, place: Place): string => {
   if (policy !== undefined) return `access is denied in ${place.region}: ${policy}`;
   const denied = deniedIn(said);
   if (!denied) return `AWS in ${place.region} denies access: ${said}`;
-  const { action, resource } = denied;
-  return `the permission ${action} is missing in ${place.region}${resource === undefined ? '' : ` on ${resource}`}: ${whoHas(action, place)}`;
+  const { action, resource = '*' } = denied;
+  return `the permission ${action} is missing in ${place.region}${resource === '*' ? '' : ` on ${resource}`}: ${whoHas(action, place)}`;
 };
 
 const whoHas = (action: string, { isBeforeDeployment }: Place): string => {
@@ -86,7 +87,7 @@ const whoHas = (action: string, { isBeforeDeployment }: Place): string => {
     return `AWS's policy ${/^route53:/.test(action) ? 'AmazonRoute53ReadOnlyAccess' : 'AmazonElastiCacheReadOnlyAccess'} has it`;
   if (/^states:SendTask/.test(action)) return inOutput('ApproverPolicyArn');
   if (/^states:Start|^ssm:(Put|Delete)/.test(action)) return inOutput('OperatorPolicyArn');
-  return "AWS's policy ReadOnlyAccess has it";
+  return inOutput('ReaderPolicyArn');
 };
 
 /** Explains a failed call in one line, with a remedy if one is known. */
@@ -97,6 +98,13 @@ export const explain = (said: string, place: Place): string => {
   }
   return said.startsWith(place.region) ? said : `${place.region}: ${said}`;
 };
+
+/** Explains the denials among these looks, each once. */
+export const denialsAmong = (looks: readonly (Look<unknown> | undefined)[], place: Place): readonly string[] => [
+  ...new Set(
+    looks.flatMap((look) => (look?.outcome === 'refused' && isDenial(look.detail) ? explain(look.detail, place) : [])),
+  ),
+];
 
 /** Whether a failure means that no call will work, such as invalid credentials. Then it is reported only once. */
 export const concernsAllCalls = (said: string): boolean => ofTheCredentials.some(([pattern]) => pattern.test(said));

@@ -40,7 +40,7 @@ export const command = (name: string, texts: Texts) =>
     .addOption(group(new Option('--port <number>', 'where the sandbox listens (default: 4566)').env('GDF_PORT')))
     .addOption(
       group(
-        new Option('--timeout <seconds>', 'how long a Region may take to answer (default: 2.5)')
+        new Option('--timeout <seconds>', 'how long a Region may take to answer (default: 2.5; for init at least 15)')
           .argParser(seconds)
           .env('GDF_TIMEOUT'),
       ),

@@ -27,12 +27,30 @@ something was found, and 2 if the call was wrong: then nothing was changed. Colo
 **Before a change** you see a dry run, and type the name of the datastore. \`--yes\` does without the typing. If you stop gdf with
 Ctrl-C, a run that was started goes on.
 
-**Permissions:** to read, AWS's policy \`ReadOnlyAccess\` is enough. To change something, add
-[the policies of the stack](deploy.md#permissions).
+**Permissions:** each Region's stack has [three policies](deploy.md#permissions). To read, attach the one in the output
+\`ReaderPolicyArn\`, of every Region. To change something, add the operators' or the approvers'. \`gdf init\` runs before
+they exist, and needs AWS's \`AmazonElastiCacheReadOnlyAccess\` and \`AmazonRoute53ReadOnlyAccess\`. Avoid AWS's
+\`ReadOnlyAccess\`: it can download every backup, and so read every key of a backed-up cache.
 
 **Completion:** \`source <(gdf complete zsh)\` or \`source <(gdf complete bash)\`.
 
 [If gdf does not work](runbook.md#break-glass), the AWS CLI does.
+
+## Reaching AWS
+
+gdf reads the settings of the AWS CLI.
+
+| what | settings | |
+|---|---|---|
+| credentials | \`--profile\`, \`AWS_PROFILE\`, keys in the environment | IAM Identity Center works in any Region, after \`aws sso login\`. A role is assumed in the witness Region, or in a member Region if that does not answer |
+| account | \`account\` in the configuration | credentials of another account are refused. gdf asks STS in all Regions of the configuration at once; if none answers, it warns and goes on |
+| endpoints | \`AWS_ENDPOINT_URL\`, \`AWS_ENDPOINT_URL_<SERVICE>\`, \`endpoint_url\` and \`services\` of the profile | each command prints those in use. \`--sandbox\` outranks them all |
+| proxy | \`HTTPS_PROXY\`, \`NO_PROXY\`, also in lower case | an HTTP or HTTPS proxy, with \`user:password@\` if it needs a login. An endpoint with \`http://\` is called directly |
+| certificates | \`AWS_CA_BUNDLE\`, \`ca_bundle\` of the profile | a PEM file, which replaces the usual certificate authorities |
+| slow links | \`--timeout\`, \`GDF_TIMEOUT\` | a Region that takes longer is shown as one that does not answer |
+
+If an explicit deny, a service control policy or a permissions boundary refuses a call, gdf names that type of policy.
+None of the stack's policies helps then.
 `;
 
 /** The text of docs/cli.md, made from the commands' help. */

@@ -1,8 +1,9 @@
 import { datastoresNamed } from '../datastores.ts';
+import { denialsAmong } from '../failure.ts';
 import { refuseBadCredentials } from '../refuse-bad-credentials.ts';
-import { type Connection, openSession } from '../session.ts';
+import { type Connection, openSession, type Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
-import { readStatus } from './read-status.ts';
+import { readStatus, type Status } from './read-status.ts';
 import { statusData } from './status-data.ts';
 import { statusLines } from './status-lines.ts';
 
@@ -27,6 +28,14 @@ export const showStatus = async (
     else
       for (const [index, status] of found.entries())
         terminal.print(...(index > 0 ? [''] : []), ...statusLines(status, session.flags));
+    terminal.say(...new Set(found.flatMap((status) => denialsIn(session, status))));
     return found.every(({ service }) => service.state === 'served') ? 0 : 1;
   };
 };
+
+const denialsIn = ({ place }: Session, { regions, record }: Status): readonly string[] => [
+  ...regions.flatMap(({ region, group, published, probe, incident, lag }) =>
+    denialsAmong([group, published, probe, incident, lag], place(region)),
+  ),
+  ...denialsAmong([record], place('Route 53')),
+];

@@ -1,5 +1,6 @@
 import { type Incident, type Intent, isPromotion } from '../../functions/contract/journal.ts';
 import { describeSwitch, mayAct } from '../../functions/domain/automation.ts';
+import { isDenial } from '../../functions/domain/darkness.ts';
 import { clientsLine } from '../../functions/domain/pages/clients-line.ts';
 import { rebuilding, runbookSection } from '../../functions/domain/pages/runbook-section.ts';
 import { highestOf, hostsOf } from '../../functions/domain/published-record.ts';
@@ -88,12 +89,18 @@ const row = (reading: RegionReading): readonly Piece[] => {
   const roleStyle: Style | undefined = role === 'PRIMARY' ? 'strong' : role === undefined ? 'warn' : undefined;
   return [
     region,
-    { text: role ?? (group.outcome === 'answered' || isAlone(reading) ? 'no member' : group.detail), style: roleStyle },
+    {
+      text: role ?? (group.outcome === 'answered' || isAlone(reading) ? 'no member' : inShort(group)),
+      style: roleStyle,
+    },
     role === 'SECONDARY' ? lagOf(reading) : '',
     leadOf(reading),
     { text: describeSwitch(automation), style: mayAct(automation.automation) ? undefined : 'warn' },
   ];
 };
+
+/** A denial is too long for a cell. It is explained below the table. */
+const inShort = ({ detail }: { readonly detail: string }): string => (isDenial(detail) ? 'access denied' : detail);
 
 /** The replication lag by AWS's metric. If that is missing, the delay of the last heartbeat, as an upper limit. */
 const lagOf = ({ lag, probe }: RegionReading): Piece => {
@@ -104,7 +111,7 @@ const lagOf = ({ lag, probe }: RegionReading): Piece => {
 };
 
 const leadOf = ({ published }: RegionReading): Piece => {
-  if (published.outcome !== 'answered') return { text: published.detail, style: 'warn' };
+  if (published.outcome !== 'answered') return { text: inShort(published), style: 'warn' };
   const record = published.value;
   return record === undefined
     ? { text: 'nowhere yet', style: 'warn' }
@@ -114,7 +121,7 @@ const leadOf = ({ published }: RegionReading): Piece => {
 const recordRow = ({ datastore: { dns }, record, regions }: Status): readonly Piece[][] => {
   if (dns === 'none' || record === undefined) return [];
   if (record.outcome !== 'answered')
-    return [['DNS record', { text: `${dns.record}: ${record.detail}`, style: 'warn' }]];
+    return [['DNS record', { text: `${dns.record}: ${inShort(record)}`, style: 'warn' }]];
   const region = regionBehind(record.value, regions);
   return [['DNS record', `${dns.record} leads to ${record.value ?? 'nothing'}${region ? ` (${region})` : ''}`]];
 };

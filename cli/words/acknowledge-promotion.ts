@@ -6,7 +6,7 @@ import { highestOf } from '../../functions/domain/published-record.ts';
 import { answered } from '../../functions/domain/readings.ts';
 import { readPublishedIn } from '../../functions/evidence/read-published.ts';
 import { theDatastore } from '../datastores.ts';
-import { explain } from '../failure.ts';
+import { denialsAmong, explain } from '../failure.ts';
 import { interruptible } from '../interruptible.ts';
 import { Mistake } from '../mistake.ts';
 import { refuseBadCredentials } from '../refuse-bad-credentials.ts';
@@ -35,7 +35,10 @@ export const acknowledgePromotion = async (
       session,
       published.map((look, index) => [regions[index] ?? '', look] as const),
     );
-    throw new Mistake(`nothing that ${datastore} publishes can be read: try again once a Region answers`);
+    const [denial] = published.flatMap((look, index) => denialsAmong([look], session.place(regions[index] ?? '')));
+    throw new Mistake(
+      `nothing that ${datastore} publishes can be read: ${denial ?? 'try again once a Region answers'}`,
+    );
   }
   const { epoch, promotedAt, primaryRegion } = record;
   if (promotedAt === undefined) throw new Mistake(`${datastore} was never promoted: there is nothing to acknowledge`);

@@ -47,7 +47,9 @@ export const turnSwitch = async (
       ),
     );
   if (turned.every(({ isDone }) => isDone)) return 0;
-  terminal.say('Not every Region was reached: run the same command again once they answer.');
+  terminal.say(
+    'Not every Region was reached: remove the cause, or wait until they answer. Then run the same command again.',
+  );
   return 1;
 };
 

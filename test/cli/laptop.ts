@@ -9,6 +9,7 @@ import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterAll } from '@jest/globals';
 import config from '../../failover.config.ts';
+import { parseJson } from '../../functions/contract/parse-json.ts';
 import { runGdf } from './run-gdf.ts';
 
 /** A request as the fake AWS saw it. `key` is the access key that signed it. */
@@ -67,7 +68,7 @@ const usualAnswers = (): Answering => {
     if (action === '/token') return [200, '{"accessToken":"renewed","expiresIn":3600}'];
     const roleCredentials = { accessKeyId: 'sso', secretAccessKey: 's', sessionToken: 't', expiration };
     if (action === '/federation/credentials') return [200, JSON.stringify({ roleCredentials })];
-    const request = JSON.parse(body || '{}');
+    const request = Object(parseJson(body));
     Value = request.Value ?? Value;
     const Parameters = [{ Name: request.Names?.[0], Type: 'String', Version: 1, Value }];
     return [200, JSON.stringify({ Version: 1, Parameters })];

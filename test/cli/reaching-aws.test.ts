@@ -84,6 +84,16 @@ describe('the account', () => {
   });
 });
 
+test('gdf status names a policy that denies its calls, once for each action, below the table', async () => {
+  const message =
+    'User: ada is not authorized to perform: ssm:GetParameters with an explicit deny in a service control policy';
+  const denial = JSON.stringify({ __type: 'AccessDeniedException', message });
+  const aws = await fakeAws(({ host }) => (host.startsWith('ssm.us-east-1') ? [400, denial] : undefined));
+  const { out, err } = await gdfOn(aws, 'status', { environment: keys });
+  expect(out).toMatch(/us-east-1 .* access denied/);
+  expect(err).toMatch(/^access is denied in us-east-1: an explicit deny in a service control policy forbids .*\n$/);
+});
+
 describe('an endpoint', () => {
   test('of the named profile is used and printed, and that of the default profile is not', async () => {
     const [aws, usual, named] = [await fakeAws(), await fakeAws(), await fakeAws()];
