@@ -1,6 +1,5 @@
-import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer as createPlainServer, type RequestListener, type Server } from 'node:http';
 import { createServer } from 'node:https';
 import { type AddressInfo, connect } from 'node:net';
@@ -10,6 +9,7 @@ import { text } from 'node:stream/consumers';
 import { afterAll } from '@jest/globals';
 import config from '../../failover.config.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
+import { issueCertificate } from '../../sandbox/redis/certificates.ts';
 import { runGdf } from './run-gdf.ts';
 
 /** A request as the fake AWS saw it. `key` is the access key that signed it. */
@@ -29,11 +29,11 @@ export const keys = { AWS_ACCESS_KEY_ID: 'static', AWS_SECRET_ACCESS_KEY: 'secre
 
 const folder = mkdtempSync(path.join(tmpdir(), 'gdf-laptop-'));
 const domains = [...config.regions, config.witness, ssoRegion].flatMap((region) => [region, `sso.${region}`]);
-const names = domains.map((domain) => `DNS:*.${domain}.amazonaws.com`).join();
-const request = `req -x509 -newkey rsa:2048 -nodes -subj /CN=aws -addext subjectAltName=${names} -keyout key -out cert`;
-execFileSync('openssl', request.split(' '), { cwd: folder, stdio: 'pipe' });
-export const caFile = path.join(folder, 'cert');
-const certificate = { cert: readFileSync(caFile), key: readFileSync(path.join(folder, 'key')) };
+const certificate = issueCertificate(
+  ['route53.amazonaws.com', ...domains.map((domain) => `*.${domain}.amazonaws.com`)],
+  folder,
+);
+export const { caFile } = certificate;
 
 const servers: Server[] = [];
 afterAll(() => {

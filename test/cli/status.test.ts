@@ -166,3 +166,17 @@ test('gdf ready says when its findings were seen', () => {
   const [first] = readinessLines({ config }, { datastore: 'sessions', region: west, checkedAt, findings: [finding] });
   expect(first).toMatchObject({ text: expect.stringContaining(`could not look since ${checkedAt}`) });
 });
+
+test('gdf ready names the setting for a cache that is too large, and a policy that denies a check', () => {
+  const denial =
+    'is not authorized to perform: cloudwatch:DescribeAlarms with an explicit deny in a permissions boundary';
+  const findings = [
+    { reason: 'CacheTooLarge', detail: '500 shards', isBlocking: true },
+    { reason: 'ClientAlarmMissing', detail: denial, isBlocking: false },
+  ];
+  const readiness = { datastore: 'sessions', region: west, checkedAt: new Date().toISOString(), findings };
+  const lines = readinessLines({ config }, readiness).map((line) => rendered(line, false));
+  expect(lines.join('\n')).toMatch(
+    /keep a failover from working: CacheTooLarge.*functionMemory.*Access is denied: an explicit deny/s,
+  );
+});
