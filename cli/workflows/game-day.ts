@@ -30,7 +30,8 @@ const detailOf = ({ kind, state, payload }: Step): string | undefined => {
 };
 
 const moveLine = (move: Move | undefined, to = 'there'): string => {
-  if (!move?.isOver) return `the primary moves to ${to}`;
+  if (!move?.isOver)
+    return `the primary moves to ${to}${move?.changing ? ' once the Global Datastore is available again' : ''}`;
   if (!move.isMoved) return `the move to ${to} did not succeed: ${move.detail}`;
   return `${to} is the primary; clients waited ${move.outageMs === undefined ? 'for an unknown time' : inSeconds(move.outageMs)}`;
 };
