@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from '@jest/globals';
 import { cacheFailureOf } from '../../../functions/domain/redis-errors.ts';
-import { replicationOfInfo } from '../../../functions/domain/replication.ts';
+import { pingBytes, replicationOfInfo } from '../../../functions/domain/replication.ts';
 import type { CacheConnection } from '../../../functions/redis/network.ts';
 import type { Condition, ContractStage, LoneServer } from './contract-stage.ts';
 import { east, eastHost, eastReader, nodeOf, outcomeOf, targetOf, using, west, westHost } from './contract-stage.ts';
@@ -105,6 +105,18 @@ export const holdsToContract = (open: () => Promise<ContractStage>): void => {
     await stage.done(stage.sleep(320));
     expect(await call(eastHost, 'GET', 'a')).toBeNull();
     await stage.until(async () => (await call(westHost, 'DBSIZE')) === 0);
+  });
+
+  test('while writes are paused, timestamps move the offset, and the count of changes stands still', async () => {
+    await begin();
+    const changes = async () =>
+      /rdb_changes_since_last_save:(\d+)/.exec(String(await call(eastHost, 'INFO', 'persistence')))?.[1];
+    const position = async () => Number((await place(eastHost)).offset?.position);
+    await share('a');
+    await call(eastHost, 'CLIENT', 'PAUSE', 60_000, 'WRITE');
+    const before = await position();
+    await stage.until(async () => ((await position()) - before) % pingBytes !== 0);
+    expect(await changes()).toBe('1');
   });
 
   test('a promoted cluster begins a new replication stream, and a demoted one loses what only it had', async () => {
