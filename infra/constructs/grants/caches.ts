@@ -73,6 +73,7 @@ export const cacheGrants = (place: Place) => {
       sid: 'WarmFences',
       actions: ['lambda:InvokeFunction'],
       resources: here.length > 0 ? [arn.function(names.fenceCache('*'))] : [],
+      because: 'One pattern stands for the FenceCache of every datastore.',
     }),
     useCredentials: useCredentials(
       here.map(([, datastore]) => datastore),
