@@ -40,18 +40,30 @@ const writtenIn = async (file: string): Promise<unknown> => {
   return written;
 };
 
+interface Module {
+  readonly default?: unknown;
+}
+
 /**
  * Node is the fastest where it can load the file. jiti loads the rest: TypeScript before Node 22.18, `import` in a
  * CommonJS package, imports without an extension. It also knows the line of a syntax error.
  */
-const load = async (file: string): Promise<{ readonly default?: unknown }> => {
+const load = async (file: string): Promise<Module> => {
   try {
     return await import(pathToFileURL(file).href);
   } catch (error) {
     if (isInvalidConfig(error)) throw error;
     const { createJiti } = await import('jiti/static');
-    // Without the cache, which would keep code in a temporary folder that all users of the machine share.
-    return createJiti(file, { fsCache: false, interopDefault: false }).import(file);
+    // Without `fsCache`, which would keep code in a temporary folder that all users of the machine share.
+    const options = { fsCache: false, moduleCache: false, interopDefault: false };
+    return createJiti(file, options)
+      .import<Module>(file)
+      .catch((failure) => {
+        if (Object(failure).code !== 'MODULE_NOT_FOUND') throw failure;
+        // gdf also runs where this package or the CDK is not installed, and what gdf init wrote must work there.
+        const virtualModules = { 'global-datastore-failover': { defineConfig } };
+        return createJiti(file, { ...options, virtualModules }).import<Module>(file);
+      });
   }
 };
 

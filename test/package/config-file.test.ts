@@ -36,6 +36,12 @@ test.each([
       'failover.config.ts': "import { ours } from './ours';\nexport default ours;",
     },
   ],
+  [
+    'what gdf init writes, where the package is not installed',
+    {
+      'failover.config.ts': `import { defineConfig } from 'global-datastore-failover';\nexport default defineConfig(${json});`,
+    },
+  ],
 ])('gdf reads %s', (_, files) => {
   expect(read(files)).toBe(JSON.stringify(config));
 });
