@@ -1,5 +1,6 @@
 import { readConfig, sandboxConfig } from '../../cli/config.ts';
 import { Mistake } from '../../cli/mistake.ts';
+import { partitionOf } from '../../functions/contract/aws-regions.ts';
 import type { Config, Datastore } from '../../functions/contract/config.ts';
 import { secretArn } from '../aws/services/secretsmanager.ts';
 import { UsageError } from './command-line.ts';
@@ -10,11 +11,16 @@ export interface ConfigFlags {
   readonly tls?: boolean | undefined;
 }
 
-/** The configuration that the flags ask for. Throws `UsageError` if its file cannot be used. */
+/** The configuration that the flags ask for. Throws `UsageError` if it cannot be played. */
 export const playedConfig = async ({ config: file, tls }: ConfigFlags): Promise<Config> => {
   const config = await (file === undefined ? sandboxConfig() : readConfig(file)).catch((cause: unknown) => {
     throw cause instanceof Mistake ? new UsageError(cause.message, { cause }) : cause;
   });
+  const foreign = config.regions.find((region) => partitionOf(region) !== 'aws');
+  if (foreign !== undefined)
+    throw new UsageError(
+      `regions: the sandbox cannot play ${foreign}, only the partition aws: rehearse with a copy of the configuration that names such Regions`,
+    );
   const played = <T extends Cache>(caches: Readonly<Record<string, T>>): Record<string, T> =>
     mapValues(caches, (cache, name) => ({
       ...cache,

@@ -34,6 +34,14 @@ const datastores = { carts: datastore('carts', { secret }), users: datastore('us
 const file = path.join(folder, 'failover.config.mjs');
 writeFileSync(file, `export default ${JSON.stringify({ ...demo, backups: undefined, datastores })};`);
 
+const inChina = path.join(folder, 'china.json');
+const { account, regions } = demo;
+const plain = { account, regions, datastores: { users: datastore('users', { iam: { user: 'failover' } }) } };
+writeFileSync(
+  inChina,
+  JSON.stringify(plain).replaceAll('us-east-1', 'cn-north-1').replaceAll('us-west-2', 'cn-northwest-1'),
+);
+
 const up = async (): Promise<AddressCard> => {
   const args = ['sandbox/main.ts', 'up', '--json', '--port', '0', '--config', file];
   const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
@@ -78,6 +86,7 @@ test('the sandbox plays a configuration with TLS and logins: the functions get i
 
 test.each([
   [file, /^script\/drill: datastores\.carts: the drill needs policy\.automation 'auto', and .*\n$/],
+  [inChina, /^script\/drill: regions: the sandbox cannot play cn-north-1, .*\n$/],
   ['missing.ts', /^script\/drill: --config: there is no file .*missing\.ts\n$/],
 ])('a configuration that the drill cannot play gets one line (%#)', async (config, line) => {
   expect(await run(process.execPath, ['sandbox/drill.ts', '--config', config])).toMatchObject({
