@@ -9,6 +9,7 @@ const measurements: Readonly<Record<string, () => Promise<() => Promise<void>>>>
   cost: async () => (await import('./cost.ts')).cost,
   switchovers: async () => (await import('./switchovers.ts')).switchovers,
   shards: async () => (await import('./shards.ts')).shards,
+  production: async () => (await import('./production.ts')).production,
   drill: async () => (await import('./drill.ts')).drill,
 };
 

@@ -46,7 +46,7 @@ const start = async (options: WorldOptions, cleanup: Cleanup): Promise<World> =>
   const random = seededRandom(options.seed ?? 1);
   const base = { options, config, account, clock, history, network, random, datastores: plannedDatastores(config) };
 
-  const redis = await redisOf({ ...base, cleanup });
+  const redis = options.redis ?? (await redisOf({ ...base, cleanup }));
   const listening: { endpoint?: string } = {};
   const connected = connectServices({ ...base, redis, endpoint: () => listening.endpoint ?? '' });
   cleanup.add(() => connected.lambda.stop());

@@ -26,7 +26,7 @@ basicConstraints = critical, CA:TRUE
 keyUsage = critical, keyCertSign
 subjectKeyIdentifier = hash
 [server]
-extendedKeyUsage = serverAuth
+extendedKeyUsage = serverAuth, clientAuth
 authorityKeyIdentifier = keyid
 subjectAltName = ${hosts.map((host) => `DNS:${host}`).join(', ')}
 `;

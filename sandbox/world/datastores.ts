@@ -122,7 +122,7 @@ export const populate = async (
   for (const { name, globalReplicationGroupId: id, primary, secondaries, tls, authToken } of datastores) {
     const port = redis.of.get(name)?.port ?? 6379;
     for (const cluster of [primary, ...secondaries])
-      services.elasticache.addReplicationGroup({ ...cluster, port, tls, authToken });
+      services.elasticache.addReplicationGroup({ ...cluster, port, tls, authToken, ...redis.layout });
     services.elasticache.addGlobalReplicationGroup({ id, primary, secondaries });
   }
   for (const { name, primary, tls, authToken } of plannedCaches(config)) {

@@ -3,6 +3,7 @@ import type { CloudwatchDelays } from '../aws/services/cloudwatch.ts';
 import { type Behaviour, type Delays, noDelays } from '../aws/services/elasticache.ts';
 import type { Route53Delays } from '../aws/services/route53.ts';
 import type { S3Delays } from '../aws/services/s3.ts';
+import type { WorldRedis } from './redis-of-world.ts';
 
 /** How long the simulated AWS takes. Missing members have the default of their service. */
 export interface WorldDelays {
@@ -28,6 +29,8 @@ export interface WorldOptions {
   readonly redisPort?: number;
   /** @default 0 */
   readonly dnsPort?: number;
+  /** Servers that the caller started, and stops. @default the sandbox starts its own, without cluster mode */
+  readonly redis?: WorldRedis;
   readonly delays?: WorldDelays;
   readonly behaviour?: Partial<Behaviour>;
   /** Whether schedules fire after the deployment: once, repeatedly, or only by `fire`. @default once */

@@ -1,4 +1,5 @@
 import type { Place } from '../aws/service.ts';
+import type { ClusterSpec } from '../aws/services/elasticache/model.ts';
 import { type Backing, type ClusterRef, type NewCluster, nullBacking } from '../aws/services/elasticache.ts';
 import type { Content } from '../aws/services/s3.ts';
 import type { Network } from '../network.ts';
@@ -23,6 +24,8 @@ export interface DatastoreServers extends RedisServers {
 export interface WorldRedis extends Backing {
   /** By the datastore's name in the configuration. */
   readonly of: ReadonlyMap<string, DatastoreServers>;
+  /** What ElastiCache reports of the datastores' members. @default one shard, at the port of its servers */
+  readonly layout?: Pick<ClusterSpec, 'clusterEnabled' | 'shards' | 'nodesPerShard' | 'port'>;
   readonly names: () => Map<string, string>;
   readonly addressFor: (from: Place, host: string, port: number) => Address | undefined;
   readonly clientOptionsAt: (endpoint: Address) => ClientOptions;

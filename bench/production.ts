@@ -1,0 +1,176 @@
+import { Outcome } from '../functions/contract/execution.ts';
+import { names } from '../functions/contract/names.ts';
+import { tagFor } from '../functions/domain/hash-tags.ts';
+import { recordOf } from '../sandbox/checkers/record-of-world.ts';
+import { checkAll } from '../sandbox/checkers.ts';
+import { playedConfig } from '../sandbox/commands/played-config.ts';
+import { SessionClient } from '../sandbox/drill/clients/session-client.ts';
+import { publishedIn } from '../sandbox/drill/observe.ts';
+import { type Scene, sceneOf } from '../sandbox/drill/scene.ts';
+import { plannedDatastores } from '../sandbox/world/datastores.ts';
+import { plannedSecrets } from '../sandbox/world/logins.ts';
+import { assemblyOf, noWorldDelays, startWorld, type World } from '../sandbox/world.ts';
+import { type Cluster, startCluster, untilInStep } from './production/cluster.ts';
+import { fullLogin, functionsLogin } from './production/servers.ts';
+import { slotsOf } from './shards/one-server.ts';
+import { newest, promotionMs, waitUntil } from './switchover/stage.ts';
+import { largest, printTable } from './table.ts';
+
+const shards = 3;
+
+interface Stage {
+  readonly world: World;
+  readonly scene: Scene;
+  readonly cluster: Cluster;
+  /** One for each shard. */
+  readonly clients: readonly SessionClient[];
+}
+
+/**
+ * A switchover, one back, and a lost Region, in the shape that production has: cluster mode, TLS, a secret, and the access
+ * string of docs/deploy.md. The process ends with status 1 if one of them does not end as promised.
+ */
+export const production = async (): Promise<void> => {
+  const secured = await playedConfig({ tls: true });
+  const scene = sceneOf(secured);
+  // These clients publish no errors, so the witness and the test write confirm the outage.
+  const datastores = Object.entries(secured.datastores).filter(([name]) => name === scene.datastore);
+  const config = {
+    ...secured,
+    backups: {},
+    datastores: Object.fromEntries(datastores.map(([name, it]) => [name, { ...it, clientAlarms: [] }])),
+  };
+  const assembly = await assemblyOf(config);
+  const members = plannedDatastores(config).flatMap(({ primary, secondaries }) => [primary, ...secondaries]);
+  const cluster = await startCluster(members, shards);
+  const elasticache = { ...noWorldDelays.elasticache, promotionWritable: promotionMs, promotionVisible: promotionMs };
+  const world = await startWorld({
+    ...{ config, assembly, redis: cluster.redis, schedules: 'running', alarms: 'running', maxWorkers: 30 },
+    delays: { ...noWorldDelays, elasticache },
+  });
+  for (const { region, arn } of plannedSecrets(config))
+    world.services.secretsmanager.putSecret(region, arn, JSON.stringify(functionsLogin));
+  const clients = Array.from({ length: shards }, (_, shard) => writer({ world, scene, cluster }, shard));
+  try {
+    await playAll({ world, scene, cluster, clients });
+  } finally {
+    await Promise.all(clients.map((client) => client.stop()));
+    await world.stop();
+    await cluster.stop();
+  }
+};
+
+const playAll = async (stage: Stage): Promise<void> => {
+  const { world, scene, cluster } = stage;
+  const { home, standby, datastore } = scene;
+  const nodes = [home, standby].flatMap(cluster.nodesIn);
+  const switchOver = (to: string) => () => world.startExecution(to, { datastore, mode: 'switchover' });
+  const rows = [
+    await move(stage, { what: 'switchover', to: standby, begin: switchOver(standby) }),
+    await move(stage, { what: 'switchover back', to: home, begin: switchOver(home) }),
+    await move(stage, { what: `${home} is lost`, to: standby, begin: () => lose(stage) }),
+  ];
+  for (const { signal } of nodes) signal('SIGCONT');
+  const refused = await refusedBy(nodes);
+  const broken = checkAll(
+    recordOf(world, { secrets: [functionsLogin.password], hosts: { [datastore]: cluster.hosts } }),
+  ).map(({ id, what }) => `${id}: ${what}`);
+  const server = (await nodes[0]?.control.info('server'))?.match(/(redis|valkey)_version:\S+/g)?.at(-1);
+  printTable(
+    `Cluster mode with ${shards} shards, TLS and the access string of docs/deploy.md, on real servers (${server})`,
+    rows,
+    [
+      `Simulated: AWS, and the promotion, which takes ${promotionMs / 1000} s. The nodes of both Regions form one cluster.`,
+      `Refused by the access string: ${refused.join(', ') || 'nothing'}. Broken rules of docs/safety.md: ${broken.join('; ') || 'none'}.`,
+    ],
+  );
+  const isLossless = rows.slice(0, 2).every(({ outcome, lost }) => outcome === 'lossless' && lost === 0);
+  if (!isLossless || rows[2]?.outcome !== 'lossy' || refused.length + broken.length > 0) process.exitCode = 1;
+};
+
+const lose = ({ world, scene, cluster }: Stage): void => {
+  world.network.setRoute53('up');
+  world.blackout(scene.home);
+  for (const { signal } of cluster.nodesIn(scene.home)) signal('SIGSTOP');
+};
+
+/** Begins a move once the Region `to` is ready for it, and compares what was acknowledged with what is there after it. */
+const move = async (stage: Stage, { what, to, begin }: { what: string; to: string; begin: () => unknown }) => {
+  const { world, cluster, clients } = stage;
+  const before = clients.map(({ acknowledged }) => acknowledged.length);
+  await untilReady(stage, to);
+  console.error(`${what} …`);
+  const since = world.clock.now();
+  await begin();
+  const ended = () =>
+    outcomesIn(world, { region: to, since }).find((it) => what.startsWith('switchover') || it.outcome !== 'held');
+  await waitUntil(`the end of: ${what}`, () => ended() !== undefined);
+  if (ended()?.outcome === 'held') throw new Error(`${what} was held: ${ended()?.reason}`);
+  const nodes = cluster.nodesIn(to);
+  await waitUntil('clients to write again', () => clients.every(({ last }, shard) => last?.host === nodes[shard]?.ip));
+  const writes = clients.map(({ acknowledged }, shard) => acknowledged.slice(before[shard]));
+  const kept = await Promise.all(writes.map((all, shard) => nodes[shard]?.control.exists(all.map(({ key }) => key))));
+  const waitMs = largest(writes.flatMap((all) => all.map(({ at }, index) => at - (all[index - 1]?.at ?? at))));
+  return {
+    what,
+    outcome: ended()?.outcome ?? '',
+    'clients waited s': Math.round(waitMs / 100) / 10,
+    'acknowledged writes': writes.flat().length,
+    lost: kept.reduce((missing: number, count = 0) => missing - count, writes.flat().length),
+  };
+};
+
+/** Waits until all Regions publish the same primary, and `Probe` in the Region `to` has seen its heartbeats arrive. */
+const untilReady = async ({ world, scene, cluster }: Stage, to: string): Promise<void> => {
+  await untilInStep(cluster.nodesIn(to));
+  await waitUntil('the primary to be published', () =>
+    Object.values(publishedIn(world, scene)).every((record) => record !== undefined && record.primaryRegion !== to),
+  );
+  const since = world.clock.now();
+  await waitUntil(`heartbeats in ${to}`, () => {
+    const written = world.history.entries.findLast(
+      ({ region, detail }) => region === to && Object(detail?.after).item === 'probe',
+    );
+    const { role, shards: seen = [], primaryReachedAt = 0 } = Object(written?.detail?.after);
+    const isFresh = ({ heartbeatMovedAt = 0 }) => heartbeatMovedAt > since;
+    return role === 'SECONDARY' && primaryReachedAt > since && seen.length === shards && seen.every(isFresh);
+  });
+};
+
+const outcomesIn = ({ history }: World, { region, since }: { region: string; since: number }) =>
+  history.entries
+    .filter((entry) => entry.kind === 'execution' && entry.region === region && entry.at >= since)
+    .filter(({ detail }) => detail?.stateMachine === names.stateMachine && detail.output !== undefined)
+    .flatMap(({ detail }) => Outcome.safeParse(JSON.parse(String(detail?.output))).data ?? []);
+
+/** What the servers refused for lack of permission. docs/deploy.md says why ElastiCache's own key may be among it. */
+const refusedBy = async (nodes: ReturnType<Cluster['nodesIn']>): Promise<readonly string[]> => {
+  const logs = await Promise.all(nodes.map(({ control }) => control.acl('LOG', 100)));
+  const entries = logs.flat().map((entry) => [entry].flat());
+  const refused = entries
+    .filter((entry) => entry[entry.indexOf('reason') + 1] !== 'auth')
+    .map((entry) => String(entry[entry.indexOf('object') + 1]));
+  return [...new Set(refused)].filter((object) => object !== 'ElastiCacheMasterReplicationTimestamp');
+};
+
+/** An application that writes to one shard, in the Region that is published. */
+const writer = ({ world, scene, cluster }: Omit<Stage, 'clients'>, shard: number): SessionClient => {
+  const nodeNow = () => cluster.nodesIn(newest({ world, scene })?.primaryRegion ?? '')[shard];
+  return new SessionClient({
+    name: `{${tagFor([slotsOf(shard, shards)])}}`,
+    ...{ random: Math.random, clock: world.clock, writesPerSecond: 100, timeToLiveMs: 3_600_000, deadlineMs: 1000 },
+    source: {
+      target: () => {
+        const node = nodeNow();
+        return node && { host: node.ip, port: node.port };
+      },
+      stop: () => {},
+    },
+    addressOf: (target) => ({
+      ...target,
+      ...fullLogin,
+      tls: { ca: cluster.ca, servername: nodeNow()?.cluster?.host ?? '' },
+    }),
+    onChange: () => {},
+  });
+};

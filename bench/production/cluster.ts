@@ -1,0 +1,139 @@
+import { once } from 'node:events';
+import tls from 'node:tls';
+import { endpointNames } from '../../sandbox/aws/services/elasticache/names.ts';
+import type { ClusterRef } from '../../sandbox/aws/services/elasticache.ts';
+import { freePort } from '../../sandbox/world/datastores.ts';
+import { noRedis, type WorldRedis } from '../../sandbox/world/redis-of-world.ts';
+import { slotsOf } from '../shards/one-server.ts';
+import { waitUntil } from '../switchover/stage.ts';
+import { type Server, Servers } from './servers.ts';
+
+/** The servers of a Global Datastore with cluster mode and TLS. */
+export interface Cluster {
+  readonly redis: WorldRedis;
+  readonly ca: string;
+  /** The configuration endpoint of each Region. */
+  readonly hosts: Readonly<Record<string, { readonly configuration: string }>>;
+  /** The node of each shard in a Region. */
+  readonly nodesIn: (region: string) => readonly Server[];
+  readonly stop: () => Promise<void>;
+}
+
+/**
+ * Starts the members, the primary first, at the addresses of the world's first Regions. Open-source servers cannot
+ * replicate between two clusters. So all nodes form one cluster, in which each shard has one node in each Region, and a
+ * promotion is a takeover of every shard.
+ */
+export const startCluster = async (members: readonly ClusterRef[], shards: number): Promise<Cluster> => {
+  const layout = { clusterEnabled: true, shards, nodesPerShard: 1, port: await freePort() };
+  const names = members.map((member) => endpointNames({ ...member, ...layout, tls: true }));
+  // ElastiCache's certificate has one wildcard for all names of a cluster.
+  const servers = new Servers(names.map(({ configuration = '' }) => configuration.replace('clustercfg', '*')));
+  const endpoints: tls.Server[] = [];
+  const stop = async (): Promise<void> => {
+    for (const endpoint of endpoints) endpoint.close();
+    await servers.stop();
+  };
+  try {
+    const { port } = layout;
+    const busPort = await freePort();
+    const addresses = new Map<string, string>();
+    const nodes = new Map<string, readonly Server[]>();
+    for (const [index, { configuration = '', nodes: named }] of names.entries()) {
+      const ipOf = (last: number): string => `127.0.${index + 1}.${last}`;
+      const specs = named.map(({ host }, shard) => ({
+        ip: ipOf(11 + shard),
+        port,
+        tls: true,
+        cluster: { host, busPort },
+      }));
+      const own = await Promise.all(specs.map((spec) => servers.start(spec)));
+      nodes.set(members[index]?.region ?? '', own);
+      addresses.set(configuration, ipOf(1));
+      for (const { cluster, ip } of specs) addresses.set(cluster.host, ip);
+      endpoints.push(configurationEndpoint(own, servers).listen(port, ipOf(1)));
+    }
+    await Promise.all(endpoints.map((each) => each.listening || once(each, 'listening')));
+    await join([...nodes.values()]);
+    const nodesIn = (region: string) => nodes.get(region) ?? [];
+    const redis: WorldRedis = {
+      ...noRedis,
+      layout,
+      names: () => addresses,
+      addressFor: (_, host) => ({ host: addresses.get(host) ?? host, port }),
+      promote: ({ region }) => takeOver(nodesIn(region)),
+      // The nodes learn of it over the cluster bus.
+      demote: ({ region }) => untilAll(nodesIn(region), 'the old primaries to follow', /role:slave/),
+    };
+    const hosts = Object.fromEntries(
+      members.map(({ region }, index) => [region, { configuration: names[index]?.configuration ?? '' }]),
+    );
+    return { redis, hosts, ca: servers.certificate.ca, nodesIn, stop };
+  } catch (error) {
+    await stop();
+    throw error;
+  }
+};
+
+const join = async ([primaries = [], ...secondaries]: readonly (readonly Server[])[]): Promise<void> => {
+  const all = [primaries, ...secondaries].flat();
+  for (const [shard, { control }] of primaries.entries()) {
+    await control.call('CLUSTER', 'ADDSLOTSRANGE', ...slotsOf(shard, primaries.length));
+    await control.call('CLUSTER', 'SET-CONFIG-EPOCH', shard + 1);
+  }
+  for (const [index, { control }] of all.entries())
+    for (const { ip, port, cluster } of all.slice(0, index))
+      await control.call('CLUSTER', 'MEET', ip, port, cluster?.busPort ?? 0);
+  await waitUntil('the nodes to know each other', async () => {
+    const views = await Promise.all(all.map(({ control }) => control.call('CLUSTER', 'NODES')));
+    return views.every((view) => String(view).match(/ master |,master /g)?.length === all.length);
+  });
+  for (const nodes of secondaries)
+    for (const [shard, { control }] of nodes.entries())
+      await control.call('CLUSTER', 'REPLICATE', String(await primaries[shard]?.control.call('CLUSTER', 'MYID')));
+  await untilInStep(secondaries.flat());
+};
+
+const takeOver = async (nodes: readonly Server[]): Promise<void> => {
+  for (const { control } of nodes) await control.call('CLUSTER', 'FAILOVER', 'TAKEOVER');
+};
+
+/** Waits until each of these replicas has the data of its primary. */
+export const untilInStep = (nodes: readonly Server[]): Promise<void> =>
+  untilAll(nodes, 'the replicas to be in step', /master_link_status:up/);
+
+const untilAll = (nodes: readonly Server[], what: string, replication: RegExp): Promise<void> =>
+  waitUntil(what, async () =>
+    (await Promise.all(nodes.map(({ control }) => control.info('replication')))).every((info) =>
+      replication.test(info),
+    ),
+  );
+
+/**
+ * Passes everything to a Region's first node, so that its access string decides. Only its list of the shards is replaced
+ * by that of the Region's own nodes, as ElastiCache would answer.
+ */
+const configurationEndpoint = (nodes: readonly Server[], { certificate: { key, cert, ca } }: Servers): tls.Server => {
+  const slots = encoded(
+    nodes.map(({ cluster, port }, shard) => [...slotsOf(shard, nodes.length), [cluster?.host ?? '', port]]),
+  );
+  const [first] = nodes;
+  return tls.createServer({ key, cert }, (client) => {
+    const node = tls.connect({ host: first?.ip, port: first?.port, ca, servername: first?.cluster?.host });
+    client.pipe(node);
+    // No other answer to the functions is a list here, and this one is short enough for one packet.
+    node.on('data', (chunk: Buffer) => client.write(chunk.toString().replace(/^\*\d[\s\S]*/m, () => slots)));
+    client.on('error', () => {}).on('close', () => node.destroy());
+    node.on('error', () => {}).on('close', () => client.destroy());
+  });
+};
+
+type Reply = number | string | readonly Reply[];
+
+/** https://valkey.io/topics/protocol/ */
+const encoded = (reply: Reply): string => {
+  if (typeof reply === 'number') return `:${reply}\r\n`;
+  return typeof reply === 'string'
+    ? `$${reply.length}\r\n${reply}\r\n`
+    : `*${reply.length}\r\n${reply.map(encoded).join('')}`;
+};
