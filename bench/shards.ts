@@ -26,7 +26,8 @@ export const shards = async (): Promise<void> => {
       const { port } = await servers.start({ ip: '127.0.0.1', port: await freePort(), tls });
       const target = { host, port, tls, ca: servers.certificate.ca, cluster: true, credentials: functionsLogin };
       for (const shards of sizes) {
-        const order: Order = { target, shards, rounds };
+        const memory = memoryInForce({ access: { tls }, functionMemory: functionMemoryFor(shards) });
+        const order: Order = { target, shards, rounds, share: memory / wholeCore };
         const { stdout } = await promisify(execFile)(process.execPath, [reader, JSON.stringify(order)]);
         rows.push(rowOf(order, JSON.parse(stdout)));
       }
@@ -50,14 +51,13 @@ const bundleReader = async (folder: string): Promise<string> => {
   return outfile;
 };
 
-const rowOf = ({ target: { tls }, shards }: Order, { looks, fence, peakMb }: Costs): Row => {
-  const memory = memoryInForce({ access: { tls }, functionMemory: functionMemoryFor(shards) });
-  const inLambda = (cpuMs: number): number => Math.round(cpuMs * Math.max(1, wholeCore / memory));
+const rowOf = ({ target: { tls }, shards, share }: Order, { looks, fence, peakMb }: Costs): Row => {
+  const inLambda = (cpuMs: number): number => Math.round(cpuMs / share);
   const cpuMs = median(looks.map(({ cpuMs }) => cpuMs));
   return {
     TLS: tls ? 'yes' : 'no',
     shards,
-    functionMemory: memory,
+    functionMemory: Math.round(share * wholeCore),
     'reading CPU ms': Math.round(cpuMs),
     'in Lambda ms': inLambda(cpuMs),
     'first in Lambda ms': inLambda(looks[0]?.cpuMs ?? 0),

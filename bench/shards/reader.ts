@@ -4,12 +4,15 @@ import type { Target } from '../../functions/contract/touch.ts';
 import { fenceCache } from '../../functions/handlers/fence-cache.ts';
 import { touchCache } from '../../functions/handlers/touch-cache.ts';
 import type { Settings } from '../../functions/middleware/settings.ts';
+import { realThread } from '../../functions/redis/within.ts';
 import { oneServerAs } from './one-server.ts';
 
 export interface Order {
   readonly target: Target;
   readonly shards: number;
   readonly rounds: number;
+  /** The share of a core that the function has in Lambda. */
+  readonly share: number;
 }
 
 /** The CPU time of one request, and whether it got through to every shard. */
@@ -24,17 +27,24 @@ export interface Costs {
   readonly peakMb: number;
 }
 
-const { target, shards, rounds }: Order = JSON.parse(process.argv[2] ?? '');
-const clock = { now: () => new Date(), sleep: (ms: number) => wait(ms, undefined, { ref: false }) };
-const surroundings = { network: oneServerAs(shards), clock };
+const { target, shards, rounds, share }: Order = JSON.parse(process.argv[2] ?? '');
+
+const cpuMs = (): number => (process.cpuUsage().user + process.cpuUsage().system) / 1000;
+
+/** The deadlines run on the time that Lambda would need for the work so far, so that other load on this machine hardly counts. */
+const workedMs = (): number => cpuMs() / share;
+const sleep = async (ms: number): Promise<void> => {
+  for (const due = workedMs() + ms; workedMs() < due; ) await wait(100, 0, { ref: false });
+};
+const network = { ...oneServerAs(shards), thread: { ...realThread, workedMs } };
+const surroundings = { network, clock: { now: () => new Date(), sleep } };
 
 const costOf = async (request: () => Promise<boolean>): Promise<Cost> => {
-  const before = process.cpuUsage();
+  const before = cpuMs();
   const isWhole = await request();
   // The connections are still closing.
   await wait(100);
-  const { user, system } = process.cpuUsage(before);
-  return { cpuMs: (user + system) / 1000, isWhole };
+  return { cpuMs: cpuMs() - before, isWhole };
 };
 
 /** What `Probe` asks for in a secondary Region, which is the most: its own cache, and the primary. */

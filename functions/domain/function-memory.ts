@@ -1,6 +1,6 @@
 import { answered, type Readings } from './readings.ts';
 
-/** How many shards `TouchCache` and `FenceCache` read in half their deadline with the default memory. */
+/** How many shards `TouchCache` and `FenceCache` read in about a second with the default memory. */
 const shardsByDefault = 90;
 
 /**

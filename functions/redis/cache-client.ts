@@ -74,7 +74,7 @@ const optionsOf = ({ host, port, servername }: Node, { target, guard }: { target
 let trusted: { readonly ca: string | undefined; readonly context: SecureContext } | undefined;
 
 /**
- * Node 24 would add a post-quantum key to each handshake, which nearly doubles its CPU time (`npm run bench -- shards`).
+ * Node 24 would add a post-quantum key to each handshake, which costs about half as much CPU time again.
  * These are the usual curves without it.
  */
 const ecdhCurve = 'X25519:P-256:P-384:P-521';

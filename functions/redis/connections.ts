@@ -23,6 +23,9 @@ export class TooSlow extends Error {
   }
 }
 
+/** How many connections begin before the thread turns to the answers again. */
+const atOnce = 10;
+
 export type Open = (node: Node, target: Target) => Promise<CacheConnection>;
 
 /**
@@ -33,10 +36,12 @@ export const withConnections = async <T>(surroundings: Surroundings, work: (open
   const { network } = surroundings;
   const opened = new Set<CacheConnection>();
   let over = false;
-  let turn: Promise<void> | undefined;
+  let turn = Promise.resolve();
+  let asked = 0;
   const open: Open = async (node, target) => {
     // If all began at once, all would end at once: none before the deadline, and each with its memory until then.
-    turn = turn ? turn.then(network.thread?.caughtUp) : Promise.resolve();
+    asked += 1;
+    if (asked % atOnce === 0) turn = turn.then(network.thread?.caughtUp);
     await turn;
     if (over) throw new TooSlow();
     const connection = await network.open(node, target);

@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import demo from '../../failover.config.ts';
 import { Config } from '../../functions/contract/config.ts';
+import { memoryInForce } from '../../functions/domain/function-memory.ts';
 import { synthesise } from './synthesised.ts';
 
 test('functionMemory is the memory of every function that connects to its cache, and of no other', () => {
@@ -15,4 +16,15 @@ test('functionMemory is the memory of every function that connects to its cache,
     'failover-TouchCache-catalog',
     'failover-TouchCache-sessions',
   ]);
+});
+
+test('without the setting, the functions have the memory that readiness reckons with', () => {
+  const datastores = { sessions: { ...demo.datastores.sessions, access: { tls: true } } };
+  const functions = synthesise(Config.parse({ ...demo, datastores }))
+    .get('failover-us-east-1')
+    ?.ofType('AWS::Lambda::Function');
+  const memoryOf = (name: string) =>
+    functions?.find(({ Properties }) => Properties.FunctionName === `failover-TouchCache-${name}`)?.Properties
+      .MemorySize;
+  expect(['sessions', 'catalog'].map(memoryOf)).toEqual([true, false].map((tls) => memoryInForce({ access: { tls } })));
 });
