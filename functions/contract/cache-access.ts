@@ -25,12 +25,7 @@ const CacheUser = z
 
 /** How to log in to the caches. */
 export const Access = z.strictObject({
-  /** Whether the caches use encryption in transit. */
   tls: z.boolean(),
-  /**
-   * 'none', `{ secret: { <Region>: <secret ARN> } }` or `{ iam: { user } }`. Each Region needs a secret of its own,
-   * which holds only the AUTH token, or `{"username"?: string, "password": string}`.
-   */
   auth: z
     .union([
       z.literal('none'),
@@ -40,7 +35,6 @@ export const Access = z.strictObject({
       z.strictObject({ iam: z.strictObject({ user: CacheUser }) }),
     ])
     .default('none'),
-  /** The certificate of a private certificate authority, as PEM text. Public authorities need no entry. */
   ca: z.string().optional(),
 });
 export type Access = z.infer<typeof Access>;
@@ -62,12 +56,7 @@ export const Network = z
       .min(1)
       .optional(),
     securityGroups: SecurityGroups.optional(),
-    /** Whether this network has a path to the caches of the other Regions (peering, transit gateway). */
     reachesOthers: z.boolean().default(false),
-    /**
-     * A host outside the other member Regions that accepts TCP connections. While this host does not answer, a failure
-     * to reach the primary from this network is no evidence of an outage.
-     */
     control: z.strictObject({ host: z.string().min(1), port: z.number().int().min(1).max(65_535) }).optional(),
   })
   .refine(
@@ -81,9 +70,7 @@ export const Dns = z.union([
   z.literal('none'),
   z.strictObject({
     zone: z.string().regex(/^Z[A-Z0-9]{1,31}$/, 'expected a hosted zone id such as Z0123456789ABC'),
-    /** The CNAME that clients use, without a trailing dot. */
     record: z.string().regex(/^(?!-)[a-z0-9-]{1,63}(\.[a-z0-9-]{1,63})+$/, 'expected a lower-case host name'),
-    /** The time to live of the record, in seconds. */
     ttl: z.number().int().min(1).max(300).default(5),
   }),
 ]);

@@ -1,0 +1,152 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import * as z from 'zod';
+import { Config } from '../functions/contract/config.ts';
+import { leastLossLimitSeconds } from '../functions/contract/policy.ts';
+import { Region } from '../functions/contract/region.ts';
+
+/*
+ * `node script/write-configuration.ts` writes the generated parts of docs/configuration.md. Types, defaults and ranges
+ * come from the schemas, and the sentences from the comments of `ConfigInput`.
+ */
+
+type Schema = z.core.JSONSchema.JSONSchema;
+
+export interface Setting {
+  readonly name: string;
+  /** The type in config-input.ts that declares the setting. */
+  readonly owner: string;
+  readonly schema: Schema;
+  readonly isRequired: boolean;
+  readonly sentences: string;
+  /** The text after `@default` in the comment. */
+  readonly statedDefault: string | undefined;
+  readonly children: readonly Setting[];
+}
+
+export const pageFile = path.join(import.meta.dirname, '../docs/configuration.md');
+const declarations = readFileSync(path.join(import.meta.dirname, '../functions/contract/config-input.ts'), 'utf8');
+
+/** The settings of the top level, each with those below it. Throws if a setting of the schemas has no comment. */
+export const settings = (): readonly Setting[] => settingsOf('ConfigInput', z.toJSONSchema(Config, { io: 'input' }));
+
+/** A setting, and all settings below it. */
+export const withChildren = (setting: Setting): readonly Setting[] => [
+  setting,
+  ...setting.children.flatMap(withChildren),
+];
+
+/** The page, with a new table after each `<!-- settings of Type -->`, and a new list after `<!-- patterns -->`. */
+export const rewritten = (page: string): string => {
+  const all = settings().flatMap(withChildren);
+  // Some types are used in two places.
+  const unique = [...new Map(all.map((setting) => [`${setting.owner}.${setting.name}`, setting])).values()];
+  const sections = [...page.matchAll(/^## (.+)\n(?:(?!## ).*\n)*?<!-- settings of (\w+) -->/gm)];
+  const headings = new Map(sections.map(([, heading = '', type = '']) => [type, heading]));
+  const tableOf = (type: string): string =>
+    ['| setting | type | default | range | what it is, and how to choose it |', '|---|---|---|---|---|']
+      .concat(unique.filter(({ owner }) => owner === type).flatMap((setting) => rowsOf(setting, headings)))
+      .join('\n');
+  return page
+    .replace(/(<!-- settings of (\w+) -->\n)(?:\|.*\n)*/g, (_, marker, type) => `${marker}${tableOf(type)}\n`)
+    .replace(/(<!-- patterns -->\n)```.*?```/s, (_, marker) => `${marker}\`\`\`\n${patternsOf(unique)}\n\`\`\``);
+};
+
+/** A value as people write it in TypeScript. */
+export const literal = (value: unknown): string =>
+  JSON.stringify(value)
+    .replace(/"(\w+)":/g, '$1: ')
+    .replace(/^\{(.+)\}$/, '{ $1 }')
+    .replaceAll('"', "'");
+
+const settingsOf = (owner: string, { properties = {}, required = [] }: Schema): readonly Setting[] => {
+  const [, body = ''] = new RegExp(`type ${owner} = \\{$(.*?)^\\};`, 'ms').exec(declarations) ?? [];
+  const members = [...body.matchAll(/\/\*\*(.*?)\*\/\s*(\w+)\??: (.*?);/gs)];
+  return Object.entries(properties).map(([name, property]) => {
+    const [, comment, , type = ''] = members.find(([, , member]) => member === name) ?? [];
+    if (comment === undefined) throw new Error(`config-input.ts: add ${name} to ${owner}, with a comment`);
+    const [sentences = '', statedDefault] = comment
+      .replace(/\s*\n\s*\*?\s*/g, ' ')
+      .trim()
+      .split(' @default ');
+    const schema = schemaOf(property);
+    const types = type.match(/\w+Input/g) ?? [];
+    const children = partsOf(schema)
+      .filter((part) => part.properties)
+      .flatMap((part, index) => settingsOf(types[index] ?? `a type of its own for ${name}`, part));
+    return { name, owner, schema, isRequired: required.includes(name), sentences, statedDefault, children };
+  });
+};
+
+const schemaOf = (part: unknown): Schema => (typeof part === 'object' ? { ...part } : {});
+
+/** A schema with its alternatives, items, keys and values, but without the properties of an object. */
+const partsOf = (schema: Schema): readonly Schema[] => [
+  schema,
+  ...[...(schema.anyOf ?? []), schema.items, schema.propertyNames, schema.additionalProperties]
+    .filter((part) => typeof part === 'object')
+    .flatMap((part) => partsOf(schemaOf(part))),
+];
+
+/** The row of a setting. Its children follow it, unless their type has a section of its own. */
+const rowsOf = (setting: Setting, headings: ReadonlyMap<string, string>, prefix = ''): readonly string[] => {
+  const { name, schema, sentences, children } = setting;
+  const heading = headings.get(children[0]?.owner ?? '');
+  const object = heading ? `[object](#${heading.toLowerCase().replaceAll(' ', '-')})` : 'object';
+  const cells = [`\`${prefix}${name}\``, typeOf(schema, object), defaultOf(setting), rangeOf(setting), sentences];
+  const below = heading ? [] : children.flatMap((child) => rowsOf(child, headings, `${prefix}${name}.`));
+  return [`| ${cells.join(' | ')} |`, ...below];
+};
+
+const typeOf = (schema: Schema, object: string): string => {
+  if (schema.anyOf) return [...new Set(schema.anyOf.map((each) => typeOf(schemaOf(each), object)))].join(' or ');
+  if (schema.const !== undefined) return `\`${literal(schema.const)}\``;
+  if (schema.items) return `${typeOf(schemaOf(schema.items), object)}, in a list`;
+  if (schema.propertyNames)
+    return `${typeOf(schemaOf(schema.additionalProperties), object)}, by ${isRegion(schema.propertyNames) ? 'Region' : 'name'}`;
+  if (isRegion(schema)) return 'Region';
+  return schema.properties ? object : String(schema.type);
+};
+
+const isRegion = (part: unknown): boolean => schemaOf(part).pattern === z.toJSONSchema(Region).pattern;
+
+const defaultOf = ({ schema, isRequired, statedDefault }: Setting): string => {
+  if (isRequired) return 'required';
+  return schema.default === undefined ? (statedDefault ?? 'none') : `\`${statedDefault}\``;
+};
+
+const rangeOf = ({ name, schema }: Setting): string => {
+  // The minimum of `lossLimit` depends on the profile, so its schema alone does not have it.
+  const { economy, fast } = leastLossLimitSeconds;
+  if (name === 'lossLimit') return `${economy} to ${schema.maximum}; from ${fast} with \`'fast'\``;
+  if (isRegion(schema) || isRegion(schema.propertyNames)) return '';
+  return [
+    ...(schema.enum ?? []).map((value) => `\`${literal(value)}\``),
+    ...between([schema.minimum, schema.maximum], ''),
+    ...between([schema.minLength, schema.maxLength], ' characters'),
+    ...between([schema.minItems, schema.maxItems], ' items'),
+    ...between([undefined, schemaOf(schema.propertyNames).maxLength], ' characters in a name'),
+  ].join(', ');
+};
+
+const between = ([min, max]: readonly [number | undefined, number | undefined], unit: string): readonly string[] => {
+  if (max === undefined) return min === undefined ? [] : [min === 1 ? 'not empty' : `${min} or more${unit}`];
+  if (min === max) return [`exactly ${max}`];
+  return [min === undefined ? `at most ${max}${unit}` : `${min} to ${max}${unit}`];
+};
+
+/** Each regular expression once, after the settings that must match it. */
+const patternsOf = (all: readonly Setting[]): string => {
+  const uses = all.flatMap(({ name, schema }) =>
+    partsOf(schema).flatMap(({ pattern, format }) => {
+      if (pattern === undefined || format === 'email') return [];
+      if (isRegion({ pattern })) return [{ pattern, use: 'a Region' }];
+      return [{ pattern, use: pattern === schemaOf(schema.propertyNames).pattern ? `a name under ${name}` : name }];
+    }),
+  );
+  return [...Map.groupBy(uses, ({ pattern }) => pattern)]
+    .map(([pattern, group]) => `${[...new Set(group.map(({ use }) => use))].join(', ')}\n    ${pattern}`)
+    .join('\n');
+};
+
+if (import.meta.main) writeFileSync(pageFile, rewritten(readFileSync(pageFile, 'utf8')));

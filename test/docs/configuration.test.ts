@@ -1,0 +1,32 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from '@jest/globals';
+import type * as z from 'zod';
+import type { Config } from '../../functions/contract/config.ts';
+import { Policy } from '../../functions/contract/policy.ts';
+import { memoryInForce } from '../../functions/domain/function-memory.ts';
+import type { ConfigInput } from '../../infra/index.ts';
+import { literal, pageFile, rewritten, settings, withChildren } from '../../script/write-configuration.ts';
+
+type IsSame<A, B> = (<T>() => T extends A ? 1 : 2) extends <T>() => T extends B ? 1 : 2 ? true : false;
+
+/** The compiler reports it here if `ConfigInput` is not exactly what the schema accepts. */
+true satisfies IsSame<ConfigInput, z.input<typeof Config>>;
+
+test('docs/configuration.md is what `node script/write-configuration.ts` makes of the schemas and the comments', () => {
+  const page = readFileSync(pageFile, 'utf8');
+  expect(page).toBe(rewritten(page));
+});
+
+test('each comment states the default that applies', () => {
+  const memory = (tls: boolean) => memoryInForce({ access: { tls } });
+  const special: Readonly<Record<string, string>> = {
+    policy: '{}',
+    functionMemory: `${memory(true)} with TLS, ${memory(false)} without`,
+  };
+  const all = settings().flatMap(withChildren);
+  const defaulted = all.filter(({ name, schema }) => name in special || schema.default !== undefined);
+  expect(defaulted.map(({ name, statedDefault }) => `${name}: ${statedDefault}`)).toEqual(
+    defaulted.map(({ name, schema }) => `${name}: ${special[name] ?? literal(schema.default)}`),
+  );
+  expect(all.find(({ name }) => name === 'policy')?.schema.default).toEqual(Policy.parse({}));
+});
