@@ -8,13 +8,14 @@ export const referenceFile = path.join(import.meta.dirname, '../docs/cli.md');
 const introduction = `# The command line
 
 \`gdf\` does what the AWS console does for a failover, with fewer steps. It reads through the AWS API, and starts the same
-workflows with the same JSON as [the README](../README.md#run-it-by-hand) shows. It decides nothing that they do not decide.
+workflows with the same JSON. It decides nothing that they do not decide. This page lists every command and option;
+[Operations](operations.md) shows each task.
 
     npx gdf status                                         # in a project that has the package
     npx --package <git URL or tarball> gdf status          # elsewhere; \`npx gdf\` alone would fetch another package
     npm run -s gdf -- status                               # in a checkout
 
-**The configuration** is \`failover.config.ts\`, \`.js\` or \`.json\` in the folder where you are, or the file that \`--config\`
+**[The configuration](configuration.md)** is \`failover.config.ts\`, \`.js\` or \`.json\` in the folder where you are, or the file that \`--config\`
 names. gdf reads all three on Node 20 and later. JSON may have comments.
 
 **Try it** without AWS: \`gdf sandbox up\`, and \`--sandbox\` with each command in another terminal. It needs Node 22 and a
