@@ -8,7 +8,7 @@ import { reaching } from './page-lines.ts';
 import { startRun } from './start-run.ts';
 import { stepTeller } from './tell-steps.ts';
 
-/** The input of a workflow, as README.md shows it. */
+/** The input of a workflow, as docs/operations.md shows it. */
 export type Request = Readonly<Record<string, unknown>>;
 
 /** An execution that has ended, with the input of the workflow's last state. */

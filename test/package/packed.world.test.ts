@@ -114,6 +114,12 @@ test('TypeScript 5 with "module": "commonjs", which ignores "exports", is led to
   expect(shipped(types)).toContain('export declare const endpoint');
 });
 
+test('the package has the reference of the settings, and its declarations have the same sentences for editors', () => {
+  const sentence = 'How long an outage must last before a promotion, in seconds.';
+  expect(shipped('docs/configuration.md')).toContain(sentence);
+  expect(shipped('dist/types/functions/contract/config-input.d.ts')).toContain(sentence);
+});
+
 test('the package lists what it bundles for scanners, without a time or a path of this machine', () => {
   const text = shipped('dist/sbom.cdx.json');
   const { devDependencies: versions } = JSON.parse(shipped('package.json'));
