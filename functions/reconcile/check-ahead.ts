@@ -26,9 +26,11 @@ export const checkAhead = async (
   const now = ports.clock.now();
   const { checkedAheadAt: readAt, obstacles = [] } = memory ?? {};
   const every = obstacles.some((each) => isPaged(each) || isBlocking(each)) ? againWhileObstructedMs : againMs;
-  // A promotion changes what this Region needs.
-  const isOutdated = readAt === undefined || (readings.incident.intent?.publishedAt ?? '') > readAt;
-  const isDue = isOutdated || now.getTime() - Date.parse(readAt) >= every;
+  // A promotion changes what this Region needs. Right after one, other runs may need all of Route 53's quota.
+  const publishedAt = Date.parse(readings.incident.intent?.publishedAt ?? '');
+  const lastAt = readAt === undefined ? Number.NEGATIVE_INFINITY : Date.parse(readAt);
+  const isDue =
+    now.getTime() >= (publishedAt > lastAt && readAt ? publishedAt + againWhileObstructedMs : lastAt + every);
   // If nothing is published yet, this turn has to publish first. In an outage there is no time for this check.
   const isPublished = answered(readings.published.get(readings.here)) !== undefined;
   const isCalm = isServed || wasTooSlow(readings);

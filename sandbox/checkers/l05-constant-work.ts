@@ -25,10 +25,12 @@ const isFine = (call: Entry): boolean => /^(OK|ParameterNotFound)$/.test(text(ca
 
 /** Only reads that were answered count: failed ones are repeated. */
 const isRead = (call: Entry): boolean =>
-  /:(Get|Describe|List|BatchGet)/.test(call.name) && !hourly.has(call.name) && isFine(call);
+  /:(Get|Describe|List|BatchGet)/.test(call.name) && !isHourly(call) && isFine(call);
 
-/** Called once an hour and never in an outage, so no turn depends on it. */
-const hourly: ReadonlySet<string> = new Set(['lambda:GetAccountSettings']);
+/** Only the check of readiness reads these: once an hour and never in an outage, so no turn depends on them. */
+const isHourly = (call: Entry): boolean =>
+  /:(GetAccountSettings|GetTopicAttributes|ListResourceRecordSetProtections)$/.test(call.name) ||
+  (call.name === 'dynamodb:GetItem' && JSON.stringify(call.detail?.input ?? '').includes('note#rehearsed'));
 
 /**
  * Reads per datastore that may differ between turns. They depend on the claim, the intent and the record: the switch

@@ -12,10 +12,12 @@ export const forgetEverything = async (stage: Stage): Promise<void> => {
   for (const region of stage.regions) stage.functions.setSchedule(region, 'Reconcile', false);
   await stage.advance(70_000);
   await attempt(() => stage.people.deleteEpochRecord());
+  // A `Probe` at work would write back what it had read from the journal.
+  for (const region of stage.regions) stage.functions.setSchedule(region, 'Probe', false);
   await stage.advance(70_000);
   for (const region of stage.regions) {
     await attempt(() => stage.people.putParameter(region, names.endpointParameter(stage.datastore), undefined));
     for (const item of ['incident', 'probe', 'reconcile'] as const) stage.journals.forget(region, item);
-    stage.functions.setSchedule(region, 'Reconcile', true);
+    for (const name of ['Probe', 'Reconcile']) stage.functions.setSchedule(region, name, true);
   }
 };

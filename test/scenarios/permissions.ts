@@ -22,6 +22,7 @@ const indispensable = (name: string, sid: string, page: string): Scenario => ({
   about: `${name} loses the permission ${sid} for eight minutes of a loss: nothing is promoted meanwhile, people are told, and the secondary is promoted afterwards.`,
   play: async (stage) => {
     const giveBack = withdraw(stage, name, sid);
+    await stage.advance(minute);
     losePrimary(stage);
     await staysFor(stage, 8 * minute);
     giveBack();

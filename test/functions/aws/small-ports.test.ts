@@ -138,6 +138,13 @@ test.each([
   ['InvalidParameterValue', 'ClusterRefused'],
 ])('an order for a cluster that ElastiCache answers with %s ends with %s', async (code, name) => {
   const port = clusters(worldOf('elasticache', 'CreateReplicationGroup', refusing(code)));
-  const order = { replicationGroupId: 'catalog-usw2', slots: [], files: [], securityGroups: [], replicas: 0 };
+  const order = {
+    replicationGroupId: 'catalog-usw2',
+    subnetGroup: 'caches',
+    slots: [],
+    files: [],
+    securityGroups: [],
+    replicas: 0,
+  };
   await expect(port.create(order as never, undefined)).rejects.toMatchObject({ name });
 });
