@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { Mistake } from './mistake.ts';
+import { UsageError } from './mistake.ts';
 
 /**
  * Runs a program of the repository on the Node version that the repository installs. Returns its exit status. In the
@@ -13,7 +13,7 @@ export const runInCheckout = async (program: string, args: readonly string[]): P
   const node = path.join(root, 'node_modules/.bin/node');
   const file = path.join(root, program);
   if (!existsSync(file) || !existsSync(node))
-    throw new Mistake('the packages of this checkout are missing: run script/bootstrap');
+    throw new UsageError('the packages of this checkout are missing: run script/bootstrap');
   const child = spawn(node, [file, ...args], { stdio: 'inherit' });
   // Ctrl-C reaches both processes. gdf ignores it, and exits after the program has ended.
   process.on('SIGINT', () => {});

@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import type { ParseError } from 'jsonc-parser';
 import type { Config, ConfigInput } from '../functions/contract/config.ts';
 import { defineConfig } from '../functions/contract/define-config.ts';
-import { Mistake } from './mistake.ts';
+import { UsageError } from './mistake.ts';
 
 const usualNames = ['ts', 'mts', 'js', 'mjs', 'json'].map((extension) => `failover.config.${extension}`);
 
@@ -14,7 +14,7 @@ export const readConfig = async (named: string | undefined): Promise<Config> => 
     .map((name) => resolve(name))
     .find((path) => existsSync(path));
   if (file === undefined)
-    throw new Mistake(
+    throw new UsageError(
       named === undefined
         ? `there is no ${usualNames[0]} in ${process.cwd()}: change to its folder, name it with --config, or write one with gdf init`
         : `--config: there is no file ${resolve(named)}`,
@@ -23,8 +23,8 @@ export const readConfig = async (named: string | undefined): Promise<Config> => 
     // `defineConfig` checks whatever people wrote.
     return defineConfig((await writtenIn(file)) as ConfigInput);
   } catch (error) {
-    if (error instanceof Mistake) throw error;
-    throw new Mistake(`${file} cannot be used: ${whyOf(error, file)}`, { cause: error });
+    if (error instanceof UsageError) throw error;
+    throw new UsageError(`${file} cannot be used: ${whyOf(error, file)}`, { cause: error });
   }
 };
 
@@ -34,9 +34,9 @@ export const sandboxConfig = async (): Promise<Config> => (await import('../fail
 const writtenIn = async (file: string): Promise<unknown> => {
   if (/^\.jsonc?$/i.test(extname(file))) return parseJson(file);
   if (!/^\.[cm]?[jt]s$/i.test(extname(file)))
-    throw new Mistake(`${file}: expected a file of TypeScript, JavaScript or JSON, such as ${usualNames[0]}`);
+    throw new UsageError(`${file}: expected a file of TypeScript, JavaScript or JSON, such as ${usualNames[0]}`);
   const { default: written } = await load(file);
-  if (written === undefined) throw new Mistake(`${file}: expected \`export default defineConfig({ … })\``);
+  if (written === undefined) throw new UsageError(`${file}: expected \`export default defineConfig({ … })\``);
   return written;
 };
 
@@ -80,7 +80,7 @@ const parseJson = async (file: string): Promise<unknown> => {
     .replace(/\B[A-Z]/g, ' $&')
     .toLowerCase();
   const line = text.slice(0, first.offset).split(/\r\n?|\n/).length;
-  throw new Mistake(`${file} cannot be used: this is no JSON: ${what} (${basename(file)}:${line})`);
+  throw new UsageError(`${file} cannot be used: this is no JSON: ${what} (${basename(file)}:${line})`);
 };
 
 /** By its name, because the configuration may import another copy of the class than gdf's own. */

@@ -1,6 +1,6 @@
 import type { Config, Datastore } from '../functions/contract/config.ts';
 import type { Region } from '../functions/contract/region.ts';
-import { Mistake } from './mistake.ts';
+import { UsageError } from './mistake.ts';
 import { known } from './nearest.ts';
 
 export type Named = readonly [name: string, datastore: Datastore];
@@ -34,12 +34,12 @@ export const theDatastore = (
 ): Named => {
   const names = Object.keys(datastores);
   const [only, ...others] = names;
-  if (name === undefined && others.length > 0) throw new Mistake(`which datastore? There is ${names.join(', ')}`);
+  if (name === undefined && others.length > 0) throw new UsageError(`which datastore? There is ${names.join(', ')}`);
   if (name !== undefined && backups?.[name])
-    throw new Mistake(`${name} is a cache under \`backups\`, not a datastore: use gdf restore, history or report`);
+    throw new UsageError(`${name} is a cache under \`backups\`, not a datastore: use gdf restore, history or report`);
   const chosen = only === undefined ? '' : known('datastore', name ?? only, names);
   const datastore = datastores[chosen];
-  if (datastore === undefined) throw new Mistake('the configuration has no datastore');
+  if (datastore === undefined) throw new UsageError('the configuration has no datastore');
   return [chosen, datastore];
 };
 

@@ -1,8 +1,8 @@
-import { darknessOf, isDenial } from '../functions/domain/darkness.ts';
+import { failureKindOf, isDenial } from '../functions/domain/darkness.ts';
 import { deniedIn, policyInTheWay } from '../functions/domain/denial.ts';
-import type { Look } from '../functions/ports.ts';
+import type { CallResult } from '../functions/ports.ts';
 import { interruptible } from './interruptible.ts';
-import { Mistake, OutcomeUnknown } from './mistake.ts';
+import { OutcomeUnknown, UsageError } from './mistake.ts';
 import { shellWord } from './text.ts';
 
 /** The target of a call, for the line that explains its failure. */
@@ -100,7 +100,7 @@ export const explain = (said: string, place: Place): string => {
 };
 
 /** Explains the denials among these looks, each once. */
-export const denialsAmong = (looks: readonly (Look<unknown> | undefined)[], place: Place): readonly string[] => [
+export const denialsAmong = (looks: readonly (CallResult<unknown> | undefined)[], place: Place): readonly string[] => [
   ...new Set(
     looks.flatMap((look) => (look?.outcome === 'refused' && isDenial(look.detail) ? explain(look.detail, place) : [])),
   ),
@@ -126,7 +126,7 @@ export const asked = async <T>(place: Place, call: () => Promise<T>): Promise<T>
   try {
     return await call();
   } catch (error) {
-    throw error instanceof Mistake ? error : new Mistake(explain(saidBy(error), place), { cause: error });
+    throw error instanceof UsageError ? error : new UsageError(explain(saidBy(error), place), { cause: error });
   }
 };
 
@@ -136,7 +136,7 @@ export const asked = async <T>(place: Place, call: () => Promise<T>): Promise<T>
  */
 const hadNoEffect = (error: unknown): boolean =>
   !(Object(Object(error).$metadata).attempts > 1) &&
-  (darknessOf(error) === 'refused' || concernsAllCalls(saidBy(error)));
+  (failureKindOf(error) === 'refused' || concernsAllCalls(saidBy(error)));
 
 /**
  * Makes a call that changes something. If it got no answer, throws `OutcomeUnknown` with the warning, because it may have
@@ -146,7 +146,7 @@ export const changed = async <T>(place: Place, warning: string, call: () => Prom
   try {
     return await interruptible(warning, () => asked(place, call));
   } catch (error) {
-    if (!(error instanceof Mistake) || hadNoEffect(error.cause)) throw error;
+    if (!(error instanceof UsageError) || hadNoEffect(error.cause)) throw error;
     const said = saidBy(error.cause);
     throw new OutcomeUnknown(`${place.region} gave no clear answer (${said}). ${warning}`, { cause: error });
   }

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 import { CommanderError } from '@commander-js/extra-typings';
-import { Mistake } from './mistake.ts';
+import { UsageError } from './mistake.ts';
 import { program } from './program.ts';
 import { terminal } from './terminal.ts';
 import { linesOf } from './text.ts';
@@ -15,7 +15,7 @@ try {
 } catch (error) {
   // Commander has printed the message already. It exits with 1 for invalid arguments, and gdf with 2.
   if (error instanceof CommanderError) process.exitCode = error.exitCode === 0 ? 0 : 2;
-  else if (error instanceof Mistake) {
+  else if (error instanceof UsageError) {
     terminal.say(...linesOf(`gdf: ${error.message}`));
     process.exitCode = error.status;
   } else {

@@ -1,10 +1,10 @@
 import { closestMatch } from 'leven';
-import { Mistake } from './mistake.ts';
+import { UsageError } from './mistake.ts';
 
 /** Returns the typed word if it is a known one. Otherwise throws `Mistake` with the nearest known word, or with all. */
 export const known = (what: string, typed: string, words: readonly string[]): string => {
   if (words.includes(typed)) return typed;
   const nearest = closestMatch(typed, words, { maxDistance: Math.max(1, Math.ceil(typed.length / 3)) });
   const hint = nearest === undefined ? `there is ${words.join(', ') || 'none'}` : `did you mean ${nearest}?`;
-  throw new Mistake(`no ${what} is called '${typed}': ${hint}`);
+  throw new UsageError(`no ${what} is called '${typed}': ${hint}`);
 };

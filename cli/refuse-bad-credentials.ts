@@ -1,16 +1,16 @@
-import type { Look } from '../functions/ports.ts';
+import type { CallResult } from '../functions/ports.ts';
 import { concernsAllCalls, explain } from './failure.ts';
-import { Mistake } from './mistake.ts';
+import { UsageError } from './mistake.ts';
 import type { Session } from './session.ts';
 
 /** Throws `Mistake` if no Region answered and the credentials are invalid. Some Regions may accept them, others not. */
 export const refuseBadCredentials = (
   session: Pick<Session, 'place'>,
-  looks: Iterable<readonly [region: string, look: Look<unknown>]>,
+  looks: Iterable<readonly [region: string, look: CallResult<unknown>]>,
 ): void => {
   const all = [...looks];
   if (all.some(([, { outcome }]) => outcome === 'answered')) return;
   for (const [region, look] of all)
     if (look.outcome !== 'answered' && concernsAllCalls(look.detail))
-      throw new Mistake(explain(look.detail, session.place(region)));
+      throw new UsageError(explain(look.detail, session.place(region)));
 };

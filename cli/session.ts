@@ -1,7 +1,7 @@
 import { setTimeout } from 'node:timers/promises';
 import type { Config } from '../functions/contract/config.ts';
 import type { Region } from '../functions/contract/region.ts';
-import type { World } from '../functions/middleware/world.ts';
+import type { Runtime } from '../functions/middleware/world.ts';
 import { readAccount, refuseOtherAccount } from './aws/account.ts';
 import { type Access, type Aws, reachAws } from './aws/reach-aws.ts';
 import { readConfig, sandboxConfig } from './config.ts';
@@ -17,7 +17,7 @@ export interface Connection extends Access {
 /** What a command needs to call AWS: the configuration, and the `World` of each Region for the functions' adapters. */
 export interface Session extends Aws {
   readonly config: Config;
-  readonly world: (region: Region, more?: Partial<World['settings']>) => World;
+  readonly world: (region: Region, more?: Partial<Runtime['settings']>) => Runtime;
   readonly place: (region: Region) => Place;
   /** The options that suggested commands must repeat to reach the same AWS, such as ` --sandbox`. */
   readonly flags: string;

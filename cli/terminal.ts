@@ -1,5 +1,5 @@
 import { createInterface } from 'node:readline/promises';
-import { Mistake } from './mistake.ts';
+import { UsageError } from './mistake.ts';
 import { jsonText, type Line, rendered } from './text.ts';
 
 /** The output of a command: results go to standard output, and messages to standard error. */
@@ -24,7 +24,8 @@ const writeTo =
   };
 
 const ask = async (question: string): Promise<string> => {
-  if (!process.stdin.isTTY) throw new Mistake(`nobody can answer "${question.trim()}": standard input is no terminal`);
+  if (!process.stdin.isTTY)
+    throw new UsageError(`nobody can answer "${question.trim()}": standard input is no terminal`);
   const reader = createInterface({ input: process.stdin, output: process.stderr });
   const left = new AbortController();
   // After Ctrl-C or Ctrl-D, the question would otherwise stay open for ever.
@@ -32,7 +33,7 @@ const ask = async (question: string): Promise<string> => {
   try {
     return (await reader.question(rendered(question, false), { signal: left.signal })).trim();
   } catch (cause) {
-    throw new Mistake('no answer was given; nothing was changed', { cause });
+    throw new UsageError('no answer was given; nothing was changed', { cause });
   } finally {
     reader.close();
   }

@@ -5,9 +5,18 @@ import type { Claim, Incident, Intent, Outage, ProbeMemory, ReconcileMemory } fr
 import type { DatastoreName, Region } from './contract/region.ts';
 import type { Credentials, TouchAnswer, TouchRequest } from './contract/touch.ts';
 import type { WitnessAnswer, WitnessRequest } from './contract/witness.ts';
-import type { AlarmView, GroupView, Look, MemberView, MetricValue, Parameter, RecordSet } from './views.ts';
+import type { AlarmView, CallResult, GroupView, MemberView, MetricValue, Parameter, RecordSet } from './views.ts';
 
-export type { AlarmPoint, AlarmView, GroupView, Look, MemberView, MetricValue, Parameter, RecordSet } from './views.ts';
+export type {
+  AlarmPoint,
+  AlarmView,
+  CallResult,
+  GroupView,
+  MemberView,
+  MetricValue,
+  Parameter,
+  RecordSet,
+} from './views.ts';
 
 /** The only source of time. */
 export interface Clock {
@@ -17,8 +26,8 @@ export interface Clock {
 
 /** ElastiCache. Reads go to the API of the named Region. The only change, `promote`, goes to this Region's API. */
 export interface Topology {
-  readonly readGroup: (region: Region, globalReplicationGroupId: string) => Promise<Look<GroupView>>;
-  readonly readMember: (region: Region, replicationGroupId: string) => Promise<Look<MemberView>>;
+  readonly readGroup: (region: Region, globalReplicationGroupId: string) => Promise<CallResult<GroupView>>;
+  readonly readMember: (region: Region, replicationGroupId: string) => Promise<CallResult<MemberView>>;
   /**
    * Asks this Region's ElastiCache API to make this Region's member the primary. One attempt, with a timeout of 20 s.
    * The API has no idempotency token. So unless ElastiCache refused the call, an error leaves the outcome unknown, and
@@ -40,12 +49,12 @@ export interface Separation {
 /** CloudWatch. */
 export interface Monitoring {
   /** Reads those of the named alarms that exist in that Region, composite alarms included. */
-  readonly readAlarms: (region: Region, names: readonly string[]) => Promise<Look<readonly AlarmView[]>>;
+  readonly readAlarms: (region: Region, names: readonly string[]) => Promise<CallResult<readonly AlarmView[]>>;
   /**
    * The newest GlobalDatastoreReplicationLag of the given nodes in this Region, in seconds; the highest if they differ.
    * Undefined if no datapoint is younger than 3 min.
    */
-  readonly readReplicationLag: (nodes: readonly string[]) => Promise<Look<number | undefined>>;
+  readonly readReplicationLag: (nodes: readonly string[]) => Promise<CallResult<number | undefined>>;
 }
 
 export type Dimensions = Readonly<Record<string, string>>;
@@ -87,7 +96,7 @@ export interface Rehearsal {
 /** Parameter Store. Reads can go to any Region. Writes go to this Region only. */
 export interface Parameters {
   /** The value of an `answered` look is undefined if the parameter does not exist. */
-  readonly read: (region: Region, name: string) => Promise<Look<Parameter | undefined>>;
+  readonly read: (region: Region, name: string) => Promise<CallResult<Parameter | undefined>>;
   /** Writes the parameter and returns its new version. */
   readonly write: (name: string, value: string) => Promise<number>;
 }

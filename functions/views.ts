@@ -4,7 +4,7 @@
  * The result of one remote call. `dark`: no DNS answer, no connection, no TLS, no answer in time, or a 5xx. `refused`:
  * a 4xx, which proves that the service is alive. `unknown`: the failure proves nothing.
  */
-export type Look<T> =
+export type CallResult<T> =
   | { readonly outcome: 'answered'; readonly value: T }
   | { readonly outcome: 'dark' | 'refused' | 'unknown'; readonly detail: string };
 

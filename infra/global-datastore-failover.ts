@@ -17,7 +17,7 @@ import { type OwnNetworkProps, ownNetwork } from './constructs/own-network.ts';
 import { ownPlace } from './constructs/own-place.ts';
 import { pagingTopic } from './constructs/paging.ts';
 import { People } from './constructs/people.ts';
-import { cachesAt, datastoresAt, type Place } from './constructs/place.ts';
+import { cachesAt, datastoresAt, type RegionContext } from './constructs/place.ts';
 import { refuseLongPolicies } from './constructs/policy-sizes.ts';
 import { Probe } from './constructs/probe.ts';
 import { Reconcile } from './constructs/reconcile.ts';
@@ -74,31 +74,32 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
     super(scope, id);
     const { config } = props;
     const { connections, vpcConfig } = ownNetwork(this, props);
-    const place: Place = { ...ownPlace(this, { ...props, among: config.regions }), vpcConfig };
+    const context: RegionContext = { ...ownPlace(this, { ...props, among: config.regions }), vpcConfig };
     refuseLongPolicies(this);
 
     this.connections = connections;
     this.journal = new Journal(this, 'Journal');
-    this.topic = pagingTopic(this, place, props.topic);
-    const allow = grantsAt(place, { journal: this.journal, topic: this.topic });
+    this.topic = pagingTopic(this, context, props.topic);
+    const allow = grantsAt(context, { journal: this.journal, topic: this.topic });
 
-    const touchCaches = datastoresAt(place).map(
-      ([name, datastore]) => new TouchCache(this, `TouchCache-${name}`, { place, name, datastore, kind: 'datastores' }),
+    const touchCaches = datastoresAt(context).map(
+      ([name, datastore]) =>
+        new TouchCache(this, `TouchCache-${name}`, { context, name, datastore, kind: 'datastores' }),
     );
     const { stateMachine } = new Workflow(this, 'Workflow', {
-      ...{ place, name: names.stateMachine },
-      tasks: (workflow) => taskFunctions(workflow, { place, allow }),
+      ...{ context, name: names.stateMachine },
+      tasks: (workflow) => taskFunctions(workflow, { context, allow }),
     });
     this.stateMachine = stateMachine;
-    this.gameDay = hasGameDays(place) ? new GameDays(this, 'GameDays', { place, allow }).stateMachine : undefined;
-    const people = new People(this, 'People', { place, journal: this.journal });
+    this.gameDay = hasGameDays(context) ? new GameDays(this, 'GameDays', { context, allow }).stateMachine : undefined;
+    const people = new People(this, 'People', { context, journal: this.journal });
     this.operatorPolicy = people.operatorPolicy;
     this.approverPolicy = people.approverPolicy;
     this.readerPolicy = people.readerPolicy;
 
-    const { receiveAlarm } = new Triggers(this, 'Triggers', { place, allow, topic: this.topic });
-    const probe = new Probe(this, 'Probe', { place, allow });
-    const reconcile = new Reconcile(this, 'Reconcile', { place, allow });
+    const { receiveAlarm } = new Triggers(this, 'Triggers', { context, allow, topic: this.topic });
+    const probe = new Probe(this, 'Probe', { context, allow });
+    const reconcile = new Reconcile(this, 'Reconcile', { context, allow });
     // Without `TouchCache`, every check of a new datastore would fail and raise a false alarm.
     for (const each of [probe, reconcile]) each.node.addDependency(...touchCaches);
     new OperationAlarms(this, 'Operation', {
@@ -109,8 +110,8 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
       runbook: config.runbook,
       page: new SnsAction(this.topic),
     });
-    if (cachesAt(place).length > 0) {
-      const backups = new Backups(this, 'Backups', { place, allow, page: new SnsAction(this.topic) });
+    if (cachesAt(context).length > 0) {
+      const backups = new Backups(this, 'Backups', { context, allow, page: new SnsAction(this.topic) });
       [this.backup, this.restore] = [backups.backup, backups.restore];
     }
   }

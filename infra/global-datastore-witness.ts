@@ -22,7 +22,7 @@ export class GlobalDatastoreWitness extends Construct {
     super(scope, id);
     if (config.witness === undefined)
       throw new InvalidConfig(['witness: expected a Region without members, got nothing']);
-    const place = ownPlace(this, { config, region, among: [config.witness] });
-    this.function = new Witness(this, 'Witness', { place }).function;
+    const context = ownPlace(this, { config, region, among: [config.witness] });
+    this.function = new Witness(this, 'Witness', { context }).function;
   }
 }

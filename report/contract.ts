@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { DatastoreName, Instant, Region } from '../functions/contract/region.ts';
-import { Check, Decision, Happening, Loss, Plot, Publication, RunLine, Wait } from './parts.ts';
+import { Check, Decision, Loss, Plot, Publication, RunLine, TimelineEvent, Wait } from './parts.ts';
 
 export type * from './parts.ts';
 
@@ -24,7 +24,7 @@ export const Report = z.strictObject({
   figures: z.array(z.strictObject({ name: z.string(), value: z.string(), note: z.string().optional() })),
   /** Who could not write, and when. */
   waits: z.array(Wait),
-  happenings: z.array(Happening),
+  happenings: z.array(TimelineEvent),
   plots: z.array(Plot),
   loss: Loss,
   decision: Decision.optional(),

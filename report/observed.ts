@@ -1,10 +1,10 @@
-import type { Happening, Publication, Report } from './contract.ts';
+import type { Publication, Report, TimelineEvent } from './contract.ts';
 
 /** What a drill saw from outside AWS: its clients, its servers, and its own actions. Times are in Unix milliseconds. */
 export interface Observed {
   /** The start of the drill: the loss of a Region, or a request. */
   readonly origin: { readonly at: number; readonly what: string };
-  readonly happenings: readonly Happening[];
+  readonly happenings: readonly TimelineEvent[];
   readonly clients: readonly ObservedClient[];
   /** The age of the primary's newest heartbeat in the Region that takes over, at each check. */
   readonly heartbeats: readonly { readonly at: number; readonly ageMs: number }[];

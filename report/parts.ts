@@ -5,7 +5,7 @@ import { Instant, Region } from '../functions/contract/region.ts';
 const Weight = z.enum(['for', 'against', 'unknown']);
 
 /** An event at one instant, or one that lasted until another instant. */
-export const Happening = z.strictObject({
+export const TimelineEvent = z.strictObject({
   at: Instant,
   until: Instant.optional(),
   what: z.string(),
@@ -15,7 +15,7 @@ export const Happening = z.strictObject({
    */
   kind: z.enum(['trouble', 'work', 'change', 'people']),
 });
-export type Happening = z.infer<typeof Happening>;
+export type TimelineEvent = z.infer<typeof TimelineEvent>;
 
 export const Wait = z.strictObject({
   who: z.string(),

@@ -1,5 +1,5 @@
 import { type EndpointResolvedConfig, resolveEndpointConfig } from '@smithy/core/endpoints';
-import { Mistake } from '../mistake.ts';
+import { UsageError } from '../mistake.ts';
 
 /** The services that gdf calls, by the SDK's ids. */
 const services = [
@@ -25,7 +25,7 @@ export const describeEndpoints = async (): Promise<readonly string[]> => {
     if (url === undefined) return [];
     const setting = variables().find((name) => process.env[name] === url) ?? 'endpoint_url of the profile';
     if (!/^https?:\/\//i.test(url) || !URL.canParse(url))
-      throw new Mistake(`${setting}: expected a URL that begins with https:// or http://`);
+      throw new UsageError(`${setting}: expected a URL that begins with https:// or http://`);
     const calls =
       those.length === services.length ? 'All calls' : `Calls to ${those.map(({ service }) => service).join(', ')}`;
     return [`${calls} go to ${new URL(url).origin}, as ${setting} says.`];

@@ -6,7 +6,7 @@ import { connect, createSecureContext, type SecureContext } from 'node:tls';
 import { getProfileName, parseKnownFiles } from '@smithy/core/config';
 import { HttpsProxyAgent } from 'https-proxy-agent';
 import type { Transport } from '../../functions/aws/transport.ts';
-import { Mistake } from '../mistake.ts';
+import { UsageError } from '../mistake.ts';
 import { isExempt, type ProxySetting, proxyIn } from './proxy.ts';
 
 /** What stands between this machine and AWS. */
@@ -43,7 +43,7 @@ const trustedCertificates = async (): Promise<SecureContext | undefined> => {
     ? ['AWS_CA_BUNDLE', process.env.AWS_CA_BUNDLE]
     : [`ca_bundle of the profile ${profile}`, (await parseKnownFiles({}))[profile]?.ca_bundle];
   if (!file) return undefined;
-  const unusable = (why: string): Mistake => new Mistake(`${setting}: ${why}; name a file of PEM certificates`);
+  const unusable = (why: string): UsageError => new UsageError(`${setting}: ${why}; name a file of PEM certificates`);
   let ca: string;
   try {
     ca = readFileSync(file, 'utf8');

@@ -1,4 +1,4 @@
-import { Mistake } from '../mistake.ts';
+import { UsageError } from '../mistake.ts';
 
 /** The proxy for HTTPS, and the entries of `NO_PROXY`. */
 export interface ProxySetting {
@@ -16,7 +16,7 @@ export const proxyIn = (environment: NodeJS.ProcessEnv): ProxySetting | undefine
   if (!written) return undefined;
   const text = written.includes('://') ? written : `http://${written}`;
   if (!/^https?:/i.test(text) || !URL.canParse(text))
-    throw new Mistake(`${variable}: expected the URL of an HTTP proxy, such as http://proxy.example.com:3128`);
+    throw new UsageError(`${variable}: expected the URL of an HTTP proxy, such as http://proxy.example.com:3128`);
   const exempt = (environment.no_proxy ?? environment.NO_PROXY ?? '').toLowerCase().split(',');
   return { url: new URL(text), exempt: exempt.map((entry) => entry.trim().replace(/^\.+/, '')).filter(Boolean) };
 };

@@ -2,11 +2,11 @@ import { setTimeout } from 'node:timers/promises';
 import { parseKnownFiles } from '@smithy/core/config';
 import { clientOptions } from '../../functions/aws/clients.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import type { World } from '../../functions/middleware/world.ts';
-import type { Look } from '../../functions/ports.ts';
+import type { Runtime } from '../../functions/middleware/world.ts';
+import type { CallResult } from '../../functions/ports.ts';
 import type { Connect } from '../../report/aws/connect.ts';
 import { asked } from '../failure.ts';
-import { Mistake } from '../mistake.ts';
+import { UsageError } from '../mistake.ts';
 import { known } from '../nearest.ts';
 import { terminal } from '../terminal.ts';
 import type { Line } from '../text.ts';
@@ -26,11 +26,11 @@ export interface Access {
 /** The way from this machine to AWS, or to what stands in its place. */
 export interface Aws {
   /** What the functions' adapters need to call it. */
-  readonly link: Pick<World, 'credentials' | 'transport' | 'log'>;
+  readonly link: Pick<Runtime, 'credentials' | 'transport' | 'log'>;
   /** SDK clients for calls that the functions' adapters do not make. */
   readonly connect: Connect;
   /** The look, or `dark` if it takes longer than `--timeout`. */
-  readonly inTime: <T>(who: string, look: Promise<Look<T>>) => Promise<Look<T>>;
+  readonly inTime: <T>(who: string, look: Promise<CallResult<T>>) => Promise<CallResult<T>>;
   /** What people were told about where calls go, if not to AWS's own endpoints. */
   readonly notices: readonly Line[];
 }
@@ -39,7 +39,7 @@ const usualPort = '4566';
 const usualTimeoutSeconds = 2.5;
 
 /** Logs nothing: a failed call is reported where its answer is missing. */
-const log: World['log'] = { info: () => {}, warn: () => {} };
+const log: Runtime['log'] = { info: () => {}, warn: () => {} };
 
 /**
  * Finds the endpoints, the network and the credentials, once for all Regions. `regions` are those in which a role may
@@ -92,7 +92,7 @@ const turnToSandbox = async (port: string): Promise<Line> => {
   forceEndpoint(address);
   await fetch(address, { signal: AbortSignal.timeout(2000) }).catch((cause: unknown) => {
     const remedy = 'start one with `gdf sandbox up`, or name its --port';
-    throw new Mistake(`no sandbox answers at ${address}: ${remedy}`, { cause });
+    throw new UsageError(`no sandbox answers at ${address}: ${remedy}`, { cause });
   });
   return { text: `On the sandbox at ${address}, not on AWS.`, style: 'dim' };
 };

@@ -2,7 +2,7 @@ import { getDefaultRoleAssumer, getDefaultRoleAssumerWithWebIdentity } from '@aw
 import { defaultProvider } from '@aws-sdk/credential-provider-node';
 import type { Credentials, Transport } from '../../functions/aws/transport.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { darknessOf } from '../../functions/domain/darkness.ts';
+import { failureKindOf } from '../../functions/domain/darkness.ts';
 import { terminal } from '../terminal.ts';
 
 /** Longer than for other calls, because no command works without credentials. */
@@ -32,7 +32,7 @@ const inFirstThatAnswers = async <T>(
   try {
     return await call(region);
   } catch (error) {
-    if (others.length === 0 || darknessOf(error) !== 'dark') throw error;
+    if (others.length === 0 || failureKindOf(error) !== 'dark') throw error;
     return inFirstThatAnswers(others, call);
   }
 };

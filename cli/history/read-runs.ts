@@ -5,9 +5,9 @@ import { names } from '../../functions/contract/names.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { RestoreReport } from '../../functions/contract/restore.ts';
-import { look } from '../../functions/domain/darkness.ts';
-import { answered } from '../../functions/domain/readings.ts';
-import type { Look } from '../../functions/ports.ts';
+import { attempt } from '../../functions/domain/darkness.ts';
+import { valueIfAnswered } from '../../functions/domain/readings.ts';
+import type { CallResult } from '../../functions/ports.ts';
 import { knownParts } from '../known-parts.ts';
 import { machineArn, statesIn, type Workflow } from '../runs/start-run.ts';
 import type { Session } from '../session.ts';
@@ -34,16 +34,16 @@ export const readRuns = async (
 ) => {
   const read = await Promise.all(
     session.config.regions.map(async (region) => {
-      const runs = look(async () => newestOf(session, { region, machines: wanted, limit }));
+      const runs = attempt(async () => newestOf(session, { region, machines: wanted, limit }));
       return { region, runs: await session.inTime(region, runs) };
     }),
   );
   return {
     runs: read
-      .flatMap(({ runs }) => answered<readonly Run[]>(runs) ?? [])
+      .flatMap(({ runs }) => valueIfAnswered<readonly Run[]>(runs) ?? [])
       .toSorted((a, b) => b.startedAt.getTime() - a.startedAt.getTime()),
     missing: read.flatMap(({ region, runs }) =>
-      runs.outcome === 'answered' ? [] : [{ region, look: runs as Look<never> }],
+      runs.outcome === 'answered' ? [] : [{ region, look: runs as CallResult<never> }],
     ),
   };
 };

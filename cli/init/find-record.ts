@@ -7,8 +7,8 @@ import {
 } from '@aws-sdk/client-route-53';
 import { allPages } from '../../functions/aws/pages.ts';
 import { bare } from '../../functions/aws/record-sets.ts';
-import { look } from '../../functions/domain/darkness.ts';
-import type { Look } from '../../functions/ports.ts';
+import { attempt } from '../../functions/domain/darkness.ts';
+import type { CallResult } from '../../functions/ports.ts';
 import type { Aws } from '../aws/reach-aws.ts';
 import { despiteThrottling, type Unread } from './unread.ts';
 
@@ -27,7 +27,7 @@ interface Findings {
   readonly unread: readonly Unread[];
 }
 
-type Ask = <T>(call: (client: Route53Client) => Promise<T>) => Promise<Look<T>>;
+type Ask = <T>(call: (client: Route53Client) => Promise<T>) => Promise<CallResult<T>>;
 
 /** The most pages of 300 records that are read from each zone. */
 const mostPages = 10;
@@ -38,7 +38,7 @@ export const findRecords = async ({ connect, inTime }: Aws, region: string): Pro
   const ask: Ask = (call) =>
     inTime(
       'Route 53',
-      look(() => despiteThrottling(() => call(client))),
+      attempt(() => despiteThrottling(() => call(client))),
     );
   const zones = await ask((client) =>
     allPages(

@@ -12,8 +12,8 @@ import {
 } from '@aws-sdk/client-elasticache';
 import { allPages } from '../../functions/aws/pages.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { look } from '../../functions/domain/darkness.ts';
-import { answered } from '../../functions/domain/readings.ts';
+import { attempt } from '../../functions/domain/darkness.ts';
+import { valueIfAnswered } from '../../functions/domain/readings.ts';
 import type { Aws } from '../aws/reach-aws.ts';
 import { despiteThrottling, type Unread } from './unread.ts';
 
@@ -47,7 +47,7 @@ export const readEstate = async (
   const list = <Page extends { Marker?: string | undefined }>(ask: (Marker: string | undefined) => Promise<Page>) =>
     inTime(
       region,
-      look(() =>
+      attempt(() =>
         allPages(
           (marker) => despiteThrottling(() => ask(marker)),
           (page) => page.Marker,
@@ -65,11 +65,11 @@ export const readEstate = async (
     }),
   ]);
   if (groups.outcome !== 'answered') return { unread: [{ what: 'the caches', region, detail: groups.detail }] };
-  const allNodes = answered(nodes)?.flatMap((page) => page.CacheClusters ?? []) ?? [];
-  const allNetworks = answered(networks)?.flatMap((page) => page.CacheSubnetGroups ?? []) ?? [];
+  const allNodes = valueIfAnswered(nodes)?.flatMap((page) => page.CacheClusters ?? []) ?? [];
+  const allNetworks = valueIfAnswered(networks)?.flatMap((page) => page.CacheSubnetGroups ?? []) ?? [];
   const estate = {
     region,
-    globals: answered(globals)?.flatMap((page) => page.GlobalReplicationGroups ?? []) ?? [],
+    globals: valueIfAnswered(globals)?.flatMap((page) => page.GlobalReplicationGroups ?? []) ?? [],
     clusters: groups.value
       .flatMap((page) => page.ReplicationGroups ?? [])
       .map((group) => ({ region, group, ...networkOf(group, { nodes: allNodes, networks: allNetworks }) })),
@@ -77,7 +77,7 @@ export const readEstate = async (
       ...allNodes
         .filter(({ Engine }) => Engine === 'memcached')
         .map(({ CacheClusterId = '' }) => ({ name: CacheClusterId, why: 'Memcached replicates nothing' })),
-      ...(answered(serverless)?.flatMap((page) => page.ServerlessCaches ?? []) ?? []).map(
+      ...(valueIfAnswered(serverless)?.flatMap((page) => page.ServerlessCaches ?? []) ?? []).map(
         ({ ServerlessCacheName: name = '' }) => ({ name, why: 'a serverless cache cannot join a Global Datastore' }),
       ),
     ],

@@ -4,11 +4,11 @@ import { awsRegions, partitionOf } from '../../functions/contract/aws-regions.ts
 import type { ConfigInput } from '../../functions/contract/config.ts';
 import { defineConfig, InvalidConfig } from '../../functions/contract/define-config.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
-import { answered } from '../../functions/domain/readings.ts';
+import { valueIfAnswered } from '../../functions/domain/readings.ts';
 import { readAccount } from '../aws/account.ts';
 import { type Access, reachAws, within } from '../aws/reach-aws.ts';
 import { concernsAllCalls, explain } from '../failure.ts';
-import { Mistake } from '../mistake.ts';
+import { UsageError } from '../mistake.ts';
 import { terminal } from '../terminal.ts';
 import { choicesIn, openChoicesIn } from './choices.ts';
 import { composeConfig, type Found, foundIn, toFillIn } from './compose-config.ts';
@@ -31,15 +31,15 @@ const leastSeconds = 15;
  * 1 if people must complete it.
  */
 export const writeConfig = async ({ to, region, ...access }: Wanted): Promise<number> => {
-  if (!existsSync(dirname(resolve(to)))) throw new Mistake(`--to: there is no folder ${dirname(resolve(to))}`);
-  if (existsSync(to)) throw new Mistake(`${to} is there already: remove it, or write another file with --to`);
+  if (!existsSync(dirname(resolve(to)))) throw new UsageError(`--to: there is no folder ${dirname(resolve(to))}`);
+  if (existsSync(to)) throw new UsageError(`${to} is there already: remove it, or write another file with --to`);
   const regions = awsRegions[partitionOf(region) ?? ''];
-  if (!regions) throw new Mistake(`--region: '${region}' is no AWS Region that this version knows`);
+  if (!regions) throw new UsageError(`--region: '${region}' is no AWS Region that this version knows`);
   const aws = { ...(await reachAws(access, [region])), inTime: within(Math.max(leastSeconds, access.timeout ?? 0)) };
   const place = { region, account: 'unknown', profile: access.profile, isBeforeDeployment: true };
   const signedIn = await readAccount(aws, [region]);
   if (signedIn.outcome !== 'answered' && concernsAllCalls(signedIn.detail))
-    throw new Mistake(explain(signedIn.detail, place));
+    throw new UsageError(explain(signedIn.detail, place));
   const whose = signedIn.outcome === 'answered' ? `account ${signedIn.value}` : 'the account';
 
   terminal.say(`Looking for caches of ${whose} in ${regions.length} Regions.`);
@@ -55,13 +55,13 @@ export const writeConfig = async ({ to, region, ...access }: Wanted): Promise<nu
   warn(unreadMembersIn(estates));
   const found = foundIn(estates);
   if (found.length === 0)
-    throw new Mistake(
+    throw new UsageError(
       `no Global Datastore with a standby was found in ${whose}; ${estates.length} of ${regions.length} Regions could be read`,
     );
 
   const { records, unread } = await findRecords(aws, region);
   warn(describeUnread(unread, place));
-  const account = answered(signedIn) ?? ownerOf(found);
+  const account = valueIfAnswered(signedIn) ?? ownerOf(found);
   if (signedIn.outcome !== 'answered')
     warn(describeUnread([{ what: 'the account from STS', region, detail: signedIn.detail }], place));
   const config = composeConfig(found, { account, records, answering: estates.map((estate) => estate.region) });
@@ -90,7 +90,7 @@ const write = (file: string, text: string): void => {
   try {
     writeFileSync(file, text, { flag: 'wx' });
   } catch (cause) {
-    throw new Mistake(`${file} cannot be written (${Object(cause).code}): name another file with --to`, { cause });
+    throw new UsageError(`${file} cannot be written (${Object(cause).code}): name another file with --to`, { cause });
   }
 };
 

@@ -1,10 +1,10 @@
 import type { Obstacle } from '../../functions/contract/journal.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { look } from '../../functions/domain/darkness.ts';
+import { attempt } from '../../functions/domain/darkness.ts';
 import { onDenial } from '../../functions/domain/pages/page.ts';
-import { leadingTo, runbookSection } from '../../functions/domain/pages/runbook-section.ts';
+import { runbookSection, withRunbookUrl } from '../../functions/domain/pages/runbook-section.ts';
 import { describeFinding, isBlocking } from '../../functions/domain/readiness.ts';
-import { answered } from '../../functions/domain/readings.ts';
+import { valueIfAnswered } from '../../functions/domain/readings.ts';
 import { journalIn } from '../aws/journal-in.ts';
 import { datastoresNamed, type Named } from '../datastores.ts';
 import { explain } from '../failure.ts';
@@ -45,9 +45,9 @@ const isOld = (checkedAt: string): boolean => Date.now() - Date.parse(checkedAt)
 const readReadiness = async (session: Session, [datastore]: Named, region: Region): Promise<Readiness> => {
   const read = await session.inTime(
     region,
-    look(async () => (await journalIn(session, region)).readReconcile(datastore)),
+    attempt(async () => (await journalIn(session, region)).readReconcile(datastore)),
   );
-  const memory = answered(read);
+  const memory = valueIfAnswered(read);
   const failure =
     read.outcome === 'dark'
       ? 'does not answer'
@@ -81,7 +81,7 @@ export const readinessLines = (
     ...findings.flatMap((finding): readonly Line[] => [
       { text: `${where}: ${describeFinding(finding)}`, style: finding.isBlocking ? 'bad' : 'warn' },
       ...onDenial([finding.detail]).map((line) => `  ${line}`),
-      { text: `  ${leadingTo(config.runbook, runbookSection(finding.reason))}`, style: 'dim' },
+      { text: `  ${withRunbookUrl(config.runbook, runbookSection(finding.reason))}`, style: 'dim' },
     ]),
   ];
 };

@@ -5,7 +5,7 @@ import { reportOf } from '../../report/main.ts';
 import { readSource } from '../../report/read-source.ts';
 import { subjectNamed } from '../datastores.ts';
 import { asked } from '../failure.ts';
-import { Mistake } from '../mistake.ts';
+import { UsageError } from '../mistake.ts';
 import { type Connection, openSession, type Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
 
@@ -32,7 +32,9 @@ export const writeReport = async ({ run, to, ...connection }: Wanted, typed: str
   try {
     writeFileSync(file, html);
   } catch (cause) {
-    throw new Mistake(`the report cannot be written: ${Object(cause).message}; name another file with --to`, { cause });
+    throw new UsageError(`the report cannot be written: ${Object(cause).message}; name another file with --to`, {
+      cause,
+    });
   }
   terminal.print(file);
   for (const missing of source.unread) terminal.say({ text: `Not in the report: ${missing}`, style: 'warn' });
@@ -43,7 +45,7 @@ const refuseUnknown =
   ({ flags }: Session) =>
   (error: unknown): never => {
     throw error instanceof UnknownRun
-      ? new Mistake(`${error.message}. To see the names of the runs: gdf history --output json${flags}`, {
+      ? new UsageError(`${error.message}. To see the names of the runs: gdf history --output json${flags}`, {
           cause: error,
         })
       : error;

@@ -1,15 +1,15 @@
-import { Mistake } from '../mistake.ts';
+import { UsageError } from '../mistake.ts';
 import { terminal } from '../terminal.ts';
 
 /** Throws `Mistake` if nobody can type the confirmation. Call this before anything is started. */
 export const checkAnswerable = (yes: true | undefined): void => {
   if (!yes && !process.stdin.isTTY)
-    throw new Mistake('standard input is no terminal, so nobody can confirm the change: add --yes to go on without');
+    throw new UsageError('standard input is no terminal, so nobody can confirm the change: add --yes to go on without');
 };
 
 /** Asks people to type the name before a change. Throws `Mistake` if they type something else. */
 export const confirm = async (change: string, name: string): Promise<void> => {
   terminal.say({ text: change, style: 'strong' });
   const typed = await terminal.ask(`Type ${name} to go on: `);
-  if (typed !== name) throw new Mistake(`'${typed}' is not ${name}; nothing was changed`);
+  if (typed !== name) throw new UsageError(`'${typed}' is not ${name}; nothing was changed`);
 };

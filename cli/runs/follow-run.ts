@@ -1,7 +1,7 @@
 import { setTimeout } from 'node:timers/promises';
 import { GetExecutionHistoryCommand, type HistoryEvent, type SFNClient } from '@aws-sdk/client-sfn';
 import { parseJson } from '../../functions/contract/parse-json.ts';
-import { darknessOf } from '../../functions/domain/darkness.ts';
+import { failureKindOf } from '../../functions/domain/darkness.ts';
 import { concernsAllCalls, explain, type Place, saidBy } from '../failure.ts';
 import { OutcomeUnknown } from '../mistake.ts';
 import type { Session } from '../session.ts';
@@ -57,7 +57,7 @@ const patiently = async (
       return await read();
     } catch (error) {
       const said = saidBy(error);
-      if (concernsAllCalls(said) || (darknessOf(error) === 'refused' && !/throttl|TooManyRequests/i.test(said)))
+      if (concernsAllCalls(said) || (failureKindOf(error) === 'refused' && !/throttl|TooManyRequests/i.test(said)))
         throw new OutcomeUnknown(`the run goes on, and cannot be followed: ${explain(said, place)}`, { cause: error });
       if (failures === 0) terminal.say(`${place.region} does not answer now. The run goes on there; trying again.`);
       await setTimeout(pollMs);

@@ -1,6 +1,6 @@
 import { shown } from '../../functions/contract/config-problem.ts';
 import { onDenial, type Page, type PageRequest } from '../../functions/domain/pages/page.ts';
-import { leadingTo, runbookSection } from '../../functions/domain/pages/runbook-section.ts';
+import { runbookSection, withRunbookUrl } from '../../functions/domain/pages/runbook-section.ts';
 import type { Session } from '../session.ts';
 import { type Line, type Style, shellWord } from '../text.ts';
 
@@ -19,7 +19,7 @@ export const pageLines = (page: Page, session: Pick<Session, 'config' | 'flags' 
     ...commands.flatMap(({ why, command }) => ['', `${why}:`, `  ${reaching(command, session)}`]),
     '',
     ...(execution === undefined ? [] : [{ text: `Execution: ${execution}`, style: 'dim' as const }]),
-    { text: leadingTo(session.config.runbook, `Runbook: ${about.map(runbookSection).join(', ')}`), style: 'dim' },
+    { text: withRunbookUrl(session.config.runbook, `Runbook: ${about.map(runbookSection).join(', ')}`), style: 'dim' },
   ];
 };
 

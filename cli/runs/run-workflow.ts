@@ -1,6 +1,6 @@
-import { sentenceOf } from '../../functions/domain/caught-error.ts';
+import { errorMessage } from '../../functions/domain/caught-error.ts';
 import type { Page } from '../../functions/domain/pages/page.ts';
-import { Mistake } from '../mistake.ts';
+import { UsageError } from '../mistake.ts';
 import type { Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import { type End, followRun, type Step } from './follow-run.ts';
@@ -69,5 +69,5 @@ export const runWorkflow = async (
 /** The workflow rejected the request itself, so people have typed something wrong. */
 const refuseWrongRequest = ({ error, cause }: End): void => {
   if (error === 'InvalidRequest' || error === 'UnknownDatastore')
-    throw new Mistake(sentenceOf({ Error: error, Cause: cause }));
+    throw new UsageError(errorMessage({ Error: error, Cause: cause }));
 };

@@ -3,7 +3,7 @@ import type { Region } from '../../functions/contract/region.ts';
 import { preferredTarget } from '../../functions/domain/weigh-preference.ts';
 import type { Named } from '../datastores.ts';
 import { explain } from '../failure.ts';
-import { Mistake } from '../mistake.ts';
+import { UsageError } from '../mistake.ts';
 import { known } from '../nearest.ts';
 import { refuseBadCredentials } from '../refuse-bad-credentials.ts';
 import type { Session } from '../session.ts';
@@ -34,7 +34,7 @@ export const targetOf = async (
   const said = [...groups].map(([member, look]) =>
     look.outcome === 'answered' ? `${member} answers` : explain(look.detail, session.place(member)),
   );
-  throw new Mistake(
+  throw new UsageError(
     `no Region is seen to be a SECONDARY (${said.join('; ')}): name the one that shall take over with --region`,
   );
 };

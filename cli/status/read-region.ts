@@ -6,23 +6,23 @@ import type { Incident, ProbeMemory } from '../../functions/contract/journal.ts'
 import { names } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { automationInForce, type InForce } from '../../functions/domain/automation.ts';
-import { look } from '../../functions/domain/darkness.ts';
-import { answered, type PublishedLook } from '../../functions/domain/readings.ts';
+import { attempt } from '../../functions/domain/darkness.ts';
+import { type PublishedResult, valueIfAnswered } from '../../functions/domain/readings.ts';
 import { readPublishedIn } from '../../functions/evidence/read-published.ts';
-import type { GroupView, Look } from '../../functions/ports.ts';
+import type { CallResult, GroupView } from '../../functions/ports.ts';
 import { journalIn } from '../aws/journal-in.ts';
 import type { Session } from '../session.ts';
 
 /** The state of a datastore as one Region reports it. Each part can fail separately. */
 export interface RegionReading {
   readonly region: Region;
-  readonly group: Look<GroupView>;
-  readonly published: PublishedLook;
+  readonly group: CallResult<GroupView>;
+  readonly published: PublishedResult;
   readonly automation: InForce;
-  readonly probe: Look<ProbeMemory | undefined>;
-  readonly incident: Look<Incident>;
+  readonly probe: CallResult<ProbeMemory | undefined>;
+  readonly incident: CallResult<Incident>;
   /** AWS's metric GlobalDatastoreReplicationLag, in seconds. */
-  readonly lag: Look<number | undefined>;
+  readonly lag: CallResult<number | undefined>;
 }
 
 /** Reads everything from one Region at once. Changes nothing, never rejects, and takes at most `--timeout`. */
@@ -31,14 +31,14 @@ export const readRegion = async (
   { region, name, datastore }: { readonly region: Region; readonly name: string; readonly datastore: Datastore },
 ): Promise<RegionReading> => {
   const world = session.world(region);
-  const inRegion = <T>(asked: Promise<Look<T>>): Promise<Look<T>> => session.inTime(region, asked);
+  const inRegion = <T>(asked: Promise<CallResult<T>>): Promise<CallResult<T>> => session.inTime(region, asked);
   const journal = journalIn(session, region);
   const [group, published, flag, probe, incident, lag] = await Promise.all([
     inRegion(topologyAskedOnce(world).readGroup(region, datastore.globalReplicationGroupId)),
     inRegion(readPublishedIn({ parameters: parameters(world) }, { region, name })),
     inRegion(parameters(world).read(region, names.switchParameter(name))),
-    inRegion(look(async () => (await journal).readProbe(name))),
-    inRegion(look(async () => (await journal).readIncident(name))),
+    inRegion(attempt(async () => (await journal).readProbe(name))),
+    inRegion(attempt(async () => (await journal).readIncident(name))),
     inRegion(readLag(session, { region, replicationGroupId: datastore.replicationGroups[region] ?? '' })),
   ]);
   const automation = automationInForce(datastore.policy.automation, { read: flag, now: new Date() });
@@ -48,8 +48,10 @@ export const readRegion = async (
 const readLag = async (
   session: Session,
   { region, replicationGroupId }: { readonly region: Region; readonly replicationGroupId: string },
-): Promise<Look<number | undefined>> => {
+): Promise<CallResult<number | undefined>> => {
   const world = session.world(region);
   const member = await topologyAskedOnce(world).readMember(region, replicationGroupId);
-  return member.outcome === 'answered' ? monitoring(world).readReplicationLag(answered(member)?.nodes ?? []) : member;
+  return member.outcome === 'answered'
+    ? monitoring(world).readReplicationLag(valueIfAnswered(member)?.nodes ?? [])
+    : member;
 };

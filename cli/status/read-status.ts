@@ -2,12 +2,12 @@ import { records } from '../../functions/aws/records.ts';
 import type { Datastore } from '../../functions/contract/config.ts';
 import type { Intent } from '../../functions/contract/journal.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { look } from '../../functions/domain/darkness.ts';
+import { attempt } from '../../functions/domain/darkness.ts';
 import { compareEpochs } from '../../functions/domain/epoch.ts';
 import { highestOf, hostsOf } from '../../functions/domain/published-record.ts';
-import { answered } from '../../functions/domain/readings.ts';
-import type { Service } from '../../functions/domain/service.ts';
-import type { Look } from '../../functions/ports.ts';
+import { valueIfAnswered } from '../../functions/domain/readings.ts';
+import type { Availability } from '../../functions/domain/service.ts';
+import type { CallResult } from '../../functions/ports.ts';
 import type { Session } from '../session.ts';
 import { type RegionReading, readRegion } from './read-region.ts';
 import { serviceSeen } from './service-seen.ts';
@@ -17,10 +17,10 @@ export interface Status {
   readonly name: string;
   readonly datastore: Datastore;
   readonly readAt: number;
-  readonly service: Service;
+  readonly service: Availability;
   readonly regions: readonly RegionReading[];
   /** The host to which the DNS record leads. Absent if no record is configured. */
-  readonly record?: Look<string | undefined>;
+  readonly record?: CallResult<string | undefined>;
   /** The last change of the primary in the journals, or the Region that noted it but does not answer. */
   readonly lastChange: Intent | { readonly unreadIn: Region } | undefined;
 }
@@ -44,9 +44,9 @@ export const readStatus = async (session: Session, name: string, datastore: Data
 
 const lastChangeIn = (regions: readonly RegionReading[]): Status['lastChange'] => {
   const noted = regions
-    .flatMap(({ incident }) => answered(incident)?.intent ?? [])
+    .flatMap(({ incident }) => valueIfAnswered(incident)?.intent ?? [])
     .toSorted((a, b) => compareEpochs(b.epoch, a.epoch))[0];
-  const published = highestOf(regions.map((reading) => answered(reading.published)))?.epoch;
+  const published = highestOf(regions.map((reading) => valueIfAnswered(reading.published)))?.epoch;
   if (published === undefined || (noted && compareEpochs(noted.epoch, published) >= 0)) return noted;
   const isUnread = regions.some(
     ({ region, incident }) => region === published.region && incident.outcome !== 'answered',
@@ -57,14 +57,14 @@ const lastChangeIn = (regions: readonly RegionReading[]): Status['lastChange'] =
 const readRecord = (
   session: Session,
   { zone, record }: { readonly zone: string; readonly record: string },
-): Promise<Look<string | undefined>> => {
+): Promise<CallResult<string | undefined>> => {
   const world = session.world(session.config.regions[0] ?? '');
-  const read = look(async () => (await records(world).read(zone, record)).flatMap(({ values }) => values)[0]);
+  const read = attempt(async () => (await records(world).read(zone, record)).flatMap(({ values }) => values)[0]);
   return session.inTime('Route 53', read);
 };
 
 /** The Region whose published endpoint has this host. */
 export const regionBehind = (host: string | undefined, regions: readonly RegionReading[]): string | undefined =>
   regions
-    .flatMap(({ published }) => answered(published) ?? [])
+    .flatMap(({ published }) => valueIfAnswered(published) ?? [])
     .find((record) => host !== undefined && hostsOf(record).includes(host.replace(/\.$/, '')))?.primaryRegion;

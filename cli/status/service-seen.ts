@@ -5,37 +5,38 @@ import { probeIntervalSeconds } from '../../functions/contract/policy.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { lostRunMs } from '../../functions/domain/heartbeat-delay.ts';
 import { highestOf } from '../../functions/domain/published-record.ts';
-import { answered } from '../../functions/domain/readings.ts';
-import { type Service, serviceIn } from '../../functions/domain/service.ts';
+import { valueIfAnswered } from '../../functions/domain/readings.ts';
+import { type Availability, availabilityFromEvidence } from '../../functions/domain/service.ts';
 import { besideOwnWrites, quietWindowMs } from '../../functions/domain/weigh-data.ts';
 import { onlyPrimary } from '../../functions/domain/weigh-roles.ts';
 import type { RegionReading } from './read-region.ts';
 
-const order: readonly Service['state'][] = ['served', 'unserved', 'unknown'];
+const order: readonly Availability['state'][] = ['served', 'unserved', 'unknown'];
 
 /**
  * Whether clients can write to the published primary, by the last check of each Region's `Probe`. If Regions disagree,
  * `served` counts before `unserved`, and `unserved` before `unknown`. Pure.
  */
-export const serviceSeen = (readings: readonly RegionReading[], { datastore, now }: Seen): Service => {
-  const { primaryRegion: lead, separated } = highestOf(readings.map(({ published }) => answered(published))) ?? {};
+export const serviceSeen = (observation: readonly RegionReading[], { datastore, now }: Seen): Availability => {
+  const { primaryRegion: lead, separated } =
+    highestOf(observation.map(({ published }) => valueIfAnswered(published))) ?? {};
   if (lead === undefined) {
-    const isRead = readings.every(({ published }) => published.outcome === 'answered');
+    const isRead = observation.every(({ published }) => published.outcome === 'answered');
     return { state: 'unknown', detail: isRead ? 'nothing is published yet' : 'nothing that is published can be read' };
   }
-  const change = readings.flatMap((reading) => takingOver(reading) ?? [])[0];
+  const change = observation.flatMap((reading) => takingOver(reading) ?? [])[0];
   if (change) return change;
-  const refusing = readings.flatMap((reading) =>
+  const refusing = observation.flatMap((reading) =>
     reading.region === lead ? (takingNoWrites(reading, { datastore, now }) ?? []) : [],
   )[0];
   if (refusing) return refusing;
   const best =
     bestOf(
-      readings
+      observation
         .toSorted((a, b) => Number(b.region === lead) - Number(a.region === lead))
         .flatMap((reading) => (separated ? lookAlone : lastLook)(reading, { datastore, now, lead }) ?? []),
-    ) ?? noLook(readings);
-  const isDark = readings.find(({ region }) => region === lead)?.group.outcome === 'dark';
+    ) ?? noLook(observation);
+  const isDark = observation.find(({ region }) => region === lead)?.group.outcome === 'dark';
   // A Region that served clients some seconds ago may be lost by now.
   return isDark && best.state === 'served'
     ? { state: 'unknown', detail: `${lead} does not answer from here, though ${best.detail}` }
@@ -43,8 +44,8 @@ export const serviceSeen = (readings: readonly RegionReading[], { datastore, now
 };
 
 /** While a Region takes over, its own writes look like replicated data, as if clients were served. */
-const takingOver = ({ incident }: RegionReading): Service | undefined => {
-  const { claim, intent, outage } = answered(incident) ?? {};
+const takingOver = ({ incident }: RegionReading): Availability | undefined => {
+  const { claim, intent, outage } = valueIfAnswered(incident) ?? {};
   if (!intent || !isPromotion(intent) || claim?.owner !== intent.owner) return undefined;
   if (intent.publishedAt !== undefined || intent.refusedAt !== undefined) return undefined;
   return {
@@ -57,11 +58,14 @@ const takingOver = ({ incident }: RegionReading): Service | undefined => {
  * A full cache still answers, and its replication offset still moves. Only the heartbeat of its own `Probe` shows that
  * it takes no writes.
  */
-const takingNoWrites = ({ region, probe, incident }: RegionReading, { datastore, now }: Seen): Service | undefined => {
-  const { role, lookedAt = 0, shards = [] } = answered(probe) ?? {};
+const takingNoWrites = (
+  { region, probe, incident }: RegionReading,
+  { datastore, now }: Seen,
+): Availability | undefined => {
+  const { role, lookedAt = 0, shards = [] } = valueIfAnswered(probe) ?? {};
   if (role !== 'PRIMARY' || now - lookedAt > longestPauseMs(datastore)) return undefined;
   // In the first check of a new primary, its own heartbeat has not moved yet.
-  const { publishedAt } = answered(incident)?.intent ?? {};
+  const { publishedAt } = valueIfAnswered(incident)?.intent ?? {};
   if (publishedAt !== undefined && lookedAt - Date.parse(publishedAt) <= quietWindowMs(datastore)) return undefined;
   const since = shards.flatMap(({ readAt, heartbeatMovedAt }) =>
     readAt === lookedAt && heartbeatMovedAt !== undefined && lookedAt - heartbeatMovedAt > quietWindowMs(datastore)
@@ -73,11 +77,11 @@ const takingNoWrites = ({ region, probe, incident }: RegionReading, { datastore,
   return { state: 'unknown', detail };
 };
 
-const bestOf = (seen: readonly Service[]): Service | undefined =>
+const bestOf = (seen: readonly Availability[]): Availability | undefined =>
   order.flatMap((state) => seen.find((service) => service.state === state) ?? [])[0];
 
-const noLook = (readings: readonly RegionReading[]): Service => {
-  const unread = readings.flatMap(({ group, probe }) =>
+const noLook = (observation: readonly RegionReading[]): Availability => {
+  const unread = observation.flatMap(({ group, probe }) =>
     group.outcome === 'answered' && probe.outcome !== 'answered' ? probe.detail : [],
   );
   return { state: 'unknown', detail: unread[0] ?? 'no Region that answers has looked lately' };
@@ -92,8 +96,8 @@ interface Seen {
 const lookAlone = (
   { region, probe: look }: RegionReading,
   { datastore, now, lead }: Seen & { readonly lead: Region },
-): Service | undefined => {
-  const probe = answered(look);
+): Availability | undefined => {
+  const probe = valueIfAnswered(look);
   if (region !== lead || !probe || now - probe.lookedAt > longestPauseMs(datastore)) return undefined;
   const isServed = probe.role === 'PRIMARY' && isReached(probe, datastore);
   const seen = `(seen ${secondsSince(probe.lookedAt, now)} ago)`;
@@ -105,9 +109,9 @@ const lookAlone = (
 const lastLook = (
   reading: RegionReading,
   { datastore, now, lead }: Seen & { readonly lead: Region },
-): Service | undefined => {
-  const probe = answered(reading.probe);
-  const group = answered(reading.group);
+): Availability | undefined => {
+  const probe = valueIfAnswered(reading.probe);
+  const group = valueIfAnswered(reading.group);
   if (!probe || !group || now - probe.lookedAt > longestPauseMs(datastore)) return undefined;
   const primary = onlyPrimary(group);
   // An old primary that came back may still take writes, and clients are led elsewhere.
@@ -116,10 +120,10 @@ const lastLook = (
       state: 'unknown',
       detail: `${reading.region} sees ${primary} as the primary, and clients are led to ${lead}`,
     };
-  const expected = answered(reading.published)?.primaryRegion;
+  const expected = valueIfAnswered(reading.published)?.primaryRegion;
   const data = arrivingBy(probe, { datastore, now });
   const isOwn = probe.role !== 'PRIMARY' && probe.shards.some(({ isWritable }) => isWritable);
-  const service = serviceIn({
+  const service = availabilityFromEvidence({
     here: reading.region,
     roles: { here: probe.role, disagree: [], ...(primary && { primary }), ...(expected && { expected }) },
     dataArriving: isOwn ? besideOwnWrites(data, reading.region) : data,

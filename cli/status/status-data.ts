@@ -1,4 +1,4 @@
-import { answered } from '../../functions/domain/readings.ts';
+import { valueIfAnswered } from '../../functions/domain/readings.ts';
 import type { Status } from './read-status.ts';
 
 /** The state of a datastore for programs. */
@@ -8,16 +8,16 @@ export const statusData = ({ name, service, regions, record, lastChange, readAt 
   clients: service,
   regions: regions.map(({ region, group, published, automation, lag, probe, incident }) => ({
     region,
-    role: answered(group)?.members.find((member) => member.region === region)?.role,
+    role: valueIfAnswered(group)?.members.find((member) => member.region === region)?.role,
     ...(group.outcome !== 'answered' && { failure: { outcome: group.outcome, detail: group.detail } }),
-    status: answered(group)?.status,
-    replicationLagSeconds: answered(lag),
-    heartbeatDelayMs: answered(probe)?.lastDelayMs,
-    published: answered(published),
+    status: valueIfAnswered(group)?.status,
+    replicationLagSeconds: valueIfAnswered(lag),
+    heartbeatDelayMs: valueIfAnswered(probe)?.lastDelayMs,
+    published: valueIfAnswered(published),
     automation,
-    outage: answered(incident)?.outage,
-    claim: answered(incident)?.claim,
-    approval: answered(incident)?.approval,
+    outage: valueIfAnswered(incident)?.outage,
+    claim: valueIfAnswered(incident)?.claim,
+    approval: valueIfAnswered(incident)?.approval,
   })),
   record,
   lastChange,

@@ -4,7 +4,7 @@ import { isDenial } from '../../functions/domain/darkness.ts';
 import { clientsLine } from '../../functions/domain/pages/clients-line.ts';
 import { rebuilding, runbookSection } from '../../functions/domain/pages/runbook-section.ts';
 import { highestOf, hostsOf } from '../../functions/domain/published-record.ts';
-import { answered } from '../../functions/domain/readings.ts';
+import { valueIfAnswered } from '../../functions/domain/readings.ts';
 import { columns, type Line, type Piece, type Style } from '../text.ts';
 import type { RegionReading } from './read-region.ts';
 import { regionBehind, type Status } from './read-status.ts';
@@ -33,15 +33,15 @@ const rebuild = `Keep writers away from the old primary, and rebuild: ${runbookS
 /** The next thing to do. A run that waits for people comes first. */
 const todoOf = (status: Status, flags: string): Line => {
   const { name, service, regions, readAt } = status;
-  const asks = regions.find(({ incident }) => isAsking(answered(incident), readAt));
+  const asks = regions.find(({ incident }) => isAsking(valueIfAnswered(incident), readAt));
   if (asks)
     return { text: `${asks.region} waits for people. To answer it: gdf approve ${name}${flags}`, style: 'strong' };
   const isServed = service.state === 'served';
   const warning = isServed ? recordTodo(status, flags) : undefined;
   if (warning) return warning;
-  const atWork = isServed ? undefined : regions.find(({ incident }) => answered(incident)?.claim);
+  const atWork = isServed ? undefined : regions.find(({ incident }) => valueIfAnswered(incident)?.claim);
   if (atWork) return `A run is at work in ${atWork.region}. To follow: gdf status ${name} --watch${flags}`;
-  const lead = highestOf(regions.map(({ published }) => answered(published)));
+  const lead = highestOf(regions.map(({ published }) => valueIfAnswered(published)));
   if (lead?.separated) return { text: `${lead.primaryRegion} left its Global Datastore. ${rebuild}`, style: 'strong' };
   if (isServed) return 'Nothing to do.';
   return { text: `To see what a failover would do: gdf plan ${name}${flags}`, style: 'strong' };
@@ -49,7 +49,7 @@ const todoOf = (status: Status, flags: string): Line => {
 
 /** A warning if the DNS record does not lead to the published primary, or cannot be read. */
 const recordTodo = ({ name, datastore: { dns, policy }, record, regions }: Status, flags: string): Line | undefined => {
-  const lead = highestOf(regions.map(({ published }) => answered(published)));
+  const lead = highestOf(regions.map(({ published }) => valueIfAnswered(published)));
   if (dns === 'none' || record === undefined || lead === undefined) return undefined;
   if (record.outcome !== 'answered')
     return { text: `Clients that use ${dns.record} may be led elsewhere: it cannot be read now.`, style: 'warn' };
@@ -80,11 +80,11 @@ const indented = (line: Line): Line => ['  ', ...[line].flat()];
 
 /** A cluster that left its Global Datastore may not find it any more. */
 const isAlone = ({ region, published }: RegionReading): boolean =>
-  answered(published)?.separated === true && answered(published)?.primaryRegion === region;
+  valueIfAnswered(published)?.separated === true && valueIfAnswered(published)?.primaryRegion === region;
 
 const row = (reading: RegionReading): readonly Piece[] => {
   const { region, group, automation } = reading;
-  const role = answered(group)?.members.find((member) => member.region === region)?.role;
+  const role = valueIfAnswered(group)?.members.find((member) => member.region === region)?.role;
   if (group.outcome === 'dark') return [region, { text: 'does not answer', style: 'bad' }];
   const roleStyle: Style | undefined = role === 'PRIMARY' ? 'strong' : role === undefined ? 'warn' : undefined;
   return [
@@ -104,9 +104,9 @@ const inShort = ({ detail }: { readonly detail: string }): string => (isDenial(d
 
 /** The replication lag by AWS's metric. If that is missing, the delay of the last heartbeat, as an upper limit. */
 const lagOf = ({ lag, probe }: RegionReading): Piece => {
-  const seconds = answered(lag);
+  const seconds = valueIfAnswered(lag);
   if (seconds !== undefined) return `${seconds} s`;
-  const delay = answered(probe)?.lastDelayMs;
+  const delay = valueIfAnswered(probe)?.lastDelayMs;
   return delay === undefined ? 'unknown' : `at most ${(delay / 1000).toFixed(1)} s`;
 };
 
@@ -148,13 +148,13 @@ const changeRow = ({ lastChange }: Status): readonly Piece[][] => {
 /** Outages, runs and requests for approval that are in progress. */
 const openRows = ({ regions, readAt, service }: Status): readonly Piece[][] =>
   regions.flatMap(({ region, incident }) => {
-    const { claim, approval, outage } = answered(incident) ?? {};
+    const { claim, approval, outage } = valueIfAnswered(incident) ?? {};
     // An outage of which people were not told may only be a late check.
     const isWorthALine = outage !== undefined && (outage.told.length > 0 || service.state !== 'served');
     return [
       ...(isWorthALine ? [['outage', outageSeen(outage, { region, service })]] : []),
       ...(claim ? [['at work', `${claim.owner.split(':').at(-1)} in ${region}, since ${claim.since}`]] : []),
-      ...(isAsking(answered(incident), readAt) ? [['question', `open until ${approval?.expiresAt}`]] : []),
+      ...(isAsking(valueIfAnswered(incident), readAt) ? [['question', `open until ${approval?.expiresAt}`]] : []),
     ];
   });
 

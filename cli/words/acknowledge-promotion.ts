@@ -1,14 +1,14 @@
 import { parameters } from '../../functions/aws/parameters.ts';
 import type { Acknowledgement } from '../../functions/contract/by-people.ts';
 import { names } from '../../functions/contract/names.ts';
-import { look } from '../../functions/domain/darkness.ts';
+import { attempt } from '../../functions/domain/darkness.ts';
 import { highestOf } from '../../functions/domain/published-record.ts';
-import { answered } from '../../functions/domain/readings.ts';
+import { valueIfAnswered } from '../../functions/domain/readings.ts';
 import { readPublishedIn } from '../../functions/evidence/read-published.ts';
 import { theDatastore } from '../datastores.ts';
 import { denialsAmong, explain } from '../failure.ts';
 import { interruptible } from '../interruptible.ts';
-import { Mistake } from '../mistake.ts';
+import { UsageError } from '../mistake.ts';
 import { refuseBadCredentials } from '../refuse-bad-credentials.ts';
 import { type Connection, openSession } from '../session.ts';
 import { terminal } from '../terminal.ts';
@@ -29,25 +29,26 @@ export const acknowledgePromotion = async (
   const published = await Promise.all(
     regions.map((region) => session.inTime(region, readPublishedIn({ parameters: portOf(region) }, { region, name }))),
   );
-  const record = highestOf(published.map(answered));
+  const record = highestOf(published.map(valueIfAnswered));
   if (!record) {
     refuseBadCredentials(
       session,
       published.map((look, index) => [regions[index] ?? '', look] as const),
     );
     const [denial] = published.flatMap((look, index) => denialsAmong([look], session.place(regions[index] ?? '')));
-    throw new Mistake(
+    throw new UsageError(
       `nothing that ${datastore} publishes can be read: ${denial ?? 'try again once a Region answers'}`,
     );
   }
   const { epoch, promotedAt, primaryRegion } = record;
-  if (promotedAt === undefined) throw new Mistake(`${datastore} was never promoted: there is nothing to acknowledge`);
+  if (promotedAt === undefined)
+    throw new UsageError(`${datastore} was never promoted: there is nothing to acknowledge`);
   const value = JSON.stringify({ epoch: epoch.counter, region: epoch.region, promotedAt, ...words });
   const others = regions.filter((region) => region !== primaryRegion);
   const written = await interruptible(`The cooldown may be over already in ${others.join(' or ')}.`, () =>
     Promise.all(
       others.map(async (region) => {
-        const write = look(() => portOf(region).write(names.acknowledgedParameter(datastore), value));
+        const write = attempt(() => portOf(region).write(names.acknowledgedParameter(datastore), value));
         return { region, look: await session.inTime(region, write) };
       }),
     ),

@@ -4,7 +4,7 @@ import { questionPage } from '../../functions/domain/pages/question-page.ts';
 import { notTwoPeople } from '../../functions/domain/principal.ts';
 import { membersNamed, theDatastore } from '../datastores.ts';
 import { changed } from '../failure.ts';
-import { Mistake } from '../mistake.ts';
+import { UsageError } from '../mistake.ts';
 import { checkAnswerable, confirm } from '../runs/confirm.ts';
 import { pageLines } from '../runs/page-lines.ts';
 import { statesIn } from '../runs/start-run.ts';
@@ -31,7 +31,7 @@ export const answerQuestion = async (answer: Answer, name: string | undefined): 
   const [question, another] = open;
   if (!question) {
     if (unread.length > 0)
-      throw new Mistake(
+      throw new UsageError(
         `no Region that answers asks people about ${named[0]} (${unread.join('; ')}): if a page asks, use the command in it`,
       );
     if (session.output === 'json') terminal.printData(null);
@@ -39,7 +39,7 @@ export const answerQuestion = async (answer: Answer, name: string | undefined): 
     return 1;
   }
   if (another)
-    throw new Mistake(`several Regions ask (${open.map(({ region }) => region).join(', ')}): choose with --region`);
+    throw new UsageError(`several Regions ask (${open.map(({ region }) => region).join(', ')}): choose with --region`);
   terminal.say(...questionLines(session, question), '');
   refuseOnePerson(question, answer);
   checkAnswerable(answer.yes);
@@ -67,7 +67,7 @@ export const answerQuestion = async (answer: Answer, name: string | undefined): 
 
 const questionLines = (session: Session, { region, request, state, token }: Question) => {
   const { run, assessment, check } = state;
-  if (!assessment) throw new Mistake('the run that asks has assessed nothing: use the command in the page');
+  if (!assessment) throw new UsageError('the run that asks has assessed nothing: use the command in the page');
   const page = questionPage({ run, assessment, request, region, token, detail: check?.detail });
   return pageLines({ ...page, commands: [], todo: `Decide until ${request.expiresAt}.` }, session);
 };
@@ -75,7 +75,7 @@ const questionLines = (session: Session, { region, request, state, token }: Ques
 /** The run would reject an approval by the same person, and the request would be used up. */
 const refuseOnePerson = ({ request, state: { run } }: Question, { by, decline }: Answer): void => {
   const why = !decline && needsSecondPerson(run, request.asked.action) ? notTwoPeople(run.requestedBy, by) : undefined;
-  if (why !== undefined) throw new Mistake(`this takes two people. ${why}`);
+  if (why !== undefined) throw new UsageError(`this takes two people. ${why}`);
 };
 
 const send = async (session: Session, { region, token, request, state }: Question, answer: Answer): Promise<void> => {

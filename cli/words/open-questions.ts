@@ -5,12 +5,12 @@ import { parseJson } from '../../functions/contract/parse-json.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { RunState } from '../../functions/contract/run-state.ts';
 import { executionArnOf } from '../../functions/domain/claims.ts';
-import { look } from '../../functions/domain/darkness.ts';
-import { answered } from '../../functions/domain/readings.ts';
+import { attempt } from '../../functions/domain/darkness.ts';
+import { valueIfAnswered } from '../../functions/domain/readings.ts';
 import { journalIn } from '../aws/journal-in.ts';
 import { asked, explain } from '../failure.ts';
 import { knownParts } from '../known-parts.ts';
-import { Mistake } from '../mistake.ts';
+import { UsageError } from '../mistake.ts';
 import { refuseBadCredentials } from '../refuse-bad-credentials.ts';
 import { statesIn } from '../runs/start-run.ts';
 import type { Session } from '../session.ts';
@@ -33,7 +33,7 @@ export const openQuestions = async (
 ): Promise<{ readonly open: readonly Question[]; readonly unread: readonly string[] }> => {
   const read = await Promise.all(
     regions.map(async (region) => {
-      const journal = look(async () => (await journalIn(session, region)).readIncident(name));
+      const journal = attempt(async () => (await journalIn(session, region)).readIncident(name));
       return { region, incident: await session.inTime(region, journal) };
     }),
   );
@@ -45,7 +45,7 @@ export const openQuestions = async (
     incident.outcome === 'answered' ? [] : [explain(incident.detail, session.place(region))],
   );
   const open = read.flatMap(({ region, incident }) => {
-    const { approval: request, claim } = answered(incident) ?? {};
+    const { approval: request, claim } = valueIfAnswered(incident) ?? {};
     const isOpen =
       request &&
       // While another run that only waits has the claim, an approval counts for a promotion, but not for a separation.
@@ -77,6 +77,6 @@ const withToken = async (
   // Only a step that asks people is given a token.
   if (isOver || Object(Object(parameters).Payload).token === undefined) return undefined;
   const sent = knownParts(Sent, parameters);
-  if (!sent) throw new Mistake(`this version of gdf cannot read what ${region} asks: use the command in the page`);
+  if (!sent) throw new UsageError(`this version of gdf cannot read what ${region} asks: use the command in the page`);
   return { region, request, state: sent.Payload.state, token: sent.Payload.token };
 };

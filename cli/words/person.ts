@@ -1,6 +1,6 @@
 import { userInfo } from 'node:os';
 import { principalOf } from '../../functions/domain/principal.ts';
-import { Mistake } from '../mistake.ts';
+import { UsageError } from '../mistake.ts';
 
 /** Logins that do not identify a person. */
 const shared: readonly string[] = ['root', 'admin', 'ec2-user', 'ubuntu', 'node'];
@@ -9,10 +9,10 @@ const shared: readonly string[] = ['root', 'admin', 'ec2-user', 'ubuntu', 'node'
 export const personNamed = (by: string | undefined): string => {
   const login = by ?? loginHere();
   if (by === undefined && shared.includes(login))
-    throw new Mistake(`--by is missing: the login ${login} does not say who you are`);
+    throw new UsageError(`--by is missing: the login ${login} does not say who you are`);
   const person = principalOf(login);
-  if ('problem' in person) throw new Mistake(`--by: ${person.problem}`);
-  if (login.length > 200) throw new Mistake('--by: expected at most 200 characters');
+  if ('problem' in person) throw new UsageError(`--by: ${person.problem}`);
+  if (login.length > 200) throw new UsageError('--by: expected at most 200 characters');
   return login;
 };
 
@@ -21,6 +21,6 @@ const loginHere = (): string => {
   try {
     return userInfo().username;
   } catch {
-    throw new Mistake('--by is missing: the login on this machine has no name');
+    throw new UsageError('--by is missing: the login on this machine has no name');
   }
 };

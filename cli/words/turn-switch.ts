@@ -5,8 +5,8 @@ import type { Switch } from '../../functions/contract/by-people.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { automationInForce, describeSwitch, type InForce } from '../../functions/domain/automation.ts';
-import { look } from '../../functions/domain/darkness.ts';
-import type { Look } from '../../functions/ports.ts';
+import { attempt } from '../../functions/domain/darkness.ts';
+import type { CallResult } from '../../functions/ports.ts';
 import { membersNamed, type Named, theDatastore } from '../datastores.ts';
 import { explain } from '../failure.ts';
 import { interruptible } from '../interruptible.ts';
@@ -65,7 +65,7 @@ const turnIn = async (
   const port = parameters(session.world(region));
   const written = await session.inTime(
     region,
-    look(() => write(session, { region, parameter, to })),
+    attempt(() => write(session, { region, parameter, to })),
   );
   const read = written.outcome === 'answered' ? await session.inTime(region, port.read(region, parameter)) : written;
   if (read.outcome !== 'answered')
@@ -90,7 +90,11 @@ const write = async (
   }
 };
 
-const whyNot = (session: Session, region: Region, look: Exclude<Look<unknown>, { outcome: 'answered' }>): string =>
+const whyNot = (
+  session: Session,
+  region: Region,
+  look: Exclude<CallResult<unknown>, { outcome: 'answered' }>,
+): string =>
   look.outcome === 'dark'
     ? 'does not answer: whether the switch was turned there is not known'
     : explain(look.detail, session.place(region));

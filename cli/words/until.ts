@@ -1,5 +1,5 @@
-import { longestSwitchDays } from '../../functions/domain/automation.ts';
-import { Mistake } from '../mistake.ts';
+import { maxSwitchDays } from '../../functions/domain/automation.ts';
+import { UsageError } from '../mistake.ts';
 
 const units: Readonly<Record<string, number>> = { m: 60_000, h: 3_600_000, d: 86_400_000 };
 
@@ -17,11 +17,11 @@ export const instantOf = (text: string, now: Date): string => {
         : Number.NaN
       : now.getTime() + Number(count) * (units[unit] ?? 0);
   if (Number.isNaN(at))
-    throw new Mistake(
+    throw new UsageError(
       `--until: '${text}' is no time: write 30m, 2h, 1d or ${new Date(now.getTime() + 7_200_000).toISOString().slice(0, 16)}Z`,
     );
-  if (at <= now.getTime()) throw new Mistake(`--until: ${text} is over already`);
-  if (at - now.getTime() > longestSwitchDays * 86_400_000)
-    throw new Mistake(`--until: ${text} is more than ${longestSwitchDays} days away, which the switch does not take`);
+  if (at <= now.getTime()) throw new UsageError(`--until: ${text} is over already`);
+  if (at - now.getTime() > maxSwitchDays * 86_400_000)
+    throw new UsageError(`--until: ${text} is more than ${maxSwitchDays} days away, which the switch does not take`);
   return new Date(at).toISOString();
 };

@@ -1,4 +1,4 @@
-import { sentenceOf } from '../../functions/domain/caught-error.ts';
+import { errorMessage } from '../../functions/domain/caught-error.ts';
 import type { Page } from '../../functions/domain/pages/page.ts';
 import { remedyOf } from '../../functions/domain/remedy.ts';
 import type { EndedRun } from '../runs/run-workflow.ts';
@@ -15,7 +15,7 @@ export const failedPage = ({ flags }: Pick<Session, 'flags'>, { arn, end }: Ende
     region: arn.split(':')[3] ?? '',
     clients: `Whether clients can write was not looked at: see gdf status${flags}`,
     todo: remedyOf(error.Error) ?? 'Read the cause, and the history of the execution, before anything else.',
-    facts: [`${error.Error}: ${sentenceOf(error)}`],
+    facts: [`${error.Error}: ${errorMessage(error)}`],
     execution: arn,
     about: [section],
   };

@@ -1,7 +1,7 @@
 import { Outcome, type PlannedCall } from '../../functions/contract/execution.ts';
 import { RunState } from '../../functions/contract/run-state.ts';
 import { ownerOf } from '../../functions/domain/claims.ts';
-import { look } from '../../functions/domain/darkness.ts';
+import { attempt } from '../../functions/domain/darkness.ts';
 import { overrideOf } from '../../functions/domain/override.ts';
 import { lossLines } from '../../functions/domain/pages/evidence-lines.ts';
 import { helpPage, promotionCommand } from '../../functions/domain/pages/help-page.ts';
@@ -10,8 +10,8 @@ import { overrideRequest } from '../../functions/domain/pages/override-request.t
 import type { Page, PageRequest } from '../../functions/domain/pages/page.ts';
 import { separationCommand } from '../../functions/domain/pages/separation-lines.ts';
 import { remedyOf } from '../../functions/domain/remedy.ts';
-import { serviceIn } from '../../functions/domain/service.ts';
-import { serviceBy } from '../../functions/domain/service-by.ts';
+import { availabilityFromEvidence } from '../../functions/domain/service.ts';
+import { availabilityAtClose } from '../../functions/domain/service-by.ts';
 import { journalIn } from '../aws/journal-in.ts';
 import { theDatastore } from '../datastores.ts';
 import { knownParts } from '../known-parts.ts';
@@ -25,9 +25,9 @@ export const failoverPage = async (session: Session, { arn, end, state }: EndedR
   const outcome = knownParts(Outcome, end.output);
   const whole = knownParts(RunState, state);
   if (outcome && whole) {
-    const service = serviceBy(whole.assessment, { servedSince: undefined, now, heldBy: outcome.heldBy });
+    const service = availabilityAtClose(whole.assessment, { servedSince: undefined, now, heldBy: outcome.heldBy });
     const evidence = whole.assessment?.evidence;
-    const before = evidence && serviceIn(evidence);
+    const before = evidence && availabilityFromEvidence(evidence);
     const page = outcomePage({ outcome: { ...outcome, plan: [] }, run: whole.run, service, before, evidence });
     const facts = [...page.facts, ...plannedLoss(whole, outcome), ...(outcome.plan ?? []).flatMap(plannedLines)];
     return { ...page, facts, requests: [...(page.requests ?? []), ...overrideOfPlan(whole, outcome)] };
@@ -76,7 +76,7 @@ const intentOf = async (
   session: Session,
   { arn, datastore, region }: { readonly arn: string; readonly datastore: string; readonly region: string },
 ) => {
-  const read = look(async () => (await journalIn(session, region)).readIncident(datastore));
+  const read = attempt(async () => (await journalIn(session, region)).readIncident(datastore));
   const incident = await session.inTime(region, read);
   if (incident.outcome !== 'answered') return 'unreadable' as const;
   return incident.value.intent?.owner === ownerOf({ id: arn }) ? incident.value.intent : undefined;

@@ -1,7 +1,7 @@
 import { Failed, Outcome } from '../../functions/contract/execution.ts';
 import { names } from '../../functions/contract/names.ts';
 import { RunState } from '../../functions/contract/run-state.ts';
-import { sentenceOf } from '../../functions/domain/caught-error.ts';
+import { errorMessage } from '../../functions/domain/caught-error.ts';
 import { knownParts } from '../known-parts.ts';
 import type { Step } from '../runs/follow-run.ts';
 import type { EndedRun, Result, Workflow } from '../runs/run-workflow.ts';
@@ -16,7 +16,7 @@ const detailOf = ({ kind, state, payload }: Step, flags: string): string | undef
       ? `somebody must answer, in another terminal: gdf approve ${run?.datastore ?? ''}${flags}`
       : undefined;
   const failure = known.failed ?? known.error ?? (promotion ? undefined : known.promotionError);
-  if (failure) return `${failure.Error}: ${sentenceOf(failure)}`;
+  if (failure) return `${failure.Error}: ${errorMessage(failure)}`;
   switch (state) {
     case 'OpenIncident':
       return run?.claim === 'refused' ? `another run is at work: ${run.claimedBy}` : 'the request is accepted';

@@ -1,6 +1,6 @@
 import { awayOf } from '../../functions/contract/game-day.ts';
 import { theDatastore } from '../datastores.ts';
-import { Mistake } from '../mistake.ts';
+import { UsageError } from '../mistake.ts';
 import { checkAnswerable } from '../runs/confirm.ts';
 import { rehearse, rehearseThenRun } from '../runs/rehearse-then-run.ts';
 import type { Request } from '../runs/run-workflow.ts';
@@ -20,7 +20,7 @@ export const holdGameDay = async (options: GameDay, typed: string | undefined): 
   const [name, datastore] = theDatastore(session.config, typed);
   const region = awayOf(datastore);
   if (region === undefined)
-    throw new Mistake(`${name} has no game days: add gameDays to it in the configuration, and deploy`);
+    throw new UsageError(`${name} has no game days: add gameDays to it in the configuration, and deploy`);
   const plan = { workflow: gameDayWorkflow, region, request: { datastore: name, ...options.request } };
   if (options.dryRun) return rehearse(session, plan);
   const change = `The primary of ${name} moves to ${region} and back. Clients wait twice.`;

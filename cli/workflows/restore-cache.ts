@@ -1,4 +1,4 @@
-import { Mistake } from '../mistake.ts';
+import { UsageError } from '../mistake.ts';
 import { known } from '../nearest.ts';
 import { checkAnswerable } from '../runs/confirm.ts';
 import { rehearse, rehearseThenRun } from '../runs/rehearse-then-run.ts';
@@ -20,8 +20,8 @@ export const restoreCache = async (options: Restore, typed: string | undefined):
   const backups = session.config.backups ?? {};
   const names = Object.keys(backups);
   if (names.length === 0)
-    throw new Mistake('no cache is backed up: add it to `backups` in the configuration, and deploy');
-  if (typed === undefined && names.length > 1) throw new Mistake(`which cache? There is ${names.join(', ')}`);
+    throw new UsageError('no cache is backed up: add it to `backups` in the configuration, and deploy');
+  if (typed === undefined && names.length > 1) throw new UsageError(`which cache? There is ${names.join(', ')}`);
   const name = known('backed-up cache', typed ?? names[0] ?? '', names);
   const cache = backups[name];
   // No cluster is restored at home, but clients can be led back to the existing one there.

@@ -7,7 +7,7 @@ import type { DataPoint } from './metric-data.ts';
 const single = 'watched';
 
 /** The queries that give an alarm's values, and the id of the query that the alarm watches. */
-export interface Watched {
+export interface AlarmMetric {
   readonly queries: MetricDataQuery[];
   readonly id: string;
 }
@@ -15,11 +15,11 @@ export interface Watched {
 /**
  * What a metric alarm watches. Undefined if the alarm has neither a metric nor queries, which AWS does not rule out.
  */
-export const watchedBy = (alarm: MetricAlarm): Watched | undefined => {
+export const metricOfAlarm = (alarm: MetricAlarm): AlarmMetric | undefined => {
   const { Namespace, MetricName, Dimensions, Period, Statistic, ExtendedStatistic, Unit, Metrics } = alarm;
   if (Metrics !== undefined && Metrics.length > 0) {
-    const watched = Metrics.find((query) => query.ReturnData !== false && query.Id !== alarm.ThresholdMetricId);
-    return watched?.Id === undefined ? undefined : { queries: Metrics, id: watched.Id };
+    const assessed = Metrics.find((query) => query.ReturnData !== false && query.Id !== alarm.ThresholdMetricId);
+    return assessed?.Id === undefined ? undefined : { queries: Metrics, id: assessed.Id };
   }
   if (MetricName === undefined || Period === undefined) return undefined;
   return {
@@ -39,7 +39,7 @@ export const watchedBy = (alarm: MetricAlarm): Watched | undefined => {
 };
 
 /** The longest period of the queries, in seconds. An expression without a period counts as 60 s. */
-export const periodOf = ({ queries }: Watched): number =>
+export const periodOf = ({ queries }: AlarmMetric): number =>
   Math.max(...queries.map((query) => query.MetricStat?.Period ?? query.Period ?? 60));
 
 /** An unknown state is an error, because it proves nothing, least of all that the alarm is not OK. */
@@ -58,8 +58,8 @@ export const metricView = (alarm: MetricAlarm, points: readonly DataPoint[]): Al
 });
 
 const periodSecondsOf = (alarm: MetricAlarm): Pick<AlarmView, 'periodSeconds'> => {
-  const watched = watchedBy(alarm);
-  return watched ? { periodSeconds: periodOf(watched) } : {};
+  const assessed = metricOfAlarm(alarm);
+  return assessed ? { periodSeconds: periodOf(assessed) } : {};
 };
 
 const judged = (point: DataPoint, breaches: boolean | undefined): AlarmPoint => ({

@@ -7,13 +7,13 @@ import { clientsOf } from './clients.ts';
 export const eventSource = 'global-datastore-failover';
 
 /** EventBridge's default bus. https://docs.aws.amazon.com/eventbridge/latest/APIReference/API_PutEvents.html */
-export const bus: Adapter<Bus> = (world) => {
-  const client = clientsOf(world, (options) => new EventBridgeClient(options));
+export const bus: Adapter<Bus> = (runtime) => {
+  const client = clientsOf(runtime, (options) => new EventBridgeClient(options));
 
   return {
     emit: async ({ type, detail }) => {
       const entry = { Source: eventSource, DetailType: type, Detail: JSON.stringify(detail) };
-      const { FailedEntryCount, Entries } = await client(world.settings.region).send(
+      const { FailedEntryCount, Entries } = await client(runtime.settings.region).send(
         new PutEventsCommand({ Entries: [entry] }),
       );
       // EventBridge answers with status 200 even if it refuses an entry.

@@ -1,7 +1,7 @@
 import type { Logger } from '@smithy/types';
 import type { Region } from '../contract/region.ts';
 import { isDenial } from '../domain/darkness.ts';
-import type { World } from '../middleware/world.ts';
+import type { Runtime } from '../middleware/world.ts';
 import type { Deadlines, Transport } from './transport.ts';
 
 /**
@@ -21,10 +21,10 @@ export const deadlines = {
   hook: { connectionTimeout: 1000, requestTimeout: 870_000, maxAttempts: 1 },
   promotion: { connectionTimeout: 1000, requestTimeout: 20_000, maxAttempts: 1 },
 } as const satisfies Record<string, Deadlines>;
-export type Reach = keyof typeof deadlines;
+export type CallProfile = keyof typeof deadlines;
 
 /** Whether a Region is the one in which this code runs. */
-export const reachOf = ({ settings }: World, region: Region): 'here' | 'there' =>
+export const profileFor = ({ settings }: Runtime, region: Region): 'here' | 'there' =>
   region === settings.region ? 'here' : 'there';
 
 /**
@@ -32,9 +32,9 @@ export const reachOf = ({ settings }: World, region: Region): 'here' | 'there' =
  * about missed deadlines.
  */
 export const clientOptions = (
-  { transport, credentials, log }: Pick<World, 'transport' | 'credentials' | 'log'>,
+  { transport, credentials, log }: Pick<Runtime, 'transport' | 'credentials' | 'log'>,
   region: Region,
-  reach: Reach,
+  reach: CallProfile,
 ) => {
   const requestHandler = (transport ?? overTheNetwork)(deadlines[reach]);
   const logger = denialsOnly(log);
@@ -51,7 +51,7 @@ export const clientOptions = (
  * Drops everything that the SDK logs, except for missing permissions. A caller may treat such a refusal as "unknown"
  * and hold, and people must be able to see why.
  */
-const denialsOnly = (log: World['log']): Logger => ({
+const denialsOnly = (log: Runtime['log']): Logger => ({
   trace: () => {},
   debug: () => {},
   info: () => {},
@@ -81,14 +81,14 @@ const overTheNetwork: Transport = ({ connectionTimeout, requestTimeout, maxAttem
 
 /** Creates one client per Region and kind of call, on first use. */
 export const clientsOf = <Client>(
-  world: World,
+  runtime: Runtime,
   create: (options: ReturnType<typeof clientOptions>) => Client,
-): ((region: Region, reach?: Reach) => Client) => {
+): ((region: Region, reach?: CallProfile) => Client) => {
   const made = new Map<string, Client>();
 
-  return (region, reach = reachOf(world, region)) => {
+  return (region, reach = profileFor(runtime, region)) => {
     const key = `${region} ${reach}`;
-    const client = made.get(key) ?? create(clientOptions(world, region, reach));
+    const client = made.get(key) ?? create(clientOptions(runtime, region, reach));
     made.set(key, client);
     return client;
   };

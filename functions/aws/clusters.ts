@@ -25,8 +25,8 @@ const backupIn = (description: string): string | undefined => /, restored from (
  * ElastiCache, as far as it makes clusters from backups.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/backups-seeding-redis.html
  */
-export const clusters: Adapter<Clusters> = (world) => {
-  const client = clientsOf(world, (options) => new ElastiCacheClient(options))(world.settings.region);
+export const clusters: Adapter<Clusters> = (runtime) => {
+  const client = clientsOf(runtime, (options) => new ElastiCacheClient(options))(runtime.settings.region);
   return {
     read: async (ReplicationGroupId) => {
       try {

@@ -13,9 +13,9 @@ import { given, isNamed } from './given.ts';
 const ends: readonly (string | undefined)[] = ['SUCCEEDED', 'FAILED', 'TIMED_OUT', 'ABORTED'];
 
 /** Step Functions in this Region. https://docs.aws.amazon.com/step-functions/latest/apireference/ */
-export const executions: Adapter<Executions> = (world) => {
-  const { region, stateMachineArn } = world.settings;
-  const client = clientsOf(world, (options) => new SFNClient(options));
+export const executions: Adapter<Executions> = (runtime) => {
+  const { region, stateMachineArn } = runtime.settings;
+  const client = clientsOf(runtime, (options) => new SFNClient(options));
 
   return {
     start: async (name, input) => {

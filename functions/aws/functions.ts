@@ -11,9 +11,9 @@ import type { Functions } from '../ports.ts';
 import { clientsOf } from './clients.ts';
 
 /** Lambda, by the functions' fixed names. https://docs.aws.amazon.com/lambda/latest/api/API_Invoke.html */
-export const functions: Adapter<Functions> = (world) => {
-  const { region, config } = world.settings;
-  const client = clientsOf(world, (options) => new LambdaClient(options));
+export const functions: Adapter<Functions> = (runtime) => {
+  const { region, config } = runtime.settings;
+  const client = clientsOf(runtime, (options) => new LambdaClient(options));
 
   const invoke = async <T>(place: { in: Region; name: string }, payload: unknown, schema: z.ZodType<T>): Promise<T> => {
     const { FunctionError, Payload } = await client(place.in, 'invoke').send(

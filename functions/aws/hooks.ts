@@ -6,12 +6,12 @@ import { clientsOf } from './clients.ts';
 import { isNamed } from './given.ts';
 
 /** The user's own functions in this Region. https://docs.aws.amazon.com/lambda/latest/api/API_Invoke.html */
-export const hooks: Adapter<Hooks> = (world) => {
-  const clients = clientsOf(world, (options) => new LambdaClient(options));
+export const hooks: Adapter<Hooks> = (runtime) => {
+  const clients = clientsOf(runtime, (options) => new LambdaClient(options));
   return {
     call: async (FunctionName, payload) => {
       const command = new InvokeCommand({ FunctionName, Payload: Buffer.from(JSON.stringify(payload)) });
-      const { Payload, FunctionError } = await clients(world.settings.region, 'hook')
+      const { Payload, FunctionError } = await clients(runtime.settings.region, 'hook')
         .send(command)
         .catch((error: unknown) => {
           throw isNamed(error, 'TimeoutError')

@@ -1,4 +1,4 @@
-import type { World } from '../middleware/world.ts';
+import type { Runtime } from '../middleware/world.ts';
 
 interface Batch<T> {
   /** When the batch is sent. An overdue batch was left by an earlier invocation, and its timer may never fire. */
@@ -16,7 +16,7 @@ const gatherMs = 10;
  * not exist.
  */
 export const inBatches = <T>(
-  { clock }: Pick<World, 'clock'>,
+  { clock }: Pick<Runtime, 'clock'>,
   most: number,
   readSome: (place: string, keys: readonly string[]) => Promise<ReadonlyMap<string, T>>,
 ): ((place: string, key: string) => Promise<T | undefined>) => {

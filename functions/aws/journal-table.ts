@@ -3,7 +3,7 @@ import type * as z from 'zod';
 import { variables } from '../contract/environment.ts';
 import { problems } from '../contract/problems.ts';
 import { required } from '../middleware/settings.ts';
-import type { World } from '../middleware/world.ts';
+import type { Runtime } from '../middleware/world.ts';
 import { clientsOf } from './clients.ts';
 import { isNamed } from './given.ts';
 import { fromItem, toAttribute, toItem } from './items.ts';
@@ -23,10 +23,10 @@ interface Change {
 }
 
 /** The journal's table in this Region. Items are read as a whole and checked by a schema. Changes are conditional. */
-export const journalTable = (world: World) => {
-  const { region, journalTable } = world.settings;
+export const journalTable = (runtime: Runtime) => {
+  const { region, journalTable } = runtime.settings;
   const TableName = required(journalTable, variables.journalTable);
-  const client = clientsOf(world, (options) => new DynamoDBClient(options));
+  const client = clientsOf(runtime, (options) => new DynamoDBClient(options));
 
   return {
     /**

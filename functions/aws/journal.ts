@@ -31,8 +31,8 @@ const isOpenRequest = `#approval.#owner = :owner AND #approval.#askedAt = :asked
 const isIntentOfEpoch = '#intent.#epoch.#counter = :counter AND #intent.#epoch.#region = :region';
 
 /** DynamoDB, one table per Region. https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/ */
-export const journal: Adapter<Journal> = (world) => {
-  const table = journalTable(world);
+export const journal: Adapter<Journal> = (runtime) => {
+  const table = journalTable(runtime);
   const incident = (datastore: string) => ({ datastore, item: 'incident' });
 
   return {
@@ -156,7 +156,7 @@ export const journal: Adapter<Journal> = (world) => {
     note: (datastore, key, text) =>
       table.write(
         { datastore, item: `note#${key}` },
-        { text, expiresAt: Math.floor(world.clock.now().getTime() / 1000) + noteDays * 86_400 },
+        { text, expiresAt: Math.floor(runtime.clock.now().getTime() / 1000) + noteDays * 86_400 },
       ),
     keep: (datastore, key, text) => table.write({ datastore, item: `note#${key}` }, { text }),
     readNote: async (datastore, key) => (await table.read({ datastore, item: `note#${key}` }, Note))?.text,

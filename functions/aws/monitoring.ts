@@ -1,8 +1,8 @@
 import { CloudWatchClient, DescribeAlarmsCommand, type MetricAlarm } from '@aws-sdk/client-cloudwatch';
-import { look } from '../domain/darkness.ts';
+import { attempt } from '../domain/darkness.ts';
 import type { Adapter } from '../middleware/world.ts';
 import type { AlarmView, Monitoring } from '../ports.ts';
-import { compositeView, metricView, periodOf, type Watched, watchedBy } from './alarm-view.ts';
+import { type AlarmMetric, compositeView, metricOfAlarm, metricView, periodOf } from './alarm-view.ts';
 import { clientsOf } from './clients.ts';
 import { readMetricData } from './metric-data.ts';
 import { allPages } from './pages.ts';
@@ -18,29 +18,29 @@ const historyMs = 3_600_000;
  * How far back an alarm's values are read, in milliseconds. The value of an expression such as `RUNNING_SUM` may depend
  * on the whole window. So expressions are read over a short window, as CloudWatch evaluates them.
  */
-const windowOf = (watched: Watched): number =>
+const windowOf = (assessed: AlarmMetric): number =>
   Math.max(
-    3 * periodOf(watched) * 1000,
-    watched.queries.some(({ Expression }) => Expression !== undefined) ? freshMs : historyMs,
+    3 * periodOf(assessed) * 1000,
+    assessed.queries.some(({ Expression }) => Expression !== undefined) ? freshMs : historyMs,
   );
 
 /** CloudWatch. https://docs.aws.amazon.com/AmazonCloudWatch/latest/APIReference/ */
-export const monitoring: Adapter<Monitoring> = (world) => {
-  const { clock, settings } = world;
-  const client = clientsOf(world, (options) => new CloudWatchClient(options));
+export const monitoring: Adapter<Monitoring> = (runtime) => {
+  const { clock, settings } = runtime;
+  const client = clientsOf(runtime, (options) => new CloudWatchClient(options));
   const last = (ms: number) => ({ from: new Date(clock.now().getTime() - ms), to: clock.now() });
 
   const withData = async (there: CloudWatchClient, alarm: MetricAlarm): Promise<AlarmView> => {
-    const watched = watchedBy(alarm);
-    if (watched === undefined) return metricView(alarm, []);
-    const window = last(windowOf(watched));
-    const points = await readMetricData(there, { queries: watched.queries, ...window });
-    return metricView(alarm, points.get(watched.id) ?? []);
+    const assessed = metricOfAlarm(alarm);
+    if (assessed === undefined) return metricView(alarm, []);
+    const window = last(windowOf(assessed));
+    const points = await readMetricData(there, { queries: assessed.queries, ...window });
+    return metricView(alarm, points.get(assessed.id) ?? []);
   };
 
   return {
     readAlarms: (region, names) =>
-      look(async () => {
+      attempt(async () => {
         // Without names, CloudWatch would return every alarm.
         if (names.length === 0) return [];
         const pages = await allPages(
@@ -61,7 +61,7 @@ export const monitoring: Adapter<Monitoring> = (world) => {
       }),
 
     readReplicationLag: (nodes) =>
-      look(async () => {
+      attempt(async () => {
         if (nodes.length === 0) return undefined;
         const points = await readMetricData(client(settings.region), {
           queries: nodes.map(lagOf),

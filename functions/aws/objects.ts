@@ -12,8 +12,8 @@ import { given } from './given.ts';
 import { allPages } from './pages.ts';
 
 /** S3 in this Region. https://docs.aws.amazon.com/AmazonS3/latest/API/ */
-export const objects: Adapter<Objects> = (world) => {
-  const client = clientsOf(world, (options) => new S3Client(options))(world.settings.region);
+export const objects: Adapter<Objects> = (runtime) => {
+  const client = clientsOf(runtime, (options) => new S3Client(options))(runtime.settings.region);
   return {
     list: async (Bucket, Prefix) => {
       const pages = await allPages(

@@ -1,6 +1,6 @@
 import { PublishCommand, SNSClient } from '@aws-sdk/client-sns';
 import { variables } from '../contract/environment.ts';
-import { leadingTo } from '../domain/pages/runbook-section.ts';
+import { withRunbookUrl } from '../domain/pages/runbook-section.ts';
 import { required } from '../middleware/settings.ts';
 import type { Adapter } from '../middleware/world.ts';
 import type { Pager } from '../ports.ts';
@@ -10,9 +10,9 @@ import { clientsOf } from './clients.ts';
 const subjectLine = (subject: string): string => subject.replace(/[^\x21-\x7e]+/g, ' ').slice(0, 100);
 
 /** SNS, with this Region's topic. */
-export const pager: Adapter<Pager> = (world) => {
-  const { region, topicArn, config } = world.settings;
-  const client = clientsOf(world, (options) => new SNSClient(options));
+export const pager: Adapter<Pager> = (runtime) => {
+  const { region, topicArn, config } = runtime.settings;
+  const client = clientsOf(runtime, (options) => new SNSClient(options));
 
   return {
     page: async ({ subject, body }) => {
@@ -20,7 +20,7 @@ export const pager: Adapter<Pager> = (world) => {
         new PublishCommand({
           TopicArn: required(topicArn, variables.topicArn),
           Subject: subjectLine(subject),
-          Message: leadingTo(config.runbook, body),
+          Message: withRunbookUrl(config.runbook, body),
         }),
       );
     },

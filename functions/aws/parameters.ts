@@ -1,6 +1,6 @@
 import { GetParametersCommand, type Parameter, PutParameterCommand, SSMClient } from '@aws-sdk/client-ssm';
 import type { Region } from '../contract/region.ts';
-import { isThrottled, look } from '../domain/darkness.ts';
+import { attempt, isThrottled } from '../domain/darkness.ts';
 import type { Adapter } from '../middleware/world.ts';
 import type { Parameters, Parameter as View } from '../ports.ts';
 import { clientsOf } from './clients.ts';
@@ -11,16 +11,16 @@ import { inBatches } from './in-batches.ts';
 const mostNames = 10;
 
 /** How long this Region's parameters are asked for again while Parameter Store throttles. */
-const patienceMs = 4000;
+const pageAfterMs = 4000;
 
 /**
  * Parameter Store. A Region allows 40 reads per second for the whole account, clients included. So several names are
  * read in one call. In an outage, the clients alone may use up all reads. No failover may fail because of that, so a
  * throttled read in this Region is repeated. https://docs.aws.amazon.com/general/latest/gr/ssm.html
  */
-export const parameters: Adapter<Parameters> = (world) => {
-  const { clock, settings } = world;
-  const client = clientsOf(world, (options) => new SSMClient(options));
+export const parameters: Adapter<Parameters> = (runtime) => {
+  const { clock, settings } = runtime;
+  const client = clientsOf(runtime, (options) => new SSMClient(options));
 
   const readSome = async (region: Region, names: readonly string[]): Promise<ReadonlyMap<string, Parameter>> => {
     const { Parameters = [], InvalidParameters = [] } = await client(region).send(
@@ -38,19 +38,19 @@ export const parameters: Adapter<Parameters> = (world) => {
       try {
         return await readSome(region, names);
       } catch (error) {
-        const isOver = clock.now().getTime() - startedAt > patienceMs;
+        const isOver = clock.now().getTime() - startedAt > pageAfterMs;
         if (region !== settings.region || isOver || !isThrottled(error)) throw error;
         await clock.sleep(100);
       }
     }
   };
-  const read = inBatches(world, mostNames, readPatiently);
+  const read = inBatches(runtime, mostNames, readPatiently);
 
   return {
-    read: (region, name) => look(async () => viewOf(await read(region, name))),
+    read: (region, name) => attempt(async () => viewOf(await read(region, name))),
 
     write: async (Name, Value) => {
-      const { Version } = await client(world.settings.region).send(
+      const { Version } = await client(runtime.settings.region).send(
         new PutParameterCommand({ Name, Value, Type: 'String', Overwrite: true }),
       );
       return given(Version, 'a version');

@@ -21,29 +21,29 @@ const mostNames = 100;
  * earlier change. A refused call is repeated after a random pause, for at most this long.
  * https://docs.aws.amazon.com/Route53/latest/DeveloperGuide/DNSLimitations.html
  */
-const patienceMs = 8000;
+const pageAfterMs = 8000;
 const longestPauseMs = 2000;
 
 /**
  * Route 53, whose control plane the SDK finds by this Region's partition. Only a refused call is sent again. After a
  * lost answer, the record must be read first. https://docs.aws.amazon.com/Route53/latest/APIReference/
  */
-export const records: Adapter<Records> = (world) => {
-  const clients = clientsOf(world, (options) => new Route53Client(options));
-  const client = () => clients(world.settings.region, 'route53');
+export const records: Adapter<Records> = (runtime) => {
+  const clients = clientsOf(runtime, (options) => new Route53Client(options));
+  const client = () => clients(runtime.settings.region, 'route53');
   const patiently = async <T>(call: () => Promise<T>): Promise<T> => {
-    const end = world.clock.now().getTime() + patienceMs;
+    const end = runtime.clock.now().getTime() + pageAfterMs;
     for (;;) {
       try {
         return await call();
       } catch (error) {
         if (!isBusy(error)) throw error;
-        if (world.clock.now().getTime() >= end) throw new RecordBusy(messageOf(error), { cause: error });
+        if (runtime.clock.now().getTime() >= end) throw new RecordBusy(messageOf(error), { cause: error });
       }
-      await world.clock.sleep(longestPauseMs * Math.random());
+      await runtime.clock.sleep(longestPauseMs * Math.random());
     }
   };
-  const readTogether = inBatches(world, mostNames, (zone, names) =>
+  const readTogether = inBatches(runtime, mostNames, (zone, names) =>
     readRecordSets((command) => patiently(() => client().send(command)), { zone, names }),
   );
 

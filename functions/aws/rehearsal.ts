@@ -13,10 +13,10 @@ const minuteMs = 60_000;
 const isRunning = (status: string | undefined): boolean => !/^(SUCCEEDED|FAILED|TIMED_OUT|ABORTED)$/.test(status ?? '');
 
 /** CloudWatch and Step Functions, as game days use them. */
-export const rehearsal: Adapter<Rehearsal> = (world) => {
-  const { region, config } = world.settings;
-  const watching = clientsOf(world, (options) => new CloudWatchClient(options));
-  const running = clientsOf(world, (options) => new SFNClient(options));
+export const rehearsal: Adapter<Rehearsal> = (runtime) => {
+  const { region, config } = runtime.settings;
+  const watching = clientsOf(runtime, (options) => new CloudWatchClient(options));
+  const running = clientsOf(runtime, (options) => new SFNClient(options));
 
   return {
     forceAlarm: async (AlarmName, StateValue, StateReason) => {
@@ -29,7 +29,7 @@ export const rehearsal: Adapter<Rehearsal> = (world) => {
       const queries = [{ Id: 'count', MetricStat: { Metric, Period: 60, Stat: 'Sum' } }];
       // CloudWatch stores the sum of a minute under the beginning of that minute.
       const from = new Date(Math.floor(since.getTime() / minuteMs) * minuteMs);
-      const points = await readMetricData(watching(region), { queries, from, to: world.clock.now() });
+      const points = await readMetricData(watching(region), { queries, from, to: runtime.clock.now() });
       return (points.get('count') ?? []).reduce((sum, { value }) => sum + value, 0);
     },
 

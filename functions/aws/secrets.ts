@@ -21,9 +21,9 @@ const loginIn = (text: string): Credentials | undefined => {
 };
 
 /** Secrets Manager in this Region, or a token that is computed here. Error messages contain nothing of the secret. */
-export const secrets: Adapter<Secrets> = (world) => {
-  const { region, config } = world.settings;
-  const client = clientsOf(world, (options) => new SecretsManagerClient(options));
+export const secrets: Adapter<Secrets> = (runtime) => {
+  const { region, config } = runtime.settings;
+  const client = clientsOf(runtime, (options) => new SecretsManagerClient(options));
 
   const read = async (SecretId: string): Promise<Credentials> => {
     const { SecretString } = await client(region).send(new GetSecretValueCommand({ SecretId }));
@@ -50,7 +50,7 @@ export const secrets: Adapter<Secrets> = (world) => {
       // The token is signed with the same credentials as our calls to AWS.
       const credentials = await client(region).config.credentials();
       const subject = { user, cache, region: cacheRegion };
-      return { username: user, password: iamToken(subject, { credentials, now: world.clock.now() }) };
+      return { username: user, password: iamToken(subject, { credentials, now: runtime.clock.now() }) };
     },
   };
 };

@@ -7,12 +7,12 @@ import { clientsOf } from './clients.ts';
  * The one call that cannot be undone. This call has a file of its own, so that no other bundle contains it.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_DisassociateGlobalReplicationGroup.html
  */
-export const separation: Adapter<Separation> = (world) => {
-  const clients = clientsOf(world, (options) => new ElastiCacheClient(options));
+export const separation: Adapter<Separation> = (runtime) => {
+  const clients = clientsOf(runtime, (options) => new ElastiCacheClient(options));
 
   return {
     separate: async ({ globalReplicationGroupId, replicationGroupId }) => {
-      const here = world.settings.region;
+      const here = runtime.settings.region;
       await clients(here, 'promotion').send(
         // The Region and the id both name the member that leaves: this Region's own.
         new DisassociateGlobalReplicationGroupCommand({

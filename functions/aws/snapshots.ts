@@ -13,8 +13,8 @@ import { clientsOf } from './clients.ts';
 import { given, isNamed } from './given.ts';
 
 /** ElastiCache's backups. https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_CreateSnapshot.html */
-export const snapshots: Adapter<Snapshots> = (world) => {
-  const client = clientsOf(world, (options) => new ElastiCacheClient(options))(world.settings.region);
+export const snapshots: Adapter<Snapshots> = (runtime) => {
+  const client = clientsOf(runtime, (options) => new ElastiCacheClient(options))(runtime.settings.region);
   /**
    * In cluster mode, a backup is made of the whole cluster. Otherwise, a backup is made of one node, if possible of a
    * replica, because a replica has less to do.

@@ -6,9 +6,9 @@ import type { Subscribers } from '../ports.ts';
 import { clientsOf } from './clients.ts';
 
 /** The subscriptions of this Region's topic. https://docs.aws.amazon.com/sns/latest/api/API_GetTopicAttributes.html */
-export const subscribers: Adapter<Subscribers> = (world) => {
-  const { region, topicArn } = world.settings;
-  const client = clientsOf(world, (options) => new SNSClient(options));
+export const subscribers: Adapter<Subscribers> = (runtime) => {
+  const { region, topicArn } = runtime.settings;
+  const client = clientsOf(runtime, (options) => new SNSClient(options));
 
   return {
     count: async () => {

@@ -7,26 +7,26 @@ import {
   type ReplicationGroup,
 } from '@aws-sdk/client-elasticache';
 import type { Region } from '../contract/region.ts';
-import { look } from '../domain/darkness.ts';
-import type { Adapter, World } from '../middleware/world.ts';
+import { attempt } from '../domain/darkness.ts';
+import type { Adapter, Runtime } from '../middleware/world.ts';
 import type { GroupView, MemberView, Topology } from '../ports.ts';
-import { clientsOf, type Reach, reachOf } from './clients.ts';
+import { type CallProfile, clientsOf, profileFor } from './clients.ts';
 import { given } from './given.ts';
 import { allPages } from './pages.ts';
 
 /** ElastiCache's API. https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/ */
-export const topology: Adapter<Topology> = (world) => asking(world, (region) => reachOf(world, region));
+export const topology: Adapter<Topology> = (runtime) => asking(runtime, (region) => profileFor(runtime, region));
 
 /** The same for the witness, which gives its own Region no more time than the other Region. */
-export const topologyAskedOnce: Adapter<Topology> = (world) => asking(world, () => 'there');
+export const topologyAskedOnce: Adapter<Topology> = (runtime) => asking(runtime, () => 'there');
 
-const asking = (world: World, reach: (region: Region) => Reach): Topology => {
-  const clients = clientsOf(world, (options) => new ElastiCacheClient(options));
+const asking = (runtime: Runtime, reach: (region: Region) => CallProfile): Topology => {
+  const clients = clientsOf(runtime, (options) => new ElastiCacheClient(options));
   const client = (region: Region) => clients(region, reach(region));
 
   return {
     readGroup: (region, GlobalReplicationGroupId) =>
-      look(async () => {
+      attempt(async () => {
         const pages = await allPages(
           // Without ShowMemberInfo, the answer has no members.
           (Marker) =>
@@ -44,7 +44,7 @@ const asking = (world: World, reach: (region: Region) => Reach): Topology => {
       }),
 
     readMember: (region, ReplicationGroupId) =>
-      look(async () => {
+      attempt(async () => {
         const pages = await allPages(
           (Marker) => client(region).send(new DescribeReplicationGroupsCommand({ ReplicationGroupId, Marker })),
           (page) => page.Marker,
@@ -58,7 +58,7 @@ const asking = (world: World, reach: (region: Region) => Reach): Topology => {
       }),
 
     promote: async ({ globalReplicationGroupId, replicationGroupId }) => {
-      const here = world.settings.region;
+      const here = runtime.settings.region;
       await clients(here, 'promotion').send(
         // The Region and the id both name the member that shall become the primary.
         new FailoverGlobalReplicationGroupCommand({

@@ -2,14 +2,14 @@ import type { BackedUpCache } from '../contract/backups.ts';
 import type { Region } from '../contract/region.ts';
 import { type Judged, judgeRecord } from '../domain/backups/judge-record.ts';
 import { sameRecord } from '../domain/published-record.ts';
-import { answered, type PublishedLook } from '../domain/readings.ts';
-import type { Look, MemberView, Ports } from '../ports.ts';
+import { type PublishedResult, valueIfAnswered } from '../domain/readings.ts';
+import type { CallResult, MemberView, Ports } from '../ports.ts';
 import { earlierRecords } from '../publication/earlier-hosts.ts';
 
 interface Subject {
   readonly name: string;
   readonly cache: BackedUpCache;
-  readonly published: ReadonlyMap<Region, PublishedLook>;
+  readonly published: ReadonlyMap<Region, PublishedResult>;
 }
 
 /**
@@ -19,16 +19,16 @@ interface Subject {
 export const judgeRecords = (
   ports: Pick<Ports, 'parameters' | 'topology'>,
   { name, cache, published }: Subject,
-  known: ReadonlyMap<Region, Look<MemberView>> = new Map(),
+  known: ReadonlyMap<Region, CallResult<MemberView>> = new Map(),
 ): Promise<readonly Judged[]> => {
   const found = [...published].flatMap(([region, look]) => {
-    const record = answered(look);
+    const record = valueIfAnswered(look);
     return record ? [{ region, record }] : [];
   });
   const judgeFor = async (there: Region, its: typeof found): Promise<Judged[]> => {
     const id = cache.replicationGroups[there];
     const look = published.get(there);
-    const original = answered(look);
+    const original = valueIfAnswered(look);
     const isDenied = original !== undefined && its.some(({ record }) => !sameRecord(record, original));
     // A dark Region would cost its deadline once more.
     const isAsked = id !== undefined && look?.outcome !== 'dark';

@@ -3,12 +3,12 @@ import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import type { Resolved } from '../contract/touch.ts';
 import { isLoginRefusal } from '../domain/redis-errors.ts';
-import { checkRecord } from '../evidence/reported-endpoint.ts';
+import { checkPublished } from '../evidence/reported-endpoint.ts';
 import { touchCaches } from '../evidence/touch-caches.ts';
 import type { Ports } from '../ports.ts';
 
 /** Whether the published cluster of a cache serves its clients. */
-export interface Service {
+export interface CacheAvailability {
   readonly state: 'served' | 'not-served' | 'unknown';
   readonly detail: string;
   /** ElastiCache in the cluster's Region does not answer. Perhaps nothing there can tell people. */
@@ -28,14 +28,15 @@ export interface Published {
 }
 
 /** Writes through the published endpoint if this network reaches it, and asks ElastiCache in that Region. */
-export const lookAtService = async (
+export const cacheAvailability = async (
   ports: Pick<Ports, 'functions' | 'journal' | 'secrets' | 'topology'>,
   { here, name, cache, record, resolve, remember = false }: Published,
-): Promise<Service> => {
+): Promise<CacheAvailability> => {
   const there = record.primaryRegion;
   const cluster = ports.topology.readMember(there, cache.replicationGroups[there] ?? '');
   const hasPath = there === here || cache.network[here]?.reachesOthers === true;
-  const checked = hasPath && (await checkRecord(ports, { name, datastore: cache, record, member: cluster, remember }));
+  const checked =
+    hasPath && (await checkPublished(ports, { name, datastore: cache, record, member: cluster, remember }));
   const target = checked && checked.doubt === undefined && { record: checked };
   const [touched, member] = await Promise.all([
     touchCaches(ports, { here, name, datastore: cache, ...target, ...(resolve && { resolve }) }),

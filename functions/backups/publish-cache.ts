@@ -5,10 +5,10 @@ import type { Region } from '../contract/region.ts';
 import { nextEpoch } from '../domain/epoch.ts';
 import { inPlainWords } from '../domain/network-failure.ts';
 import { highestOf, isGarbled, namesEndpointsOf, recordOf, unreadRecords } from '../domain/published-record.ts';
-import { answered, type PublishedLook } from '../domain/readings.ts';
+import { type PublishedResult, valueIfAnswered } from '../domain/readings.ts';
 import { readPublished } from '../evidence/read-published.ts';
 import type { MemberView, Ports } from '../ports.ts';
-import { changeRecord } from '../publication/change-record.ts';
+import { changeDnsRecord } from '../publication/change-record.ts';
 import { earlierHosts } from '../publication/earlier-hosts.ts';
 import { publishRecord } from '../publication/publish-record.ts';
 
@@ -17,7 +17,7 @@ interface Subject {
   readonly name: string;
   readonly cache: BackedUpCache;
   /** What every Region publishes now. */
-  readonly published: ReadonlyMap<Region, PublishedLook>;
+  readonly published: ReadonlyMap<Region, PublishedResult>;
 }
 
 /**
@@ -42,7 +42,7 @@ export const recordHere = (
   { here, name, cache, published }: Subject,
   { member, now }: { readonly member: MemberView; readonly now: Date },
 ): PublishedEndpoint => {
-  const highest = highestOf([...published.values()].map(answered));
+  const highest = highestOf([...published.values()].map(valueIfAnswered));
   const { tls } = cache.access;
   if (highest?.primaryRegion === here && namesEndpointsOf(highest, member, tls)) return highest;
   const epoch = nextEpoch(highest?.epoch, here, unreadRecords({ published }));
@@ -61,7 +61,7 @@ export const publishCache = async (
   await publishRecord(ports, { here, datastore: cache, record });
   try {
     const known = await earlierHosts(ports, here, name);
-    await changeRecord(ports, { datastore: cache, record, known });
+    await changeDnsRecord(ports, { datastore: cache, record, known });
     return [];
   } catch (error) {
     return [

@@ -1,16 +1,16 @@
 import type { Outage } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
-import { noteTold } from '../domain/outage.ts';
+import { notePaged } from '../domain/outage.ts';
 import { cacheFollowsPage } from '../domain/pages/cache-page.ts';
-import { textOf } from '../domain/pages/page.ts';
-import type { Watched, WatchPorts } from './watch-cache.ts';
+import { renderPage } from '../domain/pages/page.ts';
+import type { WatchedCache, WatchPorts } from './watch-cache.ts';
 
 /**
  * Notes that clients leave this Region's cluster. This has to be noted before the parameter changes: afterwards nothing
  * distinguishes the cluster from one that clients never used. The note stays until people were paged. Returns whether
  * it was written.
  */
-export const noteMove = async ({ clock, journal, log }: WatchPorts, { here, name }: Watched): Promise<boolean> => {
+export const noteMove = async ({ clock, journal, log }: WatchPorts, { here, name }: WatchedCache): Promise<boolean> => {
   try {
     const { outage: from } = await journal.readIncident(name);
     const since = clock.now().toISOString();
@@ -22,17 +22,17 @@ export const noteMove = async ({ clock, journal, log }: WatchPorts, { here, name
   }
 };
 
-export const pageMove = (ports: WatchPorts, watched: Watched, published: Region): Promise<void> =>
-  ports.pager.page(textOf(cacheFollowsPage({ ...watched, published })));
+export const pageMove = (ports: WatchPorts, assessed: WatchedCache, published: Region): Promise<void> =>
+  ports.pager.page(renderPage(cacheFollowsPage({ ...assessed, published })));
 
 /** Pages people about the noted move, and notes that they know. */
-export const tellOfMove = async (
+export const pageMoveOnce = async (
   ports: WatchPorts,
-  watched: Watched,
+  assessed: WatchedCache,
   { published, from }: { readonly published: Region; readonly from: Outage },
 ): Promise<void> => {
-  await pageMove(ports, watched, published);
+  await pageMove(ports, assessed, published);
   const { replaced: _, ...outage } = from;
-  const to = noteTold(outage, { topic: 'follows', now: ports.clock.now().getTime() });
-  await ports.journal.changeOutage(watched.name, { from, to });
+  const to = notePaged(outage, { topic: 'follows', now: ports.clock.now().getTime() });
+  await ports.journal.changeOutage(assessed.name, { from, to });
 };

@@ -1,7 +1,7 @@
 import type { Region } from '../contract/region.ts';
 import type { CaughtError } from '../contract/run-state.ts';
-import { sentenceOf } from '../domain/caught-error.ts';
-import { textOf } from '../domain/pages/page.ts';
+import { errorMessage } from '../domain/caught-error.ts';
+import { renderPage } from '../domain/pages/page.ts';
 import { anotherError } from '../domain/pages/runbook-section.ts';
 import { remedyOf } from '../domain/remedy.ts';
 import type { Ports } from '../ports.ts';
@@ -18,13 +18,13 @@ interface Unopened {
 }
 
 /** Tells people about a run that failed in its first step, and returns the execution's output. */
-export const tellUnopened = async (
+export const pageRefused = async (
   { pager }: Pick<Ports, 'pager'>,
   { workflow, cache, region, execution, error, asked }: Unopened,
 ) => {
-  const reason = error ? `${error.Error}: ${sentenceOf(error)}` : 'no error was given';
+  const reason = error ? `${error.Error}: ${errorMessage(error)}` : 'no error was given';
   await pager.page(
-    textOf({
+    renderPage({
       ...{ kind: 'failed', datastore: cache, region, execution, headline: `${workflow} did not begin` },
       clients: 'Whether clients are served was not looked at.',
       todo: `Nothing was changed. ${remedyOf(error?.Error ?? '') ?? 'Start it again.'}`,

@@ -10,28 +10,28 @@ import {
   isOriginal,
   type Judged,
 } from '../domain/backups/judge-record.ts';
-import { darknessOf } from '../domain/darkness.ts';
+import { failureKindOf } from '../domain/darkness.ts';
 import { compareEpochs } from '../domain/epoch.ts';
 import { sameRecord, targetOf } from '../domain/published-record.ts';
-import { answered, type PublishedLook } from '../domain/readings.ts';
+import { type PublishedResult, valueIfAnswered } from '../domain/readings.ts';
 import type { MemberView } from '../ports.ts';
-import { changeRecord } from '../publication/change-record.ts';
+import { changeDnsRecord } from '../publication/change-record.ts';
 import { earlierHosts } from '../publication/earlier-hosts.ts';
 import { publishRecord } from '../publication/publish-record.ts';
 import { judgeRecords } from './judge-records.ts';
-import { lookAtService, type Service } from './look-at-service.ts';
+import { type CacheAvailability, cacheAvailability } from './look-at-service.ts';
 import type { BackupPorts } from './ports.ts';
 import { readRecords, recordHere } from './publish-cache.ts';
 import { noteMove, pageMove } from './tell-of-move.ts';
-import { tellOfRecord } from './tell-of-record.ts';
-import { tellOfService } from './tell-of-service.ts';
+import { pageUnconfirmed } from './tell-of-record.ts';
+import { pageAvailability } from './tell-of-service.ts';
 
 export type WatchPorts = Pick<
   BackupPorts,
   'clock' | 'clusters' | 'functions' | 'journal' | 'log' | 'pager' | 'parameters' | 'records' | 'secrets' | 'topology'
 >;
 
-export interface Watched {
+export interface WatchedCache {
   readonly here: Region;
   readonly name: string;
   readonly cache: BackedUpCache;
@@ -41,32 +41,32 @@ export interface Watched {
  * Publishes the confirmed record of the highest epoch in this Region. Tells people while clients are not served, or a
  * record is not confirmed. Restores nothing. It is safe to repeat, and safe to stop at any point.
  */
-export const watchCache = async (ports: WatchPorts, watched: Watched): Promise<string> => {
-  const { here, cache } = watched;
+export const watchCache = async (ports: WatchPorts, assessed: WatchedCache): Promise<string> => {
+  const { here, cache } = assessed;
   const [published, look] = await Promise.all([
-    readRecords(ports, watched),
+    readRecords(ports, assessed),
     ports.topology.readMember(here, cache.replicationGroups[here] ?? ''),
   ]);
-  const subject = { ...watched, published };
+  const subject = { ...assessed, published };
   const judged = await judgeRecords(ports, subject, new Map([[here, look]]));
-  const own = answered(published.get(here));
-  const confirmed = recordToPublish(subject, { judged, member: answered(look), now: ports.clock.now() });
+  const own = valueIfAnswered(published.get(here));
+  const confirmed = recordToPublish(subject, { judged, member: valueIfAnswered(look), now: ports.clock.now() });
   if (confirmed && !(own && sameRecord(own, confirmed))) {
     const isLeft = own?.primaryRegion === here && confirmed.primaryRegion !== here && !isAbsent(look);
-    await publish(ports, watched, { record: confirmed, isLeft });
+    await publish(ports, assessed, { record: confirmed, isLeft });
   }
 
   const record = confirmed ?? own;
   const doubted = doubtedOf(judged, { here, confirmed });
   const resolve = cache.dns === 'none' ? [] : [cache.dns.record];
-  const service = record && (await lookAtService(ports, { ...watched, record, resolve, remember: true }));
+  const service = record && (await cacheAvailability(ports, { ...assessed, record, resolve, remember: true }));
   const believed = believedOf(judged)?.record.primaryRegion;
-  if (doubted) await tellOfRecord(ports, { ...watched, doubted, believed, service });
+  if (doubted) await pageUnconfirmed(ports, { ...assessed, doubted, believed, service });
   if (!record || !service) return 'nothing to publish';
   // What a wrong record leads to says nothing about the cache, and is no reason to restore it.
   if (doubted?.region === here) return 'unconfirmed';
-  await tellOfService(ports, watched, { service, published: record.primaryRegion });
-  if (confirmed && !doubted) await followRecord(ports, watched, { record, service });
+  await pageAvailability(ports, assessed, { service, published: record.primaryRegion });
+  if (confirmed && !doubted) await followRecord(ports, assessed, { record, service });
   return service.state;
 };
 
@@ -76,7 +76,7 @@ export const watchCache = async (ports: WatchPorts, watched: Watched): Promise<s
  * published anywhere, the home Region makes the first record. Undefined if nothing may be published. Pure.
  */
 const recordToPublish = (
-  subject: Watched & { readonly published: ReadonlyMap<Region, PublishedLook> },
+  subject: WatchedCache & { readonly published: ReadonlyMap<Region, PublishedResult> },
   { judged, member, now }: { judged: readonly Judged[]; member: MemberView | undefined; now: Date },
 ): PublishedEndpoint | undefined => {
   const { here, cache } = subject;
@@ -111,13 +111,13 @@ const isAbove = ({ record }: Judged, other: PublishedEndpoint | undefined): bool
 /** Publishes a record in this Region. `isLeft`: clients leave this Region's cluster by it, so people are told. */
 const publish = async (
   ports: WatchPorts,
-  watched: Watched,
+  assessed: WatchedCache,
   { record, isLeft }: { readonly record: PublishedEndpoint; readonly isLeft: boolean },
 ): Promise<void> => {
-  const { here, cache } = watched;
-  const isNoted = isLeft && (await noteMove(ports, watched));
+  const { here, cache } = assessed;
+  const isNoted = isLeft && (await noteMove(ports, assessed));
   await publishRecord(ports, { here, datastore: cache, record });
-  if (isLeft && !isNoted) await pageMove(ports, watched, record.primaryRegion);
+  if (isLeft && !isNoted) await pageMove(ports, assessed, record.primaryRegion);
 };
 
 /**
@@ -127,16 +127,16 @@ const publish = async (
  */
 const followRecord = async (
   ports: WatchPorts,
-  { here, name: datastore, cache }: Watched,
-  { record, service: { name } }: { readonly record: PublishedEndpoint; readonly service: Service },
+  { here, name: datastore, cache }: WatchedCache,
+  { record, service: { name } }: { readonly record: PublishedEndpoint; readonly service: CacheAvailability },
 ): Promise<void> => {
   const isRight = name === undefined || name.outcome === 'unknown' || name.cname === targetOf(record);
   if (record.primaryRegion !== here || isRight) return;
   const known = await earlierHosts(ports, here, datastore);
   try {
-    await changeRecord(ports, { datastore: cache, record, known });
+    await changeDnsRecord(ports, { datastore: cache, record, known });
   } catch (error) {
-    if (darknessOf(error) !== 'dark') throw error;
+    if (failureKindOf(error) !== 'dark') throw error;
     ports.log.warn('the DNS record could not be changed', { name: datastore, reason: String(error) });
   }
 };

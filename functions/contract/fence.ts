@@ -32,7 +32,7 @@ export type FenceRequest = z.infer<typeof FenceRequest>;
  * The longest time for which one request holds writes back, in milliseconds, whatever the clocks say. A node never
  * shortens a pause.
  */
-export const longestLeaseMs = 15_000;
+export const maxLeaseMs = 15_000;
 
 /**
  * How many changes a node has made to its data since it last saved it, and when that was, as Unix time in seconds. A

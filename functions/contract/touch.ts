@@ -55,7 +55,7 @@ export const CutShort = z.enum(['working', 'waiting']);
 export type CutShort = z.infer<typeof CutShort>;
 
 /** One shard, as its node in this Region reports it. */
-export const ShardLook = z.strictObject({
+export const ShardReading = z.strictObject({
   /** A hash tag whose keys belong to this shard. Without cluster mode there is one shard, which holds all keys. */
   shard: z.string(),
   role: z.enum(['master', 'slave', 'unknown']),
@@ -80,7 +80,7 @@ export const ShardLook = z.strictObject({
   /** The error code of a refused command, such as READONLY or LOADING. */
   refusal: z.string().optional(),
 });
-export type ShardLook = z.infer<typeof ShardLook>;
+export type ShardReading = z.infer<typeof ShardReading>;
 
 /**
  * What a name resolves to in this network, where private hosted zones answer. `absent` is a positive answer: there is
@@ -105,7 +105,7 @@ export const TouchAnswer = z.strictObject({
       refusal: z.string().optional(),
       detail: z.string().optional(),
       cutShort: CutShort.optional(),
-      shards: z.array(ShardLook),
+      shards: z.array(ShardReading),
     })
     .optional(),
   remote: z

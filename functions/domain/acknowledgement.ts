@@ -1,14 +1,14 @@
 import { Acknowledgement } from '../contract/by-people.ts';
 import type { Epoch } from '../contract/epoch.ts';
 import type { Evidence } from '../contract/evidence.ts';
-import type { Look, Parameter } from '../ports.ts';
+import type { CallResult, Parameter } from '../ports.ts';
 import { compareEpochs, formatEpoch } from './epoch.ts';
 import { principalOf } from './principal.ts';
 import { highestOf } from './published-record.ts';
-import { answered, type Readings } from './readings.ts';
+import { type Observation, valueIfAnswered } from './readings.ts';
 
 interface Known {
-  readonly published: Readings['published'];
+  readonly published: Observation['published'];
   /** The highest epoch that is published: in any Region's parameter, or beside the DNS record. */
   readonly highest: Epoch | undefined;
   readonly lastPromotedAt: number | undefined;
@@ -19,8 +19,8 @@ interface Known {
  * the epoch and the exact time of the promotion that is published now, and no higher epoch is published. The result
  * names the person, or says why the acknowledgement does not count.
  */
-export const weighAcknowledgement = (
-  read: Look<Parameter | undefined> | undefined,
+export const assessAcknowledgement = (
+  read: CallResult<Parameter | undefined> | undefined,
   { published, highest, lastPromotedAt }: Known,
 ): Evidence['acknowledgement'] => {
   if (read === undefined) return undefined;
@@ -31,7 +31,7 @@ export const weighAcknowledgement = (
   if ('problem' in given) return given;
 
   const epoch = { counter: given.epoch, region: given.region };
-  const record = highestOf([...published.values()].map(answered));
+  const record = highestOf([...published.values()].map(valueIfAnswered));
   if (highest === undefined || record === undefined || compareEpochs(record.epoch, highest) !== 0)
     return { problem: `names epoch ${formatEpoch(epoch)}, and the newest epoch is not published yet` };
   if (compareEpochs(epoch, record.epoch) !== 0)
@@ -48,11 +48,11 @@ export const weighAcknowledgement = (
  * acknowledgement counts, or if it names an earlier promotion: then it is out of date, and no mistake.
  */
 export const mistakenAcknowledgement = (
-  { acknowledged, published }: Pick<Readings, 'acknowledged' | 'published'>,
+  { acknowledged, published }: Pick<Observation, 'acknowledged' | 'published'>,
   weighed: Evidence['acknowledgement'],
 ): string | undefined => {
-  const read = answered(acknowledged);
-  const record = highestOf([...published.values()].map(answered));
+  const read = valueIfAnswered(acknowledged);
+  const record = highestOf([...published.values()].map(valueIfAnswered));
   if (!read || !record || !weighed || 'by' in weighed) return undefined;
   const given = acknowledgementOf(read.value);
   if ('epoch' in given && compareEpochs({ counter: given.epoch, region: given.region }, record.epoch) < 0)

@@ -1,13 +1,13 @@
 import { Switch } from '../contract/by-people.ts';
 import { Automation } from '../contract/policy.ts';
-import type { Look, Parameter } from '../ports.ts';
-import type { Readings } from './readings.ts';
+import type { CallResult, Parameter } from '../ports.ts';
+import type { Observation } from './readings.ts';
 
 /** From the most careful to the most permissive. */
 const order: readonly Automation[] = ['off', 'observe', 'approve', 'auto'];
 
 /** A switch with a later end is treated as a mistake. */
-export const longestSwitchDays = 30;
+export const maxSwitchDays = 30;
 
 /** The automation mode that is in force, and a note for people about the switch behind it. */
 export interface InForce {
@@ -27,7 +27,7 @@ export interface InForce {
  */
 export const automationInForce = (
   configured: Automation,
-  { read, now }: { read: Look<Parameter | undefined>; now: Date },
+  { read, now }: { read: CallResult<Parameter | undefined>; now: Date },
 ): InForce => {
   if (read.outcome !== 'answered') return { automation: 'unreadable', note: `${read.outcome}: ${read.detail}` };
   if (read.value === undefined) return { automation: configured };
@@ -35,8 +35,8 @@ export const automationInForce = (
   if (typeof asked === 'string') return { automation: 'unreadable', note: asked };
 
   const left = asked.until === undefined ? undefined : Date.parse(asked.until) - now.getTime();
-  if (left !== undefined && left > longestSwitchDays * 86_400_000)
-    return { automation: 'unreadable', note: `until: ${asked.until} is more than ${longestSwitchDays} days away` };
+  if (left !== undefined && left > maxSwitchDays * 86_400_000)
+    return { automation: 'unreadable', note: `until: ${asked.until} is more than ${maxSwitchDays} days away` };
   const note = noteOf(asked);
   if (left !== undefined && left <= 0)
     return { automation: configured, note: `the switch to ${asked.automation}${note} is over: as configured` };
@@ -72,7 +72,7 @@ export const describeSwitch = ({ automation, note }: InForce): string => {
 };
 
 /** The mode in force according to the readings. */
-export const inForceOf = ({ automation, switchNote }: Pick<Readings, 'automation' | 'switchNote'>): InForce => ({
+export const inForceOf = ({ automation, switchNote }: Pick<Observation, 'automation' | 'switchNote'>): InForce => ({
   automation,
   ...(switchNote !== undefined && { note: switchNote }),
 });

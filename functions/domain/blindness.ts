@@ -1,6 +1,6 @@
 import type { ProbeMemory } from '../contract/journal.ts';
-import type { ShardLook, TouchAnswer } from '../contract/touch.ts';
-import type { Look } from '../ports.ts';
+import type { ShardReading, TouchAnswer } from '../contract/touch.ts';
+import type { CallResult } from '../ports.ts';
 
 /**
  * Why a reading of `Probe` was blind, in words. Undefined if the reading was complete. While this Region is SECONDARY,
@@ -10,7 +10,7 @@ import type { Look } from '../ports.ts';
  *
  * A cache that cannot be reached at all is a finding and no blindness. `Reconcile` pages it, and pages its end too.
  */
-export const blindness = (role: ProbeMemory['role'], touch: Look<TouchAnswer>): string | undefined => {
+export const blindness = (role: ProbeMemory['role'], touch: CallResult<TouchAnswer>): string | undefined => {
   if (role === 'unknown') return "this Region's own role could not be read";
   if (touch.outcome !== 'answered') return `TouchCache: ${touch.detail}`;
   const { local } = touch.value;
@@ -26,11 +26,11 @@ export const blindness = (role: ProbeMemory['role'], touch: Look<TouchAnswer>): 
   return undefined;
 };
 
-const notTaken = ({ beat }: ShardLook): string | undefined => (beat === true ? undefined : 'took no heartbeat');
+const notTaken = ({ beat }: ShardReading): string | undefined => (beat === true ? undefined : 'took no heartbeat');
 
-const notShown = ({ heartbeat, offset, keys }: ShardLook): string | undefined => {
+const notShown = ({ heartbeat, offset, keys }: ShardReading): string | undefined => {
   if (heartbeat === undefined) return 'shows no heartbeat';
   if (offset === undefined) return 'shows no offset';
-  // Without it, no run promotes this Region (`weighTarget`).
+  // Without it, no run promotes this Region (`assessCandidate`).
   return keys === undefined ? 'does not tell how many keys it holds' : undefined;
 };

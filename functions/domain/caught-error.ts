@@ -1,7 +1,7 @@
 import type { CaughtError } from '../contract/run-state.ts';
 
 /** The message of a function's error. Step Functions passes such an error on as JSON text in `Cause`. */
-export const sentenceOf = ({ Cause }: CaughtError): string => {
+export const errorMessage = ({ Cause }: CaughtError): string => {
   if (Cause === undefined) return 'no cause was given';
   try {
     const parsed: unknown = JSON.parse(Cause);

@@ -57,14 +57,14 @@ export const claimStep = (
  * The longest time that a function can still run after its execution stopped. For `Reconcile`, which has no execution,
  * this is the longest run time.
  */
-export const longestAfterlifeMs = 60_000;
+export const maxAfterlifeMs = 60_000;
 
 /**
  * The `TimeoutSeconds` of state-machines/failover.asl.json: no execution runs longer. Step Functions deletes an
  * execution 90 days after its end. So if Step Functions does not know an execution, and its claim is older than this,
  * the owner is dead.
  */
-export const longestExecutionMs = 180_000_000;
+export const maxExecutionMs = 180_000_000;
 
 /** Added to the times that a run may wait for its turn, for people and for its promotion. */
 const slackMs = 10 * 60_000;
@@ -76,5 +76,5 @@ export const isOverdue = ({ since }: Pick<Claim, 'since'>, { policy, now }: { po
   const heldMs = now.getTime() - Date.parse(since);
   // A claim cannot begin in the future. People must check who wrote such a time.
   const neededMs = preferredTurnMs(policy) + rounds * (policy.approval + policy.promotion) * 1000;
-  return heldMs < -longestAfterlifeMs || heldMs > neededMs + slackMs;
+  return heldMs < -maxAfterlifeMs || heldMs > neededMs + slackMs;
 };

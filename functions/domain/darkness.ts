@@ -1,11 +1,11 @@
 import { plainLine } from '../contract/plain-line.ts';
-import type { Look } from '../ports.ts';
+import type { CallResult } from '../ports.ts';
 import { inPlainWords, isNetworkFailure } from './network-failure.ts';
 
 /**
  * What a failed call proves about the other side: `dark` (no sign of life), `refused` (alive), or `unknown` (nothing).
  */
-export type Darkness = 'dark' | 'refused' | 'unknown';
+export type FailureKind = 'dark' | 'refused' | 'unknown';
 
 /** Throttling errors. Most services send them as 4xx, some as 503. Both prove that the service is alive. */
 const throttled = /throttl|^TooManyRequests|^RequestLimitExceeded$|^SlowDown$|^PriorRequestNotComplete$/i;
@@ -20,28 +20,28 @@ export const isThrottled = (error: unknown): boolean => throttled.test(shapeOf(O
  * no answer in time, or a 5xx. A 4xx is an answer, also if the call was denied or throttled. Anything else, such as a
  * fault of our own, is `unknown`.
  */
-export const darknessOf = (error: unknown): Darkness => {
+export const failureKindOf = (error: unknown): FailureKind => {
   if (typeof error !== 'object' || error === null) return 'unknown';
 
   const { name, code, status, parts } = shapeOf(error);
   if (name !== undefined && throttled.test(name)) return 'refused';
   if (status !== undefined) return darknessOfStatus(status);
-  if (parts.length > 0) return parts.every((part) => darknessOf(part) === 'dark') ? 'dark' : 'unknown';
+  if (parts.length > 0) return parts.every((part) => failureKindOf(part) === 'dark') ? 'dark' : 'unknown';
   if (name === 'TimeoutError' || (code !== undefined && isNetworkFailure(code))) return 'dark';
-  return 'cause' in error ? darknessOf(error.cause) : 'unknown';
+  return 'cause' in error ? failureKindOf(error.cause) : 'unknown';
 };
 
 /** Makes one call, and turns an error into what the error proves about the other side. Never rejects. */
-export const look = async <T>(ask: () => Promise<T>): Promise<Look<T>> => {
+export const attempt = async <T>(ask: () => Promise<T>): Promise<CallResult<T>> => {
   try {
     return { outcome: 'answered', value: await ask() };
   } catch (error) {
-    return { outcome: darknessOf(error), detail: oneSentence(error) };
+    return { outcome: failureKindOf(error), detail: oneSentence(error) };
   }
 };
 
 /** An answer that the SDK could not parse has a status too. A 200 with unreadable content proves nothing. */
-const darknessOfStatus = (status: number): Darkness => {
+const darknessOfStatus = (status: number): FailureKind => {
   if (status >= 500 && status <= 599) return 'dark';
   return status >= 400 && status <= 499 ? 'refused' : 'unknown';
 };

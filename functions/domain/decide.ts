@@ -9,8 +9,8 @@ import { cacheDown } from './weigh-target.ts';
 type Consequence = 'hold' | 'wait' | 'ask';
 
 const consequence = (guard: Guard, evidence: Evidence, policy: Policy, now: number): Consequence => {
-  const { passes, otherwise } = guardTable[guard];
-  if (passes?.(evidence, policy, now)) return 'wait';
+  const { waitWhile, otherwise } = guardTable[guard];
+  if (waitWhile?.(evidence, policy, now)) return 'wait';
   // A manual request names the guards that it waives. Every other guard holds the run, and the page shows how to waive
   // it.
   if (evidence.trigger === 'manual' || otherwise === 'hold') return 'hold';
@@ -95,7 +95,7 @@ const decideAdoption = (evidence: Evidence, policy: Policy, now: number): Decisi
   const [first] = open;
   if (!first)
     return { action: 'adopt', reason: `${here} is the primary already: publish and verify it`, objections: [], waived };
-  const action = guardTable[first.guard].passes?.(evidence, policy, now) ? 'wait' : 'hold';
+  const action = guardTable[first.guard].waitWhile?.(evidence, policy, now) ? 'wait' : 'hold';
   return { action, reason: reasonOf(first), objections: open, waived };
 };
 

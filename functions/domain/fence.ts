@@ -1,7 +1,7 @@
 import type { Move } from '../contract/evidence.ts';
 import type { Changes, Fence, FenceAnswer, FencedShard } from '../contract/fence.ts';
 import type { Intent } from '../contract/journal.ts';
-import type { Look } from '../ports.ts';
+import type { CallResult } from '../ports.ts';
 import { pingBytes } from './replication.ts';
 
 /** A primary sends a PING every ten seconds by default, and at most one per second. */
@@ -22,7 +22,7 @@ const isOld = (engine: string): boolean => {
 };
 
 /** Why writes to a primary cannot be paused, according to the answers of its nodes. Undefined if they can. */
-export const obstacleIn = (look: Look<FenceAnswer>): Move['obstacle'] => {
+export const obstacleIn = (look: CallResult<FenceAnswer>): Move['obstacle'] => {
   if (look.outcome !== 'answered') return { guard: 'FenceUnavailable', reason: look.detail };
   const { shards, detail } = look.value;
   const [old] = shards.filter(({ engine }) => engine !== undefined && isOld(engine));
@@ -49,7 +49,7 @@ const refusedBy = ({ shard, refusal = 'no answer' }: FencedShard): NonNullable<M
  */
 export const afterRenewal = (
   fence: Fence,
-  look: Look<FenceAnswer>,
+  look: CallResult<FenceAnswer>,
   { now, until }: { now: Date; until: number },
 ): Fence => {
   const ended =

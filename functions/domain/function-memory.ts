@@ -1,4 +1,4 @@
-import { answered, type Readings } from './readings.ts';
+import { type Observation, valueIfAnswered } from './readings.ts';
 
 /** How many shards `TouchCache` and `FenceCache` read in about a second with the default memory. */
 const shardsByDefault = 90;
@@ -29,5 +29,5 @@ export const lacksMemory = (cache: Configured, shards: number): boolean =>
   memoryInForce(cache) < Math.min(wholeCore, (defaultMemory(cache) * shards) / shardsByDefault);
 
 /** Whether `TouchCache` was too slow for this reading. Then nothing may show that clients are served. */
-export const wasTooSlow = ({ touch }: Pick<Readings, 'touch'>): boolean =>
-  [answered(touch)?.local, answered(touch)?.remote].some((part) => part?.cutShort === 'working');
+export const wasTooSlow = ({ touch }: Pick<Observation, 'touch'>): boolean =>
+  [valueIfAnswered(touch)?.local, valueIfAnswered(touch)?.remote].some((part) => part?.cutShort === 'working');

@@ -3,18 +3,18 @@ import type { Outcome } from '../contract/execution.ts';
 import type { Criterion, GameDayReport, GameDayState, Move, UnopenedGameDay } from '../contract/game-day.ts';
 import type { Incident, Obstacle } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
-import type { GroupView, Look } from '../ports.ts';
+import type { CallResult, GroupView } from '../ports.ts';
 import { describeSwitch, type InForce, mayAct } from './automation.ts';
-import { sentenceOf } from './caught-error.ts';
+import { errorMessage } from './caught-error.ts';
 import { isBlocking } from './readiness.ts';
-import { answered } from './readings.ts';
+import { valueIfAnswered } from './readings.ts';
 import { onlyPrimary } from './weigh-roles.ts';
 
-interface Standing {
+interface GameDayFacts {
   readonly home: Region;
-  readonly group: Look<GroupView>;
+  readonly group: CallResult<GroupView>;
   /** The same group, as the API of the home Region reports it. Without an outage, that API answers. */
-  readonly atHome: Look<GroupView>;
+  readonly atHome: CallResult<GroupView>;
   readonly incident: Incident;
   readonly inForce: InForce;
   /** Obstacles to the next failover, as `Reconcile` last found them. */
@@ -22,8 +22,15 @@ interface Standing {
 }
 
 /** Why a game day must not begin now. Undefined if it may begin. */
-export const whyNoGameDay = ({ home, group, atHome, incident, inForce, obstacles }: Standing): string | undefined => {
-  const view = answered(group);
+export const whyNoGameDay = ({
+  home,
+  group,
+  atHome,
+  incident,
+  inForce,
+  obstacles,
+}: GameDayFacts): string | undefined => {
+  const view = valueIfAnswered(group);
   const primary = view && onlyPrimary(view);
   if (!view || primary !== home) return `the primary is ${primary ?? 'unclear'}, and belongs to ${home}`;
   if (atHome.outcome !== 'answered') return `${home} does not answer: ${atHome.detail}`;
@@ -147,7 +154,7 @@ export const unopened = (
   { home, away }: Pick<GameDayState['day'], 'home' | 'away'>,
 ): GameDayState => {
   const { startedAt } = execution;
-  const held = `${error.Error}: ${sentenceOf(error)}`;
+  const held = `${error.Error}: ${errorMessage(error)}`;
   return { day: { datastore, home, away, execution, openedAt: startedAt, endsAt: startedAt, held } };
 };
 
@@ -170,7 +177,7 @@ export const reportOf = (
     ...(value !== undefined && { value }),
   }));
   const failed = criteria.filter(({ passed }) => !passed);
-  const why = error ? `${error.Error}: ${sentenceOf(error)}` : (failed[0]?.criterion ?? '');
+  const why = error ? `${error.Error}: ${errorMessage(error)}` : (failed[0]?.criterion ?? '');
   return failed.length === 0 && !error
     ? { ...base, verdict: 'passed', reason: 'every criterion was met', criteria }
     : { ...base, verdict: 'failed', reason: error ? why : `not met: ${why}`, criteria };

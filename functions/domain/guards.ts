@@ -75,9 +75,9 @@ const notPreferred: Check = (evidence, policy, now) => {
   if (preferred === here) return undefined;
   if (preferred === undefined) return 'no Region of the preference is a SECONDARY';
   if (preferredUnable) return `${preferred} is to take over first, and cannot: ${preferredUnable}`;
-  const turn = preferredTurnMs(policy);
-  return badSince !== undefined && now - badSince >= turn
-    ? `${preferred} was to take over first, and has not within ${seconds(turn)}: it may be asking people`
+  const pass = preferredTurnMs(policy);
+  return badSince !== undefined && now - badSince >= pass
+    ? `${preferred} was to take over first, and has not within ${seconds(pass)}: it may be asking people`
     : `${preferred} is to take over first`;
 };
 
@@ -115,10 +115,10 @@ const outageInProgress: Check = ({ badSince, dataArriving, move, roles }) => {
  * The highest replication lag for a switchover. Clients wait until the last writes have arrived, and a cache that is
  * far behind may never catch up.
  */
-export const mostLagMs = 5000;
+export const maxLagMs = 5000;
 
 const lagTooHigh: Check = ({ move }) =>
-  move?.lag === 'late' ? `a write did not arrive here within ${seconds(mostLagMs)}` : undefined;
+  move?.lag === 'late' ? `a write did not arrive here within ${seconds(maxLagMs)}` : undefined;
 
 /** Each obstacle to the fence is a guard with its own name, so that people find its section in the runbook. */
 const obstacle =
@@ -142,30 +142,30 @@ const bound = {
 } as const satisfies Readonly<Record<string, readonly Trigger[]>>;
 
 /** Whether a guard applies to runs with that trigger. */
-export const binds = (guard: Guard, trigger: Trigger): boolean => {
-  const triggers: readonly Trigger[] = bound[guardTable[guard].binds];
+export const appliesTo = (guard: Guard, trigger: Trigger): boolean => {
+  const triggers: readonly Trigger[] = bound[guardTable[guard].appliesTo];
   return triggers.includes(trigger);
 };
 
 interface GuardRow {
-  readonly speaks: Check;
-  readonly binds: keyof typeof bound;
+  readonly check: Check;
+  readonly appliesTo: keyof typeof bound;
   readonly otherwise: Consequence;
   /**
    * While this is true, a run waits, because the reason is expected to disappear by itself. Every such wait is limited.
    */
-  readonly passes?: (evidence: Evidence, policy: Policy, now: number) => boolean;
+  readonly waitWhile?: (evidence: Evidence, policy: Policy, now: number) => boolean;
   /** Waiving the guard may lose acknowledged writes, so a second person must approve the run. */
   readonly losesData?: true;
 }
 
 /** The latest reading was bad. The outage only has to last long enough. */
-const isBad: GuardRow['passes'] = ({ badSince }) => badSince !== undefined;
+const isBad: GuardRow['waitWhile'] = ({ badSince }) => badSince !== undefined;
 
 /** How long after the persistence data may still count as arriving: two intervals of `Probe` in the slower profile. */
 const quietMs = 120_000;
 
-const isQuiet: GuardRow['passes'] = ({ badSince }, { persistence }, now) =>
+const isQuiet: GuardRow['waitWhile'] = ({ badSince }, { persistence }, now) =>
   badSince !== undefined && now - badSince < persistence * 1000 + quietMs;
 
 /**
@@ -173,13 +173,13 @@ const isQuiet: GuardRow['passes'] = ({ badSince }, { persistence }, now) =>
  */
 const followsWithinMs = 60_000;
 
-const mayBeConfirmed: GuardRow['passes'] = ({ badSince, trigger }, { persistence }, now) =>
+const mayBeConfirmed: GuardRow['waitWhile'] = ({ badSince, trigger }, { persistence }, now) =>
   trigger === 'automatic' && badSince !== undefined && now - badSince < persistence * 1000 + followsWithinMs;
 
-const isWithinGrace: GuardRow['passes'] = ({ change }, { grace }, now) =>
+const isWithinGrace: GuardRow['waitWhile'] = ({ change }, { grace }, now) =>
   change !== undefined && now - change.since < grace * 1000;
 
-const isPreferredsTurn: GuardRow['passes'] = ({ preferred, preferredUnable, badSince }, policy, now) =>
+const isPreferredsTurn: GuardRow['waitWhile'] = ({ preferred, preferredUnable, badSince }, policy, now) =>
   preferred !== undefined &&
   preferredUnable === undefined &&
   badSince !== undefined &&
@@ -187,50 +187,50 @@ const isPreferredsTurn: GuardRow['passes'] = ({ preferred, preferredUnable, badS
 
 /** All guards. docs/runbook.md has a section with the same name for each. */
 export const guardTable: Readonly<Record<Guard, GuardRow>> = {
-  AutomationOff: { speaks: automationOff, binds: 'switched', otherwise: 'hold' },
-  Separated: { speaks: whileSo('separated'), binds: 'everybody', otherwise: 'hold' },
-  RolesUnclear: { speaks: whileSo('contested'), binds: 'everybody', otherwise: 'hold' },
-  UnexpectedPrimary: { speaks: unexpectedPrimary, binds: 'everybody', otherwise: 'hold' },
-  JournalBehind: { speaks: journalBehind, binds: 'everybody', otherwise: 'hold' },
-  TargetUnfit: { speaks: targetUnfit, binds: 'everybody', otherwise: 'hold', passes: mayBeConfirmed },
-  CoolingDown: { speaks: coolingDown, binds: 'automatic', otherwise: 'hold' },
+  AutomationOff: { check: automationOff, appliesTo: 'switched', otherwise: 'hold' },
+  Separated: { check: whileSo('separated'), appliesTo: 'everybody', otherwise: 'hold' },
+  RolesUnclear: { check: whileSo('contested'), appliesTo: 'everybody', otherwise: 'hold' },
+  UnexpectedPrimary: { check: unexpectedPrimary, appliesTo: 'everybody', otherwise: 'hold' },
+  JournalBehind: { check: journalBehind, appliesTo: 'everybody', otherwise: 'hold' },
+  TargetUnfit: { check: targetUnfit, appliesTo: 'everybody', otherwise: 'hold', waitWhile: mayBeConfirmed },
+  CoolingDown: { check: coolingDown, appliesTo: 'automatic', otherwise: 'hold' },
   DataStillArriving: {
-    speaks: dataStillArriving,
-    binds: 'failovers',
+    check: dataStillArriving,
+    appliesTo: 'failovers',
     otherwise: 'hold',
-    passes: isQuiet,
+    waitWhile: isQuiet,
     losesData: true,
   },
   DataUnknown: {
-    speaks: dataUnknown,
-    binds: 'failovers',
+    check: dataUnknown,
+    appliesTo: 'failovers',
     otherwise: 'ask where the policy asks people',
-    passes: mayBeConfirmed,
+    waitWhile: mayBeConfirmed,
     losesData: true,
   },
   TooFewConfirmations: {
-    speaks: tooFewConfirmations,
-    binds: 'failovers',
+    check: tooFewConfirmations,
+    appliesTo: 'failovers',
     otherwise: 'ask where the policy asks people',
-    passes: mayBeConfirmed,
+    waitWhile: mayBeConfirmed,
   },
-  ChangeInProgress: { speaks: whileSo('moving'), binds: 'everybody', otherwise: 'ask', passes: isWithinGrace },
-  NotPersistent: { speaks: notPersistent, binds: 'failovers', otherwise: 'hold', passes: isBad },
-  NotPreferred: { speaks: notPreferred, binds: 'automatic', otherwise: 'ask', passes: isPreferredsTurn },
-  LossAboveLimit: { speaks: lossAboveLimit, binds: 'failovers', otherwise: 'ask', losesData: true },
-  AlreadyPrimary: { speaks: alreadyPrimary, binds: 'switchovers', otherwise: 'hold' },
-  OutageInProgress: { speaks: outageInProgress, binds: 'switchovers', otherwise: 'hold' },
-  LagTooHigh: { speaks: lagTooHigh, binds: 'switchovers', otherwise: 'hold' },
-  FenceUnavailable: { speaks: obstacle('FenceUnavailable'), binds: 'switchovers', otherwise: 'hold' },
-  EngineTooOld: { speaks: obstacle('EngineTooOld'), binds: 'switchovers', otherwise: 'hold' },
-  FenceForbidden: { speaks: obstacle('FenceForbidden'), binds: 'switchovers', otherwise: 'hold' },
-  CacheFull: { speaks: obstacle('CacheFull'), binds: 'switchovers', otherwise: 'hold' },
+  ChangeInProgress: { check: whileSo('moving'), appliesTo: 'everybody', otherwise: 'ask', waitWhile: isWithinGrace },
+  NotPersistent: { check: notPersistent, appliesTo: 'failovers', otherwise: 'hold', waitWhile: isBad },
+  NotPreferred: { check: notPreferred, appliesTo: 'automatic', otherwise: 'ask', waitWhile: isPreferredsTurn },
+  LossAboveLimit: { check: lossAboveLimit, appliesTo: 'failovers', otherwise: 'ask', losesData: true },
+  AlreadyPrimary: { check: alreadyPrimary, appliesTo: 'switchovers', otherwise: 'hold' },
+  OutageInProgress: { check: outageInProgress, appliesTo: 'switchovers', otherwise: 'hold' },
+  LagTooHigh: { check: lagTooHigh, appliesTo: 'switchovers', otherwise: 'hold' },
+  FenceUnavailable: { check: obstacle('FenceUnavailable'), appliesTo: 'switchovers', otherwise: 'hold' },
+  EngineTooOld: { check: obstacle('EngineTooOld'), appliesTo: 'switchovers', otherwise: 'hold' },
+  FenceForbidden: { check: obstacle('FenceForbidden'), appliesTo: 'switchovers', otherwise: 'hold' },
+  CacheFull: { check: obstacle('CacheFull'), appliesTo: 'switchovers', otherwise: 'hold' },
 };
 
 /** Everything that speaks against promoting this Region now. Pure and total. `now` is in milliseconds. */
 export const objections = (evidence: Evidence, policy: Policy, now: number): Objection[] =>
   [...guards, ...switchoverGuards].flatMap((guard) => {
-    const reason = binds(guard, evidence.trigger) ? guardTable[guard].speaks(evidence, policy, now) : undefined;
+    const reason = appliesTo(guard, evidence.trigger) ? guardTable[guard].check(evidence, policy, now) : undefined;
     return reason === undefined ? [] : [{ guard, reason }];
   });
 

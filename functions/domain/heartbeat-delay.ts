@@ -1,5 +1,5 @@
 import type { ProbeMemory } from '../contract/journal.ts';
-import type { ShardLook } from '../contract/touch.ts';
+import type { ShardReading } from '../contract/touch.ts';
 import { hasBeaten } from './shard-memory.ts';
 
 /** Readings count as regular if at most this many intervals lie between two of them. */
@@ -25,7 +25,7 @@ export const lostRunMs = (intervalMs: number): number => RUN_MS + mostMissed * i
  */
 export const heartbeatDelay = (
   before: ProbeMemory | undefined,
-  shard: ShardLook,
+  shard: ShardReading,
   { at, intervalMs }: { readonly at: number; readonly intervalMs: number },
 ): number | undefined => {
   if (!before) return undefined;

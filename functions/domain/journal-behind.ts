@@ -1,21 +1,21 @@
 import type { Epoch } from '../contract/epoch.ts';
 import { compareEpochs, formatEpoch, highestEpoch } from './epoch.ts';
-import { answered, type Readings } from './readings.ts';
+import { type Observation, valueIfAnswered } from './readings.ts';
 
 /** All published epochs that could be read: those of every Region's record, and the one beside the DNS record. */
 export const publishedEpochs = ({
   published,
   recordEpoch,
-}: Pick<Readings, 'published' | 'recordEpoch'>): (Epoch | undefined)[] => [
-  answered(recordEpoch),
-  ...[...published.values()].map((look) => answered(look)?.epoch),
+}: Pick<Observation, 'published' | 'recordEpoch'>): (Epoch | undefined)[] => [
+  valueIfAnswered(recordEpoch),
+  ...[...published.values()].map((look) => valueIfAnswered(look)?.epoch),
 ];
 
 /**
  * Whether nothing was ever published under the datastore's name: every Region answers and has no record, and the journal
  * knows no epoch. An epoch beside the DNS record is then of another name, for example if the datastore was renamed.
  */
-export const isNewName = ({ incident, published }: Pick<Readings, 'incident' | 'published'>): boolean =>
+export const isNewName = ({ incident, published }: Pick<Observation, 'incident' | 'published'>): boolean =>
   incident.epoch === undefined &&
   [...published.values()].every((look) => look.outcome === 'answered' && look.value === undefined);
 
@@ -30,19 +30,19 @@ export const isNewName = ({ incident, published }: Pick<Readings, 'incident' | '
  * The result is valid only if the journal was read after the published epochs.
  */
 export const unjournaledEpoch = (
-  readings: Pick<Readings, 'here' | 'incident' | 'published' | 'recordEpoch'>,
+  observation: Pick<Observation, 'here' | 'incident' | 'published' | 'recordEpoch'>,
 ): Epoch | undefined => {
-  const { here, incident } = readings;
-  const byHand = [...readings.published.values()].flatMap((look) => {
-    const record = answered(look);
+  const { here, incident } = observation;
+  const byHand = [...observation.published.values()].flatMap((look) => {
+    const record = valueIfAnswered(look);
     return record?.byHand ? [formatEpoch(record.epoch)] : [];
   });
   const own = highestEpoch(
-    publishedEpochs(readings).filter((epoch) => epoch?.region === here && !byHand.includes(formatEpoch(epoch))),
+    publishedEpochs(observation).filter((epoch) => epoch?.region === here && !byHand.includes(formatEpoch(epoch))),
   );
   const isKnown =
     own === undefined ||
-    isNewName(readings) ||
+    isNewName(observation) ||
     (incident.epoch !== undefined && compareEpochs(own, incident.epoch) <= 0);
   return isKnown ? undefined : own;
 };

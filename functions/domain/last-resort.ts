@@ -4,9 +4,9 @@ import type { Evidence } from '../contract/evidence.ts';
 import type { Intent } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
 import type { RunState } from '../contract/run-state.ts';
-import type { GroupView, Look } from '../ports.ts';
+import type { CallResult, GroupView } from '../ports.ts';
 import { compareEpochs, formatEpoch } from './epoch.ts';
-import { answered, type Readings } from './readings.ts';
+import { type Observation, valueIfAnswered } from './readings.ts';
 import { isDenial } from './refusals.ts';
 import { isStandalone } from './standalone.ts';
 import { memberIn, onlyPrimary } from './weigh-roles.ts';
@@ -16,7 +16,7 @@ interface Failed {
   readonly state: RunState;
   readonly intent: Intent;
   readonly datastore: Datastore;
-  readonly group: Look<GroupView>;
+  readonly group: CallResult<GroupView>;
 }
 
 /**
@@ -31,13 +31,13 @@ export const mayAskForSeparation = ({ failure, state, intent, datastore, group }
   if (isDenial(state.promotionError)) return false;
   const isStuck =
     failure instanceof PromotionTimedOut || (failure instanceof PromotionRefused && primaryWasDark(state));
-  return isStuck && canLeave(answered(group), { here: intent.to, datastore });
+  return isStuck && canLeave(valueIfAnswered(group), { here: intent.to, datastore });
 };
 
 const primaryWasDark = ({ assessment }: RunState): boolean =>
   assessment?.evidence.confirmations.some(({ by, verdict }) => by === 'primaryApi' && verdict === 'down') ?? false;
 
-const canLeave = (view: GroupView | undefined, at: Pick<Readings, 'here' | 'datastore'>): boolean => {
+const canLeave = (view: GroupView | undefined, at: Pick<Observation, 'here' | 'datastore'>): boolean => {
   const own = memberIn(view, at);
   return own?.role === 'SECONDARY' && own.status === 'associated';
 };
@@ -48,7 +48,7 @@ const canLeave = (view: GroupView | undefined, at: Pick<Readings, 'here' | 'data
  */
 const leftBefore = (
   view: GroupView | undefined,
-  { here, datastore }: Pick<Readings, 'here' | 'datastore'>,
+  { here, datastore }: Pick<Observation, 'here' | 'datastore'>,
 ): Region | undefined =>
   Object.keys(datastore.replicationGroups).find((region) => {
     const member = view?.members.find((each) => each.region === region);
@@ -60,7 +60,7 @@ const leftBefore = (
 /** Why no second cluster may be separated. Undefined if none has left the Global Datastore. */
 export const secondSeparationDoubt = (
   view: GroupView | undefined,
-  at: Pick<Readings, 'here' | 'datastore'>,
+  at: Pick<Observation, 'here' | 'datastore'>,
 ): string | undefined => {
   const left = leftBefore(view, at);
   return left && `${left} is leaving the Global Datastore, or has left it: it may take writes by now`;
@@ -80,32 +80,32 @@ export const withClientView = (now: Evidence, before: Evidence | undefined): Evi
  * whatever this run waives.
  */
 export const separationDoubt = (
-  readings: Readings,
+  observation: Observation,
   evidence: Evidence,
   { intent, failure }: { readonly intent: Intent; readonly failure: string | undefined },
 ): string | undefined => {
-  const { here, groups, datastore, member, touch, published } = readings;
-  const own = answered(member);
-  const view = answered(groups.get(here));
+  const { here, groups, datastore, member, touch, published } = observation;
+  const own = valueIfAnswered(member);
+  const view = valueIfAnswered(groups.get(here));
   const { roles, dataArriving, target, override } = evidence;
   if (datastore.policy.separation !== 'approve') return 'the policy does not allow separation';
   if (own && isStandalone(own)) return `${here} belongs to no Global Datastore any more`;
   if (!own || !view) return `${here} cannot read its own cluster and its group`;
   if (roles.here === 'PRIMARY') return `${here} is PRIMARY by now`;
-  if (!canLeave(view, readings)) return `${here} is no associated SECONDARY`;
+  if (!canLeave(view, observation)) return `${here} is no associated SECONDARY`;
   if (published.get(here)?.outcome !== 'answered') return `what is published in ${here} cannot be read`;
   const { highestEpoch } = evidence;
   if (highestEpoch && compareEpochs(highestEpoch, intent.epoch) > 0)
     return `epoch ${formatEpoch(highestEpoch)} is readable by now, this one is ${formatEpoch(intent.epoch)}`;
   const primary = onlyPrimary(view);
   if (primary !== intent.from) return `the primary is ${primary ?? 'unclear'}, and was ${intent.from}`;
-  const second = secondSeparationDoubt(view, readings);
+  const second = secondSeparationDoubt(view, observation);
   if (second !== undefined) return second;
   if (roles.disagree.length > 0) return `other Regions see it differently: ${roles.disagree.join('; ')}`;
   // ElastiCache refused the promotion while the primary Region was dark, and may accept it now.
-  const isBack = answered(groups.get(intent.from)) !== undefined;
+  const isBack = valueIfAnswered(groups.get(intent.from)) !== undefined;
   if (failure === 'PromotionRefused' && isBack) return `the API of ${intent.from} answers again: promote instead`;
-  if (answered(touch)?.remote?.wrote) return 'the published primary takes writes from here';
+  if (valueIfAnswered(touch)?.remote?.wrote) return 'the published primary takes writes from here';
   if (dataArriving.verdict === 'arriving') return dataArriving.detail;
   if (dataArriving.verdict === 'unknown' && !override.includes('DataUnknown')) return dataArriving.detail;
   if (target.faults.length > 0 && !override.includes('TargetUnfit')) return target.faults.join('; ');

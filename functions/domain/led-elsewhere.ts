@@ -1,6 +1,6 @@
 import type { Region } from '../contract/region.ts';
 import { highestRecord } from './own-role.ts';
-import { answered, type Readings } from './readings.ts';
+import { type Observation, valueIfAnswered } from './readings.ts';
 import { onlyPrimary } from './weigh-roles.ts';
 
 /**
@@ -14,10 +14,10 @@ export const leadsElsewhere = (primary: Region | undefined, published: Region | 
  * clients are directed is among them. Then that Region's record is only older than the promotion. This is certain
  * enough to inform people, but not to promote a Region, because views may be stale.
  */
-export const agreedElsewhere = (readings: Readings, primary: Region): string | undefined => {
-  const { groups } = readings;
-  const published = highestRecord(readings)?.primaryRegion;
-  if (published === undefined || answered(groups.get(published)) === undefined) return undefined;
-  const views = [...groups.values()].flatMap((look) => answered(look) ?? []);
+export const agreedElsewhere = (observation: Observation, primary: Region): string | undefined => {
+  const { groups } = observation;
+  const published = highestRecord(observation)?.primaryRegion;
+  if (published === undefined || valueIfAnswered(groups.get(published)) === undefined) return undefined;
+  const views = [...groups.values()].flatMap((look) => valueIfAnswered(look) ?? []);
   return views.every((view) => onlyPrimary(view) === primary) ? leadsElsewhere(primary, published) : undefined;
 };

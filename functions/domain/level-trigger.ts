@@ -15,10 +15,10 @@ const longestPauseMs = 15 * minuteMs;
 const quickRuns = 10;
 
 /** The memory of the level trigger: when the outage began, and the runs that were started for it. */
-export type Level = Pick<ReconcileMemory, 'downSince' | 'attempts' | 'lastAttemptAt'>;
+export type Retrigger = Pick<ReconcileMemory, 'downSince' | 'attempts' | 'lastAttemptAt'>;
 
 /** Whether a run was started just now, and none in the two minutes before. */
-export const isFreshStart = (before: Level | undefined, { lastAttemptAt }: Level): boolean => {
+export const isFreshStart = (before: Retrigger | undefined, { lastAttemptAt }: Retrigger): boolean => {
   if (lastAttemptAt === undefined || lastAttemptAt === before?.lastAttemptAt) return false;
   const last = before?.lastAttemptAt;
   return last === undefined || Date.parse(lastAttemptAt) - Date.parse(last) > 2 * minuteMs;
@@ -30,8 +30,8 @@ export const isFreshStart = (before: Level | undefined, { lastAttemptAt }: Level
  * lasts, at growing intervals. Only a reading that shows the end of the outage resets it; an inconclusive reading does
  * not.
  */
-export const levelTrigger = (
-  before: Level | undefined,
+export const retrigger = (
+  before: Retrigger | undefined,
   look: {
     readonly outage: 'seen' | 'not' | 'unknown';
     readonly mayStart: boolean;
@@ -42,7 +42,7 @@ export const levelTrigger = (
     readonly isReady: boolean;
     readonly now: Date;
   },
-): { readonly start: boolean; readonly memory: Level } => {
+): { readonly start: boolean; readonly memory: Retrigger } => {
   const { outage, mayStart, isReady, now } = look;
   if (outage === 'not') return { start: false, memory: { attempts: 0 } };
   const attempts = before?.attempts ?? 0;

@@ -3,7 +3,7 @@ import type { Evidence } from '../contract/evidence.ts';
 import { quietWindowMs } from './weigh-data.ts';
 
 /** The most that `PromoteRegion` itself waits for an outage to last long enough. */
-export const mostMissingMs = 10_000;
+export const maxMissingMs = 10_000;
 
 /**
  * How much longer the outage must last before it counts, in milliseconds. Infinite if the latest reading was not bad.

@@ -1,6 +1,6 @@
 import type { ProbeMemory } from '../contract/journal.ts';
 import { probeIntervalSeconds } from '../contract/policy.ts';
-import { answered, type Readings } from './readings.ts';
+import { type Observation, valueIfAnswered } from './readings.ts';
 import { cameSince } from './shard-memory.ts';
 
 /**
@@ -11,20 +11,20 @@ import { cameSince } from './shard-memory.ts';
 const longestPauseMs = 120_000;
 
 /** Whether two readings are close enough to belong to one series. */
-export const isOneRow = (apartMs: number, intervalMs: number): boolean => apartMs <= intervalMs + longestPauseMs;
+export const isSameStreak = (apartMs: number, intervalMs: number): boolean => apartMs <= intervalMs + longestPauseMs;
 
-type Facts = Pick<Readings, 'datastore' | 'probe' | 'readAt'>;
+type Facts = Pick<Observation, 'datastore' | 'probe' | 'readAt'>;
 
 /** The memory of `Probe`, if its last reading is recent. Otherwise nobody saw what has happened since. */
 const liveProbe = ({ datastore: { profile }, probe, readAt }: Facts) =>
-  probe && isOneRow(readAt - probe.lookedAt, probeIntervalSeconds[profile] * 1000) ? probe : undefined;
+  probe && isSameStreak(readAt - probe.lookedAt, probeIntervalSeconds[profile] * 1000) ? probe : undefined;
 
 /**
  * Whether the primary took writes from here until everything stopped. If data went on arriving after the last of these
  * writes, then only this network's path to the primary was lost, or removed, and that is no sign of an outage.
  */
 export const wasOpen = ({ primaryReachedAt, stoppedSince, lookedAt }: ProbeMemory, intervalMs: number): boolean =>
-  primaryReachedAt !== undefined && isOneRow((stoppedSince ?? lookedAt) - primaryReachedAt, intervalMs);
+  primaryReachedAt !== undefined && isSameStreak((stoppedSince ?? lookedAt) - primaryReachedAt, intervalMs);
 
 /**
  * When the current, uninterrupted series of bad readings began, as Unix time in milliseconds. The series is that of
@@ -32,16 +32,16 @@ export const wasOpen = ({ primaryReachedAt, stoppedSince, lookedAt }: ProbeMemor
  * arrived, or that the primary took a write.
  */
 export const badSinceOf = (
-  readings: Facts & Pick<Readings, 'readFrom' | 'touch'>,
+  observation: Facts & Pick<Observation, 'readFrom' | 'touch'>,
   before: number | undefined,
 ): number | undefined => {
-  const seen = answered(readings.touch);
-  const probe = liveProbe(readings);
+  const seen = valueIfAnswered(observation.touch);
+  const probe = liveProbe(observation);
   if (seen?.remote?.wrote || !probe) return undefined;
   const shards = seen?.local?.shards ?? [];
   const isMoving = shards.some((shard) => {
     const memory = probe.shards.find((each) => each.shard === shard.shard);
-    return memory !== undefined && cameSince(memory, shard, { now: readings.readAt, since: probe.badSince });
+    return memory !== undefined && cameSince(memory, shard, { now: observation.readAt, since: probe.badSince });
   });
   if (isMoving) return undefined;
   const lastSign = Math.max(
@@ -51,9 +51,9 @@ export const badSinceOf = (
   const own = before !== undefined && before >= lastSign ? before : undefined;
   // The primary was reached before, and cannot be reached now. That makes this reading bad, even if `Probe` has had no
   // bad reading yet.
-  const intervalMs = probeIntervalSeconds[readings.datastore.profile] * 1000;
+  const intervalMs = probeIntervalSeconds[observation.datastore.profile] * 1000;
   const isCutOff = wasOpen(probe, intervalMs) && shards.length > 0 && seen?.remote?.reach === 'unreachable';
-  return earliest(probe.badSince, own) ?? (isCutOff ? readings.readFrom : undefined);
+  return earliest(probe.badSince, own) ?? (isCutOff ? observation.readFrom : undefined);
 };
 
 const earliest = (one: number | undefined, other: number | undefined): number | undefined =>

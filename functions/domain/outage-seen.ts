@@ -1,6 +1,6 @@
 import type { Policy } from '../contract/policy.ts';
 import { guardTable, objections } from './guards.ts';
-import type { Watched } from './watch.ts';
+import type { Assessed } from './watch.ts';
 
 /** Guards that only a run can check: `Reconcile` reads neither the witness nor the client alarms. */
 export const readByRuns: readonly string[] = ['TooFewConfirmations'];
@@ -15,7 +15,7 @@ export const readByRuns: readonly string[] = ['TooFewConfirmations'];
  * a run is worth starting at once.
  */
 export const outageIn = (
-  { evidence, situation }: Watched,
+  { evidence, situation }: Assessed,
   { policy, downSince, now }: { policy: Policy; downSince: string | undefined; now: Date },
 ): { readonly seen: 'seen' | 'not' | 'unknown'; readonly isReady: boolean } => {
   const isTarget = evidence.roles.here === 'SECONDARY';
@@ -23,7 +23,7 @@ export const outageIn = (
   if (isOver || evidence.roles.here === 'PRIMARY') return { seen: 'not', isReady: false };
   const at = now.getTime();
   const against = objections(evidence, policy, at).filter(
-    ({ guard }) => !readByRuns.includes(guard) && !guardTable[guard].passes?.(evidence, policy, at),
+    ({ guard }) => !readByRuns.includes(guard) && !guardTable[guard].waitWhile?.(evidence, policy, at),
   );
   const downMs = downSince === undefined ? 0 : at - Date.parse(downSince);
   const isShown = evidence.badSince !== undefined && situation.service.state === 'unserved';

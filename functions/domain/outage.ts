@@ -37,7 +37,7 @@ export const followOutage = (
   // People were never told of this outage, so they need not hear of its end.
   if (before.told.length === 0) return undefined;
   if (!before.servedSince) return changed(before, { downSince: undefined, servedSince: instant(now) });
-  return hasEnded(before, now) && wasEndTold(before) && (isReplaced || !awaits(before)) ? undefined : before;
+  return hasEnded(before, now) && wasEndPaged(before) && (isReplaced || !awaits(before)) ? undefined : before;
 };
 
 /** Whether the end of the outage was told, and the Region that was replaced is not back yet. */
@@ -58,7 +58,7 @@ export const failureAlone = ({ since, told }: Outage): string | undefined => {
 };
 
 /** Whether people were told within the last hour that a run failed, and not yet that the outage is over. */
-export const wasFailureTold = (outage: Outage, now: number): boolean =>
+export const wasFailurePaged = (outage: Outage, now: number): boolean =>
   toldSinceEnd(outage).some(({ topic, at }) => topic.startsWith('failed:') && now - Date.parse(at) < againMs);
 
 /** The guards of the last hold that people were told of, unless they were told since that the outage is over. */
@@ -71,7 +71,7 @@ const toldSinceEnd = ({ told }: Outage): Outage['told'] =>
   told.slice(told.findLastIndex(({ topic }) => ends.includes(topic)) + 1);
 
 /** Whether people were told that the outage is over. */
-export const wasEndTold = ({ told }: Outage): boolean => {
+export const wasEndPaged = ({ told }: Outage): boolean => {
   const last = told.at(-1)?.topic;
   return last === 'over' || last === 'follows';
 };
@@ -81,7 +81,7 @@ const endDueMs = 5 * minuteMs;
 
 /** Whether clients are served again, and the page that says so is about to be sent. */
 export const isEndPending = (outage: Outage, now: number): boolean =>
-  outage.servedSince !== undefined && now - Date.parse(outage.servedSince) < endDueMs && !wasEndTold(outage);
+  outage.servedSince !== undefined && now - Date.parse(outage.servedSince) < endDueMs && !wasEndPaged(outage);
 
 const begin = (before: Outage | undefined, { since, now }: { since: number; now: number }): Outage => {
   const served = before?.servedSince === undefined ? 0 : now - Date.parse(before.servedSince);
@@ -119,7 +119,7 @@ const lastLike = ({ told }: Outage, topic: string): Outage['told'][number] | und
     : told.findLast((each) => kindOf(each.topic) === kindOf(topic) || ends.includes(each.topic));
 
 /** Whether a page on that topic is news for people now. An unchanged situation is paged again every hour. */
-export const isNews = (outage: Outage | undefined, topic: Topic, now: number): boolean => {
+export const isPageDue = (outage: Outage | undefined, topic: Topic, now: number): boolean => {
   const last = outage && lastLike(outage, topic);
   if (topic === 'over' && last?.topic === 'follows') return false;
   if (!last || kindOf(last.topic) !== kindOf(topic)) return true;
@@ -149,7 +149,7 @@ interface NewPage {
 }
 
 /** The note about the outage with one more page. If there is no note yet, the page begins one. */
-export const noteTold = (before: Outage | undefined, { topic, now, since, replaced }: NewPage): Outage => {
+export const notePaged = (before: Outage | undefined, { topic, now, since, replaced }: NewPage): Outage => {
   const beganAt = since ?? (topic.startsWith('failed:') ? now : undefined);
   const outage = before && !isAfter(before, beganAt) ? before : begin(before, { since: beganAt ?? now, now });
   const told = [...outage.told, { topic, at: instant(now) }].slice(-mostTold);
@@ -175,5 +175,5 @@ export const noteDifference = (outage: Outage, standing: ReconcileMemory['standi
   const { downSince } = outage;
   if (downSince === undefined || toldSinceEnd(outage).length > 0) return outage;
   const paged = standing.find(({ reason, pagedAt = '' }) => outageReasons.includes(reason) && pagedAt > downSince);
-  return paged?.pagedAt ? noteTold(outage, { topic: 'difference', now: Date.parse(paged.pagedAt) }) : outage;
+  return paged?.pagedAt ? notePaged(outage, { topic: 'difference', now: Date.parse(paged.pagedAt) }) : outage;
 };

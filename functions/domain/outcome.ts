@@ -3,10 +3,10 @@ import type { Evidence } from '../contract/evidence.ts';
 import { HoldName, isDryRun, type Outcome } from '../contract/execution.ts';
 import type { ExpectedLoss } from '../contract/journal.ts';
 import type { RunState } from '../contract/run-state.ts';
-import { sentenceOf } from './caught-error.ts';
+import { errorMessage } from './caught-error.ts';
 import { whyUnproven } from './fence.ts';
 import { overrideOf } from './override.ts';
-import { expectedLoss, longestUnseenMs } from './reported-loss.ts';
+import { expectedLoss, maxUnseenMs } from './reported-loss.ts';
 
 /** The outcome of a run that did not fail. Pure: the same state always gives the same outcome. */
 export const outcomeOf = (state: RunState, { region, closedAt }: { region: string; closedAt: string }): Outcome => {
@@ -110,13 +110,13 @@ const promoted = (state: RunState, base: Base): Outcome => {
   const isLate =
     verification !== undefined &&
     calledAt !== undefined &&
-    Date.parse(verification.verifiedAt) - Date.parse(calledAt) > longestUnseenMs;
+    Date.parse(verification.verifiedAt) - Date.parse(calledAt) > maxUnseenMs;
   const { boundMs, recoveryPoint: point } = lossAtCall(state);
   const bound = isLate ? undefined : boundMs;
   // If data was seen to arrive only long after it was written, this Region made no readings in between. Then nobody knows
   // since when clients could not write. If no arrival is remembered, the first bad reading takes its place.
   const movedAt = evidence?.dataArriving.lastMovedAt ?? firstSign;
-  const isUnseen = movedAt !== undefined && point !== undefined && movedAt - point > longestUnseenMs;
+  const isUnseen = movedAt !== undefined && point !== undefined && movedAt - point > maxUnseenMs;
   // While people were asked about separation, `Reconcile` may already have directed clients to this Region.
   const servedAt = state.separationError ? check?.visibleAt : verification?.verifiedAt;
   return {
@@ -130,7 +130,7 @@ const promoted = (state: RunState, base: Base): Outcome => {
 };
 
 const holdReason = ({ run, assessment, unapproved, stopped }: RunState): string => {
-  if (stopped) return `${stopped.Error}: ${sentenceOf(stopped)}`;
+  if (stopped) return `${stopped.Error}: ${errorMessage(stopped)}`;
   if (unapproved?.Error === 'States.Timeout') return 'nobody answered the request for approval in time';
   if (unapproved) return `people declined: ${unapproved.Cause ?? 'no reason was given'}`;
   if (run.claim === 'refused') return `another run holds the datastore: ${run.claimedBy ?? 'unknown'}`;

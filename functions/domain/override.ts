@@ -1,5 +1,5 @@
 import type { Decision, Evidence } from '../contract/evidence.ts';
-import { binds, dataLosingGuards } from './guards.ts';
+import { appliesTo, dataLosingGuards } from './guards.ts';
 
 /**
  * The execution input with which a person can override the hold. If the override may lose data, a second person must
@@ -15,7 +15,7 @@ export const overrideOf = ({
   readonly evidence: Evidence;
 }): Record<string, unknown> => {
   const against = [...decision.waived, ...decision.objections].map(({ guard }) => guard);
-  const binding = against.filter((guard) => binds(guard, 'manual'));
+  const binding = against.filter((guard) => appliesTo(guard, 'manual'));
   const { primary, here } = evidence.roles;
   return {
     datastore,

@@ -1,21 +1,21 @@
 import type { Epoch } from '../contract/epoch.ts';
 import type { Region } from '../contract/region.ts';
-import type { GroupView, Look } from '../ports.ts';
+import type { CallResult, GroupView } from '../ports.ts';
 import { compareEpochs, formatEpoch } from './epoch.ts';
-import { answered, type PublishedLook, type Readings } from './readings.ts';
+import { type Observation, type PublishedResult, valueIfAnswered } from './readings.ts';
 import { highestReadEpoch } from './weigh.ts';
 import { onlyPrimary } from './weigh-roles.ts';
 
 /** What one Region reports about the group, and what it publishes, both read at the same moment. */
-export interface Word {
-  readonly group: Look<GroupView> | undefined;
-  readonly published: PublishedLook | undefined;
+export interface RivalReport {
+  readonly group: CallResult<GroupView> | undefined;
+  readonly published: PublishedResult | undefined;
 }
 
 /**
  * The Regions that could take over instead of this one: all members except this Region and the primary to be replaced.
  */
-export const rivalsOf = ({ here, datastore }: Pick<Readings, 'here' | 'datastore'>, from: Region): Region[] =>
+export const rivalsOf = ({ here, datastore }: Pick<Observation, 'here' | 'datastore'>, from: Region): Region[] =>
   Object.keys(datastore.replicationGroups).filter((region) => region !== here && region !== from);
 
 /**
@@ -24,18 +24,18 @@ export const rivalsOf = ({ here, datastore }: Pick<Readings, 'here' | 'datastore
  * weighed, or waived by a person. A Region that does not answer proves nothing.
  */
 export const overtakenBy = (
-  readings: Readings,
-  { rival, from, word }: { rival: Region; from: Region; word: Word },
+  observation: Observation,
+  { rival, from, word }: { rival: Region; from: Region; word: RivalReport },
 ): string | undefined => {
-  const view = word.group && answered(word.group);
-  const before = answered(readings.groups.get(rival));
+  const view = word.group && valueIfAnswered(word.group);
+  const before = valueIfAnswered(observation.groups.get(rival));
   const primary = view && onlyPrimary(view);
   if (view && primary !== from && !(before && onlyPrimary(before) === primary))
     return `${rival} sees ${primary ?? 'no single Region'} as PRIMARY by now`;
   if (view && view.status !== 'available' && before?.status !== view.status)
     return `${rival} sees the datastore ${view.status} by now`;
-  const epoch = word.published && answered(word.published)?.epoch;
-  return epoch && isAbove(epoch, highestReadEpoch(readings))
+  const epoch = word.published && valueIfAnswered(word.published)?.epoch;
+  return epoch && isAbove(epoch, highestReadEpoch(observation))
     ? `${rival} publishes epoch ${formatEpoch(epoch)} by now`
     : undefined;
 };

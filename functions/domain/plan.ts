@@ -1,32 +1,32 @@
 import type { PlannedCall, Run } from '../contract/execution.ts';
 import { names } from '../contract/names.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
-import type { Look, MemberView } from '../ports.ts';
+import type { CallResult, MemberView } from '../ports.ts';
 import { nextEpoch } from './epoch.ts';
 import { canonical, isEncrypted, recordOf, rivals } from './published-record.ts';
-import { answered, type Readings } from './readings.ts';
+import { type Observation, valueIfAnswered } from './readings.ts';
 import { highestReadEpoch } from './weigh.ts';
 import { onlyPrimary } from './weigh-roles.ts';
 
 /** The DNS record in Route 53: where it points, and what would prevent a failover from changing it. */
-export type PlannedDns = Look<{ readonly target: string | undefined; readonly obstacle: string | undefined }>;
+export type PlannedDns = CallResult<{ readonly target: string | undefined; readonly obstacle: string | undefined }>;
 
 /** Each call that a run would make now to promote this Region, with the value before and after. */
 export const planCalls = (
-  readings: Readings,
+  observation: Observation,
   record: PlannedDns,
   { mode, fence = true }: Pick<Run, 'mode' | 'fence'> = { mode: 'dry-run' },
 ): PlannedCall[] => [
-  ...(mode === 'switchover' ? holdingBack(readings, fence) : []),
-  ...promotion(readings),
-  ...(mode === 'switchover' ? [] : lastResort(readings)),
-  ...publication(readings, mode),
-  ...dnsRecord(readings, record),
+  ...(mode === 'switchover' ? holdingBack(observation, fence) : []),
+  ...promotion(observation),
+  ...(mode === 'switchover' ? [] : lastResort(observation)),
+  ...publication(observation, mode),
+  ...dnsRecord(observation, record),
 ];
 
 /** People must know in advance that clients will wait. AWS promises no duration; 20 to 120 s have been reported. */
-const holdingBack = ({ here, groups, name, datastore }: Readings, isFenced: boolean): PlannedCall[] => {
-  const view = answered(groups.get(here));
+const holdingBack = ({ here, groups, name, datastore }: Observation, isFenced: boolean): PlannedCall[] => {
+  const view = valueIfAnswered(groups.get(here));
   const primary = (view && onlyPrimary(view)) ?? 'the primary Region';
   return [
     {
@@ -39,8 +39,8 @@ const holdingBack = ({ here, groups, name, datastore }: Readings, isFenced: bool
   ];
 };
 
-const promotion = ({ here, groups, datastore }: Readings): PlannedCall[] => {
-  const view = answered(groups.get(here));
+const promotion = ({ here, groups, datastore }: Observation): PlannedCall[] => {
+  const view = valueIfAnswered(groups.get(here));
   const primary = view && onlyPrimary(view);
   if (primary === here) return [];
   return [
@@ -56,9 +56,9 @@ const promotion = ({ here, groups, datastore }: Readings): PlannedCall[] => {
  * Listed only if the policy allows separation. A separation is never the plan, only a possibility after a failed
  * promotion.
  */
-const lastResort = ({ here, groups, datastore }: Readings): PlannedCall[] => {
+const lastResort = ({ here, groups, datastore }: Observation): PlannedCall[] => {
   const { policy, globalReplicationGroupId, replicationGroups } = datastore;
-  const view = answered(groups.get(here));
+  const view = valueIfAnswered(groups.get(here));
   if (policy.separation !== 'approve' || (view && onlyPrimary(view) === here)) return [];
   return [
     {
@@ -73,16 +73,16 @@ const lastResort = ({ here, groups, datastore }: Readings): PlannedCall[] => {
  * The record that a failover would publish now, without the time of the call. Throws if a failover could not publish
  * one.
  */
-export const plannedRecord = (readings: Readings, member: MemberView): PublishedEndpoint => {
-  const { here, name, datastore } = readings;
-  const epoch = nextEpoch(highestReadEpoch(readings), here, rivals(readings));
+export const plannedRecord = (observation: Observation, member: MemberView): PublishedEndpoint => {
+  const { here, name, datastore } = observation;
+  const epoch = nextEpoch(highestReadEpoch(observation), here, rivals(observation));
   const { tls } = datastore.access;
   return recordOf(member, { datastore: name, region: here, epoch, tls, promotedAt: undefined });
 };
 
-const publication = (readings: Readings, mode: Run['mode']): PlannedCall[] => {
-  const { here, name, published } = readings;
-  const member = answered(readings.member);
+const publication = (observation: Observation, mode: Run['mode']): PlannedCall[] => {
+  const { here, name, published } = observation;
+  const member = valueIfAnswered(observation.member);
   const before = published.get(here);
   if (!member) return [];
   return [
@@ -92,7 +92,7 @@ const publication = (readings: Readings, mode: Run['mode']): PlannedCall[] => {
       after: isEncrypted(before)
         ? 'nothing: delete the parameter, and it is written again as a String'
         : planned(() => {
-            const record = canonical(plannedRecord(readings, member));
+            const record = canonical(plannedRecord(observation, member));
             return mode === 'switchover' ? record : `${record} with promotedAt set to the time of the call`;
           }),
     },
@@ -110,8 +110,8 @@ const planned = (value: () => string): string => {
   }
 };
 
-const dnsRecord = ({ datastore: { dns }, member }: Readings, record: PlannedDns): PlannedCall[] => {
-  const own = answered(member);
+const dnsRecord = ({ datastore: { dns }, member }: Observation, record: PlannedDns): PlannedCall[] => {
+  const own = valueIfAnswered(member);
   if (dns === 'none' || !own) return [];
   const target = (own.cluster ? own.configuration : own.primary) ?? 'no endpoint is known';
   return [

@@ -11,10 +11,10 @@ import {
 import type { Intent } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
 import type { CaughtError, RunState } from '../contract/run-state.ts';
-import type { GroupView, Look } from '../ports.ts';
-import { sentenceOf } from './caught-error.ts';
+import type { CallResult, GroupView } from '../ports.ts';
+import { errorMessage } from './caught-error.ts';
 import type { Progress } from './promotion-progress.ts';
-import { answered } from './readings.ts';
+import { valueIfAnswered } from './readings.ts';
 import { isRefusal } from './refusals.ts';
 import { onlyPrimary } from './weigh-roles.ts';
 
@@ -25,7 +25,7 @@ interface Waiting {
   readonly state: Pick<RunState, 'promotionError' | 'separation' | 'separationError'>;
   readonly intent: Intent;
   readonly progress: Progress;
-  readonly group: Look<GroupView>;
+  readonly group: CallResult<GroupView>;
   readonly now: Date;
   /** The policy's time limit for a promotion or a separation. */
   readonly limitMs: number;
@@ -47,7 +47,7 @@ const promotionOver = ({ state: { promotionError }, intent, progress, group, now
   const sinceMs = now.getTime() - Date.parse(intent.calledAt);
   const isAsBefore = intent.from !== intent.to && isQuiet(group, intent);
   if (isAsBefore && intent.refusedAt)
-    return new PromotionThrottled(promotionError ? sentenceOf(promotionError) : noEffect(intent.calledAt));
+    return new PromotionThrottled(promotionError ? errorMessage(promotionError) : noEffect(intent.calledAt));
   if (isAsBefore && promotionError && isRefusal(promotionError)) return new PromotionRefused(named(promotionError));
   if (hadNoEffect(group, intent, now.getTime())) return new PromotionRefused(noEffect(intent.calledAt));
   if (sinceMs <= limitMs) return undefined;
@@ -56,13 +56,13 @@ const promotionOver = ({ state: { promotionError }, intent, progress, group, now
 };
 
 /** Whether the call was never sent or was refused: the time for an effect is over, and the group is as before. */
-export const hadNoEffect = (group: Look<GroupView>, intent: Intent, now: number): boolean =>
+export const hadNoEffect = (group: CallResult<GroupView>, intent: Intent, now: number): boolean =>
   intent.from !== intent.to && isQuiet(group, intent) && now - Date.parse(intent.calledAt) > effectShowsWithinMs;
 
 const separationOver = ({ state, intent, progress, group, now, limitMs }: Waiting, calledAt: string) => {
   const { separationError } = state;
   const sinceMs = now.getTime() - Date.parse(calledAt);
-  const own = answered(group)?.members.find(({ region }) => region === intent.to);
+  const own = valueIfAnswered(group)?.members.find(({ region }) => region === intent.to);
   const isMember = own?.status === 'associated';
   if (isMember && separationError && isRefusal(separationError)) return new SeparationRefused(named(separationError));
   if (isMember && isQuiet(group, intent) && sinceMs > effectShowsWithinMs)
@@ -71,15 +71,15 @@ const separationOver = ({ state, intent, progress, group, now, limitMs }: Waitin
 };
 
 /** Whether the old primary is still the primary and no change is in progress. False if the group cannot be read. */
-const isQuiet = (group: Look<GroupView>, { from }: Intent): boolean =>
-  answered(group)?.status === 'available' && primaryIn(group) === from;
+const isQuiet = (group: CallResult<GroupView>, { from }: Intent): boolean =>
+  valueIfAnswered(group)?.status === 'available' && primaryIn(group) === from;
 
-const primaryIn = (group: Look<GroupView>): Region | undefined => {
-  const view = answered(group);
+const primaryIn = (group: CallResult<GroupView>): Region | undefined => {
+  const view = valueIfAnswered(group);
   return view && onlyPrimary(view);
 };
 
-const named = (error: CaughtError): string => `${error.Error}: ${sentenceOf(error)}`;
+const named = (error: CaughtError): string => `${error.Error}: ${errorMessage(error)}`;
 const noEffect = (calledAt: string): string =>
   `no effect of the call noted at ${calledAt} is to be seen: the group is as before`;
 const late = (sinceMs: number, { detail }: Progress): string =>

@@ -1,7 +1,7 @@
 import { type Intent, isPromotion } from '../contract/journal.ts';
 import type { TouchAnswer } from '../contract/touch.ts';
-import type { GroupView, Look, MemberView } from '../ports.ts';
-import { answered } from './readings.ts';
+import type { CallResult, GroupView, MemberView } from '../ports.ts';
+import { valueIfAnswered } from './readings.ts';
 import { isStandalone } from './standalone.ts';
 import { onlyPrimary } from './weigh-roles.ts';
 
@@ -13,11 +13,11 @@ export type Progress =
   | { readonly state: 'elsewhere'; readonly detail: string };
 
 /** What was read about the effect of a noted call. */
-export interface PromotionLook {
+export interface PromotionObservation {
   readonly intent: Intent;
-  readonly group: Look<GroupView>;
-  readonly member: Look<MemberView>;
-  readonly touch: Look<TouchAnswer>;
+  readonly group: CallResult<GroupView>;
+  readonly member: CallResult<MemberView>;
+  readonly touch: CallResult<TouchAnswer>;
 }
 
 /**
@@ -25,9 +25,9 @@ export interface PromotionLook {
  * Region as PRIMARY, or, after this run called for a separation, as a member of no Global Datastore. The group
  * stays `modifying` for some minutes after that. This neither delays nor degrades the result.
  */
-export const promotionProgress = ({ intent, group, member, touch }: PromotionLook): Progress => {
-  const view = answered(group);
-  const own = answered(member);
+export const promotionProgress = ({ intent, group, member, touch }: PromotionObservation): Progress => {
+  const view = valueIfAnswered(group);
+  const own = valueIfAnswered(member);
   if (own && isStandalone(own)) return alone(intent, own, touch);
   const primary = view && onlyPrimary(view);
   if (!view || !own) return { state: 'pending', detail: "this Region's own API does not answer" };
@@ -47,7 +47,7 @@ export const promotionProgress = ({ intent, group, member, touch }: PromotionLoo
 };
 
 /** A cluster that left its Global Datastore may be published only if this run called for that. */
-const alone = ({ to, separateCalledAt }: Intent, own: MemberView, touch: Look<TouchAnswer>): Progress => {
+const alone = ({ to, separateCalledAt }: Intent, own: MemberView, touch: CallResult<TouchAnswer>): Progress => {
   if (!separateCalledAt) return { state: 'pending', detail: `${to} left its Global Datastore, and not by this run` };
   const doubt = writeDoubt(own, touch);
   return doubt === undefined
@@ -56,8 +56,8 @@ const alone = ({ to, separateCalledAt }: Intent, own: MemberView, touch: Look<To
 };
 
 /** Why it is not proven that every shard takes writes. Undefined if it is. */
-const writeDoubt = (own: MemberView, touch: Look<TouchAnswer>): string | undefined => {
-  const shards = answered(touch)?.local?.shards ?? [];
+const writeDoubt = (own: MemberView, touch: CallResult<TouchAnswer>): string | undefined => {
+  const shards = valueIfAnswered(touch)?.local?.shards ?? [];
   const [refused] = shards.filter(({ wrote }) => wrote !== true);
   if (shards.length < Math.max(1, own.shards.length)) return `${shards.length} of ${own.shards.length} shards answered`;
   return refused && `shard ${refused.shard} takes no write: ${refused.refusal ?? 'no answer'}`;

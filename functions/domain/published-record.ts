@@ -4,21 +4,21 @@ import type { Intent } from '../contract/journal.ts';
 import { parseJson } from '../contract/parse-json.ts';
 import { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
-import type { Look, MemberView, Parameter } from '../ports.ts';
+import type { CallResult, MemberView, Parameter } from '../ports.ts';
 import { compareEpochs } from './epoch.ts';
-import { answered, type PublishedLook, type Readings } from './readings.ts';
+import { type Observation, type PublishedResult, valueIfAnswered } from './readings.ts';
 
 /** Whether the parameter holds text that is no record, such as a person's edit. A record may replace such text. */
-export const isGarbled = (look: PublishedLook | undefined): boolean => look !== undefined && 'garbled' in look;
+export const isGarbled = (look: PublishedResult | undefined): boolean => look !== undefined && 'garbled' in look;
 
 /** Whether somebody turned the parameter into a SecureString. It cannot be written until somebody deletes it. */
-export const isEncrypted = (look: PublishedLook | undefined): boolean => look !== undefined && 'isEncrypted' in look;
+export const isEncrypted = (look: PublishedResult | undefined): boolean => look !== undefined && 'isEncrypted' in look;
 
 /**
  * Parses a parameter as the record of a datastore. Invalid text is `unknown`, never "no record". A record of another
  * datastore is `unknown` too, because a copy of it would be written to the parameter of that other datastore.
  */
-export const readRecord = (look: Look<Parameter | undefined>, datastore: string): PublishedLook => {
+export const readRecord = (look: CallResult<Parameter | undefined>, datastore: string): PublishedResult => {
   if (look.outcome !== 'answered') return look;
   if (look.value === undefined) return { outcome: 'answered', value: undefined };
   if (look.value.isEncrypted)
@@ -80,8 +80,8 @@ export const promotionTime = (
 };
 
 /** The endpoints that any Region publishes, as far as they could be read. */
-export const publishedHosts = ({ published }: Pick<Readings, 'published'>): string[] => [
-  ...new Set([...published.values()].flatMap((look) => hostsOf(answered(look)))),
+export const publishedHosts = ({ published }: Pick<Observation, 'published'>): string[] => [
+  ...new Set([...published.values()].flatMap((look) => hostsOf(valueIfAnswered(look)))),
 ];
 
 /**
@@ -89,11 +89,11 @@ export const publishedHosts = ({ published }: Pick<Readings, 'published'>): stri
  * its number, and that number must not change if a Region answers when people are asked, but not when the promotion
  * follows.
  */
-export const rivals = ({ here, published }: Pick<Readings, 'here' | 'published'>): Region[] =>
+export const rivals = ({ here, published }: Pick<Observation, 'here' | 'published'>): Region[] =>
   [...published.keys()].filter((region) => region !== here);
 
 /** The Regions whose record could not be read. */
-export const unreadRecords = ({ published }: Pick<Readings, 'published'>): Region[] =>
+export const unreadRecords = ({ published }: Pick<Observation, 'published'>): Region[] =>
   [...published].flatMap(([region, { outcome }]) => (outcome === 'answered' ? [] : [region]));
 
 /** How many published endpoints are remembered. */
@@ -106,9 +106,9 @@ const mostHosts = 6;
  */
 export const rememberHosts = (
   before: readonly string[] | undefined,
-  readings: Pick<Readings, 'published'>,
+  observation: Pick<Observation, 'published'>,
 ): string[] => {
-  const read = publishedHosts(readings);
+  const read = publishedHosts(observation);
   return [...(before ?? []).filter((host) => !read.includes(host)), ...read].slice(-mostHosts);
 };
 

@@ -6,16 +6,16 @@ import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import type { TouchAnswer } from '../contract/touch.ts';
 import type { WitnessAnswer } from '../contract/witness.ts';
-import type { AlarmView, GroupView, Look, MemberView, Parameter } from '../ports.ts';
+import type { AlarmView, CallResult, GroupView, MemberView, Parameter } from '../ports.ts';
 import type { CheckedRecord } from './targets.ts';
 
 /** A published record as it was read. `garbled`: the parameter was read, and holds text that is no record. */
-export type PublishedLook =
-  | Look<PublishedEndpoint | undefined>
+export type PublishedResult =
+  | CallResult<PublishedEndpoint | undefined>
   | { readonly outcome: 'unknown'; readonly detail: string; readonly garbled: true; readonly isEncrypted?: true };
 
 /** All inputs of one assessment, as they were read. Each read may have failed by itself. */
-export interface Readings {
+export interface Observation {
   /** When the first read began, by the same clock as `readAt`. Nothing in here is older. */
   readonly readFrom: number;
   /** When the last read ended, as Unix time in milliseconds by this Region's clock. */
@@ -25,14 +25,14 @@ export interface Readings {
   readonly name: string;
   readonly datastore: Datastore;
   /** The group, as the API of each member Region reports it. */
-  readonly groups: ReadonlyMap<Region, Look<GroupView>>;
+  readonly groups: ReadonlyMap<Region, CallResult<GroupView>>;
   /** This Region's own member. */
-  readonly member: Look<MemberView>;
+  readonly member: CallResult<MemberView>;
   /** The clusters of other Regions that are published as separated, as the APIs of their own Regions report them. */
-  readonly separatedMembers?: ReadonlyMap<Region, Look<MemberView>>;
+  readonly separatedMembers?: ReadonlyMap<Region, CallResult<MemberView>>;
   /** What the witness reports about each other member Region. */
-  readonly witness: ReadonlyMap<Region, Look<WitnessAnswer>>;
-  readonly touch: Look<TouchAnswer>;
+  readonly witness: ReadonlyMap<Region, CallResult<WitnessAnswer>>;
+  readonly touch: CallResult<TouchAnswer>;
   /**
    * A test write through the endpoint with the highest epoch. Tried only if this Region's own record directs clients to
    * another Region.
@@ -40,11 +40,11 @@ export interface Readings {
   readonly lead?: TouchAnswer['remote'];
   readonly probe: ProbeMemory | undefined;
   /** The record that each member Region publishes. If `answered` without a value, there is none. */
-  readonly published: ReadonlyMap<Region, PublishedLook>;
+  readonly published: ReadonlyMap<Region, PublishedResult>;
   /** This Region's record, checked against ElastiCache. Only this one may be connected to. */
   readonly ownRecord?: CheckedRecord | undefined;
   /** The epoch beside the DNS record, as it resolves here. If `answered` without a value, there is none. */
-  readonly recordEpoch: Look<Epoch | undefined>;
+  readonly recordEpoch: CallResult<Epoch | undefined>;
   /** What `Reconcile` remembers: this Region's role, and obstacles to the next failover. Read only for a decision. */
   readonly memory?:
     | (RoleMemory & Pick<ReconcileMemory, 'obstacles' | 'knownHosts' | 'changingSince' | 'primaryApiSeenAt'>)
@@ -55,20 +55,20 @@ export interface Readings {
   /** A note for people about the switch behind `automation`. */
   readonly switchNote?: string | undefined;
   /** The parameter in this Region with a person's acknowledgement of the last promotion. */
-  readonly acknowledged?: Look<Parameter | undefined> | undefined;
+  readonly acknowledged?: CallResult<Parameter | undefined> | undefined;
   readonly clientAlarms: readonly ClientAlarm[];
   /** GlobalDatastoreReplicationLag in seconds. Read only if the replication offset of a shard is unknown. */
-  readonly replicationLag: Look<number | undefined> | undefined;
+  readonly replicationLag: CallResult<number | undefined> | undefined;
 }
 
 /** A client alarm from the configuration. */
 export interface ClientAlarm {
   readonly region: Region;
-  readonly alarm: Look<AlarmView | undefined>;
+  readonly alarm: CallResult<AlarmView | undefined>;
   /** For a composite alarm: the alarms in its rule. */
-  readonly children?: Look<readonly AlarmView[]>;
+  readonly children?: CallResult<readonly AlarmView[]>;
 }
 
 /** The value of an `answered` look. Undefined for any other look. */
-export const answered = <T>(look: Look<T> | undefined): T | undefined =>
+export const valueIfAnswered = <T>(look: CallResult<T> | undefined): T | undefined =>
   look?.outcome === 'answered' ? look.value : undefined;

@@ -4,32 +4,32 @@ import { compareEpochs, highestEpoch } from './epoch.ts';
 import { publishedEpochs } from './journal-behind.ts';
 import { isConfirmed, noWrites, ownIntent, sameEpoch, takesWrites } from './own-role.ts';
 import { isGarbled, namesEndpointsOf, sameRecord } from './published-record.ts';
-import { answered, type Readings } from './readings.ts';
-import { hold, type Reconciliation } from './reconciliation-step.ts';
+import { type Observation, valueIfAnswered } from './readings.ts';
+import { hold, type ReconcileAction } from './reconciliation-step.ts';
 import { onlyPrimary } from './weigh-roles.ts';
 
 /**
  * Copies a record with a higher epoch if the API of the Region that it names confirms it, even if this Region's own
  * view differs.
  */
-export const copyStep = (readings: Readings, record: PublishedEndpoint): Reconciliation | undefined => {
-  const { here, groups, published } = readings;
-  const mine = answered(published.get(here));
-  if (mine && compareEpochs(record.epoch, mine.epoch) <= 0) return editedCopy(readings, mine);
+export const planCopy = (observation: Observation, record: PublishedEndpoint): ReconcileAction | undefined => {
+  const { here, groups, published } = observation;
+  const mine = valueIfAnswered(published.get(here));
+  if (mine && compareEpochs(record.epoch, mine.epoch) <= 0) return editedCopy(observation, mine);
   // A record that was replaced meanwhile is ignored, even if its Region still sees itself as the primary.
-  if (isReplaced(readings, record)) return undefined;
-  const own = answered(groups.get(here));
+  if (isReplaced(observation, record)) return undefined;
+  const own = valueIfAnswered(groups.get(here));
   const isMended = own !== undefined && onlyPrimary(own) === here && isGarbled(published.get(here));
   // This Region's own intent is newer than any copy of its earlier records.
-  if (isMended && ownIntent(readings)) return undefined;
-  const confirmed = isConfirmed(readings, record);
-  const original = answered(published.get(record.primaryRegion));
+  if (isMended && ownIntent(observation)) return undefined;
+  const confirmed = isConfirmed(observation, record);
+  const original = valueIfAnswered(published.get(record.primaryRegion));
   if (confirmed && original && compareEpochs(original.epoch, record.epoch) === 0)
     return { kind: 'copy', record: original };
   // This Region's own record was lost here, and another Region still has a copy.
-  if (confirmed && record.primaryRegion === here) return restoreOwn(readings, record);
+  if (confirmed && record.primaryRegion === here) return restoreOwn(observation, record);
   if (isMended) return undefined;
-  const views = [own, answered(groups.get(record.primaryRegion))];
+  const views = [own, valueIfAnswered(groups.get(record.primaryRegion))];
   // The views prove nothing about a cluster that has left the Global Datastore.
   if (!record.separated && views.every((view) => view !== undefined && onlyPrimary(view) === here))
     return hold(
@@ -45,32 +45,32 @@ export const copyStep = (readings: Readings, record: PublishedEndpoint): Reconci
 };
 
 /** A copy that somebody edited is not restored. This Region then publishes the endpoints that ElastiCache reports. */
-const restoreOwn = (readings: Readings, record: PublishedEndpoint): Reconciliation | undefined => {
-  const member = answered(readings.member);
-  if (member && !namesEndpointsOf(record, member, readings.datastore.access.tls)) return undefined;
-  return takesWrites(readings) ? { kind: 'copy', record } : hold('TakesNoWrites', noWrites(readings));
+const restoreOwn = (observation: Observation, record: PublishedEndpoint): ReconcileAction | undefined => {
+  const member = valueIfAnswered(observation.member);
+  if (member && !namesEndpointsOf(record, member, observation.datastore.access.tls)) return undefined;
+  return takesWrites(observation) ? { kind: 'copy', record } : hold('TakesNoWrites', noWrites(observation));
 };
 
 /**
  * Replaces a copy that somebody edited: under the same epoch, it says something other than the Region that it names
  * publishes itself.
  */
-const editedCopy = (readings: Readings, mine: PublishedEndpoint): Reconciliation | undefined => {
-  const original = answered(readings.published.get(mine.primaryRegion));
+const editedCopy = (observation: Observation, mine: PublishedEndpoint): ReconcileAction | undefined => {
+  const original = valueIfAnswered(observation.published.get(mine.primaryRegion));
   if (!original || !sameEpoch(original.epoch, mine.epoch) || sameRecord(original, mine)) return undefined;
-  return isConfirmed(readings, original) && !isReplaced(readings, original)
+  return isConfirmed(observation, original) && !isReplaced(observation, original)
     ? { kind: 'copy', record: original }
     : undefined;
 };
 
 /** Whether a higher epoch than the record's is known to have been published. */
-const isReplaced = (readings: Readings, { epoch }: PublishedEndpoint): boolean => {
-  const { here, incident } = readings;
+const isReplaced = (observation: Observation, { epoch }: PublishedEndpoint): boolean => {
+  const { here, incident } = observation;
   // This Region may have accepted an epoch for a promotion that was never published. Such an epoch replaces no record.
-  const journaled = incident.epoch?.region === here ? publishedIntent(readings)?.epoch : incident.epoch;
-  const known = highestEpoch([...publishedEpochs(readings), journaled]);
+  const journaled = incident.epoch?.region === here ? publishedIntent(observation)?.epoch : incident.epoch;
+  const known = highestEpoch([...publishedEpochs(observation), journaled]);
   return known !== undefined && compareEpochs(known, epoch) > 0;
 };
 
-const publishedIntent = ({ incident: { intent } }: Readings): Intent | undefined =>
+const publishedIntent = ({ incident: { intent } }: Observation): Intent | undefined =>
   intent?.publishedAt === undefined ? undefined : intent;

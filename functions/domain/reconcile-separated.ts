@@ -1,8 +1,8 @@
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import { noWrites, ownIntent, takesWrites } from './own-role.ts';
 import { isGarbled } from './published-record.ts';
-import { answered, type Readings } from './readings.ts';
-import { hold, type Reconciliation, type Standing } from './reconciliation-step.ts';
+import { type Observation, valueIfAnswered } from './readings.ts';
+import { hold, type PlanInput, type ReconcileAction } from './reconciliation-step.ts';
 import { standsAlone } from './standalone.ts';
 import { onlyPrimary } from './weigh-roles.ts';
 
@@ -11,53 +11,53 @@ import { onlyPrimary } from './weigh-roles.ts';
  * separated. `Reconcile` never undoes a separation: it publishes only the separated Region until people start a manual
  * run, whatever roles the rest of the old Global Datastore takes.
  */
-export const separatedStep = (
-  standing: Standing,
+export const planSeparated = (
+  standing: PlanInput,
   record: PublishedEndpoint | undefined,
-): Reconciliation | undefined => {
-  const { readings } = standing;
-  const isAlone = standsAlone(readings);
+): ReconcileAction | undefined => {
+  const { observation } = standing;
+  const isAlone = standsAlone(observation);
   const finish = isAlone ? finishStep(standing) : undefined;
   if (finish) return finish;
   if (!record?.separated) return undefined;
-  if (record.primaryRegion !== readings.here) return told(record, elsewhere(readings, record));
-  if (isAlone && record.byHand) return takesWrites(readings) ? { kind: 'adopt' } : holdUnwritten(readings);
-  if (isAlone) return told(record, `${readings.here} left ${groupOf(readings)} and takes writes on its own`);
-  return isPrimary(readings) ? told(record, rebuilt(readings)) : undefined;
+  if (record.primaryRegion !== observation.here) return told(record, elsewhere(observation, record));
+  if (isAlone && record.byHand) return takesWrites(observation) ? { kind: 'adopt' } : holdUnwritten(observation);
+  if (isAlone) return told(record, `${observation.here} left ${groupOf(observation)} and takes writes on its own`);
+  return isPrimary(observation) ? told(record, rebuilt(observation)) : undefined;
 };
 
 /** Publishes this Region if its run died or gave up between the noted separation and the publication. */
-const finishStep = ({ readings, intentOwner }: Standing): Reconciliation | undefined => {
-  const intent = ownIntent(readings);
-  const isLost = isGarbled(readings.published.get(readings.here));
+const finishStep = ({ observation, intentOwner }: PlanInput): ReconcileAction | undefined => {
+  const intent = ownIntent(observation);
+  const isLost = isGarbled(observation.published.get(observation.here));
   if (!intent?.separateCalledAt || (intent.publishedAt && !isLost)) return undefined;
   if (!intent.publishedAt && intentOwner !== 'dead') return hold('RunAtWork', intent.owner);
-  return takesWrites(readings) ? { kind: 'finish', epoch: intent.epoch } : holdUnwritten(readings);
+  return takesWrites(observation) ? { kind: 'finish', epoch: intent.epoch } : holdUnwritten(observation);
 };
 
-const holdUnwritten = (readings: Readings): Reconciliation => hold('TakesNoWrites', noWrites(readings));
+const holdUnwritten = (observation: Observation): ReconcileAction => hold('TakesNoWrites', noWrites(observation));
 
 /** Nothing needs to be written, but people are reminded of the separation. */
-const told = (record: PublishedEndpoint, detail: string): Reconciliation => ({
+const told = (record: PublishedEndpoint, detail: string): ReconcileAction => ({
   kind: 'settled',
   record,
   notice: { reason: 'Separated', detail },
 });
 
-const groupOf = ({ datastore }: Readings): string => datastore.globalReplicationGroupId;
+const groupOf = ({ datastore }: Observation): string => datastore.globalReplicationGroupId;
 
-const isPrimary = ({ here, groups }: Readings): boolean => {
-  const view = answered(groups.get(here));
+const isPrimary = ({ here, groups }: Observation): boolean => {
+  const view = valueIfAnswered(groups.get(here));
   return view !== undefined && onlyPrimary(view) === here;
 };
 
-const elsewhere = (readings: Readings, { primaryRegion }: PublishedEndpoint): string => {
-  const { here } = readings;
-  const rest = isPrimary(readings)
-    ? `${here} is PRIMARY of what remains of ${groupOf(readings)} and takes writes that ${primaryRegion} will never see`
-    : `${here} holds what remains of ${groupOf(readings)}`;
+const elsewhere = (observation: Observation, { primaryRegion }: PublishedEndpoint): string => {
+  const { here } = observation;
+  const rest = isPrimary(observation)
+    ? `${here} is PRIMARY of what remains of ${groupOf(observation)} and takes writes that ${primaryRegion} will never see`
+    : `${here} holds what remains of ${groupOf(observation)}`;
   return `${primaryRegion} is published as separated; ${rest}`;
 };
 
-const rebuilt = (readings: Readings): string =>
-  `${readings.here} is still published as separated, and is PRIMARY of ${groupOf(readings)} by now`;
+const rebuilt = (observation: Observation): string =>
+  `${observation.here} is still published as separated, and is PRIMARY of ${groupOf(observation)} by now`;

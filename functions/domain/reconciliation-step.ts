@@ -4,14 +4,14 @@ import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import type { Guard } from '../contract/request.ts';
 import type { OwnerState } from './claims.ts';
-import type { Readings } from './readings.ts';
-import type { Watched } from './watch.ts';
+import type { Observation } from './readings.ts';
+import type { Assessed } from './watch.ts';
 
 /**
  * What `Reconcile` does about the publication of one datastore in this Region. If no step is safe, `Reconcile` holds
  * and says why.
  */
-export type Reconciliation =
+export type ReconcileAction =
   /**
    * What is published is correct. The DNS record must agree with `record`. People may still need a reminder, the
    * `notice`.
@@ -56,10 +56,10 @@ export type HoldReason =
   | 'NotAMember';
 
 /** The inputs for choosing the step. */
-export interface Standing {
-  readonly readings: Readings;
+export interface PlanInput {
+  readonly observation: Observation;
   /** The evidence and the situation that follow from the readings. */
-  readonly watched: Watched;
+  readonly assessed: Assessed;
   /** The state of the claim's owner, if there is a claim. */
   readonly owner: OwnerState;
   /** The state of the intent's owner, if there is an intent. */

@@ -5,11 +5,11 @@ import type { OwnerState } from './claims.ts';
 import { journalBehindBy, unjournaledEpoch } from './journal-behind.ts';
 import { highestRecord, noWrites, sameEpoch, takesWrites } from './own-role.ts';
 import { isGarbled } from './published-record.ts';
-import type { Readings } from './readings.ts';
-import { copyStep } from './reconcile-copy.ts';
-import { primaryStep } from './reconcile-primary.ts';
-import { separatedStep } from './reconcile-separated.ts';
-import { type HoldReason, hold, type Reconciliation, type Standing } from './reconciliation-step.ts';
+import type { Observation } from './readings.ts';
+import { planCopy } from './reconcile-copy.ts';
+import { planPrimary } from './reconcile-primary.ts';
+import { planSeparated } from './reconcile-separated.ts';
+import { type HoldReason, hold, type PlanInput, type ReconcileAction } from './reconciliation-step.ts';
 import { standsAlone } from './standalone.ts';
 import { highestReadEpoch } from './weigh.ts';
 import { memberIn, onlyPrimary } from './weigh-roles.ts';
@@ -20,26 +20,26 @@ import { memberIn, onlyPrimary } from './weigh-roles.ts';
  *
  * Epochs only order publications. They never keep clients away from the cluster that takes writes.
  */
-export const reconciliation = (standing: Standing): Reconciliation => {
-  const { owner, intentOwner, readings } = standing;
+export const planReconcile = (standing: PlanInput): ReconcileAction => {
+  const { owner, intentOwner, observation } = standing;
   const next = stepOf({ ...standing, owner: ifOver(owner), intentOwner: ifOver(intentOwner) });
   // The last function of the ended run may still be active. Meanwhile only `finish` is allowed, because it publishes
   // what that function would publish.
   return owner === 'ended' && next.kind !== 'finish'
-    ? hold('RunAtWork', readings.incident.claim?.owner ?? 'a run that ended')
+    ? hold('RunAtWork', observation.incident.claim?.owner ?? 'a run that ended')
     : next;
 };
 
 const ifOver = (state: OwnerState): OwnerState => (state === 'ended' ? 'dead' : state);
 
-const stepOf = (standing: Standing): Reconciliation => {
+const stepOf = (standing: PlanInput): ReconcileAction => {
   const next = byEpochs(standing);
   if (next.kind !== 'hold' || !overruled.includes(next.reason) || !isUndisputed(standing)) return next;
   // If all Regions agree on the primary, it does not matter what the lost journal contained. A new epoch brings the
   // journal up to date.
-  const doAllAnswer = [...standing.readings.groups.values()].every(({ outcome }) => outcome === 'answered');
+  const doAllAnswer = [...standing.observation.groups.values()].every(({ outcome }) => outcome === 'answered');
   if (next.reason === 'JournalBehind') return doAllAnswer ? { kind: 'adopt', recovered: next.detail } : next;
-  return isOutdated(standing.readings) ? { kind: 'adopt' } : next;
+  return isOutdated(standing.observation) ? { kind: 'adopt' } : next;
 };
 
 /** Holds that are based only on epochs and memories. The current view of all Regions that answer overrules them. */
@@ -50,67 +50,71 @@ const overruled: readonly HoldReason[] = ['Unconfirmed', 'PrimaryUnpublished', '
  * takes writes. The Region with the highest epoch must be visible too (see `unseenSuccessor`). After a separation, the
  * views prove nothing: they show only the rest of the Global Datastore, and clients belong to the cluster that left it.
  */
-const isUndisputed = ({ readings, watched: { evidence, situation } }: Standing): boolean =>
-  evidence.roles.primary === readings.here &&
+const isUndisputed = ({ observation, assessed: { evidence, situation } }: PlanInput): boolean =>
+  evidence.roles.primary === observation.here &&
   !['separated', 'moving', 'contested'].includes(situation.name) &&
-  takesWrites(readings);
+  takesWrites(observation);
 
 /** Whether something was published, but not this Region under the highest epoch. */
-const isOutdated = (readings: Readings): boolean => {
-  const highest = highestReadEpoch(readings);
+const isOutdated = (observation: Observation): boolean => {
+  const highest = highestReadEpoch(observation);
   return (
-    highest !== undefined && (highest.region !== readings.here || !sameEpoch(highestRecord(readings)?.epoch, highest))
+    highest !== undefined &&
+    (highest.region !== observation.here || !sameEpoch(highestRecord(observation)?.epoch, highest))
   );
 };
 
-const byEpochs = (standing: Standing): Reconciliation => {
-  const { readings, owner } = standing;
-  const { here, groups, incident } = readings;
+const byEpochs = (standing: PlanInput): ReconcileAction => {
+  const { observation, owner } = standing;
+  const { here, groups, incident } = observation;
   // A run that only waits is no obstacle. `Reconcile` takes over its claim if the claim is unchanged. If it then
   // publishes another epoch, the run stops at its next step.
   if (incident.claim && owner !== 'dead' && !incident.claim.yielding) return hold('RunAtWork', incident.claim.owner);
 
   const look = groups.get(here);
-  const record = highestRecord(readings);
-  const mine = readings.published.get(here);
+  const record = highestRecord(observation);
+  const mine = observation.published.get(here);
   if (mine?.outcome !== 'answered' && !isGarbled(mine))
     return hold('Unreadable', `the parameter of ${here}: ${mine?.detail ?? 'not read'}`);
-  const copy = record && copyStep(readings, record);
+  const copy = record && planCopy(observation, record);
   // A new record of another Region has a higher epoch than anything the lost journal contained. It is copied all the
   // same, and then the journal is up to date again.
   const unjournaled =
-    copy?.kind === 'copy' && copy.record.primaryRegion !== here ? undefined : unjournaledEpoch(readings);
+    copy?.kind === 'copy' && copy.record.primaryRegion !== here ? undefined : unjournaledEpoch(observation);
   if (unjournaled) return journalBehind(standing, unjournaled);
   if (copy) return copy;
-  const separated = separatedStep(standing, record);
+  const separated = planSeparated(standing, record);
   if (separated) return separated;
   // A Region that left its Global Datastore may not see that group any more. Its own cluster shows that it left.
-  if (standsAlone(readings)) return hold('NotAMember', notAMember(readings));
+  if (standsAlone(observation)) return hold('NotAMember', notAMember(observation));
   if (look?.outcome !== 'answered') return hold('Unreadable', `the roles in ${here}: ${look?.detail ?? 'not read'}`);
   const own = look.value;
-  if (!memberIn(own, readings)) return hold('NotAMember', notAMember(readings));
+  if (!memberIn(own, observation)) return hold('NotAMember', notAMember(observation));
 
   const primary = onlyPrimary(own);
   if (primary === undefined) return hold('RolesUnclear', `${here} does not see exactly one PRIMARY`);
-  if (primary !== here) return asSecondary(readings, { primary, record });
-  return primaryStep(standing, record);
+  if (primary !== here) return asSecondary(observation, { primary, record });
+  return planPrimary(standing, record);
 };
 
 /** A primary that takes no writes cannot be published by any override. Its cluster must be repaired first. */
-const journalBehind = ({ readings, watched: { evidence, situation } }: Standing, epoch: Epoch): Reconciliation => {
+const journalBehind = (
+  { observation, assessed: { evidence, situation } }: PlanInput,
+  epoch: Epoch,
+): ReconcileAction => {
   if (evidence.roles.here !== 'PRIMARY') return hold('JournalBehind', journalBehindBy(epoch));
-  if (situation.name === 'unserved' && !takesWrites(readings)) return hold('TakesNoWrites', noWrites(readings));
-  return hold('JournalBehind', journalBehindBy(epoch), { region: readings.here, override: ['JournalBehind'] });
+  if (situation.name === 'unserved' && !takesWrites(observation)) return hold('TakesNoWrites', noWrites(observation));
+  return hold('JournalBehind', journalBehindBy(epoch), { region: observation.here, override: ['JournalBehind'] });
 };
 
-const notAMember = ({ here, datastore }: Readings): string =>
+const notAMember = ({ here, datastore }: Observation): string =>
   `${here} does not see ${datastore.replicationGroups[here] ?? 'its replication group'} in ` +
   `${datastore.globalReplicationGroupId}: it may have been separated, and takes no part in failover`;
 
 const asSecondary = (
-  { here }: Readings,
+  { here }: Observation,
   { primary, record }: { primary: Region; record: PublishedEndpoint | undefined },
-): Reconciliation => {
+): ReconcileAction => {
   if (!record || record.primaryRegion === primary) return { kind: 'settled', record };
   return hold('PrimaryUnpublished', `${here} sees ${primary} as PRIMARY, but ${record.primaryRegion} is published`, {
     region: primary,

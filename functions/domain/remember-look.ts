@@ -1,7 +1,7 @@
 import type { ProbeMemory } from '../contract/journal.ts';
-import type { ShardLook, TouchAnswer } from '../contract/touch.ts';
+import type { ShardReading, TouchAnswer } from '../contract/touch.ts';
 import { heartbeatDelay } from './heartbeat-delay.ts';
-import { isOneRow, wasOpen } from './outage-duration.ts';
+import { isSameStreak, wasOpen } from './outage-duration.ts';
 import { cameSince, hasMoved, rememberNode } from './shard-memory.ts';
 
 /**
@@ -13,7 +13,7 @@ import { cameSince, hasMoved, rememberNode } from './shard-memory.ts';
  * Region's cache does not end it: the next complete reading shows what arrived meanwhile, and only a bad reading counts
  * for a promotion.
  */
-export const rememberLook = (
+export const rememberCheck = (
   before: ProbeMemory | undefined,
   look: {
     readonly datastore: string;
@@ -30,7 +30,7 @@ export const rememberLook = (
   const lastDelayMs = delays.length > 0 ? Math.max(...delays) : before?.lastDelayMs;
   const primaryReachedAt = answer?.remote?.wrote ? at : before?.primaryReachedAt;
   const verdict = role === 'SECONDARY' ? verdictOf(before, look) : role === 'PRIMARY' ? 'good' : 'unknown';
-  const isUnbroken = before !== undefined && isOneRow(at - before.lookedAt, intervalMs);
+  const isUnbroken = before !== undefined && isSameStreak(at - before.lookedAt, intervalMs);
   const row = isUnbroken ? before.badSince : undefined;
   const isCutOff = answer?.remote?.reach === 'unreachable' && before !== undefined && wasOpen(before, intervalMs);
   const begins = verdict === 'bad' || (verdict === 'unknown' && role === 'SECONDARY' && isCutOff);
@@ -52,7 +52,7 @@ export const rememberLook = (
   };
 };
 
-const memoryOf = (before: ProbeMemory | undefined, { shard }: ShardLook) =>
+const memoryOf = (before: ProbeMemory | undefined, { shard }: ShardReading) =>
   before?.shards.find((memory) => memory.shard === shard);
 
 const verdictOf = (

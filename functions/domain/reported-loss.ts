@@ -20,7 +20,7 @@ export const reportedLoss = (evidence: Pick<Evidence, 'badSince' | 'confirmation
   if (keysGone(target) !== undefined) return undefined;
   if (recoveryPoint === undefined) return lossBoundMs;
   const untilGoneMs = Math.max(badSince, mayHaveServedUntil(evidence) ?? 0) - recoveryPoint;
-  return untilGoneMs > lossBoundMs + longestUnseenMs ? undefined : Math.max(lossBoundMs, untilGoneMs);
+  return untilGoneMs > lossBoundMs + maxUnseenMs ? undefined : Math.max(lossBoundMs, untilGoneMs);
 };
 
 /** All that people are told about the loss of a promotion that is called now. */
@@ -77,7 +77,7 @@ export const keysGone = ({ faults }: Evidence['target']): string | undefined =>
  * The longest unobserved time with which the reported loss is still valid. It applies to the time between the last
  * heartbeat and the first bad reading, and to the duration of the promotion.
  */
-export const longestUnseenMs = 5 * 60_000;
+export const maxUnseenMs = 5 * 60_000;
 
 /**
  * Whether the old primary may still serve clients: it or its Region answers somebody, and no client alarm is `down`. A

@@ -1,6 +1,6 @@
 import type { Assessment, Outcome } from '../contract/execution.ts';
 import { timeOf } from './pages/page.ts';
-import { type Service, serviceIn } from './service.ts';
+import { type Availability, availabilityFromEvidence } from './service.ts';
 
 /**
  * The greatest age of an assessment that can say whether clients are served. An older one proves nothing, because the
@@ -17,7 +17,7 @@ export const isRecent = (assessment: Assessment | undefined, now: Date): boolean
   assessment !== undefined && ageMs(assessment, now) < recentMs;
 
 /** `servedSince`, if it was noted after the run's last assessment. An earlier note may be out of date. */
-export const servedSinceLook = (
+export const servedSinceAssessment = (
   servedSince: string | undefined,
   assessment: Assessment | undefined,
 ): string | undefined =>
@@ -29,29 +29,32 @@ export const servedSinceLook = (
  * Whether clients are served, for a run that makes no more assessments. The answer comes from what was noted since, or
  * from the run's last assessment.
  */
-export const serviceBy = (
+export const availabilityAtClose = (
   assessment: Assessment | undefined,
   {
     servedSince,
     now,
     heldBy,
   }: { readonly servedSince: string | undefined; readonly now: Date } & Pick<Outcome, 'heldBy'>,
-): Service => {
+): Availability => {
   if (servedSince !== undefined)
     return { state: 'served', detail: `they have been since ${timeOf(Date.parse(servedSince))}` };
   if (assessment === undefined) return { state: 'unknown', detail: 'this run did not look' };
   // Whoever took the claim may have published another primary since the assessment.
   return heldBy !== 'ClaimLost' && ageMs(assessment, now) < freshMs
-    ? unlessUnpublished(unlessCutOff(serviceIn(assessment.evidence), assessment), assessment)
+    ? unlessUnpublished(unlessCutOff(availabilityFromEvidence(assessment.evidence), assessment), assessment)
     : { state: 'unknown', detail: `this run last looked at ${timeOf(Date.parse(assessment.assessedAt))}` };
 };
 
 /** If this Region publishes no record, clients that read only its parameter find no primary. */
-const unlessUnpublished = (service: Service, { evidence: { roles, here } }: Assessment): Service =>
+const unlessUnpublished = (service: Availability, { evidence: { roles, here } }: Assessment): Availability =>
   service.state === 'served' && roles.expected === undefined ? { ...service, misled: [here] } : service;
 
 /** A test write that just failed is stronger evidence than data that arrived before it. */
-const unlessCutOff = (service: Service, { evidence: { confirmations, dataArriving, here } }: Assessment): Service =>
+const unlessCutOff = (
+  service: Availability,
+  { evidence: { confirmations, dataArriving, here } }: Assessment,
+): Availability =>
   service.state === 'served' && confirmations.some(({ by, verdict }) => by === 'ownReach' && verdict === 'down')
     ? { state: 'unknown', detail: `a write from ${here} just failed, and ${dataArriving.detail}` }
     : service;

@@ -2,7 +2,7 @@ import type { Confirmation, Evidence } from '../contract/evidence.ts';
 import type { Region } from '../contract/region.ts';
 import { highestRecord, noWrites, takesWrites, untriedWrites } from './own-role.ts';
 import { hostsOf, isGarbled } from './published-record.ts';
-import { answered, type Readings } from './readings.ts';
+import { type Observation, valueIfAnswered } from './readings.ts';
 import { isLoginRefusal } from './redis-errors.ts';
 import { findsNoHost, refusesLogin, refusesWrites } from './weigh-confirmations.ts';
 import { hasWritableNode } from './weigh-data.ts';
@@ -11,7 +11,7 @@ import { hasWritableNode } from './weigh-data.ts';
  * Whether clients can write to the endpoint that is published for them. `unknown`: nothing shows that they can, and
  * nothing shows that they cannot. `served` always needs a proof.
  */
-export interface Service {
+export interface Availability {
   readonly state: 'served' | 'unserved' | 'unknown';
   readonly detail: string;
   /** Set if the finding is known only for the clients in this Region. Clients elsewhere may be served. */
@@ -31,17 +31,17 @@ interface Seen {
   readonly published: Region | undefined;
 }
 
-const served = (detail: string): Service => ({ state: 'served', detail });
-const unserved = (detail: string): Service => ({ state: 'unserved', detail });
-const unknown = (detail: string): Service => ({ state: 'unknown', detail });
+const served = (detail: string): Availability => ({ state: 'served', detail });
+const unserved = (detail: string): Availability => ({ state: 'unserved', detail });
+const unknown = (detail: string): Availability => ({ state: 'unknown', detail });
 
 /**
  * Whether clients are served. The proof is a test write on every shard here or through the published endpoint, or else
  * data that arrives from the published Region.
  */
-export const serviceOf = (readings: Readings, facts: Seen): Service => {
-  const service = seenBy(readings, facts);
-  const misled = service.state === 'served' ? misledBy(readings, facts.published) : [];
+export const availabilityFromObservation = (observation: Observation, facts: Seen): Availability => {
+  const service = seenBy(observation, facts);
+  const misled = service.state === 'served' ? misledBy(observation, facts.published) : [];
   return misled.length > 0 ? { ...service, misled } : service;
 };
 
@@ -49,9 +49,9 @@ export const serviceOf = (readings: Readings, facts: Seen): Service => {
  * Regions that lead their clients elsewhere, and this Region if it publishes no record. Another Region without a record
  * may not be deployed yet.
  */
-const misledBy = ({ published: records, here }: Readings, published: Region | undefined): readonly Region[] =>
+const misledBy = ({ published: records, here }: Observation, published: Region | undefined): readonly Region[] =>
   [...records].flatMap(([region, look]) => {
-    const lead = answered(look)?.primaryRegion;
+    const lead = valueIfAnswered(look)?.primaryRegion;
     const isLost = region === here && published !== undefined && (look.outcome === 'answered' || isGarbled(look));
     return lead === published || (lead === undefined && !isLost) ? [] : [region];
   });
@@ -60,38 +60,41 @@ const misledBy = ({ published: records, here }: Readings, published: Region | un
  * The primary's Region, if its own record is missing or unreadable and the other records name another Region. Clients
  * may have got the right endpoint from that record before.
  */
-const unreadPrimary = ({ published: records, here }: Readings, { evidence, published }: Seen): Region | undefined => {
+const unreadPrimary = (
+  { published: records, here }: Observation,
+  { evidence, published }: Seen,
+): Region | undefined => {
   const { primary } = evidence.roles;
   // After a separation, clients do not belong to the primary of what remains.
   if (primary === undefined || primary === published || evidence.separated !== undefined) return undefined;
   // While nothing is published yet, nobody is led elsewhere. The primary's own Region tells people what is missing.
   if (published === undefined && primary !== here && records.get(primary)?.outcome === 'answered') return undefined;
-  return answered(records.get(primary)) === undefined ? primary : undefined;
+  return valueIfAnswered(records.get(primary)) === undefined ? primary : undefined;
 };
 
-const seenBy = (readings: Readings, { evidence, published }: Seen): Service => {
-  const { here, touch, groups, lead } = readings;
-  const remote = answered(touch)?.remote;
-  const unread = unreadPrimary(readings, { evidence, published });
+const seenBy = (observation: Observation, { evidence, published }: Seen): Availability => {
+  const { here, touch, groups, lead } = observation;
+  const remote = valueIfAnswered(touch)?.remote;
+  const unread = unreadPrimary(observation, { evidence, published });
   // This Region's view of the roles may be stale. A write to the published primary is newer evidence.
   if (unread !== undefined && !lead?.wrote)
     return unknown(`ElastiCache here shows ${unread} as the primary, and its parameter is missing or cannot be read`);
   if (published === here) {
-    if (takesWrites(readings)) return served(`every shard of ${here} takes writes`);
+    if (takesWrites(observation)) return served(`every shard of ${here} takes writes`);
     if (remote?.wrote) return served(`${here} takes writes where clients are led`);
-    if (remote === undefined && evidence.roles.here === 'SECONDARY' && hasWritableNode(readings))
+    if (remote === undefined && evidence.roles.here === 'SECONDARY' && hasWritableNode(observation))
       return unknown(`ElastiCache shows ${here} as a secondary, its nodes are not demoted yet, and no write was tried`);
     if (evidence.roles.here === 'SECONDARY')
-      return unlessRecord(readings, `they are led to ${here}, which is a secondary now`);
-    if (untriedWrites(readings) !== undefined) return unknown(noWrites(readings));
-    return { ...unserved(noWrites(readings)), ...(evidence.roles.disagree.length > 0 && { where: here }) };
+      return unlessRecord(observation, `they are led to ${here}, which is a secondary now`);
+    if (untriedWrites(observation) !== undefined) return unknown(noWrites(observation));
+    return { ...unserved(noWrites(observation)), ...(evidence.roles.disagree.length > 0 && { where: here }) };
   }
   // The test write used the endpoint in this Region's own record. The record with the highest epoch names another
   // Region, so the write proves nothing about the clients there.
-  const ownLead = answered(readings.published.get(here))?.primaryRegion;
+  const ownLead = valueIfAnswered(observation.published.get(here))?.primaryRegion;
   if (published !== undefined && ownLead !== published) {
     if (lead?.wrote) return served(`${published} takes writes from ${here}`);
-    if (refusesClients(lead)) return unlessRecord(readings, `${published} answers ${lead?.refusal} to a write`);
+    if (refusesClients(lead)) return unlessRecord(observation, `${published} answers ${lead?.refusal} to a write`);
     const { primary } = evidence.roles;
     if (primary !== undefined && primary !== published)
       return unknown(`clients are led to ${published}, and the primary is ${primary}`);
@@ -104,11 +107,11 @@ const seenBy = (readings: Readings, { evidence, published }: Seen): Service => {
       : served(`data arrives from ${published}`);
   }
   if (remote?.wrote) return served(`${published} takes writes from ${here}`);
-  if (refusesClients(remote)) return unlessRecord(readings, `${published} answers ${remote?.refusal} to a write`);
+  if (refusesClients(remote)) return unlessRecord(observation, `${published} answers ${remote?.refusal} to a write`);
   // During a promotion, the role that ElastiCache shows and the role of the nodes change at different times.
-  if (evidence.roles.here !== 'PRIMARY' && hasWritableNode(readings))
+  if (evidence.roles.here !== 'PRIMARY' && hasWritableNode(observation))
     return unknown(`${here} is becoming the primary, and ElastiCache does not show it yet`);
-  const seen = serviceIn(evidence);
+  const seen = availabilityFromEvidence(evidence);
   const primary = published ?? evidence.roles.primary ?? here;
   const isOwnData = evidence.roles.here === 'PRIMARY';
   // No other Region was asked whether the primary answers there. This Region's own API may fail beside a healthy cache.
@@ -124,11 +127,12 @@ const seenBy = (readings: Readings, { evidence, published }: Seen): Service => {
  * Clients cannot write where the parameters lead them. Clients of the DNS record may be served, if that record leads
  * elsewhere.
  */
-const unlessRecord = (readings: Readings, detail: string): Service => {
-  const { dns } = readings.datastore;
-  const found = dns === 'none' ? undefined : answered(readings.touch)?.names?.find(({ name }) => name === dns.record);
+const unlessRecord = (observation: Observation, detail: string): Availability => {
+  const { dns } = observation.datastore;
+  const found =
+    dns === 'none' ? undefined : valueIfAnswered(observation.touch)?.names?.find(({ name }) => name === dns.record);
   const host = found?.cname?.replace(/\.$/, '');
-  return host === undefined || hostsOf(highestRecord(readings)).includes(host)
+  return host === undefined || hostsOf(highestRecord(observation)).includes(host)
     ? unserved(detail)
     : unknown(`${detail}, but ${found?.name} leads to ${host}`);
 };
@@ -140,14 +144,14 @@ const unlessRecord = (readings: Readings, detail: string): Service => {
 const refusesClients = (look: { readonly refusal?: string | undefined } | undefined): boolean =>
   look?.refusal !== undefined && !isLoginRefusal(look.refusal);
 
-/** Like `serviceOf`, but based on the evidence alone, which is all that later steps of a run have. */
-export const serviceIn = ({
+/** Like `availabilityFromObservation`, but based on the evidence alone, which is all that later steps of a run have. */
+export const availabilityFromEvidence = ({
   roles,
   here,
   dataArriving,
   badSince,
   confirmations,
-}: Pick<Evidence, 'roles' | 'here' | 'dataArriving' | 'badSince' | 'confirmations'>): Service => {
+}: Pick<Evidence, 'roles' | 'here' | 'dataArriving' | 'badSince' | 'confirmations'>): Availability => {
   const primary = roles.primary ?? 'the primary';
   // Other Regions may direct their clients correctly. If the request names an expected primary, `expected` is that
   // Region, and the published one is unknown here.
@@ -184,7 +188,7 @@ export const serviceIn = ({
 };
 
 /** Data counts as arriving for two intervals of `Probe`. The primary may have been lost within that time. */
-const servedByData = (primary: string, confirmations: readonly Confirmation[]): Service => {
+const servedByData = (primary: string, confirmations: readonly Confirmation[]): Availability => {
   const failed = confirmations.find(({ by, verdict }) => (by === 'primaryApi' ? verdict !== 'up' : verdict === 'down'));
   return failed
     ? { ...served(`data arrived from ${primary}, but ${doubts[failed.by]}`), isDoubtful: true }

@@ -1,9 +1,9 @@
 import type { ShardMemory } from '../contract/journal.ts';
-import type { ShardLook } from '../contract/touch.ts';
+import type { ShardReading } from '../contract/touch.ts';
 import { isIdleGrowth } from './replication.ts';
 
 /** Whether the heartbeat of a shard has moved since it was remembered. */
-export const hasBeaten = ({ heartbeatCount }: ShardMemory, { heartbeat }: ShardLook): boolean =>
+export const hasBeaten = ({ heartbeatCount }: ShardMemory, { heartbeat }: ShardReading): boolean =>
   heartbeat !== undefined && heartbeatCount !== undefined && heartbeat.count !== heartbeatCount;
 
 /**
@@ -12,7 +12,7 @@ export const hasBeaten = ({ heartbeatCount }: ShardMemory, { heartbeat }: ShardL
  *
  * A node may move its offset by itself. So timestamps and PINGs count only if it is seen to hear from a primary.
  */
-const hasAdvanced = (memory: ShardMemory, look: ShardLook, now: number): boolean => {
+const hasAdvanced = (memory: ShardMemory, look: ShardReading, now: number): boolean => {
   if (look.offset === undefined || memory.position === undefined || look.offset.stream !== memory.stream) return false;
   const bytes = look.offset.position - memory.position;
   const hearsPrimary = hasBeaten(memory, look) || (look.role === 'slave' && !look.silent);
@@ -20,7 +20,7 @@ const hasAdvanced = (memory: ShardMemory, look: ShardLook, now: number): boolean
 };
 
 /** Whether the heartbeat or the offset of a shard has moved between its memory and a reading at `now`. */
-export const hasMoved = (memory: ShardMemory, look: ShardLook, now: number): boolean =>
+export const hasMoved = (memory: ShardMemory, look: ShardReading, now: number): boolean =>
   hasBeaten(memory, look) || hasAdvanced(memory, look, now);
 
 /**
@@ -29,7 +29,7 @@ export const hasMoved = (memory: ShardMemory, look: ShardLook, now: number): boo
  */
 export const cameSince = (
   memory: ShardMemory,
-  look: ShardLook,
+  look: ShardReading,
   { now, since = 0 }: { readonly now: number; readonly since?: number | undefined },
 ): boolean => hasMoved(memory, look, now) && (memory.readAt ?? since) >= since;
 
@@ -37,11 +37,11 @@ export const cameSince = (
  * Whether a node takes writes itself. `role:master` shows that, unless the node said so while it copied a primary. A
  * promotion begins another stream, so that exception ends with it.
  */
-export const isWritable = (memory: ShardMemory | undefined, { role, offset, wrote }: ShardLook): boolean =>
+export const isWritable = (memory: ShardMemory | undefined, { role, offset, wrote }: ShardReading): boolean =>
   wrote === true || (role === 'master' && (offset === undefined || offset.stream !== memory?.copiedAsMaster));
 
 /** What to remember of a shard after a reading at `now`. The first reading stores values, but no movement. */
-export const rememberShard = (memory: ShardMemory | undefined, look: ShardLook, now: number): ShardMemory => {
+export const rememberShard = (memory: ShardMemory | undefined, look: ShardReading, now: number): ShardMemory => {
   // The count continues after a promotion. A node that came back empty begins again at one.
   const isEmptied = look.heartbeat !== undefined && look.heartbeat.count < (memory?.heartbeatCount ?? 0) / 2;
   return {
@@ -61,7 +61,7 @@ export const rememberShard = (memory: ShardMemory | undefined, look: ShardLook, 
  */
 export const rememberNode = (
   memory: ShardMemory | undefined,
-  look: ShardLook,
+  look: ShardReading,
   { now, isCopy }: { readonly now: number; readonly isCopy: boolean },
 ): ShardMemory => {
   const { copiedAsMaster: known, isWritable: _, ...shard } = rememberShard(memory, look, now);

@@ -1,7 +1,7 @@
 import type { Evidence } from '../contract/evidence.ts';
 import type { Region } from '../contract/region.ts';
 import { leadsElsewhere } from './led-elsewhere.ts';
-import type { Service } from './service.ts';
+import type { Availability } from './service.ts';
 
 export type SituationName = 'separated' | 'moving' | 'contested' | 'unpublished' | 'served' | 'unserved';
 
@@ -10,7 +10,7 @@ export interface Situation {
   readonly name: SituationName;
   /** The reason for the situation, in words. */
   readonly detail: string;
-  readonly service: Service;
+  readonly service: Availability;
 }
 
 /** The facts of one assessment on which the situation depends. */
@@ -18,7 +18,7 @@ interface Facts {
   readonly evidence: Evidence;
   /** The Region to which clients are led. */
   readonly published: Region | undefined;
-  readonly service: Service;
+  readonly service: Availability;
 }
 
 interface Row {
@@ -76,7 +76,7 @@ export const situationOf = (facts: Facts): Situation => {
  * The situation for the last steps of a run, which have only its evidence. That names the published Region only if this
  * Region's record was read, and the request named no expected primary. Otherwise `unpublished` cannot be told.
  */
-export const situationIn = (evidence: Evidence, service: Service): Situation => {
+export const situationIn = (evidence: Evidence, service: Availability): Situation => {
   const { primary, expected, requested } = evidence.roles;
   return situationOf({ evidence, service, published: requested === undefined ? (expected ?? primary) : primary });
 };

@@ -1,9 +1,9 @@
-import { answered, type Readings } from './readings.ts';
+import { type Observation, valueIfAnswered } from './readings.ts';
 import { isLoginRefusal } from './redis-errors.ts';
 
 /** Why the cache of this secondary Region cannot be read. Undefined if it can, or if no read was tried. */
-export const standbyDown = ({ here, touch }: Pick<Readings, 'here' | 'touch'>): string | undefined => {
-  const local = answered(touch)?.local;
+export const standbyDown = ({ here, touch }: Pick<Observation, 'here' | 'touch'>): string | undefined => {
+  const local = valueIfAnswered(touch)?.local;
   if (local === undefined) return undefined;
   if (local.reach === 'unreachable') return `the cache in ${here} does not answer: ${local.detail ?? local.reach}`;
   const refusal = [local, ...local.shards].find((look) => isLoginRefusal(look.refusal))?.refusal;

@@ -11,21 +11,21 @@ const forgottenMs = 10 * minuteMs;
 type Paged = Pick<ReconcileMemory, 'standing'>;
 
 /**
- * The difference that exists now. It is not paged for `patienceMs`, because it may disappear by itself, as a failing
+ * The difference that exists now. It is not paged for `unavailableForMs`, because it may disappear by itself, as a failing
  * call often does.
  */
 interface Found {
   readonly reason: string;
-  readonly patienceMs: number;
+  readonly pageAfterMs: number;
   readonly isReminder?: boolean;
 }
 
 /**
  * Whether to page a difference now, and what to remember before and after the page. A new difference is paged at once,
- * or after its `patienceMs` if it may disappear by itself. A persistent one is paged every hour, and a reminder once a
+ * or after its `unavailableForMs` if it may disappear by itself. A persistent one is paged every hour, and a reminder once a
  * day, even if several differences alternate.
  */
-export const standingPage = (
+export const differencePageDue = (
   before: Paged | undefined,
   { found, now }: { found: Found | undefined; now: Date },
 ): { readonly page: boolean; readonly memory: Paged; readonly afterPage: Paged } => {
@@ -54,7 +54,7 @@ export const standingPage = (
   const entry = { reason: found.reason, firstSeenAt, lastSeenAt: at };
   const wasPaged = known?.pagedAt !== undefined && past(known.pagedAt) < (found.isReminder ? remindAgainMs : againMs);
   return {
-    page: !wasPaged && past(firstSeenAt) >= found.patienceMs,
+    page: !wasPaged && past(firstSeenAt) >= found.pageAfterMs,
     memory: remembered([...others, { ...entry, ...(known?.pagedAt && { pagedAt: known.pagedAt }) }]),
     afterPage: remembered([...others, { ...entry, pagedAt: at }]),
   };

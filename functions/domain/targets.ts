@@ -1,7 +1,7 @@
 import type { Access } from '../contract/config.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Credentials, Target } from '../contract/touch.ts';
-import type { Look, MemberView } from '../ports.ts';
+import type { CallResult, MemberView } from '../ports.ts';
 
 interface Login {
   readonly access: Access;
@@ -18,7 +18,7 @@ export type CheckedRecord = PublishedEndpoint & { readonly doubt: string | undef
 export const asReported = (record: PublishedEndpoint): CheckedRecord => ({ ...record, doubt: undefined });
 
 /** Compares a record with what ElastiCache reports of the cluster that it names. */
-export const checkedAgainst = (record: PublishedEndpoint, member: Look<MemberView>): CheckedRecord => {
+export const checkedAgainst = (record: PublishedEndpoint, member: CallResult<MemberView>): CheckedRecord => {
   const named = `the parameter names ${addressOf(record)}`;
   if (member.outcome !== 'answered')
     return { ...record, doubt: `${named}, and ElastiCache in ${record.primaryRegion} could not confirm that` };

@@ -1,6 +1,6 @@
 import type { Confirmation } from '../contract/evidence.ts';
 import type { AlarmView } from '../ports.ts';
-import { answered, type Readings } from './readings.ts';
+import { type Observation, valueIfAnswered } from './readings.ts';
 
 const clientView = (verdict: Confirmation['verdict'], outside: boolean, detail: string): Confirmation => ({
   by: 'clientView',
@@ -60,7 +60,7 @@ const recoveredPeriods = ({ periodSeconds = 60 }: AlarmView, verdict: Verdict): 
  * nothing, because in an outage too there are minutes in which nobody writes. Undefined if no such alarm shows it.
  */
 export const servedAfter = (
-  { clientAlarms, readAt }: Pick<Readings, 'clientAlarms' | 'readAt'>,
+  { clientAlarms, readAt }: Pick<Observation, 'clientAlarms' | 'readAt'>,
   { since, verdict }: { readonly since: number; readonly verdict: Verdict },
 ): number | undefined => {
   const times = alarmsSaying(verdict, { clientAlarms, readAt }).flatMap(
@@ -70,8 +70,11 @@ export const servedAfter = (
 };
 
 /** When clients began to fail after `since`: the first breach in the data of the alarms that are `down`. */
-export const failedFrom = (readings: Pick<Readings, 'clientAlarms' | 'readAt'>, since: number): number | undefined => {
-  const times = alarmsSaying('down', readings).flatMap(
+export const failedFrom = (
+  observation: Pick<Observation, 'clientAlarms' | 'readAt'>,
+  since: number,
+): number | undefined => {
+  const times = alarmsSaying('down', observation).flatMap(
     ({ recent }) =>
       pointsSince(recent, since)
         .find(({ breaches }) => breaches)
@@ -86,11 +89,11 @@ export const failedFrom = (readings: Pick<Readings, 'clientAlarms' | 'readAt'>, 
  */
 const alarmsSaying = (
   verdict: Confirmation['verdict'],
-  { clientAlarms, readAt }: Pick<Readings, 'clientAlarms' | 'readAt'>,
+  { clientAlarms, readAt }: Pick<Observation, 'clientAlarms' | 'readAt'>,
 ): AlarmView[] =>
   clientAlarms
     .flatMap(({ alarm, children }) => {
-      const [named, parts] = [answered(alarm), answered(children)];
+      const [named, parts] = [valueIfAnswered(alarm), valueIfAnswered(children)];
       return weighAlarm(named, readAt, parts).verdict === verdict ? [named, parts].flat() : [];
     })
     .flatMap((alarm) => (alarm && weighAlarm(alarm, readAt).verdict === verdict ? alarm : []));
@@ -116,12 +119,12 @@ const lastFine = (alarm: AlarmView, { since, verdict }: { since: number; verdict
  * Whether clients fail, according to the configured client alarms. One alarm that is `down` is enough. An alarm in
  * another Region comes first, because it is a confirmation from outside.
  */
-export const weighClientView = ({ clientAlarms, here, readAt }: Readings): Confirmation => {
+export const assessClientAlarms = ({ clientAlarms, here, readAt }: Observation): Confirmation => {
   const seen = clientAlarms.map(({ region, alarm, children }) => ({
     outside: region !== here,
     region,
-    name: answered(alarm)?.name ?? 'its alarm',
-    ...weighAlarm(answered(alarm), readAt, answered(children)),
+    name: valueIfAnswered(alarm)?.name ?? 'its alarm',
+    ...weighAlarm(valueIfAnswered(alarm), readAt, valueIfAnswered(children)),
   }));
   const down = seen.filter(({ verdict }) => verdict === 'down');
   const [chosen] = [

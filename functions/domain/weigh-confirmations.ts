@@ -1,7 +1,7 @@
 import type { Confirmation } from '../contract/evidence.ts';
 import type { Region } from '../contract/region.ts';
 import { isWithinDay } from './outage-duration.ts';
-import { answered, type Readings } from './readings.ts';
+import { type Observation, valueIfAnswered } from './readings.ts';
 import { isLoginRefusal } from './redis-errors.ts';
 
 const ownReach = (verdict: Confirmation['verdict'], detail: string): Confirmation => ({
@@ -38,12 +38,12 @@ export const refusesLogin = ({ by, detail }: Confirmation): boolean =>
  * network path, if the primary was not reached within a day before the outage, or if the self-test fails. The self-test
  * needs an answer of the local cache, and of the control target if one is configured.
  */
-export const weighOwnReach = (
-  readings: Pick<Readings, 'datastore' | 'here' | 'touch' | 'probe' | 'readAt'>,
+export const assessTestWrite = (
+  observation: Pick<Observation, 'datastore' | 'here' | 'touch' | 'probe' | 'readAt'>,
 ): Confirmation => {
-  const { datastore, here, touch, probe } = readings;
+  const { datastore, here, touch, probe } = observation;
   const network = datastore.network[here];
-  const seen = answered(touch);
+  const seen = valueIfAnswered(touch);
   if (!network?.reachesOthers) return ownReach('unknown', 'this network has no path to the other Regions');
   if (!seen)
     return ownReach('unknown', `no cache could be touched${touch.outcome === 'answered' ? '' : `: ${touch.detail}`}`);
@@ -55,7 +55,7 @@ export const weighOwnReach = (
       `some shards of the published primary took a write before the time ended: ${seen.remote.detail}`,
     );
   if (seen.remote?.reach === 'alive') return ownReach('up', `${answers} ${unwritten(seen.remote)}`.trim());
-  if (!isWithinDay(probe?.primaryReachedAt, readings))
+  if (!isWithinDay(probe?.primaryReachedAt, observation))
     return ownReach('unknown', 'this network did not reach the primary within a day');
   if (seen.local?.reach !== 'alive')
     return ownReach('unknown', "the self-test failed: this Region's cache did not answer");
@@ -77,9 +77,9 @@ const primaryApi = (verdict: Confirmation['verdict'], detail: string): Confirmat
  * Whether the ElastiCache API of the primary Region is dark from here and from the witness Region. Each observer must
  * get an answer from the same API in its own Region, or its word does not count.
  */
-export const weighPrimaryApi = ({ groups, witness, here }: Readings, primary: Region | undefined): Confirmation => {
+export const assessPrimaryApi = ({ groups, witness, here }: Observation, primary: Region | undefined): Confirmation => {
   const fromHere = primary === undefined || primary === here ? undefined : groups.get(primary);
-  const fromWitness = primary === undefined ? undefined : answered(witness.get(primary));
+  const fromWitness = primary === undefined ? undefined : valueIfAnswered(witness.get(primary));
   if (!fromHere) return primaryApi('unknown', 'there is no other primary to ask');
   if (fromHere.outcome === 'answered' || fromHere.outcome === 'refused') return primaryApi('up', 'it answers here');
   if (fromWitness?.api === 'alive') return primaryApi('up', `asked by the witness, ${fromWitness.detail}`);

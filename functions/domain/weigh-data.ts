@@ -3,10 +3,10 @@ import type { Evidence } from '../contract/evidence.ts';
 import type { ProbeMemory, ShardMemory } from '../contract/journal.ts';
 import { probeIntervalSeconds } from '../contract/policy.ts';
 import type { Region } from '../contract/region.ts';
-import type { ShardLook } from '../contract/touch.ts';
+import type { ShardReading } from '../contract/touch.ts';
 import { durationOf } from './duration.ts';
 import { isWithinDay } from './outage-duration.ts';
-import { answered, type Readings } from './readings.ts';
+import { type Observation, valueIfAnswered } from './readings.ts';
 import { hasMoved, isWritable } from './shard-memory.ts';
 
 /** A replication lag below this value shows that data arrives, if no better evidence exists. */
@@ -26,11 +26,11 @@ export const quietWindowMs = ({ profile }: Pick<Datastore, 'profile'>): number =
  * heartbeat moved within a day before the outage, its offset was ever seen to move, and neither has moved within the
  * window. With less proof the verdict is `unknown`, because a heartbeat alone also stops if only its writer fails.
  */
-export const weighData = (
-  readings: Pick<Readings, 'datastore' | 'probe' | 'readAt' | 'replicationLag' | 'touch'>,
+export const assessReplication = (
+  observation: Pick<Observation, 'datastore' | 'probe' | 'readAt' | 'replicationLag' | 'touch'>,
 ): DataArriving => {
-  const { probe, readAt } = readings;
-  const shards = answered(readings.touch)?.local?.shards ?? [];
+  const { probe, readAt } = observation;
+  const shards = valueIfAnswered(observation.touch)?.local?.shards ?? [];
   if (shards.length === 0) return unknown("this Region's cache could not be read");
   if (!probe) return unknown('what Probe saw here is not known');
 
@@ -38,7 +38,7 @@ export const weighData = (
   const times = judged.flatMap(({ lastMovedAt }) => lastMovedAt ?? []);
   // If nothing was ever seen to move, this is `-Infinity`: longer ago than anything.
   const lastMovedAt = Math.max(...times);
-  if (readAt - lastMovedAt <= quietWindowMs(readings.datastore))
+  if (readAt - lastMovedAt <= quietWindowMs(observation.datastore))
     return {
       verdict: 'arriving',
       lastMovedAt,
@@ -46,9 +46,9 @@ export const weighData = (
     };
 
   const doubt = judged
-    .map(({ shard }) => doubtAbout(shard, { ...readings, probe }))
+    .map(({ shard }) => doubtAbout(shard, { ...observation, probe }))
     .find((reason) => reason !== undefined);
-  const lag = answered(readings.replicationLag);
+  const lag = valueIfAnswered(observation.replicationLag);
   if (doubt !== undefined && lag !== undefined && lag < lowLagSeconds)
     return { verdict: 'arriving', detail: `GlobalDatastoreReplicationLag is ${lag} s` };
   if (doubt !== undefined) return unknown(doubt);
@@ -65,14 +65,16 @@ const unknown = (detail: string): DataArriving => ({ verdict: 'unknown', detail 
  * During a full resync neither the heartbeat nor the offset moves, and yet the primary lives. Undefined if no shard is
  * being copied.
  */
-export const copyArriving = ({ touch }: Pick<Readings, 'touch'>): DataArriving | undefined =>
-  answered(touch)?.local?.shards.some(({ copying }) => copying)
+export const copyArriving = ({ touch }: Pick<Observation, 'touch'>): DataArriving | undefined =>
+  valueIfAnswered(touch)?.local?.shards.some(({ copying }) => copying)
     ? { verdict: 'arriving', detail: 'a full copy of the primary is arriving' }
     : undefined;
 
 /** Whether a node of this Region takes writes itself, whatever role ElastiCache shows. */
-export const hasWritableNode = ({ touch, probe }: Pick<Readings, 'touch' | 'probe'>): boolean =>
-  (answered(touch)?.local?.shards ?? []).some((shard) => isWritable(memoryOf(shard, probe?.shards ?? []), shard));
+export const hasWritableNode = ({ touch, probe }: Pick<Observation, 'touch' | 'probe'>): boolean =>
+  (valueIfAnswered(touch)?.local?.shards ?? []).some((shard) =>
+    isWritable(memoryOf(shard, probe?.shards ?? []), shard),
+  );
 
 /**
  * The verdict for a Region that has a writable node and is not shown as PRIMARY, as during its promotion. Its own writes
@@ -83,11 +85,11 @@ export const besideOwnWrites = (data: DataArriving, here: Region): DataArriving 
     ? unknown(`a node in ${here} acts as a primary, so what moves there may be its own writes`)
     : data;
 
-const memoryOf = (shard: ShardLook, memories: readonly ShardMemory[]): ShardMemory | undefined =>
+const memoryOf = (shard: ShardReading, memories: readonly ShardMemory[]): ShardMemory | undefined =>
   memories.find((memory) => memory.shard === shard.shard);
 
 /** The last instant at which the shard's heartbeat or offset moved, this reading included. */
-const lastMoved = (shard: ShardLook, memories: readonly ShardMemory[], readAt: number): number | undefined => {
+const lastMoved = (shard: ShardReading, memories: readonly ShardMemory[], readAt: number): number | undefined => {
   const memory = memoryOf(shard, memories);
   if (!memory) return undefined;
   if (hasMoved(memory, shard, readAt)) return readAt;
@@ -96,8 +98,8 @@ const lastMoved = (shard: ShardLook, memories: readonly ShardMemory[], readAt: n
 };
 
 const doubtAbout = (
-  shard: ShardLook,
-  facts: Pick<Readings, 'datastore' | 'readAt'> & { readonly probe: ProbeMemory },
+  shard: ShardReading,
+  facts: Pick<Observation, 'datastore' | 'readAt'> & { readonly probe: ProbeMemory },
 ): string | undefined => {
   const { shards } = facts.probe;
   const memory = memoryOf(shard, shards);
@@ -110,5 +112,5 @@ const doubtAbout = (
 /**
  * Whether a shard's replication offset can be read now, and was ever seen to move. Otherwise the offset proves nothing.
  */
-export const isOffsetKnown = (shard: ShardLook, memories: readonly ShardMemory[]): boolean =>
+export const isOffsetKnown = (shard: ShardReading, memories: readonly ShardMemory[]): boolean =>
   shard.offset !== undefined && memoryOf(shard, memories)?.offsetMovedAt !== undefined;

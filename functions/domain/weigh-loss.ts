@@ -1,6 +1,6 @@
 import { probeIntervalSeconds } from '../contract/policy.ts';
 import { lostRunMs } from './heartbeat-delay.ts';
-import { answered, type Readings } from './readings.ts';
+import { type Observation, valueIfAnswered } from './readings.ts';
 import { failedFrom, servedAfter } from './weigh-client-view.ts';
 import { quietWindowMs } from './weigh-data.ts';
 
@@ -11,9 +11,9 @@ import { quietWindowMs } from './weigh-data.ts';
  * A heartbeat is a write of the primary, and the writes of a shard arrive in order. So every write before the heartbeat
  * has arrived too. A heartbeat that seems to come from the future proves nothing.
  */
-export const recoveryPoint = ({ member, touch, readAt }: Readings): number | undefined => {
-  const shards = answered(touch)?.local?.shards;
-  const expected = answered(member)?.shards.length;
+export const recoveryPoint = ({ member, touch, readAt }: Observation): number | undefined => {
+  const shards = valueIfAnswered(touch)?.local?.shards;
+  const expected = valueIfAnswered(member)?.shards.length;
   if (!shards || expected === undefined) return undefined;
   const beats = shards.flatMap(({ heartbeat }) => heartbeat?.writtenAt ?? []);
   if (beats.length === 0 || beats.length < Math.max(expected, shards.length)) return undefined;
@@ -21,7 +21,7 @@ export const recoveryPoint = ({ member, touch, readAt }: Readings): number | und
 };
 
 /** How long nothing moves in an outage before the outage is believed, in milliseconds. */
-const stallWindowMs = ({ datastore }: Pick<Readings, 'datastore'>): number =>
+const stallWindowMs = ({ datastore }: Pick<Observation, 'datastore'>): number =>
   Math.max(datastore.policy.persistence * 1000, quietWindowMs(datastore));
 
 /**
@@ -38,12 +38,12 @@ interface Loss {
  * primary was last reached, served clients, or was found gone. Then the time in between is added, because the primary
  * may have taken writes during it.
  */
-export const lossBound = (readings: Readings): Loss | undefined => {
-  const { probe, touch, readAt } = readings;
+export const lossBound = (observation: Observation): Loss | undefined => {
+  const { probe, touch, readAt } = observation;
   const beats = probe?.shards.map(({ heartbeatMovedAt }) => heartbeatMovedAt) ?? [];
   const known = beats.filter((at) => at !== undefined);
   if (probe?.lastDelayMs === undefined || beats.length === 0 || known.length < beats.length) return undefined;
-  const oneRunMs = lostRunMs(probeIntervalSeconds[readings.datastore.profile] * 1000);
+  const oneRunMs = lostRunMs(probeIntervalSeconds[observation.datastore.profile] * 1000);
   // The `Probe` in the primary's Region writes the heartbeats, and may lose one run. A moving offset then shows that
   // data still arrived. After more than one lost run, nobody knows how late the data arrived.
   const movedAt = Math.min(
@@ -51,14 +51,14 @@ export const lossBound = (readings: Readings): Loss | undefined => {
       Math.max(heartbeatMovedAt, Math.min(offsetMovedAt, heartbeatMovedAt + oneRunMs)),
     ),
   );
-  const reachedAt = answered(touch)?.remote?.wrote ? readAt : (probe.primaryReachedAt ?? movedAt);
-  const reachedMs = beyond(stallWindowMs(readings), reachedAt - movedAt);
+  const reachedAt = valueIfAnswered(touch)?.remote?.wrote ? readAt : (probe.primaryReachedAt ?? movedAt);
+  const reachedMs = beyond(stallWindowMs(observation), reachedAt - movedAt);
   // If this Region took no readings for a while, for example because it was down itself, the primary may have served
   // clients until they failed or until it was found gone.
-  const pauseMs = Math.max(stallWindowMs(readings), oneRunMs);
-  const goneAt = Math.min(probe.badSince ?? movedAt, failedFrom(readings, movedAt) ?? Number.POSITIVE_INFINITY);
+  const pauseMs = Math.max(stallWindowMs(observation), oneRunMs);
+  const goneAt = Math.min(probe.badSince ?? movedAt, failedFrom(observation, movedAt) ?? Number.POSITIVE_INFINITY);
   const unseenMs = beyond(pauseMs, goneAt - movedAt);
-  const served = servedMs(readings, movedAt);
+  const served = servedMs(observation, movedAt);
   return {
     boundMs: probe.lastDelayMs + Math.max(reachedMs, unseenMs, served.beforeMs, served.nowMs),
     grows: served.nowMs > 0,
@@ -76,8 +76,8 @@ const alarmLateMs = 180_000;
  * and some write rarely. So the time counts only above the stall window and the policy's `lossLimit`. For an alarm that
  * is still OK, the limit is three minutes higher.
  */
-const servedMs = (readings: Readings, since: number): { beforeMs: number; nowMs: number } => {
-  const clientsLateMs = Math.max(stallWindowMs(readings), readings.datastore.policy.lossLimit * 1000);
-  const gapMs = (verdict: 'down' | 'up'): number => (servedAfter(readings, { since, verdict }) ?? since) - since;
+const servedMs = (observation: Observation, since: number): { beforeMs: number; nowMs: number } => {
+  const clientsLateMs = Math.max(stallWindowMs(observation), observation.datastore.policy.lossLimit * 1000);
+  const gapMs = (verdict: 'down' | 'up'): number => (servedAfter(observation, { since, verdict }) ?? since) - since;
   return { beforeMs: beyond(clientsLateMs, gapMs('down')), nowMs: beyond(clientsLateMs + alarmLateMs, gapMs('up')) };
 };

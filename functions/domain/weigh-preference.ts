@@ -1,6 +1,6 @@
 import type { Region } from '../contract/region.ts';
 import type { GroupView } from '../ports.ts';
-import { answered, type Readings } from './readings.ts';
+import { type Observation, valueIfAnswered } from './readings.ts';
 
 const memberOf = (view: GroupView | undefined, region: Region) =>
   view?.members.find((member) => member.region === region);
@@ -9,8 +9,11 @@ const memberOf = (view: GroupView | undefined, region: Region) =>
  * The Region that may take over automatically: the first Region of the preference that any answering Region sees as
  * SECONDARY. If views differ, several Regions may have to wait, but never is more than one entitled to act.
  */
-export const preferredTarget = ({ groups, datastore }: Pick<Readings, 'groups' | 'datastore'>): Region | undefined => {
-  const views = [...groups.values()].map((look) => answered(look));
+export const preferredTarget = ({
+  groups,
+  datastore,
+}: Pick<Observation, 'groups' | 'datastore'>): Region | undefined => {
+  const views = [...groups.values()].map((look) => valueIfAnswered(look));
   return datastore.preference.find((region) => views.some((view) => memberOf(view, region)?.role === 'SECONDARY'));
 };
 
@@ -19,11 +22,11 @@ export const preferredTarget = ({ groups, datastore }: Pick<Readings, 'groups' |
  * `associated`. In any other case it first gets its time. A broken link, for example, proves nothing about the Region
  * behind it.
  */
-export const whyUnable = ({ here, groups, witness }: Readings, preferred: Region): string | undefined => {
+export const whyUnable = ({ here, groups, witness }: Observation, preferred: Region): string | undefined => {
   const look = groups.get(preferred);
-  const views = [answered(groups.get(here)), look && answered(look)];
+  const views = [valueIfAnswered(groups.get(here)), look && valueIfAnswered(look)];
   const status = views.map((view) => memberOf(view, preferred)?.status).find((word) => word && word !== 'associated');
   if (status) return `it is unfit: its membership is ${status}`;
-  const isDark = look?.outcome === 'dark' && answered(witness.get(preferred))?.api === 'dark';
+  const isDark = look?.outcome === 'dark' && valueIfAnswered(witness.get(preferred))?.api === 'dark';
   return isDark ? 'it is dark from here and from the witness' : undefined;
 };

@@ -5,7 +5,7 @@ import type { Region } from '../contract/region.ts';
 import type { GroupView } from '../ports.ts';
 import { compareEpochs, formatEpoch, highestEpoch } from './epoch.ts';
 import { publishedEpochs } from './journal-behind.ts';
-import { answered, type Readings } from './readings.ts';
+import { type Observation, valueIfAnswered } from './readings.ts';
 
 /** The PRIMARY members of a view. AWS lists members in any order, so only their role counts. */
 const primaries = ({ members }: GroupView): Region[] =>
@@ -18,19 +18,19 @@ export const onlyPrimary = (view: GroupView): Region | undefined => {
 };
 
 /** This Region's own member in a view. */
-export const memberIn = (view: GroupView | undefined, { here, datastore }: Pick<Readings, 'here' | 'datastore'>) =>
+export const memberIn = (view: GroupView | undefined, { here, datastore }: Pick<Observation, 'here' | 'datastore'>) =>
   view?.members.find(
     ({ region, replicationGroupId }) => region === here && replicationGroupId === datastore.replicationGroups[here],
   );
 
 /** Which Region is the primary in this Region's view, and which answering Regions see it differently. */
-export const weighRoles = (readings: Readings, expected: Region | undefined): Evidence['roles'] => {
-  const { here, groups } = readings;
-  const own = answered(groups.get(here));
+export const assessRoles = (observation: Observation, expected: Region | undefined): Evidence['roles'] => {
+  const { here, groups } = observation;
+  const own = valueIfAnswered(groups.get(here));
   const primary = own && onlyPrimary(own);
-  const role = memberIn(own, readings)?.role;
+  const role = memberIn(own, observation)?.role;
   const disagree = [...groups].flatMap(([region, look]) => {
-    const view = region === here ? undefined : answered(look);
+    const view = region === here ? undefined : valueIfAnswered(look);
     if (!view || onlyPrimary(view) === primary) return [];
     return [`${region} sees ${primaries(view).join(' and ') || 'no PRIMARY'}`];
   });
@@ -39,8 +39,8 @@ export const weighRoles = (readings: Readings, expected: Region | undefined): Ev
     here: role === 'PRIMARY' || role === 'SECONDARY' ? role : 'unknown',
     disagree: [
       ...disagree,
-      ...(role === 'SECONDARY' ? promotedElsewhere(readings, primary) : []),
-      ...(role === 'PRIMARY' ? unseenSuccessor(readings, readings.memory).map(describeSuccessor) : []),
+      ...(role === 'SECONDARY' ? promotedElsewhere(observation, primary) : []),
+      ...(role === 'PRIMARY' ? unseenSuccessor(observation, observation.memory).map(describeSuccessor) : []),
     ],
     ...(expected && { expected }),
   };
@@ -50,9 +50,9 @@ export const weighRoles = (readings: Readings, expected: Region | undefined): Ev
  * A third Region that published itself under the highest epoch of all. It was promoted, even if this Region's view does
  * not show that yet. The old primary and this Region itself do not count.
  */
-const promotedElsewhere = (readings: Readings, primary: Region | undefined): string[] => {
-  const highest = highestEpoch(publishedEpochs(readings));
-  if (!highest || primary === undefined || [primary, readings.here].includes(highest.region)) return [];
+const promotedElsewhere = (observation: Observation, primary: Region | undefined): string[] => {
+  const highest = highestEpoch(publishedEpochs(observation));
+  if (!highest || primary === undefined || [primary, observation.here].includes(highest.region)) return [];
   return [`${highest.region} has published itself at epoch ${formatEpoch(highest)}`];
 };
 
@@ -60,9 +60,9 @@ const promotedElsewhere = (readings: Readings, primary: Region | undefined): str
  * The epoch of a Region that published itself after this one, and whose API does not answer. Clients may be served
  * there. Empty if this Region was promoted even later: it saw itself as SECONDARY under that epoch, and is PRIMARY now.
  */
-export const unseenSuccessor = (readings: Readings, memory: RoleMemory | undefined): Epoch[] => {
-  const { here, groups, incident } = readings;
-  const published = publishedEpochs(readings);
+export const unseenSuccessor = (observation: Observation, memory: RoleMemory | undefined): Epoch[] => {
+  const { here, groups, incident } = observation;
+  const published = publishedEpochs(observation);
   const own = highestEpoch(published.filter((epoch) => epoch?.region === here));
   const other = highestEpoch([...published, incident.epoch].filter((epoch) => epoch?.region !== here));
   if (!other || (own && compareEpochs(own, other) > 0) || groups.get(other.region)?.outcome === 'answered') return [];

@@ -1,6 +1,6 @@
 import type { Evidence } from '../contract/evidence.ts';
-import type { ShardLook } from '../contract/touch.ts';
-import { answered, type Readings } from './readings.ts';
+import type { ShardReading } from '../contract/touch.ts';
+import { type Observation, valueIfAnswered } from './readings.ts';
 import { lossBound, recoveryPoint } from './weigh-loss.ts';
 import { memberIn } from './weigh-roles.ts';
 
@@ -8,12 +8,12 @@ import { memberIn } from './weigh-roles.ts';
  * This Region's member as the target of a promotion, and the loss to expect. `faults`: what is wrong with the member,
  * in words. If there are none, the member may be promoted.
  */
-export const weighTarget = (readings: Readings): Evidence['target'] => {
-  const loss = lossBound(readings);
-  const point = recoveryPoint(readings);
-  const { primaryApiSeenAt } = readings.memory ?? {};
+export const assessCandidate = (observation: Observation): Evidence['target'] => {
+  const loss = lossBound(observation);
+  const point = recoveryPoint(observation);
+  const { primaryApiSeenAt } = observation.memory ?? {};
   return {
-    faults: [...membershipFaults(readings), ...shardFaults(readings)],
+    faults: [...membershipFaults(observation), ...shardFaults(observation)],
     ...(loss && { lossBoundMs: loss.boundMs }),
     ...(loss?.grows && { lossGrows: true }),
     ...(point !== undefined && { recoveryPoint: point }),
@@ -24,10 +24,10 @@ export const weighTarget = (readings: Readings): Evidence['target'] => {
 /** A shard takes reads and writes in each of these states, also while a snapshot of it is made. */
 const working: readonly string[] = ['available', 'modifying', 'snapshotting'];
 
-const membershipFaults = (readings: Readings): string[] => {
-  const { here, groups, member, datastore } = readings;
-  const inGroup = memberIn(answered(groups.get(here)), readings);
-  const own = answered(member);
+const membershipFaults = (observation: Observation): string[] => {
+  const { here, groups, member, datastore } = observation;
+  const inGroup = memberIn(valueIfAnswered(groups.get(here)), observation);
+  const own = valueIfAnswered(member);
   if (!inGroup) return [`${here} is not a member by its own view`];
   if (!own) return [`the replication group of ${here} cannot be read`];
   const faults: string[] = [];
@@ -41,10 +41,10 @@ const membershipFaults = (readings: Readings): string[] => {
 
 export const cacheDown = 'its cache does not answer';
 
-const shardFaults = ({ member, touch }: Readings): string[] => {
-  const expected = answered(member)?.shards.length;
-  const shards = answered(touch)?.local?.shards ?? [];
-  if (answered(touch)?.local?.reach === 'unreachable') return [cacheDown];
+const shardFaults = ({ member, touch }: Observation): string[] => {
+  const expected = valueIfAnswered(member)?.shards.length;
+  const shards = valueIfAnswered(touch)?.local?.shards ?? [];
+  if (valueIfAnswered(touch)?.local?.reach === 'unreachable') return [cacheDown];
   if (shards.length === 0) return ['its cache could not be read'];
   const faults = shards.flatMap(({ shard, refusal, copying }) => {
     // Until the copy is complete, the shard holds old data.
@@ -60,7 +60,7 @@ const shardFaults = ({ member, touch }: Readings): string[] => {
  * Two keys on a shard are no data: our heartbeat, and ElastiCache's timestamp unless it is seen to be absent. A canary
  * key is deleted as soon as it was read.
  */
-const holdsNoData = ({ keys, lacksTimestamp }: ShardLook): boolean =>
+const holdsNoData = ({ keys, lacksTimestamp }: ShardReading): boolean =>
   keys !== undefined && keys <= (lacksTimestamp ? 1 : 2);
 
 /** The shortest time between two heartbeats of `Probe`. */
@@ -72,7 +72,7 @@ const leastBeatMs = 5000;
  * continued. A node that came back empty has no heartbeat, or one whose count began again at one.
  */
 export const lostKeys = (
-  shards: readonly ShardLook[],
+  shards: readonly ShardReading[],
   { calledAt, now }: { readonly calledAt: string; readonly now: number },
 ): string | undefined => {
   const newBeats = 2 + (now - Date.parse(calledAt)) / leastBeatMs;
@@ -84,7 +84,7 @@ export const lostKeys = (
  * Promoting an empty target would lose all data. Our own keys do not count as data. Each shard holds at least a
  * heartbeat, so a shard without any key has lost its keys.
  */
-const keyFaults = (shards: readonly ShardLook[]): string[] => {
+const keyFaults = (shards: readonly ShardReading[]): string[] => {
   if (shards.every(holdsNoData)) return ['it holds no keys but ours'];
   return shards.flatMap(({ shard, keys }) => {
     if (keys === undefined) return [`the number of keys on shard ${shard} is unknown`];

@@ -2,14 +2,14 @@ import type { Outcome } from '../contract/execution.ts';
 import type { Policy } from '../contract/policy.ts';
 import { gameDayRequester } from '../contract/request.ts';
 import type { RunState } from '../contract/run-state.ts';
-import { serviceIn } from './service.ts';
+import { availabilityFromEvidence } from './service.ts';
 
 /**
  * Whether people are paged about a finished run. They are if the run changed something, or if a person started or
  * answered it. An automatic run that held says why only if clients are seen not to be served, or if that is unknown and
  * the API of the primary is dark.
  */
-export const isWorthAPage = (
+export const shouldPage = (
   { run, assessment, approval, unapproved, stopped }: RunState,
   { outcome, closedAt }: Outcome,
   { persistence }: Pick<Policy, 'persistence'>,
@@ -31,7 +31,7 @@ export const isWorthAPage = (
   // If no reading was bad yet, `Reconcile` tells people once the problem has lasted.
   const isLong = badSince !== undefined && Date.parse(closedAt) - badSince >= persistence * 1000;
   // If this run could not tell whether clients are served, `Reconcile` checks again and tells people.
-  const { state } = serviceIn(evidence);
+  const { state } = availabilityFromEvidence(evidence);
   // If the primary's API is dark too, only this run knows which confirmations are missing.
   const isOurs =
     assessment.decision.objections.some(({ guard }) => guard === 'TooFewConfirmations') &&

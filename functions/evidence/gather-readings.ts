@@ -5,17 +5,17 @@ import type { TouchAnswer } from '../contract/touch.ts';
 import { automationInForce } from '../domain/automation.ts';
 import { parseEpoch } from '../domain/epoch.ts';
 import { unjournaledEpoch } from '../domain/journal-behind.ts';
-import { answered, type Readings } from '../domain/readings.ts';
+import { type Observation, valueIfAnswered } from '../domain/readings.ts';
 import { isStandalone } from '../domain/standalone.ts';
 import type { CheckedRecord } from '../domain/targets.ts';
 import { isOffsetKnown } from '../domain/weigh-data.ts';
 import { onlyPrimary } from '../domain/weigh-roles.ts';
-import type { GroupView, Look, MemberView, Ports } from '../ports.ts';
-import { observed } from './observed.ts';
+import type { CallResult, GroupView, MemberView, Ports } from '../ports.ts';
+import { attemptOrUnknown } from './observed.ts';
 import { readClientAlarms } from './read-client-alarms.ts';
 import { readPublished, readPublishedIn } from './read-published.ts';
 import { readSeparated } from './read-separated.ts';
-import { checkRecord } from './reported-endpoint.ts';
+import { checkPublished } from './reported-endpoint.ts';
 import { touchCaches } from './touch-caches.ts';
 
 /** The ports through which evidence is read. Reading changes nothing, except for a canary key that expires. */
@@ -42,7 +42,7 @@ export interface Subject {
  * Reads every source at once, each with its own deadline, and returns the result of each. Throws only if this Region's
  * journal cannot be read, because no decision is possible without it.
  */
-export const gatherReadings = async (ports: EvidencePorts, subject: Subject): Promise<Readings> => {
+export const observeDatastore = async (ports: EvidencePorts, subject: Subject): Promise<Observation> => {
   const { topology, parameters, journal, monitoring, clock } = ports;
   const { here, name, datastore, purpose } = subject;
   const readFrom = clock.now().getTime();
@@ -51,9 +51,9 @@ export const gatherReadings = async (ports: EvidencePorts, subject: Subject): Pr
   const ownGroup = topology.readGroup(here, datastore.globalReplicationGroupId);
   const ownRecord = readPublishedIn(ports, { region: here, name });
   const checked = ownRecord.then((look) => {
-    const record = answered(look);
+    const record = valueIfAnswered(look);
     const named = record?.primaryRegion === here ? member : undefined;
-    return record && checkRecord(ports, { name, datastore, record, member: named });
+    return record && checkPublished(ports, { name, datastore, record, member: named });
   });
 
   const [groups, own, witness, records, touched, probe, memory, incident, flag, acknowledged, clientAlarms] =
@@ -73,8 +73,8 @@ export const gatherReadings = async (ports: EvidencePorts, subject: Subject): Pr
       purpose === 'outage' ? readClientAlarms(ports, datastore) : [],
     ]);
   const offsetsKnown =
-    answered(touched)?.local?.shards.every((shard) => isOffsetKnown(shard, probe?.shards ?? [])) ?? false;
-  const nodes = answered(own)?.nodes ?? [];
+    valueIfAnswered(touched)?.local?.shards.every((shard) => isOffsetKnown(shard, probe?.shards ?? [])) ?? false;
+  const nodes = valueIfAnswered(own)?.nodes ?? [];
   const replicationLag = offsetsKnown || nodes.length === 0 ? undefined : await monitoring.readReplicationLag(nodes);
   const separatedMembers =
     purpose === 'publication' && (await readSeparated(ports, { here, datastore, published: records }));
@@ -119,13 +119,15 @@ const askWitness = ({ functions }: EvidencePorts, { here, datastore, hasWitness,
       ? Object.keys(datastore.replicationGroups).filter((region) => region !== here)
       : [];
   return each(others, (region) =>
-    observed(() => functions.witness({ region, replicationGroupId: datastore.replicationGroups[region] ?? '' })),
+    attemptOrUnknown(() =>
+      functions.witness({ region, replicationGroupId: datastore.replicationGroups[region] ?? '' }),
+    ),
   );
 };
 
 interface Own {
-  readonly member: Promise<Look<MemberView>>;
-  readonly ownGroup: Promise<Look<GroupView>>;
+  readonly member: Promise<CallResult<MemberView>>;
+  readonly ownGroup: Promise<CallResult<GroupView>>;
   readonly record: Promise<CheckedRecord | undefined>;
 }
 
@@ -134,18 +136,18 @@ const touch = async (
   ports: EvidencePorts,
   { here, name, datastore, purpose }: Subject,
   own: Own,
-): Promise<Look<TouchAnswer>> => {
+): Promise<CallResult<TouchAnswer>> => {
   const { dns } = datastore;
   const [member, group, record] = await Promise.all([own.member, own.ownGroup, own.record]);
-  const view = answered(group);
-  const mine = answered(member);
+  const view = valueIfAnswered(group);
+  const mine = valueIfAnswered(member);
   const takesWrites = (view !== undefined && onlyPrimary(view) === here) || (mine !== undefined && isStandalone(mine));
   const canary = purpose === 'publication' && takesWrites;
   return touchCaches(ports, {
     here,
     name,
     datastore,
-    member: answered(member),
+    member: valueIfAnswered(member),
     canary,
     // The canary goes to the same primary, so a second write is not needed.
     record: canary && record?.primaryRegion === here ? undefined : record,
@@ -153,9 +155,9 @@ const touch = async (
   });
 };
 
-const epochOf = (touch: Look<TouchAnswer>, { dns }: Datastore): Readings['recordEpoch'] => {
+const epochOf = (touch: CallResult<TouchAnswer>, { dns }: Datastore): Observation['recordEpoch'] => {
   if (dns === 'none') return { outcome: 'answered', value: undefined };
-  const found = answered(touch)?.names?.find(({ name }) => name === names.epochRecord(dns.record));
+  const found = valueIfAnswered(touch)?.names?.find(({ name }) => name === names.epochRecord(dns.record));
   if (!found || found.outcome === 'unknown') return { outcome: 'unknown', detail: 'the epoch record did not resolve' };
   return { outcome: 'answered', value: found.txt.flatMap((text) => parseEpoch(text) ?? [])[0] };
 };

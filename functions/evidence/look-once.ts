@@ -6,16 +6,16 @@ import { probeIntervalSeconds } from '../contract/policy.ts';
 import type { Region } from '../contract/region.ts';
 import type { TouchAnswer } from '../contract/touch.ts';
 import { blindness } from '../domain/blindness.ts';
-import { answered } from '../domain/readings.ts';
-import { rememberLook } from '../domain/remember-look.ts';
+import { valueIfAnswered } from '../domain/readings.ts';
+import { rememberCheck } from '../domain/remember-look.ts';
 import { isStandalone } from '../domain/standalone.ts';
-import { weighOwnReach } from '../domain/weigh-confirmations.ts';
-import { weighData } from '../domain/weigh-data.ts';
+import { assessTestWrite } from '../domain/weigh-confirmations.ts';
+import { assessReplication } from '../domain/weigh-data.ts';
 import { memberIn } from '../domain/weigh-roles.ts';
-import type { Look, MemberView, Ports } from '../ports.ts';
-import { observed } from './observed.ts';
+import type { CallResult, MemberView, Ports } from '../ports.ts';
+import { attemptOrUnknown } from './observed.ts';
 import { readPublishedIn } from './read-published.ts';
-import { checkRecord, rememberAddress } from './reported-endpoint.ts';
+import { checkPublished, rememberAddress } from './reported-endpoint.ts';
 import { touchCaches } from './touch-caches.ts';
 
 type LookPorts = Pick<
@@ -30,7 +30,7 @@ interface Subject {
 }
 
 /** The result of a reading, for a caller that may have to start a run. */
-export interface Looked {
+export interface CheckResult {
   /** When the current, uninterrupted series of bad readings began. Undefined if there is none. */
   readonly badSince: number | undefined;
   /** The published primary took no write from here, although it took one in the reading before. */
@@ -43,18 +43,18 @@ export interface Looked {
  * journal and published as metrics. `ProbeRan` is counted last, and only if the reading saw something, because a blind
  * observer is as good as none.
  */
-export const lookOnce = async (ports: LookPorts, subject: Subject): Promise<Looked> => {
+export const checkOnce = async (ports: LookPorts, subject: Subject): Promise<CheckResult> => {
   const { topology, journal, meter, clock } = ports;
   const { here, name, datastore } = subject;
   // The heartbeat is written even if the journal fails. Without a heartbeat, the other Regions would assume that writes
   // are lost.
-  const remembered = observed(() => journal.readProbe(name));
+  const remembered = attemptOrUnknown(() => journal.readProbe(name));
   const [group, member] = await Promise.all([
     topology.readGroup(here, datastore.globalReplicationGroupId),
     topology.readMember(here, datastore.replicationGroups[here] ?? ''),
   ]);
-  const own = answered(member);
-  const role = roleOf(memberIn(answered(group), subject)?.role, own);
+  const own = valueIfAnswered(member);
+  const role = roleOf(memberIn(valueIfAnswered(group), subject)?.role, own);
   const mayBeUnreadPrimary = role === 'unknown' ? group.outcome !== 'answered' : role === 'PRIMARY' && !own;
   const [touched] = await Promise.all([
     touch(ports, subject, { role, own }),
@@ -65,10 +65,10 @@ export const lookOnce = async (ports: LookPorts, subject: Subject): Promise<Look
   const memoryBefore = await remembered;
   if (memoryBefore.outcome !== 'answered') throw new Error(`the journal cannot be read: ${memoryBefore.detail}`);
   const intervalMs = probeIntervalSeconds[datastore.profile] * 1000;
-  const memory = rememberLook(memoryBefore.value, {
+  const memory = rememberCheck(memoryBefore.value, {
     datastore: name,
     role,
-    answer: answered(touched),
+    answer: valueIfAnswered(touched),
     at: readAt,
     intervalMs,
   });
@@ -76,7 +76,7 @@ export const lookOnce = async (ports: LookPorts, subject: Subject): Promise<Look
 
   const facts = { here, datastore, touch: touched, probe: memory, readAt, replicationLag: undefined };
   const dimensions = { [metrics.dimension]: name };
-  const reach = weighOwnReach(facts).verdict;
+  const reach = assessTestWrite(facts).verdict;
   if (role === 'SECONDARY') {
     const highResolution = probeIntervalSeconds[datastore.profile] < 60;
     const data = arriving(facts);
@@ -103,8 +103,8 @@ const roleOf = (role: string | undefined, own: MemberView | undefined): ProbeMem
   return own && isStandalone(own) ? 'PRIMARY' : 'unknown';
 };
 
-const arriving = (facts: Parameters<typeof weighData>[0]): Verdict => {
-  const { verdict } = weighData(facts);
+const arriving = (facts: Parameters<typeof assessReplication>[0]): Verdict => {
+  const { verdict } = assessReplication(facts);
   return verdict === 'arriving' ? 'up' : verdict === 'stopped' ? 'down' : 'unknown';
 };
 
@@ -116,15 +116,16 @@ const touch = async (
   ports: LookPorts,
   { here, name, datastore }: Subject,
   { role, own }: { role: ProbeMemory['role']; own: MemberView | undefined },
-): Promise<Look<TouchAnswer>> => {
-  const record = role === 'SECONDARY' ? answered(await readPublishedIn(ports, { region: here, name })) : undefined;
+): Promise<CallResult<TouchAnswer>> => {
+  const record =
+    role === 'SECONDARY' ? valueIfAnswered(await readPublishedIn(ports, { region: here, name })) : undefined;
   return touchCaches(ports, {
     here,
     name,
     datastore,
     member: own,
     beat: role === 'PRIMARY',
-    record: record && (await checkRecord(ports, { name, datastore, record, remember: true })),
+    record: record && (await checkPublished(ports, { name, datastore, record, remember: true })),
   });
 };
 
@@ -135,10 +136,10 @@ const touch = async (
  *
  * The record may be stale: a replica refuses the write. For the same reason, the answer is not used as evidence.
  */
-const beatIfPublished = async (ports: LookPorts, subject: Subject, member: Look<MemberView>): Promise<void> => {
+const beatIfPublished = async (ports: LookPorts, subject: Subject, member: CallResult<MemberView>): Promise<void> => {
   const { here, name } = subject;
-  const record = answered(await readPublishedIn(ports, { region: here, name }));
+  const record = valueIfAnswered(await readPublishedIn(ports, { region: here, name }));
   if (record?.primaryRegion !== here) return;
-  const ownRecord = await checkRecord(ports, { ...subject, record, member: Promise.resolve(member) });
+  const ownRecord = await checkPublished(ports, { ...subject, record, member: Promise.resolve(member) });
   await touchCaches(ports, { ...subject, ownRecord, beat: true });
 };

@@ -1,10 +1,10 @@
-import type { Look } from '../ports.ts';
+import type { CallResult } from '../ports.ts';
 
 /**
  * Asks another function. If the function fails, the result is `unknown`, never "down": a failed observer is no evidence
  * of an outage.
  */
-export const observed = async <T>(ask: () => Promise<T>): Promise<Look<T>> => {
+export const attemptOrUnknown = async <T>(ask: () => Promise<T>): Promise<CallResult<T>> => {
   try {
     return { outcome: 'answered', value: await ask() };
   } catch (error) {

@@ -1,5 +1,5 @@
 import type { Claim } from '../contract/journal.ts';
-import { executionArnOf, longestAfterlifeMs, longestExecutionMs, type OwnerState } from '../domain/claims.ts';
+import { executionArnOf, maxAfterlifeMs, maxExecutionMs, type OwnerState } from '../domain/claims.ts';
 import type { Ports } from '../ports.ts';
 
 /**
@@ -14,18 +14,17 @@ export const ownerState = async (
 ): Promise<OwnerState> => {
   if (!claim) return 'unknown';
   const now = clock.now().getTime();
-  if (claim.owner.startsWith('reconcile/'))
-    return now - Date.parse(claim.since) > longestAfterlifeMs ? 'dead' : 'alive';
+  if (claim.owner.startsWith('reconcile/')) return now - Date.parse(claim.since) > maxAfterlifeMs ? 'dead' : 'alive';
   const status = await executions.status(executionArnOf(claim.owner));
   // A run notes its call while it is running, and Step Functions knows a run for 90 days after its end. If either is
   // not so, somebody else wrote the note. Then `Reconcile`, which runs every minute, publishes nothing for it, and
   // people are told.
   if (what === 'call' && status.state === 'gone') return 'unknown';
-  if (what === 'call' && status.state === 'ended' && Date.parse(claim.since) - status.at.getTime() > longestAfterlifeMs)
+  if (what === 'call' && status.state === 'ended' && Date.parse(claim.since) - status.at.getTime() > maxAfterlifeMs)
     return 'unknown';
-  if (status.state === 'ended') return now - status.at.getTime() > longestAfterlifeMs ? 'dead' : 'ended';
+  if (status.state === 'ended') return now - status.at.getTime() > maxAfterlifeMs ? 'dead' : 'ended';
   if (status.state === 'running') return 'alive';
-  return now - Date.parse(claim.since) > longestExecutionMs + longestAfterlifeMs ? 'dead' : 'unknown';
+  return now - Date.parse(claim.since) > maxExecutionMs + maxAfterlifeMs ? 'dead' : 'unknown';
 };
 
 /**

@@ -1,5 +1,5 @@
 import type { Datastore } from '../contract/config.ts';
-import { answered, type ClientAlarm } from '../domain/readings.ts';
+import { type ClientAlarm, valueIfAnswered } from '../domain/readings.ts';
 import type { Ports } from '../ports.ts';
 
 /**
@@ -13,7 +13,7 @@ export const readClientAlarms = (
   Promise.all(
     clientAlarms.map(async ({ region, name }): Promise<ClientAlarm> => {
       const look = await monitoring.readAlarms(region, [name]);
-      const found = answered(look)?.find((alarm) => alarm.name === name);
+      const found = valueIfAnswered(look)?.find((alarm) => alarm.name === name);
       const alarm: ClientAlarm['alarm'] = look.outcome === 'answered' ? { outcome: 'answered', value: found } : look;
       if (found?.kind !== 'composite') return { region, alarm };
       return { region, alarm, children: await monitoring.readAlarms(region, found.children) };

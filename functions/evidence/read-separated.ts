@@ -1,12 +1,12 @@
 import type { Datastore } from '../contract/config.ts';
 import type { Region } from '../contract/region.ts';
-import { answered, type Readings } from '../domain/readings.ts';
+import { type Observation, valueIfAnswered } from '../domain/readings.ts';
 import type { Ports } from '../ports.ts';
 
 interface Subject {
   readonly here: Region;
   readonly datastore: Datastore;
-  readonly published: Readings['published'];
+  readonly published: Observation['published'];
 }
 
 /**
@@ -16,8 +16,8 @@ interface Subject {
 export const readSeparated = async (
   { topology }: Pick<Ports, 'topology'>,
   { here, datastore: { replicationGroups }, published }: Subject,
-): Promise<Readings['separatedMembers']> => {
-  const named = [...published.values()].map((look) => answered(look)).filter((record) => record?.separated);
+): Promise<Observation['separatedMembers']> => {
+  const named = [...published.values()].map((look) => valueIfAnswered(look)).filter((record) => record?.separated);
   const regions = Object.keys(replicationGroups).filter(
     (region) => region !== here && named.some((record) => record?.primaryRegion === region),
   );

@@ -1,17 +1,17 @@
 import type { Datastore } from '../contract/config.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
-import { answered } from '../domain/readings.ts';
+import { valueIfAnswered } from '../domain/readings.ts';
 import { addressOf, type CheckedRecord, checkedAgainst } from '../domain/targets.ts';
-import type { Look, MemberView, Ports } from '../ports.ts';
-import { observed } from './observed.ts';
+import type { CallResult, MemberView, Ports } from '../ports.ts';
+import { attemptOrUnknown } from './observed.ts';
 
 interface Published {
   readonly name: string;
   readonly datastore: Pick<Datastore, 'replicationGroups'>;
   readonly record: PublishedEndpoint;
   /** The cluster that the record names, if the caller reads it anyway. */
-  readonly member?: Promise<Look<MemberView>> | undefined;
+  readonly member?: Promise<CallResult<MemberView>> | undefined;
   /** Store what ElastiCache reports, for the time when its Region is dark. */
   readonly remember?: boolean;
 }
@@ -21,7 +21,7 @@ interface Published {
  * the host in it would get the cache's password (N28). ElastiCache is asked only if the journal knows another address,
  * or none. Never throws.
  */
-export const checkRecord = async (
+export const checkPublished = async (
   ports: Pick<Ports, 'journal' | 'topology'>,
   { name, datastore, record, member, remember }: Published,
 ): Promise<CheckedRecord> => {
@@ -29,10 +29,10 @@ export const checkRecord = async (
   const id = datastore.replicationGroups[region];
   // The name of a Region from a parameter becomes part of a host name, to which the SDK sends a signed request.
   if (id === undefined) return { ...record, doubt: `the parameter names ${region}, which has no cluster of ${name}` };
-  const stored = await observed(() => ports.journal.readAddress(name, region));
-  if (answered(stored) === addressOf(record)) return { ...record, doubt: undefined };
+  const stored = await attemptOrUnknown(() => ports.journal.readAddress(name, region));
+  if (valueIfAnswered(stored) === addressOf(record)) return { ...record, doubt: undefined };
   const look = await (member ?? ports.topology.readMember(region, id));
-  if (remember) await storeAddress(ports, { name, region, member: answered(look), stored });
+  if (remember) await storeAddress(ports, { name, region, member: valueIfAnswered(look), stored });
   return checkedAgainst(record, look);
 };
 
@@ -44,15 +44,15 @@ interface Reported {
 
 /** Stores the address of a cluster, if it is new. A failure is left to the next check. */
 export const rememberAddress = async (ports: Pick<Ports, 'journal'>, reported: Reported): Promise<void> => {
-  const stored = await observed(() => ports.journal.readAddress(reported.name, reported.region));
+  const stored = await attemptOrUnknown(() => ports.journal.readAddress(reported.name, reported.region));
   await storeAddress(ports, { ...reported, stored });
 };
 
 const storeAddress = async (
   { journal }: Pick<Ports, 'journal'>,
-  { name, region, member, stored }: Reported & { readonly stored: Look<string | undefined> },
+  { name, region, member, stored }: Reported & { readonly stored: CallResult<string | undefined> },
 ): Promise<void> => {
   const address = member && addressOf(member);
   if (address === undefined || stored.outcome !== 'answered' || stored.value === address) return;
-  await observed(() => journal.writeAddress(name, region, address));
+  await attemptOrUnknown(() => journal.writeAddress(name, region, address));
 };

@@ -1,7 +1,7 @@
 import { PlanChanged } from '../contract/errors.ts';
 import type { Region } from '../contract/region.ts';
 import { overtakenBy, rivalsOf } from '../domain/overtaken.ts';
-import type { Readings } from '../domain/readings.ts';
+import type { Observation } from '../domain/readings.ts';
 import type { Ports } from '../ports.ts';
 import { readPublishedIn } from './read-published.ts';
 
@@ -12,16 +12,16 @@ import { readPublishedIn } from './read-published.ts';
  */
 export const stopIfOvertaken = async (
   ports: Pick<Ports, 'topology' | 'parameters'>,
-  { readings, from }: { readings: Readings; from: Region },
+  { observation, from }: { observation: Observation; from: Region },
 ): Promise<void> => {
-  const { name, datastore } = readings;
+  const { name, datastore } = observation;
   await Promise.all(
-    rivalsOf(readings, from).map(async (rival) => {
+    rivalsOf(observation, from).map(async (rival) => {
       const [group, published] = await Promise.all([
         ports.topology.readGroup(rival, datastore.globalReplicationGroupId),
         readPublishedIn(ports, { region: rival, name }),
       ]);
-      const overtaken = overtakenBy(readings, { rival, from, word: { group, published } });
+      const overtaken = overtakenBy(observation, { rival, from, word: { group, published } });
       if (overtaken) throw new PlanChanged(`another Region was faster: ${overtaken}`);
     }),
   );

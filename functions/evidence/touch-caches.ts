@@ -2,8 +2,8 @@ import type { Datastore } from '../contract/config.ts';
 import type { Region } from '../contract/region.ts';
 import type { TouchAnswer } from '../contract/touch.ts';
 import { type CheckedRecord, localTarget, publishedTarget } from '../domain/targets.ts';
-import type { Look, MemberView, Ports } from '../ports.ts';
-import { observed } from './observed.ts';
+import type { CallResult, MemberView, Ports } from '../ports.ts';
+import { attemptOrUnknown } from './observed.ts';
 
 /** What to touch. A part that is left out is not touched, and is not in the answer. */
 export interface TouchOrder {
@@ -32,8 +32,8 @@ export interface TouchOrder {
 export const touchCaches = (
   { functions, secrets }: Pick<Ports, 'functions' | 'secrets'>,
   { here, name, datastore, member, ownRecord, beat = false, canary = false, count, record, resolve }: TouchOrder,
-): Promise<Look<TouchAnswer>> =>
-  observed(async () => {
+): Promise<CallResult<TouchAnswer>> =>
+  attemptOrUnknown(async () => {
     const { access } = datastore;
     const own = { access, credentials: await secrets.credentials(name, here) };
     const local = member ? localTarget(member, own) : ownRecord && publishedTarget(ownRecord, own);

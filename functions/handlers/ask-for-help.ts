@@ -8,18 +8,18 @@ import { CaughtError, RunState } from '../contract/run-state.ts';
 import { ownerOf } from '../domain/claims.ts';
 import { datastoreOf } from '../domain/datastore.ts';
 import { helpPage, promotionCommand, wasOverBefore } from '../domain/pages/help-page.ts';
-import { textOf } from '../domain/pages/page.ts';
+import { renderPage } from '../domain/pages/page.ts';
 import { separationCommand } from '../domain/pages/separation-lines.ts';
 import { isRedriven } from '../domain/redriven.ts';
 import { remedyOf } from '../domain/remedy.ts';
-import { isRecent, servedSinceLook } from '../domain/service-by.ts';
+import { isRecent, servedSinceAssessment } from '../domain/service-by.ts';
 import { deployed } from '../middleware/deployed.ts';
 import type { Settings } from '../middleware/settings.ts';
 import { step } from '../middleware/step.ts';
 import { clock, log } from '../middleware/world.ts';
 import type { Ports } from '../ports.ts';
-import { tellAll } from '../telling/tell-all.ts';
-import { tellNews } from '../telling/tell-news.ts';
+import { notifyAll } from '../telling/tell-all.ts';
+import { pageOnce } from '../telling/tell-news.ts';
 
 /** Whether people answered a request in this run, and so wait for the result. */
 const wasAnswered = ({ approval, separationApproval }: Partial<RunState>): boolean =>
@@ -50,7 +50,7 @@ export const askForHelp =
     const noted = incident === 'unreadable' ? undefined : incident?.intent;
     const intent = incident === 'unreadable' ? incident : noted?.owner === owner ? noted : undefined;
     const over = incident === 'unreadable' ? undefined : incident?.outage?.servedSince;
-    const servedSince = servedSinceLook(over, state.assessment);
+    const servedSince = servedSinceAssessment(over, state.assessment);
     const page = (outage: string | undefined) =>
       helpPage({
         region,
@@ -66,11 +66,11 @@ export const askForHelp =
         lastResort: datastore === undefined ? undefined : separationCommand(datastoreOf(config, datastore), region),
         outage,
       });
-    const { told } = await tellAll(log, {
+    const { told } = await notifyAll(log, {
       people: () =>
         datastore === undefined
-          ? pager.page(textOf(page(undefined)))
-          : tellNews(ports, {
+          ? pager.page(renderPage(page(undefined)))
+          : pageOnce(ports, {
               datastore,
               topic: wasOverBefore({ servedSince, intent }) ? 'over' : `failed:${state.error.Error}`,
               // `Reconcile` starts the next run within minutes, so the same failure is told only once an hour.
@@ -85,7 +85,7 @@ export const askForHelp =
         }),
       journal: async () => {
         if (datastore === undefined) return;
-        await journal.note(datastore, execution.name, textOf(page(undefined)).body);
+        await journal.note(datastore, execution.name, renderPage(page(undefined)).body);
       },
       nextRun: async () => {
         // After a redrive, a function from before it may still be at work. The claim stays until that function is

@@ -13,13 +13,13 @@ import { StepInput } from '../contract/run-state.ts';
 import { afterDecline, isSeparationAsked, promotionProposed } from '../domain/approval.ts';
 import { datastoreOf } from '../domain/datastore.ts';
 import { decide, questionFirst } from '../domain/decide.ts';
-import { missingMs, mostMissingMs } from '../domain/missing-time.ts';
+import { maxMissingMs, missingMs } from '../domain/missing-time.ts';
 import { nextStep } from '../domain/next-step.ts';
 import { planCalls } from '../domain/plan.ts';
 import { stopIfRedriven } from '../domain/redriven.ts';
-import { serviceIn } from '../domain/service.ts';
-import { darkMembers, weigh } from '../domain/weigh.ts';
-import { gatherOutage } from '../evidence/gather-outage.ts';
+import { availabilityFromEvidence } from '../domain/service.ts';
+import { assess, darkMembers } from '../domain/weigh.ts';
+import { observeOutage } from '../evidence/gather-outage.ts';
 import type { EvidencePorts } from '../evidence/gather-readings.ts';
 import { deployed } from '../middleware/deployed.ts';
 import type { Settings } from '../middleware/settings.ts';
@@ -41,10 +41,10 @@ export const assessHealth =
   async ({ state: { run, assessment: before }, redrive }: StepInput): Promise<Assessment> => {
     stopIfRedriven({ run, redrive });
     const datastore = datastoreOf(settings.config, run.datastore);
-    const readings = await gatherOutage(ports, settings, run.datastore);
-    const isTried = run.mode === 'switchover' && run.fence !== false && darkMembers(readings).length === 0;
-    const trial = isTried ? await tryFence(ports, { readings, execution: run.execution.id }) : undefined;
-    const evidence = weigh(readings, {
+    const observation = await observeOutage(ports, settings, run.datastore);
+    const isTried = run.mode === 'switchover' && run.fence !== false && darkMembers(observation).length === 0;
+    const trial = isTried ? await tryFence(ports, { observation, execution: run.execution.id }) : undefined;
+    const evidence = assess(observation, {
       ...run,
       trial,
       changeSince: before?.changeSince,
@@ -52,7 +52,7 @@ export const assessHealth =
     });
     const decided = decide(evidence, datastore.policy, ports.clock.now().getTime());
     const decision = afterDecline(decided, {
-      request: readings.incident.approval,
+      request: observation.incident.approval,
       asks: promotionProposed(run.datastore, { decision: decided, evidence }),
       trigger: run.trigger,
       seconds: datastore.policy.approval,
@@ -60,8 +60,8 @@ export const assessHealth =
     });
     const isNear =
       questionFirst(evidence, decision.waived) === undefined &&
-      missingMs(evidence, datastore, ports.clock.now().getTime()) <= mostMissingMs;
-    const isVoiding = run.claim === 'contended' && isSeparationAsked(readings.incident.approval, ports.clock.now());
+      missingMs(evidence, datastore, ports.clock.now().getTime()) <= maxMissingMs;
+    const isVoiding = run.claim === 'contended' && isSeparationAsked(observation.incident.approval, ports.clock.now());
     const next = isVoiding ? 'close' : nextStep(decision, run, isNear);
     logDecision(ports, { run, decision, switchNote: evidence.switchNote });
     await settleClaim(ports, run, next);
@@ -72,11 +72,11 @@ export const assessHealth =
       decision,
       evidence,
       ...(isDryRun(run) && {
-        plan: planCalls(readings, await plannedDns(ports, readings), run),
+        plan: planCalls(observation, await plannedDns(ports, observation), run),
         readiness: [
           ...(await readinessNow(ports, {
-            ...{ settings, readings, memory: readings.memory },
-            isServed: serviceIn(evidence).state === 'served',
+            ...{ settings, observation, memory: observation.memory },
+            isServed: availabilityFromEvidence(evidence).state === 'served',
           })),
         ],
       }),

@@ -11,15 +11,15 @@ import { type ClusterCheck, RestoreInput } from '../contract/restore.ts';
 import { cacheOf, clusterIn } from '../domain/backups/cache-of.ts';
 import { deletionOf } from '../domain/backups/deletion.ts';
 import { isUsable } from '../domain/backups/is-usable.ts';
-import { textOf } from '../domain/pages/page.ts';
+import { renderPage } from '../domain/pages/page.ts';
 import { restoringPage } from '../domain/pages/restore-page.ts';
-import { answered } from '../domain/readings.ts';
+import { valueIfAnswered } from '../domain/readings.ts';
 import { touchCaches } from '../evidence/touch-caches.ts';
 import { deployed } from '../middleware/deployed.ts';
 import type { Settings } from '../middleware/settings.ts';
 import { step } from '../middleware/step.ts';
 import { clock, log } from '../middleware/world.ts';
-import { tellAll } from '../telling/tell-all.ts';
+import { notifyAll } from '../telling/tell-all.ts';
 
 type Used = Pick<BackupPorts, 'clock' | 'clusters' | 'functions' | 'log' | 'pager' | 'secrets' | 'topology'>;
 
@@ -53,16 +53,16 @@ export const checkCluster =
     const toldAt = before?.toldAt ?? restore.openedAt;
     const waiting = async (detail: string, more: Pick<ClusterCheck, 'availableAt'> = {}): Promise<ClusterCheck> => {
       const isDue = now.getTime() - Date.parse(toldAt) >= hourMs;
-      const people = () => ports.pager.page(textOf(restoringPage(restore, detail)));
+      const people = () => ports.pager.page(renderPage(restoringPage(restore, detail)));
       // This page asks for nothing, so its failure must not end the run. The next reading tries again.
-      const { told } = await tellAll(ports.log, isDue ? { people } : {});
+      const { told } = await notifyAll(ports.log, isDue ? { people } : {});
       return { isOver: false, detail, toldAt: told.length > 0 ? now.toISOString() : toldAt, ...more };
     };
     if (!isUsable(found.status)) return waiting(`${id} is ${found.status}`);
 
     const member = await readOwnMember(ports, { here, cache });
     const look = await touchCaches(ports, { here, name: restore.cache, datastore: cache, member });
-    const shards = answered(look)?.local?.shards ?? [];
+    const shards = valueIfAnswered(look)?.local?.shards ?? [];
     if (shards.length === 0 || shards.some(({ keys }) => keys === undefined)) {
       const availableAt = before?.availableAt ?? now.toISOString();
       if (now.getTime() - Date.parse(availableAt) > readableWithinMs)

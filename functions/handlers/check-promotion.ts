@@ -13,12 +13,12 @@ import type { PromotionCheck } from '../contract/execution.ts';
 import { type Incident, type Intent, isPromotion } from '../contract/journal.ts';
 import { type CaughtError, type RunState, StepInput } from '../contract/run-state.ts';
 import { wasSeparationDeclined } from '../domain/approval.ts';
-import { sentenceOf } from '../domain/caught-error.ts';
+import { errorMessage } from '../domain/caught-error.ts';
 import { datastoreOf } from '../domain/datastore.ts';
 import { mayAskForSeparation, secondSeparationDoubt } from '../domain/last-resort.ts';
 import { whyOver } from '../domain/promotion-end.ts';
-import { type PromotionLook, promotionProgress } from '../domain/promotion-progress.ts';
-import { answered } from '../domain/readings.ts';
+import { type PromotionObservation, promotionProgress } from '../domain/promotion-progress.ts';
+import { valueIfAnswered } from '../domain/readings.ts';
 import { stopIfRedriven } from '../domain/redriven.ts';
 import { lostKeys } from '../domain/weigh-target.ts';
 import { touchCaches } from '../evidence/touch-caches.ts';
@@ -27,7 +27,7 @@ import type { Settings } from '../middleware/settings.ts';
 import { step } from '../middleware/step.ts';
 import { clock } from '../middleware/world.ts';
 import type { Ports } from '../ports.ts';
-import { lookAtPromotion } from '../promotion/look-at-promotion.ts';
+import { observePromotion } from '../promotion/look-at-promotion.ts';
 import { tendFence } from '../switchover/tend-fence.ts';
 import { untilMoved } from '../switchover/until-moved.ts';
 
@@ -52,10 +52,10 @@ export const checkPromotion =
     const subject = { here: settings.region, name: run.datastore, datastore };
     const look = await (intent.kind === 'switchover'
       ? untilMoved(ports, {
-          look: () => lookAtPromotion(ports, { subject, intent }),
-          touch: ({ member }) => touchCaches(ports, { ...subject, member: answered(member) }),
+          look: () => observePromotion(ports, { subject, intent }),
+          touch: ({ member }) => touchCaches(ports, { ...subject, member: valueIfAnswered(member) }),
         })
-      : lookAtPromotion(ports, { subject, intent }));
+      : observePromotion(ports, { subject, intent }));
     const progress = promotionProgress(look);
     const now = ports.clock.now();
     const limitMs = datastore.policy.promotion * 1000;
@@ -90,7 +90,7 @@ export const checkPromotion =
       mayAskForSeparation({ failure, state, intent, datastore, group: look.group });
     if (failure && !lastResort) throw failure;
     // `SeparateRegion` would refuse the call, so people are not asked.
-    const second = lastResort ? secondSeparationDoubt(answered(look.group), subject) : undefined;
+    const second = lastResort ? secondSeparationDoubt(valueIfAnswered(look.group), subject) : undefined;
     if (second !== undefined) throw new SeparationNotCalled(`PlanChanged: ${second}; ${progress.detail}`);
     const detail = failure ? describe(failure) : progress.detail;
     return {
@@ -104,10 +104,10 @@ export const checkPromotion =
  * Why the new primary counts as empty: keys that it held at the last reading before the call are gone. Undefined
  * otherwise.
  */
-const whyEmpty = ({ touch, intent }: PromotionLook, { assessment }: RunState, now: Date): string | undefined => {
+const whyEmpty = ({ touch, intent }: PromotionObservation, { assessment }: RunState, now: Date): string | undefined => {
   const wasEmpty = (assessment?.evidence.target.faults ?? []).some((fault) => /\bkeys\b/.test(fault));
   const { calledAt } = intent;
-  const fault = lostKeys(answered(touch)?.local?.shards ?? [], { calledAt, now: now.getTime() });
+  const fault = lostKeys(valueIfAnswered(touch)?.local?.shards ?? [], { calledAt, now: now.getTime() });
   return !isPromotion(intent) || wasEmpty || fault === undefined
     ? undefined
     : `${intent.to} takes writes, but its keys are gone: ${fault}`;
@@ -129,9 +129,9 @@ const holdAgain = async ({ journal, clock }: Used, { run }: RunState): Promise<v
 const ownIntent = ({ intent, claim }: Incident, owner: string, error: CaughtError | undefined): Intent => {
   if (intent?.owner === owner) return intent;
   if (error?.Error === 'ClaimLost' || (claim && claim.owner !== owner))
-    throw new ClaimLost(error ? sentenceOf(error) : `${claim?.owner} holds the datastore`);
-  if (error?.Error === 'PlanChanged') throw new PlanChanged(sentenceOf(error));
-  throw new PromotionNotCalled(error ? `${error.Error}: ${sentenceOf(error)}` : 'no call is noted in the journal');
+    throw new ClaimLost(error ? errorMessage(error) : `${claim?.owner} holds the datastore`);
+  if (error?.Error === 'PlanChanged') throw new PlanChanged(errorMessage(error));
+  throw new PromotionNotCalled(error ? `${error.Error}: ${errorMessage(error)}` : 'no call is noted in the journal');
 };
 
 const describe = ({ name, message }: Error): string => `${name}: ${message}`;

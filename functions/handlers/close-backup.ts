@@ -3,18 +3,18 @@ import { bus } from '../aws/bus.ts';
 import { pager } from '../aws/pager.ts';
 import { snapshots } from '../aws/snapshots.ts';
 import type { BackupPorts } from '../backups/ports.ts';
-import { tellUnopened } from '../backups/tell-unopened.ts';
+import { pageRefused } from '../backups/tell-unopened.ts';
 import { type BackupReport, type BackupState, CloseBackupInput } from '../contract/backup-run.ts';
 import { names } from '../contract/names.ts';
 import type { Region } from '../contract/region.ts';
-import { sentenceOf } from '../domain/caught-error.ts';
+import { errorMessage } from '../domain/caught-error.ts';
 import { backupPage } from '../domain/pages/cache-page.ts';
-import { textOf } from '../domain/pages/page.ts';
+import { renderPage } from '../domain/pages/page.ts';
 import { deployed } from '../middleware/deployed.ts';
 import type { Settings } from '../middleware/settings.ts';
 import { step } from '../middleware/step.ts';
 import { clock, log } from '../middleware/world.ts';
-import { refuseUntold, tellAll } from '../telling/tell-all.ts';
+import { notifyAll, throwIfNobodyNotified } from '../telling/tell-all.ts';
 
 type Used = Pick<BackupPorts, 'bus' | 'clock' | 'log' | 'pager' | 'snapshots'>;
 
@@ -27,18 +27,18 @@ export const closeBackup =
   async ({
     state,
     execution,
-  }: z.infer<typeof CloseBackupInput>): Promise<BackupReport | Awaited<ReturnType<typeof tellUnopened>>> => {
+  }: z.infer<typeof CloseBackupInput>): Promise<BackupReport | Awaited<ReturnType<typeof pageRefused>>> => {
     const { backup, cache = 'a cache', error } = state;
-    if (!backup) return tellUnopened({ pager }, { workflow: names.backup, cache, region, execution, error });
+    if (!backup) return pageRefused({ pager }, { workflow: names.backup, cache, region, execution, error });
     const report = reportOf({ ...state, backup }, { region, closedAt: clock.now().toISOString() });
     const isBad = report.outcome === 'failed' || report.outcome === 'doubtful';
-    const { failed } = await tellAll(log, {
-      ...(isBad && { people: () => pager.page(textOf(backupPage(report, execution))) }),
+    const { failed } = await notifyAll(log, {
+      ...(isBad && { people: () => pager.page(renderPage(backupPage(report, execution))) }),
       machines: () => bus.emit({ type: 'Backup Closed', detail: report }),
       // ElastiCache would keep the snapshot and bill for it forever, because the next backup has another name.
       ...(error && !state.manifest && { leftover: () => snapshots.remove(backup.name) }),
     });
-    refuseUntold(failed);
+    throwIfNobodyNotified(failed);
     return report;
   };
 
@@ -52,7 +52,7 @@ const reportOf = (
       ...base,
       ...(manifest && { backup: manifest.backup }),
       outcome: 'failed',
-      reason: `${error.Error}: ${sentenceOf(error)}`,
+      reason: `${error.Error}: ${errorMessage(error)}`,
     };
   if (!manifest)
     return {

@@ -9,16 +9,16 @@ import { rehearsed } from '../domain/game-day.ts';
 import { lossAtCall, outcomeOf } from '../domain/outcome.ts';
 import { outcomePage } from '../domain/pages/outcome-page.ts';
 import { isRedriven } from '../domain/redriven.ts';
-import { serviceIn } from '../domain/service.ts';
-import { servedSinceLook, serviceBy } from '../domain/service-by.ts';
-import { isWorthAPage } from '../domain/worth-a-page.ts';
+import { availabilityFromEvidence } from '../domain/service.ts';
+import { availabilityAtClose, servedSinceAssessment } from '../domain/service-by.ts';
+import { shouldPage } from '../domain/worth-a-page.ts';
 import { deployed } from '../middleware/deployed.ts';
 import type { Settings } from '../middleware/settings.ts';
 import { step } from '../middleware/step.ts';
 import { clock, log } from '../middleware/world.ts';
 import type { Ports } from '../ports.ts';
-import { tellAll } from '../telling/tell-all.ts';
-import { tellNews } from '../telling/tell-news.ts';
+import { notifyAll } from '../telling/tell-all.ts';
+import { pageOnce } from '../telling/tell-news.ts';
 
 type Used = Pick<Ports, 'bus' | 'clock' | 'journal' | 'log' | 'pager'>;
 
@@ -38,8 +38,8 @@ export const closeIncident =
     const outcome = outcomeOf(state, { region, closedAt });
     const { policy, replicationGroups } = datastoreOf(config, run.datastore);
     const others = Object.keys(replicationGroups).filter((other) => other !== region);
-    const { told, failed } = await tellAll(log, {
-      ...(isWorthAPage(state, outcome, policy) && { people: () => tellOutcome(ports, { state, outcome, others }) }),
+    const { told, failed } = await notifyAll(log, {
+      ...(shouldPage(state, outcome, policy) && { people: () => tellOutcome(ports, { state, outcome, others }) }),
       machines: () => bus.emit({ type: 'Failover Closed', detail: { ...outcome, execution: run.execution.id } }),
       journal: async () => {
         if (isDeclined(state)) await journal.noteDecline(run.datastore, run.execution.id, closedAt);
@@ -96,7 +96,7 @@ const tellOutcome = async (
   const { run, assessment, promotion } = state;
   const isHeld = outcome.outcome === 'held' || outcome.outcome === 'planned';
   const evidence = assessment?.evidence;
-  const before = evidence && serviceIn(evidence);
+  const before = evidence && availabilityFromEvidence(evidence);
   const wasServed = before?.state === 'served';
   // `promotion` is absent if the answer to the call was lost.
   const replaced = promotion?.from ?? evidence?.roles.primary;
@@ -106,15 +106,19 @@ const tellOutcome = async (
   const wasAnswered = state.separationApproval !== undefined || state.separationError?.Error === 'ApprovalDeclined';
   const wasDoneBefore = !isHeld && state.separationError !== undefined && !wasAnswered;
   const reasons = outcome.objections.map(({ guard }) => guard).join(',') || (outcome.heldBy ?? '');
-  await tellNews(ports, {
+  await pageOnce(ports, {
     datastore: run.datastore,
     topic: isHeld ? `held:${reasons}` : 'over',
     isAnswer: !wasDoneBefore && (!isHeld || run.trigger !== 'automatic' || wasAsked),
     since: isDryRun(run) || wasServed ? undefined : evidence?.badSince,
     replaced: isHeld || wasServed || outcome.outcome === 'adopted' ? undefined : replaced,
     page: (outage, servedSince) => {
-      const over = servedSinceLook(servedSince, assessment);
-      const service = serviceBy(assessment, { servedSince: over, now: ports.clock.now(), heldBy: outcome.heldBy });
+      const over = servedSinceAssessment(servedSince, assessment);
+      const service = availabilityAtClose(assessment, {
+        servedSince: over,
+        now: ports.clock.now(),
+        heldBy: outcome.heldBy,
+      });
       const named = run.trigger === 'planned' ? undefined : outage;
       const { isOverestimate } = lossAtCall(state);
       return outcomePage({ outcome, run, service, before, evidence, others, outage: named, isOverestimate });

@@ -2,19 +2,19 @@ import type * as z from 'zod';
 import { bus } from '../aws/bus.ts';
 import { journal } from '../aws/journal.ts';
 import { pager } from '../aws/pager.ts';
-import { tellUnopened } from '../backups/tell-unopened.ts';
+import { pageRefused } from '../backups/tell-unopened.ts';
 import { names } from '../contract/names.ts';
 import { CloseRestoreInput, type RestoreReport } from '../contract/restore.ts';
 import { restoreReport } from '../domain/backups/restore-report.ts';
-import { textOf } from '../domain/pages/page.ts';
+import { renderPage } from '../domain/pages/page.ts';
 import { restorePage } from '../domain/pages/restore-page.ts';
 import { deployed } from '../middleware/deployed.ts';
 import type { Settings } from '../middleware/settings.ts';
 import { step } from '../middleware/step.ts';
 import { clock, log } from '../middleware/world.ts';
 import type { Ports } from '../ports.ts';
-import { refuseUntold, tellAll } from '../telling/tell-all.ts';
-import { tellNews } from '../telling/tell-news.ts';
+import { notifyAll, throwIfNobodyNotified } from '../telling/tell-all.ts';
+import { pageOnce } from '../telling/tell-news.ts';
 
 /**
  * Task state `CloseRestore`: tells people and machines the result, and keeps a note. May be retried, but people may
@@ -25,23 +25,23 @@ export const closeRestore =
   async ({
     state,
     execution: id,
-  }: z.infer<typeof CloseRestoreInput>): Promise<RestoreReport | Awaited<ReturnType<typeof tellUnopened>>> => {
+  }: z.infer<typeof CloseRestoreInput>): Promise<RestoreReport | Awaited<ReturnType<typeof pageRefused>>> => {
     const { bus, clock, journal, log } = ports;
     const { restore, error } = state;
     if (!restore) {
       const { cache = 'a cache', backup, nodeType, existing, dryRun } = state;
       const asked = { backup, nodeType, existing, dryRun };
-      return tellUnopened(ports, { workflow: names.restore, cache, asked, region, execution: id, error });
+      return pageRefused(ports, { workflow: names.restore, cache, asked, region, execution: id, error });
     }
     const report = restoreReport({ ...state, restore }, clock.now().toISOString());
     const { cache, execution } = restore;
-    const { failed } = await tellAll(log, {
+    const { failed } = await notifyAll(log, {
       people: () => {
         const page = restorePage(report, execution.id);
         // Only a restore that ended in a published endpoint is news about the outage. After a dry run, nobody needs to
         // hear of the outage again.
-        if (report.endpoint === undefined) return ports.pager.page(textOf(page));
-        return tellNews(ports, { datastore: cache, topic: 'over', isAnswer: true, since: undefined, page: () => page });
+        if (report.endpoint === undefined) return ports.pager.page(renderPage(page));
+        return pageOnce(ports, { datastore: cache, topic: 'over', isAnswer: true, since: undefined, page: () => page });
       },
       machines: () => bus.emit({ type: 'Restore Closed', detail: report }),
       journal: () =>
@@ -51,7 +51,7 @@ export const closeRestore =
           JSON.stringify(report.endpoint === undefined ? report : { ...report, state }),
         ),
     });
-    refuseUntold(failed);
+    throwIfNobodyNotified(failed);
     return report;
   };
 

@@ -1,4 +1,4 @@
-import { type FenceAnswer, FenceRequest, longestLeaseMs } from '../contract/fence.ts';
+import { type FenceAnswer, FenceRequest, maxLeaseMs } from '../contract/fence.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { step } from '../middleware/step.ts';
 import { clock } from '../middleware/world.ts';
@@ -16,7 +16,7 @@ export const fenceCache =
   async ({ target, until, ...asked }: FenceRequest): Promise<FenceAnswer> => {
     const { results } = await onEveryShard(surroundings, target, (node, tag) => {
       // The last of many shards is reached seconds after the first, and its fence must end at the same time.
-      const leaseMs = Math.min(longestLeaseMs, Math.round(until - surroundings.clock.now().getTime()));
+      const leaseMs = Math.min(maxLeaseMs, Math.round(until - surroundings.clock.now().getTime()));
       return fenceShard(node, { tag, order: { ...asked, leaseMs } });
     });
     return { shards: results.flatMap(({ value }) => value ?? []), ...detailOf(results) };

@@ -7,15 +7,15 @@ import { type GameDayReport, JudgeGameDayInput } from '../contract/game-day.ts';
 import { datastoreOf } from '../domain/datastore.ts';
 import { reportOf, shownBy, unopened } from '../domain/game-day.ts';
 import { gameDayPage } from '../domain/pages/game-day-page.ts';
-import { textOf } from '../domain/pages/page.ts';
-import { answered } from '../domain/readings.ts';
+import { renderPage } from '../domain/pages/page.ts';
+import { valueIfAnswered } from '../domain/readings.ts';
 import { onlyPrimary } from '../domain/weigh-roles.ts';
 import { deployed } from '../middleware/deployed.ts';
 import type { Settings } from '../middleware/settings.ts';
 import { step } from '../middleware/step.ts';
 import { clock, log } from '../middleware/world.ts';
 import type { Ports } from '../ports.ts';
-import { tellAll } from '../telling/tell-all.ts';
+import { notifyAll } from '../telling/tell-all.ts';
 
 type Used = Pick<Ports, 'bus' | 'clock' | 'journal' | 'log' | 'pager' | 'topology'>;
 
@@ -32,7 +32,7 @@ export const judgeGameDay =
       'execution' in input ? unopened(input, { home: gameDays?.home ?? region, away: region }) : input.state;
     const { day } = state;
     const look = await ports.topology.readGroup(region, globalReplicationGroupId);
-    const view = answered(look);
+    const view = valueIfAnswered(look);
     // If AWS throttles this call, the run counts that moved the primary home some seconds ago and wrote there.
     const movedTo = look.outcome === 'refused' && state.movedHome?.isMoved ? day.home : undefined;
     const report = reportOf(state, {
@@ -40,8 +40,8 @@ export const judgeGameDay =
       primary: view ? onlyPrimary(view) : movedTo,
       closedAt: ports.clock.now().toISOString(),
     });
-    const { told } = await tellAll(ports.log, {
-      people: () => ports.pager.page(textOf(gameDayPage({ report, state, region }))),
+    const { told } = await notifyAll(ports.log, {
+      people: () => ports.pager.page(renderPage(gameDayPage({ report, state, region }))),
       machines: () => ports.bus.emit({ type: 'Game Day Closed', detail: report }),
       journal: async () => {
         await ports.journal.note(day.datastore, `game-day ${day.execution.name}`, JSON.stringify(report));

@@ -12,7 +12,7 @@ import type { Region } from '../contract/region.ts';
 import { backupName } from '../domain/backups/backup-name.ts';
 import { cacheOf, datastoreBehind } from '../domain/backups/cache-of.ts';
 import { believedOf, doubtOf, type Judged, misleadingOf } from '../domain/backups/judge-record.ts';
-import { answered } from '../domain/readings.ts';
+import { valueIfAnswered } from '../domain/readings.ts';
 import { readPublished } from '../evidence/read-published.ts';
 import { touchCaches } from '../evidence/touch-caches.ts';
 import { deployed } from '../middleware/deployed.ts';
@@ -64,7 +64,7 @@ export const openBackup =
     const look = await ports.topology.readMember(here, replicationGroupId);
     if (look.outcome !== 'answered') throw new BackupFailed(`${replicationGroupId} could not be read: ${look.detail}`);
     const member = look.value;
-    const touched = answered(await touchCaches(ports, { here, name, datastore: cache, member, count: true }));
+    const touched = valueIfAnswered(await touchCaches(ports, { here, name, datastore: cache, member, count: true }));
     return {
       ...backup,
       source: {

@@ -7,7 +7,7 @@ import { parameters } from '../aws/parameters.ts';
 import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
 import { judgeRecords } from '../backups/judge-records.ts';
-import { lookAtService } from '../backups/look-at-service.ts';
+import { cacheAvailability } from '../backups/look-at-service.ts';
 import type { BackupPorts } from '../backups/ports.ts';
 import { readBackups } from '../backups/read-backups.ts';
 import { InvalidRequest } from '../contract/errors.ts';
@@ -49,7 +49,7 @@ export const openRestore =
     ]);
     const judged = await judgeRecords(ports, { name: request.cache, cache, published });
     const [record, misleading] = [believedOf(judged)?.record, misleadingOf(judged)];
-    const service = record && (await lookAtService(ports, { here: region, name: request.cache, cache, record }));
+    const service = record && (await cacheAvailability(ports, { here: region, name: request.cache, cache, record }));
     const now = ports.clock.now();
     const servedBy = service?.state === 'served' ? record?.primaryRegion : undefined;
     const elsewhere = Object.keys(cache.restore).find((each) => each !== region);

@@ -10,7 +10,7 @@ import { names } from '../contract/names.ts';
 import { probeIntervalSeconds } from '../contract/policy.ts';
 import { automationInForce } from '../domain/automation.ts';
 import { datastoresIn } from '../domain/datastore.ts';
-import { lookOnce } from '../evidence/look-once.ts';
+import { checkOnce } from '../evidence/look-once.ts';
 import { deployed } from '../middleware/deployed.ts';
 import type { Settings } from '../middleware/settings.ts';
 import { step } from '../middleware/step.ts';
@@ -83,11 +83,11 @@ interface Subject {
 }
 
 const look = async (ports: Used, subject: Subject, { mayRepeat }: { mayRepeat: boolean }): Promise<void> => {
-  const first = await lookOnce(ports, subject);
+  const first = await checkOnce(ports, subject);
   const isNew = first.badSince === undefined || ports.clock.now().getTime() - first.badSince < minuteSeconds * 1000;
   if (!mayRepeat || !isNew || (first.badSince === undefined && !first.isCutOff)) return;
   await ports.clock.sleep(secondLookMs);
-  const { badSince } = await lookOnce(ports, subject);
+  const { badSince } = await checkOnce(ports, subject);
   if (badSince !== undefined) await startWatching(ports, subject, new Date(badSince));
 };
 

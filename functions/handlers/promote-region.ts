@@ -17,14 +17,14 @@ import { coveredBy, promotionProposed } from '../domain/approval.ts';
 import { datastoreOf } from '../domain/datastore.ts';
 import { decide } from '../domain/decide.ts';
 import { lastCheckFound } from '../domain/last-check.ts';
-import { missingMs, mostMissingMs } from '../domain/missing-time.ts';
+import { maxMissingMs, missingMs } from '../domain/missing-time.ts';
 import { afterApproval } from '../domain/next-step.ts';
 import { beganPage } from '../domain/pages/outage-page.ts';
-import { peoplesAnswer } from '../domain/peoples-answer.ts';
-import type { Readings } from '../domain/readings.ts';
+import { parseApproval } from '../domain/peoples-answer.ts';
+import type { Observation } from '../domain/readings.ts';
 import { stopIfRedriven } from '../domain/redriven.ts';
-import { weigh } from '../domain/weigh.ts';
-import { gatherOutage } from '../evidence/gather-outage.ts';
+import { assess } from '../domain/weigh.ts';
+import { observeOutage } from '../evidence/gather-outage.ts';
 import type { EvidencePorts } from '../evidence/gather-readings.ts';
 import { deployed } from '../middleware/deployed.ts';
 import type { Settings } from '../middleware/settings.ts';
@@ -32,7 +32,7 @@ import { step } from '../middleware/step.ts';
 import { clock, log } from '../middleware/world.ts';
 import type { Ports } from '../ports.ts';
 import { promoteOnce, promotionOf } from '../promotion/promote-once.ts';
-import { tellNews } from '../telling/tell-news.ts';
+import { pageOnce } from '../telling/tell-news.ts';
 
 type Used = EvidencePorts & Pick<Ports, 'log' | 'pager'>;
 
@@ -53,18 +53,18 @@ export const promoteRegion =
     const { region } = settings;
     const datastore = datastoreOf(settings.config, run.datastore);
     await waitForTheRest(ports, { state, datastore });
-    const readings = await gatherOutage(ports, settings, run.datastore);
-    const noted = readings.incident.intent;
+    const observation = await observeOutage(ports, settings, run.datastore);
+    const noted = observation.incident.intent;
     const isOwn = noted?.owner === run.execution.id;
-    if (isOwn && !noted.refusedAt) return promotionOf(noted, readings.readAt);
+    if (isOwn && !noted.refusedAt) return promotionOf(noted, observation.readAt);
 
     const { changeSince, evidence: before } = state.assessment ?? {};
-    const evidence = weigh(readings, { ...run, changeSince, badSince: before?.badSince });
+    const evidence = assess(observation, { ...run, changeSince, badSince: before?.badSince });
     const decision = decide(evidence, datastore.policy, ports.clock.now().getTime());
-    const look = { run, readings, evidence, decision, now: ports.clock.now() };
-    const answer = state.approval === undefined ? undefined : peoplesAnswer(state.approval);
+    const look = { run, observation, evidence, decision, now: ports.clock.now() };
+    const answer = state.approval === undefined ? undefined : parseApproval(state.approval);
     const { kind, approval } = confirmed(look, answer, isOwn ? noted : undefined);
-    const intent = await promoteOnce(ports, { kind, approval, owner: run.execution.id, readings, evidence });
+    const intent = await promoteOnce(ports, { kind, approval, owner: run.execution.id, observation, evidence });
     const { calledAt } = intent;
     if (kind === 'promote' && answer === undefined && run.trigger === 'automatic')
       await tellThatItBegan(ports, { datastore, region, name: run.datastore, evidence, calledAt });
@@ -80,7 +80,7 @@ const waitForTheRest = async (
 ): Promise<void> => {
   const { decision, evidence } = state.assessment ?? {};
   if (decision?.action !== 'wait' || !evidence) return;
-  await clock.sleep(Math.min(missingMs(evidence, datastore, clock.now().getTime()), mostMissingMs));
+  await clock.sleep(Math.min(missingMs(evidence, datastore, clock.now().getTime()), maxMissingMs));
 };
 
 /**
@@ -102,14 +102,14 @@ const tellThatItBegan = async (
       calledAt,
       promotionSeconds: datastore.policy.promotion,
     });
-  await tellNews(ports, { datastore: name, topic: 'began', isAnswer: false, since, page }).catch((error: unknown) =>
+  await pageOnce(ports, { datastore: name, topic: 'began', isAnswer: false, since, page }).catch((error: unknown) =>
     ports.log.warn('could not tell', { way: 'people', reason: String(error) }),
   );
 };
 
 interface SecondLook {
   readonly run: Run;
-  readonly readings: Readings;
+  readonly observation: Observation;
   readonly evidence: Evidence;
   readonly decision: Decision;
   readonly now: Date;
@@ -123,7 +123,7 @@ interface Confirmed {
 
 /** Whether the second reading still leads to what the first one decided, or to what people approved. */
 const confirmed = (
-  { run, readings, evidence, decision, now }: SecondLook,
+  { run, observation, evidence, decision, now }: SecondLook,
   answer: Approval | undefined,
   refused: Intent | undefined,
 ): Confirmed => {
@@ -132,7 +132,7 @@ const confirmed = (
   if (action !== 'promote') throw new PlanChanged(lastCheckFound(action, reason));
   if (answer === undefined) return { kind: action };
   const doing = promotionProposed(run.datastore, { decision, evidence });
-  const request = readings.incident.approval;
+  const request = observation.incident.approval;
   // The approval was used for a call that was throttled. The same approval covers the next attempt at the same
   // promotion.
   if (refused && request?.usedAt !== undefined) {

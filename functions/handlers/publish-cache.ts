@@ -5,14 +5,14 @@ import { records } from '../aws/records.ts';
 import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
 import { judgeRecords } from '../backups/judge-records.ts';
-import { lookAtService, type Published } from '../backups/look-at-service.ts';
+import { cacheAvailability, type Published } from '../backups/look-at-service.ts';
 import { publishCache, readOwnMember, readRecords, recordHere } from '../backups/publish-cache.ts';
 import { PublicationFailed, VerificationFailed } from '../contract/errors.ts';
 import type { Region } from '../contract/region.ts';
 import { type CachePublished, RestoreInput } from '../contract/restore.ts';
 import { cacheOf, datastoreBehind } from '../domain/backups/cache-of.ts';
 import { believedOf, doubtOf, misleadingOf } from '../domain/backups/judge-record.ts';
-import { answered, type PublishedLook } from '../domain/readings.ts';
+import { type PublishedResult, valueIfAnswered } from '../domain/readings.ts';
 import { asReported } from '../domain/targets.ts';
 import { touchCaches } from '../evidence/touch-caches.ts';
 import { deployed } from '../middleware/deployed.ts';
@@ -61,11 +61,11 @@ export const publishCacheHere =
 /** Why clients stay in the Region to which a record leads them. Undefined if nobody is served there. */
 const whyToStay = async (
   ports: Used,
-  { published, ...led }: Published & { readonly published: ReadonlyMap<Region, PublishedLook> },
+  { published, ...led }: Published & { readonly published: ReadonlyMap<Region, PublishedResult> },
 ): Promise<string | undefined> => {
   const there = led.record.primaryRegion;
   if (there === led.here) return undefined;
-  const { state, detail, isRegionDark } = await lookAtService(ports, led);
+  const { state, detail, isRegionDark } = await cacheAvailability(ports, led);
   if (state !== 'not-served') return detail;
   // Caches serve on while ElastiCache's API fails or is late. Only a Region in which nothing answers is lost.
   return isRegionDark && published.get(there)?.outcome !== 'dark' ? `${detail}, but Parameter Store does` : undefined;
@@ -73,7 +73,7 @@ const whyToStay = async (
 
 /** Writes through the endpoint of a record. Returns why that failed, or undefined. */
 const whyNotWritten = async (ports: Used, { here, name, cache, record }: Published): Promise<string | undefined> => {
-  const remote = answered(
+  const remote = valueIfAnswered(
     await touchCaches(ports, { here, name, datastore: cache, record: asReported(record) }),
   )?.remote;
   return remote?.wrote ? undefined : (remote?.refusal ?? remote?.detail ?? 'no answer');

@@ -5,7 +5,7 @@ import { topology } from '../aws/topology.ts';
 import type { ParametersPublished } from '../contract/execution.ts';
 import { StepInput } from '../contract/run-state.ts';
 import { datastoreOf } from '../domain/datastore.ts';
-import { answered } from '../domain/readings.ts';
+import { valueIfAnswered } from '../domain/readings.ts';
 import { stopIfRedriven } from '../domain/redriven.ts';
 import { regionsToNudge } from '../domain/regions-to-nudge.ts';
 import { readPublishedIn } from '../evidence/read-published.ts';
@@ -35,7 +35,7 @@ export const publishParameters =
       readPublishedIn(ports, { region: here, name: run.datastore }),
       stopIfSwitchedOff(ports, { here, run, datastore }),
     ]);
-    const previous = answered(own);
+    const previous = valueIfAnswered(own);
     const record = await ownRecord(ports, { here, name: run.datastore, datastore, intent, previous });
     const version = await publishRecord(ports, { here, datastore, record });
     await ports.journal.noteProgress(run.datastore, intent.epoch, { publishedAt: ports.clock.now().toISOString() });

@@ -16,8 +16,8 @@ import type { Settings } from '../middleware/settings.ts';
 import { type Invocation, step } from '../middleware/step.ts';
 import { clock, log, meter } from '../middleware/world.ts';
 import { reconcileDatastore } from '../reconcile/reconcile-datastore.ts';
-import type { ReconcilePorts, Turn } from '../reconcile/turn.ts';
-import { type Failing, failedAgain, tellWhileFailing } from '../reconcile/while-failing.ts';
+import type { Pass, ReconcilePorts } from '../reconcile/turn.ts';
+import { type Failing, failedAgain, pageOwnFailure } from '../reconcile/while-failing.ts';
 
 /**
  * `about`: only return what was deployed here, so that another Region can compare it. `follow`: a turn that waited for
@@ -39,17 +39,17 @@ const Input = z.object({
  */
 export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
   const failures = new Map<string, Failing>();
-  const takeTurn = async (turn: Turn): Promise<string> => {
-    const { name } = turn;
+  const takeTurn = async (pass: Pass): Promise<string> => {
+    const { name } = pass;
     const failing = failures.get(name);
     try {
-      const cameTo = await reconcileDatastore(ports, { ...turn, failing });
+      const cameTo = await reconcileDatastore(ports, { ...pass, failing });
       failures.delete(name);
       return cameTo;
     } catch (error) {
       const again = failedAgain(failing, { error, now: ports.clock.now().getTime() });
       failures.set(name, again);
-      const told = await tellWhileFailing(ports, turn, again).catch((reason: unknown) => {
+      const told = await pageOwnFailure(ports, pass, again).catch((reason: unknown) => {
         ports.log.warn('could not tell', { way: 'people', reason: String(reason) });
         return again;
       });

@@ -9,13 +9,13 @@ import { datastoreOf } from '../domain/datastore.ts';
 import { questionPage } from '../domain/pages/question-page.ts';
 import { principalOf } from '../domain/principal.ts';
 import { stopIfRedriven } from '../domain/redriven.ts';
-import { serviceIn } from '../domain/service.ts';
+import { availabilityFromEvidence } from '../domain/service.ts';
 import { deployed } from '../middleware/deployed.ts';
 import type { Settings } from '../middleware/settings.ts';
 import { step } from '../middleware/step.ts';
 import { clock, log } from '../middleware/world.ts';
 import type { Ports } from '../ports.ts';
-import { tellNews } from '../telling/tell-news.ts';
+import { pageOnce } from '../telling/tell-news.ts';
 
 /** The workflow's state, and the task token for the answer. */
 export const RequestApprovalInput = z.preprocess(
@@ -55,11 +55,11 @@ export const requestApproval =
     const asked = withRoom(proposedChange(action, state, assessment), policy);
     const request = requestOf(asked, { owner: run.execution.id, now: clock.now(), seconds: run.waits.approval });
     if (!(await journal.ask(run.datastore, request))) throw new ClaimLost(`another run took ${run.datastore} over`);
-    await tellNews(ports, {
+    await pageOnce(ports, {
       datastore: run.datastore,
       topic: 'question',
       isAnswer: true,
-      since: serviceIn(evidence).state === 'served' ? undefined : evidence.badSince,
+      since: availabilityFromEvidence(evidence).state === 'served' ? undefined : evidence.badSince,
       page: (outage) => questionPage({ run, assessment, request, region, token, detail: check?.detail, outage }),
     });
     return { askedPeople: true };

@@ -14,11 +14,11 @@ import { describeSwitch, inForceOf, mayAct } from '../domain/automation.ts';
 import { datastoreOf } from '../domain/datastore.ts';
 import { freshNow } from '../domain/fresh-evidence.ts';
 import { separationDoubt, withClientView } from '../domain/last-resort.ts';
-import { peoplesAnswer } from '../domain/peoples-answer.ts';
+import { parseApproval } from '../domain/peoples-answer.ts';
 import { stopIfRedriven } from '../domain/redriven.ts';
 import { isRefusal } from '../domain/refusals.ts';
-import { weigh } from '../domain/weigh.ts';
-import { type EvidencePorts, gatherReadings } from '../evidence/gather-readings.ts';
+import { assess } from '../domain/weigh.ts';
+import { type EvidencePorts, observeDatastore } from '../evidence/gather-readings.ts';
 import { deployed } from '../middleware/deployed.ts';
 import type { Settings } from '../middleware/settings.ts';
 import { step } from '../middleware/step.ts';
@@ -43,28 +43,28 @@ export const separateRegion =
     const { region } = settings;
     const datastore = datastoreOf(settings.config, run.datastore);
     const before = state.assessment?.evidence;
-    const approval = peoplesAnswer(state.separationApproval);
+    const approval = parseApproval(state.separationApproval);
     // The outage was confirmed before the promotion, so the witness and the client alarms are not asked again. Any sign
     // that the outage is over stops the separation.
-    const readings = await gatherReadings(ports, {
+    const observation = await observeDatastore(ports, {
       here: region,
       name: run.datastore,
       datastore,
       hasWitness: false,
       purpose: 'publication',
     });
-    const intent = heldIntent(readings.incident, run.execution.id);
+    const intent = heldIntent(observation.incident, run.execution.id);
     if (intent.separateCalledAt)
       return { epoch: intent.epoch, calledAt: intent.separateCalledAt, approvedBy: approval.approvedBy };
 
-    if (run.trigger === 'automatic' && !mayAct(readings.automation))
-      throw new SwitchedOff(`the switch of ${run.datastore} is ${describeSwitch(inForceOf(readings))}`);
-    const evidence = withClientView(weigh(readings, { ...run, badSince: before?.badSince }), before);
-    const doubt = separationDoubt(readings, evidence, { intent, failure: state.check?.failure });
+    if (run.trigger === 'automatic' && !mayAct(observation.automation))
+      throw new SwitchedOff(`the switch of ${run.datastore} is ${describeSwitch(inForceOf(observation))}`);
+    const evidence = withClientView(assess(observation, { ...run, badSince: before?.badSince }), before);
+    const doubt = separationDoubt(observation, evidence, { intent, failure: state.check?.failure });
     if (doubt !== undefined) throw new PlanChanged(`approved, but ${doubt}`);
     const doing = separationProposed(run.datastore, { epoch: intent.epoch, evidence });
     const now = freshNow(evidence, ports.clock.now());
-    const request = coveredBy(approval, { run, request: readings.incident.approval, doing, now });
+    const request = coveredBy(approval, { run, request: observation.incident.approval, doing, now });
 
     const calledAt = now.toISOString();
     if (!(await ports.journal.setYielding(run.datastore, run.execution.id, false)))

@@ -13,8 +13,8 @@ import { datastoreOf } from '../domain/datastore.ts';
 import { decide } from '../domain/decide.ts';
 import { lastCheckFound } from '../domain/last-check.ts';
 import { stopIfRedriven } from '../domain/redriven.ts';
-import { weigh } from '../domain/weigh.ts';
-import { gatherOutage } from '../evidence/gather-outage.ts';
+import { assess } from '../domain/weigh.ts';
+import { observeOutage } from '../evidence/gather-outage.ts';
 import type { EvidencePorts } from '../evidence/gather-readings.ts';
 import { ownerSeen } from '../evidence/owner-state.ts';
 import { deployed } from '../middleware/deployed.ts';
@@ -39,20 +39,20 @@ export const switchOver =
   async ({ state: { run, assessment }, redrive }: StepInput): Promise<Promotion> => {
     stopIfRedriven({ run, redrive });
     const { policy } = datastoreOf(settings.config, run.datastore);
-    const readings = await gatherOutage(ports, settings, run.datastore);
-    const noted = readings.incident.intent;
+    const observation = await observeOutage(ports, settings, run.datastore);
+    const noted = observation.incident.intent;
     const owner = run.execution.id;
-    if (noted?.owner === owner && !noted.refusedAt) return promotionOf(noted, readings.readAt);
+    if (noted?.owner === owner && !noted.refusedAt) return promotionOf(noted, observation.readAt);
 
     // The replication lag that the trial's mark showed. The mark of the fence has to arrive as well.
     const trial = { lag: assessment?.evidence.move?.lag };
-    const evidence = weigh(readings, { ...run, changeSince: assessment?.changeSince, trial });
+    const evidence = assess(observation, { ...run, changeSince: assessment?.changeSince, trial });
     const { action, reason } = decide(evidence, policy, ports.clock.now().getTime());
     if (action !== 'promote') throw new PlanChanged(lastCheckFound(action, reason));
 
     // A run that people stopped must not move anything, but this function continues after the stop.
     const stopIfStopped = async (): Promise<void> => {
-      const state = await ownerSeen(ports, readings.incident.claim);
+      const state = await ownerSeen(ports, observation.incident.claim);
       if (state !== 'alive')
         throw new PlanChanged(
           state === 'unknown' ? 'Step Functions does not tell whether this run was stopped' : 'this run was stopped',
@@ -61,14 +61,14 @@ export const switchOver =
     const call = async (raised?: Fence) => {
       // People may have stopped the run because clients wait.
       await stopIfStopped();
-      return promoteOnce(ports, { kind: 'switchover', owner, readings, evidence, ...(raised && { fence: raised }) });
+      return promoteOnce(ports, { kind: 'switchover', owner, observation, evidence, ...(raised && { fence: raised }) });
     };
-    if (run.fence === false) return promotionOf(await call(), readings.readAt);
+    if (run.fence === false) return promotionOf(await call(), observation.readAt);
     await stopIfStopped();
     // After a throttled call, the mark of the attempt before may still be here, and proves nothing for this one.
-    const raised = await raiseFence(ports, { readings, mark: `${owner}/${readings.readAt}` });
-    const { intent, fence } = await behindFence(ports, { subject: readings, raised, call: () => call(raised) });
-    return { ...promotionOf(intent, readings.readAt), fence };
+    const raised = await raiseFence(ports, { observation, mark: `${owner}/${observation.readAt}` });
+    const { intent, fence } = await behindFence(ports, { subject: observation, raised, call: () => call(raised) });
+    return { ...promotionOf(intent, observation.readAt), fence };
   };
 
 export const switchOverStep = step(

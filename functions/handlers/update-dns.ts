@@ -11,7 +11,7 @@ import type { Settings } from '../middleware/settings.ts';
 import { step } from '../middleware/step.ts';
 import { clock } from '../middleware/world.ts';
 import type { Ports } from '../ports.ts';
-import { changeRecord } from '../publication/change-record.ts';
+import { changeDnsRecord } from '../publication/change-record.ts';
 import { heldIntent, stopIfSwitchedOff } from '../publication/guards.ts';
 import { ownRecord } from '../publication/own-record.ts';
 
@@ -34,7 +34,7 @@ export const updateDns =
       stopIfSwitchedOff(ports, { here, run, datastore }),
     ]);
     const record = await ownRecord(ports, { here, name: run.datastore, datastore, intent, previous: undefined });
-    return changeRecord(ports, { datastore, record, known: [...intent.replaces, ...(memory?.knownHosts ?? [])] });
+    return changeDnsRecord(ports, { datastore, record, known: [...intent.replaces, ...(memory?.knownHosts ?? [])] });
   };
 
 export const updateDnsStep = step(StepInput, { clock, journal, parameters, records, topology }, updateDns);

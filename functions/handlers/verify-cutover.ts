@@ -7,10 +7,10 @@ import type { Fence } from '../contract/fence.ts';
 import { names } from '../contract/names.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import { type RunState, StepInput } from '../contract/run-state.ts';
-import { sentenceOf } from '../domain/caught-error.ts';
+import { errorMessage } from '../domain/caught-error.ts';
 import { datastoreOf } from '../domain/datastore.ts';
 import { readRecord, sameRecord } from '../domain/published-record.ts';
-import { answered } from '../domain/readings.ts';
+import { valueIfAnswered } from '../domain/readings.ts';
 import { stopIfRedriven } from '../domain/redriven.ts';
 import { asReported } from '../domain/targets.ts';
 import { touchCaches } from '../evidence/touch-caches.ts';
@@ -65,7 +65,7 @@ const writeThrough = async (
   // The parameter holds exactly the record that this run built from ElastiCache's answer.
   const record = asReported(published);
   const look = await touchCaches(ports, { here, name, datastore, record, ownRecord: record, beat: true });
-  const remote = answered(look)?.remote;
+  const remote = valueIfAnswered(look)?.remote;
   const why = look.outcome === 'answered' ? (remote?.refusal ?? remote?.detail ?? 'no answer') : look.detail;
   if (!remote?.wrote) throw new VerificationFailed(`a write through the published endpoint failed: ${why}`);
 };
@@ -99,17 +99,17 @@ const publishedByRun = ({ publication }: RunState): PublishedEndpoint => {
   const parameters = publication?.[0];
   if (parameters && 'record' in parameters) return parameters.record;
   const failed = parameters?.failed;
-  if (failed?.Error === 'SwitchedOff') throw new SwitchedOff(sentenceOf(failed));
+  if (failed?.Error === 'SwitchedOff') throw new SwitchedOff(errorMessage(failed));
   if (!failed) throw new PublicationFailed('nothing was published');
   throw new PublicationFailed(
-    `${failed.Error === 'PublicationFailed' ? '' : `${failed.Error}: `}${sentenceOf(failed)}`,
+    `${failed.Error === 'PublicationFailed' ? '' : `${failed.Error}: `}${errorMessage(failed)}`,
   );
 };
 
 const differencesOf = ({ publication }: RunState): string[] => {
   const dns = publication?.[1];
   return dns && 'failed' in dns
-    ? [`the DNS record was not changed: ${dns.failed.Error}: ${sentenceOf(dns.failed)}`]
+    ? [`the DNS record was not changed: ${dns.failed.Error}: ${errorMessage(dns.failed)}`]
     : [];
 };
 

@@ -7,10 +7,10 @@ import { topology } from '../aws/topology.ts';
 import type { Datastore } from '../contract/config.ts';
 import { GameDayInput, type Soak } from '../contract/game-day.ts';
 import { datastoreOf } from '../domain/datastore.ts';
-import { answered } from '../domain/readings.ts';
+import { valueIfAnswered } from '../domain/readings.ts';
 import { readClientAlarms } from '../evidence/read-client-alarms.ts';
 import { readPublishedIn } from '../evidence/read-published.ts';
-import { checkRecord } from '../evidence/reported-endpoint.ts';
+import { checkPublished } from '../evidence/reported-endpoint.ts';
 import { touchCaches } from '../evidence/touch-caches.ts';
 import { deployed } from '../middleware/deployed.ts';
 import type { Settings } from '../middleware/settings.ts';
@@ -32,9 +32,9 @@ export const watchSoak =
     const now = ports.clock.now().getTime();
     const minutes = day.soak ?? 0;
     const until = soak?.until ?? new Date(now + minutes * 60_000).toISOString();
-    const published = answered(await readPublishedIn(ports, { region: here, name }));
-    const record = published && (await checkRecord(ports, { name, datastore, record: published }));
-    const look = answered(await touchCaches(ports, { here, name, datastore, record }));
+    const published = valueIfAnswered(await readPublishedIn(ports, { region: here, name }));
+    const record = published && (await checkPublished(ports, { name, datastore, record: published }));
+    const look = valueIfAnswered(await touchCaches(ports, { here, name, datastore, record }));
     // Clients had to wait for the move, so their alarms count from the second reading on.
     const alarm = soak && (await alarmOf(ports, datastore));
     return {
@@ -48,7 +48,7 @@ export const watchSoak =
   };
 
 const alarmOf = async (ports: Used, datastore: Datastore): Promise<string | undefined> => {
-  const views = (await readClientAlarms(ports, datastore)).flatMap(({ alarm }) => answered(alarm) ?? []);
+  const views = (await readClientAlarms(ports, datastore)).flatMap(({ alarm }) => valueIfAnswered(alarm) ?? []);
   const raised = views.find(({ state }) => state === 'ALARM');
   return raised && `${raised.name} is in ALARM`;
 };

@@ -4,7 +4,7 @@ import { deployed } from '../middleware/deployed.ts';
 import type { Settings } from '../middleware/settings.ts';
 import { step } from '../middleware/step.ts';
 import { clock } from '../middleware/world.ts';
-import type { Look, MemberView, Ports } from '../ports.ts';
+import type { CallResult, MemberView, Ports } from '../ports.ts';
 
 /**
  * Checks a Region's ElastiCache API from a Region without members, and this Region's own API at the same time. If its
@@ -22,8 +22,8 @@ export const witness =
   };
 
 const opinion = (
-  there: Look<MemberView>,
-  { here, self }: { here: string; self: Look<MemberView> },
+  there: CallResult<MemberView>,
+  { here, self }: { here: string; self: CallResult<MemberView> },
 ): Pick<WitnessAnswer, 'api' | 'status' | 'detail'> => {
   if (there.outcome === 'answered')
     return { api: 'alive', status: there.value.status, detail: `it answers: the member is ${there.value.status}` };

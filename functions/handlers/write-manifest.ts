@@ -7,7 +7,7 @@ import { BackupFailed } from '../contract/errors.ts';
 import type { Manifest } from '../contract/manifest.ts';
 import { names } from '../contract/names.ts';
 import { filesOf, manifestKey } from '../domain/backups/backup-name.ts';
-import { doubtAbout, doubtAboutSize, newestBackup } from '../domain/backups/choose-backup.ts';
+import { doubtAbout, newestBackup, whyTooSmall } from '../domain/backups/choose-backup.ts';
 import { deployed } from '../middleware/deployed.ts';
 import type { Settings } from '../middleware/settings.ts';
 import { step } from '../middleware/step.ts';
@@ -45,7 +45,7 @@ export const writeManifest =
     const doubt = accept
       ? undefined
       : (doubtAbout(contents.keys, newestBackup(counted)?.manifest) ??
-        doubtAboutSize({ shards }, newestBackup(older)?.manifest));
+        whyTooSmall({ shards }, newestBackup(older)?.manifest));
     const { engine, engineVersion, nodeType } = snapshot;
     const manifest: Manifest = {
       ...{ version: 1, cache, backup: name, region: settings.region, dataFrom },

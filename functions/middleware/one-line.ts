@@ -1,6 +1,6 @@
 import { metrics } from '../contract/names.ts';
 import { summary } from './summary.ts';
-import type { World } from './world.ts';
+import type { Runtime } from './world.ts';
 
 /** The part of middy's request that this middleware reads. */
 interface Request {
@@ -21,7 +21,7 @@ const outerLevels = 2;
  * Logs one structured line per invocation, with the input, the outcome, the reason and the duration, and counts
  * failures. Never sets a response.
  */
-export const oneLine = ({ clock, meter, log }: World) => {
+export const logInvocation = ({ clock, meter, log }: Runtime) => {
   const common = ({ event, context, internal }: Request) => ({
     requestId: context.awsRequestId,
     durationMs: clock.now().getTime() - Number(internal.startedAt),

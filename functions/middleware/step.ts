@@ -3,11 +3,11 @@ import type { Context } from 'aws-lambda';
 import type * as z from 'zod';
 import { InvalidRequest } from '../contract/errors.ts';
 import { problems } from '../contract/problems.ts';
-import { oneLine } from './one-line.ts';
+import { logInvocation } from './one-line.ts';
 import { failingPlainly } from './plain-failure.ts';
 import type { Settings } from './settings.ts';
 import { endingWarmUps } from './warm-up.ts';
-import type { Adapter, World } from './world.ts';
+import type { Adapter, Runtime } from './world.ts';
 
 /**
  * What Lambda tells about one invocation, as far as it is used here. Without `getRemainingTimeInMillis` there is no
@@ -29,7 +29,7 @@ export interface Invocation {
 /** A step that is not connected to a world yet. */
 export interface Step<Out> {
   /** Creates the adapters once. The handler may then be called any number of times. */
-  readonly inWorld: (world: World) => LambdaHandler<Out>;
+  readonly inWorld: (runtime: Runtime) => LambdaHandler<Out>;
 }
 
 type Adapters<Slice> = { readonly [Name in keyof Slice]: Adapter<Slice[Name]> };
@@ -59,12 +59,12 @@ export const step = <In, Out, Slice extends object>(
   adapters: Adapters<Slice>,
   run: Run<In, Out, Slice>,
 ): Step<Out> => ({
-  inWorld: (world) => {
-    const act = run(wire(adapters, world), world.settings);
+  inWorld: (runtime) => {
+    const act = run(wire(adapters, runtime), runtime.settings);
 
     const stack = middy<unknown, Out>({ timeoutEarlyInMillis: leaveItToLambda })
       .use(endingWarmUps)
-      .use(oneLine(world))
+      .use(logInvocation(runtime))
       .handler(async (event, { awsRequestId }) =>
         failingPlainly(async () => act(parse(schema, event), { requestId: awsRequestId })),
       );
@@ -86,9 +86,9 @@ const parse = <T>(schema: z.ZodType<T>, event: unknown): T => {
   return parsed.data;
 };
 
-const wire = <Slice extends object>(adapters: Adapters<Slice>, world: World): Slice => {
+const wire = <Slice extends object>(adapters: Adapters<Slice>, runtime: Runtime): Slice => {
   const ports: Partial<Slice> = {};
-  for (const name in adapters) ports[name] = adapters[name](world);
+  for (const name in adapters) ports[name] = adapters[name](runtime);
   // The loop has set every name in `adapters`, and `adapters` has all names of the slice.
   return ports as Slice;
 };

@@ -7,7 +7,7 @@ import type { Settings } from './settings.ts';
  * Everything that differs between AWS, the sandbox, a simulation and a test. All of this lies below the AWS SDK and the
  * Redis client, so handlers and adapters are the same everywhere.
  */
-export interface World {
+export interface Runtime {
   readonly settings: Settings;
   readonly clock: Clock;
   readonly log: Log;
@@ -24,9 +24,9 @@ export interface World {
 }
 
 /** Makes one port from a world. An adapter's file imports only its own SDK client. */
-export type Adapter<Port> = (world: World) => Port;
+export type Adapter<Port> = (runtime: Runtime) => Port;
 
 /** The ports that every world contains already. */
-export const clock: Adapter<Clock> = (world) => world.clock;
-export const log: Adapter<Log> = (world) => world.log;
-export const meter: Adapter<Meter> = (world) => world.meter;
+export const clock: Adapter<Clock> = (runtime) => runtime.clock;
+export const log: Adapter<Log> = (runtime) => runtime.log;
+export const meter: Adapter<Meter> = (runtime) => runtime.meter;

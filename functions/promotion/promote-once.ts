@@ -9,7 +9,7 @@ import { proposedEpoch } from '../domain/approval.ts';
 import { fenceOf, toNote } from '../domain/fence.ts';
 import { freshNow } from '../domain/fresh-evidence.ts';
 import { publishedHosts } from '../domain/published-record.ts';
-import type { Readings } from '../domain/readings.ts';
+import type { Observation } from '../domain/readings.ts';
 import { isThrottling } from '../domain/refusals.ts';
 import { expectedLoss } from '../domain/reported-loss.ts';
 import { stopIfOvertaken } from '../evidence/stop-if-overtaken.ts';
@@ -20,7 +20,7 @@ type Used = Pick<Ports, 'clock' | 'journal' | 'parameters' | 'topology'>;
 interface Decided {
   readonly kind: 'promote' | 'switchover' | 'adopt';
   readonly owner: string;
-  readonly readings: Readings;
+  readonly observation: Observation;
   readonly evidence: Evidence;
   /** The request that people approved. This promotion uses it up. */
   readonly approval?: ApprovalRequest | undefined;
@@ -33,18 +33,18 @@ interface Decided {
  * nothing. Throws `ClaimLost` or `PlanChanged` if this run may no longer promote. Then nothing was called.
  */
 export const promoteOnce = async (ports: Used, decided: Decided): Promise<Intent> => {
-  const { kind, owner, readings, evidence, approval, fence } = decided;
-  const { here, name } = readings;
+  const { kind, owner, observation, evidence, approval, fence } = decided;
+  const { here, name } = observation;
   const from = evidence.roles.primary ?? here;
   if (!(await holdAlone(ports, decided))) throw new ClaimLost(`another run took ${name} over`);
   if (kind !== 'adopt') {
     stopWhileSeparating(decided, ports.clock.now());
-    await stopIfOvertaken(ports, { readings, from });
+    await stopIfOvertaken(ports, { observation, from });
   }
   const { lossBoundMs } = evidence.target;
   const epoch = proposedEpoch(evidence);
   const intent: Intent = {
-    ...{ kind, epoch, owner, from, to: epoch.region, replaces: publishedHosts(readings) },
+    ...{ kind, epoch, owner, from, to: epoch.region, replaces: publishedHosts(observation) },
     calledAt: freshNow(evidence, ports.clock.now()).toISOString(),
     ...(kind === 'promote' && lossBoundMs !== undefined && { lossBoundMs }),
     ...(kind === 'promote' && { loss: expectedLoss(evidence) }),
@@ -56,7 +56,7 @@ export const promoteOnce = async (ports: Used, decided: Decided): Promise<Intent
   // Noting the call may have taken so long that the evidence is too old. `CheckPromotion` then finds out that the noted
   // call had no effect.
   freshNow(evidence, ports.clock.now());
-  await callOnce(ports, { readings, epoch });
+  await callOnce(ports, { observation, epoch });
   return intent;
 };
 
@@ -64,8 +64,8 @@ export const promoteOnce = async (ports: Used, decided: Decided): Promise<Intent
  * While people were asked, another run could take the claim. If that run only waits, the run that people approved takes
  * the claim back. `accept` checks that no newer request has replaced the approved one.
  */
-const holdAlone = ({ journal, clock }: Used, { readings, owner, approval }: Decided): Promise<boolean> => {
-  const { name, incident } = readings;
+const holdAlone = ({ journal, clock }: Used, { observation, owner, approval }: Decided): Promise<boolean> => {
+  const { name, incident } = observation;
   const { claim: found } = incident;
   if (!approval || !found?.yielding || found.owner === owner) return journal.setYielding(name, owner, false);
   const claim = { owner, since: clock.now().toISOString(), yielding: false };
@@ -77,7 +77,7 @@ const holdAlone = ({ journal, clock }: Used, { readings, owner, approval }: Deci
  * replace the note of the separation, and then nobody would publish the separated cluster. After an hour, people decide.
  * The member's status proves nothing: ElastiCache may show `associated` until the cluster has left.
  */
-const stopWhileSeparating = ({ readings: { here, incident }, evidence: { change } }: Decided, now: Date): void => {
+const stopWhileSeparating = ({ observation: { here, incident }, evidence: { change } }: Decided, now: Date): void => {
   const { to, separateCalledAt, separateRefusedAt, publishedAt } = incident.intent ?? {};
   if (to !== here || separateCalledAt === undefined || separateRefusedAt !== undefined) return;
   if (publishedAt !== undefined || !change) return;
@@ -93,7 +93,7 @@ const stopWhileSeparating = ({ readings: { here, incident }, evidence: { change 
  */
 const callOnce = async (
   { topology, journal, clock }: Used,
-  { readings: { here, name, datastore }, epoch }: { readings: Readings; epoch: Epoch },
+  { observation: { here, name, datastore }, epoch }: { observation: Observation; epoch: Epoch },
 ): Promise<void> => {
   const { globalReplicationGroupId, replicationGroups } = datastore;
   try {

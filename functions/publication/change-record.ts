@@ -2,14 +2,14 @@ import { RecordConflict, Superseded } from '../contract/errors.ts';
 import type { DnsUpdated } from '../contract/execution.ts';
 import { targetOf } from '../domain/published-record.ts';
 import type { Ports } from '../ports.ts';
-import { recordAsItStands, type Wanted } from './record-as-it-stands.ts';
+import { readDnsRecord, type Wanted } from './record-as-it-stands.ts';
 
 /**
  * Changes the DNS record and the epoch beside it to what `record` says, in one batch. Repeating it is harmless, because
  * a record that is right already is left alone. If Route 53 refuses the batch, the record is read and judged once more:
  * our own earlier attempt may have changed it, while its answer was lost.
  */
-export const changeRecord = async (ports: Pick<Ports, 'records'>, wanted: Wanted): Promise<DnsUpdated> => {
+export const changeDnsRecord = async (ports: Pick<Ports, 'records'>, wanted: Wanted): Promise<DnsUpdated> => {
   try {
     return await changeAsItStands(ports, wanted);
   } catch (error) {
@@ -28,7 +28,7 @@ const withTarget = (error: RecordConflict, { datastore: { dns }, record }: Wante
 
 const changeAsItStands = async ({ records }: Pick<Ports, 'records'>, wanted: Wanted): Promise<DnsUpdated> => {
   const { dns } = wanted.datastore;
-  const found = await recordAsItStands({ records }, wanted);
+  const found = await readDnsRecord({ records }, wanted);
   if (!found || dns === 'none') return { outcome: 'not-configured' };
   const { change } = found;
   switch (change.kind) {

@@ -2,7 +2,7 @@ import { names } from '../contract/names.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import { hostsOf, readRecord } from '../domain/published-record.ts';
-import { answered } from '../domain/readings.ts';
+import { valueIfAnswered } from '../domain/readings.ts';
 import type { Ports } from '../ports.ts';
 
 /** How many earlier versions are read. A cache moves seldom, and each move makes one version. */
@@ -26,10 +26,10 @@ export const earlierRecords = async (
   datastore: string,
 ): Promise<PublishedEndpoint[]> => {
   const name = names.endpointParameter(datastore);
-  const last = answered(await parameters.read(region, name))?.version ?? 0;
+  const last = valueIfAnswered(await parameters.read(region, name))?.version ?? 0;
   const versions = Array.from({ length: mostVersions }, (_, index) => last - 1 - index).filter(
     (version) => version > 0,
   );
   const looks = await Promise.all(versions.map((version) => parameters.read(region, `${name}:${version}`)));
-  return looks.flatMap((look) => answered(readRecord(look, datastore)) ?? []);
+  return looks.flatMap((look) => valueIfAnswered(readRecord(look, datastore)) ?? []);
 };

@@ -5,7 +5,7 @@ import type { Intent } from '../contract/journal.ts';
 import { names } from '../contract/names.ts';
 import type { Region } from '../contract/region.ts';
 import { automationInForce, describeSwitch, mayAct } from '../domain/automation.ts';
-import type { Look, Parameter, Ports } from '../ports.ts';
+import type { CallResult, Parameter, Ports } from '../ports.ts';
 
 /**
  * Reads the switch, and stops an automatic run that may not change anything any more. A run that a person started goes
@@ -33,7 +33,7 @@ export const stopWhileOff = async (
 };
 
 const stopWhereOff = (
-  read: Look<Parameter | undefined>,
+  read: CallResult<Parameter | undefined>,
   { name, datastore, now }: { name: string; datastore: Datastore; now: Date },
 ): void => {
   const inForce = automationInForce(datastore.policy.automation, { read, now });

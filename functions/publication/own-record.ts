@@ -6,7 +6,7 @@ import type { Region } from '../contract/region.ts';
 import { promotionTime, recordOf } from '../domain/published-record.ts';
 import { isStandalone } from '../domain/standalone.ts';
 import { onlyPrimary } from '../domain/weigh-roles.ts';
-import type { GroupView, Look, Ports } from '../ports.ts';
+import type { CallResult, GroupView, Ports } from '../ports.ts';
 
 interface Publication {
   readonly here: Region;
@@ -51,7 +51,7 @@ export const ownRecord = async (
  * A view that names the old primary, or none, may be stale. `PublicationFailed` lets the caller read it again. A view
  * that names a third Region is not stale.
  */
-const refuseUnlessPrimary = (here: Region, group: Look<GroupView>, { from }: Pick<Intent, 'from'>): void => {
+const refuseUnlessPrimary = (here: Region, group: CallResult<GroupView>, { from }: Pick<Intent, 'from'>): void => {
   if (group.outcome !== 'answered') throw new PublicationFailed(`the roles could not be read: ${group.detail}`);
   const primary = onlyPrimary(group.value);
   if (primary === here) return;

@@ -5,8 +5,8 @@ import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import { compareEpochs, formatEpoch } from '../domain/epoch.ts';
 import { canonical, highestOf, readRecord, sameRecord, targetOf } from '../domain/published-record.ts';
-import { answered } from '../domain/readings.ts';
-import type { Look, Parameter, Ports } from '../ports.ts';
+import { valueIfAnswered } from '../domain/readings.ts';
+import type { CallResult, Parameter, Ports } from '../ports.ts';
 import { writePlainCopies } from './plain-copies.ts';
 import { writeParameter } from './write-parameter.ts';
 
@@ -76,7 +76,7 @@ const restoreHigher = async (
   const first = Math.max(unseen.from, unseen.to - mostUnseen + 1);
   const versions = Array.from({ length: Math.max(0, unseen.to - first + 1) }, (_, index) => first + index);
   const replaced = await Promise.all(versions.map((version) => parameters.read(here, `${name}:${version}`)));
-  const highest = highestOf(replaced.map((look) => answered(readRecord(look, record.datastore))));
+  const highest = highestOf(replaced.map((look) => valueIfAnswered(readRecord(look, record.datastore))));
   if (!highest || compareEpochs(highest.epoch, record.epoch) <= 0) return;
   await writeParameter(parameters, name, canonical(highest));
   throw superseded(highest, record);
@@ -87,7 +87,7 @@ const superseded = (published: PublishedEndpoint, record: PublishedEndpoint): Su
 
 /** The published record, if there is one. Throws if it cannot be read, or has a higher epoch. */
 const understood = (
-  read: Look<Parameter | undefined>,
+  read: CallResult<Parameter | undefined>,
   record: PublishedEndpoint,
 ): { record: PublishedEndpoint; version: number } | undefined => {
   const parsed = readRecord(read, record.datastore);

@@ -1,10 +1,10 @@
 import type { Datastore } from '../contract/config.ts';
 import { names } from '../contract/names.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
-import { look } from '../domain/darkness.ts';
+import { attempt } from '../domain/darkness.ts';
 import { type DnsChange, dnsChange, isTooLong } from '../domain/dns-change.ts';
 import { hostsOf } from '../domain/published-record.ts';
-import { answered } from '../domain/readings.ts';
+import { valueIfAnswered } from '../domain/readings.ts';
 import type { Ports } from '../ports.ts';
 
 export interface Wanted {
@@ -15,7 +15,7 @@ export interface Wanted {
 }
 
 /** The DNS record as it is now, and the change that it needs. */
-export interface RecordAsItStands {
+export interface DnsRecordState {
   /** Where the DNS record leads. Undefined if there is none. */
   readonly target: string | undefined;
   /** The TTL is so long that clients would follow a failover too late. */
@@ -24,10 +24,10 @@ export interface RecordAsItStands {
 }
 
 /** Reads the DNS record and the epoch beside it from Route 53. Undefined if no record is configured. */
-export const recordAsItStands = async (
+export const readDnsRecord = async (
   { records }: Pick<Ports, 'records'>,
   { datastore: { dns }, record, known }: Wanted,
-): Promise<RecordAsItStands | undefined> => {
+): Promise<DnsRecordState | undefined> => {
   if (dns === 'none') return undefined;
   const [sets, epochSets] = await Promise.all([
     records.read(dns.zone, dns.record),
@@ -48,13 +48,13 @@ export const recordAsItStands = async (
 export const obstacleTo = async (
   { records }: Pick<Ports, 'records'>,
   { datastore: { dns } }: Pick<Wanted, 'datastore'>,
-  { change }: RecordAsItStands,
+  { change }: DnsRecordState,
 ): Promise<string | undefined> => {
   if (change.kind === 'conflict') return change.detail;
   if (dns === 'none') return undefined;
   const ours = [dns.record, names.epochRecord(dns.record)];
   // Perhaps not every partition supports protections, so protections that cannot be read are no obstacle.
-  const locked = answered(await look(() => records.protected(dns.zone, dns.record))) ?? [];
+  const locked = valueIfAnswered(await attempt(() => records.protected(dns.zone, dns.record))) ?? [];
   const found = ours.filter((name) => locked.includes(name));
   return found.length === 0 ? undefined : `${found.join(' and ')}: Route 53 protects it from changes`;
 };

@@ -3,43 +3,43 @@ import { lacksMemory, memoryInForce, wasTooSlow } from '../domain/function-memor
 import { noStandby } from '../domain/no-standby.ts';
 import { highestRecord } from '../domain/own-role.ts';
 import type { Finding } from '../domain/readiness.ts';
-import { answered } from '../domain/readings.ts';
-import { isStandby, type Looked, type ReadinessCheck } from './readiness-check.ts';
+import { valueIfAnswered } from '../domain/readings.ts';
+import { isStandby, type ReadinessCheck, type ReadinessInput } from './readiness-check.ts';
 
 /** Whether this Region's own cache could serve all clients, judged by what was read already. */
-export const checkCaches: ReadinessCheck = async (_, looked) => [
-  ...size(looked),
-  ...redundancy(looked),
-  ...replication(looked),
-  ...standbys(looked),
-  ...reportedRole(looked),
+export const checkCaches: ReadinessCheck = async (_, input) => [
+  ...size(input),
+  ...redundancy(input),
+  ...replication(input),
+  ...standbys(input),
+  ...reportedRole(input),
 ];
 
 /** Longer than an ordinary change takes. To scale out a large cache may take hours. */
 const longChangeMs = 6 * 3_600_000;
 
 /** While ElastiCache reports a change, an automatic run asks people instead of promoting. */
-export const checkChange: ReadinessCheck = async (_, looked) => {
-  const { here, groups, automation, readAt } = looked.readings;
-  const { status = 'available' } = answered(groups.get(here)) ?? {};
-  const changingSince = looked.memory?.changingSince ?? readAt;
+export const checkChange: ReadinessCheck = async (_, input) => {
+  const { here, groups, automation, readAt } = input.observation;
+  const { status = 'available' } = valueIfAnswered(groups.get(here)) ?? {};
+  const changingSince = input.memory?.changingSince ?? readAt;
   if (status === 'available' || readAt - changingSince < longChangeMs) return [];
-  if (automation !== 'auto' || !isStandby(looked)) return [];
+  if (automation !== 'auto' || !isStandby(input)) return [];
   const detail = `the datastore is ${status} ${since(changingSince)}: until that ends, ${here} asks people before it takes over`;
   return [{ reason: 'ChangeInProgress', detail }];
 };
 
 /** Each shard costs `TouchCache` a connection, and a function has only the CPU that its memory buys. */
-const size = ({ readings: { here, datastore, member, touch } }: Looked): readonly Finding[] => {
-  const shards = answered(member)?.shards.length ?? answered(touch)?.local?.shards.length ?? 0;
+const size = ({ observation: { here, datastore, member, touch } }: ReadinessInput): readonly Finding[] => {
+  const shards = valueIfAnswered(member)?.shards.length ?? valueIfAnswered(touch)?.local?.shards.length ?? 0;
   const functions = `the functions in ${here} have ${memoryInForce(datastore)} MB`;
   if (wasTooSlow({ touch }))
     return [{ reason: 'CacheTooLarge', detail: `${functions}, and did not get through ${shards} shards in time` }];
   return lacksMemory(datastore, shards) ? [{ reason: 'ManyShards', detail: `${functions} for ${shards} shards` }] : [];
 };
 
-const redundancy = ({ readings: { member, here } }: Looked): readonly Finding[] => {
-  const own = answered(member);
+const redundancy = ({ observation: { member, here } }: ReadinessInput): readonly Finding[] => {
+  const own = valueIfAnswered(member);
   const alone = own?.shards.filter(({ nodes }) => nodes === 1) ?? [];
   const what = [
     ...(alone.length > 0 ? [`shard ${alone.map(({ id }) => id).join(', ')} has no replica`] : []),
@@ -55,15 +55,15 @@ const redundancy = ({ readings: { member, here } }: Looked): readonly Finding[] 
       ];
 };
 
-const reportedRole = (looked: Looked): readonly Finding[] => {
-  const { here, probe } = looked.readings;
-  const saysMaster = isStandby(looked) && probe?.shards.some(({ copiedAsMaster }) => copiedAsMaster !== undefined);
+const reportedRole = (input: ReadinessInput): readonly Finding[] => {
+  const { here, probe } = input.observation;
+  const saysMaster = isStandby(input) && probe?.shards.some(({ copiedAsMaster }) => copiedAsMaster !== undefined);
   const detail = `the cache in ${here} says role:master although it copies the primary`;
   return saysMaster ? [{ reason: 'SecondarySaysMaster', detail }] : [];
 };
 
-const standbys = ({ readings }: Looked): readonly Finding[] => {
-  const detail = noStandby(readings);
+const standbys = ({ observation }: ReadinessInput): readonly Finding[] => {
+  const detail = noStandby(observation);
   return detail === undefined ? [] : [{ reason: 'NoStandby', detail }];
 };
 
@@ -86,10 +86,10 @@ const since = (at: number): string => `since ${new Date(at).toISOString()}`;
  * Whether data arrives on every shard. While the primary takes writes from here, only the shards themselves show that
  * replication has stopped. If a single shard gets nothing, no alarm shows it.
  */
-const replication = (looked: Looked): readonly Finding[] => {
-  const { here, probe, readAt } = looked.readings;
-  if (!probe || !isStandby(looked)) return [];
-  const nothing = `${here} has received nothing from ${highestRecord(looked.readings)?.primaryRegion ?? 'the primary'}`;
+const replication = (input: ReadinessInput): readonly Finding[] => {
+  const { here, probe, readAt } = input.observation;
+  if (!probe || !isStandby(input)) return [];
+  const nothing = `${here} has received nothing from ${highestRecord(input.observation)?.primaryRegion ?? 'the primary'}`;
   const silent = probe.shards.filter((shard) => probe.lookedAt - movedAt(shard) >= 2 * lateMs);
   const isWhole = silent.length === probe.shards.length;
   const stoppedAt = probe.stoppedSince ?? (isWhole ? lastMovedAt(silent) : undefined);

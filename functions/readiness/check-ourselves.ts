@@ -4,8 +4,8 @@ import { names } from '../contract/names.ts';
 import { automationInForce, describeSwitch, mayAct } from '../domain/automation.ts';
 import { rehearsed } from '../domain/game-day.ts';
 import type { Finding } from '../domain/readiness.ts';
-import { answered } from '../domain/readings.ts';
-import { observed } from '../evidence/observed.ts';
+import { valueIfAnswered } from '../domain/readings.ts';
+import { attemptOrUnknown } from '../evidence/observed.ts';
 import { isStandby, type ReadinessCheck } from './readiness-check.ts';
 
 const dayMs = 24 * 3_600_000;
@@ -17,13 +17,13 @@ const missing = /^Function not found: /;
  * All member Regions must run the same configuration and the same version. A Region that does not answer is ignored. If
  * a Region has no stack, nothing there can tell people, so the primary looks for that too.
  */
-export const checkDeployments: ReadinessCheck = async ({ functions }, looked) => {
-  const { settings, readings } = looked;
+export const checkDeployments: ReadinessCheck = async ({ functions }, input) => {
+  const { settings, observation } = input;
   const own = settings.deployment;
   if (own === undefined) return [];
-  const others = Object.keys(readings.datastore.replicationGroups).filter((region) => region !== readings.here);
+  const others = Object.keys(observation.datastore.replicationGroups).filter((region) => region !== observation.here);
   const looks = await Promise.all(
-    others.map(async (region) => ({ region, look: await observed(() => functions.deploymentIn(region)) })),
+    others.map(async (region) => ({ region, look: await attemptOrUnknown(() => functions.deploymentIn(region)) })),
   );
   return looks.flatMap(({ region, look }): Finding[] => {
     if (look.outcome !== 'answered')
@@ -35,9 +35,12 @@ export const checkDeployments: ReadinessCheck = async ({ functions }, looked) =>
             },
           ]
         : [];
-    if (look.value === own || !isStandby(looked)) return [];
+    if (look.value === own || !isStandby(input)) return [];
     return [
-      { reason: 'DeploymentsDiffer', detail: `${region} runs ${differenceOf(look.value, own)} than ${readings.here}` },
+      {
+        reason: 'DeploymentsDiffer',
+        detail: `${region} runs ${differenceOf(look.value, own)} than ${observation.here}`,
+      },
     ];
   });
 };
@@ -60,9 +63,9 @@ const ordinaryConcurrency = 100;
  * All functions of the account share this limit. In an outage, the functions of applications could leave none for a
  * failover.
  */
-export const checkConcurrency: ReadinessCheck = async ({ functions }, { readings: { here } }) => {
+export const checkConcurrency: ReadinessCheck = async ({ functions }, { observation: { here } }) => {
   // A limit that cannot be read must not hide the other findings.
-  const count = answered(await observed(() => functions.concurrency()));
+  const count = valueIfAnswered(await attemptOrUnknown(() => functions.concurrency()));
   if (count === undefined || count >= ordinaryConcurrency) return [];
   return [
     {
@@ -73,12 +76,12 @@ export const checkConcurrency: ReadinessCheck = async ({ functions }, { readings
 };
 
 /** Finds a switch that has been off for more than a day. A switch with an end counts as intended. */
-export const checkSwitch: ReadinessCheck = async ({ parameters }, { readings }) => {
-  const { here, name, datastore, readAt } = readings;
+export const checkSwitch: ReadinessCheck = async ({ parameters }, { observation }) => {
+  const { here, name, datastore, readAt } = observation;
   const configured = datastore.policy.automation;
   const read = await parameters.read(here, names.switchParameter(name));
   const inForce = automationInForce(configured, { read, now: new Date(readAt) });
-  const parameter = answered(read);
+  const parameter = valueIfAnswered(read);
   const changedAt = parameter?.changedAt?.getTime() ?? readAt;
   const isForgotten =
     mayAct(configured) &&
@@ -94,10 +97,10 @@ export const checkSwitch: ReadinessCheck = async ({ parameters }, { readings }) 
  * Reported by the Region that is the primary instead of `home`, once that has lasted for a day. Nobody moves the
  * primary back at once.
  */
-export const checkHome: ReadinessCheck = async (_, looked) => {
-  const { here, readAt, datastore, incident } = looked.readings;
+export const checkHome: ReadinessCheck = async (_, input) => {
+  const { here, readAt, datastore, incident } = input.observation;
   const home = datastore.gameDays?.home;
-  if (home === undefined || home === here || isStandby(looked)) return [];
+  if (home === undefined || home === here || isStandby(input)) return [];
   const { publishedAt } = incident.intent ?? {};
   if (publishedAt === undefined || readAt - Date.parse(publishedAt) < dayMs) return [];
   return [{ reason: 'AwayFromHome', detail: `the primary is ${here}, and belongs to ${home}` }];
@@ -107,10 +110,10 @@ export const checkHome: ReadinessCheck = async (_, looked) => {
  * Only a real call shows that IAM lets our role promote: AWS documents the grant, but a service control policy or a
  * check that AWS does not document would first show in the outage. A switchover uses the same grant, and loses nothing.
  */
-export const checkPromotionTried: ReadinessCheck = async ({ journal }, looked) => {
-  const { here, name, incident } = looked.readings;
+export const checkPromotionTried: ReadinessCheck = async ({ journal }, input) => {
+  const { here, name, incident } = input.observation;
   const { intent } = incident;
-  if (!isStandby(looked) || (intent && isPromotion(intent) && intent.verifiedAt)) return [];
+  if (!isStandby(input) || (intent && isPromotion(intent) && intent.verifiedAt)) return [];
   if ((await journal.readNote(name, rehearsed.promotion)) !== undefined) return [];
   return [
     { reason: 'PromotionUntried', detail: `${here} has never promoted itself, so its permission to do so is unproven` },
@@ -121,8 +124,8 @@ export const checkPromotionTried: ReadinessCheck = async ({ journal }, looked) =
 const overdueMs = 90 * dayMs;
 
 /** Only the Region in which game days run knows their results. */
-export const checkRehearsals: ReadinessCheck = async ({ journal }, { readings }) => {
-  const { here, name, datastore, readAt } = readings;
+export const checkRehearsals: ReadinessCheck = async ({ journal }, { observation }) => {
+  const { here, name, datastore, readAt } = observation;
   if (awayOf(datastore) !== here) return [];
   const [gameDay, alarm] = await Promise.all([
     journal.readNote(name, rehearsed.gameDay),

@@ -10,11 +10,11 @@ import {
   checkRehearsals,
   checkSwitch,
 } from './check-ourselves.ts';
-import { checkRecord, type RecordReadiness } from './check-record.ts';
+import { checkDnsRecord, type RecordReadiness } from './check-record.ts';
 import { checkClientAlarms, checkPaging, checkReach, checkTrigger, checkWitness } from './check-watch.ts';
-import type { Looked, ReadinessCheck, ReadinessPorts } from './readiness-check.ts';
+import type { ReadinessCheck, ReadinessInput, ReadinessPorts } from './readiness-check.ts';
 
-export type { Looked, ReadinessPorts } from './readiness-check.ts';
+export type { ReadinessInput, ReadinessPorts } from './readiness-check.ts';
 
 /** In the order in which people are told about them. */
 const checks: readonly ReadinessCheck[] = [
@@ -27,10 +27,10 @@ const checks: readonly ReadinessCheck[] = [
  * Whether a failover would work now. Checks only what a failover needs in addition to normal operation. Rejects if that
  * cannot be read.
  */
-export const checkReadiness = async (ports: ReadinessPorts, looked: Looked): Promise<RecordReadiness> => {
+export const checkReadiness = async (ports: ReadinessPorts, input: ReadinessInput): Promise<RecordReadiness> => {
   const [record, ...others] = await Promise.all([
-    checkRecord(ports, looked),
-    ...checks.map((check) => check(ports, looked)),
+    checkDnsRecord(ports, input),
+    ...checks.map((check) => check(ports, input)),
   ]);
   return { ...record, findings: [...record.findings, ...others.flat()] };
 };
@@ -41,12 +41,12 @@ export const checkReadiness = async (ports: ReadinessPorts, looked: Looked): Pro
  */
 export const readinessNow = async (
   ports: ReadinessPorts,
-  { isServed, ...looked }: Looked & { readonly isServed: boolean },
+  { isServed, ...input }: ReadinessInput & { readonly isServed: boolean },
 ): Promise<readonly Obstacle[]> => {
-  const known = looked.readings.memory?.obstacles ?? [];
-  if (!isServed && !wasTooSlow(looked.readings)) return known;
+  const known = input.observation.memory?.obstacles ?? [];
+  if (!isServed && !wasTooSlow(input.observation)) return known;
   try {
-    const { findings }: { findings: readonly Finding[] } = await checkReadiness(ports, looked);
+    const { findings }: { findings: readonly Finding[] } = await checkReadiness(ports, input);
     return findings;
   } catch (error) {
     return [

@@ -1,8 +1,8 @@
 import { names } from '../contract/names.ts';
 import { highestRecord } from '../domain/own-role.ts';
 import type { Finding } from '../domain/readiness.ts';
-import { answered } from '../domain/readings.ts';
-import { observed } from '../evidence/observed.ts';
+import { valueIfAnswered } from '../domain/readings.ts';
+import { attemptOrUnknown } from '../evidence/observed.ts';
 import { readClientAlarms } from '../evidence/read-client-alarms.ts';
 import { isStandby, type ReadinessCheck } from './readiness-check.ts';
 
@@ -21,9 +21,9 @@ export const checkPaging: ReadinessCheck = async ({ subscribers }, { settings })
 const denied = /^(AccessDenied|AuthorizationError)/;
 
 /** Client alarms confirm an outage to the Regions that may take over. An alarm in a dark Region is ignored. */
-export const checkClientAlarms: ReadinessCheck = async (ports, looked) => {
-  const { datastore } = looked.readings;
-  if (!isStandby(looked)) return [];
+export const checkClientAlarms: ReadinessCheck = async (ports, input) => {
+  const { datastore } = input.observation;
+  if (!isStandby(input)) return [];
   const found = await readClientAlarms(ports, datastore);
   return found.flatMap(({ alarm, region }, index): Finding[] => {
     const name = `${datastore.clientAlarms[index]?.name} in ${region}`;
@@ -35,26 +35,26 @@ export const checkClientAlarms: ReadinessCheck = async (ports, looked) => {
 };
 
 /** The witness must be able to say whether the primary Region answers. */
-export const checkWitness: ReadinessCheck = async ({ functions }, looked) => {
-  const { config } = looked.settings;
-  const { datastore } = looked.readings;
-  const primary = highestRecord(looked.readings)?.primaryRegion;
-  if (config.witness === undefined || primary === undefined || !isStandby(looked)) return [];
+export const checkWitness: ReadinessCheck = async ({ functions }, input) => {
+  const { config } = input.settings;
+  const { datastore } = input.observation;
+  const primary = highestRecord(input.observation)?.primaryRegion;
+  if (config.witness === undefined || primary === undefined || !isStandby(input)) return [];
   const replicationGroupId = datastore.replicationGroups[primary] ?? '';
-  const look = await observed(() => functions.witness({ region: primary, replicationGroupId }));
+  const look = await attemptOrUnknown(() => functions.witness({ region: primary, replicationGroupId }));
   return look.outcome === 'answered'
     ? []
     : [{ reason: 'WitnessSilent', detail: `the witness in ${config.witness} does not answer: ${look.detail}` }];
 };
 
 /** A write from this network to the published primary is one of the three confirmations of an outage. */
-export const checkReach: ReadinessCheck = async (_, looked) => {
-  const { here, datastore, touch, published } = looked.readings;
-  const remote = answered(touch)?.remote;
-  const primary = highestRecord(looked.readings)?.primaryRegion;
+export const checkReach: ReadinessCheck = async (_, input) => {
+  const { here, datastore, touch, published } = input.observation;
+  const remote = valueIfAnswered(touch)?.remote;
+  const primary = highestRecord(input.observation)?.primaryRegion;
   // The test write went to the primary that is published here. After a failover, that may still be the old one.
-  const isCurrent = answered(published.get(here))?.primaryRegion === primary;
-  if (!isStandby(looked) || !datastore.network[here]?.reachesOthers || !isCurrent) return [];
+  const isCurrent = valueIfAnswered(published.get(here))?.primaryRegion === primary;
+  if (!isStandby(input) || !datastore.network[here]?.reachesOthers || !isCurrent) return [];
   if (!remote || remote.wrote || remote.cutShort === 'working') return [];
   return [
     {
@@ -74,15 +74,15 @@ const firstDataMs = 15 * 60_000;
  * Checks the alarm that starts a failover, and the data behind it. The alarm `primary-reachable` may have no data by
  * design.
  */
-export const checkTrigger: ReadinessCheck = async ({ monitoring, parameters }, looked) => {
-  const { here, name, readAt } = looked.readings;
-  if (!isStandby(looked)) return [];
+export const checkTrigger: ReadinessCheck = async ({ monitoring, parameters }, input) => {
+  const { here, name, readAt } = input.observation;
+  if (!isStandby(input)) return [];
   const [trigger, data] = [names.primaryDownAlarm(name), names.dataArrivingAlarm(name)];
   const [alarms, published] = await Promise.all([
     monitoring.readAlarms(here, [trigger, data]),
     parameters.read(here, names.endpointParameter(name)),
   ]);
-  const found = answered(alarms);
+  const found = valueIfAnswered(alarms);
   if (!found) return [];
   const findings: Finding[] = [];
   const view = found.find((alarm) => alarm.name === trigger);
@@ -91,7 +91,7 @@ export const checkTrigger: ReadinessCheck = async ({ monitoring, parameters }, l
       reason: 'TriggerDisabled',
       detail: view ? `the actions of ${trigger} are disabled` : `there is no alarm ${trigger}`,
     });
-  const changedAt = answered(published)?.changedAt?.getTime() ?? readAt;
+  const changedAt = valueIfAnswered(published)?.changedAt?.getTime() ?? readAt;
   if (readAt - changedAt > firstDataMs && found.some((alarm) => alarm.name === data && alarm.recent.length === 0))
     findings.push({ reason: 'MetricsMissing', detail: `CloudWatch has no data behind ${data}` });
   return findings;

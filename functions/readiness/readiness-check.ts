@@ -1,7 +1,7 @@
 import type { ReconcileMemory } from '../contract/journal.ts';
 import { highestRecord } from '../domain/own-role.ts';
 import type { Finding } from '../domain/readiness.ts';
-import type { Readings } from '../domain/readings.ts';
+import type { Observation } from '../domain/readings.ts';
 import type { Settings } from '../middleware/settings.ts';
 import type { Ports } from '../ports.ts';
 
@@ -10,14 +10,15 @@ export type ReadinessPorts = Pick<
   'functions' | 'journal' | 'monitoring' | 'parameters' | 'records' | 'subscribers'
 >;
 
-export interface Looked {
+export interface ReadinessInput {
   readonly settings: Settings;
-  readonly readings: Readings;
+  readonly observation: Observation;
   readonly memory: Pick<ReconcileMemory, 'knownHosts' | 'changingSince'> | undefined;
 }
 
 /** Checks one thing that the next failover needs. Rejects if it cannot be read. */
-export type ReadinessCheck = (ports: ReadinessPorts, looked: Looked) => Promise<readonly Finding[]>;
+export type ReadinessCheck = (ports: ReadinessPorts, input: ReadinessInput) => Promise<readonly Finding[]>;
 
 /** Whether this Region may have to take over, and so needs the evidence of an outage. */
-export const isStandby = ({ readings }: Looked): boolean => highestRecord(readings)?.primaryRegion !== readings.here;
+export const isStandby = ({ observation }: ReadinessInput): boolean =>
+  highestRecord(observation)?.primaryRegion !== observation.here;

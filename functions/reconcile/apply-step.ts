@@ -6,10 +6,10 @@ import { dnsDiffers } from '../domain/dns-differs.ts';
 import { highestEpoch, nextEpoch } from '../domain/epoch.ts';
 import { highestRecord, sameEpoch } from '../domain/own-role.ts';
 import { publishedHosts, rememberHosts, unreadRecords } from '../domain/published-record.ts';
-import { answered, type Readings } from '../domain/readings.ts';
-import type { Reconciliation } from '../domain/reconciliation-step.ts';
+import { type Observation, valueIfAnswered } from '../domain/readings.ts';
+import type { ReconcileAction } from '../domain/reconciliation-step.ts';
 import { highestReadEpoch } from '../domain/weigh.ts';
-import { changeRecord } from '../publication/change-record.ts';
+import { changeDnsRecord } from '../publication/change-record.ts';
 import { stopWhileOff } from '../publication/guards.ts';
 import { nudge } from '../publication/nudge.ts';
 import { ownRecord } from '../publication/own-record.ts';
@@ -19,13 +19,13 @@ import { confirmEndpoints } from './confirm-endpoints.ts';
 import { recordAheadOfCopies } from './record-ahead-of-copies.ts';
 import { RecordNotChanged } from './record-not-changed.ts';
 import { stopIfConfiguredOtherwise } from './stop-if-configured-otherwise.ts';
-import type { ReconcilePorts, Turn } from './turn.ts';
+import type { Pass, ReconcilePorts } from './turn.ts';
 
-type Step = Exclude<Reconciliation, { kind: 'hold' }>;
+type Step = Exclude<ReconcileAction, { kind: 'hold' }>;
 
 interface Work {
   readonly next: Step;
-  readonly readings: Readings;
+  readonly observation: Observation;
   readonly memory: ReconcileMemory | undefined;
   /** The TTL of the DNS record is too long for a failover, though the record leads where it should. */
   readonly isTtlTooLong: boolean;
@@ -39,33 +39,33 @@ interface Work {
  * Otherwise this returns nothing. The switch is read again before each change. Throws `SwitchedOff` if it was turned
  * off in the meantime.
  */
-export const applyStep = async (ports: ReconcilePorts, turn: Turn, work: Work): Promise<string | undefined> => {
-  const { next, readings, allowed } = work;
-  const ahead = next.kind === 'settled' ? await recordAheadOfCopies(ports, readings) : undefined;
+export const applyAction = async (ports: ReconcilePorts, pass: Pass, work: Work): Promise<string | undefined> => {
+  const { next, observation, allowed } = work;
+  const ahead = next.kind === 'settled' ? await recordAheadOfCopies(ports, observation) : undefined;
   if (next.kind === 'settled' && !ahead && !leadsRecord(work, next.record)) return undefined;
-  if (!allowed) return toBeDone(next, { here: readings.here, ahead });
+  if (!allowed) return toBeDone(next, { here: observation.here, ahead });
 
-  const owner = `reconcile/${turn.requestId}`;
+  const owner = `reconcile/${pass.requestId}`;
   const claim = { owner, since: ports.clock.now().toISOString(), yielding: false };
-  const found = readings.incident.claim;
-  if (!(await ports.journal.claim(turn.name, { claim, from: found }))) throw new ClaimLost('another run was faster');
+  const found = observation.incident.claim;
+  if (!(await ports.journal.claim(pass.name, { claim, from: found }))) throw new ClaimLost('another run was faster');
   try {
-    await take(ports, turn, { ...work, owner, ahead });
+    await take(ports, pass, { ...work, owner, ahead });
   } finally {
     // Without its claim, a run that asks people would be replaced by another, which asks them again.
-    if (found?.yielding && isRepair(work)) await ports.journal.claim(turn.name, { claim: found, from: claim });
-    else await ports.journal.release(turn.name, owner);
+    if (found?.yielding && isRepair(work)) await ports.journal.claim(pass.name, { claim: found, from: claim });
+    else await ports.journal.release(pass.name, owner);
   }
   return undefined;
 };
 
 /** Whether the step keeps the published epoch. A waiting run is then still needed. */
-const isRepair = ({ next, readings: { here, published } }: Work): boolean =>
+const isRepair = ({ next, observation: { here, published } }: Work): boolean =>
   next.kind === 'settled' ||
-  (next.kind === 'copy' && sameEpoch(answered(published.get(here))?.epoch, next.record.epoch));
+  (next.kind === 'copy' && sameEpoch(valueIfAnswered(published.get(here))?.epoch, next.record.epoch));
 
-const leadsRecord = ({ readings, isTtlTooLong }: Work, record: PublishedEndpoint | undefined): boolean =>
-  record !== undefined && (isTtlTooLong || dnsDiffers(readings, record));
+const leadsRecord = ({ observation, isTtlTooLong }: Work, record: PublishedEndpoint | undefined): boolean =>
+  record !== undefined && (isTtlTooLong || dnsDiffers(observation, record));
 
 const toBeDone = (next: Step, { here, ahead }: { here: string; ahead: PublishedEndpoint | undefined }): string => {
   if (next.kind === 'copy') return `${next.record.primaryRegion} is to be published here`;
@@ -75,35 +75,36 @@ const toBeDone = (next: Step, { here, ahead }: { here: string; ahead: PublishedE
 
 const take = async (
   ports: ReconcilePorts,
-  turn: Turn,
+  pass: Pass,
   work: Work & { owner: string; ahead: PublishedEndpoint | undefined },
 ): Promise<void> => {
-  const { next, readings, memory, owner, ahead } = work;
-  const { name, datastore, settings } = turn;
-  const known = knownHosts(readings, memory);
+  const { next, observation, memory, owner, ahead } = work;
+  const { name, datastore, settings } = pass;
+  const known = knownHosts(observation, memory);
   switch (next.kind) {
     case 'settled':
       if (ahead) {
-        await stillOn(ports, turn);
+        await stillOn(ports, pass);
         await writePlainCopies(ports.parameters, { datastore, record: ahead });
       }
       if (!next.record || !leadsRecord(work, next.record)) return;
-      await stillOn(ports, turn);
+      await stillOn(ports, pass);
       return leadResolved(ports, { ...work, record: next.record, known });
     case 'copy':
-      if (!(await isWorthCopying(ports, readings, next.record))) return;
-      await stillOn(ports, turn);
+      if (!(await isWorthCopying(ports, observation, next.record))) return;
+      await stillOn(ports, pass);
       await publishRecord(ports, { here: settings.region, datastore, record: next.record });
       return ports.journal.rememberEpoch(name, next.record.epoch);
     case 'finish':
-      if (readings.incident.intent) await publish(ports, turn, { intent: readings.incident.intent, readings, known });
+      if (observation.incident.intent)
+        await publish(ports, pass, { intent: observation.incident.intent, observation, known });
       return;
     case 'adopt':
     case 'first': {
-      await stopIfConfiguredOtherwise(ports, turn, readings);
-      const intent = intentOf(next.kind, { readings, memory, owner, calledAt: ports.clock.now().toISOString() });
+      await stopIfConfiguredOtherwise(ports, pass, observation);
+      const intent = intentOf(next.kind, { observation, memory, owner, calledAt: ports.clock.now().toISOString() });
       if (!(await ports.journal.accept(name, intent))) throw new ClaimLost('the epoch was not ours to accept');
-      return publish(ports, turn, { intent, readings, known });
+      return publish(ports, pass, { intent, observation, known });
     }
   }
 };
@@ -114,14 +115,14 @@ const take = async (
  */
 const isWorthCopying = async (
   ports: ReconcilePorts,
-  { here, datastore, published }: Readings,
+  { here, datastore, published }: Observation,
   record: PublishedEndpoint,
 ): Promise<boolean> => {
   try {
     await confirmEndpoints(ports, { datastore, record });
     return true;
   } catch (error) {
-    const mine = answered(published.get(here));
+    const mine = valueIfAnswered(published.get(here));
     if (!mine || !sameEpoch(mine.epoch, record.epoch)) throw error;
     await confirmEndpoints(ports, { datastore, record: mine });
     return false;
@@ -131,28 +132,32 @@ const isWorthCopying = async (
 /** Corrects a DNS record that resolves to something other than what is published. */
 const leadResolved = async (
   ports: ReconcilePorts,
-  { readings, isTtlTooLong, ...wanted }: Pick<Work, 'readings' | 'isTtlTooLong'> & Omit<Led, 'readings'>,
+  { observation, isTtlTooLong, ...wanted }: Pick<Work, 'observation' | 'isTtlTooLong'> & Omit<Led, 'observation'>,
 ): Promise<void> => {
-  const { outcome } = await leadRecord(ports, { readings, ...wanted });
-  const { dns } = readings.datastore;
+  const { outcome } = await updateDnsRecord(ports, { observation, ...wanted });
+  const { dns } = observation.datastore;
   if (outcome === 'already-so' && !isTtlTooLong && dns !== 'none')
     throw new RecordUnresolved(`${dns.record} is right in ${dns.zone}, and does not resolve so in this network`);
 };
 
 interface Led {
-  readonly readings: Readings;
+  readonly observation: Observation;
   readonly record: PublishedEndpoint;
   readonly known: readonly string[];
 }
 
 /** An error about the record itself keeps its own name. Any other failed call is reported with its purpose. */
-const leadRecord = async (ports: ReconcilePorts, { readings, record, known }: Led): Promise<DnsUpdated> => {
-  const { datastore } = readings;
+const updateDnsRecord = async (ports: ReconcilePorts, { observation, record, known }: Led): Promise<DnsUpdated> => {
+  const { datastore } = observation;
   try {
-    return await changeRecord(ports, { datastore, record, known }).catch(async (error: unknown) => {
+    return await changeDnsRecord(ports, { datastore, record, known }).catch(async (error: unknown) => {
       if (!(error instanceof RecordConflict)) throw error;
       // People may have pointed the record to a member that was never published. ElastiCache knows its endpoint.
-      return changeRecord(ports, { datastore, record, known: [...known, ...(await memberHosts(ports, readings))] });
+      return changeDnsRecord(ports, {
+        datastore,
+        record,
+        known: [...known, ...(await memberHosts(ports, observation))],
+      });
     });
   } catch (cause) {
     const isNamed = cause instanceof RecordConflict || cause instanceof RecordBusy || cause instanceof Superseded;
@@ -163,70 +168,70 @@ const leadRecord = async (ports: ReconcilePorts, { readings, record, known }: Le
 /** The endpoints of all members that answer. */
 const memberHosts = async (
   { topology }: ReconcilePorts,
-  { here, member: own, datastore }: Readings,
+  { here, member: own, datastore }: Observation,
 ): Promise<string[]> => {
   const others = Object.entries(datastore.replicationGroups).filter(([region]) => region !== here);
   const looks = await Promise.all(others.map(([region, id]) => topology.readMember(region, id)));
   return [own, ...looks].flatMap((look) => {
-    const member = answered(look);
+    const member = valueIfAnswered(look);
     return [member?.primary, member?.configuration].flatMap((host) => host ?? []);
   });
 };
 
 /** Reads the switch again, because the turn may have read it half a minute ago. */
-const stillOn = (ports: ReconcilePorts, { name, datastore, settings: { region: here } }: Turn): Promise<void> =>
+const stillOn = (ports: ReconcilePorts, { name, datastore, settings: { region: here } }: Pass): Promise<void> =>
   stopWhileOff(ports, { here, name, datastore });
 
 const publish = async (
   ports: ReconcilePorts,
-  turn: Turn,
-  { intent, readings, known }: { intent: Intent; readings: Readings; known: readonly string[] },
+  pass: Pass,
+  { intent, observation, known }: { intent: Intent; observation: Observation; known: readonly string[] },
 ): Promise<void> => {
-  const { name, datastore, settings } = turn;
+  const { name, datastore, settings } = pass;
   const here = settings.region;
-  const record = await ownRecord(ports, { here, name, datastore, intent, previous: highestRecord(readings) });
-  await stillOn(ports, turn);
+  const record = await ownRecord(ports, { here, name, datastore, intent, previous: highestRecord(observation) });
+  await stillOn(ports, pass);
   await publishRecord(ports, { here, datastore, record });
   await ports.journal.noteProgress(name, intent.epoch, { publishedAt: ports.clock.now().toISOString() });
-  await nudge(ports, { regions: answeringOthers(readings), datastore: name });
+  await nudge(ports, { regions: answeringOthers(observation), datastore: name });
   if (datastore.dns === 'none') return;
-  await stillOn(ports, turn);
-  await changeRecord(ports, { datastore, record, known }).catch((cause: unknown) => {
+  await stillOn(ports, pass);
+  await changeDnsRecord(ports, { datastore, record, known }).catch((cause: unknown) => {
     throw new RecordNotChanged({ datastore, record, cause });
   });
 };
 
 /** The other Regions whose parameter could be read a moment ago. So a dark Region is not waited for twice. */
-const answeringOthers = ({ here, published }: Readings): string[] =>
+const answeringOthers = ({ here, published }: Observation): string[] =>
   [...published].flatMap(([region, { outcome }]) => (region !== here && outcome === 'answered' ? [region] : []));
 
 const intentOf = (
   kind: 'adopt' | 'first',
   {
-    readings,
+    observation,
     memory,
     owner,
     calledAt,
-  }: { readings: Readings; memory: ReconcileMemory | undefined; owner: string; calledAt: string },
+  }: { observation: Observation; memory: ReconcileMemory | undefined; owner: string; calledAt: string },
 ): Intent => {
-  const { here } = readings;
+  const { here } = observation;
   return {
     epoch: nextEpoch(
-      highestEpoch([highestReadEpoch(readings), memory?.secondaryAtEpoch]),
+      highestEpoch([highestReadEpoch(observation), memory?.secondaryAtEpoch]),
       here,
-      unreadRecords(readings),
+      unreadRecords(observation),
     ),
     owner,
     from: here,
     to: here,
     calledAt,
     kind,
-    replaces: publishedHosts(readings),
+    replaces: publishedHosts(observation),
   };
 };
 
 /** Endpoints by which an existing DNS record is recognised as ours. */
-const knownHosts = (readings: Readings, memory: ReconcileMemory | undefined): string[] => [
-  ...rememberHosts(memory?.knownHosts, readings),
-  ...(readings.incident.intent?.replaces ?? []),
+const knownHosts = (observation: Observation, memory: ReconcileMemory | undefined): string[] => [
+  ...rememberHosts(memory?.knownHosts, observation),
+  ...(observation.incident.intent?.replaces ?? []),
 ];

@@ -1,9 +1,9 @@
 import type { Obstacle, ReconcileMemory } from '../contract/journal.ts';
 import { wasTooSlow } from '../domain/function-memory.ts';
 import { isBlocking, isPaged } from '../domain/readiness.ts';
-import { answered } from '../domain/readings.ts';
+import { valueIfAnswered } from '../domain/readings.ts';
 import type { Ports } from '../ports.ts';
-import { checkReadiness, type Looked, type ReadinessPorts } from '../readiness/check-readiness.ts';
+import { checkReadiness, type ReadinessInput, type ReadinessPorts } from '../readiness/check-readiness.ts';
 
 const minuteMs = 60_000;
 /** How often this is checked. Route 53's control plane accepts only five calls per second for the whole account. */
@@ -11,39 +11,42 @@ const againMs = 60 * minuteMs;
 const againWhileObstructedMs = 5 * minuteMs;
 
 /** What would hinder the next failover, and when that was last read. */
-export interface Ahead {
+export interface Readiness {
   readonly isTtlTooLong: boolean;
   readonly obstacles: readonly Obstacle[];
   readonly readAt?: string | undefined;
 }
 
 /** Checks at intervals whether the next failover would work, so that people learn of problems before it. */
-export const checkAhead = async (
+export const refreshReadiness = async (
   ports: ReadinessPorts & Pick<Ports, 'clock' | 'functions' | 'log'>,
-  { isServed, ...looked }: Looked & { readonly isServed: boolean; readonly memory: ReconcileMemory | undefined },
-): Promise<Ahead> => {
-  const { readings, memory } = looked;
+  {
+    isServed,
+    ...looked
+  }: ReadinessInput & { readonly isServed: boolean; readonly memory: ReconcileMemory | undefined },
+): Promise<Readiness> => {
+  const { observation, memory } = looked;
   const now = ports.clock.now();
   const { checkedAheadAt: readAt, obstacles = [] } = memory ?? {};
   const every = obstacles.some((each) => isPaged(each) || isBlocking(each)) ? againWhileObstructedMs : againMs;
   // A promotion changes what this Region needs. Right after one, other runs may need all of Route 53's quota.
-  const publishedAt = Date.parse(readings.incident.intent?.publishedAt ?? '');
+  const publishedAt = Date.parse(observation.incident.intent?.publishedAt ?? '');
   const lastAt = readAt === undefined ? Number.NEGATIVE_INFINITY : Date.parse(readAt);
   const isDue =
     now.getTime() >= (publishedAt > lastAt && readAt ? publishedAt + againWhileObstructedMs : lastAt + every);
   // If nothing is published yet, this turn has to publish first. In an outage there is no time for this check.
-  const isPublished = answered(readings.published.get(readings.here)) !== undefined;
-  const isCalm = isServed || wasTooSlow(readings);
+  const isPublished = valueIfAnswered(observation.published.get(observation.here)) !== undefined;
+  const isCalm = isServed || wasTooSlow(observation);
   if (!isDue || !isCalm || !isPublished) return { isTtlTooLong: false, obstacles, readAt };
   try {
     const [{ isTtlTooLong, findings }] = await Promise.all([
       checkReadiness(ports, looked),
-      keepFenceAwake(ports, readings.name),
+      keepFenceAwake(ports, observation.name),
     ]);
     // Findings that are not paged are kept too, because `gdf ready` shows them.
     return { isTtlTooLong, obstacles: findings, readAt: now.toISOString() };
   } catch (error) {
-    ports.log.warn('what a failover needs cannot be read', { datastore: readings.name, reason: String(error) });
+    ports.log.warn('what a failover needs cannot be read', { datastore: observation.name, reason: String(error) });
     return { isTtlTooLong: false, obstacles, readAt };
   }
 };

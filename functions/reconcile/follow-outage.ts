@@ -1,38 +1,38 @@
 import type { Outage } from '../contract/journal.ts';
 import { failureAlone, followOutage, isEndPending, noteDifference } from '../domain/outage.ts';
-import { answered } from '../domain/readings.ts';
-import { tellNews } from '../telling/tell-news.ts';
+import { valueIfAnswered } from '../domain/readings.ts';
+import { pageOnce } from '../telling/tell-news.ts';
 import { onceServed } from './once-served.ts';
 import type { News, Seen } from './outage-news.ts';
-import type { ReconcilePorts, Turn } from './turn.ts';
+import type { Pass, ReconcilePorts } from './turn.ts';
 import { whileDown } from './while-down.ts';
 
 /**
  * Follows an outage from minute to minute, and tells people what no run has told them: that clients cannot be shown to
  * be served, again every hour while this lasts, once when it is over, and when the replaced Region is back.
  */
-export const tellOutage = async (ports: ReconcilePorts, turn: Turn, seen: Seen): Promise<Followed> => {
-  const { readings, watched } = seen;
-  const { situation, evidence } = watched;
+export const pageOutage = async (ports: ReconcilePorts, pass: Pass, seen: Seen): Promise<Followed> => {
+  const { observation, assessed } = seen;
+  const { situation, evidence } = assessed;
   const now = ports.clock.now().getTime();
-  const before = readings.incident.outage;
+  const before = observation.incident.outage;
   const { state } = situation.service;
   // Only the separated Region itself can tell whether its cluster serves clients.
-  const isLostAlone = evidence.separated === readings.here && state === 'unserved';
+  const isLostAlone = evidence.separated === observation.here && state === 'unserved';
   const isServed = state === 'served' || (situation.name === 'separated' && !isLostAlone);
-  const lead = answered(readings.published.get(readings.here))?.primaryRegion;
+  const lead = valueIfAnswered(observation.published.get(observation.here))?.primaryRegion;
   // A primary whose own record is wrong is published again, and still awaits the replaced Region.
-  const isReplaced = lead !== undefined && lead !== readings.here && evidence.roles.here === 'SECONDARY';
+  const isReplaced = lead !== undefined && lead !== observation.here && evidence.roles.here === 'SECONDARY';
   const noted = before && noteDifference(before, seen.standing);
   const outage = followOutage(noted, { isServed, since: evidence.badSince ?? now, now, isReplaced });
-  if (outage !== before && !(await ports.journal.changeOutage(turn.name, { from: before, to: outage })))
+  if (outage !== before && !(await ports.journal.changeOutage(pass.name, { from: before, to: outage })))
     return { since: before?.since };
-  const news = outage && newsOf(turn, seen, { outage, now });
+  const news = outage && newsOf(pass, seen, { outage, now });
   const isTold =
     outage !== undefined &&
     news !== undefined &&
-    (await tellNews(ports, {
-      datastore: turn.name,
+    (await pageOnce(ports, {
+      datastore: pass.name,
       topic: news.topic,
       isAnswer: false,
       since: Date.parse(outage.since),
@@ -54,5 +54,5 @@ interface Followed {
   readonly overToldAt?: string;
 }
 
-const newsOf = (turn: Turn, seen: Seen, at: { outage: Outage; now: number }): News | undefined =>
-  at.outage.servedSince === undefined ? whileDown(turn, seen, at) : onceServed(turn, seen, at);
+const newsOf = (pass: Pass, seen: Seen, at: { outage: Outage; now: number }): News | undefined =>
+  at.outage.servedSince === undefined ? whileDown(pass, seen, at) : onceServed(pass, seen, at);

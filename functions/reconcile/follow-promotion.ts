@@ -1,9 +1,9 @@
 import { isPromotion } from '../contract/journal.ts';
 import type { OwnerState } from '../domain/claims.ts';
 import { hadNoEffect } from '../domain/promotion-end.ts';
-import { answered, type Readings } from '../domain/readings.ts';
+import { type Observation, valueIfAnswered } from '../domain/readings.ts';
 import { onlyPrimary } from '../domain/weigh-roles.ts';
-import type { GroupView, Look, Ports } from '../ports.ts';
+import type { CallResult, GroupView, Ports } from '../ports.ts';
 
 /**
  * How often the role is read, and for how long in one turn, which Lambda ends after 60 s. Then the turn of the next
@@ -15,7 +15,7 @@ const untilMs = 45_000;
 const longestMs = 10 * 60_000;
 
 interface Seen {
-  readonly readings: Readings;
+  readonly observation: Observation;
   /** The state of the claim's owner, and of the intent's owner. */
   readonly owner: OwnerState;
   readonly intentOwner: OwnerState;
@@ -34,9 +34,9 @@ export const followPromotion = async (
   ports: Pick<Ports, 'clock' | 'functions' | 'topology'>,
   seen: Seen,
 ): Promise<void> => {
-  const { here, name, groups, readFrom, datastore } = seen.readings;
-  const isPrimary = (look: Look<GroupView> | undefined): boolean => {
-    const group = answered(look);
+  const { here, name, groups, readFrom, datastore } = seen.observation;
+  const isPrimary = (look: CallResult<GroupView> | undefined): boolean => {
+    const group = valueIfAnswered(look);
     return group !== undefined && onlyPrimary(group) === here;
   };
   if (seen.follows || isPrimary(groups.get(here)) || !isLeftBehind(seen)) return;
@@ -54,8 +54,8 @@ export const followPromotion = async (
  * Whether a promotion may be under way that no run looks after. For a minute after a run has ended, its last function
  * may still call for one.
  */
-const isLeftBehind = ({ readings, owner, intentOwner }: Seen): boolean => {
-  const { incident, here, readAt, datastore, groups } = readings;
+const isLeftBehind = ({ observation, owner, intentOwner }: Seen): boolean => {
+  const { incident, here, readAt, datastore, groups } = observation;
   const { claim, intent } = incident;
   if (owner === 'ended' && intent?.owner !== claim?.owner) return true;
   if (!intent || !isPromotion(intent) || intent.to !== here || intent.publishedAt || intent.refusedAt) return false;

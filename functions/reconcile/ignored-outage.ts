@@ -4,13 +4,13 @@ import { readByRuns } from '../domain/outage-seen.ts';
 import { overrideOf } from '../domain/override.ts';
 import { overrideRequest } from '../domain/pages/override-request.ts';
 import { seenLines } from '../domain/pages/unserved-page.ts';
-import type { Readings } from '../domain/readings.ts';
-import type { Watched } from '../domain/watch.ts';
-import type { Difference, Turn } from './turn.ts';
+import type { Observation } from '../domain/readings.ts';
+import type { Assessed } from '../domain/watch.ts';
+import type { Difference, Pass } from './turn.ts';
 
-interface Seen {
-  readonly readings: Readings;
-  readonly watched: Watched;
+interface IgnoredOutageFacts {
+  readonly observation: Observation;
+  readonly assessed: Assessed;
   readonly runsNow: boolean;
   readonly now: Date;
 }
@@ -19,27 +19,30 @@ interface Seen {
  * An outage that no run works on, and for which none starts because automation is off. Whoever turned the switch off
  * may have forgotten it.
  */
-export const ignoredOutage = (turn: Turn, { readings, watched, runsNow, now }: Seen): Difference | undefined => {
-  const { evidence, situation } = watched;
-  const { policy } = readings.datastore;
+export const ignoredOutage = (
+  pass: Pass,
+  { observation, assessed, runsNow, now }: IgnoredOutageFacts,
+): Difference | undefined => {
+  const { evidence, situation } = assessed;
+  const { policy } = observation.datastore;
   const isLong = evidence.badSince !== undefined && now.getTime() - evidence.badSince >= policy.persistence * 1000;
-  if (runsNow || readings.automation !== 'off' || situation.name !== 'unserved' || !isLong) return undefined;
+  if (runsNow || observation.automation !== 'off' || situation.name !== 'unserved' || !isLong) return undefined;
   const off =
     policy.automation === 'off'
       ? 'failover.config.ts says off'
-      : `the switch is ${describeSwitch(inForceOf(readings))}`;
+      : `the switch is ${describeSwitch(inForceOf(observation))}`;
   return {
     reason: 'OutageIgnored',
     detail: `${situation.detail}, but ${off}`,
-    patienceMs: 0,
-    ...failoverByHand(turn, watched, now),
+    pageAfterMs: 0,
+    ...failoverByHand(pass, assessed, now),
   };
 };
 
 /** What people must know before they start a failover here, and the request that starts it. */
 const failoverByHand = (
-  { name: datastore, datastore: { policy }, settings: { region } }: Turn,
-  { evidence, situation }: Watched,
+  { name: datastore, datastore: { policy }, settings: { region } }: Pass,
+  { evidence, situation }: Assessed,
   now: Date,
 ): Pick<Difference, 'facts' | 'requests'> => {
   const decided = decide({ ...evidence, trigger: 'manual' }, policy, now.getTime());

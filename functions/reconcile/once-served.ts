@@ -1,37 +1,37 @@
 import type { Incident, Intent, Outage } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
-import { failureAlone, wasEndTold } from '../domain/outage.ts';
+import { failureAlone, wasEndPaged } from '../domain/outage.ts';
 import { highestRecord } from '../domain/own-role.ts';
 import { finishedPage, runFailedPage } from '../domain/pages/difference-page.ts';
 import { followsPage, overPage } from '../domain/pages/over-page.ts';
-import { answered, type Readings } from '../domain/readings.ts';
+import { type Observation, valueIfAnswered } from '../domain/readings.ts';
 import { rememberShard } from '../domain/shard-memory.ts';
-import { hasTheWord, type News, type Seen } from './outage-news.ts';
-import type { Turn } from './turn.ts';
+import { type News, runWillPage, type Seen } from './outage-news.ts';
+import type { Pass } from './turn.ts';
 
 /** How long clients must have been served before people are told. The next reading may be bad again. */
 const lastingMs = 30_000;
 
 /** The page about the end of an outage, and later the page about the return of the replaced Region. */
 export const onceServed = (
-  { name, datastore: { policy }, settings: { region } }: Turn,
-  { readings, watched: { situation }, runsNow, remains, isSettled }: Seen,
+  { name, datastore: { policy }, settings: { region } }: Pass,
+  { observation, assessed: { situation }, runsNow, remains, isSettled }: Seen,
   { outage, now }: { outage: Outage; now: number },
 ): News | undefined => {
-  if (hasTheWord(runsNow, readings.incident, { policy, now })) return undefined;
+  if (runWillPage(runsNow, observation.incident, { policy, now })) return undefined;
   const failure = failureAlone(outage);
   const facts = { datastore: name, region, outage: outage.since, service: situation.service };
   const until = outage.servedSince ?? outage.since;
   // The promotion that a failed run called for may still take effect, and clients cannot write then.
   const isChanging = failure !== undefined && (!isSettled || situation.name === 'moving');
   const isLasting = now - Date.parse(until) >= lastingMs;
-  if (!wasEndTold(outage)) {
+  if (!wasEndPaged(outage)) {
     // After a separation, the published Region may not answer here.
     const isUnserved = situation.service.state === 'unserved';
     // A difference that keeps this Region's own parameter from being corrected may last for long. People know of it.
     const isMisled = situation.service.misled?.some((each) => each !== region || remains === undefined);
     if (!isLasting || isMisled || isChanging || isUnserved) return undefined;
-    const failover = failoverIn(readings.incident, outage);
+    const failover = failoverIn(observation.incident, outage);
     if (failover)
       return {
         ...{ topic: 'over', replaced: failover.from },
@@ -43,14 +43,14 @@ export const onceServed = (
             ...facts,
             until,
             remains,
-            moved: movedDuring(readings, outage),
-            isEmptied: isEmptied(readings, outage),
+            moved: movedDuring(observation, outage),
+            isEmptied: isEmptied(observation, outage),
           })
         : runFailedPage({ datastore: name, region, service: situation.service, failure });
     return { topic: 'over', page };
   }
   const { replaced, since, told } = outage;
-  if (replaced === undefined || told.at(-1)?.topic !== 'over' || !isFollowing(readings, replaced)) return undefined;
+  if (replaced === undefined || told.at(-1)?.topic !== 'over' || !isFollowing(observation, replaced)) return undefined;
   // A page that is older than this outage was kept, because the Region had been replaced in an earlier one.
   const isEarlier = told.some(({ at }) => at < since);
   const page = followsPage({ ...facts, outage: isEarlier ? undefined : since, old: replaced });
@@ -61,8 +61,8 @@ export const onceServed = (
  * Whether a shard lost its keys in the outage. The other Regions copy that, so each of them sees it. Clients may have
  * written new keys meanwhile, so the number of keys proves nothing.
  */
-const isEmptied = ({ touch, probe, readAt }: Readings, { since }: Outage): boolean =>
-  (answered(touch)?.local?.shards ?? []).some((look) => {
+const isEmptied = ({ touch, probe, readAt }: Observation, { since }: Outage): boolean =>
+  (valueIfAnswered(touch)?.local?.shards ?? []).some((look) => {
     const memory = probe?.shards.find(({ shard }) => shard === look.shard);
     return (rememberShard(memory, look, readAt).emptiedAt ?? 0) >= Date.parse(since);
   });
@@ -71,8 +71,8 @@ const isEmptied = ({ touch, probe, readAt }: Readings, { since }: Outage): boole
  * The Region that was promoted during the outage, if nobody told people about it. The published record names that
  * Region, while the journal may have lost the promotion.
  */
-const movedDuring = (readings: Readings, { since, told }: Outage): { to: Region; at: string } | undefined => {
-  const { primaryRegion: to, promotedAt: at } = highestRecord(readings) ?? {};
+const movedDuring = (observation: Observation, { since, told }: Outage): { to: Region; at: string } | undefined => {
+  const { primaryRegion: to, promotedAt: at } = highestRecord(observation) ?? {};
   if (to === undefined || at === undefined || at < since) return undefined;
   return told.some((page) => page.topic === 'over' && page.at >= at) ? undefined : { to, at };
 };
@@ -87,8 +87,8 @@ const failoverIn = ({ intent }: Incident, { since, told, replaced }: Outage): In
 };
 
 /** Whether that Region sees itself as SECONDARY, and publishes this Region as the primary. */
-const isFollowing = ({ here, groups, published }: Readings, region: string): boolean => {
-  const member = answered(groups.get(region))?.members.find((each) => each.region === region);
-  const theirs = answered(published.get(region));
+const isFollowing = ({ here, groups, published }: Observation, region: string): boolean => {
+  const member = valueIfAnswered(groups.get(region))?.members.find((each) => each.region === region);
+  const theirs = valueIfAnswered(published.get(region));
   return member?.role === 'SECONDARY' && theirs?.primaryRegion === here;
 };

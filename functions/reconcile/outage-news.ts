@@ -3,13 +3,13 @@ import type { Policy } from '../contract/policy.ts';
 import type { Region } from '../contract/region.ts';
 import type { Topic } from '../domain/outage.ts';
 import type { Page } from '../domain/pages/page.ts';
-import type { Readings } from '../domain/readings.ts';
-import type { Watched } from '../domain/watch.ts';
+import type { Observation } from '../domain/readings.ts';
+import type { Assessed } from '../domain/watch.ts';
 
 /** What a turn of `Reconcile` knows when it decides whether people need a page about an outage. */
 export interface Seen {
-  readonly readings: Readings;
-  readonly watched: Watched;
+  readonly observation: Observation;
+  readonly assessed: Assessed;
   /** A run is at work, and does not only wait. Such a run tells people itself. */
   readonly runsNow: boolean;
   /** This turn started a run, for the first time in some minutes. Such a run tells people itself. */
@@ -45,7 +45,7 @@ export const otherWordMs = 4 * minuteMs;
  * Whether a run at work is left to tell people itself. `Reconcile` tells them if the run says nothing for longer than
  * its promotion may take.
  */
-export const hasTheWord = (
+export const runWillPage = (
   runsNow: boolean,
   { claim, intent, outage }: Incident,
   { policy, now }: { policy: Policy; now: number },

@@ -2,20 +2,20 @@ import { ClaimLost, SwitchedOff } from '../contract/errors.ts';
 import type { Intent, ReconcileMemory } from '../contract/journal.ts';
 import { names } from '../contract/names.ts';
 import { describeSwitch, inForceOf, mayAct } from '../domain/automation.ts';
-import { wasEndTold } from '../domain/outage.ts';
+import { wasEndPaged } from '../domain/outage.ts';
 import { finishedPage, recoveredPage } from '../domain/pages/difference-page.ts';
-import { type Page, textOf } from '../domain/pages/page.ts';
-import { answered, type Readings } from '../domain/readings.ts';
-import type { Reconciliation } from '../domain/reconciliation-step.ts';
+import { type Page, renderPage } from '../domain/pages/page.ts';
+import { type Observation, valueIfAnswered } from '../domain/readings.ts';
+import type { ReconcileAction } from '../domain/reconciliation-step.ts';
 import { lostKeys } from '../domain/weigh-target.ts';
-import { tellNews } from '../telling/tell-news.ts';
-import { applyStep } from './apply-step.ts';
+import { pageOnce } from '../telling/tell-news.ts';
+import { applyAction } from './apply-step.ts';
 import { RecordNotChanged } from './record-not-changed.ts';
-import type { Difference, ReconcilePorts, Turn } from './turn.ts';
+import type { Difference, Pass, ReconcilePorts } from './turn.ts';
 
 interface Decided {
-  readonly next: Reconciliation;
-  readonly readings: Readings;
+  readonly next: ReconcileAction;
+  readonly observation: Observation;
   readonly memory: ReconcileMemory | undefined;
   readonly isTtlTooLong: boolean;
 }
@@ -46,34 +46,35 @@ export const patienceFor = (reason: string): number => {
 };
 
 /** Takes the step. If anything prevents the step, returns a difference that people hear of. */
-export const settle = async (ports: ReconcilePorts, turn: Turn, decided: Decided): Promise<Difference | undefined> => {
-  const { next, readings } = decided;
-  if (next.kind === 'hold') return next.reason === 'RunAtWork' ? undefined : heldBack(turn, next);
-  const { automation } = readings;
+export const settle = async (ports: ReconcilePorts, pass: Pass, decided: Decided): Promise<Difference | undefined> => {
+  const { next, observation } = decided;
+  if (next.kind === 'hold') return next.reason === 'RunAtWork' ? undefined : heldBack(pass, next);
+  const { automation } = observation;
   try {
-    const blocked = await applyStep(ports, turn, { ...decided, next, allowed: mayAct(automation) });
+    const blocked = await applyAction(ports, pass, { ...decided, next, allowed: mayAct(automation) });
     if (blocked === undefined) {
       if (next.kind === 'adopt' && next.recovered !== undefined && !wasPaged(decided.memory, 'JournalBehind'))
-        await tellDone(ports, recoveredPage(turn, next.recovered));
+        await tellDone(ports, recoveredPage(pass, next.recovered));
       // If the record was published before, people were told then, and only the record was lost since.
-      if (next.kind === 'finish' && !readings.incident.intent?.publishedAt) await tellFinished(ports, turn, readings);
+      if (next.kind === 'finish' && !observation.incident.intent?.publishedAt)
+        await pageFinished(ports, pass, observation);
       return next.kind === 'settled' ? reminder(next) : undefined;
     }
-    const isConfigured = automation === turn.datastore.policy.automation;
+    const isConfigured = automation === pass.datastore.policy.automation;
     const off = isConfigured
       ? `failover.config.ts says ${automation}`
-      : `the switch is ${describeSwitch(inForceOf(readings))}`;
+      : `the switch is ${describeSwitch(inForceOf(observation))}`;
     // Nothing was ever published here, and this Region was not promoted since.
-    const isNew = readings.incident.epoch === undefined && (next.kind === 'first' || next.kind === 'copy');
+    const isNew = observation.incident.epoch === undefined && (next.kind === 'first' || next.kind === 'copy');
     return {
       reason: 'AutomationOff',
       detail: `${blocked}, but ${off}`,
       // Whoever deployed it so knows that.
       ...(isConfigured && isNew && { isReminder: true }),
       // A run that has just ended may have changed the record after it was read.
-      patienceMs: automation === 'unreadable' || next.kind === 'settled' ? someMinutesMs : 0,
-      commands: switchOn(turn, readings),
-      requests: byRun(turn, next.kind === 'copy' || next.kind === 'settled' ? undefined : { override: [] }),
+      pageAfterMs: automation === 'unreadable' || next.kind === 'settled' ? someMinutesMs : 0,
+      commands: switchOn(pass, observation),
+      requests: byRun(pass, next.kind === 'copy' || next.kind === 'settled' ? undefined : { override: [] }),
     };
   } catch (error) {
     if (!(error instanceof Error)) throw error;
@@ -81,14 +82,14 @@ export const settle = async (ports: ReconcilePorts, turn: Turn, decided: Decided
     if (error instanceof ClaimLost) return undefined;
     // The next turn reads why the switch is off, and until when.
     if (error instanceof SwitchedOff)
-      return { reason: 'AutomationOff', detail: error.message, patienceMs: someMinutesMs };
+      return { reason: 'AutomationOff', detail: error.message, pageAfterMs: someMinutesMs };
     const because = error instanceof RecordNotChanged && error.cause instanceof Error ? error.cause.name : error.name;
     return {
       reason: error.name,
       detail: error.message,
-      patienceMs: patienceFor(because),
+      pageAfterMs: patienceFor(because),
       // The published cluster may be lost. Only people know that.
-      ...(error.name === 'DeploymentsDiffer' && { requests: byRun(turn, { override: [] }) }),
+      ...(error.name === 'DeploymentsDiffer' && { requests: byRun(pass, { override: [] }) }),
     };
   }
 };
@@ -98,28 +99,28 @@ export const settle = async (ports: ReconcilePorts, turn: Turn, decided: Decided
  * of its own.
  */
 const tellDone = (ports: ReconcilePorts, page: Page): Promise<void> =>
-  ports.pager.page(textOf(page)).catch((error: unknown) => notTold(ports, error));
+  ports.pager.page(renderPage(page)).catch((error: unknown) => notTold(ports, error));
 
 const notTold = ({ log }: ReconcilePorts, error: unknown): void =>
   log.warn('could not tell', { way: 'people', reason: String(error) });
 
 /** Tells people the result of a promotion, if its own run could not. */
-export const tellFinished = async (ports: ReconcilePorts, turn: Turn, readings: Readings): Promise<void> => {
-  const { intent, outage } = readings.incident;
-  const lost = intent && emptiedSince(readings, intent);
+export const pageFinished = async (ports: ReconcilePorts, pass: Pass, observation: Observation): Promise<void> => {
+  const { intent, outage } = observation.incident;
+  const lost = intent && emptiedSince(observation, intent);
   if (intent?.kind === 'switchover') {
-    const page = finishedPage(turn, intent, lost);
-    if (!outage || outage.told.length === 0 || wasEndTold(outage)) return tellDone(ports, page);
+    const page = finishedPage(pass, intent, lost);
+    if (!outage || outage.told.length === 0 || wasEndPaged(outage)) return tellDone(ports, page);
     // People were told that the run failed, or that clients cannot write. This page is the end of that, too.
-    const over = { datastore: turn.name, topic: 'over', isAnswer: true, since: undefined, page: () => page } as const;
-    await tellNews(ports, over).catch((error: unknown) => notTold(ports, error));
+    const over = { datastore: pass.name, topic: 'over', isAnswer: true, since: undefined, page: () => page } as const;
+    await pageOnce(ports, over).catch((error: unknown) => notTold(ports, error));
     return;
   }
   if (intent?.kind !== 'promote' || intent.separateCalledAt) return;
-  await tellNews(ports, {
-    ...{ datastore: turn.name, topic: 'over', isAnswer: false, replaced: intent.from },
+  await pageOnce(ports, {
+    ...{ datastore: pass.name, topic: 'over', isAnswer: false, replaced: intent.from },
     since: outage && Date.parse(outage.downSince ?? outage.since),
-    page: (since) => ({ ...finishedPage(turn, intent, lost), outage: since }),
+    page: (since) => ({ ...finishedPage(pass, intent, lost), outage: since }),
   }).catch((error: unknown) => notTold(ports, error));
 };
 
@@ -128,29 +129,29 @@ export const wasPaged = (memory: ReconcileMemory | undefined, name: string): boo
   memory?.standing?.some(({ reason, pagedAt }) => reason === name && pagedAt !== undefined) === true;
 
 /** What shows that this Region's cache has lost its keys since it was promoted. A count that was not read shows nothing. */
-const emptiedSince = ({ touch, readAt: now }: Readings, { calledAt }: Intent): string | undefined => {
-  const shards = answered(touch)?.local?.shards ?? [];
+const emptiedSince = ({ touch, readAt: now }: Observation, { calledAt }: Intent): string | undefined => {
+  const shards = valueIfAnswered(touch)?.local?.shards ?? [];
   const isCounted = shards.length > 0 && shards.every(({ keys }) => keys !== undefined);
   return isCounted ? lostKeys(shards, { calledAt, now }) : undefined;
 };
 
 /** Nothing is wrong with what is published, but people have work to do that nobody else can do. */
-const reminder = ({ notice }: Extract<Reconciliation, { kind: 'settled' }>): Difference | undefined =>
-  notice && { ...notice, patienceMs: 0, isReminder: true };
+const reminder = ({ notice }: Extract<ReconcileAction, { kind: 'settled' }>): Difference | undefined =>
+  notice && { ...notice, pageAfterMs: 0, isReminder: true };
 
 const heldBack = (
-  turn: Turn,
-  { reason, detail, byRun: run }: Extract<Reconciliation, { kind: 'hold' }>,
+  pass: Pass,
+  { reason, detail, byRun: run }: Extract<ReconcileAction, { kind: 'hold' }>,
 ): Difference => ({
   reason,
   detail,
-  patienceMs: patienceFor(reason),
-  requests: byRun(turn, run),
+  pageAfterMs: patienceFor(reason),
+  requests: byRun(pass, run),
 });
 
 /** The request by which people can start a run that publishes a Region. */
 const byRun = (
-  { name, settings }: Turn,
+  { name, settings }: Pass,
   run: { readonly region?: string; readonly override: readonly string[] } | undefined,
 ): NonNullable<Page['requests']> => {
   if (run === undefined) return [];
@@ -164,8 +165,8 @@ const byRun = (
  * a deployment can change that.
  */
 export const switchOn = (
-  { name, settings: { region }, datastore }: Turn,
-  { automation }: Readings,
+  { name, settings: { region }, datastore }: Pass,
+  { automation }: Observation,
 ): NonNullable<Page['commands']> =>
   datastore.policy.automation === automation
     ? []

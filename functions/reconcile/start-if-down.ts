@@ -1,15 +1,15 @@
 import type { ReconcileMemory } from '../contract/journal.ts';
 import { isSeparationAsked } from '../domain/approval.ts';
-import { type Level, levelTrigger } from '../domain/level-trigger.ts';
+import { type Retrigger, retrigger } from '../domain/level-trigger.ts';
 import { outageIn } from '../domain/outage-seen.ts';
-import type { Readings } from '../domain/readings.ts';
-import type { Watched } from '../domain/watch.ts';
+import type { Observation } from '../domain/readings.ts';
+import type { Assessed } from '../domain/watch.ts';
 import { startRun } from './start-run.ts';
-import type { ReconcilePorts, Turn } from './turn.ts';
+import type { Pass, ReconcilePorts } from './turn.ts';
 
 interface Seen {
-  readonly readings: Readings;
-  readonly watched: Watched;
+  readonly observation: Observation;
+  readonly assessed: Assessed;
   readonly memory: ReconcileMemory | undefined;
   /** A live run holds the claim. */
   readonly runsNow: boolean;
@@ -21,20 +21,20 @@ interface Seen {
  */
 export const startIfDown = async (
   ports: ReconcilePorts,
-  { name, datastore }: Turn,
-  { readings, watched, memory, runsNow }: Seen,
-): Promise<Level> => {
+  { name, datastore }: Pass,
+  { observation, assessed, memory, runsNow }: Seen,
+): Promise<Retrigger> => {
   const now = ports.clock.now();
-  const { seen, isReady } = outageIn(watched, { policy: datastore.policy, downSince: memory?.downSince, now });
-  const isForbidden = readings.automation === 'off' || readings.automation === 'unreadable';
-  const { claim, approval } = readings.incident;
+  const { seen, isReady } = outageIn(assessed, { policy: datastore.policy, downSince: memory?.downSince, now });
+  const isForbidden = observation.automation === 'off' || observation.automation === 'unreadable';
+  const { claim, approval } = observation.incident;
   const isVoiding = isSeparationAsked(approval, now);
-  const onlyWaits = claim?.yielding === true && readings.automation === 'auto' && isReady && !isVoiding;
+  const onlyWaits = claim?.yielding === true && observation.automation === 'auto' && isReady && !isVoiding;
   const mayStart = (!runsNow || onlyWaits) && !isForbidden;
-  const level = levelTrigger(memory, { outage: seen, mayStart, isReady, now });
+  const level = retrigger(memory, { outage: seen, mayStart, isReady, now });
   if (level.start && level.memory.downSince) {
     const { attempts: attempt, downSince } = level.memory;
-    const detail = `${watched.situation.detail}; bad looks`;
+    const detail = `${assessed.situation.detail}; bad looks`;
     await startRun(ports, { datastore: name, since: new Date(downSince), attempt, detail });
   }
   return level.memory;

@@ -1,8 +1,8 @@
 import { highestRecord } from '../domain/own-role.ts';
 import { namesEndpointsOf, targetOf } from '../domain/published-record.ts';
-import { answered, type Readings } from '../domain/readings.ts';
-import { observed } from '../evidence/observed.ts';
-import type { ReconcilePorts, Turn } from './turn.ts';
+import { type Observation, valueIfAnswered } from '../domain/readings.ts';
+import { attemptOrUnknown } from '../evidence/observed.ts';
+import type { Pass, ReconcilePorts } from './turn.ts';
 
 /** Another Region publishes a cluster that the configuration of this Region does not name. */
 class DeploymentsDiffer extends Error {
@@ -16,20 +16,20 @@ class DeploymentsDiffer extends Error {
  */
 export const stopIfConfiguredOtherwise = async (
   { functions, topology }: Pick<ReconcilePorts, 'functions' | 'topology'>,
-  { settings: { deployment }, datastore }: Turn,
-  readings: Readings,
+  { settings: { deployment }, datastore }: Pass,
+  observation: Observation,
 ): Promise<void> => {
-  const record = highestRecord(readings);
-  if (deployment === undefined || record === undefined || record.primaryRegion === readings.here) return;
+  const record = highestRecord(observation);
+  if (deployment === undefined || record === undefined || record.primaryRegion === observation.here) return;
   const { primaryRegion: region } = record;
   // A Region that does not answer is not waited for, and leads nobody back.
-  if (readings.groups.get(region)?.outcome !== 'answered') return;
-  const configured = answered(await topology.readMember(region, datastore.replicationGroups[region] ?? ''));
+  if (observation.groups.get(region)?.outcome !== 'answered') return;
+  const configured = valueIfAnswered(await topology.readMember(region, datastore.replicationGroups[region] ?? ''));
   if (configured === undefined || namesEndpointsOf(record, configured, record.tls)) return;
-  const theirs = await observed(() => functions.deploymentIn(region));
+  const theirs = await attemptOrUnknown(() => functions.deploymentIn(region));
   if (theirs.outcome !== 'answered' || configurationOf(theirs.value) === configurationOf(deployment)) return;
   throw new DeploymentsDiffer(
-    `${region} publishes ${targetOf(record)}, which is not its cluster in the configuration of ${readings.here}: clients stay there until both Regions are deployed with the same one`,
+    `${region} publishes ${targetOf(record)}, which is not its cluster in the configuration of ${observation.here}: clients stay there until both Regions are deployed with the same one`,
   );
 };
 

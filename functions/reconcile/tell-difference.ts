@@ -1,11 +1,11 @@
 import type { ReconcileMemory } from '../contract/journal.ts';
 import { metrics } from '../contract/names.ts';
 import { differencePage, settledPage } from '../domain/pages/difference-page.ts';
-import { textOf } from '../domain/pages/page.ts';
+import { renderPage } from '../domain/pages/page.ts';
 import { canonical } from '../domain/published-record.ts';
-import type { Service } from '../domain/service.ts';
-import { endedDifferences, standingPage } from '../domain/standing-page.ts';
-import type { Difference, ReconcilePorts, Turn } from './turn.ts';
+import type { Availability } from '../domain/service.ts';
+import { differencePageDue, endedDifferences } from '../domain/standing-page.ts';
+import type { Difference, Pass, ReconcilePorts } from './turn.ts';
 
 interface Seen {
   /** What the journal holds. */
@@ -15,7 +15,7 @@ interface Seen {
   /** What this turn saw, except for the difference. */
   readonly remember: Omit<ReconcileMemory, 'datastore' | 'standing'>;
   readonly difference: Difference | undefined;
-  readonly service: Service;
+  readonly service: Availability;
   /** When the outage began, if there is one. */
   readonly outage: string | undefined;
   /** The page about the end of an outage is about to be sent. It covers the differences that ended with the outage. */
@@ -29,12 +29,12 @@ interface Seen {
  * forgotten, and the page is sent again the next minute. Once nothing else is wrong, people are also told that a
  * difference is over. While nothing changes, nothing is written.
  */
-export const rememberAndTell = async (
+export const rememberAndPage = async (
   { clock, meter, journal, log, pager }: ReconcilePorts,
-  { name, settings: { region } }: Turn,
+  { name, settings: { region } }: Pass,
   { stored, memory: before, remember, difference, service, outage, isEndPending, overToldAt }: Seen,
 ): Promise<void> => {
-  const { page, memory, afterPage } = standingPage(before, { found: difference, now: clock.now() });
+  const { page, memory, afterPage } = differencePageDue(before, { found: difference, now: clock.now() });
   if (difference) {
     const { reason, detail } = difference;
     log.warn('difference found', { datastore: name, reason, detail });
@@ -43,7 +43,7 @@ export const rememberAndTell = async (
   const after: ReconcileMemory = { datastore: name, ...remember, ...memory };
   if (stored === undefined || canonical(stored) !== canonical(after)) await journal.writeReconcile(after);
   if (difference && page) {
-    await pager.page(textOf(differencePage({ datastore: name, region, service, outage, ...difference })));
+    await pager.page(renderPage(differencePage({ datastore: name, region, service, outage, ...difference })));
     await journal.writeReconcile({ datastore: name, ...remember, ...afterPage });
     return;
   }
@@ -52,6 +52,6 @@ export const rememberAndTell = async (
   const isServed = service.state === 'served' && !service.misled?.includes(region);
   if (!over.isOver || difference || outage !== undefined || isEndPending || !isServed) return;
   if (over.news.length > 0)
-    await pager.page(textOf(settledPage({ datastore: name, region, service, reasons: over.news })));
+    await pager.page(renderPage(settledPage({ datastore: name, region, service, reasons: over.news })));
   await journal.writeReconcile({ datastore: name, ...remember, ...over.memory });
 };

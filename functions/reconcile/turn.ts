@@ -8,7 +8,7 @@ import type { Failing } from './while-failing.ts';
 export type ReconcilePorts = Omit<Ports, 'bus' | 'rehearsal' | 'separation'>;
 
 /** The work of one invocation of `Reconcile` on one datastore. */
-export interface Turn {
+export interface Pass {
   readonly settings: Settings;
   readonly name: string;
   readonly datastore: Datastore;
@@ -27,7 +27,7 @@ export interface Difference extends Pick<Page, 'requests' | 'commands'> {
   /** Further lines for the page. */
   readonly facts?: readonly string[];
   /** How long the difference may last before it is paged, because it may pass by itself. */
-  readonly patienceMs: number;
+  readonly pageAfterMs: number;
   /** People know it already, so it is paged only once a day. */
   readonly isReminder?: boolean;
 }

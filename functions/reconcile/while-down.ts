@@ -4,31 +4,31 @@ import type { Incident, Outage } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
 import { decide } from '../domain/decide.ts';
 import { agreedElsewhere } from '../domain/led-elsewhere.ts';
-import { isNews, lastHold, type Topic, wasFailureTold } from '../domain/outage.ts';
+import { isPageDue, lastHold, type Topic, wasFailurePaged } from '../domain/outage.ts';
 import { readByRuns } from '../domain/outage-seen.ts';
 import { highestRecord, untriedWrites } from '../domain/own-role.ts';
 import { unpublishedPage } from '../domain/pages/difference-page.ts';
 import { reminderPage } from '../domain/pages/outage-page.ts';
 import { unservedPage } from '../domain/pages/unserved-page.ts';
-import type { Readings } from '../domain/readings.ts';
-import { firstWordMs, hasTheWord, type News, otherWordMs, type Seen } from './outage-news.ts';
-import type { Turn } from './turn.ts';
+import type { Observation } from '../domain/readings.ts';
+import { firstWordMs, type News, otherWordMs, runWillPage, type Seen } from './outage-news.ts';
+import type { Pass } from './turn.ts';
 
 /** The page about an outage that lasts, if no run has told people what this turn sees. */
 export const whileDown = (
-  { name, datastore: { policy }, settings: { region } }: Turn,
-  { readings, watched, runsNow, isStarting, hasPublished, isTold }: Seen,
+  { name, datastore: { policy }, settings: { region } }: Pass,
+  { observation, assessed, runsNow, isStarting, hasPublished, isTold }: Seen,
   { outage, now }: { outage: Outage; now: number },
 ): News | undefined => {
-  const { evidence, situation } = watched;
+  const { evidence, situation } = assessed;
   const downMs = now - Date.parse(outage.downSince ?? outage.since);
   const takesOver = evidence.preferred === region || evidence.preferred === undefined;
-  const patienceMs = policy.persistence * 1000 + (takesOver ? firstWordMs : otherWordMs);
-  if (isTold || isStarting || hasPublished || downMs < patienceMs) return undefined;
-  if (hasTheWord(runsNow, readings.incident, { policy, now })) return undefined;
-  const question = openQuestion(readings.incident, now);
+  const pageAfterMs = policy.persistence * 1000 + (takesOver ? firstWordMs : otherWordMs);
+  if (isTold || isStarting || hasPublished || downMs < pageAfterMs) return undefined;
+  if (runWillPage(runsNow, observation.incident, { policy, now })) return undefined;
+  const question = openQuestion(observation.incident, now);
   if (question) {
-    if (!isNews(outage, 'question', now)) return undefined;
+    if (!isPageDue(outage, 'question', now)) return undefined;
     return {
       topic: 'question',
       page: reminderPage({ datastore: name, region, outage: outage.since, service: situation.service, question }),
@@ -41,50 +41,50 @@ export const whileDown = (
     situation.name === 'unpublished'
       ? situation.detail
       : primary && !evidence.separated
-        ? agreedElsewhere(readings, primary)
+        ? agreedElsewhere(observation, primary)
         : undefined;
-  if (detail !== undefined && primary !== undefined && primary !== region && !isLostWithRecord(readings, primary)) {
+  if (detail !== undefined && primary !== undefined && primary !== region && !isLostWithRecord(observation, primary)) {
     const topic = 'held:PrimaryUnpublished';
     const facts = { datastore: name, region, outage: outage.since, situation: { ...situation, detail }, primary };
-    return isNews(outage, topic, now) ? { topic, page: unpublishedPage(facts) } : undefined;
+    return isPageDue(outage, topic, now) ? { topic, page: unpublishedPage(facts) } : undefined;
   }
   const decision = decide(evidence, policy, now);
   // The page of a failed run already says what to do. That page still applies while a change is under way, if nothing
   // new speaks against another run, or if this Region cannot see its role.
   const isReady = decision.objections.every(({ guard }) => readByRuns.includes(guard));
   const isSaid = situation.name === 'moving' || isReady || evidence.roles.here === 'unknown';
-  if (isSaid && wasFailureTold(outage, now)) return undefined;
+  if (isSaid && wasFailurePaged(outage, now)) return undefined;
   // Runs see more than this turn. So if nothing speaks against one here, this page only repeats the last hold.
   const repeated = isReady && evidence.roles.here === 'SECONDARY' ? lastHold(outage) : undefined;
   const topic: Topic = `held:${repeated ?? decision.objections.map(({ guard }) => guard).join(',')}`;
-  if (!isNews(outage, topic, now)) return undefined;
+  if (!isPageDue(outage, topic, now)) return undefined;
   const { service } = situation;
   const facts = { datastore: name, region, outage: outage.since, service, decision };
-  const declinedAt = readings.incident.approval?.declinedAt;
+  const declinedAt = observation.incident.approval?.declinedAt;
   // That run found clients that are still served, and what they write is lost.
   const target = repeated?.includes('LossAboveLimit') ? { ...evidence.target, lossGrows: true } : evidence.target;
   return {
     topic,
     page: unservedPage({
       ...facts,
-      evidence: { ...evidence, target, ...unable(readings, evidence) },
+      evidence: { ...evidence, target, ...unable(observation, evidence) },
       declinedAt,
-      isAlone: isAlone(readings),
-      unread: evidence.roles.here === 'SECONDARY' ? untriedWrites(readings) : undefined,
+      isAlone: isAlone(observation),
+      unread: evidence.roles.here === 'SECONDARY' ? untriedWrites(observation) : undefined,
     }),
   };
 };
 
 /** The primary's Region is dark, and no other Region has a copy of its record. Nobody can start a run there. */
-const isLostWithRecord = (readings: Readings, primary: Region): boolean =>
-  readings.groups.get(primary)?.outcome === 'dark' && highestRecord(readings) === undefined;
+const isLostWithRecord = (observation: Observation, primary: Region): boolean =>
+  observation.groups.get(primary)?.outcome === 'dark' && highestRecord(observation) === undefined;
 
 /** Whether no other Region answers here. */
-const isAlone = ({ here, groups }: Readings): boolean =>
+const isAlone = ({ here, groups }: Observation): boolean =>
   [...groups].every(([region, { outcome }]) => region === here || outcome === 'dark');
 
 /** `Reconcile` asks no witness. For the advice in a page it is enough that the preferred Region does not answer here. */
-const unable = ({ groups }: Readings, { preferred }: Evidence): Pick<Evidence, 'preferredUnable'> =>
+const unable = ({ groups }: Observation, { preferred }: Evidence): Pick<Evidence, 'preferredUnable'> =>
   preferred !== undefined && groups.get(preferred)?.outcome === 'dark'
     ? { preferredUnable: 'it does not answer here' }
     : {};

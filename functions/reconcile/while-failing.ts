@@ -1,9 +1,9 @@
 import type { Incident, ReconcileMemory } from '../contract/journal.ts';
 import { blindPage } from '../domain/pages/blind-page.ts';
-import { textOf } from '../domain/pages/page.ts';
-import { watch } from '../domain/watch.ts';
-import { gatherReadings } from '../evidence/gather-readings.ts';
-import type { ReconcilePorts, Turn } from './turn.ts';
+import { renderPage } from '../domain/pages/page.ts';
+import { assessObservation } from '../domain/watch.ts';
+import { observeDatastore } from '../evidence/gather-readings.ts';
+import type { Pass, ReconcilePorts } from './turn.ts';
 
 /**
  * What a warm function remembers of turns that failed. The journal cannot hold this, because the journal may be what
@@ -21,7 +21,7 @@ export interface Failing {
 
 const minuteMs = 60_000;
 /** The same time for which a Region waits if another Region may tell people. */
-const patienceMs = 4 * minuteMs;
+const pageAfterMs = 4 * minuteMs;
 const againMs = 60 * minuteMs;
 
 /** Adds a failed turn to what is remembered. Pure. */
@@ -35,22 +35,22 @@ export const failedAgain = (before: Failing | undefined, { error, now }: { error
  * If no turn succeeds, nothing here promotes or publishes. If clients cannot be shown to be served either, people are
  * paged, once an hour. Otherwise the alarm `reconcile-failing` is enough.
  */
-export const tellWhileFailing = async (ports: ReconcilePorts, turn: Turn, failing: Failing): Promise<Failing> => {
-  const { name, datastore, settings } = turn;
+export const pageOwnFailure = async (ports: ReconcilePorts, pass: Pass, failing: Failing): Promise<Failing> => {
+  const { name, datastore, settings } = pass;
   const now = ports.clock.now().getTime();
   const isDue = failing.toldAt === undefined || now - failing.toldAt >= againMs;
-  if (now - failing.since < datastore.policy.persistence * 1000 + patienceMs || !isDue) return failing;
+  if (now - failing.since < datastore.policy.persistence * 1000 + pageAfterMs || !isDue) return failing;
   const region = settings.region;
-  const readings = await gatherReadings(
+  const observation = await observeDatastore(
     { ...ports, journal: withoutMemory(ports) },
     { here: region, name, datastore, hasWitness: false, purpose: 'publication' },
   );
-  const { situation, evidence } = watch(readings, undefined);
+  const { situation, evidence } = assessObservation(observation, undefined);
   if (situation.service.state === 'served') return failing;
   const { since, reason, detail } = failing;
   const failure = { since: new Date(since).toISOString(), reason, detail };
   await ports.pager.page(
-    textOf(blindPage({ datastore: name, region, situation, evidence, failure, settings: datastore })),
+    renderPage(blindPage({ datastore: name, region, situation, evidence, failure, settings: datastore })),
   );
   return { ...failing, toldAt: now };
 };

@@ -12,14 +12,14 @@ export interface Surroundings {
 export const partMs = 2000;
 
 /** How long a part may take together with the function's own work. Lambda ends the function a second later. */
-export const longestPartMs = 4000;
+export const maxPartMs = 4000;
 
 /** The function had too much work to wait for as long as a cache may take. That proves nothing about the cache. */
 export class TooSlow extends Error {
   override readonly name = 'TooSlow';
 
   constructor() {
-    super(`the function itself needed more than ${longestPartMs / 1000} s: raise functionMemory in the configuration`);
+    super(`the function itself needed more than ${maxPartMs / 1000} s: raise functionMemory in the configuration`);
   }
 }
 
@@ -36,13 +36,13 @@ export const withConnections = async <T>(surroundings: Surroundings, work: (open
   const { network } = surroundings;
   const opened = new Set<CacheConnection>();
   let over = false;
-  let turn = Promise.resolve();
+  let pass = Promise.resolve();
   let asked = 0;
   const open: Open = async (node, target) => {
     // If all began at once, all would end at once: none before the deadline, and each with its memory until then.
     asked += 1;
-    if (asked % atOnce === 0) turn = turn.then(network.thread?.caughtUp);
-    await turn;
+    if (asked % atOnce === 0) pass = pass.then(network.thread?.caughtUp);
+    await pass;
     if (over) throw new TooSlow();
     const connection = await network.open(node, target);
     if (over) connection.close();
@@ -62,11 +62,11 @@ export const withConnections = async <T>(surroundings: Surroundings, work: (open
   }
 };
 
-/** Rejects with a `TimeoutError` after `partMs` of waiting, or with `TooSlow` after `longestPartMs` in all. */
+/** Rejects with a `TimeoutError` after `partMs` of waiting, or with `TooSlow` after `maxPartMs` in all. */
 export const inTime = async <T>({ network, clock }: Surroundings, work: Promise<T>): Promise<T> => {
   const done = work.then((value) => ({ value }));
   for (let waitMs = partMs, spentMs = 0; waitMs > 0; ) {
-    const sleepMs = Math.min(waitMs, longestPartMs - spentMs);
+    const sleepMs = Math.min(waitMs, maxPartMs - spentMs);
     if (sleepMs === 0) throw new TooSlow();
     const leftMs = watchWait(network.thread, sleepMs);
     const result = await Promise.race([done, clock.sleep(sleepMs)]);

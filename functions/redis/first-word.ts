@@ -9,7 +9,7 @@ export const full = /^-?(ERR max number of clients(?: reached)?)/;
  * connection at once, and several writes would break before its error was read. If a node refuses PING, the node is
  * there, and will refuse the next command as well. From a refused AUTH, nothing is kept that could be the password.
  */
-export const firstWord = async (
+export const handshake = async (
   connection: Pick<CacheConnection, 'call'>,
   { credentials, cluster }: Pick<Target, 'credentials' | 'cluster'>,
 ): Promise<void> => {

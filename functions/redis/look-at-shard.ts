@@ -1,4 +1,4 @@
-import type { ShardLook } from '../contract/touch.ts';
+import type { ShardReading } from '../contract/touch.ts';
 import { cacheFailureOf } from '../domain/redis-errors.ts';
 import { replicationOfInfo, replicationOfRole } from '../domain/replication.ts';
 import type { CacheConnection } from './network.ts';
@@ -23,10 +23,10 @@ const canaryKey = (tag: string, token: string): string => `failover:canary:${tok
  * Reads one shard through its node, with all commands at once. If a command is refused, its result is left out, and its
  * error code becomes `refusal`. Rejects if the connection breaks.
  */
-export const lookAtShard = async (
+export const readShard = async (
   node: CacheConnection,
   { tag, task }: { tag: string; task: Task },
-): Promise<ShardLook> => {
+): Promise<ShardReading> => {
   const refusals: string[] = [];
   /** Undefined if the server refused. If several commands are refused, the refusal of a write is reported. */
   const answerOf = async <T>(work: Promise<T>, weight: 'read' | 'write' = 'read'): Promise<T | undefined> => {
@@ -121,7 +121,7 @@ const databasesIn = (info: unknown): readonly Database[] =>
 
 const listed = /^db(\d{1,5}):keys=(\d{1,12}),expires=(\d{1,12}),avg_ttl=(\d{1,15})/gm;
 
-const expiryOf = (databases: readonly Database[]): Pick<ShardLook, 'expiring' | 'averageTtlMs'> => {
+const expiryOf = (databases: readonly Database[]): Pick<ShardReading, 'expiring' | 'averageTtlMs'> => {
   const expiring = databases.reduce((sum, each) => sum + each.expiring, 0);
   const ttl = databases.reduce((sum, each) => sum + each.expiring * each.averageTtlMs, 0);
   return { expiring, averageTtlMs: expiring === 0 ? 0 : Math.round(ttl / expiring) };
@@ -139,7 +139,7 @@ const beat = (node: CacheConnection, { tag, count, now }: { tag: string; count: 
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && Number(value) >= 0;
 
 /** Undefined for any value that this project did not write. */
-const parseHeartbeat = (value: unknown): ShardLook['heartbeat'] => {
+const parseHeartbeat = (value: unknown): ShardReading['heartbeat'] => {
   try {
     const { writtenAt, count } = Object(JSON.parse(String(value)));
     return isCount(writtenAt) && isCount(count) ? { writtenAt, count } : undefined;

@@ -1,7 +1,7 @@
 import { Resolver } from 'node:dns/promises';
 import net from 'node:net';
 import { cacheClient } from './cache-client.ts';
-import { firstWord } from './first-word.ts';
+import { handshake } from './first-word.ts';
 import type { CacheNetwork } from './network.ts';
 import { realThread, within } from './within.ts';
 
@@ -25,7 +25,7 @@ export const networkWith = ({ deadlineMs, nameServers }: Ways): CacheNetwork => 
       const connection = cacheClient(node, { target, deadlineMs });
       try {
         await within(deadlineMs, 'connect', connection.ready());
-        await firstWord(connection, target);
+        await handshake(connection, target);
         return connection;
       } catch (error) {
         connection.close();

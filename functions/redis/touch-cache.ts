@@ -1,6 +1,6 @@
-import type { ShardLook, Target, TouchAnswer } from '../contract/touch.ts';
+import type { ShardReading, Target, TouchAnswer } from '../contract/touch.ts';
 import type { CacheFailure } from '../domain/redis-errors.ts';
-import { lookAtShard, type Task, writeCanary } from './look-at-shard.ts';
+import { readShard, type Task, writeCanary } from './look-at-shard.ts';
 import { detailOf, onEveryShard, type Surroundings } from './on-every-shard.ts';
 
 /** Looks at every shard of this Region's own cache. Never rejects. */
@@ -8,8 +8,8 @@ export const touchLocal = async (
   surroundings: Surroundings,
   { target, task }: { target: Target; task: Task },
 ): Promise<NonNullable<TouchAnswer['local']>> => {
-  const { results, ...outcome } = await onEveryShard<ShardLook>(surroundings, target, (node, tag) =>
-    lookAtShard(node, { tag, task }),
+  const { results, ...outcome } = await onEveryShard<ShardReading>(surroundings, target, (node, tag) =>
+    readShard(node, { tag, task }),
   );
   const refusal = results.find(({ tag }) => tag === undefined)?.failure?.refusal;
   return {
@@ -21,7 +21,7 @@ export const touchLocal = async (
 };
 
 /** A shard that could not be read. At most its refusal is known. */
-const notSeen = (shard: string, failure: CacheFailure | undefined): ShardLook => ({
+const notSeen = (shard: string, failure: CacheFailure | undefined): ShardReading => ({
   shard,
   role: 'unknown',
   ...(failure?.refusal && { refusal: failure.refusal }),

@@ -1,21 +1,15 @@
 import type { Datastore } from '../contract/config.ts';
 import { PlanChanged } from '../contract/errors.ts';
 import type { Move } from '../contract/evidence.ts';
-import {
-  type Fence,
-  type FenceAnswer,
-  type FencedShard,
-  type FenceRequest,
-  longestLeaseMs,
-} from '../contract/fence.ts';
+import { type Fence, type FenceAnswer, type FencedShard, type FenceRequest, maxLeaseMs } from '../contract/fence.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import type { Target } from '../contract/touch.ts';
 import { afterRenewal, obstacleIn } from '../domain/fence.ts';
-import { mostLagMs } from '../domain/guards.ts';
-import { answered, type Readings } from '../domain/readings.ts';
+import { maxLagMs } from '../domain/guards.ts';
+import { type Observation, valueIfAnswered } from '../domain/readings.ts';
 import { asReported, localTarget, publishedTarget } from '../domain/targets.ts';
-import type { Look, Ports } from '../ports.ts';
+import type { CallResult, Ports } from '../ports.ts';
 
 export type FencePorts = Pick<Ports, 'clock' | 'functions' | 'secrets'>;
 
@@ -30,7 +24,7 @@ export interface Subject {
 const enoughMs = 10_000;
 
 /** A fence ends by itself then, whatever happens to the run. Each reading of the run renews it. */
-const leaseEnd = ({ clock }: FencePorts): number => clock.now().getTime() + longestLeaseMs;
+const leaseEnd = ({ clock }: FencePorts): number => clock.now().getTime() + maxLeaseMs;
 
 type Where = Pick<Target, 'host' | 'port' | 'tls' | 'cluster'>;
 
@@ -41,7 +35,7 @@ const ask = async (
   { functions, secrets }: FencePorts,
   { name, datastore }: Subject,
   { region, at, ...order }: Order,
-): Promise<Look<FenceAnswer>> => {
+): Promise<CallResult<FenceAnswer>> => {
   try {
     const credentials = await secrets.credentials(name, region);
     const { ca } = datastore.access;
@@ -72,7 +66,11 @@ interface Sought {
 }
 
 /** Whether the mark is on every shard of the given cache in this Region. Unknown unless every shard answered. */
-const findMark = async (ports: FencePorts, subject: Subject, { at, shards, mark }: Sought): Promise<Look<boolean>> => {
+const findMark = async (
+  ports: FencePorts,
+  subject: Subject,
+  { at, shards, mark }: Sought,
+): Promise<CallResult<boolean>> => {
   const { here } = subject;
   const look = await ask(ports, subject, { region: here, at, act: 'find', mark, until: 0 });
   if (look.outcome !== 'answered') return look;
@@ -94,8 +92,8 @@ const lagOf = async (ports: FencePorts, subject: Subject, sought: Sought): Promi
   for (;;) {
     const found = await findMark(ports, subject, sought);
     const lag = clock.now().getTime() - since;
-    if (answered(found)) return { lag };
-    if (lag > mostLagMs)
+    if (valueIfAnswered(found)) return { lag };
+    if (lag > maxLagMs)
       return found.outcome === 'answered'
         ? { lag: 'late' }
         : { obstacle: { guard: 'FenceUnavailable', reason: found.detail } };
@@ -104,9 +102,9 @@ const lagOf = async (ports: FencePorts, subject: Subject, sought: Sought): Promi
 };
 
 /** The address of the primary for its clients, and this Region's own cluster. Undefined if either is unknown. */
-const endsOf = ({ member, ownRecord: record, datastore }: Readings) => {
+const endsOf = ({ member, ownRecord: record, datastore }: Observation) => {
   const login = { access: datastore.access, credentials: undefined };
-  const own = answered(member);
+  const own = valueIfAnswered(member);
   const target = record && publishedTarget(record, login);
   const local = own && localTarget(own, login);
   if (!record || !target || !own || !local) return undefined;
@@ -119,16 +117,16 @@ const endsOf = ({ member, ownRecord: record, datastore }: Readings) => {
 /** Whether writes to the primary could be held back, and how long a write takes to arrive here. Holds nothing back. */
 export const tryFence = async (
   ports: FencePorts,
-  { readings, execution }: { readings: Readings; execution: string },
+  { observation, execution }: { observation: Observation; execution: string },
 ): Promise<Trial> => {
-  const doubt = readings.ownRecord?.doubt;
+  const doubt = observation.ownRecord?.doubt;
   if (doubt !== undefined) return { obstacle: { guard: 'FenceUnavailable', reason: doubt } };
-  const ends = endsOf(readings);
+  const ends = endsOf(observation);
   if (!ends) return {};
   const { primary, copy } = ends;
   const mark = `${execution}/trial`;
-  const obstacle = obstacleIn(await ask(ports, readings, { ...primary, act: 'try', mark, until: 0 }));
-  return obstacle ? { obstacle } : lagOf(ports, readings, { ...copy, mark });
+  const obstacle = obstacleIn(await ask(ports, observation, { ...primary, act: 'try', mark, until: 0 }));
+  return obstacle ? { obstacle } : lagOf(ports, observation, { ...copy, mark });
 };
 
 /**
@@ -137,28 +135,28 @@ export const tryFence = async (
  */
 export const raiseFence = async (
   ports: FencePorts,
-  { readings, mark }: { readings: Readings; mark: string },
+  { observation, mark }: { observation: Observation; mark: string },
 ): Promise<Fence> => {
-  const ends = endsOf(readings);
+  const ends = endsOf(observation);
   if (!ends) throw new PlanChanged('it is not known any more where the primary is reached');
   const { primary, copy } = ends;
   const raisedAt = ports.clock.now().toISOString();
   const until = leaseEnd(ports);
-  const look = await ask(ports, readings, { ...primary, act: 'raise', mark, until, count: true });
-  const found = answered(look)?.shards ?? [];
+  const look = await ask(ports, observation, { ...primary, act: 'raise', mark, until, count: true });
+  const found = valueIfAnswered(look)?.shards ?? [];
   const fence: Fence = { ...primary, mark, raisedAt, until, ...startOf(found) };
   const refused = obstacleIn(look) ?? (fence.shards.length < found.length ? unidentified : undefined);
-  const { lag, obstacle } = refused ? { obstacle: refused } : await lagOf(ports, readings, { ...copy, mark });
+  const { lag, obstacle } = refused ? { obstacle: refused } : await lagOf(ports, observation, { ...copy, mark });
   const isHere = typeof lag === 'number';
   const isShort = fence.until - ports.clock.now().getTime() < enoughMs;
-  const held = isHere && isShort ? await renewFence(ports, readings, fence) : fence;
+  const held = isHere && isShort ? await renewFence(ports, observation, fence) : fence;
   if (isHere && held.broken === undefined) return held;
-  await lowerFence(ports, readings, fence);
+  await lowerFence(ports, observation, fence);
   if (held.broken !== undefined) throw new PlanChanged(`FenceUnavailable: ${held.broken}`);
   throw new PlanChanged(
     obstacle
       ? `${obstacle.guard}: ${obstacle.reason}`
-      : `LagTooHigh: the last write of ${primary.region} did not arrive within ${mostLagMs / 1000} s`,
+      : `LagTooHigh: the last write of ${primary.region} did not arrive within ${maxLagMs / 1000} s`,
   );
 };
 
@@ -205,10 +203,10 @@ export const proveFence = async (
   const target = publishedTarget(asReported(record), { access: subject.datastore.access, credentials: undefined });
   if (!target) return { ...fence, broken: 'it is not known where the new primary is reached' };
   const sought = { at: whereOf(target), shards: fence.shards.length, mark: fence.mark };
-  let isHere = answered(await findMark(ports, subject, sought));
+  let isHere = valueIfAnswered(await findMark(ports, subject, sought));
   while (isHere === undefined && ports.clock.now().getTime() < end) {
     await ports.clock.sleep(500);
-    isHere = answered(await findMark(ports, subject, sought));
+    isHere = valueIfAnswered(await findMark(ports, subject, sought));
   }
   if (isHere) return fence;
   const broken = isHere === undefined ? 'could not be looked for' : 'was not found';

@@ -1,8 +1,8 @@
 import type { Fence } from '../contract/fence.ts';
 import type { RunState } from '../contract/run-state.ts';
 import { fenceOf } from '../domain/fence.ts';
-import type { PromotionLook } from '../domain/promotion-progress.ts';
-import { answered } from '../domain/readings.ts';
+import type { PromotionObservation } from '../domain/promotion-progress.ts';
+import { valueIfAnswered } from '../domain/readings.ts';
 import { type FencePorts, lowerFence, renewFence, type Subject } from './fence.ts';
 
 /** Publishing takes less time than this, and then `VerifyCutover` renews the fence. */
@@ -10,7 +10,7 @@ const enoughMs = 8000;
 
 interface Tended {
   readonly state: RunState;
-  readonly look: PromotionLook;
+  readonly look: PromotionObservation;
   /** `in vain`: the promotion failed, so there is nothing to wait for. */
   readonly stage: 'moving' | 'moved' | 'in vain';
   readonly subject: Subject;
@@ -32,7 +32,7 @@ export const tendFence = async (
   // Clients are about to be led here, and should not wait for a renewal as well.
   if (stage === 'moved' && (fence.demotedAt !== undefined || fence.until - now > enoughMs)) return fence;
   const heldMs = now - Date.parse(fence.raisedAt);
-  const shards = answered(look.touch)?.local?.shards ?? [];
+  const shards = valueIfAnswered(look.touch)?.local?.shards ?? [];
   const isUnmoved = shards.length > 0 && shards.every(({ role }) => role === 'slave');
   const isOver = stage === 'in vain' || heldMs > subject.datastore.policy.freeze * 1000;
   if (!isOver || !isUnmoved) return renewFence(ports, subject, fence);

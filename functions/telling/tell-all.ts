@@ -1,17 +1,17 @@
 import type { Ports } from '../ports.ts';
 
 /** Which ways of telling worked, and why the others did not. */
-export interface Told {
+export interface Notified {
   readonly told: string[];
   readonly failed: { readonly way: string; readonly reason: string }[];
 }
 
 /** Tries every way in its order. A failure is logged, and never stops the next way. */
-export const tellAll = async (
+export const notifyAll = async (
   log: Ports['log'],
   ways: Readonly<Record<string, () => Promise<unknown>>>,
-): Promise<Told> => {
-  const outcome: Told = { told: [], failed: [] };
+): Promise<Notified> => {
+  const outcome: Notified = { told: [], failed: [] };
   for (const [way, tell] of Object.entries(ways)) {
     try {
       await tell();
@@ -26,7 +26,7 @@ export const tellAll = async (
 };
 
 /** Throws if people could not be told. For a step that is repeated until they are. */
-export const refuseUntold = (failed: Told['failed']): void => {
+export const throwIfNobodyNotified = (failed: Notified['failed']): void => {
   const people = failed.find(({ way }) => way === 'people');
   if (people) throw new Error(`people could not be told: ${people.reason}`);
 };

@@ -1,7 +1,7 @@
 import type { Outage } from '../contract/journal.ts';
 import type { DatastoreName, Region } from '../contract/region.ts';
-import { hasEnded, isAfter, isNews, noteTold, type Topic } from '../domain/outage.ts';
-import { type Page, textOf } from '../domain/pages/page.ts';
+import { hasEnded, isAfter, isPageDue, notePaged, type Topic } from '../domain/outage.ts';
+import { type Page, renderPage } from '../domain/pages/page.ts';
 import type { Ports } from '../ports.ts';
 
 type Used = Pick<Ports, 'clock' | 'journal' | 'log' | 'pager'>;
@@ -29,14 +29,14 @@ interface News {
  * Pages people about a datastore, unless they know the news already, and notes what they were told. Rejects if SNS
  * refuses the page. If the journal fails, only the note is lost, so people may be told twice.
  */
-export const tellNews = async (ports: Used, news: News): Promise<boolean> => {
+export const pageOnce = async (ports: Used, news: News): Promise<boolean> => {
   const { datastore, topic, isAnswer, since, page } = news;
   const now = ports.clock.now().getTime();
   const before = await readOutage(ports, datastore);
-  if (!isAnswer && !isNews(before, topic, now)) return false;
+  if (!isAnswer && !isPageDue(before, topic, now)) return false;
   const isOpen = before !== undefined && !hasEnded(before, now);
-  const named = since === undefined && !isOpen ? undefined : noteTold(before, { topic, now, since }).since;
-  await ports.pager.page(textOf(page(named, before?.servedSince)));
+  const named = since === undefined && !isOpen ? undefined : notePaged(before, { topic, now, since }).since;
+  await ports.pager.page(renderPage(page(named, before?.servedSince)));
   // An answer that is sent after the end of an outage is no news about that outage, so it is not noted. A failure is
   // always noted, because people are told when it is over.
   const isNoted = topic === 'over' || topic === 'follows' || topic.startsWith('failed:');
@@ -70,7 +70,7 @@ const noteNews = async (
   let from = found;
   for (let attempt = 0; attempt < attempts; attempt++) {
     const now = clock.now().getTime();
-    const to = noteTold(from, { topic, now, replaced, since });
+    const to = notePaged(from, { topic, now, replaced, since });
     if (await journal.changeOutage(datastore, { from, to })) return;
     from = (await journal.readIncident(datastore)).outage;
   }

@@ -7,7 +7,7 @@ import { names } from '../../functions/contract/names.ts';
 import { acknowledgeWildcard } from './acknowledge.ts';
 import { inOwnAccount } from './grants/backups.ts';
 import { ownPlace } from './own-place.ts';
-import { arns, cachesAt, type Place, regionsOf } from './place.ts';
+import { arns, cachesAt, type RegionContext, regionsOf } from './place.ts';
 
 /** ElastiCache can use these buckets only with S3-managed encryption. A deleted file can be recovered for a week. */
 const common: BucketProps = {
@@ -40,7 +40,7 @@ const withoutAccessLog = (bucket: Bucket): void =>
     reason: 'A log of every access needs a bucket of its own, which an account has once.',
   });
 
-const letElastiCache = (bucket: Bucket, { region }: Place, actions: string[]): void => {
+const letElastiCache = (bucket: Bucket, { region }: RegionContext, actions: string[]): void => {
   bucket.addToResourcePolicy(
     new PolicyStatement({
       sid: 'ElastiCache',
@@ -60,11 +60,11 @@ export class BackupCopies extends Construct {
 
   constructor(scope: Construct, id: string, { config }: { readonly config: Config }) {
     super(scope, id);
-    const place = ownPlace(this, { config, among: config.regions });
-    const bucketName = names.copyBucket(place.config.account, place.region);
+    const context = ownPlace(this, { config, among: config.regions });
+    const bucketName = names.copyBucket(context.config.account, context.region);
     const bucket = new Bucket(this, 'Copies', { ...common, bucketName });
     withoutAccessLog(bucket);
-    letElastiCache(bucket, place, reading);
+    letElastiCache(bucket, context, reading);
     this.bucket = bucket;
   }
 }
@@ -73,16 +73,16 @@ export class BackupCopies extends Construct {
 export class BackupBucket extends Construct {
   readonly bucket: IBucket;
 
-  constructor(scope: Construct, id: string, { place }: { readonly place: Place }) {
+  constructor(scope: Construct, id: string, { context }: { readonly context: RegionContext }) {
     super(scope, id);
-    const { config, region } = place;
+    const { config, region } = context;
     // The CDK's default role has a fixed name, which only one Region of an account could use.
     const replicationRole = new Role(this, 'Replication', { assumedBy: new ServicePrincipal('s3.amazonaws.com') });
     const bucket = new Bucket(this, 'Backups', {
       ...common,
       bucketName: names.backupBucket(config.account, region),
       replicationRole,
-      replicationRules: cachesAt(place).flatMap(([name, { replicationGroups }], priority) =>
+      replicationRules: cachesAt(context).flatMap(([name, { replicationGroups }], priority) =>
         Object.keys(replicationGroups)
           .filter((other) => other !== region)
           .map((other) => ({
@@ -96,8 +96,8 @@ export class BackupBucket extends Construct {
       ),
     });
     withoutAccessLog(bucket);
-    letElastiCache(bucket, place, [...reading, ...writing]);
-    allowReplication(replicationRole, place);
+    letElastiCache(bucket, context, [...reading, ...writing]);
+    allowReplication(replicationRole, context);
     this.bucket = bucket;
   }
 }
@@ -106,13 +106,13 @@ export class BackupBucket extends Construct {
  * Lets S3 replicate the backups.
  * https://docs.aws.amazon.com/AmazonS3/latest/userguide/setting-repl-config-perm-overview.html
  */
-const allowReplication = (role: Role, place: Place): void => {
-  const { config, region } = place;
-  const arn = arns(place);
+const allowReplication = (role: Role, context: RegionContext): void => {
+  const { config, region } = context;
+  const arn = arns(context);
   const own = arn.bucket(names.backupBucket(config.account, region));
-  const others = new Set(cachesAt(place).flatMap(([, cache]) => regionsOf(cache, place).slice(1)));
+  const others = new Set(cachesAt(context).flatMap(([, cache]) => regionsOf(cache, context).slice(1)));
   const allow = (sid: string, actions: string[], resources: string[]) =>
-    role.addToPrincipalPolicy(new PolicyStatement({ sid, actions, resources, conditions: inOwnAccount(place) }));
+    role.addToPrincipalPolicy(new PolicyStatement({ sid, actions, resources, conditions: inOwnAccount(context) }));
   allow('ReadRules', ['s3:GetReplicationConfiguration', 's3:ListBucket'], [own]);
   allow(
     'ReadVersions',

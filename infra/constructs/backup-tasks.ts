@@ -5,11 +5,11 @@ import { EveryMinute, onlyNow, untraced } from './every-minute.ts';
 import type { BackupGrants } from './grants/backups.ts';
 import type { Grant } from './grants/grant.ts';
 import type { Grants } from './grants/vocabulary.ts';
-import type { Place } from './place.ts';
+import type { RegionContext } from './place.ts';
 import { TaskFunction } from './task-function.ts';
 
 interface Given {
-  readonly place: Place;
+  readonly context: RegionContext;
   /** The grants of `BackupGrants`, which are for backed-up caches, replace those of `Grants` with the same name. */
   readonly may: Omit<Grants, keyof BackupGrants> & BackupGrants;
 }
@@ -17,9 +17,9 @@ interface Given {
 type Tasks = Readonly<Record<string, TaskFunction>>;
 
 const tasksIn =
-  (scope: Construct, { place }: Given) =>
+  (scope: Construct, { context }: Given) =>
   (state: string, may: readonly Grant[], timeout = 30) =>
-    new TaskFunction(scope, state, { config: place.config, may, timeout: Duration.seconds(timeout) });
+    new TaskFunction(scope, state, { config: context.config, may, timeout: Duration.seconds(timeout) });
 
 /**
  * The functions of the workflow `backup`, by the names of their states. They can write and delete backups, but cannot
@@ -77,8 +77,8 @@ export const restoreTasks = (scope: Construct, given: Given): Tasks => {
 };
 
 /** The functions that check the caches every minute, and the age of the backups every hour. */
-export const watchers = (scope: Construct, { place, may }: Given): { readonly watch: TaskFunction } => {
-  const props = { config: place.config, memorySize: 256, timeout: Duration.seconds(60), ...onlyNow, ...untraced };
+export const watchers = (scope: Construct, { context, may }: Given): { readonly watch: TaskFunction } => {
+  const props = { config: context.config, memorySize: 256, timeout: Duration.seconds(60), ...onlyNow, ...untraced };
   const watch = new TaskFunction(scope, 'WatchCaches', {
     ...props,
     description: 'Publishes where the backed-up caches are, and tells people while one serves nobody.',
@@ -93,7 +93,11 @@ export const watchers = (scope: Construct, { place, may }: Given): { readonly wa
     description: 'Publishes how old the newest backups are.',
     may: [may.readBackups],
   });
-  new EveryMinute(scope, 'EveryMinute', { place, target: watch });
-  new EveryMinute(scope, 'EveryHour', { place, target: measure, schedule: ScheduleExpression.rate(Duration.hours(1)) });
+  new EveryMinute(scope, 'EveryMinute', { context, target: watch });
+  new EveryMinute(scope, 'EveryHour', {
+    context,
+    target: measure,
+    schedule: ScheduleExpression.rate(Duration.hours(1)),
+  });
   return { watch };
 };

@@ -12,13 +12,13 @@ import { backupTasks, restoreTasks, watchers } from './backup-tasks.ts';
 import { schedulerRole } from './every-minute.ts';
 import { backupGrants } from './grants/backups.ts';
 import type { Grants } from './grants/vocabulary.ts';
-import { cachesAt, type Place } from './place.ts';
+import { cachesAt, type RegionContext } from './place.ts';
 import { whatToDo } from './runbook.ts';
 import { TouchCache } from './touch-cache.ts';
 import { Workflow } from './workflow.ts';
 
 export interface BackupsProps {
-  readonly place: Place;
+  readonly context: RegionContext;
   readonly allow: Grants;
   readonly page: IAlarmAction;
 }
@@ -29,40 +29,40 @@ export class Backups extends Construct {
   readonly restore: StateMachine;
   readonly backup: StateMachine;
 
-  constructor(scope: Construct, id: string, { place, allow, page }: BackupsProps) {
+  constructor(scope: Construct, id: string, { context, allow, page }: BackupsProps) {
     super(scope, id);
-    const may = { ...allow, ...backupGrants(place) };
-    new BackupBucket(this, 'Bucket', { place });
-    const caches = cachesAt(place);
+    const may = { ...allow, ...backupGrants(context) };
+    new BackupBucket(this, 'Bucket', { context });
+    const caches = cachesAt(context);
     // In the same scope as those of the datastores. So CloudFormation updates the function of a cache that gets a
     // standby and moves to `datastores`. It could not create a second function of the same name.
     const touchCaches = caches.map(
       ([name, cache]) =>
-        new TouchCache(scope, `TouchCache-${name}`, { place, name, datastore: cache, kind: 'backups' }),
+        new TouchCache(scope, `TouchCache-${name}`, { context, name, datastore: cache, kind: 'backups' }),
     );
     const workflow = (name: string, tasks: typeof backupTasks) =>
       new Workflow(this, name === names.backup ? 'Backup' : 'Restore', {
-        ...{ place, name, page: allow.pagePeople },
-        tasks: (inside) => tasks(inside, { place, may }),
+        ...{ context, name, page: allow.pagePeople },
+        tasks: (inside) => tasks(inside, { context, may }),
       }).stateMachine;
     this.backup = workflow(names.backup, backupTasks);
     this.restore = workflow(names.restore, restoreTasks);
 
-    const { watch } = watchers(this, { place, may });
+    const { watch } = watchers(this, { context, may });
     watch.node.addDependency(...touchCaches);
     new Alarm(this, 'Unwatched', {
       alarmName: names.operationAlarm('caches-unwatched'),
-      alarmDescription: `Nobody can look at the caches that are backed up. ${whatToDo(place.config.runbook, 'caches-unwatched')}`,
+      alarmDescription: `Nobody can look at the caches that are backed up. ${whatToDo(context.config.runbook, 'caches-unwatched')}`,
       metric: watch.metricErrors({ period: Duration.minutes(1), statistic: 'Sum' }),
       ...{ threshold: 1, evaluationPeriods: 5, datapointsToAlarm: 3, treatMissingData: TreatMissingData.NOT_BREACHING },
     }).addAlarmAction(page);
 
-    const role = schedulerRole(new Construct(this, 'Schedules'), place);
+    const role = schedulerRole(new Construct(this, 'Schedules'), context);
     for (const [name, { every, restore }] of caches) {
       // The first backup starts as soon as its schedule exists, and `TouchCache` counts its keys. Without the policy of
       // the role it would be refused, and the scheduler does not repeat what was refused.
       this.backUpEvery(name, { every, role }).node.addDependency(role, ...touchCaches);
-      if (restore[place.region]) this.pageOnAge(name, { every, page, runbook: place.config.runbook });
+      if (restore[context.region]) this.pageOnAge(name, { every, page, runbook: context.config.runbook });
     }
   }
 

@@ -4,7 +4,7 @@ import { type IFunction, Tracing } from 'aws-cdk-lib/aws-lambda';
 import { Schedule, ScheduleExpression } from 'aws-cdk-lib/aws-scheduler';
 import { LambdaInvoke } from 'aws-cdk-lib/aws-scheduler-targets';
 import { Construct } from 'constructs';
-import { arns, type Place } from './place.ts';
+import { arns, type RegionContext } from './place.ts';
 
 /**
  * Delivery of work that is repeated every minute. A late or repeated event is useless, because the next one follows
@@ -18,17 +18,17 @@ export const onlyNow = { retryAttempts: 0, maxEventAge: Duration.seconds(60) };
 export const untraced = { tracing: Tracing.DISABLED };
 
 /** The role that EventBridge Scheduler takes on for the schedules of this Region. */
-export const schedulerRole = (scope: Construct, place: Place): Role =>
+export const schedulerRole = (scope: Construct, context: RegionContext): Role =>
   new Role(scope, 'Role', {
     assumedBy: new ServicePrincipal('scheduler.amazonaws.com', {
       conditions: {
-        StringEquals: { 'aws:SourceAccount': place.config.account, 'aws:SourceArn': arns(place).scheduleGroup },
+        StringEquals: { 'aws:SourceAccount': context.config.account, 'aws:SourceArn': arns(context).scheduleGroup },
       },
     }),
   });
 
 interface EveryMinuteProps {
-  readonly place: Place;
+  readonly context: RegionContext;
   readonly target: IFunction;
   /** @default - every minute */
   readonly schedule?: ScheduleExpression;
@@ -39,10 +39,10 @@ export class EveryMinute extends Construct {
   constructor(
     scope: Construct,
     id: string,
-    { place, target, schedule: times = ScheduleExpression.rate(Duration.minutes(1)) }: EveryMinuteProps,
+    { context, target, schedule: times = ScheduleExpression.rate(Duration.minutes(1)) }: EveryMinuteProps,
   ) {
     super(scope, id);
-    const role = schedulerRole(this, place);
+    const role = schedulerRole(this, context);
     const allowed = role.addToPrincipalPolicy(
       new PolicyStatement({ sid: 'Invoke', actions: ['lambda:InvokeFunction'], resources: [target.functionArn] }),
     );

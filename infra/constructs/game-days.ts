@@ -7,33 +7,33 @@ import { awayOf } from '../../functions/contract/game-day.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Grant } from './grants/grant.ts';
 import type { Grants } from './grants/vocabulary.ts';
-import { datastoresAt, type Place } from './place.ts';
+import { datastoresAt, type RegionContext } from './place.ts';
 import { TaskFunction } from './task-function.ts';
 import { Workflow } from './workflow.ts';
 
 export interface GameDaysProps {
-  readonly place: Place;
+  readonly context: RegionContext;
   readonly allow: Grants;
 }
 
 /** Whether this Region becomes the primary on the game days of some datastore. */
-export const hasGameDays = (place: Place): boolean =>
-  datastoresAt(place).some(([, datastore]) => awayOf(datastore) === place.region);
+export const hasGameDays = (context: RegionContext): boolean =>
+  datastoresAt(context).some(([, datastore]) => awayOf(datastore) === context.region);
 
 /** The state machine `game-day`, which rehearses a failover to this Region, and its schedules. */
 export class GameDays extends Construct {
   readonly stateMachine: StateMachine;
 
-  constructor(scope: Construct, id: string, { place, allow }: GameDaysProps) {
+  constructor(scope: Construct, id: string, { context, allow }: GameDaysProps) {
     super(scope, id);
     const { stateMachine } = new Workflow(this, 'Workflow', {
-      ...{ place, name: names.gameDay },
-      tasks: (workflow) => tasksOf(workflow, { place, allow }),
+      ...{ context, name: names.gameDay },
+      tasks: (workflow) => tasksOf(workflow, { context, allow }),
     });
 
     this.stateMachine = stateMachine;
-    for (const [name, datastore] of datastoresAt(place)) {
-      const expression = awayOf(datastore) === place.region ? datastore.gameDays?.schedule : undefined;
+    for (const [name, datastore] of datastoresAt(context)) {
+      const expression = awayOf(datastore) === context.region ? datastore.gameDays?.schedule : undefined;
       if (expression === undefined) continue;
       new Schedule(this, `Schedule-${name}`, {
         schedule: ScheduleExpression.expression(expression),
@@ -50,24 +50,24 @@ export class GameDays extends Construct {
 }
 
 /** One function for each Task state, by the state's name, with all that it is permitted to do. */
-const tasksOf = (scope: Construct, { place, allow }: GameDaysProps): Readonly<Record<string, TaskFunction>> => {
+const tasksOf = (scope: Construct, { context, allow }: GameDaysProps): Readonly<Record<string, TaskFunction>> => {
   const task = (state: string, may: readonly Grant[]) =>
-    new TaskFunction(scope, state, { config: place.config, may, timeout: Duration.seconds(30) });
+    new TaskFunction(scope, state, { config: context.config, may, timeout: Duration.seconds(30) });
   return {
     OpenGameDay: task('OpenGameDay', [allow.readRoles, allow.readJournal, allow.readSwitch]),
     TryAlarmPath: task('TryAlarmPath', [allow.forceAlarms, allow.readReplicationLag]),
-    MoveAway: task('MoveAway', [allow.startMoves(place.region)]),
+    MoveAway: task('MoveAway', [allow.startMoves(context.region)]),
     WatchSoak: task('WatchSoak', [
       ...[allow.readOwnEndpoint, allow.touchCaches, allow.useCredentials, allow.readAlarms],
       ...[allow.readJournal, allow.readMembers],
     ]),
-    MoveHome: task('MoveHome', [allow.startMoves(...homesOf(place))]),
+    MoveHome: task('MoveHome', [allow.startMoves(...homesOf(context))]),
     JudgeGameDay: task('JudgeGameDay', [
       ...[allow.readRoles, allow.pagePeople, allow.tellMachines, allow.noteInJournal],
     ]),
   };
 };
 
-const homesOf = (place: Place): readonly string[] => [
-  ...new Set(datastoresAt(place).flatMap(([, { gameDays }]) => gameDays?.home ?? [])),
+const homesOf = (context: RegionContext): readonly string[] => [
+  ...new Set(datastoresAt(context).flatMap(([, { gameDays }]) => gameDays?.home ?? [])),
 ];

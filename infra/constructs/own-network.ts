@@ -4,7 +4,7 @@ import type { CfnFunction } from 'aws-cdk-lib/aws-lambda';
 import type { Construct } from 'constructs';
 import type { Network } from '../../functions/contract/config.ts';
 import { InvalidConfig } from '../../functions/contract/define-config.ts';
-import type { Place } from './place.ts';
+import type { RegionContext } from './place.ts';
 
 export interface OwnNetworkProps {
   /** The VPC of this Region's caches, for those whose `network` in the configuration has no ids. @default - none */
@@ -37,7 +37,7 @@ export const ownNetwork = (scope: Construct, { vpc, vpcSubnets, securityGroups }
 
 /** The network for a function that connects to a cache: the one in the configuration, or else the construct's VPC. */
 export const vpcConfigOf = (
-  { region, vpcConfig }: Place,
+  { region, vpcConfig }: RegionContext,
   { network, path }: { readonly network: Readonly<Record<string, Network>>; readonly path: string },
 ): CfnFunction.VpcConfigProperty => {
   const { subnets, securityGroups } = network[region] ?? {};

@@ -5,7 +5,7 @@ import { problemLine } from '../../functions/contract/config-problem.ts';
 import { tokensIn } from '../../functions/contract/config-tokens.ts';
 import { InvalidConfig } from '../../functions/contract/define-config.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import type { Place } from './place.ts';
+import type { RegionContext } from './place.ts';
 
 interface Wanted {
   readonly config: Config;
@@ -19,7 +19,7 @@ interface Wanted {
  * The account and Region of the stack that holds a construct. Names and grants contain both, so they must match the
  * configuration. Throws an error of one line that says what to correct.
  */
-export const ownPlace = (scope: Construct, { config, region: named, among }: Wanted): Place => {
+export const ownPlace = (scope: Construct, { config, region: named, among }: Wanted): RegionContext => {
   // The app may have added to the configuration after `defineConfig` checked it.
   const tokens = tokensIn(config);
   if (tokens.length > 0) throw new InvalidConfig(tokens.map(problemLine));

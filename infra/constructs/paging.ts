@@ -5,7 +5,7 @@ import { type ITopic, Topic } from 'aws-cdk-lib/aws-sns';
 import { EmailSubscription } from 'aws-cdk-lib/aws-sns-subscriptions';
 import type { Construct } from 'constructs';
 import { names } from '../../functions/contract/names.ts';
-import { arns, type Place } from './place.ts';
+import { arns, type RegionContext } from './place.ts';
 import { addToTopicPolicy } from './topic-policy.ts';
 
 const cloudWatch = new ServicePrincipal('cloudwatch.amazonaws.com');
@@ -14,9 +14,9 @@ const cloudWatch = new ServicePrincipal('cloudwatch.amazonaws.com');
  * The topic that pages people: the given one, or a new one. The policy must allow this product's alarms to publish.
  * With `enforceSSL` alone, it would only contain a Deny, and CloudWatch could not publish.
  */
-export const pagingTopic = (scope: Construct, place: Place, given?: ITopic): ITopic => {
-  const { account, pageTo } = place.config;
-  const unfit = given && whyUnfit(given, place);
+export const pagingTopic = (scope: Construct, context: RegionContext, given?: ITopic): ITopic => {
+  const { account, pageTo } = context.config;
+  const unfit = given && whyUnfit(given, context);
   if (unfit) throw new Error(`${scope.node.path}: topic: ${unfit}`);
 
   const topic = given ?? new Topic(scope, 'Paging', { topicName: names.topic, enforceSSL: true });
@@ -27,7 +27,7 @@ export const pagingTopic = (scope: Construct, place: Place, given?: ITopic): ITo
     resources: [topic.topicArn],
     conditions: {
       StringEquals: { 'aws:SourceAccount': account },
-      ArnLike: { 'aws:SourceArn': arns(place).alarm('failover-*') },
+      ArnLike: { 'aws:SourceArn': arns(context).alarm('failover-*') },
     },
   });
   if (given) addToTopicPolicy(scope, { topic, account, statement });
@@ -38,7 +38,7 @@ export const pagingTopic = (scope: Construct, place: Place, given?: ITopic): ITo
 };
 
 /** Why no page would reach people through this topic. */
-const whyUnfit = ({ env, fifo }: ITopic, { region }: Place): string | undefined => {
+const whyUnfit = ({ env, fifo }: ITopic, { region }: RegionContext): string | undefined => {
   if (!Token.isUnresolved(env.region) && env.region !== region)
     return `expected a topic in ${region}, because a Region must page while the others are down; got one in ${env.region}`;
   return fifo

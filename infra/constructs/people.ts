@@ -5,14 +5,14 @@ import { Construct } from 'constructs';
 import { names } from '../../functions/contract/names.ts';
 import { acknowledgeWildcard } from './acknowledge.ts';
 import { hasGameDays } from './game-days.ts';
-import { arns, cachesAt, type Place } from './place.ts';
+import { arns, cachesAt, type RegionContext } from './place.ts';
 import { ReaderPolicy } from './reader-policy.ts';
 
 /** The workflows that people can start in this Region. */
-const workflowsAt = (place: Place): readonly string[] => [
+const workflowsAt = (context: RegionContext): readonly string[] => [
   names.stateMachine,
-  ...(hasGameDays(place) ? [names.gameDay] : []),
-  ...(cachesAt(place).length > 0 ? [names.backup, names.restore] : []),
+  ...(hasGameDays(context) ? [names.gameDay] : []),
+  ...(cachesAt(context).length > 0 ? [names.backup, names.restore] : []),
 ];
 
 /**
@@ -25,13 +25,17 @@ export class People extends Construct {
   readonly approverPolicy: IManagedPolicy;
   readonly readerPolicy: IManagedPolicy;
 
-  constructor(scope: Construct, id: string, { place, journal }: { readonly place: Place; readonly journal: ITable }) {
+  constructor(
+    scope: Construct,
+    id: string,
+    { context, journal }: { readonly context: RegionContext; readonly journal: ITable },
+  ) {
     super(scope, id);
-    const arn = arns(place);
+    const arn = arns(context);
     const words = [arn.parameter(names.switchParameter('*')), arn.parameter(names.acknowledgedParameter('*'))];
     // IAM cannot update a description. A new text would make a new policy, which nobody has, and delete this one.
     this.operatorPolicy = this.policy('Operator', 'Start failovers by hand, turn the switch, acknowledge a promotion', [
-      { sid: 'StartRuns', actions: ['states:StartExecution'], resources: workflowsAt(place).map(arn.workflow) },
+      { sid: 'StartRuns', actions: ['states:StartExecution'], resources: workflowsAt(context).map(arn.workflow) },
       {
         sid: 'SwitchAndAcknowledge',
         actions: ['ssm:GetParameter', 'ssm:PutParameter', 'ssm:DeleteParameter'],
@@ -47,7 +51,7 @@ export class People extends Construct {
         resources: [arn.stateMachine],
       },
     ]);
-    const reader = new ReaderPolicy(this, 'Reader', { place, journal });
+    const reader = new ReaderPolicy(this, 'Reader', { context, journal });
     this.readerPolicy = ManagedPolicy.fromManagedPolicyArn(this, 'ReaderByArn', reader.ref);
   }
 

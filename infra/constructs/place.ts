@@ -6,7 +6,7 @@ import { names } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
 
 /** The Region of a stack, and the configuration that it serves. */
-export interface Place {
+export interface RegionContext {
   readonly config: Config;
   readonly region: Region;
   /** The VPC that was passed to the construct. */
@@ -14,32 +14,32 @@ export interface Place {
 }
 
 /** The datastores with a member in this Region, with their names. */
-export const datastoresAt = ({ config, region }: Place): readonly (readonly [string, Datastore])[] =>
+export const datastoresAt = ({ config, region }: RegionContext): readonly (readonly [string, Datastore])[] =>
   Object.entries(config.datastores).filter(([, { replicationGroups }]) => replicationGroups[region] !== undefined);
 
 /** The caches that this Region backs up or restores, with their names. */
-export const cachesAt = ({ config, region }: Place): readonly (readonly [string, BackedUpCache])[] =>
+export const cachesAt = ({ config, region }: RegionContext): readonly (readonly [string, BackedUpCache])[] =>
   Object.entries(config.backups ?? {}).filter(([, { replicationGroups }]) => replicationGroups[region] !== undefined);
 
 /** The Regions of a datastore, this one first. The fixed order keeps the templates of all Regions alike. */
 export const regionsOf = (
   { replicationGroups }: Pick<Datastore, 'replicationGroups'>,
-  { region }: Place,
+  { region }: RegionContext,
 ): readonly Region[] => [
   ...(replicationGroups[region] === undefined ? [] : [region]),
   ...Object.keys(replicationGroups).filter((other) => other !== region),
 ];
 
 /** Every other Region that shares a datastore with this one. */
-export const otherRegions = (place: Place): readonly Region[] => [
-  ...new Set(datastoresAt(place).flatMap(([, datastore]) => regionsOf(datastore, place).slice(1))),
+export const otherRegions = (context: RegionContext): readonly Region[] => [
+  ...new Set(datastoresAt(context).flatMap(([, datastore]) => regionsOf(datastore, context).slice(1))),
 ];
 
 /**
  * The ARNs of resources that have fixed names. They are plain text, because references would make stacks or constructs
  * depend on each other. `region` is the Region of the resource.
  */
-export const arns = ({ config: { account }, region: here }: Place) => {
+export const arns = ({ config: { account }, region: here }: RegionContext) => {
   const partition = partitionOf(here) ?? 'aws';
   const arn = (service: string, region: string, rest: string) => `arn:${partition}:${service}:${region}:${rest}`;
   // ElastiCache stores every name in lower case, and IAM compares ARNs letter by letter.

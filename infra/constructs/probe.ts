@@ -2,20 +2,20 @@ import { Duration } from 'aws-cdk-lib';
 import { Construct } from 'constructs';
 import { EveryMinute, onlyNow, untraced } from './every-minute.ts';
 import type { Grants } from './grants/vocabulary.ts';
-import type { Place } from './place.ts';
+import type { RegionContext } from './place.ts';
 import { TaskFunction } from './task-function.ts';
 
 export interface ScheduledProps {
-  readonly place: Place;
+  readonly context: RegionContext;
   readonly allow: Grants;
 }
 
 /** `Probe` runs every minute, checks the caches once or more in each run, and publishes the metrics for the alarms. */
 export class Probe extends Construct {
-  constructor(scope: Construct, id: string, { place, allow }: ScheduledProps) {
+  constructor(scope: Construct, id: string, { context, allow }: ScheduledProps) {
     super(scope, id);
     const probe = new TaskFunction(this, 'Probe', {
-      config: place.config,
+      config: context.config,
       description: 'Touches the caches every few seconds and publishes the evidence.',
       timeout: Duration.seconds(60),
       memorySize: 256,
@@ -33,6 +33,6 @@ export class Probe extends Construct {
         allow.startRuns,
       ],
     });
-    new EveryMinute(this, 'EveryMinute', { place, target: probe });
+    new EveryMinute(this, 'EveryMinute', { context, target: probe });
   }
 }

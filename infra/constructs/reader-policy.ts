@@ -6,10 +6,10 @@ import { names } from '../../functions/contract/names.ts';
 import { acknowledgeWildcard } from './acknowledge.ts';
 import type { Statement } from './grants/grant.ts';
 import { recordGrants } from './grants/records.ts';
-import { arns, type Place } from './place.ts';
+import { arns, type RegionContext } from './place.ts';
 
 interface Props {
-  readonly place: Place;
+  readonly context: RegionContext;
   readonly journal: ITable;
 }
 
@@ -47,8 +47,8 @@ export class ReaderPolicy extends CfnManagedPolicy {
 /** Also those that this Region lacks: `gdf history` asks for each, and IAM would deny that before it finds none. */
 const workflows = [names.stateMachine, names.gameDay, names.backup, names.restore];
 
-const reads = ({ place, journal }: Props): readonly Statement[] => {
-  const arn = arns(place);
+const reads = ({ context, journal }: Props): readonly Statement[] => {
+  const arn = arns(context);
   return [
     {
       sid: 'ReadCachesAndAlarms',
@@ -58,7 +58,7 @@ const reads = ({ place, journal }: Props): readonly Statement[] => {
         'states:ListStateMachines',
       ],
       resources: ['*'],
-      conditions: { StringEquals: { 'aws:RequestedRegion': place.region } },
+      conditions: { StringEquals: { 'aws:RequestedRegion': context.region } },
       because: 'Lists, metrics and composite alarms can be read only with a grant on *.',
     },
     {
@@ -78,6 +78,6 @@ const reads = ({ place, journal }: Props): readonly Statement[] => {
     // The name of the journal's table is in the environment of `Reconcile`.
     { sid: 'FindJournal', actions: ['lambda:GetFunctionConfiguration'], resources: [arn.function(names.reconcile)] },
     { sid: 'ReadJournal', actions: ['dynamodb:GetItem', 'dynamodb:Query'], resources: [journal.tableArn] },
-    ...recordGrants(place).readRecords.statements,
+    ...recordGrants(context).readRecords.statements,
   ];
 };

@@ -16,10 +16,10 @@ import { TaskFunction } from './task-function.ts';
 export class Reconcile extends Construct {
   readonly function: TaskFunction;
 
-  constructor(scope: Construct, id: string, { place, allow }: ScheduledProps) {
+  constructor(scope: Construct, id: string, { context, allow }: ScheduledProps) {
     super(scope, id);
     this.function = new TaskFunction(this, 'Reconcile', {
-      config: place.config,
+      config: context.config,
       functionName: names.reconcile,
       description: 'Keeps what is published equal to what is, and starts the workflow while it is needed.',
       timeout: Duration.seconds(60),
@@ -45,7 +45,7 @@ export class Reconcile extends Construct {
         allow.warmFences,
       ],
     });
-    new EveryMinute(this, 'EveryMinute', { place, target: this.function });
+    new EveryMinute(this, 'EveryMinute', { context, target: this.function });
     // EventBridge delivers these events free of charge, and on a best-effort basis.
     // https://docs.aws.amazon.com/eventbridge/latest/ref/events-ref-states.html
     new Rule(this, 'RunDied', {
@@ -53,7 +53,7 @@ export class Reconcile extends Construct {
       eventPattern: {
         source: ['aws.states'],
         detailType: ['Step Functions Execution Status Change'],
-        detail: { stateMachineArn: [arns(place).stateMachine], status: ['FAILED', 'TIMED_OUT', 'ABORTED'] },
+        detail: { stateMachineArn: [arns(context).stateMachine], status: ['FAILED', 'TIMED_OUT', 'ABORTED'] },
       },
       targets: [new LambdaFunction(this.function, { event: RuleTargetInput.fromObject({}), ...onlyNow })],
     });

@@ -2,7 +2,7 @@ import { Duration } from 'aws-cdk-lib';
 import type { Construct } from 'constructs';
 import type { Grant } from './grants/grant.ts';
 import { type Grants, weighOutage, weighSeparation } from './grants/vocabulary.ts';
-import type { Place } from './place.ts';
+import type { RegionContext } from './place.ts';
 import { TaskFunction } from './task-function.ts';
 
 /**
@@ -12,11 +12,11 @@ import { TaskFunction } from './task-function.ts';
  */
 export const taskFunctions = (
   scope: Construct,
-  { place, allow }: { readonly place: Place; readonly allow: Grants },
+  { context, allow }: { readonly context: RegionContext; readonly allow: Grants },
 ): Readonly<Record<string, TaskFunction>> => {
   const closing = [allow.pagePeople, allow.tellMachines, allow.noteInJournal];
   const task = (state: string, may: readonly Grant[], timeout = 30) =>
-    new TaskFunction(scope, state, { config: place.config, may, timeout: Duration.seconds(timeout) });
+    new TaskFunction(scope, state, { config: context.config, may, timeout: Duration.seconds(timeout) });
 
   return {
     OpenIncident: task('OpenIncident', [allow.readJournal, allow.changeJournal, allow.lookAtRuns]),

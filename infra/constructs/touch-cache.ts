@@ -6,7 +6,7 @@ import type { Datastore } from '../../functions/contract/config.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Grant } from './grants/grant.ts';
 import { vpcConfigOf } from './own-network.ts';
-import { arns, type Place } from './place.ts';
+import { arns, type RegionContext } from './place.ts';
 import { TaskFunction } from './task-function.ts';
 
 /**
@@ -23,7 +23,7 @@ const networkInterfaces = [
 ];
 
 export interface TouchCacheProps {
-  readonly place: Place;
+  readonly context: RegionContext;
   readonly name: string;
   readonly datastore: Pick<Datastore, 'access' | 'network' | 'functionMemory'>;
   /**
@@ -38,12 +38,12 @@ export interface TouchCacheProps {
  * holds at most 500 resources.
  */
 export class TouchCache extends Construct {
-  constructor(scope: Construct, id: string, { place, name, datastore, kind }: TouchCacheProps) {
+  constructor(scope: Construct, id: string, { context, name, datastore, kind }: TouchCacheProps) {
     super(scope, id);
     const isFenced = kind === 'datastores';
     const all = [names.touchCache(name), ...(isFenced ? [names.fenceCache(name)] : [])];
     const props = {
-      config: place.config,
+      config: context.config,
       timeout: Duration.seconds(5),
       // Lambda allots CPU in proportion to memory, and TLS costs a handshake for each shard.
       memorySize: datastore.functionMemory ?? (datastore.access.tls ? 1024 : 256),
@@ -53,7 +53,7 @@ export class TouchCache extends Construct {
       ...props,
       functionName: names.touchCache(name),
       description: `Touches the caches of ${name} from inside their network.`,
-      may: [attachToNetwork(all.map((each) => arns(place).function(each)))],
+      may: [attachToNetwork(all.map((each) => arns(context).function(each)))],
     });
     const fence = isFenced
       ? new TaskFunction(this, 'FenceCache', {
@@ -64,7 +64,7 @@ export class TouchCache extends Construct {
         })
       : undefined;
 
-    const vpcConfig = vpcConfigOf(place, { network: datastore.network, path: `${kind}.${name}` });
+    const vpcConfig = vpcConfigOf(context, { network: datastore.network, path: `${kind}.${name}` });
     for (const { node } of fence ? [touch, fence] : [touch])
       if (node.defaultChild instanceof CfnFunction) node.defaultChild.vpcConfig = vpcConfig;
   }

@@ -7,11 +7,11 @@ import { Construct } from 'constructs';
 import { names } from '../../functions/contract/names.ts';
 import { DatastoreAlarms } from './alarms.ts';
 import type { Grants } from './grants/vocabulary.ts';
-import { arns, datastoresAt, type Place } from './place.ts';
+import { arns, datastoresAt, type RegionContext } from './place.ts';
 import { TaskFunction } from './task-function.ts';
 
 export interface TriggersProps {
-  readonly place: Place;
+  readonly context: RegionContext;
   readonly allow: Grants;
   readonly topic: ITopic;
 }
@@ -20,10 +20,10 @@ export interface TriggersProps {
 export class Triggers extends Construct {
   readonly receiveAlarm: TaskFunction;
 
-  constructor(scope: Construct, id: string, { place, allow, topic }: TriggersProps) {
+  constructor(scope: Construct, id: string, { context, allow, topic }: TriggersProps) {
     super(scope, id);
     this.receiveAlarm = new TaskFunction(this, 'ReceiveAlarm', {
-      config: place.config,
+      config: context.config,
       description: 'Reads an alarm back and starts the workflow if it is ours and still true.',
       // After an hour an event is outdated: `Reconcile` checks every minute. A dropped event raises `alarms-dropped`.
       maxEventAge: Duration.hours(1),
@@ -39,10 +39,10 @@ export class Triggers extends Construct {
       // CloudWatch alarms invoke functions as this principal.
       // https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/alarms-and-actions-Lambda.html
       principal: new ServicePrincipal('lambda.alarms.cloudwatch.amazonaws.com'),
-      sourceAccount: place.config.account,
-      sourceArn: arns(place).alarm(names.primaryDownAlarm('*')),
+      sourceAccount: context.config.account,
+      sourceArn: arns(context).alarm(names.primaryDownAlarm('*')),
     });
-    for (const [name, datastore] of datastoresAt(place))
-      new DatastoreAlarms(this, `Alarms-${name}`, { name, datastore, runbook: place.config.runbook, page, receive });
+    for (const [name, datastore] of datastoresAt(context))
+      new DatastoreAlarms(this, `Alarms-${name}`, { name, datastore, runbook: context.config.runbook, page, receive });
   }
 }

@@ -2,21 +2,21 @@ import { Duration } from 'aws-cdk-lib';
 import { Construct } from 'constructs';
 import { names } from '../../functions/contract/names.ts';
 import { type Grant, grant } from './grants/grant.ts';
-import { arns, type Place } from './place.ts';
+import { arns, type RegionContext } from './place.ts';
 import { TaskFunction } from './task-function.ts';
 
 /** `Witness` checks the API of a primary Region from a Region without members. It runs on request only. */
 export class Witness extends Construct {
   readonly function: TaskFunction;
 
-  constructor(scope: Construct, id: string, { place }: { readonly place: Place }) {
+  constructor(scope: Construct, id: string, { context }: { readonly context: RegionContext }) {
     super(scope, id);
     this.function = new TaskFunction(this, 'Witness', {
-      config: place.config,
+      config: context.config,
       functionName: names.witness,
       description: 'Tells whether the ElastiCache API of a member Region answers, as seen from here.',
       timeout: Duration.seconds(5),
-      may: [lookAtMembers(place)],
+      may: [lookAtMembers(context)],
     });
   }
 }
@@ -25,19 +25,19 @@ export class Witness extends Construct {
  * The clusters in their own Regions, and the same ids in this Region. Here no cluster has such an id, but any answer
  * shows that the witness itself can reach an API.
  */
-const lookAtMembers = (place: Place): Grant => {
-  const members = Object.values(place.config.datastores).flatMap(({ replicationGroups }) =>
+const lookAtMembers = (context: RegionContext): Grant => {
+  const members = Object.values(context.config.datastores).flatMap(({ replicationGroups }) =>
     Object.entries(replicationGroups),
   );
   const look = (sid: string, among: readonly string[]) =>
     grant({ sid, actions: ['elasticache:DescribeReplicationGroups'], resources: [...new Set(among)] });
   const there = look(
     'LookAtMembers',
-    members.map(([region, id]) => arns(place).replicationGroup(id, region)),
+    members.map(([region, id]) => arns(context).replicationGroup(id, region)),
   );
   const here = look(
     'AskOwnApi',
-    members.map(([, id]) => arns(place).replicationGroup(id, place.region)),
+    members.map(([, id]) => arns(context).replicationGroup(id, context.region)),
   );
   return { statements: [...there.statements, ...here.statements] };
 };

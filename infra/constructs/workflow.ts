@@ -10,11 +10,11 @@ import { names } from '../../functions/contract/names.ts';
 import { acknowledgeWildcard } from './acknowledge.ts';
 import { root } from './files.ts';
 import type { Grant } from './grants/grant.ts';
-import { arns, type Place } from './place.ts';
+import { arns, type RegionContext } from './place.ts';
 import type { TaskFunction } from './task-function.ts';
 
 export interface WorkflowProps {
-  readonly place: Place;
+  readonly context: RegionContext;
   /** The name of the state machine, and of its definition in `state-machines/`. */
   readonly name: string;
   /** Creates the functions of its Task states, by the names of the states. */
@@ -27,13 +27,13 @@ export interface WorkflowProps {
 export class Workflow extends Construct {
   readonly stateMachine: StateMachine;
 
-  constructor(scope: Construct, id: string, { place, name, tasks: tasksIn, page }: WorkflowProps) {
+  constructor(scope: Construct, id: string, { context, name, tasks: tasksIn, page }: WorkflowProps) {
     super(scope, id);
     const tasks = Object.entries(tasksIn(this));
 
     const role = new Role(this, 'Role', {
       assumedBy: new ServicePrincipal('states.amazonaws.com', {
-        conditions: { StringEquals: { 'aws:SourceAccount': place.config.account } },
+        conditions: { StringEquals: { 'aws:SourceAccount': context.config.account } },
       }),
     });
     role.addToPolicy(
@@ -52,7 +52,7 @@ export class Workflow extends Construct {
     this.stateMachine = new StateMachine(this, 'StateMachine', {
       stateMachineName: name,
       // The definition is inlined, so that templates and diffs show it.
-      definitionBody: DefinitionBody.fromString(definitionOf(name, place)),
+      definitionBody: DefinitionBody.fromString(definitionOf(name, context)),
       definitionSubstitutions: {
         ...(page && { Topic: page.environment?.[variables.topicArn] ?? '' }),
         ...Object.fromEntries(tasks.map(([state, task]) => [state, task.functionArn])),
@@ -78,8 +78,8 @@ export class Workflow extends Construct {
 }
 
 /** The partition is written here, because cfn-lint reports an ARN with a placeholder in that place as an error. */
-const definitionOf = (name: string, place: Place): string =>
+const definitionOf = (name: string, context: RegionContext): string =>
   readFileSync(path.join(root, 'state-machines', `${name}.asl.json`), 'utf8').replace(
     /\$\{Partition\}/g,
-    arns(place).partition,
+    arns(context).partition,
   );

@@ -1,4 +1,4 @@
-import type { Happening, Wait } from '../contract.ts';
+import type { TimelineEvent, Wait } from '../contract.ts';
 import type { AlarmChange, RunRecord, Source } from '../source.ts';
 import { isoOf } from '../words.ts';
 import { type Known, knownOf } from './known.ts';
@@ -6,7 +6,7 @@ import { phasesOf } from './phases.ts';
 import { publishingIn } from './published.ts';
 
 /** All events of the report, oldest first. */
-export const happeningsOf = (source: Source, waits: readonly Wait[]): readonly Happening[] => {
+export const happeningsOf = (source: Source, waits: readonly Wait[]): readonly TimelineEvent[] => {
   const runs = [source.run, ...source.others];
   const isAlone = runs.filter(({ steps }) => steps.length > 0).length === 1;
   const nameOf = ({ region, workflow }: RunRecord): string =>
@@ -24,7 +24,7 @@ export const happeningsOf = (source: Source, waits: readonly Wait[]): readonly H
 };
 
 /** The times in ALARM: from each change to ALARM until the next change. */
-const alarmsIn = (changes: readonly AlarmChange[]): readonly Happening[] =>
+const alarmsIn = (changes: readonly AlarmChange[]): readonly TimelineEvent[] =>
   changes.flatMap(({ name, region, at, to }, index) => {
     const next = changes.slice(index + 1).find((change) => change.region === region && change.name === name);
     if (to !== 'ALARM') return [];
@@ -38,7 +38,7 @@ const alarmsIn = (changes: readonly AlarmChange[]): readonly Happening[] =>
     ];
   });
 
-const callIn = ({ promotion, record }: Known): readonly Happening[] =>
+const callIn = ({ promotion, record }: Known): readonly TimelineEvent[] =>
   promotion?.outcome === 'requested'
     ? [{ at: promotion.calledAt, what: `ElastiCache is asked to promote ${record.region}`, kind: 'change' }]
     : [];

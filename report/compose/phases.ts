@@ -1,8 +1,8 @@
-import type { Happening } from '../contract.ts';
+import type { TimelineEvent } from '../contract.ts';
 import type { RunRecord, Step } from '../source.ts';
 import { isoOf } from '../words.ts';
 
-type Phase = Pick<Happening, 'what' | 'kind'>;
+type Phase = Pick<TimelineEvent, 'what' | 'kind'>;
 
 const weighing: Phase = { what: 'weighs the evidence', kind: 'work' };
 const asking: Phase = { what: 'waits for people', kind: 'people' };
@@ -53,7 +53,7 @@ export const phases: Readonly<Record<string, Phase>> = {
 };
 
 /** The phases of a run. Consecutive states of the same phase are one entry. */
-export const phasesOf = ({ steps, endedAt, workflow, state }: RunRecord, name: string): readonly Happening[] => {
+export const phasesOf = ({ steps, endedAt, workflow, state }: RunRecord, name: string): readonly TimelineEvent[] => {
   const rows: { phase: Phase; from: number; to: number | undefined }[] = [];
   for (const step of steps) {
     const isUnfenced = step.name === 'SwitchOver' && Object(Object(state).run).fence === false;

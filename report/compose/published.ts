@@ -1,7 +1,7 @@
 import { names } from '../../functions/contract/names.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
-import type { Endpoint, Happening, Publication } from '../contract.ts';
+import type { Endpoint, Publication, TimelineEvent } from '../contract.ts';
 import type { PublishedVersion, Source } from '../source.ts';
 import { isoOf } from '../words.ts';
 import { type Known, knownOf } from './known.ts';
@@ -24,7 +24,7 @@ export const publicationsIn = (source: Source): readonly Publication[] =>
   });
 
 /** The changes of the parameters that these runs caused. */
-export const publishingIn = (source: Source): readonly Happening[] =>
+export const publishingIn = (source: Source): readonly TimelineEvent[] =>
   Object.entries(source.published).flatMap(([region, versions]) =>
     madeBy(source, versions).map((version) => ({
       at: isoOf(version.at),

@@ -1,4 +1,4 @@
-import { sentenceOf } from '../../functions/domain/caught-error.ts';
+import { errorMessage } from '../../functions/domain/caught-error.ts';
 import type { Loss, Report, Wait } from '../contract.ts';
 import { sentence } from '../words.ts';
 import { type Known, type Moved, movedBy } from './known.ts';
@@ -32,7 +32,7 @@ export const verdictOf = (known: Known, told: Told): Verdict => {
   return {
     mark: 'bad',
     headline: `The run failed: ${failure.Error}`,
-    sentences: [sentence(sentenceOf(failure)), ...doneBefore(known)],
+    sentences: [sentence(errorMessage(failure)), ...doneBefore(known)],
   };
 };
 
@@ -63,7 +63,7 @@ const doneBefore = ({ promotion, promotionError, separation, check, record }: Kn
   if (separation) return [`It had asked ElastiCache to separate ${region}, and did not see it take writes.`];
   if (promotion) return [`It had asked ElastiCache to promote ${region}, and did not see it take writes.`];
   if (promotionError)
-    return [sentence(`Its promotion had failed with ${promotionError.Error}: ${sentenceOf(promotionError)}`)];
+    return [sentence(`Its promotion had failed with ${promotionError.Error}: ${errorMessage(promotionError)}`)];
   const called = steps.some(({ name }) => calling.includes(name));
   return called || steps.length === 0 ? [] : ['It had not called ElastiCache.'];
 };

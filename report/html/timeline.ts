@@ -1,5 +1,5 @@
 import { h, type JSX } from 'preact';
-import type { Happening, Report } from '../contract.ts';
+import type { Report, TimelineEvent } from '../contract.ts';
 import { lengthOf } from '../words.ts';
 import { afterOf, axis, gridLines, placeOf, type Span, spanOf } from './axis.ts';
 
@@ -26,7 +26,7 @@ export const timeline = ({ happenings, origin, runs, writtenAt }: Report): JSX.E
 /** The time axis ends this long after the last run. */
 const afterwardsMs = 10 * 60_000;
 
-const line = ({ at, until, what, detail, kind }: Happening, span: Span): JSX.Element => {
+const line = ({ at, until, what, detail, kind }: TimelineEvent, span: Span): JSX.Element => {
   const [from, to] = [Date.parse(at), until === undefined ? undefined : Date.parse(until)];
   return h(
     'li',

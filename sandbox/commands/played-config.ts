@@ -1,5 +1,5 @@
 import { readConfig, sandboxConfig } from '../../cli/config.ts';
-import { Mistake } from '../../cli/mistake.ts';
+import { UsageError as GdfUsageError } from '../../cli/mistake.ts';
 import { partitionOf } from '../../functions/contract/aws-regions.ts';
 import type { Config, Datastore } from '../../functions/contract/config.ts';
 import { secretArn } from '../aws/services/secretsmanager.ts';
@@ -14,7 +14,7 @@ export interface ConfigFlags {
 /** The configuration that the flags ask for. Throws `UsageError` if it cannot be played. */
 export const playedConfig = async ({ config: file, tls }: ConfigFlags): Promise<Config> => {
   const config = await (file === undefined ? sandboxConfig() : readConfig(file)).catch((cause: unknown) => {
-    throw cause instanceof Mistake ? new UsageError(cause.message, { cause }) : cause;
+    throw cause instanceof GdfUsageError ? new UsageError(cause.message, { cause }) : cause;
   });
   const foreign = config.regions.find((region) => partitionOf(region) !== 'aws');
   if (foreign !== undefined)

@@ -1,6 +1,6 @@
 import { names } from '../../functions/contract/names.ts';
 import { shortLine } from '../../functions/contract/plain-line.ts';
-import type { Happening, Publication } from '../../report/contract.ts';
+import type { Publication, TimelineEvent } from '../../report/contract.ts';
 import type { Observed, ObservedClient } from '../../report/observed.ts';
 import { isoOf } from '../../report/words.ts';
 import type { Entry } from '../history.ts';
@@ -49,7 +49,7 @@ const origins: Readonly<Record<DrillKind, (home: string) => string>> = {
   'game-day': () => 'the start of the game day',
 };
 
-const happeningsIn = (observation: Observation): readonly Happening[] => {
+const happeningsIn = (observation: Observation): readonly TimelineEvent[] => {
   const { scene, milestones, entries } = observation;
   const { began, healed, recordInSync, demoted } = milestones;
   const origin = originOf(observation).at;
@@ -67,10 +67,10 @@ const happeningsIn = (observation: Observation): readonly Happening[] => {
   ];
 };
 
-const lasting = (from: number | undefined, to: number | undefined, what: string): readonly Happening[] =>
+const lasting = (from: number | undefined, to: number | undefined, what: string): readonly TimelineEvent[] =>
   from === undefined ? [] : [{ at: isoOf(from), ...(to !== undefined && { until: isoOf(to) }), what, kind: 'trouble' }];
 
-const change = (at: number | undefined, what: string): readonly Happening[] =>
+const change = (at: number | undefined, what: string): readonly TimelineEvent[] =>
   at === undefined ? [] : [{ at: isoOf(at), what, kind: 'change' }];
 
 const clientsIn = ({ clients, stored, byDefault }: Observation): readonly ObservedClient[] => [

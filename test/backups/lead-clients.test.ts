@@ -6,14 +6,14 @@ import { restoreReport } from '../../functions/domain/backups/restore-report.ts'
 import { restorePage } from '../../functions/domain/pages/restore-page.ts';
 import { openBackup } from '../../functions/handlers/open-backup.ts';
 import { publishCacheHere } from '../../functions/handlers/publish-cache.ts';
-import type { Look, Parameter } from '../../functions/ports.ts';
+import type { CallResult, Parameter } from '../../functions/ports.ts';
 
 const { catalog } = config.backups ?? {};
 if (!catalog) throw new Error('the demo names its cache catalog');
 const cache = { ...catalog, dns: 'none' as const };
 const [home, away] = ['us-east-1', 'us-west-2'];
 
-const answer = <T>(value: T): Look<T> => ({ outcome: 'answered', value });
+const answer = <T>(value: T): CallResult<T> => ({ outcome: 'answered', value });
 const throttled = { outcome: 'refused', detail: 'ThrottlingException: Rate exceeded' } as const;
 const dark = { outcome: 'dark', detail: 'TimeoutError' } as const;
 
@@ -32,7 +32,7 @@ const worldOf = (led: string, broken: readonly string[] = []) => {
       }),
     },
     topology: {
-      readMember: async (region: string): Promise<Look<unknown>> =>
+      readMember: async (region: string): Promise<CallResult<unknown>> =>
         answer({
           status: 'available',
           cluster: false,
@@ -43,7 +43,7 @@ const worldOf = (led: string, broken: readonly string[] = []) => {
         }),
     },
     parameters: {
-      read: async (_region: string): Promise<Look<Parameter | undefined>> => answer({ value, version: 1 }),
+      read: async (_region: string): Promise<CallResult<Parameter | undefined>> => answer({ value, version: 1 }),
       write: async (_: string, text: string) => written.push(text) + 1,
     },
   };

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import config from '../../failover.config.ts';
-import { lookAtService } from '../../functions/backups/look-at-service.ts';
-import type { Look, MemberView } from '../../functions/ports.ts';
+import { cacheAvailability } from '../../functions/backups/look-at-service.ts';
+import type { CallResult, MemberView } from '../../functions/ports.ts';
 
 const { catalog } = config.backups ?? {};
 if (!catalog) throw new Error('the demo names its cache catalog');
@@ -26,7 +26,7 @@ const seenFrom = async (
     refusal,
     api,
     primary = record.primary,
-  }: { wrote?: boolean; refusal?: string; api: Look<MemberView>; primary?: string },
+  }: { wrote?: boolean; refusal?: string; api: CallResult<MemberView>; primary?: string },
 ) => {
   const ports = {
     secrets: { credentials: async () => undefined },
@@ -38,11 +38,11 @@ const seenFrom = async (
     topology: { readMember: async () => api },
   };
   return (
-    await lookAtService(ports as never, { here, name: 'catalog', cache: catalog, record: { ...record, primary } })
+    await cacheAvailability(ports as never, { here, name: 'catalog', cache: catalog, record: { ...record, primary } })
   ).state;
 };
-const answers: Look<MemberView> = { outcome: 'answered', value: member };
-const dark: Look<MemberView> = { outcome: 'dark', detail: 'no answer' };
+const answers: CallResult<MemberView> = { outcome: 'answered', value: member };
+const dark: CallResult<MemberView> = { outcome: 'dark', detail: 'no answer' };
 
 test('a broken link to the cache does not count as a lost Region while the API of that Region answers', async () => {
   expect(await seenFrom('us-west-2', { wrote: false, api: answers })).toBe('unknown');
@@ -68,7 +68,7 @@ test('a cluster that refuses only our own login may serve its clients', async ()
 });
 
 test('a Region that throttles the question may serve its clients, and one without the cluster does not', async () => {
-  const refused = (detail: string): Look<MemberView> => ({ outcome: 'refused', detail });
+  const refused = (detail: string): CallResult<MemberView> => ({ outcome: 'refused', detail });
   const throttled = refused('Throttling: Rate exceeded');
   expect(await seenFrom('us-west-2', { wrote: false, api: throttled })).toBe('unknown');
   const gone = refused('ReplicationGroupNotFoundFault: not found');

@@ -8,13 +8,13 @@ import { statusLines } from '../../cli/status/status-lines.ts';
 import { rendered } from '../../cli/text.ts';
 import config from '../../failover.config.ts';
 import type { Incident, Intent, ProbeMemory } from '../../functions/contract/journal.ts';
-import type { Look } from '../../functions/ports.ts';
+import type { CallResult } from '../../functions/ports.ts';
 
 const now = Date.parse('2026-11-23T12:00:00Z');
 const [east, west] = ['us-east-1', 'us-west-2'];
 const datastore = Object.values(config.datastores)[0] as (typeof config.datastores)[string];
-const answered = <T>(value: T): Look<T> => ({ outcome: 'answered', value });
-const dark: Look<never> = { outcome: 'dark', detail: 'no answer' };
+const answered = <T>(value: T): CallResult<T> => ({ outcome: 'answered', value });
+const dark: CallResult<never> = { outcome: 'dark', detail: 'no answer' };
 
 /** Both Regions are healthy: the primary writes its heartbeat, and the other Region sees it arrive. */
 const look = (region: string, probe: Partial<ProbeMemory> = {}): RegionReading => ({
@@ -47,7 +47,7 @@ const look = (region: string, probe: Partial<ProbeMemory> = {}): RegionReading =
   incident: answered({ datastore: 'sessions' }),
   lag: answered(undefined),
 });
-const seen = (...readings: RegionReading[]) => serviceSeen(readings, { datastore, now });
+const seen = (...observation: RegionReading[]) => serviceSeen(observation, { datastore, now });
 
 const lost = { ...look(east), group: dark, published: dark, probe: dark, incident: dark };
 const stopped = { shards: [{ shard: '0', heartbeatMovedAt: now - 60_000 }], badSince: now - 50_000 };
@@ -111,8 +111,8 @@ test.each([
   ['unknown', 'us-east-1 sees us-east-1 as the primary', [look(east), { ...ledWest, probe: dark }]],
   ['unknown', 'nothing that is published can be read', [lost]],
   ['served', 'us-west-2 takes writes on its own', [look(east), separated]],
-])('clients are %s: %s', (state, detail, readings) => {
-  expect(seen(...readings)).toMatchObject({ state, detail: expect.stringContaining(detail) });
+])('clients are %s: %s', (state, detail, observation) => {
+  expect(seen(...observation)).toMatchObject({ state, detail: expect.stringContaining(detail) });
 });
 
 test('a failover goes to the first Region that answers, also if another one still sees a lost Region as SECONDARY', () => {

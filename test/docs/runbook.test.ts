@@ -5,11 +5,11 @@ import { guards, switchoverGuards } from '../../functions/contract/request.ts';
 import { differencePage } from '../../functions/domain/pages/difference-page.ts';
 import { helpPage } from '../../functions/domain/pages/help-page.ts';
 import { outcomePage } from '../../functions/domain/pages/outcome-page.ts';
-import { textOf } from '../../functions/domain/pages/page.ts';
+import { renderPage } from '../../functions/domain/pages/page.ts';
 import { anotherError, runbookSection } from '../../functions/domain/pages/runbook-section.ts';
 import { readiness } from '../../functions/domain/readiness.ts';
 import type { HoldReason } from '../../functions/domain/reconciliation-step.ts';
-import type { Service } from '../../functions/domain/service.ts';
+import type { Availability } from '../../functions/domain/service.ts';
 import { situations } from '../../functions/domain/situation.ts';
 import { aRun } from '../support/run.ts';
 import { instant, now, west } from '../support/sessions.ts';
@@ -96,10 +96,10 @@ test('the runbook explains only names that exist', () => {
   expect(explained.filter((name) => !names.includes(name))).toEqual([anotherError]);
 });
 
-const service: Service = { state: 'unknown', detail: 'd' };
+const service: Availability = { state: 'unknown', detail: 'd' };
 
 const held = (parts: Partial<Outcome>): string =>
-  textOf(
+  renderPage(
     outcomePage({
       outcome: {
         datastore: 'sessions',
@@ -117,7 +117,7 @@ const held = (parts: Partial<Outcome>): string =>
   ).body;
 
 const failed = (name: string, remedy: string | undefined): string =>
-  textOf(
+  renderPage(
     helpPage({
       region: west,
       execution: 'arn',
@@ -131,7 +131,7 @@ const failed = (name: string, remedy: string | undefined): string =>
   ).body;
 
 const differs = (reason: string): string =>
-  textOf(differencePage({ datastore: 'sessions', region: west, reason, detail: 'd', service })).body;
+  renderPage(differencePage({ datastore: 'sessions', region: west, reason, detail: 'd', service })).body;
 
 test.each([
   ...[...guards, ...switchoverGuards].map((guard) => [guard, held({ objections: [{ guard, reason: 'r' }] })]),

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { mistakenAcknowledgement, weighAcknowledgement } from '../../functions/domain/acknowledgement.ts';
+import { assessAcknowledgement, mistakenAcknowledgement } from '../../functions/domain/acknowledgement.ts';
 import { answered, failed, recordOf } from '../support/readings.ts';
 import { ago, east, instant, west } from '../support/sessions.ts';
 
@@ -11,7 +11,7 @@ const right = { epoch: 4, region: east, promotedAt, by: 'ada' };
 
 const weighed = (value: unknown, parts: Partial<typeof known> | { highest: undefined } = {}) => {
   const text = typeof value === 'string' ? value : JSON.stringify(value);
-  return weighAcknowledgement(answered({ value: text, version: 1 }), { ...known, ...parts });
+  return assessAcknowledgement(answered({ value: text, version: 1 }), { ...known, ...parts });
 };
 
 test('an acknowledgement of the published promotion is accepted, with the name of its author', () => {
@@ -61,7 +61,7 @@ test.each<[what: string, told: RegExp, value: unknown, parts?: Parameters<typeof
 });
 
 test('a missing acknowledgement is no problem, and an unreadable one is refused', () => {
-  expect(weighAcknowledgement(undefined, known)).toBeUndefined();
-  expect(weighAcknowledgement(answered(undefined), known)).toBeUndefined();
-  expect(weighAcknowledgement(failed('dark'), known)).toHaveProperty('problem');
+  expect(assessAcknowledgement(undefined, known)).toBeUndefined();
+  expect(assessAcknowledgement(answered(undefined), known)).toBeUndefined();
+  expect(assessAcknowledgement(failed('dark'), known)).toHaveProperty('problem');
 });

@@ -11,7 +11,7 @@ import {
   separationProposed,
   withRoom,
 } from '../../functions/domain/approval.ts';
-import { peoplesAnswer } from '../../functions/domain/peoples-answer.ts';
+import { parseApproval } from '../../functions/domain/peoples-answer.ts';
 import { notTwoPeople, principalOf } from '../../functions/domain/principal.ts';
 import { justPromotable } from '../support/evidence.ts';
 import { aRun, arnOf } from '../support/run.ts';
@@ -152,9 +152,9 @@ test.each<[action: string, why: string, facts: Declined]>([
 
 test('only the JSON from the page is accepted as an answer', () => {
   const answer = { ...asked, approvedBy: 'ada' };
-  expect(peoplesAnswer(answer)).toEqual(answer);
+  expect(parseApproval(answer)).toEqual(answer);
   for (const wrong of [undefined, 'yes', { ...answer, approvedBy: '' }, { ...answer, and: 'more' }])
-    expect(() => peoplesAnswer(wrong)).toThrow(expect.objectContaining({ name: 'InvalidRequest' }));
+    expect(() => parseApproval(wrong)).toThrow(expect.objectContaining({ name: 'InvalidRequest' }));
 });
 
 test.each([

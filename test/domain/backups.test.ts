@@ -5,10 +5,10 @@ import { backupName, backupOf, filesOf } from '../../functions/domain/backups/ba
 import {
   chooseBackup,
   doubtAbout,
-  doubtAboutSize,
   type FoundBackup,
   needlessBackups,
   whyNoNewer,
+  whyTooSmall,
 } from '../../functions/domain/backups/choose-backup.ts';
 import { clusterOrder } from '../../functions/domain/backups/cluster-order.ts';
 import { expiredShare } from '../../functions/domain/backups/expired-share.ts';
@@ -85,8 +85,8 @@ test('a backup with less than half the keys of the previous one is doubtful', ()
 
 test('a backup with less than a tenth of the bytes of the previous one is doubtful', () => {
   const sized = (bytes: number) => manifest('monday', { shards: [{ key: 'a', bytes, etag: '"1"' }] });
-  expect(doubtAboutSize(sized(9), sized(100))).toBe('it has 9 bytes, and monday had 100');
-  expect([doubtAboutSize(sized(10), sized(100)), doubtAboutSize(sized(0), undefined)]).toEqual([undefined, undefined]);
+  expect(whyTooSmall(sized(9), sized(100))).toBe('it has 9 bytes, and monday had 100');
+  expect([whyTooSmall(sized(10), sized(100)), whyTooSmall(sized(0), undefined)]).toEqual([undefined, undefined]);
 });
 
 test('clients can be led to a cluster while ElastiCache makes a snapshot of it, but not while it is created', () => {

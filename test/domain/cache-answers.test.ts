@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { ProbeMemory } from '../../functions/contract/journal.ts';
-import type { ShardLook, TouchAnswer } from '../../functions/contract/touch.ts';
+import type { ShardReading, TouchAnswer } from '../../functions/contract/touch.ts';
 import { blindness } from '../../functions/domain/blindness.ts';
 import { slotCount, slotOf, tagFor } from '../../functions/domain/hash-tags.ts';
 import { cacheFailureOf } from '../../functions/domain/redis-errors.ts';
@@ -94,7 +94,7 @@ test('each shard gets a hash tag of its own, which depends on its slots only', (
   expect(tagFor([])).toBeUndefined();
 });
 
-const seen = (...shards: Partial<ShardLook>[]) =>
+const seen = (...shards: Partial<ShardReading>[]) =>
   answered(touchAnswer({ local: { reach: 'alive', shards: shards.map((parts) => shardLook(parts)) } }));
 const local = (parts: TouchAnswer['local']) => answered(touchAnswer({ local: parts }));
 const mute = { heartbeat: undefined };

@@ -1,12 +1,12 @@
 import { expect, test } from '@jest/globals';
-import { sentenceOf } from '../../functions/domain/caught-error.ts';
-import { type Darkness, darknessOf, look } from '../../functions/domain/darkness.ts';
+import { errorMessage } from '../../functions/domain/caught-error.ts';
+import { attempt, type FailureKind, failureKindOf } from '../../functions/domain/darkness.ts';
 import { isRefusal } from '../../functions/domain/refusals.ts';
 
 const coded = (code: string) => Object.assign(new Error('any'), { code });
 const status = (httpStatusCode: unknown, name = 'AnyFault') => ({ name, $metadata: { httpStatusCode } });
 
-test.each<[Darkness, string, unknown]>([
+test.each<[FailureKind, string, unknown]>([
   ['dark', 'no answer in time', { name: 'TimeoutError', $metadata: { attempts: 1 } }],
   ['dark', 'no connection', coded('ECONNREFUSED')],
   ['dark', 'no name', coded('ENOTFOUND')],
@@ -32,7 +32,7 @@ test.each<[Darkness, string, unknown]>([
   ['unknown', 'a text', 'ECONNREFUSED'],
   ['unknown', 'null', null],
 ])('an error from a Region counts as %s: %s', (expected, _, error) => {
-  expect(darknessOf(error)).toBe(expected);
+  expect(failureKindOf(error)).toBe(expected);
 });
 
 test.each<[detail: string, thrown: unknown]>([
@@ -43,11 +43,11 @@ test.each<[detail: string, thrown: unknown]>([
   ['x'.repeat(300), 'x'.repeat(400)],
   [`Error: ${'x'.repeat(293)}`, new Error('x'.repeat(400))],
 ])('a failed look becomes an unknown outcome with one short line (case %#)', async (detail, thrown) => {
-  await expect(look(() => Promise.reject(thrown))).resolves.toEqual({ outcome: 'unknown', detail });
+  await expect(attempt(() => Promise.reject(thrown))).resolves.toEqual({ outcome: 'unknown', detail });
 });
 
 test('a successful look returns the answer', async () => {
-  await expect(look(async () => 7)).resolves.toEqual({ outcome: 'answered', value: 7 });
+  await expect(attempt(async () => 7)).resolves.toEqual({ outcome: 'answered', value: 7 });
 });
 
 test.each([
@@ -58,7 +58,7 @@ test.each([
   ['null', 'null'],
   ['7', '7'],
 ])('the cause %j becomes the sentence %j', (Cause, sentence) => {
-  expect(sentenceOf({ Error: 'Any', ...(Cause !== undefined && { Cause }) })).toBe(sentence);
+  expect(errorMessage({ Error: 'Any', ...(Cause !== undefined && { Cause }) })).toBe(sentence);
 });
 
 test.each([

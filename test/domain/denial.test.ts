@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { explain } from '../../cli/failure.ts';
-import { look } from '../../functions/domain/darkness.ts';
-import { textOf } from '../../functions/domain/pages/page.ts';
+import { attempt } from '../../functions/domain/darkness.ts';
+import { renderPage } from '../../functions/domain/pages/page.ts';
 
 const policy = 'arn:aws:organizations::777788889999:policy/o-example/service_control_policy/p-example';
 
@@ -11,11 +11,11 @@ const denied = async (reason: string): Promise<string> => {
     'arn:aws:sts::111122223333:assumed-role/AWSReservedSSO_OnCallEngineers_0123456789abcdef/ada.lovelace@example.com';
   const resource = 'arn:aws:ssm:us-west-2:111122223333:parameter/failover/customer-sessions-production/switch';
   const message = `User: ${user} is not authorized to perform: ssm:PutParameter on resource: ${resource} ${reason}`;
-  return Object(await look(() => Promise.reject({ name: 'AccessDeniedException', message }))).detail;
+  return Object(await attempt(() => Promise.reject({ name: 'AccessDeniedException', message }))).detail;
 };
 
 const pageWith = (fact: string): string =>
-  textOf({
+  renderPage({
     ...{ kind: 'failed', datastore: 'sessions', region: 'us-west-2', about: ['Another error'] },
     ...{ clients: 'Clients cannot write.', todo: 'Deploy again.', facts: [fact] },
   }).body;

@@ -1,11 +1,11 @@
 import { expect, test } from '@jest/globals';
 import { type DnsChange, dnsChange } from '../../functions/domain/dns-change.ts';
 import { dnsDiffers } from '../../functions/domain/dns-differs.ts';
-import type { Readings } from '../../functions/domain/readings.ts';
+import type { Observation } from '../../functions/domain/readings.ts';
 import type { RecordSet } from '../../functions/ports.ts';
 import { answered, failed, recordOf, touchAnswer } from '../support/readings.ts';
 import { east, endpointOf, west } from '../support/sessions.ts';
-import { readings, seen } from '../support/standing.ts';
+import { observation, seen } from '../support/standing.ts';
 
 const name = 'sessions.example.internal';
 const set = (type: 'CNAME' | 'TXT', value: string, parts: Partial<RecordSet> = {}): RecordSet => ({
@@ -78,7 +78,7 @@ const leadsTo = (cname: string | undefined) =>
   resolved([{ name, outcome: 'found', ...(cname !== undefined && { cname }), txt: [] }]);
 const astray = leadsTo(endpointOf(west));
 
-test.each<[differs: boolean, what: string, rest: Partial<Readings>, facts?: Parameters<typeof readings>[0]]>([
+test.each<[differs: boolean, what: string, rest: Partial<Observation>, facts?: Parameters<typeof observation>[0]]>([
   [false, 'leads to the published endpoint, at its epoch', {}],
   [false, 'leads there, written with a dot', leadsTo(`${endpointOf(east)}.`)],
   [true, 'leads elsewhere', astray],
@@ -93,5 +93,5 @@ test.each<[differs: boolean, what: string, rest: Partial<Readings>, facts?: Para
   [false, 'leads elsewhere, and this Region is no primary', astray, { own: seen(west) }],
 ])('the DNS record differs from what is published: %s, if it %s', (differs, _, rest, facts = {}) => {
   const right = { ...leadsTo(endpointOf(east)), recordEpoch: answered(published.epoch) };
-  expect(dnsDiffers(readings({ here: east, ...facts, rest: { ...right, ...rest } }), published)).toBe(differs);
+  expect(dnsDiffers(observation({ here: east, ...facts, rest: { ...right, ...rest } }), published)).toBe(differs);
 });

@@ -4,8 +4,8 @@ import type { Evidence } from '../../functions/contract/evidence.ts';
 import type { Guard } from '../../functions/contract/request.ts';
 import type { RunState } from '../../functions/contract/run-state.ts';
 import { mayAskForSeparation, separationDoubt } from '../../functions/domain/last-resort.ts';
-import type { Readings } from '../../functions/domain/readings.ts';
-import type { GroupView, Look } from '../../functions/ports.ts';
+import type { Observation } from '../../functions/domain/readings.ts';
+import type { CallResult, GroupView } from '../../functions/ports.ts';
 import { assessmentOf, confirmation, justPromotable } from '../support/evidence.ts';
 import { answered, failed, primaryLost, touchAnswer } from '../support/readings.ts';
 import { aRun } from '../support/run.ts';
@@ -48,18 +48,18 @@ test.each<[asked: boolean, where: string, change: Partial<Parameters<typeof mayA
 });
 
 interface Facts {
-  readonly readings?: Partial<Readings>;
+  readonly observation?: Partial<Observation>;
   readonly evidence?: Partial<Evidence>;
   readonly failure?: string;
 }
 /** The reason why a separation is not called although people approved it. Undefined if it is called. */
-const doubt = ({ readings, evidence, failure }: Facts, override: Guard[] = []): string | undefined =>
+const doubt = ({ observation, evidence, failure }: Facts, override: Guard[] = []): string | undefined =>
   separationDoubt(
-    primaryLost({ datastore, ...readings }),
+    primaryLost({ datastore, ...observation }),
     { ...justPromotable, highestEpoch: intent(2).epoch, override, ...evidence },
     { intent: intent(2), failure },
   );
-const groups = (own: GroupView, other: Look<GroupView> = failed('dark')): Facts['readings'] => ({
+const groups = (own: GroupView, other: CallResult<GroupView> = failed('dark')): Facts['observation'] => ({
   groups: new Map([
     [west, answered(own)],
     [east, other],
@@ -67,7 +67,7 @@ const groups = (own: GroupView, other: Look<GroupView> = failed('dark')): Facts[
 });
 const { roles } = justPromotable;
 /** A third member Region is configured, but the group does not show it. */
-const promotionOfThree: Facts['readings'] = {
+const promotionOfThree: Facts['observation'] = {
   datastore: { ...datastore, replicationGroups: { ...datastore.replicationGroups, [outside]: 'sessions-euw1' } },
 };
 const writes = answered(touchAnswer({ remote: { reach: 'alive', wrote: true } }));
@@ -76,8 +76,8 @@ const promotionAnswers = groups(stuck, answered(stuck));
 test.each<[string, Facts]>([
   ['the primary is lost and the promotion is stuck', {}],
   ['no epoch is readable', { evidence: { highestEpoch: undefined } }],
-  ['the promotion was late, and the old primary Region answers', { readings: promotionAnswers }],
-  ['the primary was not touched', { readings: { touch: answered(touchAnswer({ remote: undefined })) } }],
+  ['the promotion was late, and the old primary Region answers', { observation: promotionAnswers }],
+  ['the primary was not touched', { observation: { touch: answered(touchAnswer({ remote: undefined })) } }],
 ])('a separation is called if %s', (_, facts) => {
   expect(doubt(facts)).toBeUndefined();
 });
@@ -87,20 +87,20 @@ test.each<[string, Facts]>([
  * stuck. No override of the run changes this.
  */
 test.each<[what: string, told: string, facts: Facts]>([
-  ['the policy forbids it', 'policy', { readings: { datastore: sessions } }],
-  ['the cluster left already', 'no Global Datastore', { readings: { member: answered(aloneView(west)) } }],
-  ['the published primary takes writes', 'takes writes', { readings: { touch: writes } }],
-  ['its own cluster is unreadable', 'cannot read', { readings: { member: failed('dark') } }],
-  ['its group is unreadable', 'cannot read', { readings: { groups: new Map() } }],
+  ['the policy forbids it', 'policy', { observation: { datastore: sessions } }],
+  ['the cluster left already', 'no Global Datastore', { observation: { member: answered(aloneView(west)) } }],
+  ['the published primary takes writes', 'takes writes', { observation: { touch: writes } }],
+  ['its own cluster is unreadable', 'cannot read', { observation: { member: failed('dark') } }],
+  ['its group is unreadable', 'cannot read', { observation: { groups: new Map() } }],
   ['it is PRIMARY', 'is PRIMARY', { evidence: { roles: { ...roles, here: 'PRIMARY' } } }],
-  ['its membership is ending', 'SECONDARY', { readings: groups(member(west, { status: 'disassociated' })) }],
-  ['what it publishes is unreadable', 'published', { readings: { published: new Map() } }],
+  ['its membership is ending', 'SECONDARY', { observation: groups(member(west, { status: 'disassociated' })) }],
+  ['what it publishes is unreadable', 'published', { observation: { published: new Map() } }],
   ['a higher epoch is readable', '3 us-east-1', { evidence: { highestEpoch: { counter: 3, region: east } } }],
-  ['another Region is PRIMARY', outside, { readings: groups(member(east, { region: outside })) }],
-  ['no Region is PRIMARY', 'unclear', { readings: groups(member(east, { role: 'SECONDARY' })) }],
+  ['another Region is PRIMARY', outside, { observation: groups(member(east, { region: outside })) }],
+  ['no Region is PRIMARY', 'unclear', { observation: groups(member(east, { role: 'SECONDARY' })) }],
   ['other Regions disagree', 'x sees y', { evidence: { roles: { ...roles, disagree: ['x sees y'] } } }],
-  ['a refused promotion may pass now', 'again', { readings: promotionAnswers, failure: 'PromotionRefused' }],
-  ['another secondary has left the group', `${outside} is leaving`, { readings: promotionOfThree }],
+  ['a refused promotion may pass now', 'again', { observation: promotionAnswers, failure: 'PromotionRefused' }],
+  ['another secondary has left the group', `${outside} is leaving`, { observation: promotionOfThree }],
   ['data arrives', 'it moves', { evidence: { dataArriving: { verdict: 'arriving', detail: 'it moves' } } }],
 ])('an approved separation is not called if %s', (_, told, facts) => {
   expect(doubt(facts)).toContain(told);

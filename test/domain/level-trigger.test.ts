@@ -1,11 +1,11 @@
 import { expect, test } from '@jest/globals';
-import { isFreshStart, type Level, levelTrigger } from '../../functions/domain/level-trigger.ts';
+import { isFreshStart, type Retrigger, retrigger } from '../../functions/domain/level-trigger.ts';
 import { ago, instant, now } from '../support/sessions.ts';
 
 const at = (
-  before: Level | undefined,
+  before: Retrigger | undefined,
   { outage = 'seen' as 'seen' | 'not' | 'unknown', mayStart = true, isReady = false, seconds = 0 } = {},
-) => levelTrigger(before, { outage, mayStart, isReady, now: new Date(now + seconds * 1000) });
+) => retrigger(before, { outage, mayStart, isReady, now: new Date(now + seconds * 1000) });
 const before = { downSince: instant(ago(600)), attempts: 5, lastAttemptAt: instant(ago(900)) };
 
 test.each([
@@ -13,7 +13,7 @@ test.each([
   ['nothing speaks against a promotion', true, [...Array(12).keys(), 13, 17, 25, 40, 55]],
 ])('during an outage, runs start at once and then at growing intervals, if %s', (_, isReady, minutes) => {
   const starts: number[] = [];
-  let memory: Level | undefined;
+  let memory: Retrigger | undefined;
   for (let minute = 0; minute <= 62; minute++) {
     const step = at(memory, { isReady, seconds: minute * 60 });
     memory = step.memory;
@@ -38,7 +38,7 @@ test('after a recovery, the next outage starts runs at once again', () => {
 });
 
 test('a run counts as a fresh start if it is the first one in two minutes', () => {
-  const started = (ms: number): Level => ({ attempts: 1, lastAttemptAt: instant(now + ms) });
+  const started = (ms: number): Retrigger => ({ attempts: 1, lastAttemptAt: instant(now + ms) });
   expect(isFreshStart({ attempts: 0 }, started(0))).toBe(true);
   expect(isFreshStart(started(0), started(120_001))).toBe(true);
   expect(isFreshStart(started(0), started(60_000))).toBe(false);

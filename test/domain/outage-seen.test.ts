@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
 import { outageIn } from '../../functions/domain/outage-seen.ts';
 import { primaryDown } from '../../functions/domain/primary-down.ts';
-import type { Readings } from '../../functions/domain/readings.ts';
-import { watch } from '../../functions/domain/watch.ts';
+import type { Observation } from '../../functions/domain/readings.ts';
+import { assessObservation } from '../../functions/domain/watch.ts';
 import type { AlarmView } from '../../functions/ports.ts';
 import { answered, failed, primaryLost, probeMemory, recordOf, shardLook, touchAnswer } from '../support/readings.ts';
 import { ago, east, groupView, instant, metricAlarm, now, sessions, west } from '../support/sessions.ts';
@@ -14,7 +14,7 @@ const separated = recordOf(west, 2, { separated: true });
 const moved = new Map([recordOf(west, 1), recordOf(east, 2)].map((it) => [it.primaryRegion, answered(it)]));
 const recent = recordOf(east, 1, { promotedAt: instant(ago(60)) });
 
-test.each<[seen: 'seen' | 'not' | 'unknown', why: string, Partial<Readings>, downFor?: number]>([
+test.each<[seen: 'seen' | 'not' | 'unknown', why: string, Partial<Observation>, downFor?: number]>([
   ['seen', 'nothing arrives, and the primary is not reached', {}],
   ['seen', 'it is the first bad look', { probe: probeMemory({ badSince: now }) }],
   ['unknown', 'this Region does not follow the new primary yet', { published: moved }],
@@ -31,17 +31,17 @@ test.each<[seen: 'seen' | 'not' | 'unknown', why: string, Partial<Readings>, dow
 ])('an outage is judged as "%s": %s', (seen, _, parts, downFor = 0) => {
   const downSince = instant(ago(downFor));
   const look = { policy: sessions.policy, downSince, now: new Date(now) };
-  expect(outageIn(watch(primaryLost(parts), undefined), look).seen).toBe(seen);
+  expect(outageIn(assessObservation(primaryLost(parts), undefined), look).seen).toBe(seen);
 });
 
-test.each<[isReady: boolean, why: string, Partial<Readings>]>([
+test.each<[isReady: boolean, why: string, Partial<Observation>]>([
   [true, 'nothing speaks against a run', {}],
   [true, 'a run waits for the persistence itself', { probe: probeMemory({ badSince: ago(5) }) }],
   [false, 'this Region was promoted a minute ago', { published: new Map([[west, answered(recent)]]) }],
   [false, 'data arrives', touched(moving)],
 ])('a run may start at once: %s, because %s', (isReady, _, parts) => {
   const look = { policy: sessions.policy, downSince: undefined, now: new Date(now) };
-  expect(outageIn(watch(primaryLost(parts), undefined), look).isReady).toBe(isReady);
+  expect(outageIn(assessObservation(primaryLost(parts), undefined), look).isReady).toBe(isReady);
 });
 
 type Parts = Partial<AlarmView> | 'missing';

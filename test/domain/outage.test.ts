@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { followOutage, isNews, noteTold, type Topic } from '../../functions/domain/outage.ts';
+import { followOutage, isPageDue, notePaged, type Topic } from '../../functions/domain/outage.ts';
 import { ago, east, instant, now } from '../support/sessions.ts';
 
 const minuteMs = 60_000;
@@ -17,23 +17,23 @@ test.each<[isNews: boolean, why: string, Topic, Topic, minutes: number]>([
   [false, 'the same, before it', 'held:TooFewConfirmations,DataUnknown', 'held:DataUnknown', 59],
   [true, 'another failure, at once', 'failed:PromotionRefused', 'failed:PromotionTimedOut', 1],
 ])('a page is news: %s, for %s', (expected, _, before, topic, minutes) => {
-  const outage = noteTold(undefined, { topic: before, now: 0 });
-  expect(isNews(outage, topic, minutes * minuteMs)).toBe(expected);
+  const outage = notePaged(undefined, { topic: before, now: 0 });
+  expect(isPageDue(outage, topic, minutes * minuteMs)).toBe(expected);
 });
 
 test('a failure and a hold that alternate are each reported once an hour, and again in the next outage', () => {
   const told = (topics: readonly Topic[]) =>
     topics.reduce(
-      (outage, topic, minute) => noteTold(outage, { topic, now: minute * minuteMs }),
-      noteTold(undefined, { topic: 'began', now: 0 }),
+      (outage, topic, minute) => notePaged(outage, { topic, now: minute * minuteMs }),
+      notePaged(undefined, { topic: 'began', now: 0 }),
     );
   const storm = told(['failed:PromotionRefused', 'held:']);
-  expect([isNews(storm, 'failed:PromotionRefused', 2 * minuteMs), isNews(storm, 'held:', 2 * minuteMs)]).toEqual([
+  expect([isPageDue(storm, 'failed:PromotionRefused', 2 * minuteMs), isPageDue(storm, 'held:', 2 * minuteMs)]).toEqual([
     false,
     false,
   ]);
   const over = told(['failed:PromotionRefused', 'held:', 'over']);
-  expect([isNews(over, 'failed:PromotionRefused', 3 * minuteMs), isNews(over, 'over', 3 * minuteMs)]).toEqual([
+  expect([isPageDue(over, 'failed:PromotionRefused', 3 * minuteMs), isPageDue(over, 'over', 3 * minuteMs)]).toEqual([
     true,
     false,
   ]);
@@ -58,8 +58,8 @@ test.each<[awaited: string | undefined, when: string, before: Topic[], replaced?
   [east, 'it has followed and is replaced again', ['follows', 'began'], east],
 ])('a second end of an outage awaits the replaced Region (%s) if %s', (...[awaited, , before, replaced]) => {
   const outage = before.reduce(
-    (each, topic) => noteTold(each, { topic, now: minuteMs }),
-    noteTold(undefined, { topic: 'over', now: 0, replaced: east }),
+    (each, topic) => notePaged(each, { topic, now: minuteMs }),
+    notePaged(undefined, { topic: 'over', now: 0, replaced: east }),
   );
-  expect(noteTold(outage, { topic: 'over', now: 2 * minuteMs, replaced }).replaced).toBe(awaited);
+  expect(notePaged(outage, { topic: 'over', now: 2 * minuteMs, replaced }).replaced).toBe(awaited);
 });

@@ -11,11 +11,11 @@ import { helpPage, promotionCommand } from '../../functions/domain/pages/help-pa
 import { beganPage, reminderPage } from '../../functions/domain/pages/outage-page.ts';
 import { outcomePage } from '../../functions/domain/pages/outcome-page.ts';
 import { followsPage, overPage } from '../../functions/domain/pages/over-page.ts';
-import { type Message, textOf } from '../../functions/domain/pages/page.ts';
+import { type Message, renderPage } from '../../functions/domain/pages/page.ts';
 import { questionPage } from '../../functions/domain/pages/question-page.ts';
 import { separationCommand } from '../../functions/domain/pages/separation-lines.ts';
 import { unservedPage } from '../../functions/domain/pages/unserved-page.ts';
-import type { Service } from '../../functions/domain/service.ts';
+import type { Availability } from '../../functions/domain/service.ts';
 import { situationOf } from '../../functions/domain/situation.ts';
 import { assessmentOf, confirmation } from '../support/evidence.ts';
 import { approvalIn, aRun } from '../support/run.ts';
@@ -26,8 +26,8 @@ import { intent } from '../support/standing.ts';
 
 const datastore = 'sessions';
 const outage = instant(ago(120));
-const served: Service = { state: 'served', detail: 'every shard of us-west-2 takes writes' };
-const unserved: Service = { state: 'unserved', detail: 'us-east-1 does not answer us-west-2' };
+const served: Availability = { state: 'served', detail: 'every shard of us-west-2 takes writes' };
+const unserved: Availability = { state: 'unserved', detail: 'us-east-1 does not answer us-west-2' };
 const outcomeWith = (parts: Partial<Outcome>): Outcome => ({
   datastore,
   outcome: 'lossy',
@@ -39,9 +39,9 @@ const outcomeWith = (parts: Partial<Outcome>): Outcome => ({
   ...parts,
 });
 const ended = (parts: Partial<Outcome>, others?: string[]): Message =>
-  textOf(outcomePage({ outcome: outcomeWith(parts), run: aRun(), service: unserved, others, outage }));
+  renderPage(outcomePage({ outcome: outcomeWith(parts), run: aRun(), service: unserved, others, outage }));
 const help = (parts: Partial<Parameters<typeof helpPage>[0]> = {}): Message =>
-  textOf(
+  renderPage(
     helpPage({
       region: west,
       execution: 'arn',
@@ -55,7 +55,7 @@ const help = (parts: Partial<Parameters<typeof helpPage>[0]> = {}): Message =>
     }),
   );
 const difference = (reason: string, detail = 'd'): Message =>
-  textOf(differencePage({ datastore, region: west, reason, detail, service: served }));
+  renderPage(differencePage({ datastore, region: west, reason, detail, service: served }));
 const ask = (
   facts: Partial<Evidence>,
   { action = 'promote' as 'promote' | 'separate', detail = undefined as string | undefined, run = aRun() } = {},
@@ -64,7 +64,7 @@ const ask = (
   const asked = { ...promotionProposed(datastore, assessment), action };
   const request = requestOf(asked, { owner: 'me', now: new Date(now), seconds: 900 });
   const page = questionPage({ run, assessment, request, region: west, token: 'AQC+/==', detail, outage });
-  return { asked, request, ...textOf(page) };
+  return { asked, request, ...renderPage(page) };
 };
 /** The requests in a page that people can paste. Each is on its own line. */
 const requestsIn = ({ body }: Message) =>
@@ -112,7 +112,7 @@ test.each<[what: string, page: ReturnType<typeof ask>, facts: string[]]>([
 const decisions = (facts: Partial<Evidence>, run = aRun()): string[] => {
   const outcome = outcomeWith({ outcome: 'held', overrideWith: { datastore } });
   const held = outcomePage({ outcome, run, service: unserved, evidence: assessmentOf(facts).evidence });
-  return [ask(facts, { run }).body, textOf(held).body];
+  return [ask(facts, { run }).body, renderPage(held).body];
 };
 
 test.each<[risks: string[], what: string, ownReach: Verdict, primaryApi: Verdict, clientView: Verdict]>([
@@ -246,7 +246,7 @@ test('after a promotion call, a call for help does not use older evidence to say
 
 test('a promotion that Reconcile finished tells people if the new primary came back empty', () => {
   const page = (lost?: string): string =>
-    textOf(finishedPage({ name: datastore, settings: { region: west } }, called, lost)).body;
+    renderPage(finishedPage({ name: datastore, settings: { region: west } }, called, lost)).body;
   expect(page()).toContain('Nothing to do now.');
   expect(page('it holds no keys but ours')).toMatch(/Fill the cache again.*is lost: it holds no keys but ours/s);
 });
@@ -292,7 +292,7 @@ test('the page of a separated datastore leads to the rebuild steps, and offers n
 
 test('during an outage, people are told to wait for a change, and a primary does not read what it would lose', () => {
   const page = (parts: Partial<Evidence>): string =>
-    textOf(unservedPage({ ...facts, ...assessmentOf(parts), service: unserved })).body;
+    renderPage(unservedPage({ ...facts, ...assessmentOf(parts), service: unserved })).body;
   expect(page({ change: { status: 'modifying', since: now } })).toMatch(/Wait some minutes.*Loss to expect/s);
   expect(page({ change: { status: 'modifying', since: now - 3_600_000 } })).toContain('Decide whether to fail over');
   const roles: Evidence['roles'] = { here: 'PRIMARY', primary: west, disagree: [] };
@@ -304,12 +304,12 @@ test('during an outage, people are told to wait for a change, and a primary does
 
 test('a Region that cannot read its own role weighs no promotion of itself', () => {
   const seen = assessmentOf({ roles: { here: 'unknown', disagree: [] }, preferred: east });
-  const { body } = textOf(unservedPage({ ...facts, ...seen, service: unserved }));
+  const { body } = renderPage(unservedPage({ ...facts, ...seen, service: unserved }));
   expect(body).toContain('us-west-2 cannot read its own role');
   expect(body).not.toMatch(/Fail over to|NotPreferred|Loss to expect/);
 });
 
-test.each<[advice: string, state: Service['state'], preferred: string, published: string]>([
+test.each<[advice: string, state: Availability['state'], preferred: string, published: string]>([
   ['Fail over by hand if clients cannot wait', 'unserved', west, east],
   ['Look first for a page of eu-central-1', 'unserved', 'eu-central-1', east],
   ['Find out first whether clients can write', 'unknown', west, east],
@@ -326,14 +326,14 @@ test.each<[advice: string, state: Service['state'], preferred: string, published
 
 test('a request that nobody approved is not offered again while clients are served', () => {
   const outcome = outcomeWith({ outcome: 'held', heldBy: 'Unanswered', overrideWith: { datastore } });
-  const page = (service: Service) => outcomePage({ outcome, run: byHand, service });
+  const page = (service: Availability) => outcomePage({ outcome, run: byHand, service });
   expect(page(served)).toMatchObject({ todo: expect.stringMatching(/^Nothing to do/), requests: [] });
   expect(page(unserved).requests).toHaveLength(1);
 });
 
 test('a switchover that an outage holds offers the failover', () => {
   const outcome = outcomeWith({ outcome: 'held', objections: [{ guard: 'OutageInProgress', reason: 'r' }] });
-  const page = (service: Service) => outcomePage({ outcome, run: aRun({ mode: 'switchover' }), service });
+  const page = (service: Availability) => outcomePage({ outcome, run: aRun({ mode: 'switchover' }), service });
   expect(page(unserved)).toMatchObject({
     todo: expect.stringMatching(/^Decide/),
     requests: [{ input: { datastore } }],
@@ -346,7 +346,9 @@ test('a switchover that an outage holds offers the failover', () => {
 });
 
 test('a page that cannot tell whether clients are served says that the loss may be greater', () => {
-  const { body } = textOf(unservedPage({ ...facts, ...assessmentOf(), service: { state: 'unknown', detail: 'd' } }));
+  const { body } = renderPage(
+    unservedPage({ ...facts, ...assessmentOf(), service: { state: 'unknown', detail: 'd' } }),
+  );
   expect(body).toContain('More is lost if us-east-1 still serves clients');
 });
 
@@ -354,16 +356,22 @@ const unclear = assessmentOf({ dataArriving: { verdict: 'unknown', detail: 'no h
 const facts = { datastore, region: west, outage };
 /** One page of each kind, as people get it. The snapshot shows every change, and should be read as a whole. */
 test.each<[kind: string, Message]>([
-  ['an outage that began', textOf(beganPage({ ...facts, ...unclear, calledAt: instant(now), promotionSeconds: 300 }))],
-  ['an outage that people must decide on', textOf(unservedPage({ ...facts, ...unclear, service: unserved }))],
+  [
+    'an outage that began',
+    renderPage(beganPage({ ...facts, ...unclear, calledAt: instant(now), promotionSeconds: 300 })),
+  ],
+  ['an outage that people must decide on', renderPage(unservedPage({ ...facts, ...unclear, service: unserved }))],
   ['a question', ask({ target: known })],
-  ['a question that is still open', textOf(reminderPage({ ...facts, service: unserved, question: ask({}).request }))],
+  [
+    'a question that is still open',
+    renderPage(reminderPage({ ...facts, service: unserved, question: ask({}).request })),
+  ],
   ['a failover', ended({ ...published, reason: 'every shard takes writes', rtoMs: 31_000, rpoBoundMs: 800 }, [east])],
-  ['the old primary that follows', textOf(followsPage({ ...facts, service: served, old: east }))],
-  ['an outage that is over', textOf(overPage({ ...facts, service: served, until: instant(now) }))],
+  ['the old primary that follows', renderPage(followsPage({ ...facts, service: served, old: east }))],
+  ['an outage that is over', renderPage(overPage({ ...facts, service: served, until: instant(now) }))],
   [
     'an outage that ended under another primary, and left a difference',
-    textOf(
+    renderPage(
       overPage({
         ...{ ...facts, service: served, until: instant(now), remains: 'NotAMember' },
         moved: { to: west, at: instant(ago(60)) },
@@ -378,7 +386,7 @@ test.each<[kind: string, Message]>([
   ['a difference', difference('RecordConflict')],
   [
     'a difference that is over',
-    textOf(settledPage({ datastore, region: west, service: served, reasons: ['RecordConflict'] })),
+    renderPage(settledPage({ datastore, region: west, service: served, reasons: ['RecordConflict'] })),
   ],
 ])('the page of %s', (_, { subject, body }) => {
   expect(`${subject}\n\n${body}`).toMatchSnapshot();

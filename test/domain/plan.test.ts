@@ -1,14 +1,14 @@
 import { expect, test } from '@jest/globals';
 import { highestCounter } from '../../functions/contract/epoch.ts';
 import { type PlannedDns, planCalls } from '../../functions/domain/plan.ts';
-import type { Readings } from '../../functions/domain/readings.ts';
+import type { Observation } from '../../functions/domain/readings.ts';
 import { answered, failed, primaryLost, recordOf } from '../support/readings.ts';
 import { east, endpointOf, groupView, memberView, sessions, west } from '../support/sessions.ts';
 
 const calls = ['elasticache:Failover', 'elasticache:Disassociate', 'ssm:', 'route53:'] as const;
 type Call = (typeof calls)[number];
 const atRoute53: PlannedDns = answered({ target: endpointOf(east), obstacle: undefined });
-const planned = (call: Call, parts: Partial<Readings> = {}, dns = atRoute53) =>
+const planned = (call: Call, parts: Partial<Observation> = {}, dns = atRoute53) =>
   planCalls(primaryLost(parts), dns).filter((each) => each.call.startsWith(call));
 const separable = { datastore: { ...sessions, policy: { ...sessions.policy, separation: 'approve' as const } } };
 const isPrimary = { groups: new Map([[west, answered(groupView(west))]]) };
@@ -26,7 +26,7 @@ test('a dry run plans each call of a failover in order, with the value before an
   expect(dns).toMatchObject({ before: endpointOf(east), after: endpointOf(west) });
 });
 
-test.each<[call: Call, where: string, parts: Partial<Readings>]>([
+test.each<[call: Call, where: string, parts: Partial<Observation>]>([
   ['elasticache:Failover', 'this Region is the primary', isPrimary],
   ['elasticache:Disassociate', 'the policy does not allow separation', {}],
   ['elasticache:Disassociate', 'this Region is the primary', { ...separable, ...isPrimary }],
@@ -39,7 +39,7 @@ test.each<[call: Call, where: string, parts: Partial<Readings>]>([
 
 const spent = { datastore: 'sessions', epoch: { counter: highestCounter, region: east } };
 const cluster = { ...member, cluster: true, configuration: 'cfg.example' };
-test.each<[call: Call, member: 'before' | 'after', told: string, parts: Partial<Readings>]>([
+test.each<[call: Call, member: 'before' | 'after', told: string, parts: Partial<Observation>]>([
   ['elasticache:Failover', 'before', 'unclear', { groups: new Map() }],
   ['elasticache:Disassociate', 'after', 'on its own', { ...separable, groups: new Map() }],
   ['ssm:', 'before', 'absent', { published: new Map() }],

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { whyOver } from '../../functions/domain/promotion-end.ts';
-import { type PromotionLook, promotionProgress } from '../../functions/domain/promotion-progress.ts';
+import { type PromotionObservation, promotionProgress } from '../../functions/domain/promotion-progress.ts';
 import type { GroupView } from '../../functions/ports.ts';
 import { answered, failed, shardLook, touchAnswer } from '../support/readings.ts';
 import { ago, aloneView, east, groupView, instant, memberView, now, outside, west } from '../support/sessions.ts';
@@ -22,7 +22,7 @@ const asBefore = { group: answered(groupView(east)) };
 const alone = { member: answered(aloneView(west)), group: failed('refused') };
 const separating = { ...alone, intent: intent(2, { separateCalledAt: instant(now) }) };
 
-test.each<[state: string, what: string, parts: Partial<PromotionLook>, more?: object]>([
+test.each<[state: string, what: string, parts: Partial<PromotionObservation>, more?: object]>([
   ['done', 'this Region is PRIMARY, and every shard took a write', {}],
   [
     'done',

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import type { Standing } from '../../functions/domain/reconciliation-step.ts';
+import type { PlanInput } from '../../functions/domain/reconciliation-step.ts';
 import { answered, failed, recordOf } from '../support/readings.ts';
 import { aloneView, east, groupView, instant, memberView, now, west } from '../support/sessions.ts';
 import { type Facts, held, intent, memory, noted, seen, step, writing } from '../support/standing.ts';
@@ -25,7 +25,7 @@ const remains = (primary: string) => {
 const silent = { touch: writing(false) };
 const joined = { member: answered(memberView(west, 'SECONDARY')) };
 const byHand = { ...separated, byHand: true as const };
-type Row = readonly [what: string, expected: object, facts: Facts, standing?: Partial<Standing>];
+type Row = readonly [what: string, expected: object, facts: Facts, standing?: Partial<PlanInput>];
 
 /**
  * This Region is us-west-2, whose cluster left its Global Datastore. us-east-1 is dark. The run that separated the

@@ -1,28 +1,28 @@
 import { expect, test } from '@jest/globals';
-import { longestExecutionMs } from '../../functions/domain/claims.ts';
+import { maxExecutionMs } from '../../functions/domain/claims.ts';
 import { formatEpoch } from '../../functions/domain/epoch.ts';
 import { takesWrites } from '../../functions/domain/own-role.ts';
-import type { PublishedLook } from '../../functions/domain/readings.ts';
-import type { Reconciliation, Standing } from '../../functions/domain/reconciliation-step.ts';
+import type { PublishedResult } from '../../functions/domain/readings.ts';
+import type { PlanInput, ReconcileAction } from '../../functions/domain/reconciliation-step.ts';
 import { rememberRole } from '../../functions/domain/remember-role.ts';
 import { answered, failed, recordOf, shardLook, touchAnswer } from '../support/readings.ts';
 import { claimBy } from '../support/run.ts';
 import { east, endpointOf, groupView, instant, memberView, now, outside, sessions, west } from '../support/sessions.ts';
-import { type Facts, intent, memory, noted, promoted, readings, seen, step, writing } from '../support/standing.ts';
+import { type Facts, intent, memory, noted, observation, promoted, seen, step, writing } from '../support/standing.ts';
 
 /** A step as text: what is done and under which epoch, or why nothing is done. */
-const wordOf = (it: Reconciliation): string => {
+const wordOf = (it: ReconcileAction): string => {
   if (it.kind === 'hold') return it.reason;
   if (it.kind === 'finish') return `finish ${formatEpoch(it.epoch)}`;
   return it.kind === 'copy' ? `copy ${formatEpoch(it.record.epoch)}` : it.kind;
 };
-type Row = readonly [step: string, what: string, facts: Facts, standing?: Partial<Standing>];
+type Row = readonly [step: string, what: string, facts: Facts, standing?: Partial<PlanInput>];
 
 const [east1, west2, east5] = [recordOf(east, 1), recordOf(west, 2), recordOf(east, 5)];
 const epoch = (counter: number, region: string) => ({ counter, region });
 const highest = (counter: number, region: string) => ({ recordEpoch: answered(epoch(counter, region)) });
 const incident = (parts: object) => ({ incident: { datastore: 'sessions', ...parts } });
-const published = (...all: readonly (readonly [string, PublishedLook])[]) => ({ rest: { published: new Map(all) } });
+const published = (...all: readonly (readonly [string, PublishedResult])[]) => ({ rest: { published: new Map(all) } });
 const dead = { intentOwner: 'dead' } as const;
 const silent = { touch: writing(false) };
 /** Every Region sees us-west-2 as the primary. */
@@ -94,7 +94,7 @@ const ownCall: readonly Row[] = [
   [
     'adopt',
     'it is so old that Step Functions forgot its run',
-    called({ calledAt: instant(now - longestExecutionMs - 1) }),
+    called({ calledAt: instant(now - maxExecutionMs - 1) }),
     { ...later, intentOwner: 'unknown' },
   ],
   [
@@ -195,7 +195,7 @@ const adopted: readonly Row[] = [
 const moved = { ...agreed, here: east, mine: east1, theirs: west2 };
 const kept = { ...agreed, other: failed('dark'), mine: west2, theirs: recordOf(west, 5) };
 const editedElsewhere = { ...kept, theirs: { ...recordOf(west, 5), port: 1 } };
-const third = (theirs: PublishedLook) =>
+const third = (theirs: PublishedResult) =>
   published([outside, answered(recordOf(east, 9))], [east, theirs], [west, answered(east1)]);
 const done = intent(2, { publishedAt: instant(now) });
 const replaced = { own: seen(west), mine: 'none', theirs: east1 } as const;
@@ -235,7 +235,7 @@ const copied: readonly Row[] = [
 /** This Region's own parameter was overwritten with text that is no record. */
 const garbled = { outcome: 'unknown', detail: 'no record', garbled: true } as const;
 const overwritten = (theirs: Facts['theirs'], facts: Facts = {}): Facts => {
-  const there: PublishedLook =
+  const there: PublishedResult =
     typeof theirs === 'object' ? answered(theirs) : theirs === 'none' ? answered(undefined) : failed('dark');
   return {
     ...facts,
@@ -269,7 +269,7 @@ const mended: readonly Row[] = [
   ['PrimaryUnpublished', 'nothing else is published: it is not the first time', overwritten('none', agreed)],
 ];
 
-const check = (expected: string, _: string, facts: Facts, standing: Partial<Standing> = {}): void =>
+const check = (expected: string, _: string, facts: Facts, standing: Partial<PlanInput> = {}): void =>
   expect(wordOf(step(facts, standing))).toBe(expected);
 test.each<Row>(settled)('Reconcile comes to %s if %s', check);
 test.each<Row>(ownCall)('Reconcile comes to %s for a promotion call of this Region: %s', check);
@@ -313,17 +313,17 @@ test.each([
   const looks = wrote.map((it, at) => shardLook({ shard: `${at}`, wrote: it }));
   const touch = answered(touchAnswer({ local: { reach: 'alive', shards: looks } }));
   const member = answered({ ...memberView(west, 'PRIMARY'), shards });
-  expect(takesWrites(readings({ rest: { member, touch } }))).toBe(expected);
-  expect(takesWrites(readings({ rest: { member: failed('dark'), touch } }))).toBe(false);
+  expect(takesWrites(observation({ rest: { member, touch } }))).toBe(expected);
+  expect(takesWrites(observation({ rest: { member: failed('dark'), touch } }))).toBe(false);
 });
 
 test('a SECONDARY Region remembers the highest epoch that it has read', () => {
   const at4 = { sawItselfSecondary: true, secondaryAtEpoch: epoch(4, east) };
-  expect(rememberRole(undefined, readings({ rest: highest(4, east) }))).toEqual(at4);
-  expect(rememberRole(undefined, readings({ mine: 'none', theirs: 'none' }))).toEqual({ sawItselfSecondary: true });
-  expect(rememberRole(memory(4), readings({ ...promoted, mine: recordOf(east, 9) }))).toEqual(at4);
+  expect(rememberRole(undefined, observation({ rest: highest(4, east) }))).toEqual(at4);
+  expect(rememberRole(undefined, observation({ mine: 'none', theirs: 'none' }))).toEqual({ sawItselfSecondary: true });
+  expect(rememberRole(memory(4), observation({ ...promoted, mine: recordOf(east, 9) }))).toEqual(at4);
   for (const own of [failed('dark'), answered({ ...groupView(east), members: [] })])
-    expect(rememberRole(undefined, readings({ own }))).toEqual({ sawItselfSecondary: false });
+    expect(rememberRole(undefined, observation({ own }))).toEqual({ sawItselfSecondary: false });
 });
 
 test('the DNS record follows the record of the primary, and not the edited copy of another Region', () => {

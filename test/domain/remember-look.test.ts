@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import type { ProbeMemory } from '../../functions/contract/journal.ts';
 import { leastLossLimitSeconds, Policy, Profile, probeIntervalSeconds } from '../../functions/contract/policy.ts';
 import type { TouchAnswer } from '../../functions/contract/touch.ts';
-import { rememberLook } from '../../functions/domain/remember-look.ts';
+import { rememberCheck } from '../../functions/domain/remember-look.ts';
 import { probeMemory, shardLook, touchAnswer } from '../support/readings.ts';
 import { ago, now } from '../support/sessions.ts';
 
@@ -11,7 +11,7 @@ const memory = { shard: '0', heartbeatCount: 7, stream: 'a', position: 100 };
 const look = (
   answer: TouchAnswer | undefined,
   { before = probeMemory(), role = 'SECONDARY' }: { before?: ProbeMemory; role?: ProbeMemory['role'] } = {},
-) => rememberLook(before, { datastore: 'sessions', role, answer, at: now, intervalMs: 10_000 });
+) => rememberCheck(before, { datastore: 'sessions', role, answer, at: now, intervalMs: 10_000 });
 const shards = (...all: Parameters<typeof shardLook>[0][]): TouchAnswer =>
   touchAnswer({ local: { reach: 'alive', shards: all.map((parts) => shardLook(parts)) } });
 const beat = (ageMs: number, shard = '0') => ({ shard, heartbeat: { writtenAt: now - ageMs, count: 8 } });
@@ -24,8 +24,8 @@ test('the first look remembers values, but no movement', () => {
   const first = { datastore: 'sessions', role: 'SECONDARY', at: now, intervalMs: 10_000 } as const;
   const remembered = { datastore: 'sessions', lookedAt: now, role: 'SECONDARY' };
   const shards = [{ ...memory, readAt: now }];
-  expect(rememberLook(undefined, { ...first, answer: bad })).toStrictEqual({ ...remembered, shards });
-  expect(rememberLook(undefined, { ...first, answer: undefined })).toStrictEqual({ ...remembered, shards: [] });
+  expect(rememberCheck(undefined, { ...first, answer: bad })).toStrictEqual({ ...remembered, shards });
+  expect(rememberCheck(undefined, { ...first, answer: undefined })).toStrictEqual({ ...remembered, shards: [] });
 });
 
 const stopped = { badSince: ago(50), stoppedSince: ago(300) };
@@ -142,7 +142,7 @@ const afterLoss = (intervalMs: number, looks: readonly Seen[], lastLagMs = 0): P
     const arrivals = [0, 1, 2, 3, 4].map((index) => index * intervalMs + 1 + (index === 4 ? lastLagMs : 0));
     const count = arrivals.findLastIndex((arrivedAt) => arrivedAt <= readAt);
     const answer = shards({ heartbeat: { writtenAt: now + (count < 0 ? 0 : count * intervalMs + 1), count } });
-    return rememberLook(before, { datastore: 'sessions', role: 'SECONDARY', answer, at: now + endedAt, intervalMs });
+    return rememberCheck(before, { datastore: 'sessions', role: 'SECONDARY', answer, at: now + endedAt, intervalMs });
   }, undefined);
 
 const profiles = Profile.options.map((profile) => [profile, probeIntervalSeconds[profile]] as const);

@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
 import type { Evidence } from '../../functions/contract/evidence.ts';
-import { type Service, serviceIn } from '../../functions/domain/service.ts';
-import { watch } from '../../functions/domain/watch.ts';
-import { weighOwnReach } from '../../functions/domain/weigh-confirmations.ts';
+import { type Availability, availabilityFromEvidence } from '../../functions/domain/service.ts';
+import { assessObservation } from '../../functions/domain/watch.ts';
+import { assessTestWrite } from '../../functions/domain/weigh-confirmations.ts';
 import { confirmation, justPromotable } from '../support/evidence.ts';
 import { answered, primaryLost, probeMemory, recordOf, shardLook, touchAnswer } from '../support/readings.ts';
 import { ago, east, endpointOf, groupView, sessions, west } from '../support/sessions.ts';
@@ -10,14 +10,14 @@ import { third } from '../support/three-regions.ts';
 
 /** How a refusal of our test write by the published primary is weighed. */
 const refusing = (refusal: string) =>
-  weighOwnReach(primaryLost({ touch: answered(touchAnswer({ remote: { reach: 'alive', wrote: false, refusal } })) }));
+  assessTestWrite(primaryLost({ touch: answered(touchAnswer({ remote: { reach: 'alive', wrote: false, refusal } })) }));
 const arriving: Partial<Evidence> = {
   badSince: undefined,
   dataArriving: { verdict: 'arriving', detail: 'data arrived 1 s ago' },
 };
 const clientsFine = [confirmation('ownReach', 'unknown'), confirmation('clientView', 'up')];
 
-test.each<[state: Service['state'], what: string, facts: Partial<Evidence>]>([
+test.each<[state: Availability['state'], what: string, facts: Partial<Evidence>]>([
   ['unserved', 'nothing arrives, and a write fails', {}],
   ['served', 'data arrives', arriving],
   ['unserved', 'data arrives, and the primary refuses writes', { ...arriving, confirmations: [refusing('READONLY')] }],
@@ -34,20 +34,20 @@ test.each<[state: Service['state'], what: string, facts: Partial<Evidence>]>([
     { confirmations: [...clientsFine, confirmation('primaryApi', 'down')] },
   ],
 ])('clients are %s: %s', (state, _, facts) => {
-  expect(serviceIn({ ...justPromotable, ...facts }).state).toBe(state);
+  expect(availabilityFromEvidence({ ...justPromotable, ...facts }).state).toBe(state);
 });
 
-test.each<[state: Service['state'], record: string]>([
+test.each<[state: Availability['state'], record: string]>([
   ['unserved', west],
   ['unknown', east],
 ])('clients are %s if every parameter points to a secondary and the DNS record points to %s', (state, region) => {
   const name = sessions.dns === 'none' ? '' : sessions.dns.record;
   const outdated = answered(recordOf(west, 1));
-  const readings = primaryLost({
+  const observation = primaryLost({
     published: new Map([east, west].map((each) => [each, outdated])),
     touch: answered(touchAnswer({ names: [{ name, outcome: 'found', cname: endpointOf(region), txt: [] }] })),
   });
-  expect(watch(readings, undefined).situation.service.state).toBe(state);
+  expect(assessObservation(observation, undefined).situation.service.state).toBe(state);
 });
 
 /** us-east-1 is the primary, and data arrives. The Regions that `publish` something publish us-east-1. */
@@ -64,8 +64,8 @@ const healthy = (...publish: readonly string[]) =>
   });
 
 test('a datastore that was never published counts as served while data arrives', () => {
-  expect(watch(healthy(), undefined).situation.service).toMatchObject({ state: 'served' });
-  expect(watch(healthy(), undefined).situation.service).not.toHaveProperty('misled');
+  expect(assessObservation(healthy(), undefined).situation.service).toMatchObject({ state: 'served' });
+  expect(assessObservation(healthy(), undefined).situation.service).not.toHaveProperty('misled');
 });
 
 test.each([
@@ -77,14 +77,17 @@ test.each([
     const [shard] = probeMemory().shards;
     const shards = [{ ...shard, shard: '0', heartbeatMovedAt: ago(2), offsetMovedAt: ago(2) }];
     const probe = probeMemory({ lookedAt: ago(2), badSince: undefined, primaryReachedAt: ago(seconds), shards });
-    const readings = { ...healthy(east, west), touch: answered(touchAnswer()), probe };
-    expect(watch(readings, undefined).situation.service.state).toBe(state);
+    const observation = { ...healthy(east, west), touch: answered(touchAnswer()), probe };
+    expect(assessObservation(observation, undefined).situation.service.state).toBe(state);
   },
 );
 
 test('clients that read only this Region are misled if its parameter is lost', () => {
-  expect(watch(healthy(east), undefined).situation.service).toMatchObject({ state: 'served', misled: [west] });
-  expect(watch(healthy(west), undefined).situation.service).not.toHaveProperty('misled');
+  expect(assessObservation(healthy(east), undefined).situation.service).toMatchObject({
+    state: 'served',
+    misled: [west],
+  });
+  expect(assessObservation(healthy(west), undefined).situation.service).not.toHaveProperty('misled');
 });
 
 test.each<[isDoubtful: boolean, ...Parameters<typeof confirmation>]>([
@@ -94,7 +97,7 @@ test.each<[isDoubtful: boolean, ...Parameters<typeof confirmation>]>([
   [false, 'ownReach', 'unknown'],
   [false, 'primaryApi', 'up'],
 ])('data that arrived is doubted as a proof of service: %s, if %s is %s', (isDoubtful, ...seen) => {
-  const service = serviceIn({ ...justPromotable, ...arriving, confirmations: [confirmation(...seen)] });
+  const service = availabilityFromEvidence({ ...justPromotable, ...arriving, confirmations: [confirmation(...seen)] });
   expect([service.state, service.isDoubtful === true]).toEqual(['served', isDoubtful]);
 });
 
@@ -102,6 +105,6 @@ test('a write to the published primary proves service, although this Region stil
   const lost = primaryLost();
   const published = new Map([...lost.published, [third, answered(recordOf(third, 2))]]);
   const lead = { reach: 'alive', wrote: true } as const;
-  expect(watch({ ...lost, published }, undefined).situation.service.state).toBe('unknown');
-  expect(watch({ ...lost, published, lead }, undefined).situation.service.state).toBe('served');
+  expect(assessObservation({ ...lost, published }, undefined).situation.service.state).toBe('unknown');
+  expect(assessObservation({ ...lost, published, lead }, undefined).situation.service.state).toBe('served');
 });

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { endedDifferences, standingPage } from '../../functions/domain/standing-page.ts';
+import { differencePageDue, endedDifferences } from '../../functions/domain/standing-page.ts';
 import { ago, instant, now } from '../support/sessions.ts';
 
 interface Options {
@@ -12,11 +12,11 @@ interface Options {
  * means none.
  */
 const pagedIn = (minutes: string, { passing = [], isReminder = false }: Options = {}): number[] => {
-  let memory: Parameters<typeof standingPage>[0];
+  let memory: Parameters<typeof differencePageDue>[0];
   return [...minutes].flatMap((reason, minute) => {
     const found =
-      reason === '-' ? undefined : { reason, patienceMs: passing.includes(reason) ? 90_000 : 0, isReminder };
-    const step = standingPage(memory, { found, now: new Date(now + minute * 60_000) });
+      reason === '-' ? undefined : { reason, pageAfterMs: passing.includes(reason) ? 90_000 : 0, isReminder };
+    const step = differencePageDue(memory, { found, now: new Date(now + minute * 60_000) });
     memory = step.page ? step.afterPage : step.memory;
     return step.page ? [minute] : [];
   });
@@ -48,20 +48,25 @@ test.each<[rule: string, minutes: string, paged: number[], options?: Options]>([
   expect(pagedIn(minutes, options)).toEqual(paged);
 });
 
-const found = { reason: 'A', patienceMs: 0 };
+const found = { reason: 'A', pageAfterMs: 0 };
 const at = new Date(now);
 
 test('a page that could not be sent is sent again in the next minute', () => {
-  const first = standingPage(undefined, { found, now: at });
-  expect([first.page, standingPage(first.memory, { found, now: new Date(now + 60_000) }).page]).toEqual([true, true]);
+  const first = differencePageDue(undefined, { found, now: at });
+  expect([first.page, differencePageDue(first.memory, { found, now: new Date(now + 60_000) }).page]).toEqual([
+    true,
+    true,
+  ]);
 });
 
 test('a page with a time in the future does not silence later pages', () => {
   const tomorrow = instant(now + 86_400_000);
   const standing = [{ reason: 'A', lastSeenAt: instant(ago(60)), pagedAt: tomorrow }];
-  expect(standingPage({ standing }, { found, now: at }).page).toBe(true);
+  expect(differencePageDue({ standing }, { found, now: at }).page).toBe(true);
   const passing = [{ reason: 'A', lastSeenAt: instant(ago(60)), firstSeenAt: tomorrow }];
-  expect(standingPage({ standing: passing }, { found: { ...found, patienceMs: 90_000 }, now: at }).page).toBe(true);
+  expect(differencePageDue({ standing: passing }, { found: { ...found, pageAfterMs: 90_000 }, now: at }).page).toBe(
+    true,
+  );
 });
 
 test.each([

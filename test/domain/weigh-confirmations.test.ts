@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals';
 import type { Datastore } from '../../functions/contract/config.ts';
 import type { TouchAnswer } from '../../functions/contract/touch.ts';
-import type { Readings } from '../../functions/domain/readings.ts';
-import { weighClientView } from '../../functions/domain/weigh-client-view.ts';
-import { weighOwnReach, weighPrimaryApi } from '../../functions/domain/weigh-confirmations.ts';
-import type { AlarmView, GroupView, Look } from '../../functions/ports.ts';
+import type { Observation } from '../../functions/domain/readings.ts';
+import { assessClientAlarms } from '../../functions/domain/weigh-client-view.ts';
+import { assessPrimaryApi, assessTestWrite } from '../../functions/domain/weigh-confirmations.ts';
+import type { AlarmView, CallResult, GroupView } from '../../functions/ports.ts';
 import { answered, failed, primaryLost, probeMemory, touchAnswer, witnessAnswer } from '../support/readings.ts';
 import { ago, east, groupView, metricAlarm, outside, sessions, west } from '../support/sessions.ts';
 
@@ -27,7 +27,7 @@ const networked = (parts: Partial<Datastore['network'][string]>) => {
 };
 const controlled = networked({ control: { host: 'control.example.internal', port: 443 } });
 
-test.each<[verdict: string, why: string, parts: Partial<Readings>]>([
+test.each<[verdict: string, why: string, parts: Partial<Observation>]>([
   ['down', 'the published primary does not answer, and everything else does', {}],
   ['down', 'it does not answer, and nobody says why', remote({ reach: 'unreachable' })],
   ['up', 'a write passed', remote({ wrote: true })],
@@ -50,11 +50,14 @@ test.each<[verdict: string, why: string, parts: Partial<Readings>]>([
   ['unknown', 'the self-test fails: the control target was not asked', controlled],
   ['down', 'the self-test passes', { ...touched({ control: { reach: 'alive' } }), ...controlled }],
 ])('a write to the published primary gives the verdict %s: %s', (verdict, _, parts) => {
-  const found = weighOwnReach(primaryLost(parts));
+  const found = assessTestWrite(primaryLost(parts));
   expect(found).toEqual({ by: 'ownReach', verdict, outside: false, detail: expect.any(String) });
 });
 
-const asked = (there: Look<GroupView>, here: Look<GroupView> = answered(groupView(east))): Partial<Readings> => ({
+const asked = (
+  there: CallResult<GroupView>,
+  here: CallResult<GroupView> = answered(groupView(east)),
+): Partial<Observation> => ({
   groups: new Map([
     [east, there],
     [west, here],
@@ -62,7 +65,7 @@ const asked = (there: Look<GroupView>, here: Look<GroupView> = answered(groupVie
 });
 const says = (api: 'alive' | 'dark' | 'unknown') => ({ witness: new Map([[east, answered(witnessAnswer({ api }))]]) });
 
-test.each<[verdict: string, why: string, parts: Partial<Readings>, primary?: string | undefined]>([
+test.each<[verdict: string, why: string, parts: Partial<Observation>, primary?: string | undefined]>([
   ['down', 'dark from here and from the witness', {}],
   ['up', 'it answers here', asked(answered(groupView(east)))],
   ['up', 'it refuses here: alive', asked(failed('refused'))],
@@ -76,7 +79,7 @@ test.each<[verdict: string, why: string, parts: Partial<Readings>, primary?: str
   ['unknown', 'this Region is the primary', {}, west],
   ['unknown', 'there is no primary', {}, 'none'],
 ])("the primary Region's API is %s: %s", (verdict, _, parts, primary = east) => {
-  const found = weighPrimaryApi(primaryLost(parts), primary === 'none' ? undefined : primary);
+  const found = assessPrimaryApi(primaryLost(parts), primary === 'none' ? undefined : primary);
   expect(found).toEqual({ by: 'primaryApi', verdict, outside: true, detail: expect.any(String) });
 });
 
@@ -87,7 +90,8 @@ const composite = (state: AlarmView['state'], ...children: AlarmView[]) => ({
   alarm: answered(alarm({ state, kind: 'composite', recent: [] })),
   children: answered(children),
 });
-const view = (...clientAlarms: Readings['clientAlarms'][number][]) => weighClientView(primaryLost({ clientAlarms }));
+const view = (...clientAlarms: Observation['clientAlarms'][number][]) =>
+  assessClientAlarms(primaryLost({ clientAlarms }));
 
 test.each<[verdict: string, why: string, seen: AlarmView | ReturnType<typeof composite> | undefined]>([
   ['down', 'ALARM over fresh data that breach', alarm()],
@@ -113,7 +117,7 @@ test.each<[verdict: string, why: string, seen: AlarmView | ReturnType<typeof com
   expect(found).toEqual({ by: 'clientView', verdict, outside: true, detail: expect.any(String) });
 });
 
-const seenIn = (alarm: Look<AlarmView>) => ({ here: { region: west, alarm }, there: { region: outside, alarm } });
+const seenIn = (alarm: CallResult<AlarmView>) => ({ here: { region: west, alarm }, there: { region: outside, alarm } });
 const down = seenIn(answered(alarm()));
 const fine = seenIn(answered(alarm({ state: 'OK' })));
 const dark = seenIn(failed('dark'));

@@ -1,35 +1,35 @@
 import { expect, test } from '@jest/globals';
 import type { ProbeMemory, ShardMemory } from '../../functions/contract/journal.ts';
-import type { ShardLook } from '../../functions/contract/touch.ts';
-import type { Readings } from '../../functions/domain/readings.ts';
-import { quietWindowMs, weighData } from '../../functions/domain/weigh-data.ts';
+import type { ShardReading } from '../../functions/contract/touch.ts';
+import type { Observation } from '../../functions/domain/readings.ts';
+import { assessReplication, quietWindowMs } from '../../functions/domain/weigh-data.ts';
 import { answered, failed, primaryLost, probeMemory, shardLook, touchAnswer } from '../support/readings.ts';
 import { ago, now } from '../support/sessions.ts';
 
 const day = 24 * 3600;
 const [remembered] = probeMemory().shards;
 const memory = (parts: Partial<ShardMemory> = {}): ShardMemory => ({ shard: '0', ...remembered, ...parts });
-const local = (...shards: Partial<ShardLook>[]) => ({
+const local = (...shards: Partial<ShardReading>[]) => ({
   touch: answered(touchAnswer({ local: { reach: 'alive', shards: shards.map((parts) => shardLook(parts)) } })),
 });
 /** One shard as it is read now, and as `Probe` remembers it. Nothing has moved for 60 s, and the limit is 20 s. */
-const shard = (look: Partial<ShardLook>, before: Partial<ShardMemory> = {}): Partial<Readings> => ({
+const shard = (look: Partial<ShardReading>, before: Partial<ShardMemory> = {}): Partial<Observation> => ({
   ...local(look),
   probe: probeMemory({ shards: [memory(before)] }),
 });
 const at = (position: number, stream = 'a') => ({ offset: { stream, position } });
 /** Heartbeat and offset last moved this many seconds ago. */
-const moved = (seconds: number, parts: Partial<ProbeMemory> = {}): Partial<Readings> => ({
+const moved = (seconds: number, parts: Partial<ProbeMemory> = {}): Partial<Observation> => ({
   probe: probeMemory({ ...parts, shards: [memory({ heartbeatMovedAt: ago(seconds), offsetMovedAt: ago(seconds) })] }),
 });
-const two = (look: Partial<ShardLook>, before: Partial<ShardMemory> = {}): Partial<Readings> => ({
+const two = (look: Partial<ShardReading>, before: Partial<ShardMemory> = {}): Partial<Observation> => ({
   ...local({}, { shard: '1', ...look }),
   probe: probeMemory({ shards: [memory(), memory({ shard: '1', ...before })] }),
 });
 const read = { readAt: ago(10) };
 const noOffset = shard({ offset: undefined }, { offsetMovedAt: undefined });
 
-test.each<[verdict: string, why: string, parts: Partial<Readings>]>([
+test.each<[verdict: string, why: string, parts: Partial<Observation>]>([
   ['stopped', 'nothing moved for longer than the window', moved(20.001)],
   ['arriving', 'something moved within the window', moved(20)],
   ['arriving', 'only the offset moved', shard({}, { offsetMovedAt: ago(20) })],
@@ -73,12 +73,12 @@ test.each<[verdict: string, why: string, parts: Partial<Readings>]>([
   ['unknown', 'the offset is unknown, and so is the lag', { ...noOffset, replicationLag: failed('unknown') }],
   ['stopped', 'all is known: CloudWatch may repeat an old low lag', { replicationLag: answered(0) }],
 ])('data is %s: %s', (verdict, _, parts) => {
-  expect(weighData(primaryLost(parts))).toMatchObject({ verdict, detail: expect.any(String) });
+  expect(assessReplication(primaryLost(parts))).toMatchObject({ verdict, detail: expect.any(String) });
 });
 
 test('the evidence has the time of the last movement on any shard', () => {
-  expect(weighData(primaryLost(two({}, { offsetMovedAt: ago(40) }))).lastMovedAt).toBe(ago(40));
-  expect(weighData(primaryLost(shard(at(101)))).lastMovedAt).toBe(now);
+  expect(assessReplication(primaryLost(two({}, { offsetMovedAt: ago(40) }))).lastMovedAt).toBe(ago(40));
+  expect(assessReplication(primaryLost(shard(at(101)))).lastMovedAt).toBe(now);
 });
 
 test.each([

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { ProbeMemory } from '../../functions/contract/journal.ts';
-import type { ClientAlarm, Readings } from '../../functions/domain/readings.ts';
+import type { ClientAlarm, Observation } from '../../functions/domain/readings.ts';
 import { reportedLoss } from '../../functions/domain/reported-loss.ts';
 import { servedAfter } from '../../functions/domain/weigh-client-view.ts';
 import { lossBound, recoveryPoint } from '../../functions/domain/weigh-loss.ts';
@@ -38,32 +38,34 @@ const seen = (alarm: AlarmView, children?: readonly AlarmView[]): ClientAlarm =>
   ...(children && { children: answered(children) }),
 });
 
-test.each<[bound: number | undefined, why: string, probe: Partial<ProbeMemory> | 'none', parts?: Partial<Readings>]>([
-  [800, 'the delay of the last heartbeat', {}],
-  [800, 'the primary was reached for as long as an outage may look like it', beaten([80], 60)],
-  [20_801, 'it was reached for longer: replication broke first', beaten([80.001], 60)],
-  [1_800_800, 'one of the shards stopped half an hour before', beaten([60, 1860], 60)],
-  [600_800, 'the primary takes a write by now', beaten([600], 600), { touch: written }],
-  [800, 'the primary was never reached from here', beaten([60])],
-  [130_800, 'nobody looked for two minutes, and then it was gone', { ...beaten([130]), badSince: ago(0) }],
+test.each<[bound: number | undefined, why: string, probe: Partial<ProbeMemory> | 'none', parts?: Partial<Observation>]>(
   [
-    800,
-    'nobody looked for ten minutes, and clients have failed for all that time',
-    { ...beaten([600]), badSince: ago(0) },
-    { clientAlarms: [seen(named(points([10, true], [300, true], [590, true], [650, false])))] },
+    [800, 'the delay of the last heartbeat', {}],
+    [800, 'the primary was reached for as long as an outage may look like it', beaten([80], 60)],
+    [20_801, 'it was reached for longer: replication broke first', beaten([80.001], 60)],
+    [1_800_800, 'one of the shards stopped half an hour before', beaten([60, 1860], 60)],
+    [600_800, 'the primary takes a write by now', beaten([600], 600), { touch: written }],
+    [800, 'the primary was never reached from here', beaten([60])],
+    [130_800, 'nobody looked for two minutes, and then it was gone', { ...beaten([130]), badSince: ago(0) }],
+    [
+      800,
+      'nobody looked for ten minutes, and clients have failed for all that time',
+      { ...beaten([600]), badSince: ago(0) },
+      { clientAlarms: [seen(named(points([10, true], [300, true], [590, true], [650, false])))] },
+    ],
+    [800, 'one run of Probe was lost', { ...beaten([80]), badSince: ago(0) }],
+    [undefined, 'on one shard no heartbeat ever moved', beaten([60, undefined])],
+    [undefined, 'no shard is remembered', beaten([])],
+    [undefined, 'no delay was ever measured', { ...beaten([600], 60), lastDelayMs: undefined }],
+    [undefined, 'Probe remembers nothing', 'none'],
   ],
-  [800, 'one run of Probe was lost', { ...beaten([80]), badSince: ago(0) }],
-  [undefined, 'on one shard no heartbeat ever moved', beaten([60, undefined])],
-  [undefined, 'no shard is remembered', beaten([])],
-  [undefined, 'no delay was ever measured', { ...beaten([600], 60), lastDelayMs: undefined }],
-  [undefined, 'Probe remembers nothing', 'none'],
-])('the loss is at most %s ms: %s', (bound, _, probe, parts = {}) => {
-  const readings = primaryLost({
+)('the loss is at most %s ms: %s', (bound, _, probe, parts = {}) => {
+  const observation = primaryLost({
     clientAlarms: [],
     ...parts,
     probe: probe === 'none' ? undefined : probeMemory(probe),
   });
-  expect(lossBound(readings)?.boundMs).toBe(bound);
+  expect(lossBound(observation)?.boundMs).toBe(bound);
 });
 
 test.each<[point: number | undefined, why: string, written: readonly (number | undefined)[], shards?: number]>([

@@ -1,12 +1,12 @@
 import { expect, test } from '@jest/globals';
 import { decide } from '../../functions/domain/decide.ts';
 import { unjournaledEpoch } from '../../functions/domain/journal-behind.ts';
-import { overtakenBy, rivalsOf, type Word } from '../../functions/domain/overtaken.ts';
-import type { Readings } from '../../functions/domain/readings.ts';
-import { weigh } from '../../functions/domain/weigh.ts';
+import { overtakenBy, type RivalReport, rivalsOf } from '../../functions/domain/overtaken.ts';
+import type { Observation } from '../../functions/domain/readings.ts';
+import { assess } from '../../functions/domain/weigh.ts';
 import { preferredTarget } from '../../functions/domain/weigh-preference.ts';
-import { weighRoles } from '../../functions/domain/weigh-roles.ts';
-import type { GroupView, Look } from '../../functions/ports.ts';
+import { assessRoles } from '../../functions/domain/weigh-roles.ts';
+import type { CallResult, GroupView } from '../../functions/ports.ts';
 import { answered, failed, primaryLost, probeMemory, recordOf, witnessAnswer } from '../support/readings.ts';
 import { ago, east, groupView, now, outside, west } from '../support/sessions.ts';
 import { memory } from '../support/standing.ts';
@@ -16,7 +16,7 @@ const withRoles = (here: string, there: string): GroupView => ({
   ...groupView(east),
   members: groupView(east).members.map((it) => ({ ...it, role: it.region === west ? here : there })),
 });
-const views = (own: Look<GroupView>, other: Look<GroupView> = failed('dark')) => ({
+const views = (own: CallResult<GroupView>, other: CallResult<GroupView> = failed('dark')) => ({
   groups: new Map([
     [east, other],
     [west, own],
@@ -32,7 +32,7 @@ const publishedAt = (counter: number, region: string) => ({
 const disagree = { disagree: [expect.any(String)] };
 const successor = { ...views(primary), ...publishedAt(7, east) };
 
-test.each<[what: string, expected: object, parts: Partial<Readings>]>([
+test.each<[what: string, expected: object, parts: Partial<Observation>]>([
   ['a dark Region has no vote', { primary: east, here: 'SECONDARY', disagree: [] }, views(own)],
   ['one that answers agrees', { primary: east, here: 'SECONDARY', disagree: [] }, views(own, own)],
   ['one that answers disagrees', { disagree: ['us-east-1 sees us-west-2'] }, views(own, primary)],
@@ -68,7 +68,7 @@ test.each<[what: string, expected: object, parts: Partial<Readings>]>([
     { ...successor, recordEpoch: answered({ counter: 8, region: west }) },
   ],
 ])('who is primary: %s', (_, expected, parts) => {
-  expect({ primary: undefined, ...weighRoles(primaryLost(parts), undefined) }).toMatchObject(expected);
+  expect({ primary: undefined, ...assessRoles(primaryLost(parts), undefined) }).toMatchObject(expected);
 });
 
 const epoch = (counter: number, region: string) => ({ counter, region });
@@ -76,7 +76,7 @@ const journal = (counter: number, region: string) => ({
   incident: { datastore: 'sessions', epoch: epoch(counter, region) },
 });
 const byHand = answered(recordOf(west, 3, { byHand: true }));
-test.each<[found: number | undefined, what: string, parts: Partial<Readings>]>([
+test.each<[found: number | undefined, what: string, parts: Partial<Observation>]>([
   [3, 'an own epoch is published above it', { ...publishedAt(3, west), ...journal(2, west) }],
   [3, 'an own epoch is published, and it is empty', { ...publishedAt(3, west), incident: { datastore: 'sessions' } }],
   [2, 'an own epoch stands beside the DNS record', { recordEpoch: answered(epoch(2, west)) }],
@@ -89,14 +89,14 @@ test.each<[found: number | undefined, what: string, parts: Partial<Readings>]>([
 
 const { policy } = threeSessions;
 const turn = policy.persistence + policy.grace + policy.promotion;
-const judge = (parts: Partial<Readings>, badFor = 60) => {
-  const readings = lostForThird({ probe: probeMemory({ badSince: ago(badFor) }), ...parts });
-  return decide(weigh(readings, { trigger: 'automatic', override: [] }), policy, now).action;
+const judge = (parts: Partial<Observation>, badFor = 60) => {
+  const observation = lostForThird({ probe: probeMemory({ badSince: ago(badFor) }), ...parts });
+  return decide(assess(observation, { trigger: 'automatic', override: [] }), policy, now).action;
 };
-const groups = (region: string, look: Look<GroupView>) => ({
+const groups = (region: string, look: CallResult<GroupView>) => ({
   groups: new Map([...lostForThird().groups, [region, look]]),
 });
-const told = (look: Readings['witness'] extends ReadonlyMap<string, infer L> ? L : never) => ({
+const told = (look: Observation['witness'] extends ReadonlyMap<string, infer L> ? L : never) => ({
   witness: new Map([...lostForThird().witness, [west, look]]),
 });
 const unfit = answered(threeView(east, { memberships: { [west]: 'disassociating' } }));
@@ -104,7 +104,7 @@ const westDark = groups(west, failed('dark'));
 const copied = { published: new Map([[third, answered(recordOf(west, 2))]]) };
 
 /** us-west-2 is preferred, and eu-central-1 is next. */
-test.each<[first: string, later: string, what: string, parts: Partial<Readings>]>([
+test.each<[first: string, later: string, what: string, parts: Partial<Observation>]>([
   ['promote', 'promote', 'in the preferred Region itself', { here: west }],
   ['wait', 'ask', 'the preferred Region is well', {}],
   ['ask', 'ask', 'it is dark from here and from the witness', { ...westDark, ...told(answered(witnessAnswer())) }],
@@ -136,7 +136,9 @@ test('if Regions see different members, only one Region may promote itself', () 
 
 const view = (of: string, status = 'available') => answered(threeView(of, { status }));
 const publishes = (counter: number, region: string) => ({ published: answered(recordOf(region, counter)) });
-test.each<[stopped: string | undefined, what: string, word: Partial<Word>, before?: Look<GroupView> | 'none']>([
+test.each<
+  [stopped: string | undefined, what: string, word: Partial<RivalReport>, before?: CallResult<GroupView> | 'none']
+>([
   [undefined, 'nothing was heard', {}],
   [undefined, 'it is dark, and its record too', { group: failed('dark'), published: failed('dark') }],
   [undefined, 'nothing is new', { group: view(east), ...publishes(1, east) }],

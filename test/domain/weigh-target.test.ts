@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
-import type { ShardLook } from '../../functions/contract/touch.ts';
-import type { Readings } from '../../functions/domain/readings.ts';
-import { lostKeys, weighTarget } from '../../functions/domain/weigh-target.ts';
+import type { ShardReading } from '../../functions/contract/touch.ts';
+import type { Observation } from '../../functions/domain/readings.ts';
+import { assessCandidate, lostKeys } from '../../functions/domain/weigh-target.ts';
 import type { GroupView, MemberView } from '../../functions/ports.ts';
 import { answered, failed, primaryLost, shardLook, touchAnswer } from '../support/readings.ts';
 import { ago, east, groupView, instant, memberView, now, west } from '../support/sessions.ts';
@@ -13,17 +13,17 @@ const inGroup = (parts: Partial<GroupView['members'][number]>) => {
   const members = view.members.map((it) => (it.region === west ? { ...it, ...parts } : it));
   return { groups: new Map([[west, answered({ ...view, members })]]) };
 };
-const holding = (...looks: Partial<ShardLook>[]) => {
+const holding = (...looks: Partial<ShardReading>[]) => {
   const seen = looks.map((parts, at) => shardLook({ shard: `${at}`, ...parts }));
   const touch = answered(touchAnswer({ local: { reach: 'alive', shards: seen } }));
   return { ...own({ shards: shards(...looks.map(() => 'available')) }), touch };
 };
 
 test('an associated SECONDARY with all shards and with keys is fit for a promotion', () => {
-  expect(weighTarget(primaryLost())).toEqual({ faults: [], lossBoundMs: 800, recoveryPoint: ago(60) });
+  expect(assessCandidate(primaryLost())).toEqual({ faults: [], lossBoundMs: 800, recoveryPoint: ago(60) });
 });
 
-test.each<[fault: string | undefined, what: string, parts: Partial<Readings>]>([
+test.each<[fault: string | undefined, what: string, parts: Partial<Observation>]>([
   [
     'does not answer',
     'its cache is down',
@@ -48,11 +48,11 @@ test.each<[fault: string | undefined, what: string, parts: Partial<Readings>]>([
   ['shard 1 holds no keys', 'one shard lacks even ours', holding({}, { keys: 0 })],
   ['unknown', 'nobody could count the keys of a shard', holding({ keys: 2 }, { keys: undefined })],
 ])('a target has the fault "%s" where %s', (fault, _, parts) => {
-  expect(weighTarget(primaryLost(parts)).faults).toEqual(fault ? [expect.stringContaining(fault)] : []);
+  expect(assessCandidate(primaryLost(parts)).faults).toEqual(fault ? [expect.stringContaining(fault)] : []);
 });
 
 const beats = (count: number, keys: number) => shardLook({ keys, heartbeat: { count, writtenAt: ago(1) } });
-test.each<[lost: boolean, what: string, shards: ShardLook[]]>([
+test.each<[lost: boolean, what: string, shards: ShardReading[]]>([
   [false, 'its keys expired, and the heartbeat counts on', [beats(500, 1)]],
   [true, 'its heartbeat counts from one, as on a node that came back empty', [beats(3, 1)]],
   [true, 'one shard of two came back empty', [beats(500, 9), shardLook({ keys: 0, heartbeat: undefined })]],

@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
 import { decide } from '../../functions/domain/decide.ts';
 import { objections } from '../../functions/domain/guards.ts';
-import type { Readings } from '../../functions/domain/readings.ts';
-import { darkMembers, type Occasion, weigh } from '../../functions/domain/weigh.ts';
+import type { Observation } from '../../functions/domain/readings.ts';
+import { type AssessmentContext, assess, darkMembers } from '../../functions/domain/weigh.ts';
 import type { GroupView } from '../../functions/ports.ts';
 import {
   answered,
@@ -16,9 +16,9 @@ import {
 } from '../support/readings.ts';
 import { ago, east, groupView, instant, now, sessions, west } from '../support/sessions.ts';
 
-const weighed = (parts: Partial<Readings> = {}, asked: Partial<Occasion> = {}) =>
-  weigh(primaryLost(parts), { trigger: 'automatic', override: [], ...asked });
-const actionOf = (parts: Partial<Readings> = {}) => decide(weighed(parts), sessions.policy, now).action;
+const weighed = (parts: Partial<Observation> = {}, asked: Partial<AssessmentContext> = {}) =>
+  assess(primaryLost(parts), { trigger: 'automatic', override: [], ...asked });
+const actionOf = (parts: Partial<Observation> = {}) => decide(weighed(parts), sessions.policy, now).action;
 const views = (own: GroupView, other?: GroupView) => ({
   groups: new Map([[west, answered(own)], ...(other ? [[east, answered(other)] as const] : [])]),
 });
@@ -26,7 +26,7 @@ const witness = (status: string) => ({ witness: new Map([[east, answered(witness
 const memberOf = (region: string) => ({ region, replicationGroupId: region, role: 'SECONDARY', status: 'associated' });
 const written = { touch: answered(touchAnswer({ remote: { reach: 'alive', wrote: true } })) };
 
-test.each<[promoted: boolean, without: string, parts: Partial<Readings>]>([
+test.each<[promoted: boolean, without: string, parts: Partial<Observation>]>([
   [true, 'nothing', {}],
   [true, 'the witness', { witness: new Map() }],
   [true, 'the client alarm', { clientAlarms: [] }],
@@ -87,10 +87,10 @@ const published = new Map([
 ]);
 const epoch8 = { counter: 8, region: east };
 const unjournaled = { counter: 3, region: west };
-const byHand: Partial<Occasion> = { trigger: 'manual', override: ['TargetUnfit'] };
+const byHand: Partial<AssessmentContext> = { trigger: 'manual', override: ['TargetUnfit'] };
 const modifying = groupView(east, 'modifying');
 
-test.each<[what: string, expected: object, parts: Partial<Readings>, asked?: Partial<Occasion>]>([
+test.each<[what: string, expected: object, parts: Partial<Observation>, asked?: Partial<AssessmentContext>]>([
   ['when the first reading began', { readFrom: ago(4), readAt: now }, { readFrom: ago(4) }],
   ['what people ask', { ...byHand, roles: { expected: west } }, {}, { ...byHand, expectedPrimary: west }],
   ['the published primary as the expected one', { roles: { expected: east } }, {}],
@@ -110,7 +110,7 @@ test.each<[what: string, expected: object, parts: Partial<Readings>, asked?: Par
 });
 
 const leaving = groupView(east).members.map((it) => (it.region === west ? { ...it, status: 'disassociating' } : it));
-test.each<[member: string, why: string, parts: Partial<Readings>]>([
+test.each<[member: string, why: string, parts: Partial<Observation>]>([
   ['badSince', 'a write passes through the published primary', written],
   ['badSince', 'Probe looks no more', { probe: probeMemory({ lookedAt: ago(131) }) }],
   ['change', 'a snapshot excuses nobody', witness('snapshotting')],

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { Evidence } from '../../functions/contract/evidence.ts';
 import { outcomeOf } from '../../functions/domain/outcome.ts';
-import { isWorthAPage } from '../../functions/domain/worth-a-page.ts';
+import { shouldPage } from '../../functions/domain/worth-a-page.ts';
 import { assessmentOf, policy } from '../support/evidence.ts';
 import { aRun } from '../support/run.ts';
 import { ago, instant, now, west } from '../support/sessions.ts';
@@ -14,5 +14,5 @@ test.each<[isPaged: boolean, what: string, facts: Partial<Evidence>]>([
 ])('people are paged about an automatic run that held: %s, where %s', (isPaged, _, facts) => {
   const state = { run: aRun({ trigger: 'automatic', claim: 'held' }), assessment: assessmentOf(facts) };
   const outcome = outcomeOf(state, { region: west, closedAt: instant(now) });
-  expect(isWorthAPage(state, outcome, policy)).toBe(isPaged);
+  expect(shouldPage(state, outcome, policy)).toBe(isPaged);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { Access } from '../../functions/contract/config.ts';
 import type { TouchRequest } from '../../functions/contract/touch.ts';
-import { gatherReadings } from '../../functions/evidence/gather-readings.ts';
+import { observeDatastore } from '../../functions/evidence/gather-readings.ts';
 import { type Stage, stage } from '../support/ports.ts';
 import { answered, probeMemory, recordOf } from '../support/readings.ts';
 import { fails, publishedAs } from '../support/run.ts';
@@ -9,7 +9,7 @@ import { east, endpointOf, metricAlarm, now, outside, sessions, west } from '../
 
 type Purpose = 'outage' | 'publication';
 const gather = ({ ports }: Stage, purpose: Purpose = 'outage', datastore = sessions) =>
-  gatherReadings(ports, { here: west, name: 'sessions', datastore, hasWitness: true, purpose });
+  observeDatastore(ports, { here: west, name: 'sessions', datastore, hasWitness: true, purpose });
 
 test('a reading asks every source, and changes nothing', async () => {
   const it = stage();

@@ -20,7 +20,7 @@ interface Write {
 }
 
 /** The true state of the world at one moment. */
-interface Look {
+interface CallResult {
   readonly at: number;
   readonly writer: string | undefined;
   readonly taking: readonly string[];
@@ -76,7 +76,7 @@ export interface Story {
   readonly events: Event[];
   readonly writes: Write[];
   readonly promotions: { readonly at: number; readonly to: string; until: number }[];
-  readonly looks: Look[];
+  readonly looks: CallResult[];
   readonly pages: SeenPage[];
   /** When the cache of a Region last restarted empty. */
   readonly emptiedAt: Record<string, number>;

@@ -1,4 +1,4 @@
-import { longestUnseenMs } from '../../functions/domain/reported-loss.ts';
+import { maxUnseenMs } from '../../functions/domain/reported-loss.ts';
 import type { Finding } from './judge.ts';
 import { executionIn, isForgotten, isGood, type SeenPage, type Story } from './story.ts';
 
@@ -120,7 +120,7 @@ const lossToldWrong: Claim = (story, { at, region, subject, message, truth: { lo
   const isForgetful = events.some(({ what }) => /DynamoDB|journal/.test(what) && what.includes(` of ${region}`));
   const isAdmitted =
     message.includes('may be far smaller') && events.some(({ what }) => what.startsWith(`${region} is dark`));
-  const unseenMs = 2 * MINUTE_MS + (isForgetful || isAdmitted ? longestUnseenMs : 0);
+  const unseenMs = 2 * MINUTE_MS + (isForgetful || isAdmitted ? maxUnseenMs : 0);
   if (!isBack && toldMs > lossMs + policy.persistence * 1000 + unseenMs) return { kind: 'loss told too great', text };
   return undefined;
 };

@@ -1,11 +1,11 @@
-import type { World } from '../../functions/middleware/world.ts';
+import type { Runtime } from '../../functions/middleware/world.ts';
 import { config } from '../support/sessions.ts';
 
 /** A world in us-west-2 at a fixed time. It keeps everything that is logged. */
-export const aWorld = (parts: Partial<World> = {}) => {
+export const aWorld = (parts: Partial<Runtime> = {}) => {
   const lines: { readonly level: string; readonly message: string; readonly fields: unknown }[] = [];
   const counted: { readonly name: string; readonly dimensions: Readonly<Record<string, string>> }[] = [];
-  const world: World = {
+  const world: Runtime = {
     settings: {
       region: 'us-west-2',
       config,

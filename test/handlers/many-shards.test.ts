@@ -4,7 +4,7 @@ import { slotsOf } from '../../bench/shards/one-server.ts';
 import type { TouchAnswer } from '../../functions/contract/touch.ts';
 import { functionMemoryFor, lacksMemory } from '../../functions/domain/function-memory.ts';
 import { untriedWrites } from '../../functions/domain/own-role.ts';
-import { refusesWrites, weighOwnReach } from '../../functions/domain/weigh-confirmations.ts';
+import { assessTestWrite, refusesWrites } from '../../functions/domain/weigh-confirmations.ts';
 import { fenceCacheStep } from '../../functions/handlers/fence-cache.ts';
 import { touchCacheStep } from '../../functions/handlers/touch-cache.ts';
 import type { CacheNetwork } from '../../functions/redis/network.ts';
@@ -76,7 +76,7 @@ test('a function that is too slow keeps the shards that answered, names the reme
   expect(written(answer)).toBeGreaterThan(50);
 
   const seen = primaryLost({ touch: answered(answer) });
-  const ownReach = weighOwnReach(seen);
+  const ownReach = assessTestWrite(seen);
   expect([ownReach.verdict, refusesWrites(ownReach)]).toEqual(['up', false]);
   expect(untriedWrites(seen)).toContain('functionMemory');
 });

@@ -7,7 +7,7 @@ import { build } from 'esbuild';
 import { type Target, TouchAnswer, type TouchRequest } from '../../functions/contract/touch.ts';
 import { lostKeys } from '../../functions/domain/weigh-target.ts';
 import { touchCacheStep } from '../../functions/handlers/touch-cache.ts';
-import { lookAtShard } from '../../functions/redis/look-at-shard.ts';
+import { readShard } from '../../functions/redis/look-at-shard.ts';
 import { networkWith } from '../../functions/redis/real-network.ts';
 import { freePort } from '../../sandbox/world/datastores.ts';
 import { aWorld } from '../functions/a-world.ts';
@@ -196,5 +196,5 @@ test('with cluster mode, the heartbeat is read from a replica too', async () => 
   const connection = await networkWith({ deadlineMs: 1000 }).open(node, at(replica.port, { cluster: true }));
   stops.push(connection.close);
   const task = { beat: false, canary: false, token: 'x', now: () => new Date() };
-  expect(await lookAtShard(connection, { tag: '0', task })).toMatchObject({ role: 'slave', heartbeat: { count: 7 } });
+  expect(await readShard(connection, { tag: '0', task })).toMatchObject({ role: 'slave', heartbeat: { count: 7 } });
 });

@@ -1,13 +1,13 @@
 import { expect, test } from '@jest/globals';
 import { witness } from '../../functions/handlers/witness.ts';
-import type { Look, MemberView, Topology } from '../../functions/ports.ts';
+import type { CallResult, MemberView, Topology } from '../../functions/ports.ts';
 import { aWorld } from '../functions/a-world.ts';
 import { failed } from '../support/readings.ts';
 
 const member: MemberView = { status: 'modifying', cluster: false, port: 6379, shards: [], nodes: [] };
-const answered: Look<MemberView> = { outcome: 'answered', value: member };
+const answered: CallResult<MemberView> = { outcome: 'answered', value: member };
 
-const look = (there: Look<MemberView>, self: Look<MemberView>) => {
+const look = (there: CallResult<MemberView>, self: CallResult<MemberView>) => {
   const { world } = aWorld();
   const topology: Topology = {
     readMember: async (region) => (region === 'us-east-1' ? there : self),

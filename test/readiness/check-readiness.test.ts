@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { describeFinding, isPaged, readiness } from '../../functions/domain/readiness.ts';
-import { gatherOutage } from '../../functions/evidence/gather-outage.ts';
+import { observeOutage } from '../../functions/evidence/gather-outage.ts';
 import type { Parameter } from '../../functions/ports.ts';
 import { checkReadiness, readinessNow } from '../../functions/readiness/check-readiness.ts';
 import { calm } from '../reconcile/turn.ts';
@@ -68,9 +68,9 @@ const runs =
     void Object.assign(ports.functions, { deploymentIn: async () => deployment });
 
 const findingsOf = async (it: Stage) => {
-  const readings = await gatherOutage(it.ports, it.settings, 'sessions');
+  const observation = await observeOutage(it.ports, it.settings, 'sessions');
   const memory = it.ports.journal.reconciles.get('sessions');
-  return (await checkReadiness(it.ports, { settings: it.settings, readings, memory })).findings;
+  return (await checkReadiness(it.ports, { settings: it.settings, observation, memory })).findings;
 };
 
 test('a primary has no standby if no other Region answers it, unless that Region was just replaced', async () => {
@@ -195,8 +195,8 @@ test('a dry run checks the readiness again, or says that it could not and report
   it.ports.journal.reconciles.set('sessions', {
     ...{ datastore: 'sessions', sawItselfSecondary: true, attempts: 0, obstacles },
   });
-  const readings = await gatherOutage(it.ports, it.settings, 'sessions');
-  const looked = { settings: it.settings, readings, memory: readings.memory };
+  const observation = await observeOutage(it.ports, it.settings, 'sessions');
+  const looked = { settings: it.settings, observation, memory: observation.memory };
   expect(await readinessNow(it.ports, { ...looked, isServed: true })).toEqual([]);
   expect(await readinessNow(it.ports, { ...looked, isServed: false })).toEqual(obstacles);
   Object.assign(it.ports.subscribers, { count: () => Promise.reject(new Error('denied')) });

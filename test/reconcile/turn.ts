@@ -1,12 +1,12 @@
 import { reconcileDatastore } from '../../functions/reconcile/reconcile-datastore.ts';
-import type { Turn } from '../../functions/reconcile/turn.ts';
+import type { Pass } from '../../functions/reconcile/turn.ts';
 import { type Stage, stage } from '../support/ports.ts';
 import { probeMemory } from '../support/readings.ts';
 import { afterCall, arnOf, dataArrives } from '../support/run.ts';
 import { ago, west } from '../support/sessions.ts';
 
 /** Runs `Reconcile` once in us-west-2, and returns its result. */
-export const turn = (it: Stage, parts: Partial<Turn> = {}): Promise<string> => {
+export const turn = (it: Stage, parts: Partial<Pass> = {}): Promise<string> => {
   const { sessions } = it.settings.config.datastores;
   if (!sessions) throw new Error('the stage has the datastore sessions');
   return reconcileDatastore(it.ports, {

@@ -4,7 +4,7 @@ import { expect, test } from '@jest/globals';
 import aslValidator from 'asl-validator';
 import * as errors from '../../functions/contract/errors.ts';
 import type { StepInput } from '../../functions/contract/run-state.ts';
-import { longestAfterlifeMs, longestExecutionMs } from '../../functions/domain/claims.ts';
+import { maxAfterlifeMs, maxExecutionMs } from '../../functions/domain/claims.ts';
 import { askForHelp } from '../../functions/handlers/ask-for-help.ts';
 import { assessHealth } from '../../functions/handlers/assess-health.ts';
 import { checkPromotion } from '../../functions/handlers/check-promotion.ts';
@@ -88,12 +88,12 @@ test('a failure in a branch does not end the other branch, and a failure of the 
 test('OpenIncident retries for as long as a crashed Reconcile may still be running', () => {
   const rule = tasks[0]?.state.Retry.find(({ ErrorEquals }) => ErrorEquals.includes('ReconcileAtWork'));
   expect(rule).toMatchObject({ IntervalSeconds: 2, MaxAttempts: 33, BackoffRate: 1 });
-  expect(2 * 33 * 1000).toBeGreaterThan(longestAfterlifeMs);
+  expect(2 * 33 * 1000).toBeGreaterThan(maxAfterlifeMs);
 });
 
 test('the time limit of an execution is longer than any approval, and equals the age at which a claim counts as dead', () => {
   expect(machine.TimeoutSeconds).toBeGreaterThan(2 * 86_400);
-  expect(machine.TimeoutSeconds).toBe(longestExecutionMs / 1000);
+  expect(machine.TimeoutSeconds).toBe(maxExecutionMs / 1000);
 });
 
 const waysFrom = ({ Next, Default, Choices, Catch }: State): readonly string[] =>

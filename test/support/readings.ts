@@ -1,13 +1,13 @@
 import type { ProbeMemory } from '../../functions/contract/journal.ts';
 import type { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
-import type { ShardLook, TouchAnswer } from '../../functions/contract/touch.ts';
+import type { ShardReading, TouchAnswer } from '../../functions/contract/touch.ts';
 import type { WitnessAnswer } from '../../functions/contract/witness.ts';
-import type { Readings } from '../../functions/domain/readings.ts';
-import type { Look } from '../../functions/ports.ts';
+import type { Observation } from '../../functions/domain/readings.ts';
+import type { CallResult } from '../../functions/ports.ts';
 import { ago, east, endpointOf, groupView, memberView, metricAlarm, now, outside, sessions, west } from './sessions.ts';
 
-export const answered = <T>(value: T): Look<T> => ({ outcome: 'answered', value });
-export const failed = (outcome: 'dark' | 'refused' | 'unknown'): Look<never> => ({
+export const answered = <T>(value: T): CallResult<T> => ({ outcome: 'answered', value });
+export const failed = (outcome: 'dark' | 'refused' | 'unknown'): CallResult<never> => ({
   outcome,
   detail: `it was ${outcome}`,
 });
@@ -28,7 +28,7 @@ export const recordOf = (
 });
 
 /** A shard of the secondary. It has applied everything up to offset 100 and heartbeat 7. */
-export const shardLook = (parts: Partial<ShardLook> = {}): ShardLook => ({
+export const shardLook = (parts: Partial<ShardReading> = {}): ShardReading => ({
   shard: '0',
   role: 'slave',
   heartbeat: { writtenAt: ago(60), count: 7 },
@@ -81,7 +81,7 @@ export const witnessAnswer = (parts: Partial<WitnessAnswer> = {}): WitnessAnswer
 });
 
 /** us-east-1 is lost, seen from us-west-2: everything that could be read says so. Each test changes one reading. */
-export const primaryLost = (parts: Partial<Readings> = {}): Readings => ({
+export const primaryLost = (parts: Partial<Observation> = {}): Observation => ({
   readFrom: now,
   readAt: now,
   here: west,

@@ -1,11 +1,11 @@
 import { expect } from '@jest/globals';
 import type { Intent, ReconcileMemory } from '../../functions/contract/journal.ts';
 import { highestEpoch } from '../../functions/domain/epoch.ts';
-import type { Readings } from '../../functions/domain/readings.ts';
-import { reconciliation } from '../../functions/domain/reconciliation.ts';
-import type { Reconciliation, Standing } from '../../functions/domain/reconciliation-step.ts';
-import { watch } from '../../functions/domain/watch.ts';
-import type { GroupView, Look } from '../../functions/ports.ts';
+import type { Observation } from '../../functions/domain/readings.ts';
+import { planReconcile } from '../../functions/domain/reconciliation.ts';
+import type { PlanInput, ReconcileAction } from '../../functions/domain/reconciliation-step.ts';
+import { assessObservation } from '../../functions/domain/watch.ts';
+import type { CallResult, GroupView } from '../../functions/ports.ts';
 import { answered, failed, primaryLost, recordOf, shardLook, touchAnswer } from './readings.ts';
 import { east, groupView, instant, memberView, now, west } from './sessions.ts';
 
@@ -18,11 +18,11 @@ export const writing = (wrote: boolean) =>
 export interface Facts {
   readonly here?: string;
   /** The Global Datastore as this Region sees it, and as the other Region sees it. */
-  readonly own?: Look<GroupView>;
-  readonly other?: Look<GroupView>;
+  readonly own?: CallResult<GroupView>;
+  readonly other?: CallResult<GroupView>;
   readonly mine?: Published;
   readonly theirs?: Published;
-  readonly rest?: Partial<Readings>;
+  readonly rest?: Partial<Observation>;
 }
 /** A successful reading of the Global Datastore that names this primary. */
 export const seen = (primary: string) => answered(groupView(primary));
@@ -37,14 +37,14 @@ const journaled = (here: string, published: readonly Published[]) => {
 };
 
 /** Both Regions are healthy. us-east-1 is the primary, and published at epoch 1 in both. */
-export const readings = ({
+export const observation = ({
   here = west,
   own = seen(east),
   other = seen(east),
   mine = recordOf(east, 1),
   theirs = recordOf(east, 1),
   rest,
-}: Facts = {}): Readings => {
+}: Facts = {}): Observation => {
   const there = here === west ? east : west;
   return primaryLost({
     here,
@@ -64,11 +64,11 @@ export const readings = ({
   });
 };
 /** What `Reconcile` does about these facts. */
-export const step = (facts: Facts = {}, standing: Partial<Standing> = {}): Reconciliation => {
-  const look = readings(facts);
-  return reconciliation({
-    readings: look,
-    watched: watch(look, standing.memory),
+export const step = (facts: Facts = {}, standing: Partial<PlanInput> = {}): ReconcileAction => {
+  const look = observation(facts);
+  return planReconcile({
+    observation: look,
+    assessed: assessObservation(look, standing.memory),
     owner: 'unknown',
     intentOwner: 'unknown',
     memory: undefined,

@@ -1,6 +1,6 @@
 import type { Datastore } from '../../functions/contract/config.ts';
 import { Config } from '../../functions/contract/config.ts';
-import type { Readings } from '../../functions/domain/readings.ts';
+import type { Observation } from '../../functions/domain/readings.ts';
 import type { GroupView } from '../../functions/ports.ts';
 import { type Stage, stage } from './ports.ts';
 import { answered, failed, primaryLost, probeMemory, recordOf, witnessAnswer } from './readings.ts';
@@ -44,7 +44,7 @@ export const threeView = (primary: string, { status = 'available', memberships =
 });
 
 /** us-east-1 is lost, seen from the third Region; us-west-2, which is preferred, answers and is well. */
-export const lostForThird = (parts: Partial<Readings> = {}): Readings => ({
+export const lostForThird = (parts: Partial<Observation> = {}): Observation => ({
   ...primaryLost(),
   here: third,
   datastore: threeSessions,

@@ -89,7 +89,7 @@ export const doubtAbout = (keys: number | undefined, before: Manifest | undefine
  * The same by the size of the files. Nodes that just failed cannot be counted, and a cache may lose its data after it
  * was counted.
  */
-export const doubtAboutSize = (
+export const whyTooSmall = (
   backup: Pick<Manifest, 'shards'>,
   before: Pick<Manifest, 'backup' | 'shards'> | undefined,
 ): string | undefined =>

@@ -1,10 +1,10 @@
 import type { BackedUpCache } from '../../contract/backups.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
-import type { Look, MemberView } from '../../ports.ts';
+import type { CallResult, MemberView } from '../../ports.ts';
 import { compareEpochs, formatEpoch } from '../epoch.ts';
 import { namesEndpointsOf, sameRecord, targetOf } from '../published-record.ts';
-import { answered, type PublishedLook } from '../readings.ts';
+import { type PublishedResult, valueIfAnswered } from '../readings.ts';
 
 /** The record in one Region's parameter. People can write it, so it counts only as far as other sources agree. */
 export interface Found {
@@ -30,11 +30,11 @@ type Contradicted = Extract<Judged, { readonly verdict: 'disowned' | 'refuted' }
 /** What the Region that a record names says itself. */
 interface Sources {
   readonly cache: Pick<BackedUpCache, 'access' | 'replicationGroups'>;
-  readonly published: ReadonlyMap<Region, PublishedLook>;
+  readonly published: ReadonlyMap<Region, PublishedResult>;
   /** The earlier versions of its parameter. */
   readonly earlier: readonly PublishedEndpoint[];
   /** Its cluster. Undefined if ElastiCache was not asked. */
-  readonly member: Look<MemberView> | undefined;
+  readonly member: CallResult<MemberView> | undefined;
 }
 
 /**
@@ -46,7 +46,7 @@ export const judgeRecord = (record: PublishedEndpoint, sources: Sources): Verdic
   const there = record.primaryRegion;
   if (cache.replicationGroups[there] === undefined) return refuted(`the configuration has no cluster in ${there}`);
   const look = published.get(there);
-  const original = answered(look);
+  const original = valueIfAnswered(look);
   const verdict = judgeEndpoints(record, sources);
   const isDisowned = original !== undefined && ![original, ...earlier].some((each) => sameRecord(each, record));
   if (isDisowned && verdict.verdict !== 'refuted') return { verdict: 'disowned', why: `${there} did not publish that` };
@@ -60,7 +60,7 @@ const judgeEndpoints = (record: PublishedEndpoint, { cache, published, member }:
   if (!member) return unknown(`${there} does not answer`);
   if (isAbsent(member)) {
     // If every Region has the record, clients were led there before the cluster was deleted. People decide what follows.
-    const isShared = [...published.values()].map(answered).every((each) => !each || sameRecord(each, record));
+    const isShared = [...published.values()].map(valueIfAnswered).every((each) => !each || sameRecord(each, record));
     return (isShared ? unknown : refuted)(`there is no cluster ${id} in ${there}`);
   }
   if (member.outcome !== 'answered') return unknown(`${id} in ${there} cannot be read: ${member.detail}`);
@@ -72,7 +72,7 @@ const judgeEndpoints = (record: PublishedEndpoint, { cache, published, member }:
 };
 
 /** Whether ElastiCache said that there is no such cluster. The detail of a refusal begins with its error code. */
-export const isAbsent = (member: Look<MemberView>): boolean =>
+export const isAbsent = (member: CallResult<MemberView>): boolean =>
   member.outcome === 'refused' && member.detail.startsWith('ReplicationGroupNotFound');
 
 const refuted = (why: string): Verdict => ({ verdict: 'refuted', why });

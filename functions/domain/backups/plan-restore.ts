@@ -7,7 +7,7 @@ import { isUsable } from './is-usable.ts';
 import { type Doubted, doubtOf } from './judge-record.ts';
 
 /** The facts on which the plan of a restore is based. */
-export interface Standing {
+export interface RestoreFacts {
   readonly request: RestoreRequest;
   readonly region: string;
   readonly replicationGroupId: string;
@@ -32,7 +32,7 @@ export interface Plan {
 
 /** Pure. `orderOf` returns the settings of the cluster that a backup becomes here. */
 export const planRestore = (
-  standing: Standing,
+  standing: RestoreFacts,
   orderOf: (backup: CompleteBackup) => ClusterOrder | undefined,
 ): Plan & { readonly order?: ClusterOrder } => {
   const plan = planOf(standing, orderOf);
@@ -83,7 +83,7 @@ const planOf: typeof planRestore = (standing, orderOf) => {
  * continues with it.
  */
 const whyNotMade = (
-  { status, backup: origin }: NonNullable<Standing['cluster']>,
+  { status, backup: origin }: NonNullable<RestoreFacts['cluster']>,
   { id, region, backup }: { readonly id: string; readonly region: string; readonly backup: string },
 ): string | undefined => {
   if (status.endsWith('failed')) return `${id} is ${status}. Delete it first: ${deletionOf(region, id)}`;
@@ -95,12 +95,12 @@ const whyNotMade = (
     : `${id} exists in ${region} and was made of ${whence}, not of ${backup}. If no execution of "restore" still works on it, lead clients to it with "existing": true, or delete it first: ${deletionOf(region, id)}`;
 };
 
-const whyNotAsItStands = ({ cluster, replicationGroupId: id, region }: Standing): string | undefined => {
+const whyNotAsItStands = ({ cluster, replicationGroupId: id, region }: RestoreFacts): string | undefined => {
   if (!cluster) return `there is no cluster ${id} in ${region}`;
   return isUsable(cluster.status) ? undefined : `${id} is ${cluster.status}. Wait until it is available`;
 };
 
-const notesOn = (manifest: Manifest, { now }: Standing): readonly string[] => {
+const notesOn = (manifest: Manifest, { now }: RestoreFacts): readonly string[] => {
   const { backup, dataFrom, keys, doubt } = manifest;
   const share = expiredShare(manifest, now);
   return [

@@ -1,5 +1,5 @@
 import type { RestoreReport, RestoreState } from '../../contract/restore.ts';
-import { sentenceOf } from '../caught-error.ts';
+import { errorMessage } from '../caught-error.ts';
 import { targetOf } from '../published-record.ts';
 
 /** The report on a finished restore. Pure. */
@@ -22,7 +22,7 @@ export const restoreReport = (
     ...(restore.servedBy !== undefined && { servedBy: restore.servedBy }),
     ...(cluster?.keys !== undefined && { keys: cluster.keys }),
   };
-  if (error) return { ...base, outcome: 'failed', reason: `${error.Error}: ${sentenceOf(error)}` };
+  if (error) return { ...base, outcome: 'failed', reason: `${error.Error}: ${errorMessage(error)}` };
   if (restore.dryRun) return { ...base, outcome: 'planned', reason: obstacles[0] ?? 'it would begin now' };
   if (obstacles.length > 0) return { ...base, outcome: 'held', reason: obstacles.join('; ') };
   if (!published?.record) return { ...base, outcome: 'held', reason: published?.held ?? 'nothing was published' };

@@ -1,13 +1,13 @@
 import type { Datastore } from '../../contract/config.ts';
 import type { Region } from '../../contract/region.ts';
-import type { Watched } from '../watch.ts';
+import type { Assessed } from '../watch.ts';
 import { clientsLine } from './clients-line.ts';
 import { evidenceLines } from './evidence-lines.ts';
 import { deferToPreferred } from './failover-cautions.ts';
 import { promotionCommand } from './help-page.ts';
 import { type Page, timeOf } from './page.ts';
 
-interface Facts extends Watched {
+interface Facts extends Assessed {
   readonly datastore: string;
   readonly region: Region;
   readonly failure: { readonly since: string; readonly reason: string; readonly detail: string };
@@ -48,7 +48,7 @@ export const blindPage = (facts: Facts): Page => {
 };
 
 /** The advice of a secondary that cannot act. It may not even know whether the primary is lost. */
-const byHand = ({ evidence, situation: { name, service } }: Watched): string => {
+const byHand = ({ evidence, situation: { name, service } }: Assessed): string => {
   if (service.state === 'unknown')
     return 'Find out first whether clients can write, and fail over by hand only if the primary is lost.';
   if (name === 'unpublished')

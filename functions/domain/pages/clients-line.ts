@@ -1,7 +1,7 @@
-import type { Service } from '../service.ts';
+import type { Availability } from '../service.ts';
 
 /** The first line of a page: whether clients can write to the endpoint that is published for them. */
-export const clientsLine = (service: Service): string => {
+export const clientsLine = (service: Availability): string => {
   const { state, where, isDoubtful, misled } = service;
   const detail = service.detail.replace(/\.+$/, '');
   const but = misled ? `, but not those that read only the parameter of ${misled.join(' or ')}` : '';

@@ -2,7 +2,7 @@ import type { Intent } from '../../contract/journal.ts';
 import type { Region } from '../../contract/region.ts';
 import { executionArnOf } from '../claims.ts';
 import { readiness } from '../readiness.ts';
-import type { Service } from '../service.ts';
+import type { Availability } from '../service.ts';
 import type { Situation } from '../situation.ts';
 import { clientsLine } from './clients-line.ts';
 import { type Page, timeOf } from './page.ts';
@@ -15,7 +15,7 @@ interface Facts extends Pick<Page, 'requests' | 'commands' | 'outage'> {
   readonly reason: string;
   readonly detail: string;
   readonly facts?: readonly string[];
-  readonly service: Service;
+  readonly service: Availability;
 }
 
 /** A difference between reality and the published record that only people can resolve. */

@@ -2,11 +2,11 @@ import type { Datastore } from '../../contract/config.ts';
 import { type Intent, isPromotion } from '../../contract/journal.ts';
 import type { Region } from '../../contract/region.ts';
 import type { CaughtError, RunState } from '../../contract/run-state.ts';
-import { sentenceOf } from '../caught-error.ts';
+import { errorMessage } from '../caught-error.ts';
 import { formatEpoch } from '../epoch.ts';
 import { isDenial } from '../refusals.ts';
-import { type Service, serviceIn } from '../service.ts';
-import { serviceBy } from '../service-by.ts';
+import { type Availability, availabilityFromEvidence } from '../service.ts';
+import { availabilityAtClose } from '../service-by.ts';
 import { clientsLine } from './clients-line.ts';
 import type { Page } from './page.ts';
 import { anotherError, runbookSection } from './runbook-section.ts';
@@ -47,7 +47,7 @@ export const helpPage = (facts: Facts): Page => {
     clients: clientsLine(serviceAfter(facts)),
     todo: isOver ? 'Nothing to do: the outage was over before this run ended.' : whatToDo(facts, isPlanned),
     facts: [
-      `The ${isPlanned ? 'switchover' : isAdoption(facts.intent) ? 'run' : 'failover'} failed: ${error.Error}: ${sentenceOf(error)}`,
+      `The ${isPlanned ? 'switchover' : isAdoption(facts.intent) ? 'run' : 'failover'} failed: ${error.Error}: ${errorMessage(error)}`,
       'What was done:',
       ...done(facts),
       ...warning(facts),
@@ -121,7 +121,7 @@ export const wasOverBefore = ({ servedSince, intent }: Pick<Facts, 'servedSince'
  * Whether clients are served after the failed run. Before a promotion the run's last assessment can tell. After a
  * promotion nothing shows that the new primary serves clients.
  */
-const serviceAfter = (facts: Facts): Service => {
+const serviceAfter = (facts: Facts): Availability => {
   const { region, intent, state, error, servedSince, now } = facts;
   const over = wasOverBefore(facts) ? servedSince : undefined;
   const noted = over !== undefined || intent === 'unreadable' ? undefined : intent;
@@ -133,20 +133,20 @@ const serviceAfter = (facts: Facts): Service => {
         : `${region} takes writes, and may not be published yet`,
     };
   if (noted === undefined || !hasMoved(error)) {
-    const service = serviceBy(state.assessment, { servedSince: over, now });
+    const service = availabilityAtClose(state.assessment, { servedSince: over, now });
     return over === undefined ? unlessCalled(service, facts) : service;
   }
   const detail = `${region} is the primary, and ${error.Error === 'PrimaryTakesNoWrites' ? 'takes no writes' : 'not published, for its keys are gone'}`;
   // A primary that this run did not promote may only be out of the reach of our functions.
   if (isAdoption(noted)) return { state: 'unknown', detail: `${region} is the primary, and no test write passed` };
   // An old primary that still served clients takes writes until it is demoted.
-  return state.assessment && serviceIn(state.assessment.evidence).state === 'unserved'
+  return state.assessment && availabilityFromEvidence(state.assessment.evidence).state === 'unserved'
     ? { state: 'unserved', detail }
     : { state: 'unknown', detail: `${detail}; ${noted.from} may still take writes` };
 };
 
 /** Clients cannot write while the primary moves. So a reading from before the promotion call tells nothing of now. */
-const unlessCalled = (service: Service, facts: Facts): Service => {
+const unlessCalled = (service: Availability, facts: Facts): Availability => {
   const { intent } = facts;
   const mayMove =
     intent === 'unreadable' ||
@@ -190,7 +190,7 @@ const leadsToSeparation: readonly string[] = [
 const lastResort = ({ error, region, lastResort: command }: Facts): NonNullable<Page['commands']> =>
   command === undefined ||
   !leadsToSeparation.includes(error.Error) ||
-  /Throttl|Rate exceeded|RequestLimitExceeded|PlanChanged|own API does not answer/.test(sentenceOf(error))
+  /Throttl|Rate exceeded|RequestLimitExceeded|PlanChanged|own API does not answer/.test(errorMessage(error))
     ? []
     : [
         {

@@ -1,7 +1,7 @@
 import type { ApprovalRequest } from '../../contract/approval.ts';
 import type { Evidence } from '../../contract/evidence.ts';
 import type { Region } from '../../contract/region.ts';
-import { type Service, serviceIn } from '../service.ts';
+import { type Availability, availabilityFromEvidence } from '../service.ts';
 import { clientsLine } from './clients-line.ts';
 import { evidenceLines } from './evidence-lines.ts';
 import { minuteOf, type Page, timeOf } from './page.ts';
@@ -25,7 +25,7 @@ export const beganPage = (
     region,
     outage,
     headline: `${region} takes over`,
-    clients: clientsLine(serviceIn(evidence)),
+    clients: clientsLine(availabilityFromEvidence(evidence)),
     todo: `Nothing to do: the promotion of ${region} began at ${timeOf(Date.parse(calledAt))}. The next page says how it ended, within ${minutes} minutes.`,
     facts: [...evidenceLines(evidence), 'Ignore any open request for approval.'],
     about: ['primary-down'],
@@ -34,7 +34,7 @@ export const beganPage = (
 
 /** Reminds people of a request for approval that is still open. */
 export const reminderPage = (
-  facts: OutageFacts & { readonly service: Service; readonly question: ApprovalRequest },
+  facts: OutageFacts & { readonly service: Availability; readonly question: ApprovalRequest },
 ): Page => {
   const { datastore, region, outage, service, question } = facts;
   return {

@@ -6,7 +6,7 @@ import { mayAct } from '../automation.ts';
 import { formatEpoch } from '../epoch.ts';
 import { unnamed } from '../principal.ts';
 import { describeFinding } from '../readiness.ts';
-import type { Service } from '../service.ts';
+import type { Availability } from '../service.ts';
 import { situationIn, situationLines } from '../situation.ts';
 import { clientsLine } from './clients-line.ts';
 import { lossLines, overestimateLines } from './evidence-lines.ts';
@@ -20,9 +20,9 @@ interface Facts {
   readonly outcome: Outcome;
   readonly run: Run;
   /** Whether clients are served, according to what is known after the run. Shown if the run changed nothing. */
-  readonly service: Service;
+  readonly service: Availability;
   /** Whether clients were served at the run's last assessment, before it changed anything. */
-  readonly before?: Service | undefined;
+  readonly before?: Availability | undefined;
   /** The evidence of the run's last assessment. */
   readonly evidence?: Evidence | undefined;
   /** Much of the outcome's loss is only assumed. */
@@ -88,7 +88,7 @@ const followUpOn = (difference: string, evidence: Evidence | undefined): string 
 /** After a changed plan, the last check has outdated the evidence of the assessment. */
 const isHeldByEvidence = ({ outcome, heldBy }: Outcome): boolean => outcome === 'held' && heldBy !== 'PlanChanged';
 
-const mayFailOver = ({ roles }: Evidence, before: Service | undefined): boolean =>
+const mayFailOver = ({ roles }: Evidence, before: Availability | undefined): boolean =>
   roles.here === 'SECONDARY' && before?.state !== 'served';
 
 /** The reason, and every objection. If the reason ends with the text of an objection, that text is not repeated. */
@@ -137,7 +137,7 @@ const figuresOfSwitchover = ({ outcome, rtoMs }: Outcome, { requestedBy, reason 
 
 const figures = (
   { outcome, rtoMs, rpoBoundMs, recoveryPoint, datastore, region }: Outcome,
-  before: Service | undefined,
+  before: Availability | undefined,
 ): string[] => {
   if (outcome !== 'lossy' && outcome !== 'separated') return [];
   // An old primary that still served clients takes writes until it is demoted, so the measured time is an upper limit.

@@ -1,7 +1,7 @@
 import type { Evidence } from '../../contract/evidence.ts';
 import type { Outcome, Run } from '../../contract/execution.ts';
 import { foundNoNeed } from '../last-check.ts';
-import type { Service } from '../service.ts';
+import type { Availability } from '../service.ts';
 import { deferToPreferred } from './failover-cautions.ts';
 import { overrideRequest } from './override-request.ts';
 import type { PageRequest } from './page.ts';
@@ -12,7 +12,7 @@ type Asked = Pick<Run, 'mode' | 'trigger'>;
 export const todoOf = (
   outcome: Outcome,
   run: Asked,
-  { service, evidence }: { readonly service: Service; readonly evidence: Evidence | undefined },
+  { service, evidence }: { readonly service: Availability; readonly evidence: Evidence | undefined },
 ): string => {
   const { region, degraded, overrideWith } = outcome;
   if (outcome.outcome === 'separated')
@@ -59,7 +59,7 @@ const whatToDecide = (outcome: Outcome, { trigger }: Asked, evidence: Evidence |
 };
 
 /** What people may start after a run. */
-export const requestsOf = (outcome: Outcome, run: Asked, service: Service): readonly PageRequest[] => {
+export const requestsOf = (outcome: Outcome, run: Asked, service: Availability): readonly PageRequest[] => {
   const { datastore, region, overrideWith } = outcome;
   if (outcome.outcome === 'held' && (isNeedless(run, service) || isUnapprovedMove(outcome, service))) return [];
   // The request would belong to the situation before that change. The next run or page has one that fits.
@@ -81,17 +81,18 @@ export const requestsOf = (outcome: Outcome, run: Asked, service: Service): read
 };
 
 /** Whether the run was started for an outage that is over. */
-const isNeedless = ({ trigger }: Asked, { state }: Service): boolean => trigger === 'automatic' && state === 'served';
+const isNeedless = ({ trigger }: Asked, { state }: Availability): boolean =>
+  trigger === 'automatic' && state === 'served';
 
 /** Whether a request for approval expired or was declined, and nobody waits for it. The primary may have moved since. */
-const isUnapprovedMove = ({ heldBy }: Outcome, { state }: Service): boolean =>
+const isUnapprovedMove = ({ heldBy }: Outcome, { state }: Availability): boolean =>
   state === 'served' && (heldBy === 'Unanswered' || heldBy === 'ApprovalDeclined');
 
 const isAlreadyPrimary = ({ objections }: Outcome): boolean =>
   objections.some(({ guard }) => guard === 'AlreadyPrimary');
 
 /** Whether an outage held a switchover. Waiting does not help then, unless a change is under way. */
-const isSwitchoverInOutage = (outcome: Outcome, { state }: Service): boolean =>
+const isSwitchoverInOutage = (outcome: Outcome, { state }: Availability): boolean =>
   outcome.outcome === 'held' &&
   state === 'unserved' &&
   outcome.objections.some(({ guard }) => guard === 'OutageInProgress') &&
@@ -101,7 +102,7 @@ const isSwitchoverInOutage = (outcome: Outcome, { state }: Service): boolean =>
  * Whether somebody asked for a failover although the primary serves clients. A switchover is better: it holds writes
  * back, and a failover would lose them.
  */
-const isMovable = ({ outcome, objections }: Outcome, { state }: Service): boolean =>
+const isMovable = ({ outcome, objections }: Outcome, { state }: Availability): boolean =>
   outcome === 'held' && state === 'served' && objections.some(({ guard }) => guard === 'DataStillArriving');
 
 /** Whether a change is in progress. Clients may be served once it has ended. */
@@ -115,7 +116,7 @@ const isChanging = ({ objections, reason }: Outcome): boolean =>
 const isOvertaken = ({ heldBy, reason }: Outcome): boolean => heldBy === 'PlanChanged' && foundNoNeed(reason);
 
 /** Whether clients wait for a failover, or may be waiting for one. */
-const needsFailover = (outcome: Outcome, { trigger }: Asked, { state }: Service): boolean =>
+const needsFailover = (outcome: Outcome, { trigger }: Asked, { state }: Availability): boolean =>
   outcome.outcome === 'held' &&
   !isOvertaken(outcome) &&
   (state === 'unserved' || (state === 'unknown' && trigger === 'automatic'));

@@ -1,6 +1,6 @@
 import type { Region } from '../../contract/region.ts';
 import { durationOf } from '../duration.ts';
-import type { Service } from '../service.ts';
+import type { Availability } from '../service.ts';
 import { clientsLine } from './clients-line.ts';
 import type { OutageFacts } from './outage-page.ts';
 import { type Page, timeOf } from './page.ts';
@@ -13,7 +13,7 @@ import { rebuildLines } from './separation-lines.ts';
  */
 export const overPage = (
   facts: OutageFacts & {
-    readonly service: Service;
+    readonly service: Availability;
     readonly until: string;
     /** A difference that people were told of, and that the end of the outage does not resolve. */
     readonly remains?: string | undefined;
@@ -57,7 +57,7 @@ export const followsPage = (
   facts: Omit<OutageFacts, 'outage'> & {
     /** Undefined if that Region was replaced in an earlier outage than the noted one. */
     readonly outage: string | undefined;
-    readonly service: Service;
+    readonly service: Availability;
     readonly old: Region;
   },
 ): Page => {

@@ -36,7 +36,7 @@ export const words = {
 } as const;
 export type PageKind = keyof typeof words;
 
-/** The content of a page, as data. `textOf` turns it into text. */
+/** The content of a page, as data. `renderPage` turns it into text. */
 export interface Page {
   readonly kind: PageKind;
   readonly datastore: string | undefined;
@@ -77,7 +77,7 @@ export interface Message {
  * The text of a page: first whether clients are served, then what to do, then the rest. Reasons and causes come from
  * people and other services. So each line is cleaned: it stays one line, without control characters.
  */
-export const textOf = (page: Page): Message => {
+export const renderPage = (page: Page): Message => {
   const { kind, datastore = 'a datastore', region, outage, headline } = page;
   const name = outage === undefined ? '' : `, outage of ${minuteOf(outage)}`;
   const word = kind === 'question' ? words[kind] : `${words[kind]}:`;

@@ -2,7 +2,7 @@ import type { ApprovalRequest, Asked } from '../../contract/approval.ts';
 import type { Assessment, Run } from '../../contract/execution.ts';
 import { askedAbout, needsSecondPerson } from '../approval.ts';
 import { unnamed } from '../principal.ts';
-import { serviceIn } from '../service.ts';
+import { availabilityFromEvidence } from '../service.ts';
 import { clientsLine } from './clients-line.ts';
 import { evidenceLines } from './evidence-lines.ts';
 import { deferToPreferred, riskLines } from './failover-cautions.ts';
@@ -39,7 +39,7 @@ export const questionPage = (facts: Facts): Page => {
     region,
     outage,
     headline: titles[asked.action](region),
-    clients: clientsLine(serviceIn(assessment.evidence)),
+    clients: clientsLine(availabilityFromEvidence(assessment.evidence)),
     todo: deferral === undefined ? decide : `${deferral} ${decide}`,
     facts: [
       ...question(facts),

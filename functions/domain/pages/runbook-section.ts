@@ -17,5 +17,5 @@ export const anotherError = 'Another error';
 export const rebuilding = 'Rebuild after a separation';
 
 /** Replaces the repository path in the runbook links of a text by the address where people open the runbook. Pure. */
-export const leadingTo = (runbook: string, text: string): string =>
+export const withRunbookUrl = (runbook: string, text: string): string =>
   text.replaceAll(`${runbookPath}#`, () => `${runbook}#`);

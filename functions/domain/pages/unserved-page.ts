@@ -1,7 +1,7 @@
 import type { Decision, Evidence } from '../../contract/evidence.ts';
 import type { Region } from '../../contract/region.ts';
 import { overrideOf } from '../override.ts';
-import type { Service } from '../service.ts';
+import type { Availability } from '../service.ts';
 import { clientsLine } from './clients-line.ts';
 import { evidenceLines, roleLines } from './evidence-lines.ts';
 import { deferToPreferred } from './failover-cautions.ts';
@@ -12,7 +12,7 @@ import { type Page, timeOf } from './page.ts';
 /** Nothing shows that clients are served, and no Region is promoted without people. */
 export const unservedPage = (
   facts: OutageFacts & {
-    readonly service: Service;
+    readonly service: Availability;
     readonly decision: Decision;
     readonly evidence: Evidence;
     /** When people declined the last request for approval. */
@@ -62,7 +62,7 @@ export const unservedPage = (
 };
 
 /** The evidence that `Reconcile` has. Without the witness and the client alarms, it may underestimate the loss. */
-export const seenLines = (evidence: Evidence, { state, where }: Service): string[] => {
+export const seenLines = (evidence: Evidence, { state, where }: Availability): string[] => {
   const { roles, confirmations } = evidence;
   if (isRoleUnknown(evidence)) return roleLines(evidence);
   const mayServeOthers = roles.here === 'SECONDARY' && (where !== undefined || state === 'unknown');
@@ -101,7 +101,7 @@ const whatToDecide = (
     service,
     isAlone,
     unread,
-  }: { readonly service: Service; readonly isAlone: boolean; readonly unread: string | undefined },
+  }: { readonly service: Availability; readonly isAlone: boolean; readonly unread: string | undefined },
 ): string => {
   const { roles, change } = evidence;
   const { here, disagree } = roles;

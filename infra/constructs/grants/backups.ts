@@ -1,6 +1,6 @@
 import { Effect } from 'aws-cdk-lib/aws-iam';
 import { names, plainMembers } from '../../../functions/contract/names.ts';
-import { arns, cachesAt, type Place, regionsOf } from '../place.ts';
+import { arns, cachesAt, type RegionContext, regionsOf } from '../place.ts';
 import { useCredentials } from './caches.ts';
 import { type Grant, grant } from './grant.ts';
 import { recordGrants } from './records.ts';
@@ -12,13 +12,13 @@ import { recordGrants } from './records.ts';
 const withTags = (action: string): string[] => [`elasticache:${action}`, 'elasticache:AddTagsToResource'];
 
 /** A bucket's name belongs to whoever creates it first, also again after it was deleted. */
-export const inOwnAccount = ({ config }: Place) => ({ StringEquals: { 's3:ResourceAccount': config.account } });
+export const inOwnAccount = ({ config }: RegionContext) => ({ StringEquals: { 's3:ResourceAccount': config.account } });
 
 /**
  * ElastiCache uses a customer's key with the permissions of its caller. AWS asks for both names of the service.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/at-rest-encryption.html
  */
-const throughElastiCache = ({ region }: Place) => ({
+const throughElastiCache = ({ region }: RegionContext) => ({
   sid: 'UseKeys',
   actions: ['kms:DescribeKey', 'kms:CreateGrant', 'kms:GenerateDataKey', 'kms:Decrypt'],
   conditions: {
@@ -27,17 +27,17 @@ const throughElastiCache = ({ region }: Place) => ({
 });
 
 /** All permissions for caches without a standby, by name. None of them allows the deletion of a cluster. */
-export const backupGrants = (place: Place) => {
-  const { config, region } = place;
-  const arn = arns(place);
-  const caches = cachesAt(place);
+export const backupGrants = (context: RegionContext) => {
+  const { config, region } = context;
+  const arn = arns(context);
+  const caches = cachesAt(context);
   const groups = caches.map(([, { replicationGroups }]) => replicationGroups[region] ?? '');
-  const regions = [...new Set(caches.flatMap(([, cache]) => regionsOf(cache, place)))];
+  const regions = [...new Set(caches.flatMap(([, cache]) => regionsOf(cache, context)))];
   const own = arn.bucket(names.backupBucket(config.account, region));
   const copies = arn.bucket(names.copyBucket(config.account, region));
   const snapshots = caches.map(([name]) => arn.snapshot(`${name}-*`));
   const because = 'A backup is named when it is made, by the cache and the time.';
-  const conditions = inOwnAccount(place);
+  const conditions = inOwnAccount(context);
   const endpoints = (of: readonly string[]) =>
     caches.flatMap(([name]) => of.map((each) => arn.parameter(names.endpointParameter(name), each)));
 
@@ -63,7 +63,7 @@ export const backupGrants = (place: Place) => {
     }),
     useCredentials: useCredentials(
       caches.map(([, cache]) => cache),
-      place,
+      context,
     ),
     readEndpoints: grant({
       sid: 'ReadCacheEndpoints',
@@ -81,7 +81,7 @@ export const backupGrants = (place: Place) => {
       ],
     }),
     ...recordGrants(
-      place,
+      context,
       caches.map(([, cache]) => cache),
     ),
 
@@ -95,7 +95,7 @@ export const backupGrants = (place: Place) => {
       because: `${because} A node that is older than its group has a name of its own.`,
     }),
     useKeysOfClusters: grant({
-      ...{ ...throughElastiCache(place), resources: [arn.anyKey] },
+      ...{ ...throughElastiCache(context), resources: [arn.anyKey] },
       because: 'The configuration does not name the key of an existing cluster. Only ElastiCache can use it this way.',
     }),
     removeSnapshots: grant({
@@ -154,7 +154,7 @@ export const backupGrants = (place: Place) => {
       ...{ sid: 'RemoveBackups', actions: ['s3:DeleteObject'], conditions, because },
       resources: [`${own}/*`, `${copies}/*`],
     }),
-    restoreClusters: restoreClusters(place),
+    restoreClusters: restoreClusters(context),
     warmUp: grant({
       sid: 'WarmUp',
       actions: ['lambda:InvokeFunction'],
@@ -177,10 +177,10 @@ const connectNodes = [
 ];
 
 /** Allows the creation of exactly the configured clusters, in the configured subnets and with the configured users. */
-const restoreClusters = (place: Place): Grant => {
-  const arn = arns(place);
-  const { region } = place;
-  const restored = cachesAt(place).flatMap(([, { replicationGroups, restore }]) => {
+const restoreClusters = (context: RegionContext): Grant => {
+  const arn = arns(context);
+  const { region } = context;
+  const restored = cachesAt(context).flatMap(([, { replicationGroups, restore }]) => {
     const settings = restore[region];
     return settings ? [{ id: replicationGroups[region] ?? '', settings }] : [];
   });
@@ -204,7 +204,7 @@ const restoreClusters = (place: Place): Grant => {
         ...{ sid: 'ConnectNodes', actions: connectNodes, resources: restored.length > 0 ? ['*'] : [] },
         because: 'ElastiCache makes the network interfaces of the nodes in the name of its caller.',
       }).statements,
-      ...grant({ ...throughElastiCache(place), resources: keys }).statements,
+      ...grant({ ...throughElastiCache(context), resources: keys }).statements,
     ],
   };
 };

@@ -1,12 +1,12 @@
 import type { Datastore } from '../../../functions/contract/config.ts';
 import { names } from '../../../functions/contract/names.ts';
-import { arns, datastoresAt, otherRegions, type Place, regionsOf } from '../place.ts';
+import { arns, datastoresAt, otherRegions, type RegionContext, regionsOf } from '../place.ts';
 import { type Grant, grant } from './grant.ts';
 
 /** Permissions for ElastiCache's API and for the caches themselves. */
-export const cacheGrants = (place: Place) => {
-  const arn = arns(place);
-  const here = datastoresAt(place);
+export const cacheGrants = (context: RegionContext) => {
+  const arn = arns(context);
+  const here = datastoresAt(context);
   const lookAtGroups = (sid: string, regions: readonly string[]) => ({
     sid,
     actions: ['elasticache:DescribeGlobalReplicationGroups'],
@@ -18,21 +18,21 @@ export const cacheGrants = (place: Place) => {
     sid: 'ReadOwnMember',
     actions: ['elasticache:DescribeReplicationGroups'],
     resources: here.map(([, { replicationGroups }]) =>
-      arn.replicationGroup(replicationGroups[place.region] ?? '', place.region),
+      arn.replicationGroup(replicationGroups[context.region] ?? '', context.region),
     ),
   });
 
   return {
     /** Read only the roles, from the API of every member Region. */
-    readRoles: { statements: [lookAtGroups('ReadRoles', [place.region, ...otherRegions(place)])] },
+    readRoles: { statements: [lookAtGroups('ReadRoles', [context.region, ...otherRegions(context)])] },
     /** Read the roles and this Region's own cluster, from the API of this Region only. */
-    readTopologyHere: { statements: [lookAtGroups('ReadRolesHere', [place.region]), ...lookAtOwnMember] },
+    readTopologyHere: { statements: [lookAtGroups('ReadRolesHere', [context.region]), ...lookAtOwnMember] },
     /** The one call that changes which Region is primary, at this Region's endpoint only. */
     promoteThisRegion: grant({
       sid: 'PromoteThisRegion',
       actions: ['elasticache:FailoverGlobalReplicationGroup'],
       resources: here.map(([, { globalReplicationGroupId }]) => arn.globalReplicationGroup(globalReplicationGroupId)),
-      conditions: { StringEquals: { 'aws:RequestedRegion': place.region } },
+      conditions: { StringEquals: { 'aws:RequestedRegion': context.region } },
     }),
     /**
      * The last resort: remove a cluster from its Global Datastore. Only if the datastore's policy allows it, and only
@@ -44,13 +44,13 @@ export const cacheGrants = (place: Place) => {
       resources: here
         .filter(([, { policy }]) => policy.separation === 'approve')
         .map(([, { globalReplicationGroupId }]) => arn.globalReplicationGroup(globalReplicationGroupId)),
-      conditions: { StringEquals: { 'aws:RequestedRegion': place.region } },
+      conditions: { StringEquals: { 'aws:RequestedRegion': context.region } },
     }),
     /** Read the clusters of all member Regions. A published record counts only if the API of its Region confirms it. */
     readMembers: grant({
       sid: 'ReadMembers',
       actions: ['elasticache:DescribeReplicationGroups'],
-      resources: [place.region, ...otherRegions(place)].map((region) => arn.replicationGroup('*', region)),
+      resources: [context.region, ...otherRegions(context)].map((region) => arn.replicationGroup('*', region)),
       because:
         'One ARN for each cluster of each Region does not fit into the policies of a stack with many datastores.',
     }),
@@ -65,7 +65,7 @@ export const cacheGrants = (place: Place) => {
       sid: 'FenceCaches',
       actions: ['lambda:InvokeFunction'],
       resources: here.flatMap(([name, datastore]) =>
-        regionsOf(datastore, place).map((region) => arn.function(names.fenceCache(name), region)),
+        regionsOf(datastore, context).map((region) => arn.function(names.fenceCache(name), region)),
       ),
     }),
     /** Keep this Region's `FenceCache` awake. One pattern, because a policy has no room for another list of datastores. */
@@ -77,7 +77,7 @@ export const cacheGrants = (place: Place) => {
     }),
     useCredentials: useCredentials(
       here.map(([, datastore]) => datastore),
-      place,
+      context,
     ),
   };
 };
@@ -85,16 +85,16 @@ export const cacheGrants = (place: Place) => {
 /** Read the secret that is kept in this Region, or log in with an IAM token of the function's role. */
 export const useCredentials = (
   datastores: readonly Pick<Datastore, 'access' | 'replicationGroups'>[],
-  place: Place,
+  context: RegionContext,
 ): Grant => {
-  const arn = arns(place);
+  const arn = arns(context);
   const secrets = datastores.flatMap(({ access: { auth } }) =>
-    auth !== 'none' && 'secret' in auth ? [auth.secret[place.region] ?? ''] : [],
+    auth !== 'none' && 'secret' in auth ? [auth.secret[context.region] ?? ''] : [],
   );
   const connections = datastores.flatMap((datastore) => {
     const { auth } = datastore.access;
     if (auth === 'none' || !('iam' in auth)) return [];
-    return regionsOf(datastore, place).flatMap((region) => [
+    return regionsOf(datastore, context).flatMap((region) => [
       arn.replicationGroup(datastore.replicationGroups[region] ?? '', region),
       arn.cacheUser(auth.iam.user, region),
     ]);

@@ -2,13 +2,15 @@ import { variables } from '../../../functions/contract/environment.ts';
 import { awayOf } from '../../../functions/contract/game-day.ts';
 import { names } from '../../../functions/contract/names.ts';
 import { deploymentOf } from '../deployment.ts';
-import { arns, datastoresAt, otherRegions, type Place } from '../place.ts';
+import { arns, datastoresAt, otherRegions, type RegionContext } from '../place.ts';
 import { grant } from './grant.ts';
 
 /** Permissions for CloudWatch, and to invoke the witness and `Reconcile`. */
-export const observationGrants = (place: Place) => {
-  const arn = arns(place);
-  const clientRegions = datastoresAt(place).flatMap(([, { clientAlarms }]) => clientAlarms.map(({ region }) => region));
+export const observationGrants = (context: RegionContext) => {
+  const arn = arns(context);
+  const clientRegions = datastoresAt(context).flatMap(([, { clientAlarms }]) =>
+    clientAlarms.map(({ region }) => region),
+  );
   const readAlarms = (sid: string, regions: readonly string[]) =>
     grant({
       sid,
@@ -19,29 +21,29 @@ export const observationGrants = (place: Place) => {
     });
 
   return {
-    readAlarmsHere: readAlarms('ReadAlarmsHere', [place.region]),
+    readAlarmsHere: readAlarms('ReadAlarmsHere', [context.region]),
     /** Read the alarms of this Region, and the application's `clientAlarms` in their Regions. */
-    readAlarms: readAlarms('ReadAlarms', [place.region, ...clientRegions]),
+    readAlarms: readAlarms('ReadAlarms', [context.region, ...clientRegions]),
     /** Read the replication lag where the offset of a cache is unknown. Game days also count ignored alarms with it. */
     readReplicationLag: grant({
       sid: 'ReadReplicationLag',
       actions: ['cloudwatch:GetMetricData'],
       resources: ['*'],
-      conditions: { StringEquals: { 'aws:RequestedRegion': place.region } },
+      conditions: { StringEquals: { 'aws:RequestedRegion': context.region } },
       because: 'GetMetricData has no resources.',
     }),
     /** Force the two alarms on which `primary-down` depends, on game days. */
     forceAlarms: grant({
       sid: 'ForceAlarms',
       actions: ['cloudwatch:SetAlarmState'],
-      resources: datastoresAt(place)
-        .filter(([, datastore]) => awayOf(datastore) === place.region)
+      resources: datastoresAt(context)
+        .filter(([, datastore]) => awayOf(datastore) === context.region)
         .flatMap(([name]) => [names.dataArrivingAlarm(name), names.primaryReachableAlarm(name)].map(arn.alarm)),
     }),
     askWitness: grant({
       sid: 'AskWitness',
       actions: ['lambda:InvokeFunction'],
-      resources: place.config.witness === undefined ? [] : [arn.function(names.witness, place.config.witness)],
+      resources: context.config.witness === undefined ? [] : [arn.function(names.witness, context.config.witness)],
     }),
     readConcurrency: grant({
       sid: 'ReadConcurrency',
@@ -60,10 +62,10 @@ export const observationGrants = (place: Place) => {
       {
         sid: 'NudgeOthers',
         actions: ['lambda:InvokeFunction'],
-        resources: otherRegions(place).map((region) => arn.function(names.reconcile, region)),
+        resources: otherRegions(context).map((region) => arn.function(names.reconcile, region)),
       },
       // The function compares the other Regions' deployments with this one.
-      { [variables.deployment]: deploymentOf(place.config) },
+      { [variables.deployment]: deploymentOf(context.config) },
     ),
   };
 };

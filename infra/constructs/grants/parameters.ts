@@ -1,6 +1,6 @@
 import { names, plainMembers } from '../../../functions/contract/names.ts';
 import type { Region } from '../../../functions/contract/region.ts';
-import { arns, datastoresAt, otherRegions, type Place } from '../place.ts';
+import { arns, datastoresAt, otherRegions, type RegionContext } from '../place.ts';
 import { grant } from './grant.ts';
 
 /** Stands for any datastore. One pattern for all keeps the policies short, and `/failover/` holds nothing else. */
@@ -8,9 +8,9 @@ const any = '*';
 const because = 'One pattern below /failover/ stands for the same parameter of every datastore.';
 
 /** Permissions for Parameter Store: the published records, the switch, and the acknowledgement. */
-export const parameterGrants = (place: Place) => {
-  const arn = arns(place);
-  const here = datastoresAt(place);
+export const parameterGrants = (context: RegionContext) => {
+  const arn = arns(context);
+  const here = datastoresAt(context);
   const hasPlainCopies = here.some(([, { plainParameters }]) => plainParameters);
   const plainCopies = hasPlainCopies
     ? plainMembers.map((member) => arn.parameter(names.plainParameter(any, member)))
@@ -27,8 +27,8 @@ export const parameterGrants = (place: Place) => {
 
   return {
     /** The published records of every member Region. */
-    readEndpoints: read('ReadEndpoints', [place.region, ...otherRegions(place)].map(endpoint)),
-    readOwnEndpoint: read('ReadOwnEndpoint', [endpoint(place.region)]),
+    readEndpoints: read('ReadEndpoints', [context.region, ...otherRegions(context)].map(endpoint)),
+    readOwnEndpoint: read('ReadOwnEndpoint', [endpoint(context.region)]),
     readSwitch: read('ReadSwitch', [arn.parameter(names.switchParameter(any))]),
     /** Whether a person has acknowledged the last promotion. */
     readAcknowledged: read('ReadAcknowledged', [arn.parameter(names.acknowledgedParameter(any))]),
@@ -38,7 +38,7 @@ export const parameterGrants = (place: Place) => {
     publishEndpoint: grant({
       sid: 'PublishEndpoint',
       actions: ['ssm:PutParameter'],
-      resources: here.length > 0 ? [endpoint(place.region), ...plainCopies] : [],
+      resources: here.length > 0 ? [endpoint(context.region), ...plainCopies] : [],
       because,
     }),
   };

@@ -1,14 +1,14 @@
 import type { Dns } from '../../../functions/contract/config.ts';
 import { names } from '../../../functions/contract/names.ts';
-import { arns, datastoresAt, type Place } from '../place.ts';
+import { arns, datastoresAt, type RegionContext } from '../place.ts';
 import { grant, inStatements, partSid, type Statement } from './grant.ts';
 
 /** Permissions for the DNS records of these caches in Route 53. */
 export const recordGrants = (
-  place: Place,
-  caches: readonly { readonly dns: Dns }[] = datastoresAt(place).map(([, datastore]) => datastore),
+  context: RegionContext,
+  caches: readonly { readonly dns: Dns }[] = datastoresAt(context).map(([, datastore]) => datastore),
 ) => {
-  const arn = arns(place);
+  const arn = arns(context);
   const configured = caches.flatMap(({ dns }) => (dns === 'none' ? [] : [dns]));
   const zones = [...new Set(configured.map(({ zone }) => zone))];
   const byZone = zones.map(

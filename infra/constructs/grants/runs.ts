@@ -2,7 +2,7 @@ import type { ITable } from 'aws-cdk-lib/aws-dynamodb';
 import type { IKey } from 'aws-cdk-lib/aws-kms';
 import type { ITopic } from 'aws-cdk-lib/aws-sns';
 import { variables } from '../../../functions/contract/environment.ts';
-import { arns, type Place } from '../place.ts';
+import { arns, type RegionContext } from '../place.ts';
 import { type Grant, grant } from './grant.ts';
 
 /** Permissions for the journal: one grant for each of its three calls. */
@@ -20,8 +20,8 @@ export const journalGrants = (journal: ITable) => {
 };
 
 /** Permissions for the workflow's executions. */
-export const executionGrants = (place: Place) => {
-  const arn = arns(place);
+export const executionGrants = (context: RegionContext) => {
+  const arn = arns(context);
   return {
     startRuns: grant(
       { sid: 'StartRuns', actions: ['states:StartExecution'], resources: [arn.stateMachine] },
@@ -52,7 +52,7 @@ export const executionGrants = (place: Place) => {
 };
 
 /** Permissions to notify people and machines. */
-export const noticeGrants = (place: Place, topic: ITopic) => ({
+export const noticeGrants = (context: RegionContext, topic: ITopic) => ({
   pagePeople: {
     statements: [
       ...grant({ sid: 'PagePeople', actions: ['sns:Publish'], resources: [topic.topicArn] }).statements,
@@ -65,7 +65,7 @@ export const noticeGrants = (place: Place, topic: ITopic) => ({
     { sid: 'ReadSubscriptions', actions: ['sns:GetTopicAttributes'], resources: [topic.topicArn] },
     { [variables.topicArn]: topic.topicArn },
   ),
-  tellMachines: grant({ sid: 'TellMachines', actions: ['events:PutEvents'], resources: [arns(place).defaultBus] }),
+  tellMachines: grant({ sid: 'TellMachines', actions: ['events:PutEvents'], resources: [arns(context).defaultBus] }),
 });
 
 /**

@@ -1,6 +1,6 @@
 import type { ITable } from 'aws-cdk-lib/aws-dynamodb';
 import type { ITopic } from 'aws-cdk-lib/aws-sns';
-import type { Place } from '../place.ts';
+import type { RegionContext } from '../place.ts';
 import { cacheGrants } from './caches.ts';
 import { observationGrants } from './observation.ts';
 import { parameterGrants } from './parameters.ts';
@@ -8,14 +8,17 @@ import { recordGrants } from './records.ts';
 import { executionGrants, journalGrants, noticeGrants } from './runs.ts';
 
 /** All permissions that a function in a member Region can get, by name. */
-export const grantsAt = (place: Place, { journal, topic }: { readonly journal: ITable; readonly topic: ITopic }) => ({
-  ...cacheGrants(place),
-  ...parameterGrants(place),
-  ...recordGrants(place),
-  ...observationGrants(place),
+export const grantsAt = (
+  context: RegionContext,
+  { journal, topic }: { readonly journal: ITable; readonly topic: ITopic },
+) => ({
+  ...cacheGrants(context),
+  ...parameterGrants(context),
+  ...recordGrants(context),
+  ...observationGrants(context),
   ...journalGrants(journal),
-  ...executionGrants(place),
-  ...noticeGrants(place, topic),
+  ...executionGrants(context),
+  ...noticeGrants(context, topic),
 });
 export type Grants = ReturnType<typeof grantsAt>;
 

@@ -75,7 +75,7 @@ const follows: readonly Guard[] = ['TargetUnfit', 'DataUnknown', 'TooFewConfirma
  * Whether the objection resolves itself with time: a series of bad looks has begun, or a change is within its grace
  * period.
  */
-const passes = (guard: Guard, row: Sources, asked: Asked): boolean => {
+const waitWhile = (guard: Guard, row: Sources, asked: Asked): boolean => {
   if (guard === 'ChangeInProgress') return row.timing === 'changing';
   if (neverBad(row)) return false;
   if (guard === 'NotPersistent') return true;
@@ -105,8 +105,8 @@ const byOurselves = (row: Sources, against: readonly Guard[]): Action => {
     row.automation === 'approve'
       ? ['LossAboveLimit', 'ChangeInProgress', 'DataUnknown', 'TooFewConfirmations']
       : ['LossAboveLimit', 'ChangeInProgress'];
-  if (against.some((guard) => !askable.includes(guard) && !passes(guard, row, 'automatic'))) return 'hold';
-  if (against.some((guard) => passes(guard, row, 'automatic'))) return 'wait';
+  if (against.some((guard) => !askable.includes(guard) && !waitWhile(guard, row, 'automatic'))) return 'hold';
+  if (against.some((guard) => waitWhile(guard, row, 'automatic'))) return 'wait';
   return against.length > 0 || row.automation === 'approve' ? 'ask' : 'promote';
 };
 
@@ -119,7 +119,7 @@ const byPeople = (
   { against, waived }: { readonly against: readonly Guard[]; readonly waived: readonly Guard[] },
 ): Action => {
   const open = against.filter((guard) => !waived.includes(guard));
-  if (open.some((guard) => !passes(guard, row, waived))) return 'hold';
+  if (open.some((guard) => !waitWhile(guard, row, waived))) return 'hold';
   if (open.length > 0) return 'wait';
   return against.some((guard) => mayLoseData.includes(guard)) ? 'ask' : 'promote';
 };

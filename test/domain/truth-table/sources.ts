@@ -1,7 +1,7 @@
 import type { ProbeMemory } from '../../../functions/contract/journal.ts';
 import type { TouchAnswer } from '../../../functions/contract/touch.ts';
 import type { ClientAlarm } from '../../../functions/domain/readings.ts';
-import type { GroupView, Look } from '../../../functions/ports.ts';
+import type { CallResult, GroupView } from '../../../functions/ports.ts';
 import { answered, failed, probeMemory, shardLook, witnessAnswer } from '../../support/readings.ts';
 import { ago, east, groupView, memberView, metricAlarm, now, outside, west } from '../../support/sessions.ts';
 
@@ -85,7 +85,7 @@ export const api = {
   disagrees: (own: GroupView | undefined) => answered(own === roles.here.view ? groupView(east) : groupView(west)),
   refuses: () => failed('refused'),
   unknown: () => failed('unknown'),
-} satisfies Record<string, (own: GroupView | undefined) => Look<GroupView>>;
+} satisfies Record<string, (own: GroupView | undefined) => CallResult<GroupView>>;
 
 /** What the witness says about the API of the primary Region. */
 export const witness = {

@@ -2,8 +2,8 @@ import type { Decision, Evidence } from '../../../functions/contract/evidence.ts
 import type { Automation } from '../../../functions/contract/policy.ts';
 import { type Guard, guards } from '../../../functions/contract/request.ts';
 import { decide } from '../../../functions/domain/decide.ts';
-import type { Readings } from '../../../functions/domain/readings.ts';
-import { weigh } from '../../../functions/domain/weigh.ts';
+import type { Observation } from '../../../functions/domain/readings.ts';
+import { assess } from '../../../functions/domain/weigh.ts';
 import { answered, failed, primaryLost, recordOf } from '../../support/readings.ts';
 import { east, instant, now, sessions, west } from '../../support/sessions.ts';
 import { expectedAction } from './oracle.ts';
@@ -76,7 +76,7 @@ const network = Object.fromEntries(
 const base = primaryLost({ datastore: { ...sessions, network } });
 
 /** The raw readings of a combination. */
-export const readingsOf = (sources: Sources): Readings => {
+export const readingsOf = (sources: Sources): Observation => {
   const { probe, local } = data[sources.data];
   const { reachedAt, ...touched } = reach[sources.reach];
   const { view, expected } = roles[sources.roles];
@@ -105,7 +105,7 @@ export const readingsOf = (sources: Sources): Readings => {
 
 /** The evidence that a combination gives to whoever starts the run. */
 export const evidenceOf = (sources: Sources, asked: Asked): Evidence =>
-  weigh(readingsOf(sources), {
+  assess(readingsOf(sources), {
     trigger: asked === 'automatic' ? 'automatic' : 'manual',
     override: asked === 'automatic' ? [] : [...asked],
     changeSince: timing[sources.timing].changeSince,

@@ -2,8 +2,8 @@ import { once } from 'node:events';
 import http from 'node:http';
 import { GetParameterCommand, SSMClient } from '@aws-sdk/client-ssm';
 import { afterEach, expect, test } from '@jest/globals';
-import { clientOptions, type Reach } from '../../../functions/aws/clients.ts';
-import { darknessOf } from '../../../functions/domain/darkness.ts';
+import { type CallProfile, clientOptions } from '../../../functions/aws/clients.ts';
+import { failureKindOf } from '../../../functions/domain/darkness.ts';
 import { aWorld } from '../a-world.ts';
 
 const stops: (() => void)[] = [];
@@ -11,7 +11,7 @@ afterEach(() => {
   for (const stop of stops.splice(0)) stop();
 });
 
-const ask = async (reach: Reach, answer: http.RequestListener) => {
+const ask = async (reach: CallProfile, answer: http.RequestListener) => {
   let requests = 0;
   const server = http
     .createServer((request, response) => {
@@ -30,7 +30,7 @@ const ask = async (reach: Reach, answer: http.RequestListener) => {
   });
   const began = performance.now();
   const error: unknown = await client.send(new GetParameterCommand({ Name: '/x' })).catch((reason: unknown) => reason);
-  return { darkness: darknessOf(error), tookMs: performance.now() - began, requests };
+  return { darkness: failureKindOf(error), tookMs: performance.now() - began, requests };
 };
 
 test('another Region that does not answer is dark after 2 s, and is asked only once', async () => {

@@ -1,10 +1,10 @@
 import { readdirSync } from 'node:fs';
 import type { LambdaHandler } from '../../../functions/middleware/step.ts';
-import type { World } from '../../../functions/middleware/world.ts';
+import type { Runtime } from '../../../functions/middleware/world.ts';
 
 /** The code of a function, before it is connected to a world. */
 export interface Code {
-  readonly inWorld: (world: World) => LambdaHandler;
+  readonly inWorld: (world: Runtime) => LambdaHandler;
 }
 
 const present = new URL('../../../functions/handlers/', import.meta.url);

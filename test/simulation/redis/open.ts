@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 import type { Target } from '../../../functions/contract/touch.ts';
-import { firstWord } from '../../../functions/redis/first-word.ts';
+import { handshake } from '../../../functions/redis/first-word.ts';
 import type { Node as Address } from '../../../functions/redis/network.ts';
 import type { Fault } from '../../../sandbox/faults.ts';
 import { callWithFault } from './call-with-fault.ts';
@@ -33,7 +33,7 @@ export const open = async (
     const { credentials } = target;
     if (node.ailments.has('max-clients'))
       await connection.ask(credentials ? 'AUTH' : 'PING', (answer) => answer(replyError(refusals.maxClients)));
-    await firstWord(connection, target);
+    await handshake(connection, target);
     return connection;
   } catch (error) {
     connection.close();

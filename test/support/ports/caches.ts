@@ -1,4 +1,4 @@
-import type { Functions, GroupView, Look, MemberView, Separation, Topology } from '../../../functions/ports.ts';
+import type { CallResult, Functions, GroupView, MemberView, Separation, Topology } from '../../../functions/ports.ts';
 import { shardLook, witnessAnswer } from '../readings.ts';
 import { aloneView, endpointOf, groupView, memberView } from '../sessions.ts';
 import type { Hooks } from './hooks.ts';
@@ -28,7 +28,7 @@ export interface Reality {
 }
 
 export const topologyTwin = (hooks: Hooks, reality: Reality): Topology => {
-  const seen = <T>(region: string, value: () => T): Look<T> =>
+  const seen = <T>(region: string, value: () => T): CallResult<T> =>
     reality.dark.has(region)
       ? { outcome: 'dark', detail: `${region} is dark` }
       : { outcome: 'answered', value: value() };
