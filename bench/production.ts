@@ -1,6 +1,6 @@
 import { Outcome } from '../functions/contract/execution.ts';
 import { names } from '../functions/contract/names.ts';
-import { tagFor } from '../functions/domain/hash-tags.ts';
+import { tagFor } from '../functions/redis/hash-tags.ts';
 import { recordOf } from '../sandbox/checkers/record-of-world.ts';
 import { checkAll } from '../sandbox/checkers.ts';
 import { playedConfig } from '../sandbox/commands/played-config.ts';

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import path from 'node:path';
-import { UsageError } from '../cli/mistake.ts';
+import { UsageError } from '../cli/usage-error.ts';
 
 /** Replaces `cli/checkout.ts` in the npm package, where `sandbox/drill.ts` is the bundle `dist/sandbox/drill.mjs`. */
 export const runInCheckout = async (program: string, args: readonly string[]): Promise<number> => {

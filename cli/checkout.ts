@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { UsageError } from './mistake.ts';
+import { UsageError } from './usage-error.ts';
 
 /**
  * Runs a program of the repository on the Node version that the repository installs. Returns its exit status. In the

@@ -4,11 +4,11 @@ import { pathToFileURL } from 'node:url';
 import type { ParseError } from 'jsonc-parser';
 import type { Config, ConfigInput } from '../functions/contract/config.ts';
 import { defineConfig } from '../functions/contract/define-config.ts';
-import { UsageError } from './mistake.ts';
+import { UsageError } from './usage-error.ts';
 
 const usualNames = ['ts', 'mts', 'js', 'mjs', 'json'].map((extension) => `failover.config.${extension}`);
 
-/** Reads the named configuration, or the one in the current folder. Throws `Mistake` if there is no valid one. */
+/** Reads the named configuration, or the one in the current folder. Throws `UsageError` if there is no valid one. */
 export const readConfig = async (named: string | undefined): Promise<Config> => {
   const file = (named === undefined ? usualNames : [named])
     .map((name) => resolve(name))

@@ -1,18 +1,18 @@
 import type { Config, Datastore } from '../functions/contract/config.ts';
 import type { Region } from '../functions/contract/region.ts';
-import { UsageError } from './mistake.ts';
 import { known } from './nearest.ts';
+import { UsageError } from './usage-error.ts';
 
 export type Named = readonly [name: string, datastore: Datastore];
 
-/** The named datastore, or all without a name. Throws `Mistake` if there is none. */
+/** The named datastore, or all without a name. Throws `UsageError` if there is none. */
 export const datastoresNamed = (config: Config, name: string | undefined): readonly Named[] => {
   const all = Object.entries(config.datastores);
   return name === undefined && all.length > 0 ? all : [theDatastore(config, name)];
 };
 
 /**
- * The named datastore or cache under `backups`. Without a name, the only one. Throws `Mistake` if there is none.
+ * The named datastore or cache under `backups`. Without a name, the only one. Throws `UsageError` if there is none.
  */
 export const subjectNamed = (
   { datastores, backups = {} }: Config,
@@ -27,7 +27,7 @@ export const subjectNamed = (
   return { name: datastore, regions: Object.keys(replicationGroups) };
 };
 
-/** The named datastore. Without a name, the only one. Throws `Mistake` if the choice is not clear. */
+/** The named datastore. Without a name, the only one. Throws `UsageError` if the choice is not clear. */
 export const theDatastore = (
   { datastores, backups }: Pick<Config, 'datastores' | 'backups'>,
   name: string | undefined,
@@ -43,7 +43,7 @@ export const theDatastore = (
   return [chosen, datastore];
 };
 
-/** The named member Region, or all without a name. Throws `Mistake` with the nearest known Region. */
+/** The named member Region, or all without a name. Throws `UsageError` with the nearest known Region. */
 export const membersNamed = ([name, { replicationGroups }]: Named, region: string | undefined): readonly Region[] => {
   const members = Object.keys(replicationGroups);
   return region === undefined ? members : [known(`Region of ${name}`, region, members)];

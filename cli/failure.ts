@@ -1,9 +1,9 @@
-import { failureKindOf, isDenial } from '../functions/domain/darkness.ts';
-import { deniedIn, policyInTheWay } from '../functions/domain/denial.ts';
 import type { CallResult } from '../functions/ports.ts';
+import { failureKindOf, isDenial } from '../functions/shared/call-result.ts';
+import { deniedIn, policyInTheWay } from '../functions/shared/denial.ts';
 import { interruptible } from './interruptible.ts';
-import { OutcomeUnknown, UsageError } from './mistake.ts';
 import { shellWord } from './text.ts';
+import { OutcomeUnknown, UsageError } from './usage-error.ts';
 
 /** The target of a call, for the line that explains its failure. */
 export interface Place {
@@ -121,7 +121,7 @@ export const saidBy = (error: unknown): string => {
   return `${name}: ${String(message).split('\n', 1).join()}`;
 };
 
-/** Makes a call. If it fails, throws `Mistake` with the explanation. */
+/** Makes a call. If it fails, throws `UsageError` with the explanation. */
 export const asked = async <T>(place: Place, call: () => Promise<T>): Promise<T> => {
   try {
     return await call();

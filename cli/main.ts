@@ -1,9 +1,9 @@
 #!/usr/bin/env node
 import { CommanderError } from '@commander-js/extra-typings';
-import { UsageError } from './mistake.ts';
 import { program } from './program.ts';
 import { terminal } from './terminal.ts';
 import { linesOf } from './text.ts';
+import { UsageError } from './usage-error.ts';
 
 // Warnings of Node and of the SDK are for developers, not for the engineer on call.
 process.removeAllListeners('warning');

@@ -1,7 +1,7 @@
 import { closestMatch } from 'leven';
-import { UsageError } from './mistake.ts';
+import { UsageError } from './usage-error.ts';
 
-/** Returns the typed word if it is a known one. Otherwise throws `Mistake` with the nearest known word, or with all. */
+/** Returns the typed word if it is a known one. Otherwise throws `UsageError` with the nearest known word, or with all. */
 export const known = (what: string, typed: string, words: readonly string[]): string => {
   if (words.includes(typed)) return typed;
   const nearest = closestMatch(typed, words, { maxDistance: Math.max(1, Math.ceil(typed.length / 3)) });

@@ -1,9 +1,9 @@
 import type { CallResult } from '../functions/ports.ts';
 import { concernsAllCalls, explain } from './failure.ts';
-import { UsageError } from './mistake.ts';
 import type { Session } from './session.ts';
+import { UsageError } from './usage-error.ts';
 
-/** Throws `Mistake` if no Region answered and the credentials are invalid. Some Regions may accept them, others not. */
+/** Throws `UsageError` if no Region answered and the credentials are invalid. Some Regions may accept them, others not. */
 export const refuseBadCredentials = (
   session: Pick<Session, 'place'>,
   looks: Iterable<readonly [region: string, look: CallResult<unknown>]>,

@@ -1,7 +1,7 @@
 import { setTimeout } from 'node:timers/promises';
 import type { Config } from '../functions/contract/config.ts';
 import type { Region } from '../functions/contract/region.ts';
-import type { Runtime } from '../functions/middleware/world.ts';
+import type { Runtime } from '../functions/middleware/runtime.ts';
 import { readAccount, refuseOtherAccount } from './aws/account.ts';
 import { type Access, type Aws, reachAws } from './aws/reach-aws.ts';
 import { readConfig, sandboxConfig } from './config.ts';
@@ -27,7 +27,7 @@ export interface Session extends Aws {
 }
 
 /**
- * Reads the configuration and finds credentials, once for all Regions. Throws `Mistake` if either is missing, or if they
+ * Reads the configuration and finds credentials, once for all Regions. Throws `UsageError` if either is missing, or if they
  * are of different accounts.
  */
 export const openSession = async (connection: Connection): Promise<Session> => {

@@ -1,6 +1,6 @@
 import { createInterface } from 'node:readline/promises';
-import { UsageError } from './mistake.ts';
 import { jsonText, type Line, rendered } from './text.ts';
+import { UsageError } from './usage-error.ts';
 
 /** The output of a command: results go to standard output, and messages to standard error. */
 export interface Terminal {
@@ -8,7 +8,7 @@ export interface Terminal {
   /** Prints a result for programs, as JSON. */
   readonly printData: (value: unknown) => void;
   readonly say: (...lines: readonly Line[]) => void;
-  /** Asks for one line of input. Throws `Mistake` if nobody can type it. */
+  /** Asks for one line of input. Throws `UsageError` if nobody can type it. */
   readonly ask: (question: string) => Promise<string>;
   /** Clears the screen before `--watch` prints the next state. The given lines stay on it. */
   readonly clear: (...kept: readonly Line[]) => void;

@@ -3,7 +3,7 @@ import type { Construct } from 'constructs';
 import type { Config } from '../functions/contract/config.ts';
 import type { Region } from '../functions/contract/region.ts';
 import { BackupCopies } from './constructs/backup-buckets.ts';
-import { cachesAt } from './constructs/place.ts';
+import { cachesAt } from './constructs/region-context.ts';
 import { GlobalDatastoreFailover } from './global-datastore-failover.ts';
 import { GlobalDatastoreWitness } from './global-datastore-witness.ts';
 

@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import { parseJson } from '../functions/contract/parse-json.ts';
 import type { Region } from '../functions/contract/region.ts';
-import { inPlainWords } from '../functions/domain/network-failure.ts';
+import { inPlainWords } from '../functions/shared/errors.ts';
 import type { Subject } from './aws/connect.ts';
 import { type Note, readNotes } from './aws/read-notes.ts';
 

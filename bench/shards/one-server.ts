@@ -1,5 +1,5 @@
-import { slotCount } from '../../functions/domain/hash-tags.ts';
-import type { CacheNetwork } from '../../functions/redis/network.ts';
+import type { CacheNetwork } from '../../functions/middleware/cache-network.ts';
+import { slotCount } from '../../functions/redis/hash-tags.ts';
 import { realNetwork } from '../../functions/redis/real-network.ts';
 
 /** The slots of the n-th of some shards, spread evenly. */

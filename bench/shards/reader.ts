@@ -1,9 +1,9 @@
 /** A process that does what `TouchCache` and `FenceCache` do, and prints what that cost. Its argument is an `Order`. */
 import { setTimeout as wait } from 'node:timers/promises';
+import type { Settings } from '../../functions/contract/settings.ts';
 import type { Target } from '../../functions/contract/touch.ts';
 import { fenceCache } from '../../functions/handlers/fence-cache.ts';
 import { touchCache } from '../../functions/handlers/touch-cache.ts';
-import type { Settings } from '../../functions/middleware/settings.ts';
 import { realThread } from '../../functions/redis/within.ts';
 import { oneServerAs } from './one-server.ts';
 

@@ -1,11 +1,11 @@
 import { GetCallerIdentityCommand, STSClient } from '@aws-sdk/client-sts';
 import type { Region } from '../../functions/contract/region.ts';
-import { attempt } from '../../functions/domain/darkness.ts';
 import type { CallResult } from '../../functions/ports.ts';
+import { attempt } from '../../functions/shared/call-result.ts';
 import { concernsAllCalls, explain, isOnTheWay, type Place } from '../failure.ts';
-import { UsageError } from '../mistake.ts';
 import { terminal } from '../terminal.ts';
 import { shellWord } from '../text.ts';
+import { UsageError } from '../usage-error.ts';
 import { proxyIn } from './proxy.ts';
 import type { Aws } from './reach-aws.ts';
 
@@ -21,7 +21,7 @@ export const readAccount = ({ connect, inTime }: Aws, regions: readonly Region[]
 };
 
 /**
- * Throws `Mistake` if STS says that the credentials are of another account: parameters have the same names there, so a
+ * Throws `UsageError` if STS says that the credentials are of another account: parameters have the same names there, so a
  * change would succeed in the wrong place. Without an answer it only warns, because gdf must work in an outage.
  */
 export const refuseOtherAccount = (signedIn: CallResult<string>, { account, profile }: Omit<Place, 'region'>): void => {

@@ -1,5 +1,5 @@
 import { type EndpointResolvedConfig, resolveEndpointConfig } from '@smithy/core/endpoints';
-import { UsageError } from '../mistake.ts';
+import { UsageError } from '../usage-error.ts';
 
 /** The services that gdf calls, by the SDK's ids. */
 const services = [
@@ -16,7 +16,7 @@ const services = [
 ];
 
 /**
- * One line for each endpoint that the environment or the profile puts in the place of AWS's own. Throws `Mistake` if
+ * One line for each endpoint that the environment or the profile puts in the place of AWS's own. Throws `UsageError` if
  * one is no URL.
  */
 export const describeEndpoints = async (): Promise<readonly string[]> => {

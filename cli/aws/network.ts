@@ -5,8 +5,8 @@ import type { Duplex } from 'node:stream';
 import { connect, createSecureContext, type SecureContext } from 'node:tls';
 import { getProfileName, parseKnownFiles } from '@smithy/core/config';
 import { HttpsProxyAgent } from 'https-proxy-agent';
-import type { Transport } from '../../functions/aws/transport.ts';
-import { UsageError } from '../mistake.ts';
+import type { Transport } from '../../functions/middleware/transport.ts';
+import { UsageError } from '../usage-error.ts';
 import { isExempt, type ProxySetting, proxyIn } from './proxy.ts';
 
 /** What stands between this machine and AWS. */
@@ -15,7 +15,7 @@ interface Network {
   readonly secureContext?: SecureContext | undefined;
 }
 
-/** The proxy and the certificates that the AWS CLI would use. Throws `Mistake` if a setting cannot be used. */
+/** The proxy and the certificates that the AWS CLI would use. Throws `UsageError` if a setting cannot be used. */
 export const readNetwork = async (): Promise<Network> => ({
   proxy: proxyIn(process.env),
   secureContext: await trustedCertificates(),

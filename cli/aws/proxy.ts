@@ -1,4 +1,4 @@
-import { UsageError } from '../mistake.ts';
+import { UsageError } from '../usage-error.ts';
 
 /** The proxy for HTTPS, and the entries of `NO_PROXY`. */
 export interface ProxySetting {
@@ -8,7 +8,7 @@ export interface ProxySetting {
 
 /**
  * Reads the variables as the AWS CLI does: a name in lower case comes first, and a proxy without a scheme speaks HTTP.
- * Throws `Mistake` if the proxy cannot be used. Pure.
+ * Throws `UsageError` if the proxy cannot be used. Pure.
  */
 export const proxyIn = (environment: NodeJS.ProcessEnv): ProxySetting | undefined => {
   const variable = environment.https_proxy === undefined ? 'HTTPS_PROXY' : 'https_proxy';

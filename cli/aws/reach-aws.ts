@@ -2,14 +2,14 @@ import { setTimeout } from 'node:timers/promises';
 import { parseKnownFiles } from '@smithy/core/config';
 import { clientOptions } from '../../functions/aws/clients.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import type { Runtime } from '../../functions/middleware/world.ts';
+import type { Runtime } from '../../functions/middleware/runtime.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import type { Connect } from '../../report/aws/connect.ts';
 import { asked } from '../failure.ts';
-import { UsageError } from '../mistake.ts';
 import { known } from '../nearest.ts';
 import { terminal } from '../terminal.ts';
 import type { Line } from '../text.ts';
+import { UsageError } from '../usage-error.ts';
 import { describeEndpoints, forceEndpoint } from './endpoints.ts';
 import { readNetwork, transportOver } from './network.ts';
 import { credentialsVia } from './sign-in.ts';
@@ -43,7 +43,7 @@ const log: Runtime['log'] = { info: () => {}, warn: () => {} };
 
 /**
  * Finds the endpoints, the network and the credentials, once for all Regions. `regions` are those in which a role may
- * be assumed, in that order. Throws `Mistake` if there are no credentials.
+ * be assumed, in that order. Throws `UsageError` if there are no credentials.
  */
 export const reachAws = async (access: Access, regions: readonly Region[]): Promise<Aws> => {
   const { sandbox, port = usualPort, profile, timeout } = access;

@@ -1,8 +1,8 @@
 import { getDefaultRoleAssumer, getDefaultRoleAssumerWithWebIdentity } from '@aws-sdk/client-sts';
 import { defaultProvider } from '@aws-sdk/credential-provider-node';
-import type { Credentials, Transport } from '../../functions/aws/transport.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { failureKindOf } from '../../functions/domain/darkness.ts';
+import type { Credentials, Transport } from '../../functions/middleware/transport.ts';
+import { failureKindOf } from '../../functions/shared/call-result.ts';
 import { terminal } from '../terminal.ts';
 
 /** Longer than for other calls, because no command works without credentials. */

@@ -10,8 +10,8 @@ export const acknowledge = command('acknowledge', {
   .option('--reason <text>', 'why, for everybody who reads of it', reasonText)
   .option('--by <name>', 'your name (default: your login)')
   .action(async (name, { by, reason, ...options }) => {
-    const { acknowledgePromotion } = await import('../words/acknowledge-promotion.ts');
-    const { personNamed } = await import('../words/person.ts');
+    const { acknowledgePromotion } = await import('../operator/acknowledge-promotion.ts');
+    const { personNamed } = await import('../operator/person.ts');
     const words = { by: personNamed(by), ...(reason !== undefined && { reason }) };
     process.exitCode = await acknowledgePromotion(options, { name, ...words });
   });

@@ -13,7 +13,7 @@ export const approve = command('approve', {
   .option('--region <region>', 'the Region that asks, where several do')
   .option('--yes', 'do not ask for the name of the datastore')
   .action(async (name, { by, ...options }) => {
-    const { answerQuestion } = await import('../words/answer-question.ts');
-    const { personNamed } = await import('../words/person.ts');
+    const { answerQuestion } = await import('../operator/answer-question.ts');
+    const { personNamed } = await import('../operator/person.ts');
     process.exitCode = await answerQuestion({ ...options, by: personNamed(by) }, name);
   });

@@ -20,7 +20,7 @@ export const failover = command('failover', {
   .option('--by <name>', 'your name; needed to waive what may lose data')
   .option('--yes', 'do not ask for the name of the datastore')
   .action(async (name, { override, expectedPrimary, reason, by: requestedBy, ...options }) => {
-    const { movePrimary } = await import('../workflows/move-primary.ts');
+    const { movePrimary } = await import('../runs/move-primary.ts');
     process.exitCode = await movePrimary(
       { ...options, request: { override, expectedPrimary, reason, requestedBy } },
       name,

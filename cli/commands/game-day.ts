@@ -13,6 +13,6 @@ export const gameDay = command('game-day', {
   .option('--dry-run', 'only say whether it would begin')
   .option('--yes', 'do not ask for the name of the datastore')
   .action(async (name, { soak, reason, by: requestedBy, ...options }) => {
-    const { holdGameDay } = await import('../workflows/hold-game-day.ts');
+    const { holdGameDay } = await import('../runs/hold-game-day.ts');
     process.exitCode = await holdGameDay({ ...options, request: { soak, reason, requestedBy } }, name);
   });

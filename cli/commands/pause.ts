@@ -15,9 +15,9 @@ export const pause = command('pause', {
   .option('--by <name>', 'your name (default: your login)')
   .option('--region <region>', 'only there')
   .action(async (name, { until, reason, by, ...options }) => {
-    const { turnSwitch } = await import('../words/turn-switch.ts');
-    const { instantOf } = await import('../words/until.ts');
-    const { personNamed } = await import('../words/person.ts');
+    const { turnSwitch } = await import('../operator/turn-switch.ts');
+    const { instantOf } = await import('../operator/until.ts');
+    const { personNamed } = await import('../operator/person.ts');
     const to = {
       automation: 'off' as const,
       ...(reason !== undefined && { reason }),

@@ -17,6 +17,6 @@ export const plan = command('plan', {
   )
   .option('--switchover', 'plan to move a healthy primary instead')
   .action(async (name, { switchover, ...options }) => {
-    const { planMove } = await import('../workflows/move-primary.ts');
+    const { planMove } = await import('../runs/move-primary.ts');
     process.exitCode = await planMove({ ...options, request: switchover ? { mode: 'switchover' } : {} }, name);
   });

@@ -18,6 +18,6 @@ export const restore = command('restore', {
   .option('--dry-run', 'only say what it would do')
   .option('--yes', 'do not ask for the name of the cache')
   .action(async (name, { backup, nodeType, existing, ...options }) => {
-    const { restoreCache } = await import('../workflows/restore-cache.ts');
+    const { restoreCache } = await import('../runs/restore-cache.ts');
     process.exitCode = await restoreCache({ ...options, request: { backup, nodeType, existing } }, name);
   });

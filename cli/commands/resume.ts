@@ -9,6 +9,6 @@ export const resume = command('resume', {
   .argument('<datastore>')
   .option('--region <region>', 'only there')
   .action(async (name, options) => {
-    const { turnSwitch } = await import('../words/turn-switch.ts');
+    const { turnSwitch } = await import('../operator/turn-switch.ts');
     process.exitCode = await turnSwitch(options, { name, to: undefined });
   });

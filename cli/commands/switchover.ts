@@ -16,7 +16,7 @@ export const switchover = command('switchover', {
   .option('--by <name>', 'your name')
   .option('--yes', 'do not ask for the name of the datastore')
   .action(async (name, { fence, reason, by: requestedBy, ...options }) => {
-    const { movePrimary } = await import('../workflows/move-primary.ts');
+    const { movePrimary } = await import('../runs/move-primary.ts');
     const request = { mode: 'switchover', ...(!fence && { fence }), reason, requestedBy };
     process.exitCode = await movePrimary({ ...options, request }, name);
   });

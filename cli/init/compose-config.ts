@@ -1,5 +1,5 @@
 import type { ConfigInput } from '../../functions/contract/config.ts';
-import { functionMemoryFor } from '../../functions/domain/function-memory.ts';
+import { functionMemoryFor } from '../../functions/readiness/function-memory.ts';
 import { chooseRecord } from './choose-record.ts';
 import type { FoundRecord } from './find-record.ts';
 import type { Cluster, RegionEstate } from './read-estate.ts';

@@ -5,10 +5,10 @@ import {
   type ListResourceRecordSetsCommandOutput,
   Route53Client,
 } from '@aws-sdk/client-route-53';
-import { allPages } from '../../functions/aws/pages.ts';
+import { allPages } from '../../functions/aws/paginate.ts';
 import { bare } from '../../functions/aws/record-sets.ts';
-import { attempt } from '../../functions/domain/darkness.ts';
 import type { CallResult } from '../../functions/ports.ts';
+import { attempt } from '../../functions/shared/call-result.ts';
 import type { Aws } from '../aws/reach-aws.ts';
 import { despiteThrottling, type Unread } from './unread.ts';
 

@@ -10,10 +10,9 @@ import {
   type GlobalReplicationGroup,
   type ReplicationGroup,
 } from '@aws-sdk/client-elasticache';
-import { allPages } from '../../functions/aws/pages.ts';
+import { allPages } from '../../functions/aws/paginate.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { attempt } from '../../functions/domain/darkness.ts';
-import { valueIfAnswered } from '../../functions/domain/readings.ts';
+import { attempt, valueIfAnswered } from '../../functions/shared/call-result.ts';
 import type { Aws } from '../aws/reach-aws.ts';
 import { despiteThrottling, type Unread } from './unread.ts';
 

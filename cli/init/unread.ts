@@ -1,5 +1,5 @@
 import type { Region } from '../../functions/contract/region.ts';
-import { isThrottled } from '../../functions/domain/darkness.ts';
+import { isThrottled } from '../../functions/shared/call-result.ts';
 import { explain, isRejected, type Place } from '../failure.ts';
 
 /** Something that `gdf init` could not read, and the failure. Route 53 has no Region. */

@@ -4,12 +4,12 @@ import { awsRegions, partitionOf } from '../../functions/contract/aws-regions.ts
 import type { ConfigInput } from '../../functions/contract/config.ts';
 import { defineConfig, InvalidConfig } from '../../functions/contract/define-config.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
-import { valueIfAnswered } from '../../functions/domain/readings.ts';
+import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { readAccount } from '../aws/account.ts';
 import { type Access, reachAws, within } from '../aws/reach-aws.ts';
 import { concernsAllCalls, explain } from '../failure.ts';
-import { UsageError } from '../mistake.ts';
 import { terminal } from '../terminal.ts';
+import { UsageError } from '../usage-error.ts';
 import { choicesIn, openChoicesIn } from './choices.ts';
 import { composeConfig, type Found, foundIn, toFillIn } from './compose-config.ts';
 import { configText } from './config-text.ts';

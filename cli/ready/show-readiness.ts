@@ -1,10 +1,9 @@
+import { describeFinding, isBlocking } from '../../functions/contract/findings.ts';
 import type { Obstacle } from '../../functions/contract/journal.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { attempt } from '../../functions/domain/darkness.ts';
-import { onDenial } from '../../functions/domain/pages/page.ts';
-import { runbookSection, withRunbookUrl } from '../../functions/domain/pages/runbook-section.ts';
-import { describeFinding, isBlocking } from '../../functions/domain/readiness.ts';
-import { valueIfAnswered } from '../../functions/domain/readings.ts';
+import { onDenial } from '../../functions/paging/pages/page.ts';
+import { attempt, valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { runbookSection, withRunbookUrl } from '../../functions/shared/runbook-link.ts';
 import { journalIn } from '../aws/journal-in.ts';
 import { datastoresNamed, type Named } from '../datastores.ts';
 import { explain } from '../failure.ts';

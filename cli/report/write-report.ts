@@ -5,9 +5,9 @@ import { reportOf } from '../../report/main.ts';
 import { readSource } from '../../report/read-source.ts';
 import { subjectNamed } from '../datastores.ts';
 import { asked } from '../failure.ts';
-import { UsageError } from '../mistake.ts';
 import { type Connection, openSession, type Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
+import { UsageError } from '../usage-error.ts';
 
 interface Wanted extends Connection {
   readonly run?: string | undefined;

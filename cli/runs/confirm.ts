@@ -1,13 +1,13 @@
-import { UsageError } from '../mistake.ts';
 import { terminal } from '../terminal.ts';
+import { UsageError } from '../usage-error.ts';
 
-/** Throws `Mistake` if nobody can type the confirmation. Call this before anything is started. */
+/** Throws `UsageError` if nobody can type the confirmation. Call this before anything is started. */
 export const checkAnswerable = (yes: true | undefined): void => {
   if (!yes && !process.stdin.isTTY)
     throw new UsageError('standard input is no terminal, so nobody can confirm the change: add --yes to go on without');
 };
 
-/** Asks people to type the name before a change. Throws `Mistake` if they type something else. */
+/** Asks people to type the name before a change. Throws `UsageError` if they type something else. */
 export const confirm = async (change: string, name: string): Promise<void> => {
   terminal.say({ text: change, style: 'strong' });
   const typed = await terminal.ask(`Type ${name} to go on: `);

@@ -1,11 +1,11 @@
 import { setTimeout } from 'node:timers/promises';
 import { GetExecutionHistoryCommand, type HistoryEvent, type SFNClient } from '@aws-sdk/client-sfn';
 import { parseJson } from '../../functions/contract/parse-json.ts';
-import { failureKindOf } from '../../functions/domain/darkness.ts';
+import { failureKindOf } from '../../functions/shared/call-result.ts';
 import { concernsAllCalls, explain, type Place, saidBy } from '../failure.ts';
-import { OutcomeUnknown } from '../mistake.ts';
 import type { Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
+import { OutcomeUnknown } from '../usage-error.ts';
 import { statesIn } from './start-run.ts';
 
 /** An execution entered or left a state. `payload` is the input or output of the state. */

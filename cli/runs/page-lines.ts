@@ -1,6 +1,7 @@
 import { shown } from '../../functions/contract/config-problem.ts';
-import { onDenial, type Page, type PageRequest } from '../../functions/domain/pages/page.ts';
-import { runbookSection, withRunbookUrl } from '../../functions/domain/pages/runbook-section.ts';
+import type { Page, PageRequest } from '../../functions/paging/pages/page.ts';
+import { onDenial } from '../../functions/paging/pages/page.ts';
+import { runbookSection, withRunbookUrl } from '../../functions/shared/runbook-link.ts';
 import type { Session } from '../session.ts';
 import { type Line, type Style, shellWord } from '../text.ts';
 

@@ -1,8 +1,8 @@
-import { errorMessage } from '../../functions/domain/caught-error.ts';
-import type { Page } from '../../functions/domain/pages/page.ts';
-import { UsageError } from '../mistake.ts';
+import type { Page } from '../../functions/paging/pages/page.ts';
+import { errorMessage } from '../../functions/shared/errors.ts';
 import type { Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
+import { UsageError } from '../usage-error.ts';
 import { type End, followRun, type Step } from './follow-run.ts';
 import { reaching } from './page-lines.ts';
 import { startRun } from './start-run.ts';
@@ -38,7 +38,7 @@ export interface Ended {
   readonly output: unknown;
 }
 
-/** Starts a workflow in a Region, and reports its states until it ends. Throws `Mistake` if it rejects the request. */
+/** Starts a workflow in a Region, and reports its states until it ends. Throws `UsageError` if it rejects the request. */
 export const runWorkflow = async (
   session: Session,
   { workflow, region, request }: { readonly workflow: Workflow; readonly region: string; readonly request: Request },

@@ -17,7 +17,7 @@ export const machineArn = ({ config }: Pick<Session, 'config'>, { region, machin
 
 /**
  * Starts an execution and returns its ARN. If the SDK repeats the call, the execution name ensures that only one
- * execution starts. Throws `Mistake`, or `OutcomeUnknown` if there was no answer.
+ * execution starts. Throws `UsageError`, or `OutcomeUnknown` if there was no answer.
  */
 export const startRun = async (
   session: Session,

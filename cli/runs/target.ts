@@ -1,15 +1,15 @@
 import { topologyAskedOnce } from '../../functions/aws/topology.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { preferredTarget } from '../../functions/domain/weigh-preference.ts';
+import { preferredTarget } from '../../functions/health/candidate.ts';
 import type { Named } from '../datastores.ts';
 import { explain } from '../failure.ts';
-import { UsageError } from '../mistake.ts';
 import { known } from '../nearest.ts';
 import { refuseBadCredentials } from '../refuse-bad-credentials.ts';
 import type { Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
+import { UsageError } from '../usage-error.ts';
 
-/** The Region that takes over: the named one, or the first SECONDARY of the preference that answers. Throws `Mistake`. */
+/** The Region that takes over: the named one, or the first SECONDARY of the preference that answers. Throws `UsageError`. */
 export const targetOf = async (
   session: Session,
   [name, datastore]: Named,

@@ -5,11 +5,12 @@ import type { Datastore } from '../../functions/contract/config.ts';
 import type { Incident, ProbeMemory } from '../../functions/contract/journal.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { automationInForce, type InForce } from '../../functions/domain/automation.ts';
-import { attempt } from '../../functions/domain/darkness.ts';
-import { type PublishedResult, valueIfAnswered } from '../../functions/domain/readings.ts';
-import { readPublishedIn } from '../../functions/evidence/read-published.ts';
 import type { CallResult, GroupView } from '../../functions/ports.ts';
+import { attempt, valueIfAnswered } from '../../functions/shared/call-result.ts';
+import type { InForce } from '../../functions/state/automation-switch.ts';
+import { automationInForce } from '../../functions/state/automation-switch.ts';
+import { readPublishedIn } from '../../functions/state/io/read-published.ts';
+import type { PublishedResult } from '../../functions/state/observation.ts';
 import { journalIn } from '../aws/journal-in.ts';
 import type { Session } from '../session.ts';
 

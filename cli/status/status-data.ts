@@ -1,4 +1,4 @@
-import { valueIfAnswered } from '../../functions/domain/readings.ts';
+import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import type { Status } from './read-status.ts';
 
 /** The state of a datastore for programs. */

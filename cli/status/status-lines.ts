@@ -1,10 +1,9 @@
 import { type Incident, type Intent, isPromotion } from '../../functions/contract/journal.ts';
-import { describeSwitch, mayAct } from '../../functions/domain/automation.ts';
-import { isDenial } from '../../functions/domain/darkness.ts';
-import { clientsLine } from '../../functions/domain/pages/clients-line.ts';
-import { rebuilding, runbookSection } from '../../functions/domain/pages/runbook-section.ts';
-import { highestOf, hostsOf } from '../../functions/domain/published-record.ts';
-import { valueIfAnswered } from '../../functions/domain/readings.ts';
+import { clientsLine } from '../../functions/paging/pages/lines.ts';
+import { isDenial, valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { rebuilding, runbookSection } from '../../functions/shared/runbook-link.ts';
+import { describeSwitch, mayAct } from '../../functions/state/automation-switch.ts';
+import { highestOf, hostsOf } from '../../functions/state/published-record.ts';
 import { columns, type Line, type Piece, type Style } from '../text.ts';
 import type { RegionReading } from './read-region.ts';
 import { regionBehind, type Status } from './read-status.ts';

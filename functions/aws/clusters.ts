@@ -4,11 +4,11 @@ import {
   DescribeReplicationGroupsCommand,
   ElastiCacheClient,
 } from '@aws-sdk/client-elasticache';
-import type { Clusters } from '../backups/ports.ts';
+import type { Clusters } from '../backup-ports.ts';
 import { ClusterRefused } from '../contract/errors.ts';
 import type { ClusterOrder } from '../contract/restore.ts';
-import { isThrottling } from '../domain/refusals.ts';
-import type { Adapter } from '../middleware/world.ts';
+import type { Adapter } from '../middleware/runtime.ts';
+import { isThrottling } from '../shared/errors.ts';
 import { clientsOf } from './clients.ts';
 import { given, isNamed } from './given.ts';
 

@@ -1,7 +1,7 @@
 import { DescribeExecutionCommand, SFNClient, StartExecutionCommand } from '@aws-sdk/client-sfn';
 import { variables } from '../contract/environment.ts';
+import type { Adapter } from '../middleware/runtime.ts';
 import { required } from '../middleware/settings.ts';
-import type { Adapter } from '../middleware/world.ts';
 import type { Executions } from '../ports.ts';
 import { clientsOf } from './clients.ts';
 import { given, isNamed } from './given.ts';

@@ -6,7 +6,7 @@ import { names } from '../contract/names.ts';
 import type { Region } from '../contract/region.ts';
 import { TouchAnswer } from '../contract/touch.ts';
 import { WitnessAnswer } from '../contract/witness.ts';
-import type { Adapter } from '../middleware/world.ts';
+import type { Adapter } from '../middleware/runtime.ts';
 import type { Functions } from '../ports.ts';
 import { clientsOf } from './clients.ts';
 

@@ -1,7 +1,7 @@
 import { InvokeCommand, LambdaClient } from '@aws-sdk/client-lambda';
-import type { Hooks } from '../backups/ports.ts';
+import type { Hooks } from '../backup-ports.ts';
 import { WarmUpFailed } from '../contract/errors.ts';
-import type { Adapter } from '../middleware/world.ts';
+import type { Adapter } from '../middleware/runtime.ts';
 import { clientsOf } from './clients.ts';
 import { isNamed } from './given.ts';
 

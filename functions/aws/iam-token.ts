@@ -1,5 +1,5 @@
 import { createHash, createHmac } from 'node:crypto';
-import type { Credentials } from './transport.ts';
+import type { Credentials } from '../middleware/transport.ts';
 
 /** The longest validity that ElastiCache accepts for a token, in seconds. */
 const validSeconds = 900;

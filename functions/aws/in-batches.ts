@@ -1,4 +1,4 @@
-import type { Runtime } from '../middleware/world.ts';
+import type { Runtime } from '../middleware/runtime.ts';
 
 interface Batch<T> {
   /** When the batch is sent. An overdue batch was left by an earlier invocation, and its timer may never fire. */

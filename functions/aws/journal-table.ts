@@ -2,8 +2,8 @@ import { DynamoDBClient, GetItemCommand, PutItemCommand, UpdateItemCommand } fro
 import type * as z from 'zod';
 import { variables } from '../contract/environment.ts';
 import { problems } from '../contract/problems.ts';
+import type { Runtime } from '../middleware/runtime.ts';
 import { required } from '../middleware/settings.ts';
-import type { Runtime } from '../middleware/world.ts';
 import { clientsOf } from './clients.ts';
 import { isNamed } from './given.ts';
 import { fromItem, toAttribute, toItem } from './items.ts';

@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import type { Epoch } from '../contract/epoch.ts';
 import { Incident, ProbeMemory, ReconcileMemory } from '../contract/journal.ts';
-import type { Adapter } from '../middleware/world.ts';
+import type { Adapter } from '../middleware/runtime.ts';
 import type { Journal } from '../ports.ts';
 import { journalTable } from './journal-table.ts';
 

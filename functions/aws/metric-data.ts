@@ -1,6 +1,6 @@
 import { type CloudWatchClient, GetMetricDataCommand, type MetricDataQuery } from '@aws-sdk/client-cloudwatch';
 import { given } from './given.ts';
-import { allPages } from './pages.ts';
+import { allPages } from './paginate.ts';
 
 export interface DataPoint {
   readonly at: Date;

@@ -1,11 +1,11 @@
 import { CloudWatchClient, DescribeAlarmsCommand, type MetricAlarm } from '@aws-sdk/client-cloudwatch';
-import { attempt } from '../domain/darkness.ts';
-import type { Adapter } from '../middleware/world.ts';
+import type { Adapter } from '../middleware/runtime.ts';
 import type { AlarmView, Monitoring } from '../ports.ts';
+import { attempt } from '../shared/call-result.ts';
 import { type AlarmMetric, compositeView, metricOfAlarm, metricView, periodOf } from './alarm-view.ts';
 import { clientsOf } from './clients.ts';
 import { readMetricData } from './metric-data.ts';
-import { allPages } from './pages.ts';
+import { allPages } from './paginate.ts';
 
 const freshMs = 180_000;
 /**

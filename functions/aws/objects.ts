@@ -5,11 +5,11 @@ import {
   PutObjectCommand,
   S3Client,
 } from '@aws-sdk/client-s3';
-import type { Objects } from '../backups/ports.ts';
-import type { Adapter } from '../middleware/world.ts';
+import type { Objects } from '../backup-ports.ts';
+import type { Adapter } from '../middleware/runtime.ts';
 import { clientsOf } from './clients.ts';
 import { given } from './given.ts';
-import { allPages } from './pages.ts';
+import { allPages } from './paginate.ts';
 
 /** S3 in this Region. https://docs.aws.amazon.com/AmazonS3/latest/API/ */
 export const objects: Adapter<Objects> = (runtime) => {

@@ -1,9 +1,9 @@
 import { PublishCommand, SNSClient } from '@aws-sdk/client-sns';
 import { variables } from '../contract/environment.ts';
-import { withRunbookUrl } from '../domain/pages/runbook-section.ts';
+import type { Adapter } from '../middleware/runtime.ts';
 import { required } from '../middleware/settings.ts';
-import type { Adapter } from '../middleware/world.ts';
 import type { Pager } from '../ports.ts';
+import { withRunbookUrl } from '../shared/runbook-link.ts';
 import { clientsOf } from './clients.ts';
 
 /** SNS takes at most 100 characters of printable ASCII: https://docs.aws.amazon.com/sns/latest/api/API_Publish.html */

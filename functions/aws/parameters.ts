@@ -1,8 +1,8 @@
 import { GetParametersCommand, type Parameter, PutParameterCommand, SSMClient } from '@aws-sdk/client-ssm';
 import type { Region } from '../contract/region.ts';
-import { attempt, isThrottled } from '../domain/darkness.ts';
-import type { Adapter } from '../middleware/world.ts';
+import type { Adapter } from '../middleware/runtime.ts';
 import type { Parameters, Parameter as View } from '../ports.ts';
+import { attempt, isThrottled } from '../shared/call-result.ts';
 import { clientsOf } from './clients.ts';
 import { given } from './given.ts';
 import { inBatches } from './in-batches.ts';

@@ -6,7 +6,7 @@ import {
   Route53Client,
 } from '@aws-sdk/client-route-53';
 import { RecordBusy, RecordConflict } from '../contract/errors.ts';
-import type { Adapter } from '../middleware/world.ts';
+import type { Adapter } from '../middleware/runtime.ts';
 import type { RecordSet, Records } from '../ports.ts';
 import { clientsOf } from './clients.ts';
 import { given, isNamed } from './given.ts';

@@ -2,7 +2,7 @@ import { CloudWatchClient, SetAlarmStateCommand } from '@aws-sdk/client-cloudwat
 import { DescribeExecutionCommand, SFNClient, StartExecutionCommand } from '@aws-sdk/client-sfn';
 import { partitionOf } from '../contract/aws-regions.ts';
 import { metrics, names } from '../contract/names.ts';
-import type { Adapter } from '../middleware/world.ts';
+import type { Adapter } from '../middleware/runtime.ts';
 import type { Rehearsal } from '../ports.ts';
 import { clientsOf } from './clients.ts';
 import { isNamed } from './given.ts';

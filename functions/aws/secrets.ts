@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { SettingMissing } from '../contract/errors.ts';
 import { parseJson } from '../contract/parse-json.ts';
 import type { Credentials } from '../contract/touch.ts';
-import type { Adapter } from '../middleware/world.ts';
+import type { Adapter } from '../middleware/runtime.ts';
 import type { Secrets } from '../ports.ts';
 import { clientsOf } from './clients.ts';
 import { iamToken } from './iam-token.ts';

@@ -1,5 +1,5 @@
 import { DisassociateGlobalReplicationGroupCommand, ElastiCacheClient } from '@aws-sdk/client-elasticache';
-import type { Adapter } from '../middleware/world.ts';
+import type { Adapter } from '../middleware/runtime.ts';
 import type { Separation } from '../ports.ts';
 import { clientsOf } from './clients.ts';
 

@@ -7,8 +7,8 @@ import {
   ElastiCacheClient,
   type Snapshot,
 } from '@aws-sdk/client-elasticache';
-import type { Snapshots, SnapshotView } from '../backups/ports.ts';
-import type { Adapter } from '../middleware/world.ts';
+import type { Snapshots, SnapshotView } from '../backup-ports.ts';
+import type { Adapter } from '../middleware/runtime.ts';
 import { clientsOf } from './clients.ts';
 import { given, isNamed } from './given.ts';
 

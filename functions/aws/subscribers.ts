@@ -1,7 +1,7 @@
 import { GetTopicAttributesCommand, SNSClient } from '@aws-sdk/client-sns';
 import { variables } from '../contract/environment.ts';
+import type { Adapter } from '../middleware/runtime.ts';
 import { required } from '../middleware/settings.ts';
-import type { Adapter } from '../middleware/world.ts';
 import type { Subscribers } from '../ports.ts';
 import { clientsOf } from './clients.ts';
 

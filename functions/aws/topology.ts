@@ -7,12 +7,14 @@ import {
   type ReplicationGroup,
 } from '@aws-sdk/client-elasticache';
 import type { Region } from '../contract/region.ts';
-import { attempt } from '../domain/darkness.ts';
-import type { Adapter, Runtime } from '../middleware/world.ts';
+import type { Adapter, Runtime } from '../middleware/runtime.ts';
 import type { GroupView, MemberView, Topology } from '../ports.ts';
-import { type CallProfile, clientsOf, profileFor } from './clients.ts';
+import { attempt } from '../shared/call-result.ts';
+import { clientsOf } from './clients.ts';
+import type { CallProfile } from './deadlines.ts';
+import { profileFor } from './deadlines.ts';
 import { given } from './given.ts';
-import { allPages } from './pages.ts';
+import { allPages } from './paginate.ts';
 
 /** ElastiCache's API. https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/ */
 export const topology: Adapter<Topology> = (runtime) => asking(runtime, (region) => profileFor(runtime, region));

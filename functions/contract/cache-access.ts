@@ -80,3 +80,9 @@ export type Dns = z.infer<typeof Dns>;
 export const FunctionMemory = z.number().int().min(256).max(10_240);
 
 export const ReplicationGroupId = z.string().regex(/^[a-z][a-z0-9-]{0,39}$/);
+
+/**
+ * With this memory, in MB, a function has a whole core. More makes no reading faster, because Node.js uses one thread.
+ * https://docs.aws.amazon.com/lambda/latest/dg/configuration-memory.html
+ */
+export const wholeCore = 1769;

@@ -10,7 +10,7 @@ import { Guard } from './request.ts';
 /**
  * What Step Functions reports about the running execution. A redrive keeps the ARN, so `redrive` counts the redrives;
  * it is 0 or absent before the first one. In a run, `id` is the owner of the run's claim, which is different after each
- * redrive: see `ownerOf` in domain/claims.ts.
+ * redrive: see `ownerOf` in state/claim.ts.
  */
 export const Execution = z.object({
   id: z.string().min(1),

@@ -175,7 +175,7 @@ export const ReconcileMemory = z.object({
   /** Endpoints that were published, newest last. A DNS record that names one of them is recognised as ours. */
   knownHosts: z.array(z.string()).optional(),
   /**
-   * Since when the datastore needs a run, and how many runs were started for this reason. See domain/level-trigger.ts.
+   * Since when the datastore needs a run, and how many runs were started for this reason. See reconcile/retrigger.ts.
    */
   downSince: Instant.optional(),
   attempts: z.number().int().min(0),

@@ -5,21 +5,19 @@ import { pager } from '../aws/pager.ts';
 import { GivenExecution } from '../contract/execution.ts';
 import type { Incident } from '../contract/journal.ts';
 import { CaughtError, RunState } from '../contract/run-state.ts';
-import { ownerOf } from '../domain/claims.ts';
-import { datastoreOf } from '../domain/datastore.ts';
-import { helpPage, promotionCommand, wasOverBefore } from '../domain/pages/help-page.ts';
-import { renderPage } from '../domain/pages/page.ts';
-import { separationCommand } from '../domain/pages/separation-lines.ts';
-import { isRedriven } from '../domain/redriven.ts';
-import { remedyOf } from '../domain/remedy.ts';
-import { isRecent, servedSinceAssessment } from '../domain/service-by.ts';
+import type { Settings } from '../contract/settings.ts';
+import { isRecent, servedSinceAssessment } from '../health/availability-at-close.ts';
 import { deployed } from '../middleware/deployed.ts';
-import type { Settings } from '../middleware/settings.ts';
+import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { clock, log } from '../middleware/world.ts';
+import { notifyAll, pageOnce } from '../paging/io/notify.ts';
+import { separationCommand } from '../paging/pages/lines.ts';
+import { renderPage } from '../paging/pages/page.ts';
+import { helpPage, promotionCommand, wasOverBefore } from '../paging/pages/run-failed.ts';
 import type { Ports } from '../ports.ts';
-import { notifyAll } from '../telling/tell-all.ts';
-import { pageOnce } from '../telling/tell-news.ts';
+import { remedyOf } from '../shared/errors.ts';
+import { isRedriven, ownerOf } from '../state/claim.ts';
+import { datastoreOf } from '../state/observation.ts';
 
 /** Whether people answered a request in this run, and so wait for the result. */
 const wasAnswered = ({ approval, separationApproval }: Partial<RunState>): boolean =>

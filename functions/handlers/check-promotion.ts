@@ -12,24 +12,23 @@ import {
 import type { PromotionCheck } from '../contract/execution.ts';
 import { type Incident, type Intent, isPromotion } from '../contract/journal.ts';
 import { type CaughtError, type RunState, StepInput } from '../contract/run-state.ts';
-import { wasSeparationDeclined } from '../domain/approval.ts';
-import { errorMessage } from '../domain/caught-error.ts';
-import { datastoreOf } from '../domain/datastore.ts';
-import { mayAskForSeparation, secondSeparationDoubt } from '../domain/last-resort.ts';
-import { whyOver } from '../domain/promotion-end.ts';
-import { type PromotionObservation, promotionProgress } from '../domain/promotion-progress.ts';
-import { valueIfAnswered } from '../domain/readings.ts';
-import { stopIfRedriven } from '../domain/redriven.ts';
-import { lostKeys } from '../domain/weigh-target.ts';
-import { touchCaches } from '../evidence/touch-caches.ts';
+import type { Settings } from '../contract/settings.ts';
+import { wasSeparationDeclined } from '../failover/approval.ts';
+import { observePromotion } from '../failover/io/promote.ts';
+import type { PromotionObservation } from '../failover/promotion-status.ts';
+import { promotionProgress, whyOver } from '../failover/promotion-status.ts';
+import { mayAskForSeparation, secondSeparationDoubt } from '../failover/separation.ts';
+import { lostKeys } from '../health/candidate.ts';
 import { deployed } from '../middleware/deployed.ts';
-import type { Settings } from '../middleware/settings.ts';
+import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { clock } from '../middleware/world.ts';
 import type { Ports } from '../ports.ts';
-import { observePromotion } from '../promotion/look-at-promotion.ts';
-import { tendFence } from '../switchover/tend-fence.ts';
-import { untilMoved } from '../switchover/until-moved.ts';
+import { valueIfAnswered } from '../shared/call-result.ts';
+import { errorMessage } from '../shared/errors.ts';
+import { stopIfRedriven } from '../state/claim.ts';
+import { touchCaches } from '../state/io/touch-caches.ts';
+import { datastoreOf } from '../state/observation.ts';
+import { tendFence, untilMoved } from '../switchover/io/hold-fence.ts';
 
 type Used = Pick<Ports, 'clock' | 'functions' | 'journal' | 'secrets' | 'topology'>;
 

@@ -2,19 +2,19 @@ import type * as z from 'zod';
 import { bus } from '../aws/bus.ts';
 import { pager } from '../aws/pager.ts';
 import { snapshots } from '../aws/snapshots.ts';
-import type { BackupPorts } from '../backups/ports.ts';
-import { pageRefused } from '../backups/tell-unopened.ts';
+import type { BackupPorts } from '../backup-ports.ts';
+import { backupPage } from '../backups/cache-pages.ts';
+import { pageRefused } from '../backups/io/page-refused.ts';
 import { type BackupReport, type BackupState, CloseBackupInput } from '../contract/backup-run.ts';
 import { names } from '../contract/names.ts';
 import type { Region } from '../contract/region.ts';
-import { errorMessage } from '../domain/caught-error.ts';
-import { backupPage } from '../domain/pages/cache-page.ts';
-import { renderPage } from '../domain/pages/page.ts';
+import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
-import type { Settings } from '../middleware/settings.ts';
+import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { clock, log } from '../middleware/world.ts';
-import { notifyAll, throwIfNobodyNotified } from '../telling/tell-all.ts';
+import { notifyAll, throwIfNobodyNotified } from '../paging/io/notify.ts';
+import { renderPage } from '../paging/pages/page.ts';
+import { errorMessage } from '../shared/errors.ts';
 
 type Used = Pick<BackupPorts, 'bus' | 'clock' | 'log' | 'pager' | 'snapshots'>;
 

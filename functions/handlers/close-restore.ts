@@ -2,19 +2,18 @@ import type * as z from 'zod';
 import { bus } from '../aws/bus.ts';
 import { journal } from '../aws/journal.ts';
 import { pager } from '../aws/pager.ts';
-import { pageRefused } from '../backups/tell-unopened.ts';
+import { pageRefused } from '../backups/io/page-refused.ts';
+import { restoreReport } from '../backups/plan-restore.ts';
+import { restorePage } from '../backups/restore-pages.ts';
 import { names } from '../contract/names.ts';
 import { CloseRestoreInput, type RestoreReport } from '../contract/restore.ts';
-import { restoreReport } from '../domain/backups/restore-report.ts';
-import { renderPage } from '../domain/pages/page.ts';
-import { restorePage } from '../domain/pages/restore-page.ts';
+import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
-import type { Settings } from '../middleware/settings.ts';
+import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { clock, log } from '../middleware/world.ts';
+import { notifyAll, pageOnce, throwIfNobodyNotified } from '../paging/io/notify.ts';
+import { renderPage } from '../paging/pages/page.ts';
 import type { Ports } from '../ports.ts';
-import { notifyAll, throwIfNobodyNotified } from '../telling/tell-all.ts';
-import { pageOnce } from '../telling/tell-news.ts';
 
 /**
  * Task state `CloseRestore`: tells people and machines the result, and keeps a note. May be retried, but people may

@@ -1,16 +1,16 @@
 import { clusters } from '../aws/clusters.ts';
 import { objects } from '../aws/objects.ts';
 import { secrets } from '../aws/secrets.ts';
-import type { BackupPorts } from '../backups/ports.ts';
-import { readBackups } from '../backups/read-backups.ts';
+import type { BackupPorts } from '../backup-ports.ts';
+import { cacheOf, clusterIn } from '../backups/catalog.ts';
+import { chooseBackup } from '../backups/choose-backup.ts';
+import { clusterOrder } from '../backups/create-cluster-request.ts';
+import { readBackups } from '../backups/io/read-backups.ts';
 import type { Progress } from '../contract/backup-run.ts';
 import { ClusterRefused } from '../contract/errors.ts';
 import { RestoreInput } from '../contract/restore.ts';
-import { cacheOf, clusterIn } from '../domain/backups/cache-of.ts';
-import { chooseBackup } from '../domain/backups/choose-backup.ts';
-import { clusterOrder } from '../domain/backups/cluster-order.ts';
+import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
-import type { Settings } from '../middleware/settings.ts';
 import { step } from '../middleware/step.ts';
 
 /**

@@ -1,16 +1,15 @@
 import { objects } from '../aws/objects.ts';
 import { snapshots } from '../aws/snapshots.ts';
-import { inTime } from '../backups/in-time.ts';
-import { isComplete } from '../backups/is-complete.ts';
-import type { BackupPorts } from '../backups/ports.ts';
+import type { BackupPorts } from '../backup-ports.ts';
+import { filesOf } from '../backups/catalog.ts';
+import { inTime, isComplete } from '../backups/io/read-backups.ts';
 import { BackupInput, type Progress } from '../contract/backup-run.ts';
 import { BackupFailed } from '../contract/errors.ts';
 import { names } from '../contract/names.ts';
-import { filesOf } from '../domain/backups/backup-name.ts';
+import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
-import type { Settings } from '../middleware/settings.ts';
+import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { clock } from '../middleware/world.ts';
 
 /**
  * Task state `ExportSnapshot`: lets ElastiCache write the snapshot to this Region's bucket, and checks whether every

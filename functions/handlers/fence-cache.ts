@@ -1,7 +1,7 @@
 import { type FenceAnswer, FenceRequest, maxLeaseMs } from '../contract/fence.ts';
 import { deployed } from '../middleware/deployed.ts';
+import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { clock } from '../middleware/world.ts';
 import { cacheNetwork } from '../redis/cache-network.ts';
 import { fenceShard } from '../redis/fence-shard.ts';
 import { detailOf, onEveryShard, type Surroundings } from '../redis/on-every-shard.ts';

@@ -4,18 +4,18 @@ import { journal } from '../aws/journal.ts';
 import { pager } from '../aws/pager.ts';
 import { topology } from '../aws/topology.ts';
 import { type GameDayReport, JudgeGameDayInput } from '../contract/game-day.ts';
-import { datastoreOf } from '../domain/datastore.ts';
-import { reportOf, shownBy, unopened } from '../domain/game-day.ts';
-import { gameDayPage } from '../domain/pages/game-day-page.ts';
-import { renderPage } from '../domain/pages/page.ts';
-import { valueIfAnswered } from '../domain/readings.ts';
-import { onlyPrimary } from '../domain/weigh-roles.ts';
+import type { Settings } from '../contract/settings.ts';
+import { gameDayPage } from '../game-day/page.ts';
+import { reportOf, shownBy, unopened } from '../game-day/verdict.ts';
 import { deployed } from '../middleware/deployed.ts';
-import type { Settings } from '../middleware/settings.ts';
+import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { clock, log } from '../middleware/world.ts';
+import { notifyAll } from '../paging/io/notify.ts';
+import { renderPage } from '../paging/pages/page.ts';
 import type { Ports } from '../ports.ts';
-import { notifyAll } from '../telling/tell-all.ts';
+import { valueIfAnswered } from '../shared/call-result.ts';
+import { datastoreOf } from '../state/observation.ts';
+import { onlyPrimary } from '../state/roles.ts';
 
 type Used = Pick<Ports, 'bus' | 'clock' | 'journal' | 'log' | 'pager' | 'topology'>;
 

@@ -1,14 +1,14 @@
 import * as z from 'zod';
 import { objects } from '../aws/objects.ts';
-import type { BackupPorts } from '../backups/ports.ts';
-import { readBackups } from '../backups/read-backups.ts';
+import type { BackupPorts } from '../backup-ports.ts';
+import { cachesIn } from '../backups/catalog.ts';
+import { newestBackup } from '../backups/choose-backup.ts';
+import { readBackups } from '../backups/io/read-backups.ts';
 import { metrics } from '../contract/names.ts';
-import { cachesIn } from '../domain/backups/cache-of.ts';
-import { newestBackup } from '../domain/backups/choose-backup.ts';
+import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
-import type { Settings } from '../middleware/settings.ts';
+import { clock, meter } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { clock, meter } from '../middleware/world.ts';
 
 const Input = z.object({});
 

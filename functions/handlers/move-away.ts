@@ -1,9 +1,9 @@
 import { rehearsal } from '../aws/rehearsal.ts';
 import { GameDayInput, type Move } from '../contract/game-day.ts';
-import { movePrimary } from '../game-day/move-primary.ts';
+import { movePrimary } from '../game-day/io/move-primary.ts';
 import { deployed } from '../middleware/deployed.ts';
+import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { clock } from '../middleware/world.ts';
 import type { Ports } from '../ports.ts';
 
 /** Task state `MoveAway`: moves the primary away from home. The workflow polls. May be retried. */

@@ -6,14 +6,14 @@ import { InvalidRequest } from '../contract/errors.ts';
 import { awayOf, type GameDay, GameDayRequest, OpenGameDayInput } from '../contract/game-day.ts';
 import { names } from '../contract/names.ts';
 import { problems } from '../contract/problems.ts';
-import { automationInForce } from '../domain/automation.ts';
-import { datastoreOf } from '../domain/datastore.ts';
-import { whyNoGameDay } from '../domain/game-day.ts';
+import type { Settings } from '../contract/settings.ts';
+import { whyNoGameDay } from '../game-day/verdict.ts';
 import { deployed } from '../middleware/deployed.ts';
-import type { Settings } from '../middleware/settings.ts';
+import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { clock } from '../middleware/world.ts';
 import type { Ports } from '../ports.ts';
+import { automationInForce } from '../state/automation-switch.ts';
+import { datastoreOf } from '../state/observation.ts';
 
 /**
  * How long a game day may last in addition to the soak. This is enough for two moves with several attempts, and for the

@@ -6,16 +6,17 @@ import { isDryRun, OpenInput, type Run } from '../contract/execution.ts';
 import type { Claim } from '../contract/journal.ts';
 import { problems } from '../contract/problems.ts';
 import { automaticRequesters, FailoverRequest } from '../contract/request.ts';
-import { type ClaimStep, claimStep, ownerOf } from '../domain/claims.ts';
-import { datastoreOf } from '../domain/datastore.ts';
-import { dataLosingGuards } from '../domain/guards.ts';
-import { principalOf } from '../domain/principal.ts';
-import { ownerState } from '../evidence/owner-state.ts';
+import type { Settings } from '../contract/settings.ts';
+import { dataLosingGuards } from '../failover/guards.ts';
 import { deployed } from '../middleware/deployed.ts';
-import type { Settings } from '../middleware/settings.ts';
+import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { clock } from '../middleware/world.ts';
 import type { Ports } from '../ports.ts';
+import type { ClaimStep } from '../state/claim.ts';
+import { claimStep, ownerOf } from '../state/claim.ts';
+import { ownerState } from '../state/io/claim-owner.ts';
+import { datastoreOf } from '../state/observation.ts';
+import { principalOf } from '../state/principal.ts';
 
 type Used = Pick<Ports, 'clock' | 'executions' | 'journal'>;
 

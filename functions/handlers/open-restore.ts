@@ -6,22 +6,22 @@ import { objects } from '../aws/objects.ts';
 import { parameters } from '../aws/parameters.ts';
 import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
-import { judgeRecords } from '../backups/judge-records.ts';
-import { cacheAvailability } from '../backups/look-at-service.ts';
-import type { BackupPorts } from '../backups/ports.ts';
-import { readBackups } from '../backups/read-backups.ts';
+import type { BackupPorts } from '../backup-ports.ts';
+import { cacheOf } from '../backups/catalog.ts';
+import { clusterOrder } from '../backups/create-cluster-request.ts';
+import { cacheAvailability } from '../backups/io/availability.ts';
+import { judgeRecords } from '../backups/io/confirm-published.ts';
+import { readBackups } from '../backups/io/read-backups.ts';
+import { planRestore } from '../backups/plan-restore.ts';
+import { believedOf, misleadingOf } from '../backups/trust.ts';
 import { InvalidRequest } from '../contract/errors.ts';
 import { problems } from '../contract/problems.ts';
 import { OpenRestoreInput, type Restoration, RestoreRequest } from '../contract/restore.ts';
-import { cacheOf } from '../domain/backups/cache-of.ts';
-import { clusterOrder } from '../domain/backups/cluster-order.ts';
-import { believedOf, misleadingOf } from '../domain/backups/judge-record.ts';
-import { planRestore } from '../domain/backups/plan-restore.ts';
-import { readPublished } from '../evidence/read-published.ts';
+import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
-import type { Settings } from '../middleware/settings.ts';
+import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { clock } from '../middleware/world.ts';
+import { readPublished } from '../state/io/read-published.ts';
 
 type Used = Pick<
   BackupPorts,

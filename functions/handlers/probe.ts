@@ -8,15 +8,15 @@ import { topology } from '../aws/topology.ts';
 import type { Datastore } from '../contract/config.ts';
 import { names } from '../contract/names.ts';
 import { probeIntervalSeconds } from '../contract/policy.ts';
-import { automationInForce } from '../domain/automation.ts';
-import { datastoresIn } from '../domain/datastore.ts';
-import { checkOnce } from '../evidence/look-once.ts';
+import type { Settings } from '../contract/settings.ts';
+import { startRun } from '../failover/io/start-run.ts';
+import { checkOnce } from '../health/io/probe.ts';
 import { deployed } from '../middleware/deployed.ts';
-import type { Settings } from '../middleware/settings.ts';
+import { clock, log, meter } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { clock, log, meter } from '../middleware/world.ts';
 import type { Ports } from '../ports.ts';
-import { startRun } from '../reconcile/start-run.ts';
+import { automationInForce } from '../state/automation-switch.ts';
+import { datastoresIn } from '../state/observation.ts';
 
 /** The schedule sends no payload. `looks` limits the number of readings, for tests and for people. */
 const Input = z.object({ looks: z.number().int().min(1).max(6).optional() });

@@ -1,15 +1,14 @@
 import { clusters } from '../aws/clusters.ts';
 import { objects } from '../aws/objects.ts';
-import type { BackupPorts } from '../backups/ports.ts';
-import { readBackups } from '../backups/read-backups.ts';
+import type { BackupPorts } from '../backup-ports.ts';
+import { cacheOf, manifestKey } from '../backups/catalog.ts';
+import { needlessBackups } from '../backups/choose-backup.ts';
+import { readBackups } from '../backups/io/read-backups.ts';
 import { BackupInput, type Pruned } from '../contract/backup-run.ts';
-import { manifestKey } from '../domain/backups/backup-name.ts';
-import { cacheOf } from '../domain/backups/cache-of.ts';
-import { needlessBackups } from '../domain/backups/choose-backup.ts';
+import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
-import type { Settings } from '../middleware/settings.ts';
+import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { clock } from '../middleware/world.ts';
 
 /**
  * Task state `PruneBackups`: deletes backups of this Region that newer ones make unnecessary. While a cluster is being

@@ -10,14 +10,14 @@ import { secrets } from '../aws/secrets.ts';
 import { subscribers } from '../aws/subscribers.ts';
 import { topology } from '../aws/topology.ts';
 import { DatastoreName } from '../contract/region.ts';
-import { datastoresIn } from '../domain/datastore.ts';
+import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
-import type { Settings } from '../middleware/settings.ts';
+import { clock, log, meter } from '../middleware/runtime.ts';
 import { type Invocation, step } from '../middleware/step.ts';
-import { clock, log, meter } from '../middleware/world.ts';
-import { reconcileDatastore } from '../reconcile/reconcile-datastore.ts';
-import type { Pass, ReconcilePorts } from '../reconcile/turn.ts';
-import { type Failing, failedAgain, pageOwnFailure } from '../reconcile/while-failing.ts';
+import { failedAgain, pageOwnFailure } from '../reconcile/io/page-own-failure.ts';
+import { reconcileDatastore } from '../reconcile/io/reconcile.ts';
+import type { Failing, Pass, ReconcilePorts } from '../reconcile/pass.ts';
+import { datastoresIn } from '../state/observation.ts';
 
 /**
  * `about`: only return what was deployed here, so that another Region can compare it. `follow`: a turn that waited for

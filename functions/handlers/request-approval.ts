@@ -4,18 +4,18 @@ import { pager } from '../aws/pager.ts';
 import type { ApprovedAction, Asked } from '../contract/approval.ts';
 import { ClaimLost, InvalidRequest } from '../contract/errors.ts';
 import { Redrive, RunState, withRedrive } from '../contract/run-state.ts';
-import { needsSecondPerson, promotionProposed, requestOf, separationProposed, withRoom } from '../domain/approval.ts';
-import { datastoreOf } from '../domain/datastore.ts';
-import { questionPage } from '../domain/pages/question-page.ts';
-import { principalOf } from '../domain/principal.ts';
-import { stopIfRedriven } from '../domain/redriven.ts';
-import { availabilityFromEvidence } from '../domain/service.ts';
+import type { Settings } from '../contract/settings.ts';
+import { needsSecondPerson, promotionProposed, requestOf, separationProposed, withRoom } from '../failover/approval.ts';
+import { availabilityFromEvidence } from '../health/availability.ts';
 import { deployed } from '../middleware/deployed.ts';
-import type { Settings } from '../middleware/settings.ts';
+import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { clock, log } from '../middleware/world.ts';
+import { pageOnce } from '../paging/io/notify.ts';
+import { questionPage } from '../paging/pages/approval.ts';
 import type { Ports } from '../ports.ts';
-import { pageOnce } from '../telling/tell-news.ts';
+import { stopIfRedriven } from '../state/claim.ts';
+import { datastoreOf } from '../state/observation.ts';
+import { principalOf } from '../state/principal.ts';
 
 /** The workflow's state, and the task token for the answer. */
 export const RequestApprovalInput = z.preprocess(

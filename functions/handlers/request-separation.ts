@@ -3,10 +3,10 @@ import { journal } from '../aws/journal.ts';
 import { pager } from '../aws/pager.ts';
 import { InvalidRequest } from '../contract/errors.ts';
 import { Redrive, RunState, withRedrive } from '../contract/run-state.ts';
+import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
-import type { Settings } from '../middleware/settings.ts';
+import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { clock, log } from '../middleware/world.ts';
 import type { Ports } from '../ports.ts';
 import { requestApproval } from './request-approval.ts';
 

@@ -9,22 +9,22 @@ import { PlanChanged } from '../contract/errors.ts';
 import type { Promotion } from '../contract/execution.ts';
 import type { Fence } from '../contract/fence.ts';
 import { StepInput } from '../contract/run-state.ts';
-import { datastoreOf } from '../domain/datastore.ts';
-import { decide } from '../domain/decide.ts';
-import { lastCheckFound } from '../domain/last-check.ts';
-import { stopIfRedriven } from '../domain/redriven.ts';
-import { assess } from '../domain/weigh.ts';
-import { observeOutage } from '../evidence/gather-outage.ts';
-import type { EvidencePorts } from '../evidence/gather-readings.ts';
-import { ownerSeen } from '../evidence/owner-state.ts';
+import type { Settings } from '../contract/settings.ts';
+import { decide } from '../failover/decide.ts';
+import { promoteOnce, promotionOf } from '../failover/io/promote.ts';
+import { lastCheckFound } from '../failover/recheck.ts';
+import { assess } from '../health/assess.ts';
+import type { EvidencePorts } from '../health/io/gather.ts';
+import { observeOutage } from '../health/io/gather.ts';
 import { deployed } from '../middleware/deployed.ts';
-import type { Settings } from '../middleware/settings.ts';
+import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { clock, log } from '../middleware/world.ts';
 import type { Ports } from '../ports.ts';
-import { promoteOnce, promotionOf } from '../promotion/promote-once.ts';
-import { behindFence } from '../switchover/behind-fence.ts';
-import { raiseFence } from '../switchover/fence.ts';
+import { stopIfRedriven } from '../state/claim.ts';
+import { ownerSeen } from '../state/io/claim-owner.ts';
+import { datastoreOf } from '../state/observation.ts';
+import { raiseFence } from '../switchover/io/fence.ts';
+import { behindFence } from '../switchover/io/hold-fence.ts';
 
 /**
  * Task state `SwitchOver`: moves a healthy primary to this Region. Reads everything again, and holds writes to the

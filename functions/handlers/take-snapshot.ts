@@ -1,15 +1,14 @@
 import { objects } from '../aws/objects.ts';
 import { snapshots } from '../aws/snapshots.ts';
-import { inTime } from '../backups/in-time.ts';
-import { isComplete } from '../backups/is-complete.ts';
-import type { BackupPorts } from '../backups/ports.ts';
+import type { BackupPorts } from '../backup-ports.ts';
+import { cacheOf, clusterIn } from '../backups/catalog.ts';
+import { inTime, isComplete } from '../backups/io/read-backups.ts';
 import { BackupInput, type Progress } from '../contract/backup-run.ts';
 import { BackupFailed } from '../contract/errors.ts';
-import { cacheOf, clusterIn } from '../domain/backups/cache-of.ts';
+import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
-import type { Settings } from '../middleware/settings.ts';
+import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { clock } from '../middleware/world.ts';
 
 /**
  * Task state `TakeSnapshot`: lets ElastiCache back up the cluster, and checks whether the backup is done. The workflow

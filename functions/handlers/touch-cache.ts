@@ -1,14 +1,14 @@
+import type { Settings } from '../contract/settings.ts';
 import { type TouchAnswer, TouchRequest } from '../contract/touch.ts';
-import { cacheFailureOf } from '../domain/redis-errors.ts';
 import { deployed } from '../middleware/deployed.ts';
-import type { Settings } from '../middleware/settings.ts';
+import { clock } from '../middleware/runtime.ts';
 import { type Invocation, step } from '../middleware/step.ts';
-import { clock } from '../middleware/world.ts';
 import { cacheNetwork } from '../redis/cache-network.ts';
 import { inTime } from '../redis/connections.ts';
 import type { Surroundings } from '../redis/on-every-shard.ts';
 import { resolveName } from '../redis/resolve-name.ts';
 import { touchLocal, touchRemote } from '../redis/touch-cache.ts';
+import { cacheFailureOf } from '../shared/redis-errors.ts';
 
 /**
  * Reads and writes the caches, from within their network. Calls no AWS API. All parts run at once, and each waits

@@ -1,10 +1,10 @@
 import { rehearsal } from '../aws/rehearsal.ts';
 import { type AlarmTrial, GameDayInput } from '../contract/game-day.ts';
 import { metrics, names } from '../contract/names.ts';
-import { alarmPathMs } from '../domain/game-day.ts';
+import { alarmPathMs } from '../game-day/verdict.ts';
 import { deployed } from '../middleware/deployed.ts';
+import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { clock } from '../middleware/world.ts';
 import type { Ports } from '../ports.ts';
 
 /**

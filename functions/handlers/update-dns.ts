@@ -4,16 +4,16 @@ import { records } from '../aws/records.ts';
 import { topology } from '../aws/topology.ts';
 import type { DnsUpdated } from '../contract/execution.ts';
 import { StepInput } from '../contract/run-state.ts';
-import { datastoreOf } from '../domain/datastore.ts';
-import { stopIfRedriven } from '../domain/redriven.ts';
+import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
-import type { Settings } from '../middleware/settings.ts';
+import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { clock } from '../middleware/world.ts';
 import type { Ports } from '../ports.ts';
-import { changeDnsRecord } from '../publication/change-record.ts';
-import { heldIntent, stopIfSwitchedOff } from '../publication/guards.ts';
-import { ownRecord } from '../publication/own-record.ts';
+import { changeDnsRecord } from '../publication/io/dns-record.ts';
+import { ownRecord } from '../publication/io/own-record.ts';
+import { stopIfRedriven } from '../state/claim.ts';
+import { heldIntent, stopIfSwitchedOff } from '../state/io/preconditions.ts';
+import { datastoreOf } from '../state/observation.ts';
 
 type Used = Pick<Ports, 'clock' | 'journal' | 'parameters' | 'records' | 'topology'>;
 

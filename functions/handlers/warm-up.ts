@@ -1,15 +1,15 @@
 import * as z from 'zod';
 import { hooks } from '../aws/hooks.ts';
 import { topology } from '../aws/topology.ts';
-import type { BackupPorts } from '../backups/ports.ts';
-import { readOwnMember } from '../backups/publish-cache.ts';
+import type { BackupPorts } from '../backup-ports.ts';
+import { cacheOf } from '../backups/catalog.ts';
+import { readOwnMember } from '../backups/io/publish.ts';
 import { WarmUpFailed } from '../contract/errors.ts';
 import { RestoreInput, type WarmedUp } from '../contract/restore.ts';
-import { cacheOf } from '../domain/backups/cache-of.ts';
+import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
-import type { Settings } from '../middleware/settings.ts';
+import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { clock } from '../middleware/world.ts';
 
 const Answer = z.object({ done: z.boolean() });
 

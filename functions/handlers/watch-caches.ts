@@ -7,12 +7,13 @@ import { parameters } from '../aws/parameters.ts';
 import { records } from '../aws/records.ts';
 import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
-import { type WatchPorts, watchCache } from '../backups/watch-cache.ts';
-import { cachesIn } from '../domain/backups/cache-of.ts';
+import { cachesIn } from '../backups/catalog.ts';
+import type { WatchPorts } from '../backups/io/watch.ts';
+import { watchCache } from '../backups/io/watch.ts';
+import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
-import type { Settings } from '../middleware/settings.ts';
+import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { clock, log } from '../middleware/world.ts';
 
 const Input = z.object({});
 

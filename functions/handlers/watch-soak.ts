@@ -6,17 +6,17 @@ import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
 import type { Datastore } from '../contract/config.ts';
 import { GameDayInput, type Soak } from '../contract/game-day.ts';
-import { datastoreOf } from '../domain/datastore.ts';
-import { valueIfAnswered } from '../domain/readings.ts';
-import { readClientAlarms } from '../evidence/read-client-alarms.ts';
-import { readPublishedIn } from '../evidence/read-published.ts';
-import { checkPublished } from '../evidence/reported-endpoint.ts';
-import { touchCaches } from '../evidence/touch-caches.ts';
+import type { Settings } from '../contract/settings.ts';
+import { readClientAlarms } from '../health/io/gather.ts';
 import { deployed } from '../middleware/deployed.ts';
-import type { Settings } from '../middleware/settings.ts';
+import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { clock } from '../middleware/world.ts';
 import type { Ports } from '../ports.ts';
+import { valueIfAnswered } from '../shared/call-result.ts';
+import { checkPublished } from '../state/io/check-published.ts';
+import { readPublishedIn } from '../state/io/read-published.ts';
+import { touchCaches } from '../state/io/touch-caches.ts';
+import { datastoreOf } from '../state/observation.ts';
 
 type Used = Pick<Ports, 'clock' | 'functions' | 'journal' | 'monitoring' | 'parameters' | 'secrets' | 'topology'>;
 

@@ -1,9 +1,9 @@
 import { topologyAskedOnce } from '../aws/topology.ts';
+import type { Settings } from '../contract/settings.ts';
 import { type WitnessAnswer, WitnessRequest } from '../contract/witness.ts';
 import { deployed } from '../middleware/deployed.ts';
-import type { Settings } from '../middleware/settings.ts';
+import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { clock } from '../middleware/world.ts';
 import type { CallResult, MemberView, Ports } from '../ports.ts';
 
 /**

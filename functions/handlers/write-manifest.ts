@@ -1,15 +1,15 @@
 import { objects } from '../aws/objects.ts';
 import { snapshots } from '../aws/snapshots.ts';
-import type { BackupPorts } from '../backups/ports.ts';
-import { readBackups } from '../backups/read-backups.ts';
+import type { BackupPorts } from '../backup-ports.ts';
+import { filesOf, manifestKey } from '../backups/catalog.ts';
+import { doubtAbout, newestBackup, whyTooSmall } from '../backups/choose-backup.ts';
+import { readBackups } from '../backups/io/read-backups.ts';
 import { BackupInput } from '../contract/backup-run.ts';
 import { BackupFailed } from '../contract/errors.ts';
 import type { Manifest } from '../contract/manifest.ts';
 import { names } from '../contract/names.ts';
-import { filesOf, manifestKey } from '../domain/backups/backup-name.ts';
-import { doubtAbout, newestBackup, whyTooSmall } from '../domain/backups/choose-backup.ts';
+import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
-import type { Settings } from '../middleware/settings.ts';
 import { step } from '../middleware/step.ts';
 
 type Used = Pick<BackupPorts, 'objects' | 'snapshots'>;

@@ -1,5 +1,5 @@
 import { shortLine } from '../contract/plain-line.ts';
-import { inPlainWords } from '../domain/network-failure.ts';
+import { inPlainWords } from '../shared/errors.ts';
 
 /** Step Functions keeps 32768 characters of a cause. What people need is at its beginning. */
 const longest = 4_000;

@@ -3,18 +3,7 @@ import { EnvironmentVariables } from '../contract/environment.ts';
 import { SettingMissing } from '../contract/errors.ts';
 import { problems } from '../contract/problems.ts';
 import { Region } from '../contract/region.ts';
-
-/** What a deployed function knows about itself, besides its payload. */
-export interface Settings {
-  /** The Region in which this code runs, which is the only Region that this code may promote. */
-  readonly region: Region;
-  readonly config: Config;
-  readonly journalTable?: string | undefined;
-  readonly topicArn?: string | undefined;
-  readonly stateMachineArn?: string | undefined;
-  /** Which configuration and which code were deployed. See `infra/constructs/deployment.ts`. */
-  readonly deployment?: string | undefined;
-}
+import type { Settings } from '../contract/settings.ts';
 
 const Variables = EnvironmentVariables.extend({ AWS_REGION: Region });
 

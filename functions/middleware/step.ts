@@ -3,11 +3,11 @@ import type { Context } from 'aws-lambda';
 import type * as z from 'zod';
 import { InvalidRequest } from '../contract/errors.ts';
 import { problems } from '../contract/problems.ts';
-import { logInvocation } from './one-line.ts';
+import type { Settings } from '../contract/settings.ts';
+import { logInvocation } from './log-invocation.ts';
 import { failingPlainly } from './plain-failure.ts';
-import type { Settings } from './settings.ts';
+import type { Adapter, Runtime } from './runtime.ts';
 import { endingWarmUps } from './warm-up.ts';
-import type { Adapter, Runtime } from './world.ts';
 
 /**
  * What Lambda tells about one invocation, as far as it is used here. Without `getRemainingTimeInMillis` there is no

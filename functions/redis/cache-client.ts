@@ -2,9 +2,9 @@ import net from 'node:net';
 import { createSecureContext, type SecureContext } from 'node:tls';
 import { Redis } from 'ioredis';
 import type { Target } from '../contract/touch.ts';
-import { full } from './first-word.ts';
+import type { CacheConnection, Node } from '../middleware/cache-network.ts';
 import { guardedConnector } from './guarded-connector.ts';
-import type { CacheConnection, Node } from './network.ts';
+import { full } from './handshake.ts';
 import { ReplyGuard } from './reply-guard.ts';
 import { within } from './within.ts';
 

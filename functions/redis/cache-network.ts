@@ -1,5 +1,5 @@
-import type { Adapter } from '../middleware/world.ts';
-import type { CacheNetwork } from './network.ts';
+import type { CacheNetwork } from '../middleware/cache-network.ts';
+import type { Adapter } from '../middleware/runtime.ts';
 import { realNetwork } from './real-network.ts';
 
 /**

@@ -1,6 +1,6 @@
 import type { Target } from '../contract/touch.ts';
+import type { CacheConnection, CacheNetwork, Node } from '../middleware/cache-network.ts';
 import type { Clock } from '../ports.ts';
-import type { CacheConnection, CacheNetwork, Node } from './network.ts';
 import { watchWait } from './within.ts';
 
 export interface Surroundings {

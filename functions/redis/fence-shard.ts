@@ -1,7 +1,7 @@
 import type { FencedShard, FenceRequest } from '../contract/fence.ts';
-import { cacheFailureOf } from '../domain/redis-errors.ts';
-import { replicationOfInfo } from '../domain/replication.ts';
-import type { CacheConnection } from './network.ts';
+import type { CacheConnection } from '../middleware/cache-network.ts';
+import { cacheFailureOf } from '../shared/redis-errors.ts';
+import { replicationOfInfo } from '../shared/replication-info.ts';
 
 /** How long a mark lives. A mark outlives the longest promotion, and is deleted when the fence is lowered. */
 const markTtlMs = 3_900_000;

@@ -1,8 +1,9 @@
 import type { CutShort, Reach, Target } from '../contract/touch.ts';
-import { onlyTag } from '../domain/hash-tags.ts';
-import { type CacheFailure, cacheFailureOf } from '../domain/redis-errors.ts';
+import type { CacheConnection } from '../middleware/cache-network.ts';
+import type { CacheFailure } from '../shared/redis-errors.ts';
+import { cacheFailureOf } from '../shared/redis-errors.ts';
 import { type Open, type Surroundings, TooSlow, withConnections } from './connections.ts';
-import type { CacheConnection } from './network.ts';
+import { onlyTag } from './hash-tags.ts';
 import { entryOf, type Shard, shardsOf } from './shards.ts';
 
 export type { Surroundings } from './connections.ts';

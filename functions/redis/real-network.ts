@@ -1,8 +1,8 @@
 import { Resolver } from 'node:dns/promises';
 import net from 'node:net';
+import type { CacheNetwork } from '../middleware/cache-network.ts';
 import { cacheClient } from './cache-client.ts';
-import { handshake } from './first-word.ts';
-import type { CacheNetwork } from './network.ts';
+import { handshake } from './handshake.ts';
 import { realThread, within } from './within.ts';
 
 /** The deadline of each single operation, and the name servers to ask. Default: the machine's own name servers. */

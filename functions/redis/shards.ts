@@ -1,6 +1,7 @@
 import type { Target } from '../contract/touch.ts';
-import { onlyTag, type SlotRange, slotCount, tagFor } from '../domain/hash-tags.ts';
-import type { CacheConnection, Node } from './network.ts';
+import type { CacheConnection, Node } from '../middleware/cache-network.ts';
+import type { SlotRange } from './hash-tags.ts';
+import { onlyTag, slotCount, tagFor } from './hash-tags.ts';
 
 /** One shard: the node to connect to, and a hash tag whose keys belong to this shard. */
 export interface Shard {

@@ -1,7 +1,8 @@
 import type { ShardReading, Target, TouchAnswer } from '../contract/touch.ts';
-import type { CacheFailure } from '../domain/redis-errors.ts';
-import { readShard, type Task, writeCanary } from './look-at-shard.ts';
+import type { CacheFailure } from '../shared/redis-errors.ts';
 import { detailOf, onEveryShard, type Surroundings } from './on-every-shard.ts';
+import type { Task } from './read-shard.ts';
+import { readShard, writeCanary } from './read-shard.ts';
 
 /** Looks at every shard of this Region's own cache. Never rejects. */
 export const touchLocal = async (

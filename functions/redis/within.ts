@@ -1,6 +1,6 @@
 import { performance } from 'node:perf_hooks';
 import { setImmediate } from 'node:timers/promises';
-import type { Thread } from './network.ts';
+import type { Thread } from '../middleware/cache-network.ts';
 
 export const realThread: Thread = {
   workedMs: () => performance.eventLoopUtilization().active,

@@ -1,214 +1,108 @@
-import type { Datastore } from '../contract/config.ts';
-import { PlanChanged } from '../contract/errors.ts';
 import type { Move } from '../contract/evidence.ts';
-import { type Fence, type FenceAnswer, type FencedShard, type FenceRequest, maxLeaseMs } from '../contract/fence.ts';
-import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
-import type { Region } from '../contract/region.ts';
-import type { Target } from '../contract/touch.ts';
-import { afterRenewal, obstacleIn } from '../domain/fence.ts';
-import { maxLagMs } from '../domain/guards.ts';
-import { type Observation, valueIfAnswered } from '../domain/readings.ts';
-import { asReported, localTarget, publishedTarget } from '../domain/targets.ts';
-import type { CallResult, Ports } from '../ports.ts';
+import type { Changes, Fence, FenceAnswer, FencedShard } from '../contract/fence.ts';
+import type { CallResult } from '../ports.ts';
+import { pingBytes } from '../shared/replication-info.ts';
 
-export type FencePorts = Pick<Ports, 'clock' | 'functions' | 'secrets'>;
-
-/** A datastore, as this Region's configuration names it. */
-export interface Subject {
-  readonly here: Region;
-  readonly name: string;
-  readonly datastore: Datastore;
-}
-
-/** If functions start slowly and leave less time than this, the fence might end before the run's next reading. */
-const enoughMs = 10_000;
-
-/** A fence ends by itself then, whatever happens to the run. Each reading of the run renews it. */
-const leaseEnd = ({ clock }: FencePorts): number => clock.now().getTime() + maxLeaseMs;
-
-type Where = Pick<Target, 'host' | 'port' | 'tls' | 'cluster'>;
-
-type Order = Omit<FenceRequest, 'datastore' | 'target'> & { readonly region: Region; readonly at: Where };
-
-/** Never rejects. If `FenceCache` gives no answer, the detail names the function and says why. */
-const ask = async (
-  { functions, secrets }: FencePorts,
-  { name, datastore }: Subject,
-  { region, at, ...order }: Order,
-): Promise<CallResult<FenceAnswer>> => {
-  try {
-    const credentials = await secrets.credentials(name, region);
-    const { ca } = datastore.access;
-    const target = { ...at, ...(ca !== undefined && { ca }), ...(credentials && { credentials }) };
-    return { outcome: 'answered', value: await functions.fence(region, { datastore: name, target, ...order }) };
-  } catch (error) {
-    return { outcome: 'unknown', detail: whyUnanswered(region, error) };
-  }
-};
-
-/** What Lambda answers for a function that it has deactivated, and now wakes. */
-const waking: readonly string[] = ['ResourceNotReadyException', 'CodeArtifactUserPendingException'];
-
-const whyUnanswered = (region: Region, error: unknown): string => {
-  const { name, message } = error instanceof Error ? error : new Error(String(error));
-  return waking.includes(name)
-    ? `FenceCache in ${region} was idle, and Lambda is waking it: that takes a minute or more`
-    : `FenceCache in ${region}: ${message}`;
-};
-
-const whereOf = ({ host, port, tls, cluster }: Target): Where => ({ host, port, tls, cluster });
-
-interface Sought {
-  /** This Region's own cache, and how many shards it has. */
-  readonly at: Where;
-  readonly shards: number;
-  readonly mark: string;
-}
-
-/** Whether the mark is on every shard of the given cache in this Region. Unknown unless every shard answered. */
-const findMark = async (
-  ports: FencePorts,
-  subject: Subject,
-  { at, shards, mark }: Sought,
-): Promise<CallResult<boolean>> => {
-  const { here } = subject;
-  const look = await ask(ports, subject, { region: here, at, act: 'find', mark, until: 0 });
-  if (look.outcome !== 'answered') return look;
-  const { shards: found, detail = `${found.length} of ${shards} shards answered` } = look.value;
-  return found.length < Math.max(1, shards)
-    ? { outcome: 'unknown', detail: `FenceCache cannot read the cache in ${here}: ${detail}` }
-    : { outcome: 'answered', value: found.every(({ marked }) => marked) };
-};
-
-type Trial = Pick<Move, 'lag' | 'obstacle'>;
+/** A primary sends a PING every ten seconds by default, and at most one per second. */
+const pingEveryMs = 1000;
 
 /**
- * How long a mark takes to arrive on every shard here, in milliseconds. It is `late` only if it was seen to be missing
- * after the time that a switchover may wait. If it cannot be looked for, that is an obstacle.
+ * The first safe version. In earlier versions, a pause of writes may also block other commands, or never end.
+ * https://raw.githubusercontent.com/redis/redis/6.2/00-RELEASENOTES
  */
-const lagOf = async (ports: FencePorts, subject: Subject, sought: Sought): Promise<Trial> => {
-  const { clock } = ports;
-  const since = clock.now().getTime();
-  for (;;) {
-    const found = await findMark(ports, subject, sought);
-    const lag = clock.now().getTime() - since;
-    if (valueIfAnswered(found)) return { lag };
-    if (lag > maxLagMs)
-      return found.outcome === 'answered'
-        ? { lag: 'late' }
-        : { obstacle: { guard: 'FenceUnavailable', reason: found.detail } };
-    await clock.sleep(200);
-  }
+const firstRedis = [6, 2, 6] as const;
+
+const isOld = (engine: string): boolean => {
+  const [, version] = /^redis ([\d.]+)/.exec(engine) ?? [];
+  if (version === undefined) return false;
+  const numbers = version.split('.').map(Number);
+  const difference = firstRedis.map((least, index) => (numbers[index] ?? 0) - least).find((each) => each !== 0) ?? 0;
+  return difference < 0;
 };
 
-/** The address of the primary for its clients, and this Region's own cluster. Undefined if either is unknown. */
-const endsOf = ({ member, ownRecord: record, datastore }: Observation) => {
-  const login = { access: datastore.access, credentials: undefined };
-  const own = valueIfAnswered(member);
-  const target = record && publishedTarget(record, login);
-  const local = own && localTarget(own, login);
-  if (!record || !target || !own || !local) return undefined;
+/** Why writes to a primary cannot be paused, according to the answers of its nodes. Undefined if they can. */
+export const obstacleIn = (look: CallResult<FenceAnswer>): Move['obstacle'] => {
+  if (look.outcome !== 'answered') return { guard: 'FenceUnavailable', reason: look.detail };
+  const { shards, detail } = look.value;
+  const [old] = shards.filter(({ engine }) => engine !== undefined && isOld(engine));
+  if (old)
+    return { guard: 'EngineTooOld', reason: `${old.engine} cannot hold writes back safely: 6.2.6 and later can` };
+  const [refused] = shards.filter(({ marked }) => !marked);
+  if (refused) return refusedBy(refused);
+  return shards.length === 0 || detail !== undefined
+    ? { guard: 'FenceUnavailable', reason: detail ?? 'no shard of the primary answered' }
+    : undefined;
+};
+
+const refusedBy = ({ shard, refusal = 'no answer' }: FencedShard): NonNullable<Move['obstacle']> => {
+  if (refusal === 'OOM') return { guard: 'CacheFull', reason: `shard ${shard} is full and takes no writes` };
+  if (refusal === 'NOPERM')
+    return { guard: 'FenceForbidden', reason: `the login may not pause clients on shard ${shard}` };
+  return { guard: 'FenceUnavailable', reason: `shard ${shard} of the primary answers ${refusal}` };
+};
+
+/**
+ * The state of a fence after an attempt to renew it until `until`. Any sign that a write may have passed marks the
+ * fence as broken for good: a node's process restarted or was replaced, its count of changes is not what it was, or the
+ * fence had expired on a shard before the renewal.
+ */
+export const afterRenewal = (
+  fence: Fence,
+  look: CallResult<FenceAnswer>,
+  { now, until }: { now: Date; until: number },
+): Fence => {
+  const ended =
+    fence.demotedAt === undefined && now.getTime() > fence.until
+      ? 'writes were held back no longer than to the last renewal that was answered'
+      : undefined;
+  if (look.outcome !== 'answered') return broken(fence, ended);
+  const { shards } = look.value;
+  const why = fence.shards.map((held) => whyBroken(held, { shards, fence, now })).find((each) => each !== undefined);
+  const roles = fence.shards.map(({ shard }) => roleOf(shard, shards));
+  const { demotedAt, ...rest } = broken(fence, why ?? ended);
+  const since = demotedAt ?? (roles.every((role) => role === 'slave') ? now.toISOString() : undefined);
   return {
-    primary: { region: record.primaryRegion, at: whereOf(target) },
-    copy: { at: whereOf(local), shards: own.shards.length },
+    ...rest,
+    // On a shard that did not answer, nothing was held back for longer.
+    until: roles.includes('unknown') ? fence.until : until,
+    // After a failover within its Region, the old node is a replica as well, and another one takes writes.
+    ...(since !== undefined && !roles.includes('master') && { demotedAt: since }),
   };
 };
 
-/** Whether writes to the primary could be held back, and how long a write takes to arrive here. Holds nothing back. */
-export const tryFence = async (
-  ports: FencePorts,
-  { observation, execution }: { observation: Observation; execution: string },
-): Promise<Trial> => {
-  const doubt = observation.ownRecord?.doubt;
-  if (doubt !== undefined) return { obstacle: { guard: 'FenceUnavailable', reason: doubt } };
-  const ends = endsOf(observation);
-  if (!ends) return {};
-  const { primary, copy } = ends;
-  const mark = `${execution}/trial`;
-  const obstacle = obstacleIn(await ask(ports, observation, { ...primary, act: 'try', mark, until: 0 }));
-  return obstacle ? { obstacle } : lagOf(ports, observation, { ...copy, mark });
+const broken = (fence: Fence, why: string | undefined): Fence =>
+  fence.broken === undefined && why !== undefined ? { ...fence, broken: why } : fence;
+
+const roleOf = (shard: string, shards: readonly FencedShard[]): FencedShard['role'] =>
+  shards.find((each) => each.shard === shard)?.role ?? 'unknown';
+
+const whyBroken = (
+  held: Fence['shards'][number],
+  { shards, fence, now }: { shards: readonly FencedShard[]; fence: Fence; now: Date },
+): string | undefined => {
+  const found = shards.find(({ shard }) => shard === held.shard);
+  // A node that did not answer may answer at the next renewal.
+  if (found === undefined || found.role === 'unknown') return undefined;
+  if (found.process !== held.process)
+    return `the old primary's node of shard ${held.shard} restarted, or was replaced, while writes were to wait`;
+  // A replica follows the new primary's stream, so its changes and its position prove nothing.
+  if (found.role === 'slave') return undefined;
+  if (found.refusal !== undefined)
+    return `shard ${held.shard} of the old primary answered ${found.refusal} while writes were to wait`;
+  const before = fence.changes?.[held.shard];
+  if (before && found.changes) return whyChanged(held.shard, { before, after: found.changes });
+  // Without the count, only a stream of nothing but PINGs is a proof. Writes could hide among ElastiCache's timestamps.
+  const grown = (found.position ?? Number.NaN) - held.position;
+  const pings = 1 + Math.floor((now.getTime() - Date.parse(fence.raisedAt)) / pingEveryMs);
+  return grown % pingBytes === 0 && grown >= 0 && grown <= pings * pingBytes
+    ? undefined
+    : `it is not known whether the old primary took writes on shard ${held.shard}: FenceCache in ${fence.region} gave no count of them (deploy this version there)`;
 };
 
-/**
- * Holds writes to the primary back, and resolves once every write that the primary acknowledged is here. Throws
- * `PlanChanged` if that is not possible. Then nothing is held back any more.
- */
-export const raiseFence = async (
-  ports: FencePorts,
-  { observation, mark }: { observation: Observation; mark: string },
-): Promise<Fence> => {
-  const ends = endsOf(observation);
-  if (!ends) throw new PlanChanged('it is not known any more where the primary is reached');
-  const { primary, copy } = ends;
-  const raisedAt = ports.clock.now().toISOString();
-  const until = leaseEnd(ports);
-  const look = await ask(ports, observation, { ...primary, act: 'raise', mark, until, count: true });
-  const found = valueIfAnswered(look)?.shards ?? [];
-  const fence: Fence = { ...primary, mark, raisedAt, until, ...startOf(found) };
-  const refused = obstacleIn(look) ?? (fence.shards.length < found.length ? unidentified : undefined);
-  const { lag, obstacle } = refused ? { obstacle: refused } : await lagOf(ports, observation, { ...copy, mark });
-  const isHere = typeof lag === 'number';
-  const isShort = fence.until - ports.clock.now().getTime() < enoughMs;
-  const held = isHere && isShort ? await renewFence(ports, observation, fence) : fence;
-  if (isHere && held.broken === undefined) return held;
-  await lowerFence(ports, observation, fence);
-  if (held.broken !== undefined) throw new PlanChanged(`FenceUnavailable: ${held.broken}`);
-  throw new PlanChanged(
-    obstacle
-      ? `${obstacle.guard}: ${obstacle.reason}`
-      : `LagTooHigh: the last write of ${primary.region} did not arrive within ${maxLagMs / 1000} s`,
-  );
-};
-
-const unidentified = {
-  guard: 'FenceUnavailable',
-  reason: 'a node of the primary does not tell its process and its replication offset',
-} as const;
-
-/** The state of the nodes behind a new fence. Each renewal is compared with it. */
-const startOf = (found: readonly FencedShard[]): Pick<Fence, 'shards' | 'changes'> => {
-  const counts = found.flatMap(({ shard, changes }) => (changes ? [[shard, changes] as const] : []));
-  return {
-    shards: found.flatMap(({ shard, process, position }) =>
-      process === undefined || position === undefined ? [] : [{ shard, process, position }],
-    ),
-    ...(counts.length > 0 && { changes: Object.fromEntries(counts) }),
-  };
-};
-
-/** Holds writes back for longer. If the old primary is a replica by now, its waiting clients are released instead. */
-export const renewFence = async (ports: FencePorts, subject: Subject, fence: Fence): Promise<Fence> => {
-  const { region, at, mark, changes } = fence;
-  const until = leaseEnd(ports);
-  const look = await ask(ports, subject, { region, at, mark, act: 'renew', until, ...(changes && { count: true }) });
-  return afterRenewal(fence, look, { now: ports.clock.now(), until });
-};
-
-/** Lets writes through again. If no node answers, the fence ends by itself. */
-export const lowerFence = async (ports: FencePorts, subject: Subject, fence: Fence): Promise<void> => {
-  const { region, at, mark } = fence;
-  await ask(ports, subject, { region, at, mark, act: 'lower', until: 0 });
-};
-
-/**
- * At the end of a switchover: checks whether the mark is on every shard of the new primary. While a shard does not
- * answer, it asks again until `end`.
- */
-export const proveFence = async (
-  ports: FencePorts,
-  subject: Subject,
-  { fence, record, end }: { fence: Fence; record: PublishedEndpoint; end: number },
-): Promise<Fence> => {
-  if (fence.broken !== undefined) return fence;
-  const target = publishedTarget(asReported(record), { access: subject.datastore.access, credentials: undefined });
-  if (!target) return { ...fence, broken: 'it is not known where the new primary is reached' };
-  const sought = { at: whereOf(target), shards: fence.shards.length, mark: fence.mark };
-  let isHere = valueIfAnswered(await findMark(ports, subject, sought));
-  while (isHere === undefined && ports.clock.now().getTime() < end) {
-    await ports.clock.sleep(500);
-    isHere = valueIfAnswered(await findMark(ports, subject, sought));
-  }
-  if (isHere) return fence;
-  const broken = isHere === undefined ? 'could not be looked for' : 'was not found';
-  return { ...fence, broken: `the last write of the old primary ${broken} on the new one` };
+/** A snapshot that ends lowers the count, by an amount that could hide writes. */
+const whyChanged = (shard: string, { before, after }: { before: Changes; after: Changes }): string | undefined => {
+  if (after.count > before.count) return `the old primary took writes on shard ${shard} while they were to wait`;
+  return after.count === before.count && after.savedAt === before.savedAt
+    ? undefined
+    : `a snapshot of shard ${shard} ended while writes were to wait, so the old primary's count of writes proves nothing`;
 };

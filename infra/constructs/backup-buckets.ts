@@ -7,7 +7,8 @@ import { names } from '../../functions/contract/names.ts';
 import { acknowledgeWildcard } from './acknowledge.ts';
 import { inOwnAccount } from './grants/backups.ts';
 import { ownPlace } from './own-place.ts';
-import { arns, cachesAt, type RegionContext, regionsOf } from './place.ts';
+import type { RegionContext } from './region-context.ts';
+import { arns, cachesAt, regionsOf } from './region-context.ts';
 
 /** ElastiCache can use these buckets only with S3-managed encryption. A deleted file can be recovered for a week. */
 const common: BucketProps = {

@@ -5,7 +5,7 @@ import { EveryMinute, onlyNow, untraced } from './every-minute.ts';
 import type { BackupGrants } from './grants/backups.ts';
 import type { Grant } from './grants/grant.ts';
 import type { Grants } from './grants/vocabulary.ts';
-import type { RegionContext } from './place.ts';
+import type { RegionContext } from './region-context.ts';
 import { TaskFunction } from './task-function.ts';
 
 interface Given {

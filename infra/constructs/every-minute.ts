@@ -4,7 +4,8 @@ import { type IFunction, Tracing } from 'aws-cdk-lib/aws-lambda';
 import { Schedule, ScheduleExpression } from 'aws-cdk-lib/aws-scheduler';
 import { LambdaInvoke } from 'aws-cdk-lib/aws-scheduler-targets';
 import { Construct } from 'constructs';
-import { arns, type RegionContext } from './place.ts';
+import type { RegionContext } from './region-context.ts';
+import { arns } from './region-context.ts';
 
 /**
  * Delivery of work that is repeated every minute. A late or repeated event is useless, because the next one follows

@@ -7,7 +7,8 @@ import { awayOf } from '../../functions/contract/game-day.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Grant } from './grants/grant.ts';
 import type { Grants } from './grants/vocabulary.ts';
-import { datastoresAt, type RegionContext } from './place.ts';
+import type { RegionContext } from './region-context.ts';
+import { datastoresAt } from './region-context.ts';
 import { TaskFunction } from './task-function.ts';
 import { Workflow } from './workflow.ts';
 

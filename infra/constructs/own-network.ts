@@ -4,7 +4,7 @@ import type { CfnFunction } from 'aws-cdk-lib/aws-lambda';
 import type { Construct } from 'constructs';
 import type { Network } from '../../functions/contract/config.ts';
 import { InvalidConfig } from '../../functions/contract/define-config.ts';
-import type { RegionContext } from './place.ts';
+import type { RegionContext } from './region-context.ts';
 
 export interface OwnNetworkProps {
   /** The VPC of this Region's caches, for those whose `network` in the configuration has no ids. @default - none */

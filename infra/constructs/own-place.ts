@@ -5,7 +5,7 @@ import { problemLine } from '../../functions/contract/config-problem.ts';
 import { tokensIn } from '../../functions/contract/config-tokens.ts';
 import { InvalidConfig } from '../../functions/contract/define-config.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import type { RegionContext } from './place.ts';
+import type { RegionContext } from './region-context.ts';
 
 interface Wanted {
   readonly config: Config;

@@ -5,8 +5,9 @@ import { Construct } from 'constructs';
 import { names } from '../../functions/contract/names.ts';
 import { acknowledgeWildcard } from './acknowledge.ts';
 import { hasGameDays } from './game-days.ts';
-import { arns, cachesAt, type RegionContext } from './place.ts';
 import { ReaderPolicy } from './reader-policy.ts';
+import type { RegionContext } from './region-context.ts';
+import { arns, cachesAt } from './region-context.ts';
 
 /** The workflows that people can start in this Region. */
 const workflowsAt = (context: RegionContext): readonly string[] => [

@@ -2,7 +2,7 @@ import { Duration } from 'aws-cdk-lib';
 import { Construct } from 'constructs';
 import { EveryMinute, onlyNow, untraced } from './every-minute.ts';
 import type { Grants } from './grants/vocabulary.ts';
-import type { RegionContext } from './place.ts';
+import type { RegionContext } from './region-context.ts';
 import { TaskFunction } from './task-function.ts';
 
 export interface ScheduledProps {

@@ -6,7 +6,8 @@ import { names } from '../../functions/contract/names.ts';
 import { acknowledgeWildcard } from './acknowledge.ts';
 import type { Statement } from './grants/grant.ts';
 import { recordGrants } from './grants/records.ts';
-import { arns, type RegionContext } from './place.ts';
+import type { RegionContext } from './region-context.ts';
+import { arns } from './region-context.ts';
 
 interface Props {
   readonly context: RegionContext;

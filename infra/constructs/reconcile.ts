@@ -5,8 +5,8 @@ import { Construct } from 'constructs';
 import { names } from '../../functions/contract/names.ts';
 import { EveryMinute, onlyNow, untraced } from './every-minute.ts';
 import { weighPublication } from './grants/vocabulary.ts';
-import { arns } from './place.ts';
 import type { ScheduledProps } from './probe.ts';
+import { arns } from './region-context.ts';
 import { TaskFunction } from './task-function.ts';
 
 /**

@@ -2,7 +2,7 @@ import { Duration } from 'aws-cdk-lib';
 import type { Construct } from 'constructs';
 import type { Grant } from './grants/grant.ts';
 import { type Grants, weighOutage, weighSeparation } from './grants/vocabulary.ts';
-import type { RegionContext } from './place.ts';
+import type { RegionContext } from './region-context.ts';
 import { TaskFunction } from './task-function.ts';
 
 /**

@@ -6,7 +6,8 @@ import type { Datastore } from '../../functions/contract/config.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Grant } from './grants/grant.ts';
 import { vpcConfigOf } from './own-network.ts';
-import { arns, type RegionContext } from './place.ts';
+import type { RegionContext } from './region-context.ts';
+import { arns } from './region-context.ts';
 import { TaskFunction } from './task-function.ts';
 
 /**

@@ -5,9 +5,10 @@ import { ServicePrincipal } from 'aws-cdk-lib/aws-iam';
 import type { ITopic } from 'aws-cdk-lib/aws-sns';
 import { Construct } from 'constructs';
 import { names } from '../../functions/contract/names.ts';
-import { DatastoreAlarms } from './alarms.ts';
+import { DatastoreAlarms } from './alarms/datastore.ts';
 import type { Grants } from './grants/vocabulary.ts';
-import { arns, datastoresAt, type RegionContext } from './place.ts';
+import type { RegionContext } from './region-context.ts';
+import { arns, datastoresAt } from './region-context.ts';
 import { TaskFunction } from './task-function.ts';
 
 export interface TriggersProps {

@@ -2,7 +2,8 @@ import { Duration } from 'aws-cdk-lib';
 import { Construct } from 'constructs';
 import { names } from '../../functions/contract/names.ts';
 import { type Grant, grant } from './grants/grant.ts';
-import { arns, type RegionContext } from './place.ts';
+import type { RegionContext } from './region-context.ts';
+import { arns } from './region-context.ts';
 import { TaskFunction } from './task-function.ts';
 
 /** `Witness` checks the API of a primary Region from a Region without members. It runs on request only. */

@@ -10,7 +10,8 @@ import { names } from '../../functions/contract/names.ts';
 import { acknowledgeWildcard } from './acknowledge.ts';
 import { root } from './files.ts';
 import type { Grant } from './grants/grant.ts';
-import { arns, type RegionContext } from './place.ts';
+import type { RegionContext } from './region-context.ts';
+import { arns } from './region-context.ts';
 import type { TaskFunction } from './task-function.ts';
 
 export interface WorkflowProps {

@@ -1,7 +1,7 @@
 import type { Confirmation, Evidence } from '../../functions/contract/evidence.ts';
 import type { Assessment } from '../../functions/contract/execution.ts';
 import type { Decision } from '../contract.ts';
-import { isoOf, lengthOf, sentence, timeOf } from '../words.ts';
+import { isoOf, lengthOf, sentence, timeOf } from '../format.ts';
 import type { Known } from './known.ts';
 
 type Piece = Decision['evidence'][number];

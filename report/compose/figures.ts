@@ -1,5 +1,5 @@
 import type { Loss, Report, Wait } from '../contract.ts';
-import { lengthOf } from '../words.ts';
+import { lengthOf } from '../format.ts';
 import { type Known, movedBy } from './known.ts';
 import { countedIn } from './loss.ts';
 import { longestOf } from './waits.ts';

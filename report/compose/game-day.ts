@@ -1,7 +1,7 @@
 import type { GameDayReport } from '../../functions/contract/game-day.ts';
 import type { Report } from '../contract.ts';
+import { sentence } from '../format.ts';
 import type { RunRecord } from '../source.ts';
-import { sentence } from '../words.ts';
 import { gameDayOf } from './known.ts';
 import { lossLine } from './loss.ts';
 import type { Told } from './verdict.ts';

@@ -1,6 +1,6 @@
 import type { TimelineEvent } from '../contract.ts';
+import { isoOf } from '../format.ts';
 import type { RunRecord, Step } from '../source.ts';
-import { isoOf } from '../words.ts';
 
 type Phase = Pick<TimelineEvent, 'what' | 'kind'>;
 

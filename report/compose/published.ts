@@ -2,8 +2,8 @@ import { names } from '../../functions/contract/names.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import type { Endpoint, Publication, TimelineEvent } from '../contract.ts';
+import { isoOf } from '../format.ts';
 import type { PublishedVersion, Source } from '../source.ts';
-import { isoOf } from '../words.ts';
 import { type Known, knownOf } from './known.ts';
 import { restoreOf } from './restore.ts';
 

@@ -1,16 +1,16 @@
 import type { Report, RunLine } from '../contract.ts';
+import { isoOf } from '../format.ts';
 import type { Source } from '../source.ts';
-import { isoOf } from '../words.ts';
 import { decisionOf } from './decision.ts';
 import { figuresOf } from './figures.ts';
 import { criteriaOf, gameDayVerdict } from './game-day.ts';
-import { happeningsOf } from './happenings.ts';
 import { interruptionOf, type Known, knownOf } from './known.ts';
 import { lossOf } from './loss.ts';
 import { peopleIn } from './people.ts';
 import { plotsOf } from './plots.ts';
 import { publicationsIn, recordChangeOf } from './published.ts';
 import { restoreParts } from './restore.ts';
+import { happeningsOf } from './timeline-events.ts';
 import { verdictOf } from './verdict.ts';
 import { waitsOf } from './waits.ts';
 

@@ -1,7 +1,7 @@
 import { RestoreReport, RestoreState } from '../../functions/contract/restore.ts';
 import type { Loss, Report } from '../contract.ts';
+import { lengthOf, sentence } from '../format.ts';
 import type { RunRecord } from '../source.ts';
-import { lengthOf, sentence } from '../words.ts';
 
 /** What is known about a restore, which may not have ended. */
 export const restoreOf = ({ state, output }: RunRecord) => ({

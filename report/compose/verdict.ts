@@ -1,6 +1,6 @@
-import { errorMessage } from '../../functions/domain/caught-error.ts';
+import { errorMessage } from '../../functions/shared/errors.ts';
 import type { Loss, Report, Wait } from '../contract.ts';
-import { sentence } from '../words.ts';
+import { sentence } from '../format.ts';
 import { type Known, type Moved, movedBy } from './known.ts';
 import { lossLine } from './loss.ts';
 import { waitLine } from './waits.ts';

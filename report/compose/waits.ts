@@ -1,6 +1,6 @@
 import type { Wait } from '../contract.ts';
+import { isoOf, lengthOf } from '../format.ts';
 import type { Observed } from '../observed.ts';
-import { isoOf, lengthOf } from '../words.ts';
 import { interruptionOf, type Known } from './known.ts';
 
 /** When clients could not write: as they measured it themselves, or else by what each run saw. */

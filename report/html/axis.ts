@@ -1,6 +1,6 @@
 import { scaleUtc } from 'd3-scale';
 import { h, type JSX } from 'preact';
-import { lengthOf } from '../words.ts';
+import { lengthOf } from '../format.ts';
 
 /** The time range of a picture, in milliseconds since the Unix epoch. Times are shown relative to `origin`. */
 export interface Span {

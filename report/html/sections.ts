@@ -1,7 +1,7 @@
 import { type ComponentChildren, h, type JSX } from 'preact';
 import { lossDetails } from '../compose/loss.ts';
 import type { Endpoint, Report } from '../contract.ts';
-import { isoOf, lengthOf, sentence, timeOf } from '../words.ts';
+import { isoOf, lengthOf, sentence, timeOf } from '../format.ts';
 import { badge, breakable, list, section, table } from './elements.ts';
 
 const weights = {

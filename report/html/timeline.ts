@@ -1,6 +1,6 @@
 import { h, type JSX } from 'preact';
 import type { Report, TimelineEvent } from '../contract.ts';
-import { lengthOf } from '../words.ts';
+import { lengthOf } from '../format.ts';
 import { afterOf, axis, gridLines, placeOf, type Span, spanOf } from './axis.ts';
 
 /** All events as a list. Each line has its time, and a mark on a common time axis. */

@@ -1,5 +1,5 @@
 import { readConfig, sandboxConfig } from '../../cli/config.ts';
-import { UsageError as GdfUsageError } from '../../cli/mistake.ts';
+import { UsageError as GdfUsageError } from '../../cli/usage-error.ts';
 import { partitionOf } from '../../functions/contract/aws-regions.ts';
 import type { Config, Datastore } from '../../functions/contract/config.ts';
 import { secretArn } from '../aws/services/secretsmanager.ts';

@@ -1,8 +1,8 @@
 import { names } from '../../functions/contract/names.ts';
 import { shortLine } from '../../functions/contract/plain-line.ts';
 import type { Publication, TimelineEvent } from '../../report/contract.ts';
+import { isoOf } from '../../report/format.ts';
 import type { Observed, ObservedClient } from '../../report/observed.ts';
-import { isoOf } from '../../report/words.ts';
 import type { Entry } from '../history.ts';
 import type { Verdict } from './checks.ts';
 import type { Observation, Write } from './observation.ts';

@@ -3,7 +3,7 @@ import { describe, expect, test } from '@jest/globals';
 import { transportOver } from '../../cli/aws/network.ts';
 import { isExempt, proxyIn } from '../../cli/aws/proxy.ts';
 import config from '../../failover.config.ts';
-import { deadlines } from '../../functions/aws/clients.ts';
+import { deadlines } from '../../functions/aws/deadlines.ts';
 import { caFile, fakeAws, fakeProxy, gdfOn, keys, result, ssoRegion } from './laptop.ts';
 
 const pause = 'pause sessions --by ada';

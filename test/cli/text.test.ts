@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals';
+import { instantOf } from '../../cli/operator/until.ts';
 import { commandOf, pageLines } from '../../cli/runs/page-lines.ts';
+import { changeOf } from '../../cli/runs/restore-cache.ts';
 import { flagsOf } from '../../cli/session.ts';
 import { columns, jsonText, rendered } from '../../cli/text.ts';
-import { instantOf } from '../../cli/words/until.ts';
-import { changeOf } from '../../cli/workflows/restore-cache.ts';
 import config from '../../failover.config.ts';
 
 test('control characters in foreign text are printed as escapes, so they cannot control the terminal', () => {

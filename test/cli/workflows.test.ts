@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
+import { failoverWorkflow } from '../../cli/runs/failover.ts';
+import { gameDayWorkflow } from '../../cli/runs/game-day.ts';
 import type { Session } from '../../cli/session.ts';
-import { failoverWorkflow } from '../../cli/workflows/failover.ts';
-import { gameDayWorkflow } from '../../cli/workflows/game-day.ts';
 import config from '../../failover.config.ts';
 import { aGameDay } from '../report/a-game-day.ts';
 import { outcome, state } from '../report/a-source.ts';

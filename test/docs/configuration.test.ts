@@ -3,7 +3,7 @@ import { expect, test } from '@jest/globals';
 import type * as z from 'zod';
 import type { Config } from '../../functions/contract/config.ts';
 import { Policy } from '../../functions/contract/policy.ts';
-import { memoryInForce } from '../../functions/domain/function-memory.ts';
+import { memoryInForce } from '../../functions/readiness/function-memory.ts';
 import type { ConfigInput } from '../../infra/index.ts';
 import { literal, pageFile, rewritten, settings, withChildren } from '../../script/write-configuration.ts';
 

@@ -1,4 +1,4 @@
-import { maxUnseenMs } from '../../functions/domain/reported-loss.ts';
+import { maxUnseenMs } from '../../functions/health/data-loss.ts';
 import type { Finding } from './judge.ts';
 import { executionIn, isForgotten, isGood, type SeenPage, type Story } from './story.ts';
 

@@ -1,4 +1,4 @@
-import type { Runtime } from '../../functions/middleware/world.ts';
+import type { Runtime } from '../../functions/middleware/runtime.ts';
 import { config } from '../support/sessions.ts';
 
 /** A world in us-west-2 at a fixed time. It keeps everything that is logged. */

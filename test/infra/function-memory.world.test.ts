@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import demo from '../../failover.config.ts';
 import { Config } from '../../functions/contract/config.ts';
-import { memoryInForce } from '../../functions/domain/function-memory.ts';
+import { memoryInForce } from '../../functions/readiness/function-memory.ts';
 import { synthesise } from './synthesised.ts';
 
 test('functionMemory is the memory of every function that connects to its cache, and of no other', () => {

@@ -6,8 +6,8 @@ import { PolicyStatement, ServicePrincipal } from 'aws-cdk-lib/aws-iam';
 import { Key } from 'aws-cdk-lib/aws-kms';
 import { CfnTopicPolicy, Topic, TopicPolicy } from 'aws-cdk-lib/aws-sns';
 import demo from '../../failover.config.ts';
-import { pagingTopic } from '../../infra/constructs/paging.ts';
 import { TaskFunction } from '../../infra/constructs/task-function.ts';
+import { pagingTopic } from '../../infra/constructs/topic.ts';
 import { defineConfig, GlobalDatastoreFailover } from '../../infra/index.ts';
 
 const { account } = demo;

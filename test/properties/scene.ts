@@ -1,7 +1,7 @@
 import { expect } from '@jest/globals';
 import type * as z from 'zod';
 import { Incident, ProbeMemory, ReconcileMemory } from '../../functions/contract/journal.ts';
-import type { Settings } from '../../functions/middleware/settings.ts';
+import type { Settings } from '../../functions/contract/settings.ts';
 import { type Invocation, step } from '../../functions/middleware/step.ts';
 import { summary } from '../../functions/middleware/summary.ts';
 import type { Ports } from '../../functions/ports.ts';

@@ -1,5 +1,5 @@
+import { isoOf } from '../../report/format.ts';
 import type { RunRecord, Source } from '../../report/source.ts';
-import { isoOf } from '../../report/words.ts';
 import { east, west } from '../support/sessions.ts';
 import { aSource, at, published, run, state } from './a-source.ts';
 

@@ -1,6 +1,6 @@
+import { isoOf } from '../../report/format.ts';
 import type { Observed } from '../../report/observed.ts';
 import type { RunRecord, Source } from '../../report/source.ts';
-import { isoOf } from '../../report/words.ts';
 import { east, endpointOf, west } from '../support/sessions.ts';
 
 /** All times are seconds after the loss of us-east-1. */

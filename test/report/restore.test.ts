@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
 import { Report } from '../../report/contract.ts';
+import { isoOf } from '../../report/format.ts';
 import { reportOf } from '../../report/main.ts';
 import type { RunRecord } from '../../report/source.ts';
-import { isoOf } from '../../report/words.ts';
 import { west } from '../support/sessions.ts';
 import { aSource, at, published } from './a-source.ts';
 

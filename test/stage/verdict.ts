@@ -3,7 +3,7 @@ import { checkAll, describeViolation, type Violation } from '../../sandbox/check
 import type { SimulationRun } from '../simulation/run-record.ts';
 import type { Scenario } from './stage.ts';
 
-/** While a difference lasts, people are paged again every hour (`functions/domain/standing-page.ts`). */
+/** While a difference lasts, people are paged again every hour (`functions/paging/repeat.ts`). */
 const PAGED_WITHIN_MS = 65 * 60_000;
 
 /**

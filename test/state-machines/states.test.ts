@@ -4,7 +4,6 @@ import { expect, test } from '@jest/globals';
 import aslValidator from 'asl-validator';
 import * as errors from '../../functions/contract/errors.ts';
 import type { StepInput } from '../../functions/contract/run-state.ts';
-import { maxAfterlifeMs, maxExecutionMs } from '../../functions/domain/claims.ts';
 import { askForHelp } from '../../functions/handlers/ask-for-help.ts';
 import { assessHealth } from '../../functions/handlers/assess-health.ts';
 import { checkPromotion } from '../../functions/handlers/check-promotion.ts';
@@ -17,6 +16,7 @@ import { requestSeparation } from '../../functions/handlers/request-separation.t
 import { separateRegion } from '../../functions/handlers/separate-region.ts';
 import { updateDns } from '../../functions/handlers/update-dns.ts';
 import { verifyCutover } from '../../functions/handlers/verify-cutover.ts';
+import { maxAfterlifeMs, maxExecutionMs } from '../../functions/state/claim.ts';
 import { pageOf } from '../docs/markdown.ts';
 import { assessmentOf } from '../support/evidence.ts';
 import { type Stage, stage } from '../support/ports.ts';

@@ -1,4 +1,4 @@
-import type { Settings } from '../../functions/middleware/settings.ts';
+import type { Settings } from '../../functions/contract/settings.ts';
 import type { AlarmView, Dimensions, MetricValue, Ports } from '../../functions/ports.ts';
 import { functionsTwin, type Reality, separationTwin, topologyTwin } from './ports/caches.ts';
 import { Hooks } from './ports/hooks.ts';

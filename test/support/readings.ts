@@ -2,8 +2,8 @@ import type { ProbeMemory } from '../../functions/contract/journal.ts';
 import type { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import type { ShardReading, TouchAnswer } from '../../functions/contract/touch.ts';
 import type { WitnessAnswer } from '../../functions/contract/witness.ts';
-import type { Observation } from '../../functions/domain/readings.ts';
 import type { CallResult } from '../../functions/ports.ts';
+import type { Observation } from '../../functions/state/observation.ts';
 import { ago, east, endpointOf, groupView, memberView, metricAlarm, now, outside, sessions, west } from './sessions.ts';
 
 export const answered = <T>(value: T): CallResult<T> => ({ outcome: 'answered', value });

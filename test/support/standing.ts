@@ -1,11 +1,11 @@
 import { expect } from '@jest/globals';
 import type { Intent, ReconcileMemory } from '../../functions/contract/journal.ts';
-import { highestEpoch } from '../../functions/domain/epoch.ts';
-import type { Observation } from '../../functions/domain/readings.ts';
-import { planReconcile } from '../../functions/domain/reconciliation.ts';
-import type { PlanInput, ReconcileAction } from '../../functions/domain/reconciliation-step.ts';
-import { assessObservation } from '../../functions/domain/watch.ts';
+import { assessObservation } from '../../functions/health/assess.ts';
 import type { CallResult, GroupView } from '../../functions/ports.ts';
+import type { PlanInput, ReconcileAction } from '../../functions/reconcile/action.ts';
+import { planReconcile } from '../../functions/reconcile/plan.ts';
+import { highestEpoch } from '../../functions/state/epoch.ts';
+import type { Observation } from '../../functions/state/observation.ts';
 import { answered, failed, primaryLost, recordOf, shardLook, touchAnswer } from './readings.ts';
 import { east, groupView, instant, memberView, now, west } from './sessions.ts';
 

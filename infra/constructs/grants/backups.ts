@@ -1,6 +1,7 @@
 import { Effect } from 'aws-cdk-lib/aws-iam';
 import { names, plainMembers } from '../../../functions/contract/names.ts';
-import { arns, cachesAt, type RegionContext, regionsOf } from '../place.ts';
+import type { RegionContext } from '../region-context.ts';
+import { arns, cachesAt, regionsOf } from '../region-context.ts';
 import { useCredentials } from './caches.ts';
 import { type Grant, grant } from './grant.ts';
 import { recordGrants } from './records.ts';

@@ -1,6 +1,7 @@
 import type { Datastore } from '../../../functions/contract/config.ts';
 import { names } from '../../../functions/contract/names.ts';
-import { arns, datastoresAt, otherRegions, type RegionContext, regionsOf } from '../place.ts';
+import type { RegionContext } from '../region-context.ts';
+import { arns, datastoresAt, otherRegions, regionsOf } from '../region-context.ts';
 import { type Grant, grant } from './grant.ts';
 
 /** Permissions for ElastiCache's API and for the caches themselves. */

@@ -2,7 +2,8 @@ import { variables } from '../../../functions/contract/environment.ts';
 import { awayOf } from '../../../functions/contract/game-day.ts';
 import { names } from '../../../functions/contract/names.ts';
 import { deploymentOf } from '../deployment.ts';
-import { arns, datastoresAt, otherRegions, type RegionContext } from '../place.ts';
+import type { RegionContext } from '../region-context.ts';
+import { arns, datastoresAt, otherRegions } from '../region-context.ts';
 import { grant } from './grant.ts';
 
 /** Permissions for CloudWatch, and to invoke the witness and `Reconcile`. */

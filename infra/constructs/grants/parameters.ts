@@ -1,6 +1,7 @@
 import { names, plainMembers } from '../../../functions/contract/names.ts';
 import type { Region } from '../../../functions/contract/region.ts';
-import { arns, datastoresAt, otherRegions, type RegionContext } from '../place.ts';
+import type { RegionContext } from '../region-context.ts';
+import { arns, datastoresAt, otherRegions } from '../region-context.ts';
 import { grant } from './grant.ts';
 
 /** Stands for any datastore. One pattern for all keeps the policies short, and `/failover/` holds nothing else. */

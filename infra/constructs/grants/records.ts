@@ -1,6 +1,7 @@
 import type { Dns } from '../../../functions/contract/config.ts';
 import { names } from '../../../functions/contract/names.ts';
-import { arns, datastoresAt, type RegionContext } from '../place.ts';
+import type { RegionContext } from '../region-context.ts';
+import { arns, datastoresAt } from '../region-context.ts';
 import { grant, inStatements, partSid, type Statement } from './grant.ts';
 
 /** Permissions for the DNS records of these caches in Route 53. */

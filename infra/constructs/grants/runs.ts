@@ -2,7 +2,8 @@ import type { ITable } from 'aws-cdk-lib/aws-dynamodb';
 import type { IKey } from 'aws-cdk-lib/aws-kms';
 import type { ITopic } from 'aws-cdk-lib/aws-sns';
 import { variables } from '../../../functions/contract/environment.ts';
-import { arns, type RegionContext } from '../place.ts';
+import type { RegionContext } from '../region-context.ts';
+import { arns } from '../region-context.ts';
 import { type Grant, grant } from './grant.ts';
 
 /** Permissions for the journal: one grant for each of its three calls. */

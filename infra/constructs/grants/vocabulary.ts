@@ -1,6 +1,6 @@
 import type { ITable } from 'aws-cdk-lib/aws-dynamodb';
 import type { ITopic } from 'aws-cdk-lib/aws-sns';
-import type { RegionContext } from '../place.ts';
+import type { RegionContext } from '../region-context.ts';
 import { cacheGrants } from './caches.ts';
 import { observationGrants } from './observation.ts';
 import { parameterGrants } from './parameters.ts';

@@ -2,8 +2,9 @@ import { once } from 'node:events';
 import http from 'node:http';
 import { GetParameterCommand, SSMClient } from '@aws-sdk/client-ssm';
 import { afterEach, expect, test } from '@jest/globals';
-import { type CallProfile, clientOptions } from '../../../functions/aws/clients.ts';
-import { failureKindOf } from '../../../functions/domain/darkness.ts';
+import { clientOptions } from '../../../functions/aws/clients.ts';
+import type { CallProfile } from '../../../functions/aws/deadlines.ts';
+import { failureKindOf } from '../../../functions/shared/call-result.ts';
 import { aWorld } from '../a-world.ts';
 
 const stops: (() => void)[] = [];

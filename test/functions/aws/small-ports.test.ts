@@ -4,7 +4,7 @@ import { clusters } from '../../../functions/aws/clusters.ts';
 import { executions } from '../../../functions/aws/executions.ts';
 import { pager } from '../../../functions/aws/pager.ts';
 import { parameters } from '../../../functions/aws/parameters.ts';
-import { runbookSection } from '../../../functions/domain/pages/runbook-section.ts';
+import { runbookSection } from '../../../functions/shared/runbook-link.ts';
 import { AwsError, type Operation, type ServiceId } from '../../../sandbox/aws/service.ts';
 import { createSsm } from '../../../sandbox/aws/services/ssm.ts';
 import { realClock } from '../../../sandbox/clock.ts';

@@ -1,10 +1,11 @@
 import { expect, test } from '@jest/globals';
 import * as z from 'zod';
 import { ClaimLost } from '../../../functions/contract/errors.ts';
+import type { Settings } from '../../../functions/contract/settings.ts';
 import { deployed } from '../../../functions/middleware/deployed.ts';
-import { readSettings, type Settings } from '../../../functions/middleware/settings.ts';
+import { clock } from '../../../functions/middleware/runtime.ts';
+import { readSettings } from '../../../functions/middleware/settings.ts';
 import { type Invocation, step } from '../../../functions/middleware/step.ts';
-import { clock } from '../../../functions/middleware/world.ts';
 import type { Ports } from '../../../functions/ports.ts';
 import { config } from '../../support/sessions.ts';
 import { aWorld } from '../a-world.ts';

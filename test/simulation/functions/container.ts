@@ -1,8 +1,8 @@
 import type { HttpHandler, HttpRequest } from '@smithy/core/protocols';
-import type { Deadlines } from '../../../functions/aws/transport.ts';
 import type { Config } from '../../../functions/contract/config.ts';
 import { readSettings } from '../../../functions/middleware/settings.ts';
 import type { LambdaContext, LambdaHandler } from '../../../functions/middleware/step.ts';
+import type { Deadlines } from '../../../functions/middleware/transport.ts';
 import { type AskedCall, answeringRegion } from '../../../sandbox/aws/front.ts';
 import type { FunctionSpec, RoleCredentials } from '../../../sandbox/lambda.ts';
 import { wireRequest } from '../../support/direct-transport.ts';

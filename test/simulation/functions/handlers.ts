@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
+import type { Runtime } from '../../../functions/middleware/runtime.ts';
 import type { LambdaHandler } from '../../../functions/middleware/step.ts';
-import type { Runtime } from '../../../functions/middleware/world.ts';
 
 /** The code of a function, before it is connected to a world. */
 export interface Code {

@@ -1,6 +1,6 @@
 import type { HttpHandler } from '@smithy/core/protocols';
-import type { Deadlines } from '../../../functions/aws/transport.ts';
-import type { CacheNetwork } from '../../../functions/redis/network.ts';
+import type { CacheNetwork } from '../../../functions/middleware/cache-network.ts';
+import type { Deadlines } from '../../../functions/middleware/transport.ts';
 import type { AskedCall, ServiceAnswer } from '../../../sandbox/aws/front.ts';
 import type { Clock } from '../../../sandbox/clock.ts';
 

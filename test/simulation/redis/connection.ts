@@ -1,4 +1,4 @@
-import type { CacheConnection } from '../../../functions/redis/network.ts';
+import type { CacheConnection } from '../../../functions/middleware/cache-network.ts';
 import { type Answer, executeWithFault } from './call-with-fault.ts';
 import { garbage } from './commands.ts';
 import { execute, isWrite, type Session } from './execute.ts';

@@ -1,4 +1,4 @@
-import type { CacheConnection, CacheNetwork } from '../../../functions/redis/network.ts';
+import type { CacheConnection, CacheNetwork } from '../../../functions/middleware/cache-network.ts';
 import type { Backing } from '../../../sandbox/aws/services/elasticache/model.ts';
 
 export const east = { region: 'us-east-1', id: 'sessions-use1' };

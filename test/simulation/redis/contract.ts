@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from '@jest/globals';
-import { cacheFailureOf } from '../../../functions/domain/redis-errors.ts';
-import { pingBytes, replicationOfInfo } from '../../../functions/domain/replication.ts';
-import type { CacheConnection } from '../../../functions/redis/network.ts';
+import type { CacheConnection } from '../../../functions/middleware/cache-network.ts';
+import { cacheFailureOf } from '../../../functions/shared/redis-errors.ts';
+import { pingBytes, replicationOfInfo } from '../../../functions/shared/replication-info.ts';
 import type { Condition, ContractStage, LoneServer } from './contract-stage.ts';
 import { east, eastHost, eastReader, nodeOf, outcomeOf, targetOf, using, west, westHost } from './contract-stage.ts';
 

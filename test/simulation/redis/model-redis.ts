@@ -1,4 +1,4 @@
-import type { CacheNetwork } from '../../../functions/redis/network.ts';
+import type { CacheNetwork } from '../../../functions/middleware/cache-network.ts';
 import type { Place } from '../../../sandbox/aws/service.ts';
 import type { Backing, ClusterRef } from '../../../sandbox/aws/services/elasticache/model.ts';
 import type { EndpointNames, NamedCluster } from '../../../sandbox/aws/services/elasticache/names.ts';

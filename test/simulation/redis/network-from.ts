@@ -1,4 +1,4 @@
-import type { CacheNetwork } from '../../../functions/redis/network.ts';
+import type { CacheNetwork } from '../../../functions/middleware/cache-network.ts';
 import type { Fault } from '../../../sandbox/faults.ts';
 import { callWithFault } from './call-with-fault.ts';
 import type { Directory } from './directory.ts';

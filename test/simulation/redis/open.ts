@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import type { Target } from '../../../functions/contract/touch.ts';
-import { handshake } from '../../../functions/redis/first-word.ts';
-import type { Node as Address } from '../../../functions/redis/network.ts';
+import type { Node as Address } from '../../../functions/middleware/cache-network.ts';
+import { handshake } from '../../../functions/redis/handshake.ts';
 import type { Fault } from '../../../sandbox/faults.ts';
 import { callWithFault } from './call-with-fault.ts';
 import { Connection } from './connection.ts';

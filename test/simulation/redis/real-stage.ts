@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import type { CacheNetwork } from '../../../functions/redis/network.ts';
+import type { CacheNetwork } from '../../../functions/middleware/cache-network.ts';
 import { realNetwork } from '../../../functions/redis/real-network.ts';
 import { realClock } from '../../../sandbox/clock.ts';
 import { History } from '../../../sandbox/history.ts';

@@ -1,0 +1,81 @@
+import { GetExecutionHistoryCommand } from '@aws-sdk/client-sfn';
+import * as z from 'zod';
+import type { ApprovalRequest } from '../../functions/contract/approval.ts';
+import { parseJson } from '../../functions/contract/parse-json.ts';
+import type { Region } from '../../functions/contract/region.ts';
+import { RunState } from '../../functions/contract/run-state.ts';
+import { attempt, valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { executionArnOf } from '../../functions/state/claim.ts';
+import { journalIn } from '../aws/journal-in.ts';
+import { asked, explain } from '../failure.ts';
+import { knownParts } from '../known-parts.ts';
+import { refuseBadCredentials } from '../refuse-bad-credentials.ts';
+import { statesIn } from '../runs/start-run.ts';
+import type { Session } from '../session.ts';
+import { UsageError } from '../usage-error.ts';
+
+/** A run that waits for people, and the token that answers it. */
+export interface Question {
+  readonly region: Region;
+  readonly request: ApprovalRequest;
+  readonly state: RunState;
+  readonly token: string;
+}
+
+/** The input of the function that asks people. */
+const Sent = z.object({ Payload: z.object({ state: RunState, token: z.string() }) });
+
+/** The open requests for approval of a datastore in these Regions, and why some Regions could not be read. */
+export const openQuestions = async (
+  session: Session,
+  { name, regions }: { readonly name: string; readonly regions: readonly Region[] },
+): Promise<{ readonly open: readonly Question[]; readonly unread: readonly string[] }> => {
+  const read = await Promise.all(
+    regions.map(async (region) => {
+      const journal = attempt(async () => (await journalIn(session, region)).readIncident(name));
+      return { region, incident: await session.inTime(region, journal) };
+    }),
+  );
+  refuseBadCredentials(
+    session,
+    read.map(({ region, incident }) => [region, incident] as const),
+  );
+  const unread = read.flatMap(({ region, incident }) =>
+    incident.outcome === 'answered' ? [] : [explain(incident.detail, session.place(region))],
+  );
+  const open = read.flatMap(({ region, incident }) => {
+    const { approval: request, claim } = valueIfAnswered(incident) ?? {};
+    const isOpen =
+      request &&
+      // While another run that only waits has the claim, an approval counts for a promotion, but not for a separation.
+      claim?.yielding &&
+      (claim.owner === request.owner || request.asked.action === 'promote') &&
+      !request.usedAt &&
+      !request.declinedAt &&
+      Date.parse(request.expiresAt) > Date.now();
+    return isOpen ? [{ region, request }] : [];
+  });
+  const found = await Promise.all(open.map((question) => withToken(session, question)));
+  return { open: found.flatMap((question) => question ?? []), unread };
+};
+
+/** Reads the token from the history of the execution. Undefined if the run no longer waits. */
+const withToken = async (
+  session: Session,
+  { region, request }: Pick<Question, 'region' | 'request'>,
+): Promise<Question | undefined> => {
+  const executionArn = executionArnOf(request.owner);
+  const { events = [] } = await asked(session.place(region), () =>
+    statesIn(session, region).send(new GetExecutionHistoryCommand({ executionArn, reverseOrder: true })),
+  );
+  const waiting = events.findIndex(({ type }) => type === 'TaskScheduled');
+  const isOver = events
+    .slice(0, waiting)
+    .some(({ type }) => /^(Execution|TaskStateExited|TaskFailed|TaskTimedOut)/.test(type ?? ''));
+  const parameters = parseJson(events[waiting]?.taskScheduledEventDetails?.parameters);
+  // Only a step that asks people is given a token.
+  if (isOver || Object(Object(parameters).Payload).token === undefined) return undefined;
+  const sent = knownParts(Sent, parameters);
+  if (!sent) throw new UsageError(`this version of gdf cannot read what ${region} asks: use the command in the page`);
+  return { region, request, state: sent.Payload.state, token: sent.Payload.token };
+};

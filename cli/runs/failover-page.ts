@@ -1,0 +1,81 @@
+import { Outcome, type PlannedCall } from '../../functions/contract/execution.ts';
+import { RunState } from '../../functions/contract/run-state.ts';
+import { overrideOf } from '../../functions/failover/override.ts';
+import { availabilityFromEvidence } from '../../functions/health/availability.ts';
+import { availabilityAtClose } from '../../functions/health/availability-at-close.ts';
+import { lossLines, overrideRequest, separationCommand } from '../../functions/paging/pages/lines.ts';
+import type { Page, PageRequest } from '../../functions/paging/pages/page.ts';
+import { helpPage, promotionCommand } from '../../functions/paging/pages/run-failed.ts';
+import { outcomePage } from '../../functions/paging/pages/run-outcome.ts';
+import { attempt } from '../../functions/shared/call-result.ts';
+import { remedyOf } from '../../functions/shared/errors.ts';
+import { ownerOf } from '../../functions/state/claim.ts';
+import { journalIn } from '../aws/journal-in.ts';
+import { theDatastore } from '../datastores.ts';
+import { knownParts } from '../known-parts.ts';
+import type { Session } from '../session.ts';
+import { OutcomeUnknown } from '../usage-error.ts';
+import type { EndedRun } from './run-workflow.ts';
+
+/** The page that people get about a run of the failover workflow, as data. */
+export const failoverPage = async (session: Session, { arn, end, state }: EndedRun): Promise<Page> => {
+  const now = new Date();
+  const outcome = knownParts(Outcome, end.output);
+  const whole = knownParts(RunState, state);
+  if (outcome && whole) {
+    const service = availabilityAtClose(whole.assessment, { servedSince: undefined, now, heldBy: outcome.heldBy });
+    const evidence = whole.assessment?.evidence;
+    const before = evidence && availabilityFromEvidence(evidence);
+    const page = outcomePage({ outcome: { ...outcome, plan: [] }, run: whole.run, service, before, evidence });
+    const facts = [...page.facts, ...plannedLoss(whole, outcome), ...(outcome.plan ?? []).flatMap(plannedLines)];
+    return { ...page, facts, requests: [...(page.requests ?? []), ...overrideOfPlan(whole, outcome)] };
+  }
+  // The advice for a failed run could harm if this one has moved the primary.
+  if (end.status === 'SUCCEEDED')
+    throw new OutcomeUnknown(
+      `the run has ended, and this version of gdf cannot read its result: see gdf history${session.flags}`,
+    );
+  const region = arn.split(':')[3] ?? '';
+  const known = knownParts(RunState.partial(), state) ?? {};
+  const datastore = String(Object(Object(state).run ?? state).datastore);
+  const [, settings] = theDatastore(session.config, datastore);
+  const error = { Error: end.error ?? end.status, Cause: end.cause };
+  return helpPage({
+    ...{ region, datastore, error, now, execution: arn },
+    remedy: remedyOf(error.Error),
+    state: known,
+    intent: await intentOf(session, { arn, datastore, region }),
+    byHand: promotionCommand(settings, region),
+    lastResort: separationCommand(settings, region),
+  });
+};
+
+/** People confirm a failover after its dry run, so that must tell what they would lose. */
+const plannedLoss = ({ run, assessment }: RunState, { outcome }: Outcome): readonly string[] =>
+  outcome === 'planned' && run.mode !== 'switchover' && assessment?.evidence.roles.here === 'SECONDARY'
+    ? lossLines(assessment.evidence)
+    : [];
+
+/** Puts the old and new value below each other, so that the difference is easy to see. */
+const plannedLines = ({ call, before, after }: PlannedCall): readonly string[] => [
+  '',
+  `Would call ${call}`,
+  `  before  ${before}`,
+  `  after   ${after}`,
+];
+
+/** The page of a dry run offers no override. This adds the one that a real run would need. */
+const overrideOfPlan = ({ run, assessment }: RunState, { outcome, region }: Outcome): readonly PageRequest[] =>
+  outcome === 'planned' && run.mode !== 'switchover' && assessment?.decision.action === 'hold'
+    ? [overrideRequest(region, overrideOf({ datastore: run.datastore, ...assessment }))]
+    : [];
+
+const intentOf = async (
+  session: Session,
+  { arn, datastore, region }: { readonly arn: string; readonly datastore: string; readonly region: string },
+) => {
+  const read = attempt(async () => (await journalIn(session, region)).readIncident(datastore));
+  const incident = await session.inTime(region, read);
+  if (incident.outcome !== 'answered') return 'unreadable' as const;
+  return incident.value.intent?.owner === ownerOf({ id: arn }) ? incident.value.intent : undefined;
+};

@@ -1,0 +1,50 @@
+import { Failed, Outcome } from '../../functions/contract/execution.ts';
+import { names } from '../../functions/contract/names.ts';
+import { RunState } from '../../functions/contract/run-state.ts';
+import { errorMessage } from '../../functions/shared/errors.ts';
+import { knownParts } from '../known-parts.ts';
+import { failoverPage } from './failover-page.ts';
+import type { Step } from './follow-run.ts';
+import type { EndedRun, Result, Workflow } from './run-workflow.ts';
+
+const State = RunState.partial().extend(Failed.partial().shape);
+
+const detailOf = ({ kind, state, payload }: Step, flags: string): string | undefined => {
+  const { run, assessment, promotion, check, ...known } = knownParts(State, payload) ?? {};
+  if (kind === 'entered')
+    return /^Request(Approval|Separation)$/.test(state)
+      ? `somebody must answer, in another terminal: gdf approve ${run?.datastore ?? ''}${flags}`
+      : undefined;
+  const failure = known.failed ?? known.error ?? (promotion ? undefined : known.promotionError);
+  if (failure) return `${failure.Error}: ${errorMessage(failure)}`;
+  switch (state) {
+    case 'OpenIncident':
+      return run?.claim === 'refused' ? `another run is at work: ${run.claimedBy}` : 'the request is accepted';
+    case 'AssessHealth':
+      return assessment && `${assessment.decision.action}: ${assessment.decision.reason}`;
+    case 'PromoteRegion':
+    case 'SwitchOver':
+      return promotion && `${promotion.epoch.region} is asked to take over from ${promotion.from}`;
+    case 'CheckPromotion':
+      return check?.detail;
+    case 'PublishParameters':
+      return 'clients that read the parameter are led to the new primary';
+    case 'UpdateDns':
+      return 'clients that use the DNS record are led there too';
+    case 'VerifyCutover':
+      return 'a write through what is published passed';
+    default:
+      return undefined;
+  }
+};
+
+const resultOf = ({ end, state }: EndedRun): Result => {
+  const outcome = knownParts(Outcome, end.output)?.outcome;
+  if (outcome === undefined) return 'failed';
+  if (outcome !== 'planned') return outcome === 'held' ? 'held' : 'done';
+  const { assessment } = knownParts(RunState.partial(), state) ?? {};
+  return assessment?.decision.action === 'hold' ? 'held' : 'done';
+};
+
+/** The workflow for failovers, switchovers and their dry runs. */
+export const failoverWorkflow: Workflow = { machine: names.stateMachine, detailOf, resultOf, pageOf: failoverPage };

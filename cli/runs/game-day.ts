@@ -1,0 +1,75 @@
+import { GameDayReport, GameDayState, type Move } from '../../functions/contract/game-day.ts';
+import { names } from '../../functions/contract/names.ts';
+import { gameDayPage } from '../../functions/game-day/page.ts';
+import type { Page } from '../../functions/paging/pages/page.ts';
+import { inSeconds } from '../../functions/shared/time.ts';
+import { knownParts } from '../known-parts.ts';
+import { failedPage } from './failed-page.ts';
+import type { Step } from './follow-run.ts';
+import type { EndedRun, Result, Workflow } from './run-workflow.ts';
+
+const detailOf = ({ kind, state, payload }: Step): string | undefined => {
+  if (kind === 'entered') return undefined;
+  const { day, alarm, movedAway, soak, movedHome } = knownParts(GameDayState.partial(), payload) ?? {};
+  switch (state) {
+    case 'OpenGameDay':
+      return day?.held ?? 'nothing speaks against it';
+    case 'TryAlarmPath':
+      if (!alarm?.isOver) return 'the alarms of an outage are forced';
+      return alarm.passedMs === undefined ? 'no alarm arrived' : `the alarm arrived after ${inSeconds(alarm.passedMs)}`;
+    case 'MoveAway':
+      return moveLine(movedAway, day?.away);
+    case 'WatchSoak':
+      return soak?.isOver
+        ? `${soak.failed} of ${soak.writes} writes failed`
+        : `writes go to ${day?.away} until ${soak?.until}`;
+    case 'MoveHome':
+      return moveLine(movedHome, day?.home);
+    default:
+      return undefined;
+  }
+};
+
+const moveLine = (move: Move | undefined, to = 'there'): string => {
+  if (!move?.isOver)
+    return `the primary moves to ${to}${move?.changing ? ' once the Global Datastore is available again' : ''}`;
+  if (!move.isMoved) return `the move to ${to} did not succeed: ${move.detail}`;
+  return `${to} is the primary; clients waited ${move.outageMs === undefined ? 'for an unknown time' : inSeconds(move.outageMs)}`;
+};
+
+const results: Readonly<Record<GameDayReport['verdict'], Result>> = {
+  passed: 'done',
+  planned: 'done',
+  held: 'held',
+  failed: 'failed',
+};
+
+const resultOf = ({ end }: EndedRun): Result => {
+  const report = knownParts(GameDayReport, end.output);
+  return report ? results[report.verdict] : 'failed';
+};
+
+/** Whoever stops a game day after its first move leaves the primary away from home. */
+const leadingHome = ({ datastore, home, away }: GameDayState['day']): Pick<Page, 'todo' | 'requests'> => ({
+  todo: `See where the primary is: it may be in ${away}, and nothing moves it home any more.`,
+  requests: [
+    {
+      ...{ why: 'To lead the primary home', region: home },
+      input: { datastore, mode: 'switchover', reason: 'home after a game day' },
+    },
+  ],
+});
+
+/** The workflow for game days, which are rehearsals in AWS. */
+export const gameDayWorkflow: Workflow = {
+  machine: names.gameDay,
+  detailOf,
+  resultOf,
+  pageOf: async (session, run) => {
+    const report = knownParts(GameDayReport, run.end.output);
+    const state = knownParts(GameDayState, run.state);
+    if (report && state) return gameDayPage({ report, state, region: state.day.away });
+    const page = failedPage(session, run, 'Game days');
+    return state?.alarm?.isOver && !state.movedHome?.isMoved ? { ...page, ...leadingHome(state.day) } : page;
+  },
+};

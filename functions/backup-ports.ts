@@ -1,0 +1,78 @@
+import type { ClusterOrder } from './contract/restore.ts';
+import type { Ports } from './ports.ts';
+
+/** A snapshot, as ElastiCache describes it. */
+export interface SnapshotView {
+  readonly status: string;
+  readonly engine: string;
+  readonly engineVersion: string;
+  readonly nodeType: string;
+  readonly shards: readonly {
+    /** The time of the data. Later writes are not in the snapshot. Absent while the snapshot is being made. */
+    readonly dataFrom?: string;
+    /** The hash slots of the shard, with cluster mode. */
+    readonly slots?: string;
+  }[];
+}
+
+/** A file in a bucket. */
+export interface ObjectView {
+  readonly key: string;
+  readonly bytes: number;
+  readonly etag: string;
+  /** When it was written. A copy in another Region has the time of its original. */
+  readonly writtenAt: string;
+}
+
+/** A cluster that may have been restored. */
+export interface ClusterView {
+  readonly status: string;
+  /** The backup from which it was made, according to its description. */
+  readonly backup?: string;
+}
+
+/** ElastiCache's snapshots in this Region. */
+export interface Snapshots {
+  readonly read: (name: string) => Promise<SnapshotView | undefined>;
+  /**
+   * Starts a backup of a cluster, from a replica if there is one. To start the same name again counts as success. While
+   * the cluster is busy nothing starts, and the caller has to ask again.
+   */
+  readonly take: (name: string, replicationGroupId: string) => Promise<void>;
+  /**
+   * Starts to write the files of a backup to a bucket in this Region. If the files exist already, that counts as
+   * success.
+   */
+  readonly export: (name: string, bucket: string) => Promise<void>;
+  readonly remove: (name: string) => Promise<void>;
+}
+
+/** Clusters that are made from backups. Nothing in this project can delete a cluster. */
+export interface Clusters {
+  readonly read: (replicationGroupId: string) => Promise<ClusterView | undefined>;
+  /** Starts to create a cluster. Rejects with `ClusterRefused` if ElastiCache refuses the order. */
+  readonly create: (order: ClusterOrder, authToken: string | undefined) => Promise<void>;
+}
+
+/** S3. */
+export interface Objects {
+  /** All objects with this prefix, in the order of their keys. */
+  readonly list: (bucket: string, prefix: string) => Promise<readonly ObjectView[]>;
+  readonly read: (bucket: string, key: string) => Promise<string>;
+  readonly write: (bucket: string, key: string, text: string) => Promise<void>;
+  readonly remove: (bucket: string, key: string) => Promise<void>;
+}
+
+/** The user's own functions. */
+export interface Hooks {
+  /** Waits up to 14 minutes for the answer. Rejects with `WarmUpFailed` if the function failed. */
+  readonly call: (functionArn: string, payload: Readonly<Record<string, unknown>>) => Promise<unknown>;
+}
+
+/** What the steps of `backup` and `restore` need, in addition to the ports of a failover. */
+export interface BackupPorts extends Ports {
+  readonly clusters: Clusters;
+  readonly hooks: Hooks;
+  readonly objects: Objects;
+  readonly snapshots: Snapshots;
+}

@@ -1,0 +1,70 @@
+import type { BackedUpCache } from '../contract/backups.ts';
+import type { Config } from '../contract/config.ts';
+import { UnknownDatastore } from '../contract/errors.ts';
+
+/** The names of backups and of their files. A request can choose the time in a name, so names order nothing. */
+
+/**
+ * For example `catalog-202612222004`. ElastiCache's snapshot has this name, and the names of all files begin with it.
+ */
+export const backupName = (cache: string, at: Date): string =>
+  `${cache}-${at.toISOString().slice(0, 16).replace(/\D/g, '')}`;
+
+export const manifestKey = (backup: string): string => `${backup}.json`;
+
+/**
+ * The data files of a backup among all files in its bucket: one file for each shard, in the order of the shards.
+ * ElastiCache adds its own suffix to each name.
+ * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/backups-exporting.html
+ */
+export const filesOf = <File extends { readonly key: string }>(backup: string, files: readonly File[]): File[] =>
+  files
+    .filter(({ key }) => key.startsWith(`${backup}-`) && key.endsWith('.rdb'))
+    .sort((a, b) => (a.key < b.key ? -1 : 1));
+
+/** The backup that a file belongs to. Undefined if the file belongs to another cache, or is no backup file. */
+export const backupOf = (cache: string, key: string): string | undefined => {
+  const [, backup, rest = ''] = /^(.*-\d{12})(-[\w-]+\.rdb|\.json)$/.exec(key) ?? [];
+  return rest !== '' && backup?.length === cache.length + 13 && backup.startsWith(`${cache}-`) ? backup : undefined;
+};
+
+/**
+ * The configured cache with that name. The name comes from outside, so inherited members such as `constructor` must not
+ * match.
+ */
+export const cacheOf = ({ backups = {} }: Config, name: string): BackedUpCache => {
+  const cache = Object.hasOwn(backups, name) ? backups[name] : undefined;
+  if (cache) return cache;
+  const known = Object.keys(backups).join(', ') || 'none';
+  throw new UnknownDatastore(`no cache under backups is called ${JSON.stringify(name)}; configured: ${known}`);
+};
+
+/** The id of a cache's cluster in a Region. */
+export const clusterIn = ({ replicationGroups }: BackedUpCache, region: string): string => {
+  const id = replicationGroups[region];
+  if (id !== undefined) return id;
+  throw new UnknownDatastore(
+    `the cache has no cluster in ${region}, only in ${Object.keys(replicationGroups).join(' and ')}`,
+  );
+};
+
+/** The backed-up caches that run or can be restored in a Region, with their names. */
+export const cachesIn = ({ backups = {} }: Config, region: string): [string, BackedUpCache][] =>
+  Object.entries(backups).filter(([, { replicationGroups }]) => Object.hasOwn(replicationGroups, region));
+
+/**
+ * The datastore whose cluster is backed up as this cache, if there is one. Clients follow that datastore, so the record
+ * of the cache does not say where they are.
+ */
+export const datastoreBehind = (
+  { datastores }: Config,
+  { home, replicationGroups }: Pick<BackedUpCache, 'home' | 'replicationGroups'>,
+): string | undefined =>
+  Object.keys(datastores).find((name) => datastores[name]?.replicationGroups[home] === replicationGroups[home]);
+
+/**
+ * Whether a cluster serves clients, by its status. While ElastiCache makes a snapshot, a cluster goes on serving. That
+ * can take hours, happens every day, and may begin right after the cluster was created.
+ * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/backups.html#backups-constraints
+ */
+export const isUsable = (status: string | undefined): boolean => status === 'available' || status === 'snapshotting';

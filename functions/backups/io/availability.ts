@@ -1,0 +1,76 @@
+import type { BackedUpCache } from '../../contract/backups.ts';
+import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
+import type { Region } from '../../contract/region.ts';
+import type { Resolved } from '../../contract/touch.ts';
+import type { Ports } from '../../ports.ts';
+import { isLoginRefusal } from '../../shared/redis-errors.ts';
+import { checkPublished } from '../../state/io/check-published.ts';
+import { touchCaches } from '../../state/io/touch-caches.ts';
+
+/** Whether the published cluster of a cache serves its clients. */
+export interface CacheAvailability {
+  readonly state: 'served' | 'not-served' | 'unknown';
+  readonly detail: string;
+  /** ElastiCache in the cluster's Region does not answer. Perhaps nothing there can tell people. */
+  readonly isRegionDark: boolean;
+  /** What the cache's DNS name resolves to, if asked. */
+  readonly name?: Resolved | undefined;
+}
+
+export interface Published {
+  readonly here: Region;
+  readonly name: string;
+  readonly cache: BackedUpCache;
+  readonly record: PublishedEndpoint;
+  readonly resolve?: readonly string[];
+  /** Store the cluster's address, for the time when its Region is dark. */
+  readonly remember?: boolean;
+}
+
+/** Writes through the published endpoint if this network reaches it, and asks ElastiCache in that Region. */
+export const cacheAvailability = async (
+  ports: Pick<Ports, 'functions' | 'journal' | 'secrets' | 'topology'>,
+  { here, name, cache, record, resolve, remember = false }: Published,
+): Promise<CacheAvailability> => {
+  const there = record.primaryRegion;
+  const cluster = ports.topology.readMember(there, cache.replicationGroups[there] ?? '');
+  const hasPath = there === here || cache.network[here]?.reachesOthers === true;
+  const checked =
+    hasPath && (await checkPublished(ports, { name, datastore: cache, record, member: cluster, remember }));
+  const target = checked && checked.doubt === undefined && { record: checked };
+  const [touched, member] = await Promise.all([
+    touchCaches(ports, { here, name, datastore: cache, ...target, ...(resolve && { resolve }) }),
+    cluster,
+  ]);
+  const answer = touched.outcome === 'answered' ? touched.value : undefined;
+  const found = { isRegionDark: member.outcome === 'dark', name: answer?.names?.[0] };
+  const remote = answer?.remote;
+  if (remote?.wrote) return { ...found, state: 'served', detail: `${there} takes writes` };
+  const failure = remote && `a write to ${there} failed: ${remote.refusal ?? remote.detail ?? 'no answer'}`;
+  // The cluster answers, and its clients may use another login than ours.
+  if (failure && isLoginRefusal(remote?.refusal)) return { ...found, state: 'unknown', detail: failure };
+  if (failure && remote?.cutShort === 'working' && !remote.refusal)
+    return { ...found, state: 'unknown', detail: failure };
+  if (failure && there === here) return { ...found, state: 'not-served', detail: failure };
+  if (member.outcome === 'dark' && there !== here) {
+    const silence = `ElastiCache in ${there} does not answer`;
+    return { ...found, state: 'not-served', detail: failure ? `${failure}, and ${silence}` : silence };
+  }
+  // Only this refusal proves that there is no cluster. A Region that throttles or denies the question may serve clients.
+  if (member.outcome === 'refused' && member.detail.startsWith('ReplicationGroupNotFound'))
+    return { ...found, state: 'not-served', detail: `${there}: ${member.detail}` };
+  if (checked && checked.doubt !== undefined) return { ...found, state: 'unknown', detail: checked.doubt };
+  if (member.outcome === 'answered' && !hasPath)
+    return {
+      ...found,
+      state: 'served',
+      detail: `ElastiCache in ${there} says that the cluster is ${member.value.status}`,
+    };
+  const silent = member.outcome === 'answered' ? there : `${there}: ${member.detail}`;
+  // Perhaps only the link between the Regions is broken. A Region that answers may well serve its clients.
+  return {
+    ...found,
+    state: 'unknown',
+    detail: failure ? `${failure}, and ElastiCache answers there` : `nothing is known of ${silent}`,
+  };
+};

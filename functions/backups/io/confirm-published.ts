@@ -1,0 +1,45 @@
+import type { BackedUpCache } from '../../contract/backups.ts';
+import type { Region } from '../../contract/region.ts';
+import type { CallResult, MemberView, Ports } from '../../ports.ts';
+import { earlierRecords } from '../../publication/io/dns-record.ts';
+import { valueIfAnswered } from '../../shared/call-result.ts';
+import type { PublishedResult } from '../../state/observation.ts';
+import { sameRecord } from '../../state/published-record.ts';
+import type { Judged } from '../trust.ts';
+import { judgeRecord } from '../trust.ts';
+
+interface Subject {
+  readonly name: string;
+  readonly cache: BackedUpCache;
+  readonly published: ReadonlyMap<Region, PublishedResult>;
+}
+
+/**
+ * Judges the record of each Region by what the Region that it names says. Changes nothing, and never throws. `known`
+ * has the clusters that the caller has read already.
+ */
+export const judgeRecords = (
+  ports: Pick<Ports, 'parameters' | 'topology'>,
+  { name, cache, published }: Subject,
+  known: ReadonlyMap<Region, CallResult<MemberView>> = new Map(),
+): Promise<readonly Judged[]> => {
+  const found = [...published].flatMap(([region, look]) => {
+    const record = valueIfAnswered(look);
+    return record ? [{ region, record }] : [];
+  });
+  const judgeFor = async (there: Region, its: typeof found): Promise<Judged[]> => {
+    const id = cache.replicationGroups[there];
+    const look = published.get(there);
+    const original = valueIfAnswered(look);
+    const isDenied = original !== undefined && its.some(({ record }) => !sameRecord(record, original));
+    // A dark Region would cost its deadline once more.
+    const isAsked = id !== undefined && look?.outcome !== 'dark';
+    const [member, earlier] = await Promise.all([
+      known.get(there) ?? (isAsked ? ports.topology.readMember(there, id) : undefined),
+      isDenied ? earlierRecords(ports, there, name) : [],
+    ]);
+    return its.map((each) => ({ ...each, ...judgeRecord(each.record, { cache, published, earlier, member }) }));
+  };
+  const byRegion = Map.groupBy(found, ({ record }) => record.primaryRegion);
+  return Promise.all([...byRegion].map(([there, its]) => judgeFor(there, its))).then((judged) => judged.flat());
+};

@@ -1,0 +1,36 @@
+import type { Region } from '../../contract/region.ts';
+import type { CaughtError } from '../../contract/run-state.ts';
+import { renderPage } from '../../paging/pages/page.ts';
+import type { Ports } from '../../ports.ts';
+import { errorMessage, remedyOf } from '../../shared/errors.ts';
+import { anotherError } from '../../shared/runbook-link.ts';
+
+interface Unopened {
+  /** The name of the state machine. */
+  readonly workflow: string;
+  readonly cache: string;
+  readonly region: Region;
+  readonly execution: string;
+  readonly error: CaughtError | undefined;
+  /** What was requested, besides the cache. */
+  readonly asked?: Readonly<Record<string, unknown>>;
+}
+
+/** Tells people about a run that failed in its first step, and returns the execution's output. */
+export const pageRefused = async (
+  { pager }: Pick<Ports, 'pager'>,
+  { workflow, cache, region, execution, error, asked }: Unopened,
+) => {
+  const reason = error ? `${error.Error}: ${errorMessage(error)}` : 'no error was given';
+  await pager.page(
+    renderPage({
+      ...{ kind: 'failed', datastore: cache, region, execution, headline: `${workflow} did not begin` },
+      clients: 'Whether clients are served was not looked at.',
+      todo: `Nothing was changed. ${remedyOf(error?.Error ?? '') ?? 'Start it again.'}`,
+      facts: [reason],
+      requests: [{ why: 'To start it again', region, machine: workflow, input: { cache, ...asked } }],
+      about: [anotherError],
+    }),
+  );
+  return { cache, outcome: 'failed' as const, reason, region };
+};

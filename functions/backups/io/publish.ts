@@ -1,0 +1,81 @@
+import type { BackedUpCache } from '../../contract/backups.ts';
+import { PublicationFailed } from '../../contract/errors.ts';
+import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
+import type { Region } from '../../contract/region.ts';
+import type { MemberView, Ports } from '../../ports.ts';
+import { changeDnsRecord, earlierHosts } from '../../publication/io/dns-record.ts';
+import { publishRecord } from '../../publication/io/parameter.ts';
+import { valueIfAnswered } from '../../shared/call-result.ts';
+import { inPlainWords } from '../../shared/errors.ts';
+import { nextEpoch } from '../../state/epoch.ts';
+import { readPublished } from '../../state/io/read-published.ts';
+import type { PublishedResult } from '../../state/observation.ts';
+import { highestOf, isGarbled, namesEndpointsOf, recordOf, unreadRecords } from '../../state/published-record.ts';
+
+interface Subject {
+  readonly here: Region;
+  readonly name: string;
+  readonly cache: BackedUpCache;
+  /** What every Region publishes now. */
+  readonly published: ReadonlyMap<Region, PublishedResult>;
+}
+
+/**
+ * What every Region publishes for a cache. Throws if this Region's own record cannot be read: it may lead clients to
+ * another Region, and then nothing may replace it.
+ */
+export const readRecords = async (
+  ports: Pick<Ports, 'parameters'>,
+  { here, name, cache }: Pick<Subject, 'here' | 'name' | 'cache'>,
+): Promise<Subject['published']> => {
+  const published = await readPublished(ports, { here, name, datastore: cache });
+  const own = published.get(here);
+  if (!own || own.outcome === 'answered' || isGarbled(own)) return published;
+  throw new PublicationFailed(`${name}: where clients are led is not known: ${own.detail}`);
+};
+
+/**
+ * The record that leads clients to this Region's cluster. If the published record already does so, it is kept with its
+ * epoch. Pure.
+ */
+export const recordHere = (
+  { here, name, cache, published }: Subject,
+  { member, now }: { readonly member: MemberView; readonly now: Date },
+): PublishedEndpoint => {
+  const highest = highestOf([...published.values()].map(valueIfAnswered));
+  const { tls } = cache.access;
+  if (highest?.primaryRegion === here && namesEndpointsOf(highest, member, tls)) return highest;
+  const epoch = nextEpoch(highest?.epoch, here, unreadRecords({ published }));
+  return recordOf(member, { datastore: name, region: here, epoch, tls, promotedAt: now.toISOString() });
+};
+
+/**
+ * Leads clients to a record: first by the parameter, which is enough for clients that read it, then by the DNS record.
+ * Returns what could not be done. `WatchCaches` repeats that every minute. Repeating is harmless.
+ */
+export const publishCache = async (
+  ports: Pick<Ports, 'parameters' | 'records'>,
+  { here, name, cache }: Pick<Subject, 'here' | 'name' | 'cache'>,
+  record: PublishedEndpoint,
+): Promise<string[]> => {
+  await publishRecord(ports, { here, datastore: cache, record });
+  try {
+    const known = await earlierHosts(ports, here, name);
+    await changeDnsRecord(ports, { datastore: cache, record, known });
+    return [];
+  } catch (error) {
+    return [
+      `the DNS record was not changed: ${error instanceof Error ? `${error.name}: ${inPlainWords(error.message)}` : error}`,
+    ];
+  }
+};
+
+/** This Region's cluster as ElastiCache describes it. Throws if it cannot be read. */
+export const readOwnMember = async (
+  { topology }: Pick<Ports, 'topology'>,
+  { here, cache }: Pick<Subject, 'here' | 'cache'>,
+): Promise<MemberView> => {
+  const look = await topology.readMember(here, cache.replicationGroups[here] ?? '');
+  if (look.outcome === 'answered') return look.value;
+  throw new PublicationFailed(`${cache.replicationGroups[here]} could not be read: ${look.detail}`);
+};

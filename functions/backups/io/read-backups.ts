@@ -1,0 +1,84 @@
+import type { BackupPorts, ObjectView } from '../../backup-ports.ts';
+import type { Backup, Progress } from '../../contract/backup-run.ts';
+import { BackupFailed } from '../../contract/errors.ts';
+import { Manifest } from '../../contract/manifest.ts';
+import { names } from '../../contract/names.ts';
+import { parseJson } from '../../contract/parse-json.ts';
+import type { Settings } from '../../contract/settings.ts';
+import type { Clock } from '../../ports.ts';
+import { backupOf, manifestKey } from '../catalog.ts';
+import type { FoundBackup } from '../choose-backup.ts';
+
+type Used = Pick<BackupPorts, 'objects'>;
+
+/**
+ * Every backup of a cache that is stored in this Region: those that were made here, and copies of the other Region's.
+ */
+export const readBackups = async (
+  ports: Used,
+  { config: { account }, region }: Pick<Settings, 'config' | 'region'>,
+  cache: string,
+): Promise<readonly FoundBackup[]> => {
+  const places: readonly Place[] = [
+    { bucket: names.backupBucket(account, region), isCopy: false },
+    { bucket: names.copyBucket(account, region), isCopy: true },
+  ];
+  const found = await Promise.all(places.map((place) => readBucket(ports, place, cache)));
+  return found.flat();
+};
+
+interface Place {
+  readonly bucket: string;
+  readonly isCopy: boolean;
+}
+
+const readBucket = async (ports: Used, place: Place, cache: string): Promise<readonly FoundBackup[]> => {
+  const byBackup = Map.groupBy(await ports.objects.list(place.bucket, `${cache}-`), ({ key }) => backupOf(cache, key));
+  return Promise.all(
+    [...byBackup].flatMap(([name, files]) => (name === undefined ? [] : [readBackup(ports, { name, files }, place)])),
+  );
+};
+
+/**
+ * A file counts as missing if its size or its ETag differs from the manifest, because then it was replaced. The ETag of
+ * a file that was uploaded in parts depends on the parts, and S3 does not promise the same ETag for a copy. So only the
+ * size of such a copy is compared.
+ */
+const readBackup = async (
+  { objects }: Used,
+  { name, files }: { readonly name: string; readonly files: readonly ObjectView[] },
+  { bucket, isCopy }: Place,
+): Promise<FoundBackup> => {
+  const keys = files.map(({ key }) => key);
+  const lastWrite = Math.max(...files.map(({ writtenAt }) => Date.parse(writtenAt)));
+  const unfinished = { name, bucket, keys, at: lastWrite, manifest: undefined };
+  if (!keys.includes(manifestKey(name))) return { ...unfinished, missing: [] };
+  const { data: manifest } = Manifest.safeParse(parseJson(await objects.read(bucket, manifestKey(name))));
+  if (!manifest) return { ...unfinished, missing: [manifestKey(name)] };
+  const missing = manifest.shards.flatMap(({ key, bytes, etag }) => {
+    const file = files.find((each) => each.key === key);
+    const isSame = file?.etag === etag || (isCopy && etag.includes('-'));
+    return file?.bytes === bytes && isSame ? [] : [key];
+  });
+  return { name, bucket, keys, at: Date.parse(manifest.dataFrom), manifest, missing };
+};
+
+/**
+ * Whether a backup of this Region has its manifest. Another run for the same backup may have completed it and deleted
+ * the snapshot.
+ */
+export const isComplete = async (
+  { objects }: Pick<BackupPorts, 'objects'>,
+  { config, region }: Pick<Settings, 'config' | 'region'>,
+  backup: string,
+): Promise<boolean> => (await objects.list(names.backupBucket(config.account, region), manifestKey(backup))).length > 0;
+
+/** Less than the execution's own time limit. If Step Functions ended the run at that limit, nobody would be told. */
+const longestHours = 20;
+
+/** Returns the progress of ElastiCache. Throws `BackupFailed` if it takes too long. */
+export const inTime = (clock: Clock, { name, openedAt }: Backup, progress: Progress): Progress => {
+  const hours = (clock.now().getTime() - Date.parse(openedAt)) / 3_600_000;
+  if (progress.isOver || hours < longestHours) return progress;
+  throw new BackupFailed(`ElastiCache did not finish ${name} within ${longestHours} hours: ${progress.detail}`);
+};

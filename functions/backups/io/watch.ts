@@ -1,0 +1,134 @@
+import type { BackupPorts } from '../../backup-ports.ts';
+import type { BackedUpCache } from '../../contract/backups.ts';
+import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
+import type { Region } from '../../contract/region.ts';
+import type { MemberView } from '../../ports.ts';
+import { changeDnsRecord, earlierHosts } from '../../publication/io/dns-record.ts';
+import { publishRecord } from '../../publication/io/parameter.ts';
+import { failureKindOf, valueIfAnswered } from '../../shared/call-result.ts';
+import { compareEpochs } from '../../state/epoch.ts';
+import type { PublishedResult } from '../../state/observation.ts';
+import { sameRecord, targetOf } from '../../state/published-record.ts';
+import { isUsable } from '../catalog.ts';
+import type { Doubted, Judged } from '../trust.ts';
+import { believedOf, isAbsent, isContradicted, isOriginal } from '../trust.ts';
+import type { CacheAvailability } from './availability.ts';
+import { cacheAvailability } from './availability.ts';
+import { judgeRecords } from './confirm-published.ts';
+import { noteMove, pageAvailability, pageMove, pageUnconfirmed } from './notify.ts';
+import { readRecords, recordHere } from './publish.ts';
+
+export type WatchPorts = Pick<
+  BackupPorts,
+  'clock' | 'clusters' | 'functions' | 'journal' | 'log' | 'pager' | 'parameters' | 'records' | 'secrets' | 'topology'
+>;
+
+export interface WatchedCache {
+  readonly here: Region;
+  readonly name: string;
+  readonly cache: BackedUpCache;
+}
+
+/**
+ * Publishes the confirmed record of the highest epoch in this Region. Tells people while clients are not served, or a
+ * record is not confirmed. Restores nothing. It is safe to repeat, and safe to stop at any point.
+ */
+export const watchCache = async (ports: WatchPorts, assessed: WatchedCache): Promise<string> => {
+  const { here, cache } = assessed;
+  const [published, look] = await Promise.all([
+    readRecords(ports, assessed),
+    ports.topology.readMember(here, cache.replicationGroups[here] ?? ''),
+  ]);
+  const subject = { ...assessed, published };
+  const judged = await judgeRecords(ports, subject, new Map([[here, look]]));
+  const own = valueIfAnswered(published.get(here));
+  const confirmed = recordToPublish(subject, { judged, member: valueIfAnswered(look), now: ports.clock.now() });
+  if (confirmed && !(own && sameRecord(own, confirmed))) {
+    const isLeft = own?.primaryRegion === here && confirmed.primaryRegion !== here && !isAbsent(look);
+    await publish(ports, assessed, { record: confirmed, isLeft });
+  }
+
+  const record = confirmed ?? own;
+  const doubted = doubtedOf(judged, { here, confirmed });
+  const resolve = cache.dns === 'none' ? [] : [cache.dns.record];
+  const service = record && (await cacheAvailability(ports, { ...assessed, record, resolve, remember: true }));
+  const believed = believedOf(judged)?.record.primaryRegion;
+  if (doubted) await pageUnconfirmed(ports, { ...assessed, doubted, believed, service });
+  if (!record || !service) return 'nothing to publish';
+  // What a wrong record leads to says nothing about the cache, and is no reason to restore it.
+  if (doubted?.region === here) return 'unconfirmed';
+  await pageAvailability(ports, assessed, { service, published: record.primaryRegion });
+  if (confirmed && !doubted) await followRecord(ports, assessed, { record, service });
+  return service.state;
+};
+
+/**
+ * What this Region should publish: the believed record, if it is confirmed. If that record names this Region's own
+ * cluster, the record gets the cluster's current endpoints, under an epoch above every edited one. If nothing is
+ * published anywhere, the home Region makes the first record. Undefined if nothing may be published. Pure.
+ */
+const recordToPublish = (
+  subject: WatchedCache & { readonly published: ReadonlyMap<Region, PublishedResult> },
+  { judged, member, now }: { judged: readonly Judged[]; member: MemberView | undefined; now: Date },
+): PublishedEndpoint | undefined => {
+  const { here, cache } = subject;
+  const believed = believedOf(judged);
+  const own = judged.find(({ region }) => region === here);
+  const led = believed ?? own;
+  // The other Region may have restored the cache. So only a copy with endpoints that do not exist is overruled.
+  const isContested = judged
+    .filter((each) => each.record.primaryRegion !== here && isAbove(each, led?.record))
+    .some((each) => isOriginal(each) || each.verdict !== 'refuted');
+  const isOwn = !isContested && (led?.record.primaryRegion ?? (judged.length === 0 && cache.home)) === here;
+  // A member of a Global Datastore is published as part of that datastore. Here, only its backups matter.
+  if (isOwn && member && isUsable(member.status) && member.globalReplicationGroupId === undefined)
+    return recordHere(subject, { member, now });
+  return believed?.verdict === 'confirmed' && !(own && isAbove(own, believed.record)) ? believed.record : undefined;
+};
+
+/** A record that people must know of: a wrong one that stays here, or a higher one that was not copied. Pure. */
+const doubtedOf = (
+  judged: readonly Judged[],
+  { here, confirmed }: { readonly here: Region; readonly confirmed: PublishedEndpoint | undefined },
+): Doubted | undefined => {
+  const own = judged.find(({ region }) => region === here);
+  return judged
+    .filter((each): each is Doubted => each.verdict !== 'confirmed')
+    .find((each) => (each === own ? isContradicted(each) && !confirmed : isAbove(each, confirmed ?? own?.record)));
+};
+
+const isAbove = ({ record }: Judged, other: PublishedEndpoint | undefined): boolean =>
+  other === undefined || compareEpochs(record.epoch, other.epoch) > 0;
+
+/** Publishes a record in this Region. `isLeft`: clients leave this Region's cluster by it, so people are told. */
+const publish = async (
+  ports: WatchPorts,
+  assessed: WatchedCache,
+  { record, isLeft }: { readonly record: PublishedEndpoint; readonly isLeft: boolean },
+): Promise<void> => {
+  const { here, cache } = assessed;
+  const isNoted = isLeft && (await noteMove(ports, assessed));
+  await publishRecord(ports, { here, datastore: cache, record });
+  if (isLeft && !isNoted) await pageMove(ports, assessed, record.primaryRegion);
+};
+
+/**
+ * Corrects the DNS record if this network sees that the record leads elsewhere. Only the Region to which the record
+ * should lead does so. Route 53's control plane may be dark for as long as a Region is. Then this reading does not
+ * fail, and the next reading tries again.
+ */
+const followRecord = async (
+  ports: WatchPorts,
+  { here, name: datastore, cache }: WatchedCache,
+  { record, service: { name } }: { readonly record: PublishedEndpoint; readonly service: CacheAvailability },
+): Promise<void> => {
+  const isRight = name === undefined || name.outcome === 'unknown' || name.cname === targetOf(record);
+  if (record.primaryRegion !== here || isRight) return;
+  const known = await earlierHosts(ports, here, datastore);
+  try {
+    await changeDnsRecord(ports, { datastore: cache, record, known });
+  } catch (error) {
+    if (failureKindOf(error) !== 'dark') throw error;
+    ports.log.warn('the DNS record could not be changed', { name: datastore, reason: String(error) });
+  }
+};

@@ -1,0 +1,107 @@
+import type { BackedUpCache } from '../contract/backups.ts';
+import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
+import type { Region } from '../contract/region.ts';
+import type { CallResult, MemberView } from '../ports.ts';
+import { valueIfAnswered } from '../shared/call-result.ts';
+import { compareEpochs, formatEpoch } from '../state/epoch.ts';
+import type { PublishedResult } from '../state/observation.ts';
+import { namesEndpointsOf, sameRecord, targetOf } from '../state/published-record.ts';
+
+/** The record in one Region's parameter. People can write it, so it counts only as far as other sources agree. */
+export interface Found {
+  readonly region: Region;
+  readonly record: PublishedEndpoint;
+}
+
+/** `why` continues a sentence about the record. */
+export type Verdict =
+  /** It may be copied. */
+  | { readonly verdict: 'confirmed' }
+  /** A source does not answer. It is believed, and not copied. */
+  | { readonly verdict: 'unknown'; readonly why: string }
+  /** Its Region did not publish it, but its cluster may be real: perhaps that Region's own parameter was replaced. */
+  | { readonly verdict: 'disowned'; readonly why: string }
+  /** ElastiCache or the configuration contradicts it. */
+  | { readonly verdict: 'refuted'; readonly why: string };
+
+export type Judged = Found & Verdict;
+export type Doubted = Extract<Judged, { readonly why: string }>;
+type Contradicted = Extract<Judged, { readonly verdict: 'disowned' | 'refuted' }>;
+
+/** What the Region that a record names says itself. */
+interface Sources {
+  readonly cache: Pick<BackedUpCache, 'access' | 'replicationGroups'>;
+  readonly published: ReadonlyMap<Region, PublishedResult>;
+  /** The earlier versions of its parameter. */
+  readonly earlier: readonly PublishedEndpoint[];
+  /** Its cluster. Undefined if ElastiCache was not asked. */
+  readonly member: CallResult<MemberView> | undefined;
+}
+
+/**
+ * A record is confirmed if the Region that it names published it, and ElastiCache there reports its endpoints (N15,
+ * N23). A Region whose parameter was deleted or garbled cannot deny a copy. Pure.
+ */
+export const judgeRecord = (record: PublishedEndpoint, sources: Sources): Verdict => {
+  const { cache, published, earlier } = sources;
+  const there = record.primaryRegion;
+  if (cache.replicationGroups[there] === undefined) return refuted(`the configuration has no cluster in ${there}`);
+  const look = published.get(there);
+  const original = valueIfAnswered(look);
+  const verdict = judgeEndpoints(record, sources);
+  const isDisowned = original !== undefined && ![original, ...earlier].some((each) => sameRecord(each, record));
+  if (isDisowned && verdict.verdict !== 'refuted') return { verdict: 'disowned', why: `${there} did not publish that` };
+  if (verdict.verdict !== 'confirmed' || !look || look.outcome === 'answered' || 'garbled' in look) return verdict;
+  return unknown(`the parameter of ${there} cannot be read: ${look.detail}`);
+};
+
+const judgeEndpoints = (record: PublishedEndpoint, { cache, published, member }: Sources): Verdict => {
+  const there = record.primaryRegion;
+  const id = cache.replicationGroups[there];
+  if (!member) return unknown(`${there} does not answer`);
+  if (isAbsent(member)) {
+    // If every Region has the record, clients were led there before the cluster was deleted. People decide what follows.
+    const isShared = [...published.values()].map(valueIfAnswered).every((each) => !each || sameRecord(each, record));
+    return (isShared ? unknown : refuted)(`there is no cluster ${id} in ${there}`);
+  }
+  if (member.outcome !== 'answered') return unknown(`${id} in ${there} cannot be read: ${member.detail}`);
+  if (cache.access.tls && !record.tls) return refuted('it says no TLS, which the configuration asks for');
+  // When TLS is turned on, the Regions are deployed one after the other. So a record may have it first.
+  return namesEndpointsOf(record, member.value, record.tls)
+    ? { verdict: 'confirmed' }
+    : refuted(`ElastiCache reports other endpoints for ${id}`);
+};
+
+/** Whether ElastiCache said that there is no such cluster. The detail of a refusal begins with its error code. */
+export const isAbsent = (member: CallResult<MemberView>): boolean =>
+  member.outcome === 'refused' && member.detail.startsWith('ReplicationGroupNotFound');
+
+const refuted = (why: string): Verdict => ({ verdict: 'refuted', why });
+const unknown = (why: string): Verdict => ({ verdict: 'unknown', why });
+
+/** Whether a record is in the parameter of the Region that it names. Otherwise it is a copy. */
+export const isOriginal = ({ region, record }: Found): boolean => region === record.primaryRegion;
+
+/** The highest epoch first. Within one epoch, the original comes before its copy. */
+export const highestFirst = (a: Found, b: Found): number =>
+  compareEpochs(b.record.epoch, a.record.epoch) || Number(isOriginal(b)) - Number(isOriginal(a));
+
+/** Whether a source that answered speaks against a record. */
+export const isContradicted = (judged: Judged): judged is Contradicted =>
+  judged.verdict === 'disowned' || judged.verdict === 'refuted';
+
+/** The record that says which cluster clients shall use: the highest that nothing contradicts. */
+export const believedOf = (judged: readonly Judged[]): Judged | undefined =>
+  judged.toSorted(highestFirst).find((each) => !isContradicted(each));
+
+/** A contradicted record that no higher one has replaced. Clients that read its parameter follow it. */
+export const misleadingOf = (judged: readonly Judged[]): Doubted | undefined => {
+  const believed = believedOf(judged);
+  return judged
+    .filter(isContradicted)
+    .find(({ record }) => !believed || compareEpochs(record.epoch, believed.record.epoch) >= 0);
+};
+
+/** One sentence for people, without a capital and a full stop. */
+export const doubtOf = ({ region, record, why }: Doubted): string =>
+  `the parameter in ${region} leads clients to ${targetOf(record)} (epoch ${formatEpoch(record.epoch)}), but ${why}`;

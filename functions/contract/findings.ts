@@ -1,0 +1,133 @@
+import { wholeCore } from './cache-access.ts';
+import type { Obstacle } from './journal.ts';
+
+interface Kind {
+  /**
+   * `blocks`: a failover would not reach clients, or people would not hear of it. `warns`: a failover would work, but
+   * with less safety.
+   */
+  readonly level: 'blocks' | 'warns';
+  readonly todo: string;
+  /** `Reconcile` never pages it, because an alarm already does, or because it is not urgent. */
+  readonly isQuiet?: true;
+  /** The problem may disappear by itself, and is paged only after this time. */
+  readonly patienceMinutes?: number;
+}
+
+/**
+ * Checks that are made in advance, before a failover depends on them. docs/runbook.md has a section with the same name
+ * for each.
+ */
+export const readiness = {
+  RecordConflict: {
+    level: 'blocks',
+    todo: 'Correct or delete the DNS record by hand. If it has a protection, remove that first. Reconcile does the rest.',
+  },
+  NobodyIsPaged: {
+    level: 'blocks',
+    todo: 'Confirm the subscriptions of the topic, or subscribe whatever reaches you.',
+  },
+  ReplicationStopped: {
+    level: 'blocks',
+    todo: 'Look at the Global Datastore in the ElastiCache console: what is written from now on is not here.',
+    isQuiet: true,
+  },
+  ShardNotReplicated: {
+    level: 'blocks',
+    todo: 'Look at the Global Datastore in the ElastiCache console: a failover would lose what is written to that shard.',
+    patienceMinutes: 30,
+  },
+  CacheTooLarge: {
+    level: 'blocks',
+    todo: `Set functionMemory of the datastore to ${wholeCore}, and deploy. If it has that already, see the runbook: a run promotes only a cache that it has read.`,
+    // One slow invocation proves nothing.
+    patienceMinutes: 10,
+  },
+  ManyShards: {
+    level: 'warns',
+    todo: `Set functionMemory of the datastore to ${wholeCore}, and deploy: until then each reading is slow, and may not end in time.`,
+  },
+  ClientAlarmMissing: {
+    level: 'warns',
+    todo: 'Create the alarm, or correct clientAlarms in failover.config.ts: until then it confirms no outage.',
+  },
+  WitnessSilent: {
+    level: 'warns',
+    todo: 'Look at the log of Witness in its Region, or deploy it.',
+    // One answer may be lost. And its stack is deployed last.
+    patienceMinutes: 10,
+  },
+  PrimaryOutOfReach: {
+    level: 'warns',
+    todo: 'Repair the path or the login, or set reachesOthers to false and configure another confirmation: until then this one confirms no outage.',
+    patienceMinutes: 30,
+  },
+  TriggerDisabled: { level: 'warns', todo: 'Enable the actions of that alarm, or deploy it.' },
+  MetricsMissing: {
+    level: 'warns',
+    todo: 'Look at the log of Probe: an alarm without data starts nothing. Reconcile does, up to a minute later.',
+    // After a Region was dark, its first data comes some minutes late.
+    patienceMinutes: 10,
+  },
+  NoStandby: {
+    level: 'warns',
+    todo: 'Look for a page of another Region first: if only this one is cut off, another may take over. Otherwise none could: look at the AWS Health Dashboard.',
+    // `Reconcile` reads it every minute and pages it as a difference of its own.
+    isQuiet: true,
+  },
+  SecondarySaysMaster: {
+    level: 'warns',
+    todo: 'A failover works all the same, but a switchover cannot be proven lossless. Please report this, with the output of `INFO replication`.',
+    isQuiet: true,
+  },
+  NotRedundant: {
+    level: 'warns',
+    todo: 'Add a replica in another Availability Zone, and turn Multi-AZ on.',
+  },
+  DeploymentsDiffer: {
+    level: 'warns',
+    todo: 'Deploy to all Regions from the same commit: `npx cdk deploy --all`.',
+    patienceMinutes: 30,
+  },
+  LittleConcurrency: {
+    level: 'warns',
+    todo: 'Ask AWS for a higher quota of concurrent executions of Lambda there (Service Quotas).',
+  },
+  ChangeInProgress: {
+    level: 'warns',
+    todo: 'Find out what changes the Global Datastore. If nothing does any more, ask AWS Support.',
+  },
+  SwitchForgotten: {
+    level: 'warns',
+    todo: 'Delete the switch, or give it an end: until then no run starts by itself.',
+  },
+  AwayFromHome: {
+    level: 'warns',
+    todo: 'When it suits you, start a switchover in the Region where the primary belongs.',
+  },
+  PromotionUntried: {
+    level: 'warns',
+    todo: 'Move the primary there once with a switchover or a game day, when it suits you.',
+    isQuiet: true,
+  },
+  RehearsalOverdue: { level: 'warns', todo: 'Start a game day when it suits you.', isQuiet: true },
+} as const satisfies Readonly<Record<string, Kind>>;
+
+export type Finding = Obstacle & { readonly reason: keyof typeof readiness };
+
+const kinds: ReadonlyMap<string, Kind> = new Map(Object.entries(readiness));
+
+export const isBlocking = ({ reason }: Obstacle): boolean => kinds.get(reason)?.level === 'blocks';
+
+/** Whether people are paged for the obstacle. A dry run reports every obstacle. */
+export const isPaged = ({ reason }: Obstacle): boolean => kinds.get(reason)?.isQuiet !== true;
+
+/** How long an obstacle must last before people are paged, in milliseconds. */
+export const obstaclePatience = ({ reason }: Obstacle): number => (kinds.get(reason)?.patienceMinutes ?? 0) * 60_000;
+
+/** The obstacle as a dry run reports it. */
+export const describeFinding = (obstacle: Obstacle): string => {
+  const level = isBlocking(obstacle) ? 'Would keep a failover from working' : 'To settle before the next failover';
+  const todo = kinds.get(obstacle.reason)?.todo;
+  return `${level}: ${obstacle.reason}: ${obstacle.detail}${todo === undefined ? '' : `. ${todo}`}`;
+};

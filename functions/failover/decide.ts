@@ -1,0 +1,174 @@
+import type { Decision, Evidence, Objection } from '../contract/evidence.ts';
+import type { Assessment, Run } from '../contract/execution.ts';
+import { isDryRun } from '../contract/execution.ts';
+import type { Policy } from '../contract/policy.ts';
+import type { Guard } from '../contract/request.ts';
+import { cacheDown } from '../health/candidate.ts';
+import { situations } from '../health/situation.ts';
+import { journalBehindBy } from '../state/journal-behind.ts';
+import { askedAbout } from './approval.ts';
+import { dataLosingGuards, guardTable, objections } from './guards.ts';
+
+type Consequence = 'hold' | 'wait' | 'ask';
+
+const consequence = (guard: Guard, evidence: Evidence, policy: Policy, now: number): Consequence => {
+  const { waitWhile, otherwise } = guardTable[guard];
+  if (waitWhile?.(evidence, policy, now)) return 'wait';
+  // A manual request names the guards that it waives. Every other guard holds the run, and the page shows how to waive
+  // it.
+  if (evidence.trigger === 'manual' || otherwise === 'hold') return 'hold';
+  return otherwise === 'ask' || evidence.automation === 'approve' ? 'ask' : 'hold';
+};
+
+const severity: readonly Consequence[] = ['hold', 'wait', 'ask'];
+
+/**
+ * Decides whether the evidence justifies promoting this Region. Pure and total: no I/O, no clock of its own.
+ *
+ * Any open doubt prevents a promotion, because a needless failover can lose acknowledged writes, and a late failover
+ * only costs time. Invariant: replacing a "down" in the evidence by "unknown" never turns a hold into a promotion.
+ */
+export const decide = (evidence: Evidence, policy: Policy, now: number): Decision => {
+  if (evidence.trigger === 'planned') return decideSwitchover(evidence, policy, now);
+  if (evidence.roles.here === 'PRIMARY') return decideAdoption(evidence, policy, now);
+
+  const all = objections(evidence, policy, now);
+  const waived = all.filter(({ guard }) => isWaived(guard, evidence));
+  const open = all.filter(({ guard }) => !isWaived(guard, evidence));
+  const result = (action: Decision['action'], reason: string): Decision => ({
+    action,
+    reason,
+    objections: open,
+    waived,
+  });
+
+  for (const action of severity) {
+    const first = open.find(({ guard }) => consequence(guard, evidence, policy, now) === action);
+    if (first) return result(action, reasonOf(first));
+  }
+  const question = questionFirst(evidence, waived);
+  if (question !== undefined) return result('ask', question);
+  return result('promote', 'no data arrives, the outage is confirmed, and nothing speaks against it');
+};
+
+/** A switchover moves a healthy primary, so there is no hurry: a single objection holds it. */
+const decideSwitchover = (evidence: Evidence, policy: Policy, now: number): Decision => {
+  const all = objections(evidence, policy, now);
+  const already = all.find(({ guard }) => guard === 'AlreadyPrimary');
+  const against = already ? [already] : all;
+  const [first] = against;
+  return first
+    ? { action: 'hold', reason: reasonOf(first), objections: against, waived: [] }
+    : {
+        action: 'promote',
+        reason: 'clients are served, data arrives, and nothing speaks against it',
+        objections: [],
+        waived: [],
+      };
+};
+
+/** Why people must approve a promotion even though no objection is open. Undefined if no approval is needed. */
+export const questionFirst = (evidence: Evidence, waived: readonly Objection[]): string | undefined => {
+  const losing = waived.find(({ guard }) => dataLosingGuards.includes(guard));
+  if (losing) return `the override of ${losing.guard} may lose data: ${losing.reason}`;
+  return evidence.trigger === 'automatic' && evidence.automation === 'approve'
+    ? 'no guard objects, and automation is set to approve'
+    : undefined;
+};
+
+const isWaived = (guard: Guard, { trigger, override }: Evidence): boolean =>
+  trigger === 'manual' && override.includes(guard);
+
+const reasonOf = ({ guard, reason }: Objection): string => `${guard}: ${reason}`;
+
+/** This Region already sees itself as PRIMARY. Nothing is promoted; at most, this Region is published. */
+const decideAdoption = (evidence: Evidence, policy: Policy, now: number): Decision => {
+  const { here, trigger } = evidence;
+  const all = adoptionObjections(evidence);
+  // The objections are reported here too, because a manual run would have to waive them.
+  if (trigger === 'automatic')
+    return {
+      action: 'hold',
+      reason: `${here} is the primary already; Reconcile publishes it`,
+      objections: all,
+      waived: [],
+    };
+  const waived = all.filter(({ guard }) => isWaived(guard, evidence));
+  const open = all.filter(({ guard }) => !isWaived(guard, evidence));
+  const [first] = open;
+  if (!first)
+    return { action: 'adopt', reason: `${here} is the primary already: publish and verify it`, objections: [], waived };
+  const action = guardTable[first.guard].waitWhile?.(evidence, policy, now) ? 'wait' : 'hold';
+  return { action, reason: reasonOf(first), objections: open, waived };
+};
+
+const adoptionObjections = (evidence: Evidence): Objection[] => {
+  const { roles, here, unjournaled } = evidence;
+  const moving = situations.moving.why({ evidence });
+  const separated = situations.separated.why({ evidence });
+  const found: Objection[] = [];
+  // Another Region may be taking over. Until the change ends, nobody knows which Region will be the primary.
+  if (moving !== undefined) found.push({ guard: 'ChangeInProgress', reason: moving });
+  // If the separated Region is PRIMARY again, people have rebuilt the Global Datastore with it. Any other Region has
+  // older data.
+  if (separated !== undefined && evidence.separated !== here) found.push({ guard: 'Separated', reason: separated });
+  if (situations.contested.why({ evidence }) !== undefined)
+    found.push({
+      guard: 'RolesUnclear',
+      reason: `${here} may not be the primary any more: ${roles.disagree.join('; ') || 'it sees two'}`,
+    });
+  if (roles.requested !== undefined && roles.requested !== here)
+    found.push({ guard: 'UnexpectedPrimary', reason: `the primary is ${here}, expected was ${roles.requested}` });
+  // The run would take an epoch and wait for writes. That epoch could outrank the failover of another Region.
+  if (evidence.target.faults.includes(cacheDown))
+    found.push({
+      guard: 'TargetUnfit',
+      reason: `${here} is the primary, and ${cacheDown}: repair it, or fail over to another Region`,
+    });
+  if (unjournaled) found.push({ guard: 'JournalBehind', reason: journalBehindBy(unjournaled) });
+  return found;
+};
+
+/**
+ * The next step of the workflow after an assessment. A dry run and a hold close the run without a change. `isNear`: no
+ * approval is needed, and the outage only has to last some seconds longer. `PromoteRegion` waits for these seconds and
+ * then reads everything again.
+ */
+export const nextStep = (
+  decision: Decision,
+  run: Pick<Run, 'mode' | 'claim' | 'dryRun'>,
+  isNear = false,
+): Assessment['next'] => {
+  const { mode, claim } = run;
+  if (isDryRun(run)) return 'close';
+  if (mode === 'switchover') return decision.action === 'promote' ? 'switch' : 'close';
+  // Another run already waits or asks people. This run is needed only if it would promote.
+  if (claim === 'contended' && decision.action !== 'promote') return 'close';
+  switch (decision.action) {
+    case 'promote':
+    case 'adopt':
+      return 'promote';
+    case 'wait':
+      return isNear && decision.objections.every(({ guard }) => endsByTime.includes(guard)) ? 'promote' : 'wait';
+    case 'ask':
+      return 'ask';
+    case 'hold':
+      return 'close';
+  }
+};
+
+/** Guards that only require the outage to last longer. */
+const endsByTime: readonly Guard[] = ['NotPersistent', 'DataStillArriving'];
+
+/**
+ * The decision of the second assessment, after people approved the first one. The approval covers only the guards that
+ * people were asked about (`known`). Any other objection still holds the run. The same applies to a waiver that may
+ * lose data, even if the run's requester gave it in advance, because people must approve such a waiver.
+ */
+export const afterApproval = (second: Decision, known: readonly Guard[]): Decision => {
+  if (second.action !== 'ask') return second;
+  const fresh = askedAbout(second).find(({ guard }) => !known.includes(guard));
+  return fresh
+    ? { ...second, action: 'hold', reason: `people approved before this was known: ${fresh.guard}: ${fresh.reason}` }
+    : { ...second, action: 'promote', reason: `approved by people, though ${second.reason}` };
+};

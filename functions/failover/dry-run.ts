@@ -1,0 +1,125 @@
+import type { PlannedCall, Run } from '../contract/execution.ts';
+import { names } from '../contract/names.ts';
+import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
+import type { CallResult, MemberView } from '../ports.ts';
+import { valueIfAnswered } from '../shared/call-result.ts';
+import { nextEpoch } from '../state/epoch.ts';
+import { highestReadEpoch } from '../state/journal-behind.ts';
+import type { Observation } from '../state/observation.ts';
+import { canonical, isEncrypted, recordOf, rivals } from '../state/published-record.ts';
+import { onlyPrimary } from '../state/roles.ts';
+
+/** The DNS record in Route 53: where it points, and what would prevent a failover from changing it. */
+export type PlannedDns = CallResult<{ readonly target: string | undefined; readonly obstacle: string | undefined }>;
+
+/** Each call that a run would make now to promote this Region, with the value before and after. */
+export const planCalls = (
+  observation: Observation,
+  record: PlannedDns,
+  { mode, fence = true }: Pick<Run, 'mode' | 'fence'> = { mode: 'dry-run' },
+): PlannedCall[] => [
+  ...(mode === 'switchover' ? holdingBack(observation, fence) : []),
+  ...promotion(observation),
+  ...(mode === 'switchover' ? [] : lastResort(observation)),
+  ...publication(observation, mode),
+  ...dnsRecord(observation, record),
+];
+
+/** People must know in advance that clients will wait. AWS promises no duration; 20 to 120 s have been reported. */
+const holdingBack = ({ here, groups, name, datastore }: Observation, isFenced: boolean): PlannedCall[] => {
+  const view = valueIfAnswered(groups.get(here));
+  const primary = (view && onlyPrimary(view)) ?? 'the primary Region';
+  return [
+    {
+      call: `lambda:Invoke ${names.fenceCache(name)} in ${primary}`,
+      before: 'clients write',
+      after: isFenced
+        ? `their writes wait, and on shared connections their reads too, until ${here} is the primary: 20 to 120 s by what was reported, at most ${datastore.policy.freeze} s. None is lost`
+        : 'nothing: the request has "fence": false, and what has not arrived when the primary moves is lost',
+    },
+  ];
+};
+
+const promotion = ({ here, groups, datastore }: Observation): PlannedCall[] => {
+  const view = valueIfAnswered(groups.get(here));
+  const primary = view && onlyPrimary(view);
+  if (primary === here) return [];
+  return [
+    {
+      call: `elasticache:FailoverGlobalReplicationGroup ${datastore.globalReplicationGroupId} in ${here}`,
+      before: `primary ${primary ?? 'unclear'}`,
+      after: `primary ${here} (${datastore.replicationGroups[here]})`,
+    },
+  ];
+};
+
+/**
+ * Listed only if the policy allows separation. A separation is never the plan, only a possibility after a failed
+ * promotion.
+ */
+const lastResort = ({ here, groups, datastore }: Observation): PlannedCall[] => {
+  const { policy, globalReplicationGroupId, replicationGroups } = datastore;
+  const view = valueIfAnswered(groups.get(here));
+  if (policy.separation !== 'approve' || (view && onlyPrimary(view) === here)) return [];
+  return [
+    {
+      call: `elasticache:DisassociateGlobalReplicationGroup ${globalReplicationGroupId} in ${here}`,
+      before: `only if the promotion leads to no writes within ${policy.promotion} s, and people then approve exactly this`,
+      after: `${replicationGroups[here]} on its own, published as separated; it cannot be undone`,
+    },
+  ];
+};
+
+/**
+ * The record that a failover would publish now, without the time of the call. Throws if a failover could not publish
+ * one.
+ */
+export const plannedRecord = (observation: Observation, member: MemberView): PublishedEndpoint => {
+  const { here, name, datastore } = observation;
+  const epoch = nextEpoch(highestReadEpoch(observation), here, rivals(observation));
+  const { tls } = datastore.access;
+  return recordOf(member, { datastore: name, region: here, epoch, tls, promotedAt: undefined });
+};
+
+const publication = (observation: Observation, mode: Run['mode']): PlannedCall[] => {
+  const { here, name, published } = observation;
+  const member = valueIfAnswered(observation.member);
+  const before = published.get(here);
+  if (!member) return [];
+  return [
+    {
+      call: `ssm:PutParameter ${names.endpointParameter(name)} in ${here}`,
+      before: !before ? 'absent' : before.outcome === 'answered' ? shown(before.value) : before.detail,
+      after: isEncrypted(before)
+        ? 'nothing: delete the parameter, and it is written again as a String'
+        : planned(() => {
+            const record = canonical(plannedRecord(observation, member));
+            return mode === 'switchover' ? record : `${record} with promotedAt set to the time of the call`;
+          }),
+    },
+  ];
+};
+
+const shown = (record: PublishedEndpoint | undefined): string => (record ? canonical(record) : 'absent');
+
+/** An error that would prevent the call becomes part of the plan. */
+const planned = (value: () => string): string => {
+  try {
+    return value();
+  } catch (error) {
+    return `nothing: ${error}`;
+  }
+};
+
+const dnsRecord = ({ datastore: { dns }, member }: Observation, record: PlannedDns): PlannedCall[] => {
+  const own = valueIfAnswered(member);
+  if (dns === 'none' || !own) return [];
+  const target = (own.cluster ? own.configuration : own.primary) ?? 'no endpoint is known';
+  return [
+    {
+      call: `route53:ChangeResourceRecordSets ${dns.record} in ${dns.zone}`,
+      before: record.outcome === 'answered' ? (record.value.target ?? 'absent') : `could not be read: ${record.detail}`,
+      after: record.outcome === 'answered' && record.value.obstacle ? `nothing: ${record.value.obstacle}` : target,
+    },
+  ];
+};

@@ -1,0 +1,238 @@
+import type { Confirmation, Evidence, Objection, Trigger } from '../contract/evidence.ts';
+import type { Policy } from '../contract/policy.ts';
+import { type Guard, guards, switchoverGuards } from '../contract/request.ts';
+import { reportedLoss } from '../health/data-loss.ts';
+import { situations } from '../health/situation.ts';
+import { durationOf } from '../shared/time.ts';
+import { preferredTurnMs } from '../state/claim.ts';
+import { journalBehindBy } from '../state/journal-behind.ts';
+
+/** Returns why a guard speaks against the promotion, or undefined if it does not. */
+type Check = (evidence: Evidence, policy: Policy, now: number) => string | undefined;
+
+const seconds = (ms: number): string => `${Math.round(ms / 100) / 10} s`;
+
+const automationOff: Check = (evidence) => {
+  const { automation, switchNote } = evidence;
+  const because = switchNote === undefined ? '' : ` (${switchNote})`;
+  if (automation === 'unreadable') return `the switch cannot be read, which counts as off${because}`;
+  return automation === 'off' || automation === 'observe' ? `the switch is at ${automation}${because}` : undefined;
+};
+
+/** A guard that speaks whenever a row of the situation table applies, for every policy and every trigger. */
+const whileSo =
+  (name: 'separated' | 'moving' | 'contested'): Check =>
+  (evidence) =>
+    situations[name].why({ evidence });
+
+const unexpectedPrimary: Check = ({ roles }) =>
+  roles.expected !== undefined && roles.primary !== undefined && roles.primary !== roles.expected
+    ? `the primary is ${roles.primary}, expected was ${roles.expected}`
+    : undefined;
+
+const targetUnfit: Check = ({ target }) => (target.faults.length > 0 ? target.faults.join('; ') : undefined);
+
+const coolingDown: Check = (evidence, policy, now) => {
+  const { lastPromotedAt, acknowledgement } = evidence;
+  if (lastPromotedAt === undefined) return undefined;
+  const since = now - lastPromotedAt;
+  if (since >= policy.cooldown * 1000 || (acknowledgement && 'by' in acknowledgement)) return undefined;
+  const ignored = acknowledgement ? `; the acknowledgement ${acknowledgement.problem}` : '';
+  const rest = durationOf(policy.cooldown * 1000 - since);
+  const next = evidence.automation === 'approve' ? 'asks people' : 'promotes by itself';
+  return `the last promotion was ${durationOf(since)} ago, and no run ${next} for another ${rest}${ignored}`;
+};
+
+const dataStillArriving: Check = ({ dataArriving }) =>
+  dataArriving.verdict === 'arriving' ? dataArriving.detail : undefined;
+
+const dataUnknown: Check = ({ dataArriving }) => (dataArriving.verdict === 'unknown' ? dataArriving.detail : undefined);
+
+const sources: Readonly<Record<Confirmation['by'], string>> = {
+  ownReach: 'a test write',
+  primaryApi: "the primary's API",
+  clientView: 'client alarms',
+};
+
+const describe = ({ by, verdict, detail }: Confirmation): string => `${verdict} by ${sources[by]} (${detail})`;
+
+const tooFewConfirmations: Check = ({ confirmations }) => {
+  const down = confirmations.filter(({ verdict }) => verdict === 'down');
+  if (down.length >= 2 && down.some(({ outside }) => outside)) return undefined;
+  const missing =
+    down.length < 2 ? `${down.length} of 2 confirmations` : 'none of the confirmations comes from outside this Region';
+  return `${missing}: ${confirmations.map(describe).join(', ')}`;
+};
+
+const notPersistent: Check = ({ badSince }, policy, now) => {
+  if (badSince === undefined) return 'the last check from this Region found no outage';
+  const held = now - badSince;
+  return held < policy.persistence * 1000 ? `bad for ${seconds(held)} of ${policy.persistence} s` : undefined;
+};
+
+const notPreferred: Check = (evidence, policy, now) => {
+  const { preferred, preferredUnable, here, badSince } = evidence;
+  if (preferred === here) return undefined;
+  if (preferred === undefined) return 'no Region of the preference is a SECONDARY';
+  if (preferredUnable) return `${preferred} is to take over first, and cannot: ${preferredUnable}`;
+  const pass = preferredTurnMs(policy);
+  return badSince !== undefined && now - badSince >= pass
+    ? `${preferred} was to take over first, and has not within ${seconds(pass)}: it may be asking people`
+    : `${preferred} is to take over first`;
+};
+
+const journalBehind: Check = ({ unjournaled }) => unjournaled && journalBehindBy(unjournaled);
+
+const lossAboveLimit: Check = (evidence, { lossLimit }) => {
+  const { lossBoundMs } = evidence.target;
+  if (lossBoundMs === undefined) return 'how much could be lost is unknown';
+  if (lossBoundMs <= lossLimit * 1000) return undefined;
+  // Pages show this reason beside the reported loss, which is never smaller than the bound.
+  const reported = reportedLoss(evidence);
+  const loss = reported === undefined ? `${seconds(lossBoundMs)} or more` : `up to ${seconds(reported)}`;
+  return `${loss} of writes could be lost, the limit is ${lossLimit} s`;
+};
+
+const alreadyPrimary: Check = ({ roles, here }) =>
+  roles.here === 'PRIMARY' ? `${here} is the primary already` : undefined;
+
+/**
+ * A switchover is for a primary that takes writes; otherwise a failover is needed. If the trial mark of the fence
+ * arrived here, the primary works, whatever `Probe` remembers: its last reading may be older than the last change of
+ * the primary.
+ */
+const outageInProgress: Check = ({ badSince, dataArriving, move, roles }) => {
+  const dark = move?.dark.find((region) => region === roles.primary) ?? move?.dark[0];
+  if (dark !== undefined)
+    return `${dark} does not answer: ${dark === roles.primary ? 'start a failover if it is lost' : 'wait for it'}`;
+  if (typeof move?.lag === 'number') return undefined;
+  if (badSince !== undefined || dataArriving.verdict === 'stopped')
+    return `${roles.primary} does not answer, and ${dataArriving.detail}: start a failover if it is lost`;
+  return undefined;
+};
+
+/**
+ * The highest replication lag for a switchover. Clients wait until the last writes have arrived, and a cache that is
+ * far behind may never catch up.
+ */
+export const maxLagMs = 5000;
+
+const lagTooHigh: Check = ({ move }) =>
+  move?.lag === 'late' ? `a write did not arrive here within ${seconds(maxLagMs)}` : undefined;
+
+/** Each obstacle to the fence is a guard with its own name, so that people find its section in the runbook. */
+const obstacle =
+  (name: Guard): Check =>
+  ({ move }) =>
+    move?.obstacle?.guard === name ? move.obstacle.reason : undefined;
+
+/**
+ * What an automatic run does if waiting does not help. `ask where the policy asks people`: ask if the automation mode
+ * is `approve`, otherwise hold.
+ */
+type Consequence = 'hold' | 'ask' | 'ask where the policy asks people';
+
+/** The triggers of the runs to which a guard applies. */
+const bound = {
+  everybody: ['automatic', 'manual', 'planned'],
+  failovers: ['automatic', 'manual'],
+  automatic: ['automatic'],
+  switched: ['automatic', 'planned'],
+  switchovers: ['planned'],
+} as const satisfies Readonly<Record<string, readonly Trigger[]>>;
+
+/** Whether a guard applies to runs with that trigger. */
+export const appliesTo = (guard: Guard, trigger: Trigger): boolean => {
+  const triggers: readonly Trigger[] = bound[guardTable[guard].appliesTo];
+  return triggers.includes(trigger);
+};
+
+interface GuardRow {
+  readonly check: Check;
+  readonly appliesTo: keyof typeof bound;
+  readonly otherwise: Consequence;
+  /**
+   * While this is true, a run waits, because the reason is expected to disappear by itself. Every such wait is limited.
+   */
+  readonly waitWhile?: (evidence: Evidence, policy: Policy, now: number) => boolean;
+  /** Waiving the guard may lose acknowledged writes, so a second person must approve the run. */
+  readonly losesData?: true;
+}
+
+/** The latest reading was bad. The outage only has to last long enough. */
+const isBad: GuardRow['waitWhile'] = ({ badSince }) => badSince !== undefined;
+
+/** How long after the persistence data may still count as arriving: two intervals of `Probe` in the slower profile. */
+const quietMs = 120_000;
+
+const isQuiet: GuardRow['waitWhile'] = ({ badSince }, { persistence }, now) =>
+  badSince !== undefined && now - badSince < persistence * 1000 + quietMs;
+
+/**
+ * Client alarms are expected within a minute after the persistence, and a cache that is loading may be ready by then.
+ */
+const followsWithinMs = 60_000;
+
+const mayBeConfirmed: GuardRow['waitWhile'] = ({ badSince, trigger }, { persistence }, now) =>
+  trigger === 'automatic' && badSince !== undefined && now - badSince < persistence * 1000 + followsWithinMs;
+
+const isWithinGrace: GuardRow['waitWhile'] = ({ change }, { grace }, now) =>
+  change !== undefined && now - change.since < grace * 1000;
+
+const isPreferredsTurn: GuardRow['waitWhile'] = ({ preferred, preferredUnable, badSince }, policy, now) =>
+  preferred !== undefined &&
+  preferredUnable === undefined &&
+  badSince !== undefined &&
+  now - badSince < preferredTurnMs(policy);
+
+/** All guards. docs/runbook.md has a section with the same name for each. */
+export const guardTable: Readonly<Record<Guard, GuardRow>> = {
+  AutomationOff: { check: automationOff, appliesTo: 'switched', otherwise: 'hold' },
+  Separated: { check: whileSo('separated'), appliesTo: 'everybody', otherwise: 'hold' },
+  RolesUnclear: { check: whileSo('contested'), appliesTo: 'everybody', otherwise: 'hold' },
+  UnexpectedPrimary: { check: unexpectedPrimary, appliesTo: 'everybody', otherwise: 'hold' },
+  JournalBehind: { check: journalBehind, appliesTo: 'everybody', otherwise: 'hold' },
+  TargetUnfit: { check: targetUnfit, appliesTo: 'everybody', otherwise: 'hold', waitWhile: mayBeConfirmed },
+  CoolingDown: { check: coolingDown, appliesTo: 'automatic', otherwise: 'hold' },
+  DataStillArriving: {
+    check: dataStillArriving,
+    appliesTo: 'failovers',
+    otherwise: 'hold',
+    waitWhile: isQuiet,
+    losesData: true,
+  },
+  DataUnknown: {
+    check: dataUnknown,
+    appliesTo: 'failovers',
+    otherwise: 'ask where the policy asks people',
+    waitWhile: mayBeConfirmed,
+    losesData: true,
+  },
+  TooFewConfirmations: {
+    check: tooFewConfirmations,
+    appliesTo: 'failovers',
+    otherwise: 'ask where the policy asks people',
+    waitWhile: mayBeConfirmed,
+  },
+  ChangeInProgress: { check: whileSo('moving'), appliesTo: 'everybody', otherwise: 'ask', waitWhile: isWithinGrace },
+  NotPersistent: { check: notPersistent, appliesTo: 'failovers', otherwise: 'hold', waitWhile: isBad },
+  NotPreferred: { check: notPreferred, appliesTo: 'automatic', otherwise: 'ask', waitWhile: isPreferredsTurn },
+  LossAboveLimit: { check: lossAboveLimit, appliesTo: 'failovers', otherwise: 'ask', losesData: true },
+  AlreadyPrimary: { check: alreadyPrimary, appliesTo: 'switchovers', otherwise: 'hold' },
+  OutageInProgress: { check: outageInProgress, appliesTo: 'switchovers', otherwise: 'hold' },
+  LagTooHigh: { check: lagTooHigh, appliesTo: 'switchovers', otherwise: 'hold' },
+  FenceUnavailable: { check: obstacle('FenceUnavailable'), appliesTo: 'switchovers', otherwise: 'hold' },
+  EngineTooOld: { check: obstacle('EngineTooOld'), appliesTo: 'switchovers', otherwise: 'hold' },
+  FenceForbidden: { check: obstacle('FenceForbidden'), appliesTo: 'switchovers', otherwise: 'hold' },
+  CacheFull: { check: obstacle('CacheFull'), appliesTo: 'switchovers', otherwise: 'hold' },
+};
+
+/** Everything that speaks against promoting this Region now. Pure and total. `now` is in milliseconds. */
+export const objections = (evidence: Evidence, policy: Policy, now: number): Objection[] =>
+  [...guards, ...switchoverGuards].flatMap((guard) => {
+    const reason = appliesTo(guard, evidence.trigger) ? guardTable[guard].check(evidence, policy, now) : undefined;
+    return reason === undefined ? [] : [{ guard, reason }];
+  });
+
+/** Waiving one of these guards may lose acknowledged writes, so a second person must approve the run. */
+export const dataLosingGuards: readonly Guard[] = guards.filter((guard) => guardTable[guard].losesData);

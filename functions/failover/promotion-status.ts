@@ -1,0 +1,144 @@
+import {
+  AnotherRegionPromoted,
+  PrimaryTakesNoWrites,
+  PromotionRefused,
+  PromotionThrottled,
+  PromotionTimedOut,
+  SeparationNotCalled,
+  SeparationRefused,
+  SeparationTimedOut,
+} from '../contract/errors.ts';
+import type { Intent } from '../contract/journal.ts';
+import { isPromotion } from '../contract/journal.ts';
+import type { Region } from '../contract/region.ts';
+import type { CaughtError, RunState } from '../contract/run-state.ts';
+import type { TouchAnswer } from '../contract/touch.ts';
+import type { CallResult, GroupView, MemberView } from '../ports.ts';
+import { valueIfAnswered } from '../shared/call-result.ts';
+import { errorMessage, isRefusal } from '../shared/errors.ts';
+import { isStandalone, onlyPrimary } from '../state/roles.ts';
+
+/** The progress of a promotion or a separation. */
+type Progress =
+  | { readonly state: 'done'; readonly detail: string; readonly separated?: true }
+  | { readonly state: 'pending'; readonly detail: string }
+  /** Another Region was promoted meanwhile. */
+  | { readonly state: 'elsewhere'; readonly detail: string };
+
+/** What was read about the effect of a noted call. */
+export interface PromotionObservation {
+  readonly intent: Intent;
+  readonly group: CallResult<GroupView>;
+  readonly member: CallResult<MemberView>;
+  readonly touch: CallResult<TouchAnswer>;
+}
+
+/**
+ * The progress of a promotion. It is done when every shard has taken a test write and this Region's API reports this
+ * Region as PRIMARY, or, after this run called for a separation, as a member of no Global Datastore. The group
+ * stays `modifying` for some minutes after that. This neither delays nor degrades the result.
+ */
+export const promotionProgress = ({ intent, group, member, touch }: PromotionObservation): Progress => {
+  const view = valueIfAnswered(group);
+  const own = valueIfAnswered(member);
+  if (own && isStandalone(own)) return alone(intent, own, touch);
+  const primary = view && onlyPrimary(view);
+  if (!view || !own) return { state: 'pending', detail: "this Region's own API does not answer" };
+  // If the roles were unclear at the time of the call, `from` is unknown and equals `to`. Any other primary may then be
+  // the old one.
+  const fromKnown = !isPromotion(intent) || intent.from !== intent.to;
+  if (fromKnown && primary !== undefined && primary !== intent.to && primary !== intent.from)
+    return { state: 'elsewhere', detail: `${primary} is the primary now` };
+  if (primary !== intent.to)
+    return { state: 'pending', detail: `the primary is ${primary ?? 'unclear'}, the group is ${view.status}` };
+
+  const doubt = writeDoubt(own, touch);
+  if (doubt !== undefined) return { state: 'pending', detail: doubt };
+  const settling =
+    view.status === 'available' ? '' : `; the group is still ${view.status}, as is usual for some minutes`;
+  return { state: 'done', detail: `${intent.to} is PRIMARY and every shard takes writes${settling}` };
+};
+
+/** A cluster that left its Global Datastore may be published only if this run called for that. */
+const alone = ({ to, separateCalledAt }: Intent, own: MemberView, touch: CallResult<TouchAnswer>): Progress => {
+  if (!separateCalledAt) return { state: 'pending', detail: `${to} left its Global Datastore, and not by this run` };
+  const doubt = writeDoubt(own, touch);
+  return doubt === undefined
+    ? { state: 'done', detail: `${to} left its Global Datastore and every shard takes writes`, separated: true }
+    : { state: 'pending', detail: doubt };
+};
+
+/** Why it is not proven that every shard takes writes. Undefined if it is. */
+const writeDoubt = (own: MemberView, touch: CallResult<TouchAnswer>): string | undefined => {
+  const shards = valueIfAnswered(touch)?.local?.shards ?? [];
+  const [refused] = shards.filter(({ wrote }) => wrote !== true);
+  if (shards.length < Math.max(1, own.shards.length)) return `${shards.length} of ${own.shards.length} shards answered`;
+  return refused && `shard ${refused.shard} takes no write: ${refused.refusal ?? 'no answer'}`;
+};
+
+/** If a noted call shows no effect after this time, it was never sent or was refused. */
+const effectShowsWithinMs = 90_000;
+
+interface Waiting {
+  readonly state: Pick<RunState, 'promotionError' | 'separation' | 'separationError'>;
+  readonly intent: Intent;
+  readonly progress: Progress;
+  readonly group: CallResult<GroupView>;
+  readonly now: Date;
+  /** The policy's time limit for a promotion or a separation. */
+  readonly limitMs: number;
+}
+
+/**
+ * Why it is useless to wait any longer for the change that was called, as the failure to report. Undefined while the
+ * change may still happen.
+ */
+export const whyOver = (waiting: Waiting): Error | undefined => {
+  const { state, intent, progress } = waiting;
+  if (progress.state === 'elsewhere') return new AnotherRegionPromoted(progress.detail);
+  if (intent.separateCalledAt) return separationOver(waiting, intent.separateCalledAt);
+  if (state.separationError) return new SeparationNotCalled(`${named(state.separationError)}; ${progress.detail}`);
+  return promotionOver(waiting);
+};
+
+const promotionOver = ({ state: { promotionError }, intent, progress, group, now, limitMs }: Waiting) => {
+  const sinceMs = now.getTime() - Date.parse(intent.calledAt);
+  const isAsBefore = intent.from !== intent.to && isQuiet(group, intent);
+  if (isAsBefore && intent.refusedAt)
+    return new PromotionThrottled(promotionError ? errorMessage(promotionError) : noEffect(intent.calledAt));
+  if (isAsBefore && promotionError && isRefusal(promotionError)) return new PromotionRefused(named(promotionError));
+  if (hadNoEffect(group, intent, now.getTime())) return new PromotionRefused(noEffect(intent.calledAt));
+  if (sinceMs <= limitMs) return undefined;
+  const Failure = primaryIn(group) === intent.to ? PrimaryTakesNoWrites : PromotionTimedOut;
+  return new Failure(late(sinceMs, progress));
+};
+
+/** Whether the call was never sent or was refused: the time for an effect is over, and the group is as before. */
+export const hadNoEffect = (group: CallResult<GroupView>, intent: Intent, now: number): boolean =>
+  intent.from !== intent.to && isQuiet(group, intent) && now - Date.parse(intent.calledAt) > effectShowsWithinMs;
+
+const separationOver = ({ state, intent, progress, group, now, limitMs }: Waiting, calledAt: string) => {
+  const { separationError } = state;
+  const sinceMs = now.getTime() - Date.parse(calledAt);
+  const own = valueIfAnswered(group)?.members.find(({ region }) => region === intent.to);
+  const isMember = own?.status === 'associated';
+  if (isMember && separationError && isRefusal(separationError)) return new SeparationRefused(named(separationError));
+  if (isMember && isQuiet(group, intent) && sinceMs > effectShowsWithinMs)
+    return new SeparationRefused(noEffect(calledAt));
+  return sinceMs > limitMs ? new SeparationTimedOut(late(sinceMs, progress)) : undefined;
+};
+
+/** Whether the old primary is still the primary and no change is in progress. False if the group cannot be read. */
+const isQuiet = (group: CallResult<GroupView>, { from }: Intent): boolean =>
+  valueIfAnswered(group)?.status === 'available' && primaryIn(group) === from;
+
+const primaryIn = (group: CallResult<GroupView>): Region | undefined => {
+  const view = valueIfAnswered(group);
+  return view && onlyPrimary(view);
+};
+
+const named = (error: CaughtError): string => `${error.Error}: ${errorMessage(error)}`;
+const noEffect = (calledAt: string): string =>
+  `no effect of the call noted at ${calledAt} is to be seen: the group is as before`;
+const late = (sinceMs: number, { detail }: Progress): string =>
+  `${Math.round(sinceMs / 1000)} s after the call: ${detail}`;

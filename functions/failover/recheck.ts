@@ -1,0 +1,79 @@
+import type { Epoch } from '../contract/epoch.ts';
+import { PlanChanged } from '../contract/errors.ts';
+import type { Decision, Evidence } from '../contract/evidence.ts';
+import type { Region } from '../contract/region.ts';
+import type { CallResult, GroupView } from '../ports.ts';
+import { valueIfAnswered } from '../shared/call-result.ts';
+import { compareEpochs, formatEpoch } from '../state/epoch.ts';
+import { highestReadEpoch } from '../state/journal-behind.ts';
+import type { Observation, PublishedResult } from '../state/observation.ts';
+import { onlyPrimary } from '../state/roles.ts';
+
+type Otherwise = Exclude<Decision['action'], 'promote'>;
+
+const findings: Readonly<Record<Otherwise, string>> = {
+  hold: 'ruled the promotion out',
+  wait: 'found it too early to promote',
+  ask: 'found that people must approve the promotion',
+  adopt: 'found the promotion done',
+};
+
+/** Why a run stops, if the check right before the promotion call does not confirm its decision. */
+export const lastCheckFound = (action: Otherwise, reason: string): string =>
+  `the last check before the call ${findings[action]}: ${reason}`;
+
+const overtaken = new RegExp(
+  `(${findings.hold}|${findings.adopt}): (DataStillArriving|NotPersistent|\\S+ is the primary already)\\b`,
+);
+
+/** Whether that check saw the primary come back, or saw that somebody else had promoted this Region. */
+export const foundNoNeed = (reason: string): boolean => overtaken.test(reason);
+
+/** The greatest age of evidence at the moment of a call, counted from the start of its first read. */
+const evidenceLimitMs = 20_000;
+
+/**
+ * Returns `now`, the time of a call that is based on `evidence`. Throws `PlanChanged` if the evidence is too old by
+ * then.
+ */
+export const freshNow = ({ readFrom }: Pick<Evidence, 'readFrom'>, now: Date): Date => {
+  const age = now.getTime() - readFrom;
+  if (age > evidenceLimitMs) throw new PlanChanged(`the evidence is ${age} ms old, the limit is ${evidenceLimitMs} ms`);
+  return now;
+};
+
+/** What one Region reports about the group, and what it publishes, both read at the same moment. */
+export interface RivalReport {
+  readonly group: CallResult<GroupView> | undefined;
+  readonly published: PublishedResult | undefined;
+}
+
+/**
+ * The Regions that could take over instead of this one: all members except this Region and the primary to be replaced.
+ */
+export const rivalsOf = ({ here, datastore }: Pick<Observation, 'here' | 'datastore'>, from: Region): Region[] =>
+  Object.keys(datastore.replicationGroups).filter((region) => region !== here && region !== from);
+
+/**
+ * Why this Region must not be promoted after all: since the evidence was read, the rival Region sees another primary or
+ * a change in progress, or publishes a higher epoch. What the evidence already showed does not count again: it was
+ * weighed, or waived by a person. A Region that does not answer proves nothing.
+ */
+export const overtakenBy = (
+  observation: Observation,
+  { rival, from, word }: { rival: Region; from: Region; word: RivalReport },
+): string | undefined => {
+  const view = word.group && valueIfAnswered(word.group);
+  const before = valueIfAnswered(observation.groups.get(rival));
+  const primary = view && onlyPrimary(view);
+  if (view && primary !== from && !(before && onlyPrimary(before) === primary))
+    return `${rival} sees ${primary ?? 'no single Region'} as PRIMARY by now`;
+  if (view && view.status !== 'available' && before?.status !== view.status)
+    return `${rival} sees the datastore ${view.status} by now`;
+  const epoch = word.published && valueIfAnswered(word.published)?.epoch;
+  return epoch && isAbove(epoch, highestReadEpoch(observation))
+    ? `${rival} publishes epoch ${formatEpoch(epoch)} by now`
+    : undefined;
+};
+
+const isAbove = (epoch: Epoch, known: Epoch | undefined): boolean => !known || compareEpochs(epoch, known) > 0;

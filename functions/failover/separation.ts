@@ -1,0 +1,113 @@
+import type { Datastore } from '../contract/config.ts';
+import { PromotionRefused, PromotionTimedOut } from '../contract/errors.ts';
+import type { Evidence } from '../contract/evidence.ts';
+import type { Intent } from '../contract/journal.ts';
+import type { Region } from '../contract/region.ts';
+import type { RunState } from '../contract/run-state.ts';
+import type { CallResult, GroupView } from '../ports.ts';
+import { valueIfAnswered } from '../shared/call-result.ts';
+import { isDenial } from '../shared/errors.ts';
+import { compareEpochs, formatEpoch } from '../state/epoch.ts';
+import type { Observation } from '../state/observation.ts';
+import { isStandalone, memberIn, onlyPrimary } from '../state/roles.ts';
+
+interface Failed {
+  readonly failure: Error;
+  readonly state: RunState;
+  readonly intent: Intent;
+  readonly datastore: Datastore;
+  readonly group: CallResult<GroupView>;
+}
+
+/**
+ * Whether to ask people about a separation after a failed promotion. The policy must allow the question, and this run
+ * must not have asked it before. The promotion must have timed out, or have been refused while the primary Region was
+ * dark. And this Region's cluster must be a SECONDARY that can leave.
+ */
+export const mayAskForSeparation = ({ failure, state, intent, datastore, group }: Failed): boolean => {
+  if (datastore.policy.separation !== 'approve' || intent.kind !== 'promote') return false;
+  if (intent.separateCalledAt || state.separation || state.separationError) return false;
+  // Only our role lacks a permission. People can still promote the Region, which keeps the Global Datastore whole.
+  if (isDenial(state.promotionError)) return false;
+  const isStuck =
+    failure instanceof PromotionTimedOut || (failure instanceof PromotionRefused && primaryWasDark(state));
+  return isStuck && canLeave(valueIfAnswered(group), { here: intent.to, datastore });
+};
+
+const primaryWasDark = ({ assessment }: RunState): boolean =>
+  assessment?.evidence.confirmations.some(({ by, verdict }) => by === 'primaryApi' && verdict === 'down') ?? false;
+
+const canLeave = (view: GroupView | undefined, at: Pick<Observation, 'here' | 'datastore'>): boolean => {
+  const own = memberIn(view, at);
+  return own?.role === 'SECONDARY' && own.status === 'associated';
+};
+
+/**
+ * Another secondary that is leaving the Global Datastore, or has left it. It may take writes on its own before it is
+ * published, and a second separated cluster would take its clients away.
+ */
+const leftBefore = (
+  view: GroupView | undefined,
+  { here, datastore }: Pick<Observation, 'here' | 'datastore'>,
+): Region | undefined =>
+  Object.keys(datastore.replicationGroups).find((region) => {
+    const member = view?.members.find((each) => each.region === region);
+    // A secondary that is just being added takes no writes.
+    const isWhole = member?.role === 'PRIMARY' || /^associat(ed|ing)$/.test(member?.status ?? '');
+    return region !== here && !isWhole;
+  });
+
+/** Why no second cluster may be separated. Undefined if none has left the Global Datastore. */
+export const secondSeparationDoubt = (
+  view: GroupView | undefined,
+  at: Pick<Observation, 'here' | 'datastore'>,
+): string | undefined => {
+  const left = leftBefore(view, at);
+  return left && `${left} is leaving the Global Datastore, or has left it: it may take writes by now`;
+};
+
+/** The client alarms are not read again before a separation. The loss is measured with what they said in the question. */
+export const withClientView = (now: Evidence, before: Evidence | undefined): Evidence => ({
+  ...now,
+  confirmations: now.confirmations.map(
+    (each) => (each.by === 'clientView' && before?.confirmations.find(({ by }) => by === each.by)) || each,
+  ),
+});
+
+/**
+ * Why this Region must not be separated now, even though people approved it. Undefined if the call may be made. Two
+ * clusters that take writes (split brain) are the worst outcome, so any sign of a live primary prevents the call,
+ * whatever this run waives.
+ */
+export const separationDoubt = (
+  observation: Observation,
+  evidence: Evidence,
+  { intent, failure }: { readonly intent: Intent; readonly failure: string | undefined },
+): string | undefined => {
+  const { here, groups, datastore, member, touch, published } = observation;
+  const own = valueIfAnswered(member);
+  const view = valueIfAnswered(groups.get(here));
+  const { roles, dataArriving, target, override } = evidence;
+  if (datastore.policy.separation !== 'approve') return 'the policy does not allow separation';
+  if (own && isStandalone(own)) return `${here} belongs to no Global Datastore any more`;
+  if (!own || !view) return `${here} cannot read its own cluster and its group`;
+  if (roles.here === 'PRIMARY') return `${here} is PRIMARY by now`;
+  if (!canLeave(view, observation)) return `${here} is no associated SECONDARY`;
+  if (published.get(here)?.outcome !== 'answered') return `what is published in ${here} cannot be read`;
+  const { highestEpoch } = evidence;
+  if (highestEpoch && compareEpochs(highestEpoch, intent.epoch) > 0)
+    return `epoch ${formatEpoch(highestEpoch)} is readable by now, this one is ${formatEpoch(intent.epoch)}`;
+  const primary = onlyPrimary(view);
+  if (primary !== intent.from) return `the primary is ${primary ?? 'unclear'}, and was ${intent.from}`;
+  const second = secondSeparationDoubt(view, observation);
+  if (second !== undefined) return second;
+  if (roles.disagree.length > 0) return `other Regions see it differently: ${roles.disagree.join('; ')}`;
+  // ElastiCache refused the promotion while the primary Region was dark, and may accept it now.
+  const isBack = valueIfAnswered(groups.get(intent.from)) !== undefined;
+  if (failure === 'PromotionRefused' && isBack) return `the API of ${intent.from} answers again: promote instead`;
+  if (valueIfAnswered(touch)?.remote?.wrote) return 'the published primary takes writes from here';
+  if (dataArriving.verdict === 'arriving') return dataArriving.detail;
+  if (dataArriving.verdict === 'unknown' && !override.includes('DataUnknown')) return dataArriving.detail;
+  if (target.faults.length > 0 && !override.includes('TargetUnfit')) return target.faults.join('; ');
+  return undefined;
+};

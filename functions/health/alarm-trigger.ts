@@ -1,0 +1,83 @@
+import { AlarmEvent } from '../contract/alarm-event.ts';
+import type { Config } from '../contract/config.ts';
+import { names } from '../contract/names.ts';
+import type { AlarmView } from '../ports.ts';
+import { datastoresIn } from '../state/observation.ts';
+
+/** Why an alarm was ignored. The metric `AlarmIgnored` has this reason as a dimension. */
+export type IgnoredBecause =
+  | 'Unparsable'
+  | 'OtherAccount'
+  | 'OtherRegion'
+  | 'UnknownAlarm'
+  | 'NotInAlarm'
+  | 'SwitchedOff'
+  | 'NotConfirmed';
+
+/** The result of checking an alarm event alone, before the alarm's state and data are read back from CloudWatch. */
+export type Trigger =
+  | { readonly datastore: string; readonly since: Date }
+  | { readonly ignored: IgnoredBecause; readonly detail: string };
+
+const ignored = (because: IgnoredBecause, detail: string): Trigger => ({ ignored: because, detail });
+
+/**
+ * The format of CloudWatch's timestamps. The year must have four digits, because the timestamp becomes part of an
+ * execution's name. https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/alarms-and-actions-Lambda.html
+ */
+const instant = /^[12]\d{3}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d{1,9})?(?:Z|[+-]\d\d:?\d\d)$/;
+
+/**
+ * Finds the datastore that an alarm event belongs to. Only our own "primary down" alarms of this account and Region
+ * count. The event's names are only compared with the configured ones, and never used to build a name.
+ */
+export const triggerOf = (event: unknown, { config, region }: { config: Config; region: string }): Trigger => {
+  const parsed = AlarmEvent.safeParse(event);
+  if (!parsed.success) return ignored('Unparsable', 'it is no alarm event of CloudWatch');
+  const { accountId, alarmArn, alarmData } = parsed.data;
+  if (accountId !== config.account) return ignored('OtherAccount', 'it comes from another account');
+  if (parsed.data.region !== region) return ignored('OtherRegion', 'it comes from another Region');
+
+  const found = datastoresIn(config, region).find(([name]) => names.primaryDownAlarm(name) === alarmData.alarmName);
+  if (!found) return ignored('UnknownAlarm', 'no configured datastore has an alarm of that name');
+  const [datastore] = found;
+  const rest = /^arn:aws[\w-]*:(.*)/s.exec(alarmArn)?.[1];
+  if (rest !== `cloudwatch:${region}:${config.account}:alarm:${names.primaryDownAlarm(datastore)}`)
+    return ignored('UnknownAlarm', 'its ARN is not that of our alarm');
+  if (alarmData.state.value !== 'ALARM') return ignored('NotInAlarm', 'its state is not ALARM');
+  const since = new Date(instant.test(alarmData.state.timestamp) ? alarmData.state.timestamp : Number.NaN);
+  return Number.isNaN(since.getTime()) ? ignored('Unparsable', 'its timestamp is none') : { datastore, since };
+};
+
+/** Whether the condition of the composite alarm "primary down" holds, according to its child alarms and their data. */
+export type Predicate = { readonly holds: boolean; readonly detail: string };
+
+/**
+ * The greatest age of data that counts: three periods of the alarm, and at least 3 minutes, because data may come late.
+ */
+const freshMs = (alarm: AlarmView): number => Math.max(3 * (alarm.periodSeconds ?? 60), 180) * 1000;
+
+const newest = (alarm: AlarmView, now: number): number | undefined => {
+  const [point] = alarm.recent;
+  return point && now - point.at.getTime() <= freshMs(alarm) ? point.value : undefined;
+};
+
+/**
+ * `ALARM(data-arriving) AND NOT OK(primary-reachable)`, evaluated from the states of the child alarms and from their
+ * newest data. A state alone is no proof, because it can be forced.
+ */
+export const primaryDown = (datastore: string, alarms: readonly AlarmView[], now: number): Predicate => {
+  const find = (name: string) => alarms.find((alarm) => alarm.name === name);
+  const data = find(names.dataArrivingAlarm(datastore));
+  const reach = find(names.primaryReachableAlarm(datastore));
+  const no = (detail: string): Predicate => ({ holds: false, detail });
+
+  if (data?.state !== 'ALARM') return no(`${names.dataArrivingAlarm(datastore)} is ${data?.state ?? 'not there'}`);
+  const arriving = newest(data, now);
+  if (arriving === undefined) return no('no fresh data says whether data arrives');
+  if (arriving !== 0) return no('the newest data says that data arrives');
+  if (!reach) return no(`${names.primaryReachableAlarm(datastore)} is not there`);
+  if (reach.state === 'OK') return no(`${names.primaryReachableAlarm(datastore)} is OK`);
+  if (newest(reach, now) === 1) return no('the newest data says that the primary is reachable');
+  return { holds: true, detail: 'no data arrives, and the primary is not known to be reachable' };
+};

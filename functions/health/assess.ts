@@ -1,0 +1,143 @@
+import type { Evidence, Move } from '../contract/evidence.ts';
+import type { Run } from '../contract/execution.ts';
+import type { ReconcileMemory } from '../contract/journal.ts';
+import type { Region } from '../contract/region.ts';
+import { valueIfAnswered } from '../shared/call-result.ts';
+import { assessAcknowledgement } from '../state/acknowledgement.ts';
+import { epochAbove, highestEpoch } from '../state/epoch.ts';
+import { highestReadEpoch, publishedEpochs, unjournaledEpoch } from '../state/journal-behind.ts';
+import type { Observation } from '../state/observation.ts';
+import { highestRecord, rivals } from '../state/published-record.ts';
+import { assessRoles, separatedRegion, standsAlone } from '../state/roles.ts';
+import { availabilityFromObservation } from './availability.ts';
+import { assessCandidate, preferredTarget, whyUnable } from './candidate.ts';
+import { assessClientAlarms } from './client-alarms.ts';
+import { assessPrimaryApi, assessTestWrite } from './confirmations.ts';
+import { badSinceOf } from './failing-since.ts';
+import { assessReplication, besideOwnWrites, copyArriving, hasWritableNode } from './replication.ts';
+import type { Situation } from './situation.ts';
+import { situationOf } from './situation.ts';
+
+/** The context of an assessment: the trigger, the waived guards, and the expected primary. */
+export type AssessmentContext = Pick<Run, 'trigger' | 'override' | 'expectedPrimary'> & {
+  /** For a switchover: the result of the fence's trial. */
+  readonly trial?: Pick<Move, 'lag' | 'obstacle'> | undefined;
+  /** The first instant at which this run saw the datastore changing. */
+  readonly changeSince?: number | undefined;
+  /** When this run's series of bad readings began, according to its previous assessment. */
+  readonly badSince?: number | undefined;
+};
+
+/** Turns readings into the evidence for a decision. Pure and total. */
+export const assess = (observation: Observation, occasion: AssessmentContext): Evidence => {
+  const { here, readAt, published } = observation;
+  const record = valueIfAnswered(published.get(here));
+  const roles = assessRoles(observation, occasion.expectedPrimary ?? record?.primaryRegion);
+  const change = changeInProgress(observation, roles.primary);
+  const badSince = badSinceOf(observation, occasion.badSince);
+  const preferred = preferredTarget(observation);
+  const lastPromotedAt = newestPromotion(observation);
+  const preferredUnable = preferred && preferred !== here ? whyUnable(observation, preferred) : undefined;
+  const unjournaled = unjournaledEpoch(observation);
+  const separated = separatedRegion(observation);
+  const highest = highestReadEpoch(observation);
+  // An epoch that was accepted but never published belongs to no promotion that people could acknowledge.
+  const newest = highestEpoch(publishedEpochs(observation));
+  const acknowledgement = assessAcknowledgement(observation.acknowledged, {
+    published,
+    highest: newest,
+    lastPromotedAt,
+  });
+  const proposed = epochAbove(highest, here, rivals(observation));
+  return {
+    readFrom: observation.readFrom,
+    readAt,
+    here,
+    trigger: occasion.trigger,
+    override: [...occasion.override],
+    automation: observation.automation,
+    ...(observation.switchNote !== undefined && { switchNote: observation.switchNote }),
+    roles: { ...roles, ...(occasion.expectedPrimary && { requested: occasion.expectedPrimary }) },
+    dataArriving: dataArriving(observation, roles),
+    ...(badSince !== undefined && { badSince }),
+    confirmations: [
+      assessTestWrite(observation),
+      assessPrimaryApi(observation, roles.primary),
+      assessClientAlarms(observation),
+    ],
+    target: assessCandidate(observation),
+    ...(change !== undefined && { change: { status: change, since: occasion.changeSince ?? readAt } }),
+    ...(preferred && { preferred }),
+    ...(preferredUnable && { preferredUnable }),
+    ...(unjournaled && { unjournaled }),
+    ...(separated && { separated }),
+    ...(lastPromotedAt !== undefined && { lastPromotedAt }),
+    ...(acknowledgement && { acknowledgement }),
+    ...(occasion.trigger === 'planned' && { move: { dark: darkMembers(observation), ...occasion.trial } }),
+    ...(highest && { highestEpoch: highest }),
+    ...(proposed && { proposedEpoch: proposed }),
+  };
+};
+
+/**
+ * Member Regions whose API does not answer. A Region that was taken out of the Global Datastore, and that nobody sees as
+ * a member any more, does not count: its API will never show the group again.
+ */
+export const darkMembers = ({ groups }: Observation): Region[] => {
+  const views = [...groups.values()].flatMap((look) => valueIfAnswered(look) ?? []);
+  const isMember = (region: Region): boolean =>
+    views.length === 0 || views.some(({ members }) => members.some((member) => member.region === region));
+  return [...groups].flatMap(([region, { outcome }]) => (outcome !== 'answered' && isMember(region) ? [region] : []));
+};
+
+const dataArriving = (observation: Observation, roles: Evidence['roles']): Evidence['dataArriving'] => {
+  if (standsAlone(observation)) return nothingArrives(observation.here);
+  const data = assessReplication(observation);
+  const isOwn = roles.here !== 'PRIMARY' && hasWritableNode(observation);
+  return copyArriving(observation) ?? (isOwn ? besideOwnWrites(data, observation.here) : data);
+};
+
+/** A cluster that left its Global Datastore receives no data of a primary. Whatever moves there are its own writes. */
+const nothingArrives = (here: Region): Evidence['dataArriving'] => ({
+  verdict: 'unknown',
+  detail: `the cluster of ${here} belongs to no Global Datastore`,
+});
+
+/**
+ * The status of a change in progress, as any Region that answers reports it, this Region first. The witness also sees
+ * changes of the primary's own cluster. A snapshot is no reason to wait for the primary, and does not count.
+ *
+ * A failover within the primary Region changes no status: AWS shows `available` meanwhile. Only `persistence` gives it
+ * time. https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/AutoFailover.html
+ */
+const changeInProgress = ({ here, groups, witness }: Observation, primary: Region | undefined): string | undefined => {
+  const seenByWitness = primary === undefined ? undefined : valueIfAnswered(witness.get(primary))?.status;
+  return [
+    valueIfAnswered(groups.get(here))?.status,
+    ...[...groups.values()].map((look) => valueIfAnswered(look)?.status),
+    seenByWitness === 'snapshotting' ? undefined : seenByWitness,
+  ].find((status) => status !== undefined && status !== 'available');
+};
+
+const newestPromotion = ({ published }: Observation): number | undefined => {
+  const times = [...published.values()]
+    .flatMap((look) => valueIfAnswered(look)?.promotedAt ?? [])
+    .map((text) => Date.parse(text));
+  return times.length > 0 ? Math.max(...times) : undefined;
+};
+
+/** What one turn of `Reconcile` found, assessed as for an automatic failover run. */
+export interface Assessed {
+  readonly evidence: Evidence;
+  readonly situation: Situation;
+}
+
+/** Assesses readings outside a failover run. `memory` is what `Reconcile` remembers. Pure and total. */
+export const assessObservation = (observation: Observation, memory: ReconcileMemory | undefined): Assessed => {
+  const evidence = assess(
+    { ...observation, memory },
+    { trigger: 'automatic', override: [], changeSince: memory?.changingSince },
+  );
+  const seen = { evidence, published: highestRecord(observation)?.primaryRegion };
+  return { evidence, situation: situationOf({ ...seen, service: availabilityFromObservation(observation, seen) }) };
+};

@@ -1,0 +1,125 @@
+import type { Evidence } from '../contract/evidence.ts';
+import type { Region } from '../contract/region.ts';
+import type { ShardReading } from '../contract/touch.ts';
+import type { GroupView } from '../ports.ts';
+import { valueIfAnswered } from '../shared/call-result.ts';
+import type { Observation } from '../state/observation.ts';
+import { memberIn } from '../state/roles.ts';
+import { lossBound, recoveryPoint } from './loss-bound.ts';
+
+/**
+ * This Region's member as the target of a promotion, and the loss to expect. `faults`: what is wrong with the member,
+ * in words. If there are none, the member may be promoted.
+ */
+export const assessCandidate = (observation: Observation): Evidence['target'] => {
+  const loss = lossBound(observation);
+  const point = recoveryPoint(observation);
+  const { primaryApiSeenAt } = observation.memory ?? {};
+  return {
+    faults: [...membershipFaults(observation), ...shardFaults(observation)],
+    ...(loss && { lossBoundMs: loss.boundMs }),
+    ...(loss?.grows && { lossGrows: true }),
+    ...(point !== undefined && { recoveryPoint: point }),
+    ...(primaryApiSeenAt !== undefined && { primaryApiSeenAt }),
+  };
+};
+
+/** A shard takes reads and writes in each of these states, also while a snapshot of it is made. */
+const working: readonly string[] = ['available', 'modifying', 'snapshotting'];
+
+const membershipFaults = (observation: Observation): string[] => {
+  const { here, groups, member, datastore } = observation;
+  const inGroup = memberIn(valueIfAnswered(groups.get(here)), observation);
+  const own = valueIfAnswered(member);
+  if (!inGroup) return [`${here} is not a member by its own view`];
+  if (!own) return [`the replication group of ${here} cannot be read`];
+  const faults: string[] = [];
+  if (inGroup.role !== 'SECONDARY') faults.push(`its role is ${inGroup.role}`);
+  if (inGroup.status !== 'associated') faults.push(`its membership is ${inGroup.status}`);
+  if (own.globalReplicationGroupId !== datastore.globalReplicationGroupId)
+    faults.push(`it belongs to ${own.globalReplicationGroupId ?? 'no Global Datastore'}`);
+  const sick = own.shards.filter(({ status }) => !working.includes(status));
+  return [...faults, ...sick.map(({ id, status }) => `shard ${id} is ${status}`)];
+};
+
+export const cacheDown = 'its cache does not answer';
+
+const shardFaults = ({ member, touch }: Observation): string[] => {
+  const expected = valueIfAnswered(member)?.shards.length;
+  const shards = valueIfAnswered(touch)?.local?.shards ?? [];
+  if (valueIfAnswered(touch)?.local?.reach === 'unreachable') return [cacheDown];
+  if (shards.length === 0) return ['its cache could not be read'];
+  const faults = shards.flatMap(({ shard, refusal, copying }) => {
+    // Until the copy is complete, the shard holds old data.
+    if (copying) return [`shard ${shard} is receiving a full copy`];
+    return refusal === 'LOADING' ? [`shard ${shard} is loading`] : [];
+  });
+  if (expected !== undefined && shards.length < expected)
+    faults.push(`${shards.length} of ${expected} shards answered`);
+  return [...faults, ...keyFaults(shards)];
+};
+
+/**
+ * Two keys on a shard are no data: our heartbeat, and ElastiCache's timestamp unless it is seen to be absent. A canary
+ * key is deleted as soon as it was read.
+ */
+const holdsNoData = ({ keys, lacksTimestamp }: ShardReading): boolean =>
+  keys !== undefined && keys <= (lacksTimestamp ? 1 : 2);
+
+/** The shortest time between two heartbeats of `Probe`. */
+const leastBeatMs = 5000;
+
+/**
+ * Evidence that a new primary has lost its keys since its promotion was called. Undefined if it has not. A new primary
+ * deletes expired keys, which a replica keeps. So few keys prove nothing as long as the heartbeat's count has
+ * continued. A node that came back empty has no heartbeat, or one whose count began again at one.
+ */
+export const lostKeys = (
+  shards: readonly ShardReading[],
+  { calledAt, now }: { readonly calledAt: string; readonly now: number },
+): string | undefined => {
+  const newBeats = 2 + (now - Date.parse(calledAt)) / leastBeatMs;
+  const isKept = shards.length > 0 && shards.every(({ heartbeat }) => (heartbeat?.count ?? 0) > newBeats);
+  return isKept ? undefined : keyFaults(shards)[0];
+};
+
+/**
+ * Promoting an empty target would lose all data. Our own keys do not count as data. Each shard holds at least a
+ * heartbeat, so a shard without any key has lost its keys.
+ */
+const keyFaults = (shards: readonly ShardReading[]): string[] => {
+  if (shards.every(holdsNoData)) return ['it holds no keys but ours'];
+  return shards.flatMap(({ shard, keys }) => {
+    if (keys === undefined) return [`the number of keys on shard ${shard} is unknown`];
+    return keys === 0 ? [`shard ${shard} holds no keys`] : [];
+  });
+};
+
+const memberOf = (view: GroupView | undefined, region: Region) =>
+  view?.members.find((member) => member.region === region);
+
+/**
+ * The Region that may take over automatically: the first Region of the preference that any answering Region sees as
+ * SECONDARY. If views differ, several Regions may have to wait, but never is more than one entitled to act.
+ */
+export const preferredTarget = ({
+  groups,
+  datastore,
+}: Pick<Observation, 'groups' | 'datastore'>): Region | undefined => {
+  const views = [...groups.values()].map((look) => valueIfAnswered(look));
+  return datastore.preference.find((region) => views.some((view) => memberOf(view, region)?.role === 'SECONDARY'));
+};
+
+/**
+ * Why the preferred Region cannot take over: it is dark from here and from the witness, or its membership is not
+ * `associated`. In any other case it first gets its time. A broken link, for example, proves nothing about the Region
+ * behind it.
+ */
+export const whyUnable = ({ here, groups, witness }: Observation, preferred: Region): string | undefined => {
+  const look = groups.get(preferred);
+  const views = [valueIfAnswered(groups.get(here)), look && valueIfAnswered(look)];
+  const status = views.map((view) => memberOf(view, preferred)?.status).find((word) => word && word !== 'associated');
+  if (status) return `it is unfit: its membership is ${status}`;
+  const isDark = look?.outcome === 'dark' && valueIfAnswered(witness.get(preferred))?.api === 'dark';
+  return isDark ? 'it is dark from here and from the witness' : undefined;
+};

@@ -1,0 +1,93 @@
+import type { Confirmation } from '../contract/evidence.ts';
+import type { Region } from '../contract/region.ts';
+import { valueIfAnswered } from '../shared/call-result.ts';
+import { isLoginRefusal } from '../shared/redis-errors.ts';
+import type { Observation } from '../state/observation.ts';
+import { isWithinDay } from './failing-since.ts';
+
+const ownReach = (verdict: Confirmation['verdict'], detail: string): Confirmation => ({
+  by: 'ownReach',
+  verdict,
+  outside: false,
+  detail,
+});
+
+const answers = 'the published primary answers';
+
+/** Whether the confirmation says that the published primary answers, but refuses writes. */
+export const refusesWrites = ({ by, verdict, detail }: Confirmation): boolean =>
+  by === 'ownReach' && verdict === 'up' && detail.startsWith(`${answers} `);
+
+/** Whether the test write failed because the published host does not exist in DNS. */
+export const findsNoHost = ({ by, detail }: Confirmation): boolean => by === 'ownReach' && detail.includes('ENOTFOUND');
+
+/** Why not every shard took the write: the refusal, or which shards did not answer. */
+const unwritten = ({ refusal, detail }: { refusal?: string | undefined; detail?: string | undefined }): string =>
+  refusal ?? (detail === undefined ? '' : `in part: ${detail}`);
+
+const refusesUs = 'the published primary refuses the login of TouchCache';
+
+/**
+ * Whether the confirmation only says that the published primary refuses our login. Clients may use the same login or
+ * another one.
+ */
+export const refusesLogin = ({ by, detail }: Confirmation): boolean =>
+  by === 'ownReach' && detail.startsWith(refusesUs);
+
+/**
+ * Whether test writes from this network still reach the published primary. The verdict is `unknown` if there is no
+ * network path, if the primary was not reached within a day before the outage, or if the self-test fails. The self-test
+ * needs an answer of the local cache, and of the control target if one is configured.
+ */
+export const assessTestWrite = (
+  observation: Pick<Observation, 'datastore' | 'here' | 'touch' | 'probe' | 'readAt'>,
+): Confirmation => {
+  const { datastore, here, touch, probe } = observation;
+  const network = datastore.network[here];
+  const seen = valueIfAnswered(touch);
+  if (!network?.reachesOthers) return ownReach('unknown', 'this network has no path to the other Regions');
+  if (!seen)
+    return ownReach('unknown', `no cache could be touched${touch.outcome === 'answered' ? '' : `: ${touch.detail}`}`);
+  if (seen.remote?.wrote) return ownReach('up', 'a write through the published primary passed');
+  if (isLoginRefusal(seen.remote?.refusal)) return ownReach('up', `${refusesUs}: ${seen.remote?.refusal}`);
+  if (seen.remote?.reach === 'alive' && seen.remote.cutShort && !seen.remote.refusal)
+    return ownReach(
+      'up',
+      `some shards of the published primary took a write before the time ended: ${seen.remote.detail}`,
+    );
+  if (seen.remote?.reach === 'alive') return ownReach('up', `${answers} ${unwritten(seen.remote)}`.trim());
+  if (!isWithinDay(probe?.primaryReachedAt, observation))
+    return ownReach('unknown', 'this network did not reach the primary within a day');
+  if (seen.local?.reach !== 'alive')
+    return ownReach('unknown', "the self-test failed: this Region's cache did not answer");
+  if (network.control && seen.control?.reach !== 'alive')
+    return ownReach('unknown', 'the self-test failed: the control target did not answer');
+  if (seen.remote?.reach !== 'unreachable')
+    return ownReach('unknown', seen.remote?.detail ?? 'no primary is published here');
+  return ownReach('down', seen.remote.detail ?? 'no connection');
+};
+
+const primaryApi = (verdict: Confirmation['verdict'], detail: string): Confirmation => ({
+  by: 'primaryApi',
+  verdict,
+  outside: true,
+  detail,
+});
+
+/**
+ * Whether the ElastiCache API of the primary Region is dark from here and from the witness Region. Each observer must
+ * get an answer from the same API in its own Region, or its word does not count.
+ */
+export const assessPrimaryApi = ({ groups, witness, here }: Observation, primary: Region | undefined): Confirmation => {
+  const fromHere = primary === undefined || primary === here ? undefined : groups.get(primary);
+  const fromWitness = primary === undefined ? undefined : valueIfAnswered(witness.get(primary));
+  if (!fromHere) return primaryApi('unknown', 'there is no other primary to ask');
+  if (fromHere.outcome === 'answered' || fromHere.outcome === 'refused') return primaryApi('up', 'it answers here');
+  if (fromWitness?.api === 'alive') return primaryApi('up', `asked by the witness, ${fromWitness.detail}`);
+  if (groups.get(here)?.outcome !== 'answered')
+    return primaryApi('unknown', "this Region's own API does not answer either");
+  if (fromHere.outcome === 'unknown') return primaryApi('unknown', fromHere.detail);
+  if (fromWitness?.api !== 'dark')
+    return primaryApi('unknown', `dark from here, the witness says ${fromWitness?.detail ?? 'nothing'}`);
+  return primaryApi('down', 'dark from here and from the witness');
+};

@@ -1,0 +1,190 @@
+import type { Datastore } from '../../contract/config.ts';
+import { names } from '../../contract/names.ts';
+import type { Region } from '../../contract/region.ts';
+import type { Settings } from '../../contract/settings.ts';
+import type { TouchAnswer } from '../../contract/touch.ts';
+import type { CallResult, GroupView, MemberView, Ports } from '../../ports.ts';
+import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
+import { automationInForce } from '../../state/automation-switch.ts';
+import { parseEpoch } from '../../state/epoch.ts';
+import { checkPublished } from '../../state/io/check-published.ts';
+import { readPublished, readPublishedIn, readSeparated } from '../../state/io/read-published.ts';
+import { touchCaches } from '../../state/io/touch-caches.ts';
+import { unjournaledEpoch } from '../../state/journal-behind.ts';
+import type { ClientAlarm, Observation } from '../../state/observation.ts';
+import { datastoreOf } from '../../state/observation.ts';
+import { isStandalone, onlyPrimary } from '../../state/roles.ts';
+import type { CheckedRecord } from '../../state/targets.ts';
+import { isOffsetKnown } from '../replication.ts';
+
+/** The ports through which evidence is read. Reading changes nothing, except for a canary key that expires. */
+export type EvidencePorts = Pick<
+  Ports,
+  'clock' | 'functions' | 'journal' | 'monitoring' | 'parameters' | 'secrets' | 'topology'
+>;
+
+export interface Subject {
+  readonly here: Region;
+  readonly name: string;
+  readonly datastore: Datastore;
+  /** Whether a witness Region is configured. */
+  readonly hasWitness: boolean;
+  /**
+   * `outage`: reads everything that a decision weighs. `publication`: reads only what is needed to agree on the
+   * endpoints, and writes a canary to every shard if this Region is PRIMARY. This happens every minute, so it asks
+   * neither the witness nor the client alarms, and makes only the writes that it needs.
+   */
+  readonly purpose: 'outage' | 'publication';
+}
+
+/**
+ * Reads every source at once, each with its own deadline, and returns the result of each. Throws only if this Region's
+ * journal cannot be read, because no decision is possible without it.
+ */
+export const observeDatastore = async (ports: EvidencePorts, subject: Subject): Promise<Observation> => {
+  const { topology, parameters, journal, monitoring, clock } = ports;
+  const { here, name, datastore, purpose } = subject;
+  const readFrom = clock.now().getTime();
+  const members = Object.keys(datastore.replicationGroups);
+  const member = topology.readMember(here, datastore.replicationGroups[here] ?? '');
+  const ownGroup = topology.readGroup(here, datastore.globalReplicationGroupId);
+  const ownRecord = readPublishedIn(ports, { region: here, name });
+  const checked = ownRecord.then((look) => {
+    const record = valueIfAnswered(look);
+    const named = record?.primaryRegion === here ? member : undefined;
+    return record && checkPublished(ports, { name, datastore, record, member: named });
+  });
+
+  const [groups, own, witness, records, touched, probe, memory, incident, flag, acknowledged, clientAlarms] =
+    await Promise.all([
+      each(members, (region) =>
+        region === here ? ownGroup : topology.readGroup(region, datastore.globalReplicationGroupId),
+      ),
+      member,
+      askWitness(ports, subject),
+      readPublished(ports, subject, ownRecord),
+      touch(ports, subject, { member, ownGroup, record: checked }),
+      journal.readProbe(name),
+      purpose === 'outage' ? journal.readReconcile(name) : undefined,
+      journal.readIncident(name),
+      parameters.read(here, names.switchParameter(name)),
+      parameters.read(here, names.acknowledgedParameter(name)),
+      purpose === 'outage' ? readClientAlarms(ports, datastore) : [],
+    ]);
+  const offsetsKnown =
+    valueIfAnswered(touched)?.local?.shards.every((shard) => isOffsetKnown(shard, probe?.shards ?? [])) ?? false;
+  const nodes = valueIfAnswered(own)?.nodes ?? [];
+  const replicationLag = offsetsKnown || nodes.length === 0 ? undefined : await monitoring.readReplicationLag(nodes);
+  const separatedMembers =
+    purpose === 'publication' && (await readSeparated(ports, { here, datastore, published: records }));
+  const looks = { here, published: records, recordEpoch: epochOf(touched, datastore) };
+  // The journal and the records are read at the same time. In between, an epoch may have been accepted and published.
+  // Only a later reading of the journal can tell.
+  const isBehind = unjournaledEpoch({ ...looks, incident }) !== undefined;
+  const journaled = isBehind ? await journal.readIncident(name) : incident;
+  const readAt = clock.now();
+  const inForce = automationInForce(datastore.policy.automation, { read: flag, now: readAt });
+  return {
+    readFrom,
+    readAt: readAt.getTime(),
+    here,
+    name,
+    datastore,
+    groups,
+    member: own,
+    ...(separatedMembers && { separatedMembers }),
+    witness,
+    touch: touched,
+    probe,
+    memory,
+    published: records,
+    ownRecord: await checked,
+    recordEpoch: looks.recordEpoch,
+    incident: journaled,
+    automation: inForce.automation,
+    switchNote: inForce.note,
+    acknowledged,
+    clientAlarms,
+    replicationLag,
+  };
+};
+
+const each = async <T>(regions: readonly Region[], read: (region: Region) => Promise<T>): Promise<Map<Region, T>> =>
+  new Map(await Promise.all(regions.map(async (region) => [region, await read(region)] as const)));
+
+const askWitness = ({ functions }: EvidencePorts, { here, datastore, hasWitness, purpose }: Subject) => {
+  const others =
+    hasWitness && purpose === 'outage'
+      ? Object.keys(datastore.replicationGroups).filter((region) => region !== here)
+      : [];
+  return each(others, (region) =>
+    attemptOrUnknown(() =>
+      functions.witness({ region, replicationGroupId: datastore.replicationGroups[region] ?? '' }),
+    ),
+  );
+};
+
+interface Own {
+  readonly member: Promise<CallResult<MemberView>>;
+  readonly ownGroup: Promise<CallResult<GroupView>>;
+  readonly record: Promise<CheckedRecord | undefined>;
+}
+
+/** Reads this Region's cache, and writes through the primary that is published here, as clients do. */
+const touch = async (
+  ports: EvidencePorts,
+  { here, name, datastore, purpose }: Subject,
+  own: Own,
+): Promise<CallResult<TouchAnswer>> => {
+  const { dns } = datastore;
+  const [member, group, record] = await Promise.all([own.member, own.ownGroup, own.record]);
+  const view = valueIfAnswered(group);
+  const mine = valueIfAnswered(member);
+  const takesWrites = (view !== undefined && onlyPrimary(view) === here) || (mine !== undefined && isStandalone(mine));
+  const canary = purpose === 'publication' && takesWrites;
+  return touchCaches(ports, {
+    here,
+    name,
+    datastore,
+    member: valueIfAnswered(member),
+    canary,
+    // The canary goes to the same primary, so a second write is not needed.
+    record: canary && record?.primaryRegion === here ? undefined : record,
+    ...(dns !== 'none' && { resolve: [dns.record, names.epochRecord(dns.record)] }),
+  });
+};
+
+const epochOf = (touch: CallResult<TouchAnswer>, { dns }: Datastore): Observation['recordEpoch'] => {
+  if (dns === 'none') return { outcome: 'answered', value: undefined };
+  const found = valueIfAnswered(touch)?.names?.find(({ name }) => name === names.epochRecord(dns.record));
+  if (!found || found.outcome === 'unknown') return { outcome: 'unknown', detail: 'the epoch record did not resolve' };
+  return { outcome: 'answered', value: found.txt.flatMap((text) => parseEpoch(text) ?? [])[0] };
+};
+
+/** Reads everything that a decision to promote this Region weighs. */
+export const observeOutage = (ports: EvidencePorts, { config, region }: Settings, name: string): Promise<Observation> =>
+  observeDatastore(ports, {
+    here: region,
+    name,
+    datastore: datastoreOf(config, name),
+    hasWitness: config.witness !== undefined,
+    purpose: 'outage',
+  });
+
+/**
+ * Reads the alarms that the user configured, with their data. A composite alarm has no data, so the alarms in its rule
+ * are read too. CloudWatch requires that they are in the same Region.
+ */
+export const readClientAlarms = (
+  { monitoring }: Pick<Ports, 'monitoring'>,
+  { clientAlarms }: Pick<Datastore, 'clientAlarms'>,
+): Promise<ClientAlarm[]> =>
+  Promise.all(
+    clientAlarms.map(async ({ region, name }): Promise<ClientAlarm> => {
+      const look = await monitoring.readAlarms(region, [name]);
+      const found = valueIfAnswered(look)?.find((alarm) => alarm.name === name);
+      const alarm: ClientAlarm['alarm'] = look.outcome === 'answered' ? { outcome: 'answered', value: found } : look;
+      if (found?.kind !== 'composite') return { region, alarm };
+      return { region, alarm, children: await monitoring.readAlarms(region, found.children) };
+    }),
+  );

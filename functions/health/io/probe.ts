@@ -1,0 +1,142 @@
+import type { Datastore } from '../../contract/config.ts';
+import type { Verdict } from '../../contract/evidence.ts';
+import type { ProbeMemory } from '../../contract/journal.ts';
+import { metrics } from '../../contract/names.ts';
+import { probeIntervalSeconds } from '../../contract/policy.ts';
+import type { Region } from '../../contract/region.ts';
+import type { TouchAnswer } from '../../contract/touch.ts';
+import type { CallResult, MemberView, Ports } from '../../ports.ts';
+import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
+import { checkPublished, rememberAddress } from '../../state/io/check-published.ts';
+import { readPublishedIn } from '../../state/io/read-published.ts';
+import { touchCaches } from '../../state/io/touch-caches.ts';
+import { isStandalone, memberIn } from '../../state/roles.ts';
+import { assessTestWrite } from '../confirmations.ts';
+import { blindness, rememberCheck } from '../probe-history.ts';
+import { assessReplication } from '../replication.ts';
+
+type LookPorts = Pick<
+  Ports,
+  'clock' | 'meter' | 'functions' | 'journal' | 'log' | 'parameters' | 'secrets' | 'topology'
+>;
+
+interface Subject {
+  readonly here: Region;
+  readonly name: string;
+  readonly datastore: Datastore;
+}
+
+/** The result of a reading, for a caller that may have to start a run. */
+export interface CheckResult {
+  /** When the current, uninterrupted series of bad readings began. Undefined if there is none. */
+  readonly badSince: number | undefined;
+  /** The published primary took no write from here, although it took one in the reading before. */
+  readonly isCutOff: boolean;
+}
+
+/**
+ * One reading of `Probe`. While this Region is PRIMARY, the reading writes the heartbeat. While this Region is
+ * SECONDARY, the reading checks whether data arrives and whether the primary is reachable. The result is stored in the
+ * journal and published as metrics. `ProbeRan` is counted last, and only if the reading saw something, because a blind
+ * observer is as good as none.
+ */
+export const checkOnce = async (ports: LookPorts, subject: Subject): Promise<CheckResult> => {
+  const { topology, journal, meter, clock } = ports;
+  const { here, name, datastore } = subject;
+  // The heartbeat is written even if the journal fails. Without a heartbeat, the other Regions would assume that writes
+  // are lost.
+  const remembered = attemptOrUnknown(() => journal.readProbe(name));
+  const [group, member] = await Promise.all([
+    topology.readGroup(here, datastore.globalReplicationGroupId),
+    topology.readMember(here, datastore.replicationGroups[here] ?? ''),
+  ]);
+  const own = valueIfAnswered(member);
+  const role = roleOf(memberIn(valueIfAnswered(group), subject)?.role, own);
+  const mayBeUnreadPrimary = role === 'unknown' ? group.outcome !== 'answered' : role === 'PRIMARY' && !own;
+  const [touched] = await Promise.all([
+    touch(ports, subject, { role, own }),
+    mayBeUnreadPrimary && beatIfPublished(ports, subject, member),
+    role === 'PRIMARY' && rememberAddress(ports, { name, region: here, member: own }),
+  ]);
+  const readAt = clock.now().getTime();
+  const memoryBefore = await remembered;
+  if (memoryBefore.outcome !== 'answered') throw new Error(`the journal cannot be read: ${memoryBefore.detail}`);
+  const intervalMs = probeIntervalSeconds[datastore.profile] * 1000;
+  const memory = rememberCheck(memoryBefore.value, {
+    datastore: name,
+    role,
+    answer: valueIfAnswered(touched),
+    at: readAt,
+    intervalMs,
+  });
+  await journal.writeProbe(memory);
+
+  const facts = { here, datastore, touch: touched, probe: memory, readAt, replicationLag: undefined };
+  const dimensions = { [metrics.dimension]: name };
+  const reach = assessTestWrite(facts).verdict;
+  if (role === 'SECONDARY') {
+    const highResolution = probeIntervalSeconds[datastore.profile] < 60;
+    const data = arriving(facts);
+    // After an outage, `replication-broken` would page if the alarm on the primary recovered before the alarm on the
+    // data. Data may be seen one reading later, and an alarm without datapoints recovers with its first good one.
+    const isRecovering = memoryBefore.value?.badSince !== undefined && reach === 'up';
+    const values = [
+      ...metricOf(metrics.dataArriving, data),
+      ...metricOf(metrics.primaryReachable, isRecovering ? 'unknown' : reach),
+    ].map((value) => ({ ...value, highResolution }));
+    meter.record(values, dimensions);
+  }
+  const blind = blindness(role, touched);
+  if (blind === undefined) meter.count(metrics.probeRan, dimensions);
+  else ports.log.warn('look saw nothing', { datastore: name, reason: blind });
+  const { primaryReachedAt, lookedAt } = memoryBefore.value ?? {};
+  const wasReached = primaryReachedAt !== undefined && primaryReachedAt === lookedAt;
+  return { badSince: memory.badSince, isCutOff: role === 'SECONDARY' && reach === 'down' && wasReached };
+};
+
+/** A cluster that left its Global Datastore takes writes on its own, so it is treated like a primary. */
+const roleOf = (role: string | undefined, own: MemberView | undefined): ProbeMemory['role'] => {
+  if (role === 'PRIMARY' || role === 'SECONDARY') return role;
+  return own && isStandalone(own) ? 'PRIMARY' : 'unknown';
+};
+
+const arriving = (facts: Parameters<typeof assessReplication>[0]): Verdict => {
+  const { verdict } = assessReplication(facts);
+  return verdict === 'arriving' ? 'up' : verdict === 'stopped' ? 'down' : 'unknown';
+};
+
+/** An unknown value publishes no datapoint, because a zero would look like a measurement. */
+const metricOf = (name: string, verdict: Verdict) =>
+  verdict === 'unknown' ? [] : [{ name, value: verdict === 'up' ? 1 : 0 }];
+
+const touch = async (
+  ports: LookPorts,
+  { here, name, datastore }: Subject,
+  { role, own }: { role: ProbeMemory['role']; own: MemberView | undefined },
+): Promise<CallResult<TouchAnswer>> => {
+  const record =
+    role === 'SECONDARY' ? valueIfAnswered(await readPublishedIn(ports, { region: here, name })) : undefined;
+  return touchCaches(ports, {
+    here,
+    name,
+    datastore,
+    member: own,
+    beat: role === 'PRIMARY',
+    record: record && (await checkPublished(ports, { name, datastore, record, remember: true })),
+  });
+};
+
+/**
+ * Writes the heartbeat while ElastiCache's API fails, if this Region publishes itself as the primary. A Region may lose
+ * its API minutes before its cache. Without heartbeats those minutes would count as lost writes, and `LossAboveLimit`
+ * would stop the automatic failover.
+ *
+ * The record may be stale: a replica refuses the write. For the same reason, the answer is not used as evidence.
+ */
+const beatIfPublished = async (ports: LookPorts, subject: Subject, member: CallResult<MemberView>): Promise<void> => {
+  const { here, name } = subject;
+  const record = valueIfAnswered(await readPublishedIn(ports, { region: here, name }));
+  if (record?.primaryRegion !== here) return;
+  const ownRecord = await checkPublished(ports, { ...subject, record, member: Promise.resolve(member) });
+  await touchCaches(ports, { ...subject, ownRecord, beat: true });
+};

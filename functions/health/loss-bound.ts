@@ -1,0 +1,84 @@
+import { probeIntervalSeconds } from '../contract/policy.ts';
+import { valueIfAnswered } from '../shared/call-result.ts';
+import type { Observation } from '../state/observation.ts';
+import { failedFrom, servedAfter } from './client-alarms.ts';
+import { lostRunMs } from './heartbeat.ts';
+import { quietWindowMs } from './replication.ts';
+
+/**
+ * When the newest heartbeat that has arrived here was written, on the shard that is furthest behind. As Unix time in
+ * milliseconds, by the clock of the primary's Region. Undefined if the heartbeat of a shard is unknown.
+ *
+ * A heartbeat is a write of the primary, and the writes of a shard arrive in order. So every write before the heartbeat
+ * has arrived too. A heartbeat that seems to come from the future proves nothing.
+ */
+export const recoveryPoint = ({ member, touch, readAt }: Observation): number | undefined => {
+  const shards = valueIfAnswered(touch)?.local?.shards;
+  const expected = valueIfAnswered(member)?.shards.length;
+  if (!shards || expected === undefined) return undefined;
+  const beats = shards.flatMap(({ heartbeat }) => heartbeat?.writtenAt ?? []);
+  if (beats.length === 0 || beats.length < Math.max(expected, shards.length)) return undefined;
+  return Math.max(...beats) > readAt ? undefined : Math.min(...beats);
+};
+
+/** How long nothing moves in an outage before the outage is believed, in milliseconds. */
+const stallWindowMs = ({ datastore }: Pick<Observation, 'datastore'>): number =>
+  Math.max(datastore.policy.persistence * 1000, quietWindowMs(datastore));
+
+/**
+ * The possible loss, in milliseconds. `grows`: the loss grows with time, because clients are still served and nothing
+ * arrives.
+ */
+interface Loss {
+  readonly boundMs: number;
+  readonly grows: boolean;
+}
+
+/**
+ * The largest loss to expect: the delay of the last heartbeat that arrived. Heartbeats may have stopped long before the
+ * primary was last reached, served clients, or was found gone. Then the time in between is added, because the primary
+ * may have taken writes during it.
+ */
+export const lossBound = (observation: Observation): Loss | undefined => {
+  const { probe, touch, readAt } = observation;
+  const beats = probe?.shards.map(({ heartbeatMovedAt }) => heartbeatMovedAt) ?? [];
+  const known = beats.filter((at) => at !== undefined);
+  if (probe?.lastDelayMs === undefined || beats.length === 0 || known.length < beats.length) return undefined;
+  const oneRunMs = lostRunMs(probeIntervalSeconds[observation.datastore.profile] * 1000);
+  // The `Probe` in the primary's Region writes the heartbeats, and may lose one run. A moving offset then shows that
+  // data still arrived. After more than one lost run, nobody knows how late the data arrived.
+  const movedAt = Math.min(
+    ...probe.shards.map(({ heartbeatMovedAt = 0, offsetMovedAt = 0 }) =>
+      Math.max(heartbeatMovedAt, Math.min(offsetMovedAt, heartbeatMovedAt + oneRunMs)),
+    ),
+  );
+  const reachedAt = valueIfAnswered(touch)?.remote?.wrote ? readAt : (probe.primaryReachedAt ?? movedAt);
+  const reachedMs = beyond(stallWindowMs(observation), reachedAt - movedAt);
+  // If this Region took no readings for a while, for example because it was down itself, the primary may have served
+  // clients until they failed or until it was found gone.
+  const pauseMs = Math.max(stallWindowMs(observation), oneRunMs);
+  const goneAt = Math.min(probe.badSince ?? movedAt, failedFrom(observation, movedAt) ?? Number.POSITIVE_INFINITY);
+  const unseenMs = beyond(pauseMs, goneAt - movedAt);
+  const served = servedMs(observation, movedAt);
+  return {
+    boundMs: probe.lastDelayMs + Math.max(reachedMs, unseenMs, served.beforeMs, served.nowMs),
+    grows: served.nowMs > 0,
+  };
+};
+
+/** Returns `ms` if it is above the limit, otherwise 0: a shorter time is normal in any outage. */
+const beyond = (limitMs: number, ms: number): number => (ms > limitMs ? ms : 0);
+
+/** In an outage, a client alarm changes its state within this time. */
+const alarmLateMs = 180_000;
+
+/**
+ * How long clients were served after data had stopped. Clients notice an outage late, because they wait for answers,
+ * and some write rarely. So the time counts only above the stall window and the policy's `lossLimit`. For an alarm that
+ * is still OK, the limit is three minutes higher.
+ */
+const servedMs = (observation: Observation, since: number): { beforeMs: number; nowMs: number } => {
+  const clientsLateMs = Math.max(stallWindowMs(observation), observation.datastore.policy.lossLimit * 1000);
+  const gapMs = (verdict: 'down' | 'up'): number => (servedAfter(observation, { since, verdict }) ?? since) - since;
+  return { beforeMs: beyond(clientsLateMs, gapMs('down')), nowMs: beyond(clientsLateMs + alarmLateMs, gapMs('up')) };
+};

@@ -1,0 +1,104 @@
+import type { ProbeMemory } from '../contract/journal.ts';
+import type { ShardReading, TouchAnswer } from '../contract/touch.ts';
+import type { CallResult } from '../ports.ts';
+import { isSameStreak, wasOpen } from './failing-since.ts';
+import { cameSince, hasMoved, heartbeatDelay, rememberNode } from './heartbeat.ts';
+
+/**
+ * What `Probe` remembers after a reading. Pure.
+ *
+ * A reading is bad if this Region's cache was readable, nothing moved on any shard, and no test write reached the
+ * primary. `badSince` is when the current, uninterrupted series of readings without any sign of the primary began. A
+ * sign of the primary ends the series, and so does a long time without readings. A reading that could not read this
+ * Region's cache does not end it: the next complete reading shows what arrived meanwhile, and only a bad reading counts
+ * for a promotion.
+ */
+export const rememberCheck = (
+  before: ProbeMemory | undefined,
+  look: {
+    readonly datastore: string;
+    readonly role: ProbeMemory['role'];
+    readonly answer: TouchAnswer | undefined;
+    readonly at: number;
+    /** The time between two readings, according to the profile. */
+    readonly intervalMs: number;
+  },
+): ProbeMemory => {
+  const { datastore, role, answer, at, intervalMs } = look;
+  const shards = answer?.local?.shards ?? [];
+  const delays = shards.flatMap((shard) => heartbeatDelay(before, shard, look) ?? []);
+  const lastDelayMs = delays.length > 0 ? Math.max(...delays) : before?.lastDelayMs;
+  const primaryReachedAt = answer?.remote?.wrote ? at : before?.primaryReachedAt;
+  const verdict = role === 'SECONDARY' ? verdictOf(before, look) : role === 'PRIMARY' ? 'good' : 'unknown';
+  const isUnbroken = before !== undefined && isSameStreak(at - before.lookedAt, intervalMs);
+  const row = isUnbroken ? before.badSince : undefined;
+  const isCutOff = answer?.remote?.reach === 'unreachable' && before !== undefined && wasOpen(before, intervalMs);
+  const begins = verdict === 'bad' || (verdict === 'unknown' && role === 'SECONDARY' && isCutOff);
+  const badSince = verdict === 'good' ? undefined : (row ?? (begins ? at : undefined));
+  const isCopy = role === 'SECONDARY' && before?.role === 'SECONDARY';
+  const stoppedSince = before?.stoppedSince ?? badSince;
+  return {
+    datastore,
+    lookedAt: at,
+    role,
+    shards:
+      shards.length > 0
+        ? shards.map((shard) => rememberNode(memoryOf(before, shard), shard, { now: at, isCopy }))
+        : (before?.shards ?? []),
+    ...(lastDelayMs !== undefined && { lastDelayMs }),
+    ...(primaryReachedAt !== undefined && { primaryReachedAt }),
+    ...(badSince !== undefined && { badSince }),
+    ...(stoppedSince !== undefined && verdict !== 'good' && { stoppedSince }),
+  };
+};
+
+const memoryOf = (before: ProbeMemory | undefined, { shard }: ShardReading) =>
+  before?.shards.find((memory) => memory.shard === shard);
+
+const verdictOf = (
+  before: ProbeMemory | undefined,
+  { answer, at }: { readonly answer: TouchAnswer | undefined; readonly at: number },
+): 'good' | 'bad' | 'unknown' => {
+  if (answer?.remote?.wrote) return 'good';
+  const shards = answer?.local?.shards ?? [];
+  if (!before || shards.length === 0 || answer?.local?.reach !== 'alive') return 'unknown';
+  const seen = shards.map((shard) => {
+    const memory = memoryOf(before, shard);
+    if (!memory || cameSince(memory, shard, { now: at, since: before.badSince })) return 'good';
+    return hasMoved(memory, shard, at) ? 'unknown' : 'bad';
+  });
+  return seen.find((verdict) => verdict === 'good') ?? seen.find((verdict) => verdict === 'unknown') ?? 'bad';
+};
+
+/**
+ * Why a reading of `Probe` was blind, in words. Undefined if the reading was complete. While this Region is SECONDARY,
+ * every shard must show a heartbeat, its replication offset and the number of its keys. While it is PRIMARY, every shard
+ * must accept a heartbeat. With less, `Probe` could not detect an outage, or no run could end it, and nothing else would
+ * report that.
+ *
+ * A cache that cannot be reached at all is a finding and no blindness. `Reconcile` pages it, and pages its end too.
+ */
+export const blindness = (role: ProbeMemory['role'], touch: CallResult<TouchAnswer>): string | undefined => {
+  if (role === 'unknown') return "this Region's own role could not be read";
+  if (touch.outcome !== 'answered') return `TouchCache: ${touch.detail}`;
+  const { local } = touch.value;
+  if (!local) return "no address of this Region's own cache is known";
+  if (local.reach === 'unreachable') return undefined;
+  if (local.reach !== 'alive' || local.shards.length === 0)
+    return `this Region's cache does not answer: ${local.detail ?? local.reach}`;
+
+  for (const look of local.shards) {
+    const flaw = role === 'PRIMARY' ? notTaken(look) : notShown(look);
+    if (flaw) return `shard ${look.shard} ${flaw}: ${look.refusal ?? local.detail ?? 'without a reason'}`;
+  }
+  return undefined;
+};
+
+const notTaken = ({ beat }: ShardReading): string | undefined => (beat === true ? undefined : 'took no heartbeat');
+
+const notShown = ({ heartbeat, offset, keys }: ShardReading): string | undefined => {
+  if (heartbeat === undefined) return 'shows no heartbeat';
+  if (offset === undefined) return 'shows no offset';
+  // Without it, no run promotes this Region (`assessCandidate`).
+  return keys === undefined ? 'does not tell how many keys it holds' : undefined;
+};

@@ -1,0 +1,89 @@
+import type { Evidence } from '../contract/evidence.ts';
+import type { Region } from '../contract/region.ts';
+import { leadsElsewhere } from '../state/roles.ts';
+import type { Availability } from './availability.ts';
+
+export type SituationName = 'separated' | 'moving' | 'contested' | 'unpublished' | 'served' | 'unserved';
+
+/** What is true of a datastore now, as one Region sees it. */
+export interface Situation {
+  readonly name: SituationName;
+  /** The reason for the situation, in words. */
+  readonly detail: string;
+  readonly service: Availability;
+}
+
+/** The facts of one assessment on which the situation depends. */
+interface Facts {
+  readonly evidence: Evidence;
+  /** The Region to which clients are led. */
+  readonly published: Region | undefined;
+  readonly service: Availability;
+}
+
+interface Row {
+  /** Why the row applies. Undefined if it does not. */
+  readonly why: (facts: Facts) => string | undefined;
+  /** What ends the situation. The runbook has the same words. */
+  readonly endsBy?: string;
+}
+
+/**
+ * The first row that applies is the situation. The first three rows depend on the evidence alone, and each of them is
+ * also a guard against a promotion. So a run and `Reconcile` never judge the same readings differently.
+ */
+export const situations = {
+  separated: {
+    why: ({ evidence: { separated } }: Pick<Facts, 'evidence'>): string | undefined =>
+      separated &&
+      `${separated} is published as separated from its Global Datastore, until people have rebuilt it and publish it anew`,
+    endsBy: 'people who rebuild the Global Datastore',
+  },
+  moving: {
+    why: ({ evidence: { change } }: Pick<Facts, 'evidence'>): string | undefined =>
+      change && `the datastore is ${change.status}`,
+    endsBy: 'the end of the change, or people who fail over all the same',
+  },
+  contested: {
+    why: ({ evidence: { roles, here } }: Pick<Facts, 'evidence'>): string | undefined => {
+      if (roles.primary === undefined) return `${here} does not see exactly one PRIMARY`;
+      if (roles.here === 'unknown') return `${here} does not see its own role`;
+      return roles.disagree.length > 0 ? `other Regions see it differently: ${roles.disagree.join('; ')}` : undefined;
+    },
+    endsBy: 'Regions that agree again, or people who name the primary in an override',
+  },
+  unpublished: {
+    why: ({ evidence, published }: Facts): string | undefined => leadsElsewhere(evidence.roles.primary, published),
+    endsBy: 'Reconcile, or a run that people start in the primary Region',
+  },
+  served: {
+    why: ({ service }: Facts): string | undefined => (service.state === 'served' ? service.detail : undefined),
+  },
+  unserved: {
+    why: ({ service }: Facts): string => service.detail,
+    endsBy: 'the return of the primary, or a failover',
+  },
+} as const satisfies Record<SituationName, Row>;
+
+/** Pure and total. */
+export const situationOf = (facts: Facts): Situation => {
+  const names = Object.keys(situations) as SituationName[];
+  const name = names.find((each) => situations[each].why(facts) !== undefined) ?? 'unserved';
+  return { name, detail: situations[name].why(facts) ?? facts.service.detail, service: facts.service };
+};
+
+/**
+ * The situation for the last steps of a run, which have only its evidence. That names the published Region only if this
+ * Region's record was read, and the request named no expected primary. Otherwise `unpublished` cannot be told.
+ */
+export const situationIn = (evidence: Evidence, service: Availability): Situation => {
+  const { primary, expected, requested } = evidence.roles;
+  return situationOf({ evidence, service, published: requested === undefined ? (expected ?? primary) : primary });
+};
+
+/** The situation and what ends it, for a page. A run that could not tell whether clients are served claims no outage. */
+export const situationLines = ({ name, detail, service }: Situation): string[] => {
+  if (name === 'unserved' && service.state === 'unknown') return [];
+  const { endsBy }: Row = situations[name];
+  return [`Situation: ${name} (${detail}).${endsBy === undefined ? '' : ` What ends it: ${endsBy}.`}`];
+};

@@ -1,0 +1,124 @@
+import type { ApprovalRequest } from '../../contract/approval.ts';
+import type { Evidence } from '../../contract/evidence.ts';
+import type { Region } from '../../contract/region.ts';
+import type { Availability } from '../../health/availability.ts';
+import { availabilityFromEvidence } from '../../health/availability.ts';
+import { rebuilding } from '../../shared/runbook-link.ts';
+import { durationOf, minuteOf, timeOf } from '../../shared/time.ts';
+import { clientsLine, evidenceLines, rebuildLines } from './lines.ts';
+import type { Page } from './page.ts';
+
+/** The outage that a page is about. */
+export interface OutageFacts {
+  readonly datastore: string;
+  readonly region: Region;
+  readonly outage: string;
+}
+
+/** An outage is being handled: ElastiCache was asked to promote this Region. */
+export const beganPage = (
+  facts: OutageFacts & { readonly evidence: Evidence; readonly calledAt: string; readonly promotionSeconds: number },
+): Page => {
+  const { datastore, region, outage, evidence, calledAt, promotionSeconds } = facts;
+  const minutes = Math.ceil(promotionSeconds / 60);
+  return {
+    kind: 'began',
+    datastore,
+    region,
+    outage,
+    headline: `${region} takes over`,
+    clients: clientsLine(availabilityFromEvidence(evidence)),
+    todo: `Nothing to do: the promotion of ${region} began at ${timeOf(Date.parse(calledAt))}. The next page says how it ended, within ${minutes} minutes.`,
+    facts: [...evidenceLines(evidence), 'Ignore any open request for approval.'],
+    about: ['primary-down'],
+  };
+};
+
+/** Reminds people of a request for approval that is still open. */
+export const reminderPage = (
+  facts: OutageFacts & { readonly service: Availability; readonly question: ApprovalRequest },
+): Page => {
+  const { datastore, region, outage, service, question } = facts;
+  return {
+    kind: 'question',
+    datastore,
+    region,
+    outage,
+    headline: 'still open',
+    clients: clientsLine(service),
+    todo: `Decide by ${minuteOf(question.expiresAt)}, with a command in the page that asked at ${minuteOf(question.askedAt)}.`,
+    facts: [`The question: may ${question.asked.target} become the primary?`],
+    about: ['A request for approval'],
+  };
+};
+
+/**
+ * Clients are served again, and no run has reported why. `moved`: the Region that was published as the primary during
+ * the outage.
+ */
+export const overPage = (
+  facts: OutageFacts & {
+    readonly service: Availability;
+    readonly until: string;
+    /** A difference that people were told of, and that the end of the outage does not resolve. */
+    readonly remains?: string | undefined;
+    readonly moved?: { readonly to: Region; readonly at: string } | undefined;
+    /** The cache lost its keys in the outage. Nodes that are replaced come back empty. */
+    readonly isEmptied?: boolean;
+  },
+): Page => {
+  const { datastore, region, outage, service, until, remains, moved, isEmptied = false } = facts;
+  // Another difference may hide the reminder of a separation, so this page has the steps itself.
+  const isSeparated = remains === 'Separated';
+  return {
+    kind: 'over',
+    datastore,
+    region,
+    outage,
+    clients: clientsLine(service),
+    todo: `${isEmptied ? 'Fill the cache again: it came back empty. ' : ''}${whatRemains(remains, isEmptied)} Ignore any open request for approval.`,
+    facts: [
+      `As ${region} sees it, clients have been served since ${timeOf(Date.parse(until))}, ${durationOf(Date.parse(until) - Date.parse(outage))} after it first saw the outage.`,
+      ...(moved
+        ? [
+            `${moved.to} is published as the primary. The last failover, or promotion by hand, was at ${timeOf(Date.parse(moved.at))}: the last writes before it may be lost.`,
+          ]
+        : []),
+      ...(isSeparated ? rebuildLines({ datastore, region: 'the separated Region' }) : []),
+    ],
+    about: ['After it is over', ...(isSeparated ? [rebuilding] : [])],
+  };
+};
+
+const whatRemains = (difference: string | undefined, isEmptied: boolean): string => {
+  if (difference === undefined) return isEmptied ? 'The outage is over.' : 'Nothing to do: it is over.';
+  return difference === 'Separated'
+    ? 'The outage is over. Now rebuild the Global Datastore, and keep writers away from the old primary until then.'
+    : `The outage is over, but ${difference} remains: do what its page says.`;
+};
+
+/** The Region of the old primary follows the new primary. Only that Region can tell whether its cache works again. */
+export const followsPage = (
+  facts: Omit<OutageFacts, 'outage'> & {
+    /** Undefined if that Region was replaced in an earlier outage than the noted one. */
+    readonly outage: string | undefined;
+    readonly service: Availability;
+    readonly old: Region;
+  },
+): Page => {
+  const { datastore, region, outage, service, old } = facts;
+  return {
+    kind: 'failedOver',
+    datastore,
+    region,
+    outage,
+    headline: `${old} follows`,
+    clients: clientsLine(service),
+    todo: `Nothing to do: ElastiCache shows ${old} as a secondary, and its clients are led to ${region}. If its cache is still down or gets no data, ${old} pages that itself.`,
+    facts: [
+      `What only ${old} had acknowledged is lost. Failing back is your decision, and never automatic.`,
+      `If all of ${old} was away, its alarm probe-ran may page once, even after this page. That alarm ends by itself.`,
+    ],
+    about: ['After it is over'],
+  };
+};

@@ -1,0 +1,121 @@
+import type { Evidence } from '../../contract/evidence.ts';
+import type { Outcome, Run } from '../../contract/execution.ts';
+import { foundNoNeed } from '../../failover/recheck.ts';
+import type { Availability } from '../../health/availability.ts';
+import { deferToPreferred, overrideRequest } from './lines.ts';
+import type { PageRequest } from './page.ts';
+
+type Asked = Pick<Run, 'mode' | 'trigger'>;
+
+/** What to do after a run, in one sentence. */
+export const todoOf = (
+  outcome: Outcome,
+  run: Asked,
+  { service, evidence }: { readonly service: Availability; readonly evidence: Evidence | undefined },
+): string => {
+  const { region, degraded, overrideWith } = outcome;
+  if (outcome.outcome === 'separated')
+    return 'Keep writers away from the old primary, and rebuild the Global Datastore.';
+  if (outcome.outcome === 'planned') return 'Nothing was changed: this is what a run would do.';
+  if (isAlreadyPrimary(outcome))
+    return service.state === 'served'
+      ? 'Nothing was changed. To move the primary away, start the switchover in the Region that shall take over.'
+      : `Look again in a minute: if ${region} is still the primary, lead clients there with the request below.`;
+  if (outcome.outcome !== 'held')
+    return degraded.length > 0 ? 'Nothing to do at once: read below what is left.' : 'Nothing to do now.';
+  if (isSwitchoverInOutage(outcome, service))
+    return 'Decide whether to fail over: a switchover cannot move a primary that is lost.';
+  if (run.mode === 'switchover')
+    return isChanging(outcome)
+      ? 'The primary was not moved. Start the switchover again once the Global Datastore is available. After a promotion that takes some minutes.'
+      : 'The primary was not moved. Read below why; once that is settled, start the switchover again.';
+  if (isNeedless(run, service)) return 'Nothing to do: clients are served, and this run changed nothing.';
+  if (isUnapprovedMove(outcome, service))
+    return 'Nothing to do: clients are served, and this run was not approved. `gdf status` shows the present primary.';
+  if (outcome.heldBy === 'ClaimRefused')
+    return 'Wait for the run named below, which is already at work. If it asks for approval, answer it.';
+  if (outcome.heldBy === 'ClaimLost')
+    return 'Follow the other pages about this datastore: this run no longer counts. `gdf status` shows the present state.';
+  if (!overrideWith)
+    return 'This run changed nothing. If clients cannot write, see whether another run is at work, and answer it if it asks.';
+  if (isOvertaken(outcome))
+    return 'Nothing to do at once: the last look found a change, which is named below. The next page says whether clients are served.';
+  if (needsFailover(outcome, run, service)) return whatToDecide(outcome, run, evidence);
+  return isMovable(outcome, service)
+    ? 'This run changed nothing, since clients are served. To move the primary all the same, start a switchover: it holds writes back, and obeys the switch.'
+    : 'This run changed nothing. Read below why, and override it only if you know better.';
+};
+
+const whatToDecide = (outcome: Outcome, { trigger }: Asked, evidence: Evidence | undefined): string => {
+  if (isChanging(outcome))
+    return 'Wait some minutes for the change that is under way. If clients cannot write then, decide whether to fail over.';
+  // Whoever starts a run has chosen the Region already.
+  const deferral = trigger === 'automatic' && evidence ? deferToPreferred(evidence) : undefined;
+  return (
+    deferral ??
+    'Decide whether to fail over: this run changed nothing, for the reasons below. If a page APPROVE? is still open, answer that first: a new request replaces it.'
+  );
+};
+
+/** What people may start after a run. */
+export const requestsOf = (outcome: Outcome, run: Asked, service: Availability): readonly PageRequest[] => {
+  const { datastore, region, overrideWith } = outcome;
+  if (outcome.outcome === 'held' && (isNeedless(run, service) || isUnapprovedMove(outcome, service))) return [];
+  // The request would belong to the situation before that change. The next run or page has one that fits.
+  if (run.trigger === 'automatic' && isOvertaken(outcome)) return [];
+  if (isSwitchoverInOutage(outcome, service))
+    return [{ why: `To fail over to ${region}`, region, input: { datastore } }];
+  if (overrideWith) {
+    const isOutage = run.mode !== 'switchover' && needsFailover(outcome, run, service);
+    return [
+      ...(isMovable(outcome, service)
+        ? [{ why: `To move the primary to ${region}`, region, input: { datastore, mode: 'switchover' } }]
+        : []),
+      overrideRequest(region, overrideWith, { isOutage }),
+    ];
+  }
+  return isAlreadyPrimary(outcome) && service.state !== 'served'
+    ? [{ why: `To lead clients to ${region}`, region, input: { datastore } }]
+    : [];
+};
+
+/** Whether the run was started for an outage that is over. */
+const isNeedless = ({ trigger }: Asked, { state }: Availability): boolean =>
+  trigger === 'automatic' && state === 'served';
+
+/** Whether a request for approval expired or was declined, and nobody waits for it. The primary may have moved since. */
+const isUnapprovedMove = ({ heldBy }: Outcome, { state }: Availability): boolean =>
+  state === 'served' && (heldBy === 'Unanswered' || heldBy === 'ApprovalDeclined');
+
+const isAlreadyPrimary = ({ objections }: Outcome): boolean =>
+  objections.some(({ guard }) => guard === 'AlreadyPrimary');
+
+/** Whether an outage held a switchover. Waiting does not help then, unless a change is under way. */
+const isSwitchoverInOutage = (outcome: Outcome, { state }: Availability): boolean =>
+  outcome.outcome === 'held' &&
+  state === 'unserved' &&
+  outcome.objections.some(({ guard }) => guard === 'OutageInProgress') &&
+  !isChanging(outcome);
+
+/**
+ * Whether somebody asked for a failover although the primary serves clients. A switchover is better: it holds writes
+ * back, and a failover would lose them.
+ */
+const isMovable = ({ outcome, objections }: Outcome, { state }: Availability): boolean =>
+  outcome === 'held' && state === 'served' && objections.some(({ guard }) => guard === 'DataStillArriving');
+
+/** Whether a change is in progress. Clients may be served once it has ended. */
+const isChanging = ({ objections, reason }: Outcome): boolean =>
+  reason.includes('ChangeInProgress') || objections.some(({ guard }) => guard === 'ChangeInProgress');
+
+/**
+ * Whether the last look before the promotion saw data arrive from the primary, or saw that somebody else had promoted
+ * this Region. That look is newer than the assessment by which the page tells whether clients are served.
+ */
+const isOvertaken = ({ heldBy, reason }: Outcome): boolean => heldBy === 'PlanChanged' && foundNoNeed(reason);
+
+/** Whether clients wait for a failover, or may be waiting for one. */
+const needsFailover = (outcome: Outcome, { trigger }: Asked, { state }: Availability): boolean =>
+  outcome.outcome === 'held' &&
+  !isOvertaken(outcome) &&
+  (state === 'unserved' || (state === 'unknown' && trigger === 'automatic'));

@@ -1,0 +1,237 @@
+import type { Datastore } from '../../contract/config.ts';
+import { type Intent, isPromotion } from '../../contract/journal.ts';
+import type { Region } from '../../contract/region.ts';
+import type { CaughtError, RunState } from '../../contract/run-state.ts';
+import type { Availability } from '../../health/availability.ts';
+import { availabilityFromEvidence } from '../../health/availability.ts';
+import { availabilityAtClose } from '../../health/availability-at-close.ts';
+import { errorMessage, isDenial } from '../../shared/errors.ts';
+import { anotherError, runbookSection } from '../../shared/runbook-link.ts';
+import { formatEpoch } from '../../state/epoch.ts';
+import { clientsLine } from './lines.ts';
+import type { Page } from './page.ts';
+
+interface Facts {
+  readonly region: string;
+  readonly execution: string;
+  readonly datastore: string | undefined;
+  readonly error: CaughtError;
+  /** The advice for an error of our own. Other errors have none: the runbook explains them all in one section. */
+  readonly remedy: string | undefined;
+  readonly state: Partial<RunState>;
+  /** The call that this run noted in the journal, if there is one. `unreadable`: the journal could not be read. */
+  readonly intent: Intent | undefined | 'unreadable';
+  /** Since when clients have been served again, if the outage is over. */
+  readonly servedSince?: string | undefined;
+  readonly now: Date;
+  /** The AWS CLI command that promotes this Region without the orchestrator. */
+  readonly byHand?: string | undefined;
+  /** The AWS CLI command that separates this Region without the orchestrator. */
+  readonly lastResort?: string | undefined;
+  /** When the outage began, if there is one. */
+  readonly outage?: string | undefined;
+}
+
+/** The page about a failed run: what was done, what was not done, and what to do now. */
+export const helpPage = (facts: Facts): Page => {
+  const { region, execution, datastore, error, remedy, outage, state } = facts;
+  const isOver = wasOverBefore(facts);
+  // A switchover moves a healthy primary, and the advice for an outage would harm it.
+  const isPlanned = state.run?.trigger === 'planned';
+  return {
+    kind: isOver ? 'over' : 'failed',
+    datastore,
+    region,
+    outage,
+    headline: isOver ? `a run ended with ${error.Error}` : error.Error,
+    clients: clientsLine(serviceAfter(facts)),
+    todo: isOver ? 'Nothing to do: the outage was over before this run ended.' : whatToDo(facts, isPlanned),
+    facts: [
+      `The ${isPlanned ? 'switchover' : isAdoption(facts.intent) ? 'run' : 'failover'} failed: ${error.Error}: ${errorMessage(error)}`,
+      'What was done:',
+      ...done(facts),
+      ...warning(facts),
+    ],
+    requests:
+      datastore === undefined || isOver
+        ? []
+        : [
+            isPlanned && !hasMoved(error) && !isVerified(facts.intent)
+              ? { why: 'To try again', region, input: { datastore, mode: 'switchover' } }
+              : { why: `To publish ${region} if it is the primary, or to try again`, region, input: { datastore } },
+          ],
+    commands: [
+      {
+        why: 'To read the state',
+        command: `aws elasticache describe-global-replication-groups --show-member-info --region ${region}`,
+      },
+      ...(facts.byHand && !isOver && !isPlanned && !wasNoteLost(facts) && !hasMoved(error) && !isVerified(facts.intent)
+        ? [
+            {
+              why: `${wasDenied(facts) ? `To promote ${region} with your own credentials` : `Only if ${region} must take over and nothing of ours works`} (${runbookSection('Break glass')})`,
+              command: facts.byHand,
+            },
+          ]
+        : []),
+      ...(isOver || isPlanned || wasDenied(facts) ? [] : lastResort(facts)),
+    ],
+    execution,
+    about: [remedy === undefined ? anotherError : error.Error],
+  };
+};
+
+const whatToDo = (facts: Facts, isPlanned: boolean): string => {
+  const { region, error, intent, remedy } = facts;
+  if (wasDenied(facts))
+    return isPlanned
+      ? 'IAM denied the call, and would deny a failover too. Remove the cause that the error names, then start the switchover again.'
+      : `IAM denied the call of our role. Promote ${region} by hand with the command below: Reconcile then leads clients there.`;
+  if (isPlanned && !hasMoved(error) && !isVerified(intent))
+    return 'Read the state: the primary may be where it was, or have moved. Reconcile publishes it within minutes. Then start the switchover again, if you still want it.';
+  if (isPlanned && error.Error === 'PrimaryCameBackEmpty')
+    return `Fill the cache again: the data is gone in ${region}, and the old primary copies that. Reconcile leads clients there at once.`;
+  if (wasNoteLost(facts) && error.Error === 'PromotionNotCalled')
+    return `Read the state: the promotion was called. Once ${region} is the primary, start the request below, unless a page says that clients are served.`;
+  return remedy ?? 'Read the cause, and the state below, before anything else.';
+};
+
+/** Whether IAM denied the promotion call. */
+const wasDenied = ({ error, state }: Facts): boolean =>
+  error.Error === 'PromotionRefused' && isDenial(state.promotionError);
+
+/** Whether the promotion itself worked, and the new primary failed afterwards. */
+const hasMoved = ({ Error: name }: CaughtError): boolean =>
+  name === 'PrimaryTakesNoWrites' || name === 'PrimaryCameBackEmpty';
+
+/** Whether the run found this Region to be the primary already, and only had to publish it. */
+const isAdoption = (intent: Facts['intent']): boolean => intent !== 'unreadable' && intent?.kind === 'adopt';
+
+/** Whether the run called the promotion, although the journal has no such note: it was lost, restored or replaced. */
+const wasNoteLost = ({ intent, state }: Facts): boolean =>
+  intent === undefined && state.promotion?.outcome === 'requested';
+
+const isVerified = (intent: Facts['intent']): boolean =>
+  intent !== undefined && intent !== 'unreadable' && intent.verifiedAt !== undefined;
+
+/** Whether clients were served again without this run's help: this run promoted no Region that takes writes. */
+export const wasOverBefore = ({ servedSince, intent }: Pick<Facts, 'servedSince' | 'intent'>): boolean =>
+  servedSince !== undefined && (intent === undefined || (intent !== 'unreadable' && !intent.verifiedAt));
+
+/**
+ * Whether clients are served after the failed run. Before a promotion the run's last assessment can tell. After a
+ * promotion nothing shows that the new primary serves clients.
+ */
+const serviceAfter = (facts: Facts): Availability => {
+  const { region, intent, state, error, servedSince, now } = facts;
+  const over = wasOverBefore(facts) ? servedSince : undefined;
+  const noted = over !== undefined || intent === 'unreadable' ? undefined : intent;
+  if (noted?.verifiedAt)
+    return {
+      state: 'unknown',
+      detail: noted.publishedAt
+        ? `${region} is the primary and published, but the check of it failed`
+        : `${region} takes writes, and may not be published yet`,
+    };
+  if (noted === undefined || !hasMoved(error)) {
+    const service = availabilityAtClose(state.assessment, { servedSince: over, now });
+    return over === undefined ? unlessCalled(service, facts) : service;
+  }
+  const detail = `${region} is the primary, and ${error.Error === 'PrimaryTakesNoWrites' ? 'takes no writes' : 'not published, for its keys are gone'}`;
+  // A primary that this run did not promote may only be out of the reach of our functions.
+  if (isAdoption(noted)) return { state: 'unknown', detail: `${region} is the primary, and no test write passed` };
+  // An old primary that still served clients takes writes until it is demoted.
+  return state.assessment && availabilityFromEvidence(state.assessment.evidence).state === 'unserved'
+    ? { state: 'unserved', detail }
+    : { state: 'unknown', detail: `${detail}; ${noted.from} may still take writes` };
+};
+
+/** Clients cannot write while the primary moves. So a reading from before the promotion call tells nothing of now. */
+const unlessCalled = (service: Availability, facts: Facts): Availability => {
+  const { intent } = facts;
+  const mayMove =
+    intent === 'unreadable' ||
+    wasNoteLost(facts) ||
+    (intent !== undefined && isPromotion(intent) && becameOf(facts) !== 'had no effect');
+  return service.state === 'served' && mayMove
+    ? { state: 'unknown', detail: `by the last look ${service.detail}, but a promotion may have been called since` }
+    : service;
+};
+
+/** Replaced nodes come back empty, and a secondary copies its primary even if the primary is empty. */
+const warning = ({ error, intent, region, state }: Facts): string[] => {
+  // After a switchover the old primary is healthy, and has already copied the empty cache.
+  const isCopied = state.run?.trigger === 'planned' && error.Error === 'PrimaryCameBackEmpty';
+  if (!hasMoved(error) || isCopied) return [];
+  if (isAdoption(intent))
+    return [
+      `Before nodes are replaced in ${region}: they come back empty, and the other Regions copy that. If one of them has the data, fail over to it first.`,
+    ];
+  const from = intent !== undefined && intent !== 'unreadable' ? intent.from : 'the old primary';
+  return [
+    `Before nodes are replaced: they come back empty, and ${from} copies the empty cache of ${region} as soon as it is back. If only ${from} has the data, save it from there first.`,
+  ];
+};
+
+/**
+ * Failures after which only a separation can help. A separation that was called and is late is not listed, because
+ * people can only wait for it.
+ */
+const leadsToSeparation: readonly string[] = [
+  'PromotionTimedOut',
+  'PromotionRefused',
+  'SeparationNotCalled',
+  'SeparationRefused',
+];
+
+/**
+ * The command that separates this Region. A separation cannot be undone, so the command is not offered if a call was
+ * only throttled, if the last check spoke against a separation, or if nobody can see the result of the promotion.
+ */
+const lastResort = ({ error, region, lastResort: command }: Facts): NonNullable<Page['commands']> =>
+  command === undefined ||
+  !leadsToSeparation.includes(error.Error) ||
+  /Throttl|Rate exceeded|RequestLimitExceeded|PlanChanged|own API does not answer/.test(errorMessage(error))
+    ? []
+    : [
+        {
+          why: `The last resort, if ${region} must take writes at any price (${runbookSection('Last resort: separate')}). It breaks the Global Datastore and cannot be undone; the old primary, if it lives, goes on taking writes`,
+          command,
+        },
+      ];
+
+/**
+ * The AWS CLI command with which a person promotes a Region's member without the orchestrator. `Reconcile` publishes
+ * the Region afterwards.
+ */
+export const promotionCommand = ({ globalReplicationGroupId, replicationGroups }: Datastore, region: Region): string =>
+  `aws elasticache failover-global-replication-group --region ${region} --global-replication-group-id ${globalReplicationGroupId} --primary-region ${region} --primary-replication-group-id ${replicationGroups[region] ?? ''}`;
+
+const becameOf = ({ error, intent, state }: Facts): string => {
+  if (hasMoved(error) || isVerified(intent)) return 'worked';
+  if (error.Error === 'PromotionRefused' || error.Error === 'PromotionThrottled') return 'had no effect';
+  return state.promotion ? 'was accepted' : 'may not have been sent';
+};
+
+const done = (facts: Facts): string[] => {
+  const { intent, state } = facts;
+  if (intent === 'unreadable') return ['- the journal cannot be read: a promotion may have been called'];
+  if (wasNoteLost(facts))
+    return [
+      `- the promotion of ${facts.region} was called at ${state.promotion?.calledAt}, and was accepted`,
+      '- the journal no longer holds the note of that call, so this run does not know what became of it',
+    ];
+  if (!intent) return ['- nothing was promoted and nothing was published by this run'];
+  const parameters = state.publication?.[0];
+  const dns = state.publication?.[1];
+  return [
+    intent.kind === 'adopt'
+      ? `- ${intent.to} was the primary already; epoch ${formatEpoch(intent.epoch)} was taken`
+      : `- the promotion of ${intent.to} was noted at ${intent.calledAt} under epoch ${formatEpoch(intent.epoch)}; it ${becameOf(facts)}`,
+    ...(intent.separateCalledAt
+      ? [`- the separation of ${intent.to} was noted at ${intent.separateCalledAt}; it may not have been sent`]
+      : []),
+    `- writes on every shard: ${intent.verifiedAt ? `passed at ${intent.verifiedAt}` : 'not seen yet'}`,
+    `- the parameter: ${intent.publishedAt ? `published at ${intent.publishedAt}` : parameters && 'failed' in parameters ? `failed (${parameters.failed.Error})` : 'not published'}`,
+    `- the DNS record: ${!dns ? 'not changed' : 'failed' in dns ? `failed (${dns.failed.Error})` : dns.outcome}`,
+  ];
+};

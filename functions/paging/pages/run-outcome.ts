@@ -1,0 +1,193 @@
+import type { Evidence } from '../../contract/evidence.ts';
+import type { Outcome, Run } from '../../contract/execution.ts';
+import { describeFinding } from '../../contract/findings.ts';
+import { names } from '../../contract/names.ts';
+import type { Region } from '../../contract/region.ts';
+import type { Availability } from '../../health/availability.ts';
+import { situationIn, situationLines } from '../../health/situation.ts';
+import { rebuilding } from '../../shared/runbook-link.ts';
+import { inSeconds } from '../../shared/time.ts';
+import { mayAct } from '../../state/automation-switch.ts';
+import { formatEpoch } from '../../state/epoch.ts';
+import { unnamed } from '../../state/principal.ts';
+import { clientsLine, lossLines, overestimateLines, rebuildLines, riskLines } from './lines.ts';
+import type { Page, PageKind } from './page.ts';
+import { requestsOf, todoOf } from './run-advice.ts';
+
+interface Facts {
+  readonly outcome: Outcome;
+  readonly run: Run;
+  /** Whether clients are served, according to what is known after the run. Shown if the run changed nothing. */
+  readonly service: Availability;
+  /** Whether clients were served at the run's last assessment, before it changed anything. */
+  readonly before?: Availability | undefined;
+  /** The evidence of the run's last assessment. */
+  readonly evidence?: Evidence | undefined;
+  /** Much of the outcome's loss is only assumed. */
+  readonly isOverestimate?: boolean | undefined;
+  /** The other member Regions, which may take over next. */
+  readonly others?: readonly Region[] | undefined;
+  readonly outage?: string | undefined;
+}
+
+/**
+ * The page about a finished run: what happened, what is left to do, and what to paste to override a hold or to end the
+ * cooldown in the other Regions.
+ */
+export const outcomePage = ({
+  outcome,
+  run,
+  service,
+  before,
+  evidence,
+  others = [],
+  outage,
+  isOverestimate,
+}: Facts): Page => {
+  const { datastore, region, degraded } = outcome;
+  const isDone = outcome.outcome !== 'held' && outcome.outcome !== 'planned';
+  return {
+    kind: kindOf(outcome, run),
+    datastore,
+    region,
+    outage,
+    clients: isDone ? `Clients are served: ${region} is the primary, and takes writes.` : clientsLine(service),
+    todo: todoOf(outcome, run, { service, evidence }),
+    facts: [
+      ...(evidence && outcome.outcome === 'planned' ? situationLines(situationIn(evidence, service)) : []),
+      ...verdictOf(outcome),
+      // People may have to decide about a failover, and need to know what it would lose.
+      ...(evidence && isHeldByEvidence(outcome) && run.mode !== 'switchover' && mayFailOver(evidence, before)
+        ? [...lossLines(evidence), ...riskLines(evidence)]
+        : []),
+      ...(outcome.epoch ? [`Published under epoch ${formatEpoch(outcome.epoch)}.`] : []),
+      ...(run.mode === 'switchover' ? figuresOfSwitchover(outcome, run) : figures(outcome, before)),
+      ...(outcome.rpoBoundMs !== undefined ? overestimateLines(isOverestimate) : []),
+      ...degraded.map((text) => `Left to do: ${text}. ${followUpOn(text, evidence)}`),
+      ...byPeople(outcome),
+      ...(outcome.readiness ?? []).map(describeFinding),
+      ...(outcome.plan ?? []).map(({ call, before, after }) => `Would call ${call}: ${before} -> ${after}`),
+    ],
+    requests: requestsOf(outcome, run, service),
+    commands: acknowledgement(outcome, { others, mode: run.mode }),
+    execution: run.execution.id,
+    about: about(outcome),
+  };
+};
+
+/** `Reconcile` corrects the DNS record. Any other difference does not affect writes. */
+const followUpOn = (difference: string, evidence: Evidence | undefined): string => {
+  if (!difference.startsWith('the DNS record')) return 'Writes work: look again later.';
+  return evidence === undefined || mayAct(evidence.automation)
+    ? 'Reconcile repeats it every minute.'
+    : 'Reconcile does not repeat it before automation is turned on again.';
+};
+
+/** After a changed plan, the last check has outdated the evidence of the assessment. */
+const isHeldByEvidence = ({ outcome, heldBy }: Outcome): boolean => outcome === 'held' && heldBy !== 'PlanChanged';
+
+const mayFailOver = ({ roles }: Evidence, before: Availability | undefined): boolean =>
+  roles.here === 'SECONDARY' && before?.state !== 'served';
+
+/** The reason, and every objection. If the reason ends with the text of an objection, that text is not repeated. */
+const verdictOf = ({ outcome, reason, objections, approvedBy }: Outcome): string[] => {
+  const waived = outcome !== 'held' && approvedBy !== undefined ? 'Waived ' : '';
+  const against = objections.map((objection) => `${waived}${objection.guard}: ${objection.reason}`);
+  const first = against.find((text) => reason.endsWith(text)) ?? '';
+  const own = reason.slice(0, reason.length - first.length).trim();
+  return [...(own === '' ? [] : [own]), ...against];
+};
+
+const kindOf = ({ outcome, degraded }: Outcome, { mode }: Pick<Run, 'mode'>): PageKind => {
+  if (mode === 'switchover' && (outcome === 'lossless' || outcome === 'lossy')) return 'switchedOver';
+  switch (outcome) {
+    case 'lossless':
+    case 'lossy':
+      return degraded.length > 0 ? 'degraded' : 'failedOver';
+    case 'planned':
+      return 'dryRun';
+    default:
+      return outcome;
+  }
+};
+
+/** The runbook sections for the page: one for each reason of a hold, or the section on what people must do now. */
+const about = ({ outcome, degraded, objections, heldBy }: Outcome): Page['about'] => {
+  if (outcome === 'separated') return [rebuilding];
+  if (outcome === 'lossless' || outcome === 'lossy' || outcome === 'adopted')
+    return degraded.length > 0 ? ['What is left to do', over] : [over];
+  const [first = 'Holds', ...others] = [...(heldBy ? [heldBy] : []), ...objections.map(({ guard }) => guard)];
+  return [first, ...others];
+};
+
+const over = 'After it is over';
+
+const figuresOfSwitchover = ({ outcome, rtoMs }: Outcome, { requestedBy, reason }: Run): string[] => {
+  if (outcome !== 'lossless' && outcome !== 'lossy') return [];
+  return [
+    `Clients could not write for ${rtoMs === undefined ? 'an unknown time' : `at most ${inSeconds(rtoMs)}`}.`,
+    outcome === 'lossless'
+      ? 'No acknowledged write was lost.'
+      : 'Acknowledged writes may be lost, for the reason above.',
+    `It was moved on purpose${requestedBy === undefined ? '' : `, by ${requestedBy}`}${reason === undefined ? '' : `: ${reason}`}.`,
+  ];
+};
+
+const figures = (
+  { outcome, rtoMs, rpoBoundMs, recoveryPoint, datastore, region }: Outcome,
+  before: Availability | undefined,
+): string[] => {
+  if (outcome !== 'lossy' && outcome !== 'separated') return [];
+  // An old primary that still served clients takes writes until it is demoted, so the measured time is an upper limit.
+  const [who, word] = before?.state === 'served' ? ['Clients', 'at most'] : [`As ${region} saw it, clients`, 'about'];
+  return [
+    `${who} could not write for ${rtoMs === undefined ? 'an unknown time' : `${word} ${inSeconds(rtoMs)}`}.`,
+    rpoBoundMs === undefined
+      ? 'Acknowledged writes may be lost; how many is unknown.'
+      : `Acknowledged writes may be lost: those that the old primary took in about its last ${inSeconds(rpoBoundMs)}, as ${region} estimates.`,
+    ...(recoveryPoint === undefined
+      ? []
+      : [
+          `What the old primary held at ${recoveryPoint}, by its Region's clock, was here when the promotion was called.`,
+        ]),
+    ...(outcome === 'separated'
+      ? aftermath({ datastore, region })
+      : ['Writes that the old primary still takes before it is demoted may be lost too.']),
+  ];
+};
+
+/**
+ * This Region does not see what the old primary writes after the separation. The old primary does not learn of the
+ * separation either, and still acts as a primary.
+ */
+const aftermath = (at: { datastore: string; region: string }): string[] => [
+  `Whatever the old primary acknowledged since, or still does, is not in ${at.region}; how much is unknown.`,
+  'It is still the primary of what remains of its Global Datastore: keep writers away from it.',
+  'Nothing of ours promotes or publishes another Region until people have rebuilt.',
+  ...rebuildLines(at),
+];
+
+/** What people waived, approved and switched, as lines of the page. */
+const byPeople = ({ waived = [], approvedBy, switchNote, objections }: Outcome): string[] => [
+  ...waived.map(({ guard, reason }) => `Waived ${guard}: ${reason}`),
+  ...(approvedBy === undefined ? [] : [approvedWord(approvedBy)]),
+  ...(switchNote === undefined || objections.some(({ reason }) => reason.includes(switchNote))
+    ? []
+    : [`The switch: ${switchNote}.`]),
+];
+
+const approvedWord = (name: string): string =>
+  name === unnamed ? 'Approved by somebody who gave no name.' : `Approved by ${name}, by their own word.`;
+
+const acknowledgement = (
+  { outcome, datastore, epoch, promotedAt }: Outcome,
+  { others, mode }: { others: readonly Region[]; mode: Run['mode'] },
+): NonNullable<Page['commands']> => {
+  // A separation ends with a rebuild and not with a cooldown, and a switchover starts no cooldown.
+  if (outcome === 'separated' || !epoch || promotedAt === undefined || mode === 'switchover') return [];
+  const value = JSON.stringify({ epoch: epoch.counter, region: epoch.region, promotedAt, by: 'YOUR NAME' });
+  return others.map((region) => ({
+    why: `Until the cooldown is over, ${region} does not take over by itself. To end that early, once you know that this failover was right`,
+    command: `aws ssm put-parameter --region ${region} --name ${names.acknowledgedParameter(datastore)} --type String --overwrite --value '${value}'`,
+  }));
+};

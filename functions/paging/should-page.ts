@@ -1,0 +1,40 @@
+import type { Outcome } from '../contract/execution.ts';
+import type { Policy } from '../contract/policy.ts';
+import { gameDayRequester } from '../contract/request.ts';
+import type { RunState } from '../contract/run-state.ts';
+import { availabilityFromEvidence } from '../health/availability.ts';
+
+/**
+ * Whether people are paged about a finished run. They are if the run changed something, or if a person started or
+ * answered it. An automatic run that held says why only if clients are seen not to be served, or if that is unknown and
+ * the API of the primary is dark.
+ */
+export const shouldPage = (
+  { run, assessment, approval, unapproved, stopped }: RunState,
+  { outcome, closedAt }: Outcome,
+  { persistence }: Pick<Policy, 'persistence'>,
+): boolean => {
+  // A game day starts such a run again, and reports to people at its end.
+  if (run.requestedBy === gameDayRequester && outcome === 'held') return false;
+  if (run.trigger !== 'automatic' || outcome !== 'held' || approval !== undefined) return true;
+  if (unapproved) return unapproved.Error === 'ApprovalDeclined';
+  if (stopped || run.claim !== 'held' || !assessment) return false;
+  const { evidence } = assessment;
+  const { badSince, confirmations, lastPromotedAt, roles } = evidence;
+  // Another Region took over during this outage, and clients are about to follow it. `Reconcile` tells people if they
+  // cannot.
+  if (badSince !== undefined && lastPromotedAt !== undefined && lastPromotedAt >= badSince) return false;
+  // Another Region is the primary already, and clients must follow it. `Reconcile` tells people that, and where to
+  // start a run.
+  const isMoved = assessment.decision.objections.some(({ guard }) => guard === 'UnexpectedPrimary');
+  if (isMoved && confirmations.some(({ by, verdict }) => by === 'primaryApi' && verdict === 'up')) return false;
+  // If no reading was bad yet, `Reconcile` tells people once the problem has lasted.
+  const isLong = badSince !== undefined && Date.parse(closedAt) - badSince >= persistence * 1000;
+  // If this run could not tell whether clients are served, `Reconcile` checks again and tells people.
+  const { state } = availabilityFromEvidence(evidence);
+  // If the primary's API is dark too, only this run knows which confirmations are missing.
+  const isOurs =
+    assessment.decision.objections.some(({ guard }) => guard === 'TooFewConfirmations') &&
+    confirmations.some(({ by, verdict }) => by === 'primaryApi' && verdict === 'down');
+  return isLong && roles.here !== 'PRIMARY' && (state === 'unserved' || (state === 'unknown' && isOurs));
+};

@@ -1,0 +1,39 @@
+import type { Datastore } from '../../contract/config.ts';
+import { PublicationFailed } from '../../contract/errors.ts';
+import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
+import type { Ports } from '../../ports.ts';
+import { namesEndpointsOf, targetOf } from '../../state/published-record.ts';
+
+/** The clocks of two Regions differ by less than this. */
+const skewMs = 300_000;
+
+/**
+ * Refuses another Region's record unless it names the endpoints that ElastiCache in that Region reports for that very
+ * cluster. Otherwise anybody who can write one parameter could lead the clients of every Region to a host of their own
+ * (N23).
+ */
+export const confirmEndpoints = async (
+  { clock, topology }: Pick<Ports, 'clock' | 'topology'>,
+  { datastore, record }: { readonly datastore: Datastore; readonly record: PublishedEndpoint },
+): Promise<void> => {
+  const { primaryRegion, promotedAt } = record;
+  // Such a record would keep the automation of every Region in its cooldown until then.
+  if (promotedAt !== undefined && Date.parse(promotedAt) > clock.now().getTime() + skewMs)
+    throw new PublicationFailed(
+      `the record of ${primaryRegion} says that it was promoted at ${promotedAt}, in the future`,
+    );
+  const look = await topology.readMember(primaryRegion, datastore.replicationGroups[primaryRegion] ?? '');
+  if (look.outcome !== 'answered')
+    throw new PublicationFailed(
+      `the endpoints of ${primaryRegion} could not be read to confirm its record: ${look.detail}`,
+    );
+  // When TLS is turned on, the Regions are deployed one after the other. So a record with TLS may be right before this
+  // Region is deployed.
+  if (namesEndpointsOf(record, look.value, datastore.access.tls || record.tls)) return;
+  const isPlain = datastore.access.tls && !record.tls;
+  throw new PublicationFailed(
+    isPlain
+      ? `the record of ${primaryRegion} names ${targetOf(record)} without TLS, which failover.config.ts asks for: deploy all Regions, or find out who wrote it`
+      : `the record of ${primaryRegion} names ${targetOf(record)}, which ElastiCache there does not: that Region was deployed with other ids, and this one was not yet, or somebody wrote it by hand`,
+  );
+};

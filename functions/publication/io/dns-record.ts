@@ -1,0 +1,146 @@
+import type { Datastore } from '../../contract/config.ts';
+import { RecordConflict, Superseded } from '../../contract/errors.ts';
+import type { DnsUpdated } from '../../contract/execution.ts';
+import { names } from '../../contract/names.ts';
+import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
+import type { Region } from '../../contract/region.ts';
+import type { Ports } from '../../ports.ts';
+import { attempt, valueIfAnswered } from '../../shared/call-result.ts';
+import { hostsOf, readRecord, targetOf } from '../../state/published-record.ts';
+import type { DnsChange } from '../dns-change.ts';
+import { dnsChange, isTooLong } from '../dns-change.ts';
+
+/**
+ * Changes the DNS record and the epoch beside it to what `record` says, in one batch. Repeating it is harmless, because
+ * a record that is right already is left alone. If Route 53 refuses the batch, the record is read and judged once more:
+ * our own earlier attempt may have changed it, while its answer was lost.
+ */
+export const changeDnsRecord = async (ports: Pick<Ports, 'records'>, wanted: Wanted): Promise<DnsUpdated> => {
+  try {
+    return await changeAsItStands(ports, wanted);
+  } catch (error) {
+    if (!(error instanceof RecordConflict)) throw error;
+    return changeAsItStands(ports, wanted).catch((again: unknown) => {
+      throw again instanceof RecordConflict ? withTarget(again, wanted) : again;
+    });
+  }
+};
+
+/** Adds the right target to the error, for people who correct the record by hand. */
+const withTarget = (error: RecordConflict, { datastore: { dns }, record }: Wanted): RecordConflict => {
+  const name = dns === 'none' ? 'the record' : dns.record;
+  return new RecordConflict(`${name} should lead to ${targetOf(record)}: ${error.message}`, { cause: error });
+};
+
+const changeAsItStands = async ({ records }: Pick<Ports, 'records'>, wanted: Wanted): Promise<DnsUpdated> => {
+  const { dns } = wanted.datastore;
+  const found = await readDnsRecord({ records }, wanted);
+  if (!found || dns === 'none') return { outcome: 'not-configured' };
+  const { change } = found;
+  switch (change.kind) {
+    case 'none':
+      return { outcome: 'already-so' };
+    case 'superseded':
+      throw new Superseded(change.detail);
+    case 'conflict':
+      throw new RecordConflict(change.detail);
+    case 'change':
+      return { outcome: 'changed', changeId: await records.change(dns.zone, change) };
+  }
+};
+
+interface Wanted {
+  readonly datastore: Pick<Datastore, 'dns'>;
+  readonly record: PublishedEndpoint;
+  /** Endpoints of members, besides those in `record`. A DNS record that names one of them is recognised as ours. */
+  readonly known: readonly string[];
+}
+
+/** The DNS record as it is now, and the change that it needs. */
+export interface DnsRecordState {
+  /** Where the DNS record leads. Undefined if there is none. */
+  readonly target: string | undefined;
+  /** The TTL is so long that clients would follow a failover too late. */
+  readonly isTtlTooLong: boolean;
+  readonly change: DnsChange;
+}
+
+/** Reads the DNS record and the epoch beside it from Route 53. Undefined if no record is configured. */
+export const readDnsRecord = async (
+  { records }: Pick<Ports, 'records'>,
+  { datastore: { dns }, record, known }: Wanted,
+): Promise<DnsRecordState | undefined> => {
+  if (dns === 'none') return undefined;
+  const [sets, epochSets] = await Promise.all([
+    records.read(dns.zone, dns.record),
+    records.read(dns.zone, names.epochRecord(dns.record)),
+  ]);
+  const endpoints = [...hostsOf(record), ...known];
+  return {
+    target: sets.flatMap(({ values }) => values).join(', ') || undefined,
+    isTtlTooLong: sets.some((set) => !set.routed && isTooLong(set)),
+    change: dnsChange(record, { record: dns.record, ttl: dns.ttl, sets, epochSets, endpoints }),
+  };
+};
+
+/**
+ * Why a failover could not change the record, even if nothing else is wrong: the record is not ours to change, or it is
+ * protected.
+ */
+export const obstacleTo = async (
+  { records }: Pick<Ports, 'records'>,
+  { datastore: { dns } }: Pick<Wanted, 'datastore'>,
+  { change }: DnsRecordState,
+): Promise<string | undefined> => {
+  if (change.kind === 'conflict') return change.detail;
+  if (dns === 'none') return undefined;
+  const ours = [dns.record, names.epochRecord(dns.record)];
+  // Perhaps not every partition supports protections, so protections that cannot be read are no obstacle.
+  const locked = valueIfAnswered(await attempt(() => records.protected(dns.zone, dns.record))) ?? [];
+  const found = ours.filter((name) => locked.includes(name));
+  return found.length === 0 ? undefined : `${found.join(' and ')}: Route 53 protects it from changes`;
+};
+
+/** How many earlier versions are read. A cache moves seldom, and each move makes one version. */
+const mostVersions = 5;
+
+/**
+ * The hosts to which this Region's parameter led before, from the versions that Parameter Store keeps. A DNS record
+ * that did not follow a move still names one of these hosts, and is recognised as ours by that, whatever the other
+ * Region publishes now.
+ */
+export const earlierHosts = async (
+  { parameters }: Pick<Ports, 'parameters'>,
+  here: Region,
+  datastore: string,
+): Promise<string[]> => (await earlierRecords({ parameters }, here, datastore)).flatMap(hostsOf);
+
+/** The records that a Region's parameter held before its present value, as far as they can be read. */
+export const earlierRecords = async (
+  { parameters }: Pick<Ports, 'parameters'>,
+  region: Region,
+  datastore: string,
+): Promise<PublishedEndpoint[]> => {
+  const name = names.endpointParameter(datastore);
+  const last = valueIfAnswered(await parameters.read(region, name))?.version ?? 0;
+  const versions = Array.from({ length: mostVersions }, (_, index) => last - 1 - index).filter(
+    (version) => version > 0,
+  );
+  const looks = await Promise.all(versions.map((version) => parameters.read(region, `${name}:${version}`)));
+  return looks.flatMap((look) => valueIfAnswered(readRecord(look, datastore)) ?? []);
+};
+
+/** The endpoint was published, but the DNS record did not follow. Only clients that read Parameter Store move. */
+export class RecordNotChanged extends Error {
+  override readonly name = 'RecordNotChanged';
+
+  constructor({
+    datastore: { dns },
+    record,
+    cause,
+  }: { datastore: Datastore; record: PublishedEndpoint; cause: unknown }) {
+    const name = dns === 'none' ? 'the record' : dns.record;
+    const why = cause instanceof Error ? `${cause.name}: ${cause.message}` : String(cause);
+    super(`${name} should lead to ${targetOf(record)}: ${why}`, { cause });
+  }
+}

@@ -1,0 +1,24 @@
+import type { Finding } from '../../contract/findings.ts';
+import type { ReconcileMemory } from '../../contract/journal.ts';
+import type { Settings } from '../../contract/settings.ts';
+import type { Ports } from '../../ports.ts';
+import type { Observation } from '../../state/observation.ts';
+import { highestRecord } from '../../state/published-record.ts';
+
+export type ReadinessPorts = Pick<
+  Ports,
+  'functions' | 'journal' | 'monitoring' | 'parameters' | 'records' | 'subscribers'
+>;
+
+export interface ReadinessInput {
+  readonly settings: Settings;
+  readonly observation: Observation;
+  readonly memory: Pick<ReconcileMemory, 'knownHosts' | 'changingSince'> | undefined;
+}
+
+/** Checks one thing that the next failover needs. Rejects if it cannot be read. */
+export type ReadinessCheck = (ports: ReadinessPorts, input: ReadinessInput) => Promise<readonly Finding[]>;
+
+/** Whether this Region may have to take over, and so needs the evidence of an outage. */
+export const isStandby = ({ observation }: ReadinessInput): boolean =>
+  highestRecord(observation)?.primaryRegion !== observation.here;

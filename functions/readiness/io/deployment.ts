@@ -1,0 +1,139 @@
+import type { Finding } from '../../contract/findings.ts';
+import { awayOf } from '../../contract/game-day.ts';
+import { isPromotion } from '../../contract/journal.ts';
+import { names } from '../../contract/names.ts';
+import { rehearsed } from '../../game-day/verdict.ts';
+import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
+import { automationInForce, describeSwitch, mayAct } from '../../state/automation-switch.ts';
+import type { ReadinessCheck } from './check.ts';
+import { isStandby } from './check.ts';
+
+const dayMs = 24 * 3_600_000;
+
+/** Lambda's answer if there is no such function. An error of the function itself begins with the function's name. */
+const missing = /^Function not found: /;
+
+/**
+ * All member Regions must run the same configuration and the same version. A Region that does not answer is ignored. If
+ * a Region has no stack, nothing there can tell people, so the primary looks for that too.
+ */
+export const checkDeployments: ReadinessCheck = async ({ functions }, input) => {
+  const { settings, observation } = input;
+  const own = settings.deployment;
+  if (own === undefined) return [];
+  const others = Object.keys(observation.datastore.replicationGroups).filter((region) => region !== observation.here);
+  const looks = await Promise.all(
+    others.map(async (region) => ({ region, look: await attemptOrUnknown(() => functions.deploymentIn(region)) })),
+  );
+  return looks.flatMap(({ region, look }): Finding[] => {
+    if (look.outcome !== 'answered')
+      return missing.test(look.detail)
+        ? [
+            {
+              reason: 'DeploymentsDiffer',
+              detail: `nothing is deployed in ${region}: it cannot take over, and its clients follow no failover`,
+            },
+          ]
+        : [];
+    if (look.value === own || !isStandby(input)) return [];
+    return [
+      {
+        reason: 'DeploymentsDiffer',
+        detail: `${region} runs ${differenceOf(look.value, own)} than ${observation.here}`,
+      },
+    ];
+  });
+};
+
+/** `<configuration>/<code>`, see `infra/constructs/deployment.ts`. */
+const differenceOf = (theirs: string | undefined, own: string): string => {
+  const [configuration, code] = (theirs ?? '').split('/');
+  const [ownConfiguration, ownCode] = own.split('/');
+  if (configuration === ownConfiguration) return 'another version';
+  return code === ownCode ? 'another configuration' : 'another version, or another configuration,';
+};
+
+/**
+ * An ordinary account has 1,000 concurrent executions, of which 100 cannot be reserved. Only a new account has fewer.
+ * https://docs.aws.amazon.com/lambda/latest/dg/configuration-concurrency.html
+ */
+const ordinaryConcurrency = 100;
+
+/**
+ * All functions of the account share this limit. In an outage, the functions of applications could leave none for a
+ * failover.
+ */
+export const checkConcurrency: ReadinessCheck = async ({ functions }, { observation: { here } }) => {
+  // A limit that cannot be read must not hide the other findings.
+  const count = valueIfAnswered(await attemptOrUnknown(() => functions.concurrency()));
+  if (count === undefined || count >= ordinaryConcurrency) return [];
+  return [
+    {
+      reason: 'LittleConcurrency',
+      detail: `in ${here} only ${count} functions of this account can run at once, a failover's among them`,
+    },
+  ];
+};
+
+/** Finds a switch that has been off for more than a day. A switch with an end counts as intended. */
+export const checkSwitch: ReadinessCheck = async ({ parameters }, { observation }) => {
+  const { here, name, datastore, readAt } = observation;
+  const configured = datastore.policy.automation;
+  const read = await parameters.read(here, names.switchParameter(name));
+  const inForce = automationInForce(configured, { read, now: new Date(readAt) });
+  const parameter = valueIfAnswered(read);
+  const changedAt = parameter?.changedAt?.getTime() ?? readAt;
+  const isForgotten =
+    mayAct(configured) &&
+    !mayAct(inForce.automation) &&
+    inForce.automation !== 'unreadable' &&
+    readAt - changedAt > dayMs;
+  if (!isForgotten || /"until"\s*:/.test(parameter?.value ?? '')) return [];
+  const since = new Date(changedAt).toISOString();
+  return [{ reason: 'SwitchForgotten', detail: `since ${since} the switch is ${describeSwitch(inForce)}` }];
+};
+
+/**
+ * Reported by the Region that is the primary instead of `home`, once that has lasted for a day. Nobody moves the
+ * primary back at once.
+ */
+export const checkHome: ReadinessCheck = async (_, input) => {
+  const { here, readAt, datastore, incident } = input.observation;
+  const home = datastore.gameDays?.home;
+  if (home === undefined || home === here || isStandby(input)) return [];
+  const { publishedAt } = incident.intent ?? {};
+  if (publishedAt === undefined || readAt - Date.parse(publishedAt) < dayMs) return [];
+  return [{ reason: 'AwayFromHome', detail: `the primary is ${here}, and belongs to ${home}` }];
+};
+
+/**
+ * Only a real call shows that IAM lets our role promote: AWS documents the grant, but a service control policy or a
+ * check that AWS does not document would first show in the outage. A switchover uses the same grant, and loses nothing.
+ */
+export const checkPromotionTried: ReadinessCheck = async ({ journal }, input) => {
+  const { here, name, incident } = input.observation;
+  const { intent } = incident;
+  if (!isStandby(input) || (intent && isPromotion(intent) && intent.verifiedAt)) return [];
+  if ((await journal.readNote(name, rehearsed.promotion)) !== undefined) return [];
+  return [
+    { reason: 'PromotionUntried', detail: `${here} has never promoted itself, so its permission to do so is unproven` },
+  ];
+};
+
+/** A failover that was not rehearsed for so long may not work. The journal keeps the notes for 90 days, too. */
+const overdueMs = 90 * dayMs;
+
+/** Only the Region in which game days run knows their results. */
+export const checkRehearsals: ReadinessCheck = async ({ journal }, { observation }) => {
+  const { here, name, datastore, readAt } = observation;
+  if (awayOf(datastore) !== here) return [];
+  const [gameDay, alarm] = await Promise.all([
+    journal.readNote(name, rehearsed.gameDay),
+    journal.readNote(name, rehearsed.alarm),
+  ]);
+  const isOld = (at: string | undefined): boolean => at === undefined || readAt - Date.parse(at) > overdueMs;
+  const what = [...(isOld(gameDay) ? ['no game day passed'] : []), ...(isOld(alarm) ? ['no alarm was tried'] : [])];
+  return what.length === 0
+    ? []
+    : [{ reason: 'RehearsalOverdue', detail: `in the last 90 days ${what.join(', and ')}` }];
+};

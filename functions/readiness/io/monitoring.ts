@@ -1,0 +1,98 @@
+import type { Finding } from '../../contract/findings.ts';
+import { names } from '../../contract/names.ts';
+import { readClientAlarms } from '../../health/io/gather.ts';
+import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
+import { highestRecord } from '../../state/published-record.ts';
+import type { ReadinessCheck } from './check.ts';
+import { isStandby } from './check.ts';
+
+/** Whether anybody would receive a page that asks people to decide. */
+export const checkPaging: ReadinessCheck = async ({ subscribers }, { settings }) => {
+  if ((await subscribers.count()) > 0) return [];
+  return [
+    {
+      reason: 'NobodyIsPaged',
+      detail: `no subscription of the topic ${names.topic} in ${settings.region} is confirmed`,
+    },
+  ];
+};
+
+/** The errors of a missing permission. A throttled call is refused as well, but says nothing about the alarm. */
+const denied = /^(AccessDenied|AuthorizationError)/;
+
+/** Client alarms confirm an outage to the Regions that may take over. An alarm in a dark Region is ignored. */
+export const checkClientAlarms: ReadinessCheck = async (ports, input) => {
+  const { datastore } = input.observation;
+  if (!isStandby(input)) return [];
+  const found = await readClientAlarms(ports, datastore);
+  return found.flatMap(({ alarm, region }, index): Finding[] => {
+    const name = `${datastore.clientAlarms[index]?.name} in ${region}`;
+    if (alarm.outcome === 'refused' && denied.test(alarm.detail))
+      return [{ reason: 'ClientAlarmMissing', detail: `${name}: ${alarm.detail}` }];
+    const isMissing = alarm.outcome === 'answered' && alarm.value === undefined;
+    return isMissing ? [{ reason: 'ClientAlarmMissing', detail: `there is no alarm ${name}` }] : [];
+  });
+};
+
+/** The witness must be able to say whether the primary Region answers. */
+export const checkWitness: ReadinessCheck = async ({ functions }, input) => {
+  const { config } = input.settings;
+  const { datastore } = input.observation;
+  const primary = highestRecord(input.observation)?.primaryRegion;
+  if (config.witness === undefined || primary === undefined || !isStandby(input)) return [];
+  const replicationGroupId = datastore.replicationGroups[primary] ?? '';
+  const look = await attemptOrUnknown(() => functions.witness({ region: primary, replicationGroupId }));
+  return look.outcome === 'answered'
+    ? []
+    : [{ reason: 'WitnessSilent', detail: `the witness in ${config.witness} does not answer: ${look.detail}` }];
+};
+
+/** A write from this network to the published primary is one of the three confirmations of an outage. */
+export const checkReach: ReadinessCheck = async (_, input) => {
+  const { here, datastore, touch, published } = input.observation;
+  const remote = valueIfAnswered(touch)?.remote;
+  const primary = highestRecord(input.observation)?.primaryRegion;
+  // The test write went to the primary that is published here. After a failover, that may still be the old one.
+  const isCurrent = valueIfAnswered(published.get(here))?.primaryRegion === primary;
+  if (!isStandby(input) || !datastore.network[here]?.reachesOthers || !isCurrent) return [];
+  if (!remote || remote.wrote || remote.cutShort === 'working') return [];
+  return [
+    {
+      reason: 'PrimaryOutOfReach',
+      detail: `${primary} takes no write from the network in ${here}: ${remote.refusal ?? remote.detail ?? 'no answer'}`,
+    },
+  ];
+};
+
+/**
+ * `Probe` publishes data only in a Region that may take over. A Region that became a secondary recently has no data
+ * yet.
+ */
+const firstDataMs = 15 * 60_000;
+
+/**
+ * Checks the alarm that starts a failover, and the data behind it. The alarm `primary-reachable` may have no data by
+ * design.
+ */
+export const checkTrigger: ReadinessCheck = async ({ monitoring, parameters }, input) => {
+  const { here, name, readAt } = input.observation;
+  if (!isStandby(input)) return [];
+  const [trigger, data] = [names.primaryDownAlarm(name), names.dataArrivingAlarm(name)];
+  const [alarms, published] = await Promise.all([
+    monitoring.readAlarms(here, [trigger, data]),
+    parameters.read(here, names.endpointParameter(name)),
+  ]);
+  const found = valueIfAnswered(alarms);
+  if (!found) return [];
+  const findings: Finding[] = [];
+  const view = found.find((alarm) => alarm.name === trigger);
+  if (!view || view.isSilenced)
+    findings.push({
+      reason: 'TriggerDisabled',
+      detail: view ? `the actions of ${trigger} are disabled` : `there is no alarm ${trigger}`,
+    });
+  const changedAt = valueIfAnswered(published)?.changedAt?.getTime() ?? readAt;
+  if (readAt - changedAt > firstDataMs && found.some((alarm) => alarm.name === data && alarm.recent.length === 0))
+    findings.push({ reason: 'MetricsMissing', detail: `CloudWatch has no data behind ${data}` });
+  return findings;
+};

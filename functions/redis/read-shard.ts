@@ -1,0 +1,149 @@
+import type { ShardReading } from '../contract/touch.ts';
+import type { CacheConnection } from '../middleware/cache-network.ts';
+import { cacheFailureOf } from '../shared/redis-errors.ts';
+import { replicationOfInfo, replicationOfRole } from '../shared/replication-info.ts';
+
+const canaryTtlMs = 60_000;
+
+/** What to do on a shard besides reading. */
+export interface Task {
+  readonly beat: boolean;
+  readonly canary: boolean;
+  readonly count?: boolean | undefined;
+  /** Unique to this request and this part of it, so that two requests at once never read each other's canary. */
+  readonly token: string;
+  readonly now: () => Date;
+}
+
+/** Every key that this project writes begins with `failover:`, so that no key of a user is touched. */
+const heartbeatKey = (tag: string): string => `failover:heartbeat:{${tag}}`;
+const canaryKey = (tag: string, token: string): string => `failover:canary:${token}:{${tag}}`;
+
+/**
+ * Reads one shard through its node, with all commands at once. If a command is refused, its result is left out, and its
+ * error code becomes `refusal`. Rejects if the connection breaks.
+ */
+export const readShard = async (
+  node: CacheConnection,
+  { tag, task }: { tag: string; task: Task },
+): Promise<ShardReading> => {
+  const refusals: string[] = [];
+  /** Undefined if the server refused. If several commands are refused, the refusal of a write is reported. */
+  const answerOf = async <T>(work: Promise<T>, weight: 'read' | 'write' = 'read'): Promise<T | undefined> => {
+    try {
+      return await work;
+    } catch (error) {
+      const { reach, refusal } = cacheFailureOf(error);
+      if (reach !== 'alive' || refusal === undefined) throw error;
+      if (weight === 'write') refusals.unshift(refusal);
+      else refusals.push(refusal);
+      return undefined;
+    }
+  };
+
+  // ElastiCache closes a connection that writes to a replica, so the canary comes last.
+  const [info, heartbeat, keys, keyspace, wrote] = await Promise.all([
+    answerOf(node.call('INFO', 'replication')),
+    answerOf(node.call('GET', heartbeatKey(tag))).then(parseHeartbeat),
+    answerOf(node.call('DBSIZE')),
+    answerOf(node.call('INFO', 'keyspace')),
+    task.canary ? answerOf(writeCanary(node, { tag, token: task.token }), 'write') : undefined,
+  ]);
+  const replication =
+    typeof info === 'string' ? replicationOfInfo(info) : replicationOfRole(await answerOf(node.call('ROLE')));
+  const beaten = task.beat
+    ? await answerOf(beat(node, { tag, count: heartbeat?.count ?? 0, now: task.now() }), 'write')
+    : undefined;
+
+  const [refusal] = refusals;
+  const databases = databasesIn(keyspace);
+  const total = isCount(keys)
+    ? databases.reduce((sum, each) => sum + (each.number === 0 ? 0 : each.keys), keys)
+    : undefined;
+  // Only with exactly one key beside the heartbeat does it matter whose key that is.
+  const lacksTimestamp = total === 2 && (await isAbsent(node, timestampKey));
+  return {
+    shard: tag,
+    ...replication,
+    ...(heartbeat && { heartbeat }),
+    ...(total !== undefined && { keys: total }),
+    ...(lacksTimestamp && { lacksTimestamp }),
+    ...(task.count && typeof keyspace === 'string' && expiryOf(databases)),
+    ...(task.canary && { wrote: wrote === true }),
+    ...(task.beat && { beat: beaten === 'OK' }),
+    ...(refusal && { refusal }),
+  };
+};
+
+/** ElastiCache adds this key to clusters: https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/Clusters.Create.html */
+const timestampKey = 'ElastiCacheMasterReplicationTimestamp';
+
+/** False if the key cannot be read: an access string or another hash slot may forbid that, and the shard is still fine. */
+const isAbsent = (node: CacheConnection, key: string): Promise<boolean> =>
+  node.call('GET', key).then(
+    (value) => value === null,
+    () => false,
+  );
+
+/**
+ * True if the value that was written was read back. The key is deleted at once, so that only the users' keys are
+ * counted: a replica whose primary is gone would keep an expired key. If the deletion is refused, the key expires.
+ */
+export const writeCanary = async (
+  node: CacheConnection,
+  { tag, token }: { tag: string; token: string },
+): Promise<boolean> => {
+  const key = canaryKey(tag, token);
+  const [, read] = await Promise.all([
+    node.call('SET', key, token, 'PX', canaryTtlMs),
+    node.call('GET', key),
+    node.call('DEL', key).catch(() => undefined),
+  ]);
+  return read === token;
+};
+
+interface Database {
+  readonly number: number;
+  readonly keys: number;
+  readonly expiring: number;
+  readonly averageTtlMs: number;
+}
+
+/**
+ * What `INFO keyspace` says about each database. A database without keys is not listed. Our own keys are in database 0,
+ * and `DBSIZE` counts only that one. Without cluster mode, clients may keep theirs in another one.
+ */
+const databasesIn = (info: unknown): readonly Database[] =>
+  [...(typeof info === 'string' ? info : '').matchAll(listed)].map((found) => {
+    const [number = 0, keys = 0, expiring = 0, averageTtlMs = 0] = found.slice(1).map(Number);
+    return { number, keys, expiring, averageTtlMs };
+  });
+
+const listed = /^db(\d{1,5}):keys=(\d{1,12}),expires=(\d{1,12}),avg_ttl=(\d{1,15})/gm;
+
+const expiryOf = (databases: readonly Database[]): Pick<ShardReading, 'expiring' | 'averageTtlMs'> => {
+  const expiring = databases.reduce((sum, each) => sum + each.expiring, 0);
+  const ttl = databases.reduce((sum, each) => sum + each.expiring * each.averageTtlMs, 0);
+  return { expiring, averageTtlMs: expiring === 0 ? 0 : Math.round(ttl / expiring) };
+};
+
+/**
+ * Reading and writing the heartbeat need not be atomic: if `Probe` and `VerifyCutover` write at the same time, the count
+ * still grows. The heartbeat never expires: a full cache evicts keys that expire (`volatile-lru` is ElastiCache's
+ * default), and without its heartbeat it would look as if it had lost all keys.
+ */
+const beat = (node: CacheConnection, { tag, count, now }: { tag: string; count: number; now: Date }) =>
+  node.call('SET', heartbeatKey(tag), JSON.stringify({ writtenAt: now.getTime(), count: count + 1 }));
+
+/** Any other value comes neither from a server's count nor from us, and the caller would not accept it. */
+const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && Number(value) >= 0;
+
+/** Undefined for any value that this project did not write. */
+const parseHeartbeat = (value: unknown): ShardReading['heartbeat'] => {
+  try {
+    const { writtenAt, count } = Object(JSON.parse(String(value)));
+    return isCount(writtenAt) && isCount(count) ? { writtenAt, count } : undefined;
+  } catch {
+    return undefined;
+  }
+};

@@ -1,0 +1,86 @@
+import { plainLine } from '../contract/plain-line.ts';
+import type { CallResult } from '../ports.ts';
+import { inPlainWords, isNetworkFailure } from './errors.ts';
+
+/**
+ * What a failed call proves about the other side: `dark` (no sign of life), `refused` (alive), or `unknown` (nothing).
+ */
+export type FailureKind = 'dark' | 'refused' | 'unknown';
+
+/** Throttling errors. Most services send them as 4xx, some as 503. Both prove that the service is alive. */
+const throttled = /throttl|^TooManyRequests|^RequestLimitExceeded$|^SlowDown$|^PriorRequestNotComplete$/i;
+
+/** Whether an error's name, or a text that begins with it, says that a policy does not allow the call. */
+export const isDenial = (name: string): boolean => /^(AccessDenied|AuthorizationError)/.test(name);
+
+export const isThrottled = (error: unknown): boolean => throttled.test(shapeOf(Object(error)).name ?? '');
+
+/**
+ * What a failed AWS call proves about the Region. `dark` requires an observation: no DNS answer, no connection, no TLS,
+ * no answer in time, or a 5xx. A 4xx is an answer, also if the call was denied or throttled. Anything else, such as a
+ * fault of our own, is `unknown`.
+ */
+export const failureKindOf = (error: unknown): FailureKind => {
+  if (typeof error !== 'object' || error === null) return 'unknown';
+
+  const { name, code, status, parts } = shapeOf(error);
+  if (name !== undefined && throttled.test(name)) return 'refused';
+  if (status !== undefined) return darknessOfStatus(status);
+  if (parts.length > 0) return parts.every((part) => failureKindOf(part) === 'dark') ? 'dark' : 'unknown';
+  if (name === 'TimeoutError' || (code !== undefined && isNetworkFailure(code))) return 'dark';
+  return 'cause' in error ? failureKindOf(error.cause) : 'unknown';
+};
+
+/** Makes one call, and turns an error into what the error proves about the other side. Never rejects. */
+export const attempt = async <T>(ask: () => Promise<T>): Promise<CallResult<T>> => {
+  try {
+    return { outcome: 'answered', value: await ask() };
+  } catch (error) {
+    return { outcome: failureKindOf(error), detail: oneSentence(error) };
+  }
+};
+
+/** An answer that the SDK could not parse has a status too. A 200 with unreadable content proves nothing. */
+const darknessOfStatus = (status: number): FailureKind => {
+  if (status >= 500 && status <= 599) return 'dark';
+  return status >= 400 && status <= 499 ? 'refused' : 'unknown';
+};
+
+/** The fields of an SDK or Node error that matter here, if they have the expected type. */
+const shapeOf = (error: object) => ({
+  name: 'name' in error && typeof error.name === 'string' ? error.name : undefined,
+  code: 'code' in error && typeof error.code === 'string' ? error.code : undefined,
+  status: '$metadata' in error ? statusIn(error.$metadata) : undefined,
+  // If several addresses were tried, each has its own error.
+  parts: 'errors' in error && Array.isArray(error.errors) ? error.errors : [],
+});
+
+const statusIn = (metadata: unknown): number | undefined =>
+  typeof metadata === 'object' && metadata !== null && 'httpStatusCode' in metadata
+    ? Number(metadata.httpStatusCode) || undefined
+    : undefined;
+
+const oneSentence = (error: unknown): string => {
+  if (typeof error !== 'object' || error === null || !('message' in error))
+    return plainLine(String(error).slice(0, 300));
+  const first = inPlainWords(String(error.message).split('\n', 1).join());
+  const { name = 'Error' } = shapeOf(error);
+  // A denial has up to three ARNs, and names the policy that denied the call only at its end.
+  return plainLine(`${name}: ${first || 'no message'}`.slice(0, isDenial(name) ? 1000 : 300));
+};
+
+/**
+ * Asks another function. If the function fails, the result is `unknown`, never "down": a failed observer is no evidence
+ * of an outage.
+ */
+export const attemptOrUnknown = async <T>(ask: () => Promise<T>): Promise<CallResult<T>> => {
+  try {
+    return { outcome: 'answered', value: await ask() };
+  } catch (error) {
+    return { outcome: 'unknown', detail: error instanceof Error ? error.message : String(error) };
+  }
+};
+
+/** The value of an `answered` look. Undefined for any other look. */
+export const valueIfAnswered = <T>(look: CallResult<T> | undefined): T | undefined =>
+  look?.outcome === 'answered' ? look.value : undefined;

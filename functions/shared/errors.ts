@@ -1,0 +1,80 @@
+import * as catalogue from '../contract/errors.ts';
+import type { CaughtError } from '../contract/run-state.ts';
+
+/** The message of a function's error. Step Functions passes such an error on as JSON text in `Cause`. */
+export const errorMessage = ({ Cause }: CaughtError): string => {
+  if (Cause === undefined) return 'no cause was given';
+  try {
+    const parsed: unknown = JSON.parse(Cause);
+    if (typeof parsed === 'object' && parsed !== null && 'errorMessage' in parsed) return String(parsed.errorMessage);
+  } catch {
+    // No JSON, so no function's error: the text itself is the message.
+  }
+  return Cause;
+};
+
+/** The advice of the error catalogue for one of our own errors. Undefined for any other error. */
+export const remedyOf = (name: string): string | undefined =>
+  Object.values(catalogue)
+    .map((Failure) => new Failure(''))
+    .find((failure) => failure.name === name)?.remedy;
+
+/** Codes of Node's network errors: no DNS answer, no connection, or a connection that broke. */
+const codes: ReadonlySet<string> = new Set([
+  'EAI_AGAIN',
+  'EAI_FAIL',
+  'EAI_NODATA',
+  'EAI_NONAME',
+  'ECONNABORTED',
+  'ECONNREFUSED',
+  'ECONNRESET',
+  'EHOSTDOWN',
+  'EHOSTUNREACH',
+  'ENETDOWN',
+  'ENETUNREACH',
+  'ENODATA',
+  'ENOTFOUND',
+  'EPIPE',
+  'EPROTO',
+  'ETIMEDOUT',
+]);
+const families = /^(ERR_TLS_|ERR_SSL_|UND_ERR_|CERT_|UNABLE_TO_|SELF_SIGNED_|DEPTH_ZERO_)/;
+
+/** Whether an error's code means that the other side could not be reached, and not that it answered with an error. */
+export const isNetworkFailure = (code: string): boolean => codes.has(code) || families.test(code);
+
+const unanswered = /(socket did not establish a connection|request has exceeded the configured)/;
+
+/** If a request gets no answer, the SDK's message describes the SDK's own settings. People read this text instead. */
+export const inPlainWords = (message: string): string => (unanswered.test(message) ? 'no answer in time' : message);
+
+/**
+ * Errors with which ElastiCache refuses a promotion or a separation, by the SDK's names.
+ * https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_FailoverGlobalReplicationGroup.html
+ */
+const refusals: readonly string[] = [
+  'GlobalReplicationGroupNotFoundFault',
+  'InvalidGlobalReplicationGroupStateFault',
+  'InvalidParameterValueException',
+  'InvalidParameterCombinationException',
+  'AccessDenied',
+  'AccessDeniedException',
+  'Throttling',
+  'ThrottlingException',
+  'RequestLimitExceeded',
+  'PromotionThrottled',
+];
+
+/** Throttling errors. The call had no effect, and the same call may be accepted some seconds later. */
+const throttlings: readonly string[] = ['Throttling', 'ThrottlingException', 'RequestLimitExceeded'];
+
+/** Whether IAM denied the call. It says nothing about ElastiCache: the same call of a person may work. */
+export const isDenial = (error: CaughtError | undefined): boolean => error?.Error.startsWith('AccessDenied') === true;
+
+export const isThrottling = (name: string): boolean => throttlings.includes(name);
+
+/**
+ * Whether ElastiCache refused the call, so that it had no effect. After a timeout, a connection reset or a 5xx, the
+ * effect is unknown.
+ */
+export const isRefusal = ({ Error: name }: CaughtError): boolean => refusals.includes(name);

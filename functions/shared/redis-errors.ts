@@ -1,0 +1,57 @@
+import { plainLine } from '../contract/plain-line.ts';
+import type { Reach } from '../contract/touch.ts';
+import { isNetworkFailure } from './errors.ts';
+
+/** What a failed command or connection proves about a cache. */
+export interface CacheFailure {
+  readonly reach: Reach;
+  /** The error code in the server's reply, such as READONLY. */
+  readonly refusal?: string;
+  readonly detail: string;
+}
+
+const loginRefusals: readonly string[] = ['NOAUTH', 'NOPERM', 'WRONGPASS'];
+
+/** Whether a cache refuses our own login. That proves nothing about clients, which may use another login. */
+export const isLoginRefusal = (refusal: string | undefined): refusal is string =>
+  refusal !== undefined && loginRefusals.includes(refusal);
+
+/** The messages of ioredis for a connection that ended during a command. */
+const closed = /^(Connection is closed|Stream isn't writeable)/;
+
+/**
+ * What a failure proves about the cache. An error reply of the server, whatever its code (READONLY, LOADING, OOM,
+ * NOAUTH, …), is an answer: `alive`. `unreachable` means that the connection could not be made, broke, or stayed
+ * silent. Anything else, such as a reply that makes no sense, is `unknown`.
+ */
+export const cacheFailureOf = (error: unknown): CacheFailure => {
+  const { name, message } = textsOf(error);
+  const detail = plainLine(`${name}: ${message}`.slice(0, 200));
+  if (name === 'ReplyError') return { reach: 'alive', refusal: wordOf(message), detail };
+  return { reach: isUnreachable(error) ? 'unreachable' : 'unknown', detail };
+};
+
+const isUnreachable = (error: unknown): boolean => {
+  const { name, message, code, errors } = textsOf(error);
+  // If several addresses were tried, each has its own error.
+  if (errors.length > 0) return errors.every(isUnreachable);
+  return name === 'TimeoutError' || closed.test(message) || isNetworkFailure(code);
+};
+
+/**
+ * The fields of an error as text. They are read without `instanceof`, because errors may come from other realms and
+ * other packages.
+ */
+const textsOf = (error: unknown) => {
+  const { name = 'Error', message = '', code, errors } = Object(error);
+  const text = typeof error === 'string' ? error : String(message);
+  return { name: String(name), message: text, code: String(code), errors: Array.isArray(errors) ? errors : [] };
+};
+
+/** The error code: the first word of an error reply. Older servers send some errors as a sentence after ERR. */
+const wordOf = (message: string): string => {
+  if (/max number of clients/i.test(message)) return 'MAXCLIENTS';
+  // The error of a script has the code somewhere in its text.
+  if (/\bREADONLY\b|read only (replica|slave)/i.test(message)) return 'READONLY';
+  return /^-?([A-Z][A-Z0-9_]*)\b/.exec(message)?.[1] ?? 'ERR';
+};

@@ -1,0 +1,55 @@
+import type { Datastore } from '../../contract/config.ts';
+import { ClaimLost, PublicationFailed, SwitchedOff } from '../../contract/errors.ts';
+import type { Run } from '../../contract/execution.ts';
+import type { Intent } from '../../contract/journal.ts';
+import { names } from '../../contract/names.ts';
+import type { Region } from '../../contract/region.ts';
+import type { CallResult, Parameter, Ports } from '../../ports.ts';
+import { automationInForce, describeSwitch, mayAct } from '../automation-switch.ts';
+
+/**
+ * Reads the switch, and stops an automatic run that may not change anything any more. A run that a person started goes
+ * on. If Parameter Store does not answer, this throws `PublicationFailed`, and the step is retried, because the problem
+ * may be over in a second.
+ */
+export const stopIfSwitchedOff = async (
+  ports: Pick<Ports, 'parameters' | 'clock'>,
+  { here, run, datastore }: { here: Region; run: Run; datastore: Datastore },
+): Promise<void> => {
+  if (run.trigger !== 'automatic') return;
+  const name = names.switchParameter(run.datastore);
+  const read = await ports.parameters.read(here, name);
+  if (read.outcome !== 'answered') throw new PublicationFailed(`${name} could not be read: ${read.detail}`);
+  stopWhereOff(read, { name: run.datastore, datastore, now: ports.clock.now() });
+};
+
+/** Reads the switch, and throws `SwitchedOff` if nothing may be changed without people. */
+export const stopWhileOff = async (
+  { parameters, clock }: Pick<Ports, 'parameters' | 'clock'>,
+  { here, name, datastore }: { here: Region; name: string; datastore: Datastore },
+): Promise<void> => {
+  const read = await parameters.read(here, names.switchParameter(name));
+  stopWhereOff(read, { name, datastore, now: clock.now() });
+};
+
+const stopWhereOff = (
+  read: CallResult<Parameter | undefined>,
+  { name, datastore, now }: { name: string; datastore: Datastore; now: Date },
+): void => {
+  const inForce = automationInForce(datastore.policy.automation, { read, now });
+  if (!mayAct(inForce.automation)) throw new SwitchedOff(`the switch of ${name} is ${describeSwitch(inForce)}`);
+};
+
+/**
+ * This run's own intent. Throws `ClaimLost` if the run no longer holds the datastore, so that a stale run stops before
+ * its next change.
+ */
+export const heldIntent = async (
+  { journal }: Pick<Ports, 'journal'>,
+  { datastore, execution }: Run,
+): Promise<Intent> => {
+  const { intent, claim } = await journal.readIncident(datastore);
+  if (intent?.owner !== execution.id || claim?.owner !== execution.id)
+    throw new ClaimLost(`${claim?.owner ?? 'nobody'} holds ${datastore} now`);
+  return intent;
+};

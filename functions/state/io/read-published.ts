@@ -1,0 +1,50 @@
+import type { Datastore } from '../../contract/config.ts';
+import { names } from '../../contract/names.ts';
+import type { Region } from '../../contract/region.ts';
+import type { Ports } from '../../ports.ts';
+import { valueIfAnswered } from '../../shared/call-result.ts';
+import type { Observation, PublishedResult } from '../observation.ts';
+import { readRecord } from '../published-record.ts';
+
+/** Reads the record that one Region publishes. */
+export const readPublishedIn = async (
+  { parameters }: Pick<Ports, 'parameters'>,
+  { region, name }: { region: Region; name: string },
+): Promise<PublishedResult> => readRecord(await parameters.read(region, names.endpointParameter(name)), name);
+
+/**
+ * Reads the published record in every member Region at once. A dark Region costs no more than its own deadline. `own`
+ * is this Region's record, so that a reading that has begun already is not repeated.
+ */
+export const readPublished = async (
+  ports: Pick<Ports, 'parameters'>,
+  subject: { here: Region; name: string; datastore: Pick<Datastore, 'replicationGroups'> },
+  own: Promise<PublishedResult> = readPublishedIn(ports, { region: subject.here, name: subject.name }),
+): Promise<Map<Region, PublishedResult>> => {
+  const { here, name, datastore } = subject;
+  const regions = Object.keys(datastore.replicationGroups);
+  const read = (region: Region) => (region === here ? own : readPublishedIn(ports, { region, name }));
+  return new Map(await Promise.all(regions.map(async (region) => [region, await read(region)] as const)));
+};
+
+interface Subject {
+  readonly here: Region;
+  readonly datastore: Datastore;
+  readonly published: Observation['published'];
+}
+
+/**
+ * Reads the clusters of other Regions that any published record calls separated. Each is read in its own Region,
+ * because only that Region can confirm that the cluster stands alone. Without such a record, nothing is read.
+ */
+export const readSeparated = async (
+  { topology }: Pick<Ports, 'topology'>,
+  { here, datastore: { replicationGroups }, published }: Subject,
+): Promise<Observation['separatedMembers']> => {
+  const named = [...published.values()].map((look) => valueIfAnswered(look)).filter((record) => record?.separated);
+  const regions = Object.keys(replicationGroups).filter(
+    (region) => region !== here && named.some((record) => record?.primaryRegion === region),
+  );
+  const read = (region: Region) => topology.readMember(region, replicationGroups[region] ?? '');
+  return new Map(await Promise.all(regions.map(async (region) => [region, await read(region)] as const)));
+};

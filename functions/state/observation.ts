@@ -1,0 +1,95 @@
+import type { Config, Datastore } from '../contract/config.ts';
+import type { Epoch } from '../contract/epoch.ts';
+import { UnknownDatastore } from '../contract/errors.ts';
+import type { Incident, ProbeMemory, ReconcileMemory, RoleMemory } from '../contract/journal.ts';
+import type { Automation } from '../contract/policy.ts';
+import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
+import type { Region } from '../contract/region.ts';
+import type { TouchAnswer } from '../contract/touch.ts';
+import type { WitnessAnswer } from '../contract/witness.ts';
+import type { AlarmView, CallResult, GroupView, MemberView, Parameter } from '../ports.ts';
+import type { CheckedRecord } from './targets.ts';
+
+/** A published record as it was read. `garbled`: the parameter was read, and holds text that is no record. */
+export type PublishedResult =
+  | CallResult<PublishedEndpoint | undefined>
+  | { readonly outcome: 'unknown'; readonly detail: string; readonly garbled: true; readonly isEncrypted?: true };
+
+/** All inputs of one assessment, as they were read. Each read may have failed by itself. */
+export interface Observation {
+  /** When the first read began, by the same clock as `readAt`. Nothing in here is older. */
+  readonly readFrom: number;
+  /** When the last read ended, as Unix time in milliseconds by this Region's clock. */
+  readonly readAt: number;
+  readonly here: Region;
+  /** The datastore's name in the configuration. */
+  readonly name: string;
+  readonly datastore: Datastore;
+  /** The group, as the API of each member Region reports it. */
+  readonly groups: ReadonlyMap<Region, CallResult<GroupView>>;
+  /** This Region's own member. */
+  readonly member: CallResult<MemberView>;
+  /** The clusters of other Regions that are published as separated, as the APIs of their own Regions report them. */
+  readonly separatedMembers?: ReadonlyMap<Region, CallResult<MemberView>>;
+  /** What the witness reports about each other member Region. */
+  readonly witness: ReadonlyMap<Region, CallResult<WitnessAnswer>>;
+  readonly touch: CallResult<TouchAnswer>;
+  /**
+   * A test write through the endpoint with the highest epoch. Tried only if this Region's own record directs clients to
+   * another Region.
+   */
+  readonly lead?: TouchAnswer['remote'];
+  readonly probe: ProbeMemory | undefined;
+  /** The record that each member Region publishes. If `answered` without a value, there is none. */
+  readonly published: ReadonlyMap<Region, PublishedResult>;
+  /** This Region's record, checked against ElastiCache. Only this one may be connected to. */
+  readonly ownRecord?: CheckedRecord | undefined;
+  /** The epoch beside the DNS record, as it resolves here. If `answered` without a value, there is none. */
+  readonly recordEpoch: CallResult<Epoch | undefined>;
+  /** What `Reconcile` remembers: this Region's role, and obstacles to the next failover. Read only for a decision. */
+  readonly memory?:
+    | (RoleMemory & Pick<ReconcileMemory, 'obstacles' | 'knownHosts' | 'changingSince' | 'primaryApiSeenAt'>)
+    | undefined;
+  /** The content of this Region's journal: the claim, the intent, and the highest epoch that was accepted. */
+  readonly incident: Incident;
+  readonly automation: Automation | 'unreadable';
+  /** A note for people about the switch behind `automation`. */
+  readonly switchNote?: string | undefined;
+  /** The parameter in this Region with a person's acknowledgement of the last promotion. */
+  readonly acknowledged?: CallResult<Parameter | undefined> | undefined;
+  readonly clientAlarms: readonly ClientAlarm[];
+  /** GlobalDatastoreReplicationLag in seconds. Read only if the replication offset of a shard is unknown. */
+  readonly replicationLag: CallResult<number | undefined> | undefined;
+}
+
+/** A client alarm from the configuration. */
+export interface ClientAlarm {
+  readonly region: Region;
+  readonly alarm: CallResult<AlarmView | undefined>;
+  /** For a composite alarm: the alarms in its rule. */
+  readonly children?: CallResult<readonly AlarmView[]>;
+}
+
+/**
+ * The configured datastore with that name. The name comes from outside, so inherited members such as `constructor` must
+ * not match.
+ */
+export const datastoreOf = ({ datastores }: Config, name: string): Datastore => {
+  const datastore = Object.hasOwn(datastores, name) ? datastores[name] : undefined;
+  if (!datastore)
+    throw new UnknownDatastore(
+      `no datastore is called ${JSON.stringify(name)}; configured: ${Object.keys(datastores).join(', ')}`,
+    );
+  return datastore;
+};
+
+/** The datastores that have a member in a Region, with their names. */
+export const datastoresIn = ({ datastores }: Config, region: string): [string, Datastore][] =>
+  Object.entries(datastores).filter(([, { replicationGroups }]) => Object.hasOwn(replicationGroups, region));
+
+/** A datastore, as this Region's configuration names it. */
+export interface Subject {
+  readonly here: Region;
+  readonly name: string;
+  readonly datastore: Datastore;
+}

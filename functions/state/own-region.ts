@@ -1,0 +1,67 @@
+import type { Intent } from '../contract/journal.ts';
+import { isPromotion } from '../contract/journal.ts';
+import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
+import { valueIfAnswered } from '../shared/call-result.ts';
+import { isLoginRefusal } from '../shared/redis-errors.ts';
+import { compareEpochs } from './epoch.ts';
+import { highestReadEpoch } from './journal-behind.ts';
+import type { Observation } from './observation.ts';
+import { isStandalone, onlyPrimary, standsAlone } from './roles.ts';
+
+/** The intent in this Region's journal, if it is for this Region and no higher epoch can be read. */
+export const ownIntent = (observation: Observation): Intent | undefined => {
+  const { intent } = observation.incident;
+  const highest = highestReadEpoch(observation);
+  const isNewest = intent && (!highest || compareEpochs(intent.epoch, highest) >= 0);
+  return isNewest && intent.to === observation.here && isPossible(intent, observation) ? intent : undefined;
+};
+
+/** Clocks within one Region differ by less than this. */
+const skewMs = 60_000;
+
+/**
+ * Whether our own code can have written this intent: its time is not in the future, and only a run notes a promotion.
+ * Any other intent was written by somebody else, and is no reason to publish this Region.
+ */
+const isPossible = (intent: Intent, { readAt }: Observation): boolean =>
+  Date.parse(intent.calledAt) <= readAt + skewMs && !(isPromotion(intent) && intent.owner.startsWith('reconcile/'));
+
+/**
+ * Whether the API of the Region that a record names confirms the record. That Region must be the only PRIMARY. If the
+ * record says `separated`, its cluster may instead belong to no Global Datastore. After people have rebuilt, it is the
+ * PRIMARY again.
+ */
+export const isConfirmed = (observation: Observation, { primaryRegion, separated }: PublishedEndpoint): boolean => {
+  const { here, groups, member, separatedMembers } = observation;
+  const view = valueIfAnswered(groups.get(primaryRegion));
+  if (view !== undefined && onlyPrimary(view) === primaryRegion) return true;
+  const alone = primaryRegion === here ? member : separatedMembers?.get(primaryRegion);
+  return separated === true && alone?.outcome === 'answered' && isStandalone(alone.value);
+};
+
+/** Whether a test write was written and read back on every shard of this Region's cluster. */
+export const takesWrites = ({ member, touch }: Observation): boolean => {
+  const own = valueIfAnswered(member);
+  const shards = valueIfAnswered(touch)?.local?.shards;
+  if (!own || !shards) return false;
+  return shards.length >= Math.max(1, own.shards.length) && shards.every(({ wrote }) => wrote === true);
+};
+
+/** Why it is unknown whether this Region's shards take writes. Undefined if it is known. */
+export const untriedWrites = ({ touch, member }: Pick<Observation, 'touch' | 'member'>): string | undefined => {
+  if (touch.outcome !== 'answered') return `TouchCache: ${touch.detail}`;
+  const { refusal: atEntry, shards = [], cutShort, detail } = touch.value.local ?? {};
+  const refusal = [atEntry, ...shards.map((shard) => shard.refusal)].find((each) => isLoginRefusal(each));
+  if (refusal) return `the cache refuses the login of TouchCache: ${refusal}`;
+  if (cutShort === 'working' && shards.every((shard) => shard.refusal === undefined)) return `TouchCache: ${detail}`;
+  return member.outcome === 'answered' ? undefined : `the cluster cannot be read: ${member.detail}`;
+};
+
+export const noWrites = (observation: Observation): string => {
+  const { here, member } = observation;
+  const what = standsAlone({ member }) ? 'on its own' : 'PRIMARY';
+  const untried = untriedWrites(observation);
+  return untried === undefined
+    ? `${here} is ${what} but not every shard takes writes`
+    : `${here} is ${what}, and no write was tried: ${untried}`;
+};

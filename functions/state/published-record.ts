@@ -1,0 +1,164 @@
+import type { Epoch } from '../contract/epoch.ts';
+import { PublicationFailed } from '../contract/errors.ts';
+import type { Intent } from '../contract/journal.ts';
+import { parseJson } from '../contract/parse-json.ts';
+import { PublishedEndpoint } from '../contract/published-endpoint.ts';
+import type { Region } from '../contract/region.ts';
+import type { CallResult, MemberView, Parameter } from '../ports.ts';
+import { valueIfAnswered } from '../shared/call-result.ts';
+import { compareEpochs } from './epoch.ts';
+import type { Observation, PublishedResult } from './observation.ts';
+
+/** Whether the parameter holds text that is no record, such as a person's edit. A record may replace such text. */
+export const isGarbled = (look: PublishedResult | undefined): boolean => look !== undefined && 'garbled' in look;
+
+/** Whether somebody turned the parameter into a SecureString. It cannot be written until somebody deletes it. */
+export const isEncrypted = (look: PublishedResult | undefined): boolean => look !== undefined && 'isEncrypted' in look;
+
+/**
+ * Parses a parameter as the record of a datastore. Invalid text is `unknown`, never "no record". A record of another
+ * datastore is `unknown` too, because a copy of it would be written to the parameter of that other datastore.
+ */
+export const readRecord = (look: CallResult<Parameter | undefined>, datastore: string): PublishedResult => {
+  if (look.outcome !== 'answered') return look;
+  if (look.value === undefined) return { outcome: 'answered', value: undefined };
+  if (look.value.isEncrypted)
+    return { outcome: 'unknown', detail: 'the parameter is a SecureString', garbled: true, isEncrypted: true };
+  const parsed = PublishedEndpoint.safeParse(parseJson(look.value.value));
+  return parsed.success && parsed.data.datastore === datastore
+    ? { outcome: 'answered', value: parsed.data }
+    : { outcome: 'unknown', detail: `the parameter holds no published record of ${datastore}`, garbled: true };
+};
+
+/**
+ * Builds the record of this Region's member. The endpoints come only from ElastiCache. Throws `PublicationFailed` if
+ * ElastiCache names no valid ones.
+ */
+export const recordOf = (
+  member: MemberView,
+  facts: {
+    datastore: string;
+    region: Region;
+    epoch: Epoch;
+    tls: boolean;
+    promotedAt: string | undefined;
+    separated?: boolean;
+  },
+): PublishedEndpoint => {
+  const parsed = PublishedEndpoint.safeParse({
+    datastore: facts.datastore,
+    epoch: facts.epoch,
+    primaryRegion: facts.region,
+    ...(member.cluster ? { configuration: member.configuration } : { primary: member.primary, reader: member.reader }),
+    port: member.port,
+    tls: facts.tls,
+    ...(facts.promotedAt && { promotedAt: facts.promotedAt }),
+    ...(facts.separated && { separated: true }),
+  });
+  if (parsed.success) return parsed.data;
+  const wrong = parsed.error.issues.map(({ path, message }) => `${path.join('.') || 'the record'}: ${message}`);
+  throw new PublicationFailed(
+    `ElastiCache names no endpoint of ${facts.region} that can be published: ${wrong.join('; ')}`,
+  );
+};
+
+/**
+ * When a Region was promoted, for the cooldown. Publishing the same primary again keeps the time. The first publication
+ * has no time. The time in a record that a person published by hand is not trusted.
+ */
+export const promotionTime = (
+  { kind, to, calledAt }: Intent,
+  previous: PublishedEndpoint | undefined,
+): string | undefined => {
+  if (kind === 'first') return undefined;
+  // A switchover starts no cooldown, and leaves the cooldown of the last failover unchanged.
+  if (kind === 'switchover') return previous?.promotedAt;
+  const isSame = kind === 'adopt' && previous?.primaryRegion === to && !previous.byHand;
+  // A time in the future was written by somebody else, and would extend the cooldown until then.
+  return isSame && !(previous.promotedAt !== undefined && previous.promotedAt > calledAt)
+    ? previous.promotedAt
+    : calledAt;
+};
+
+/** The endpoints that any Region publishes, as far as they could be read. */
+export const publishedHosts = ({ published }: Pick<Observation, 'published'>): string[] => [
+  ...new Set([...published.values()].flatMap((look) => hostsOf(valueIfAnswered(look)))),
+];
+
+/**
+ * The other Regions, each of which may take an epoch. They count whether they answer or not: people approve an epoch by
+ * its number, and that number must not change if a Region answers when people are asked, but not when the promotion
+ * follows.
+ */
+export const rivals = ({ here, published }: Pick<Observation, 'here' | 'published'>): Region[] =>
+  [...published.keys()].filter((region) => region !== here);
+
+/** The Regions whose record could not be read. */
+export const unreadRecords = ({ published }: Pick<Observation, 'published'>): Region[] =>
+  [...published].flatMap(([region, { outcome }]) => (outcome === 'answered' ? [] : [region]));
+
+/** How many published endpoints are remembered. */
+const mostHosts = 6;
+
+/**
+ * The published endpoints to remember, the newest last. They show that an existing DNS record is ours. An intent knows
+ * only the endpoints that could be read when it was accepted. Without this memory, one failed read could therefore
+ * block changes of the DNS record for good.
+ */
+export const rememberHosts = (
+  before: readonly string[] | undefined,
+  observation: Pick<Observation, 'published'>,
+): string[] => {
+  const read = publishedHosts(observation);
+  return [...(before ?? []).filter((host) => !read.includes(host)), ...read].slice(-mostHosts);
+};
+
+/** The endpoints to which a record directs its clients. */
+export const hostsOf = (record: PublishedEndpoint | undefined): string[] =>
+  [record?.primary, record?.configuration].flatMap((host) => host ?? []);
+
+/** The endpoint to which a record directs its clients, as text for people. */
+export const targetOf = (record: PublishedEndpoint): string => hostsOf(record).at(-1) ?? 'no known endpoint';
+
+/**
+ * Whether a record has the endpoints that ElastiCache reports for its cluster now. The reader endpoint may be missing,
+ * because a record that a person wrote need not have one.
+ */
+export const namesEndpointsOf = (record: PublishedEndpoint, member: MemberView, tls: boolean): boolean => {
+  const same = (host: string | undefined, real: string | undefined): boolean =>
+    host?.toLowerCase() === real?.toLowerCase();
+  // Without the encryption that is configured, clients would send their passwords in the clear.
+  if (record.port !== member.port || record.tls !== tls) return false;
+  if (member.cluster) return record.primary === undefined && same(record.configuration, member.configuration);
+  return (
+    record.configuration === undefined &&
+    same(record.primary, member.primary) &&
+    (record.reader === undefined || same(record.reader, member.reader))
+  );
+};
+
+/** The record of the highest epoch among those that could be read. */
+export const highestOf = (records: readonly (PublishedEndpoint | undefined)[]): PublishedEndpoint | undefined =>
+  records.reduce<PublishedEndpoint | undefined>(
+    (high, record) => (record && (!high || compareEpochs(record.epoch, high.epoch) > 0) ? record : high),
+    undefined,
+  );
+
+/** Whether two records are equal, whatever the order of their members. */
+export const sameRecord = (a: PublishedEndpoint, b: PublishedEndpoint): boolean => canonical(a) === canonical(b);
+
+/** JSON with sorted members, so that equal values are equal text. */
+export const canonical = (value: unknown): string =>
+  JSON.stringify(value, (_, member) =>
+    member !== null && typeof member === 'object' && !Array.isArray(member)
+      ? Object.fromEntries(
+          Object.keys(member)
+            .sort()
+            .map((key) => [key, member[key]]),
+        )
+      : member,
+  );
+
+/** The record of the highest epoch that any Region publishes. */
+export const highestRecord = ({ published }: Pick<Observation, 'published'>): PublishedEndpoint | undefined =>
+  highestOf([...published.values()].map((look) => valueIfAnswered(look)));

@@ -1,0 +1,117 @@
+import type { Epoch } from '../contract/epoch.ts';
+import type { Evidence } from '../contract/evidence.ts';
+import type { RoleMemory } from '../contract/journal.ts';
+import type { Region } from '../contract/region.ts';
+import type { GroupView, MemberView } from '../ports.ts';
+import { valueIfAnswered } from '../shared/call-result.ts';
+import { compareEpochs, formatEpoch, highestEpoch } from './epoch.ts';
+import { publishedEpochs } from './journal-behind.ts';
+import type { Observation } from './observation.ts';
+import { highestOf, highestRecord } from './published-record.ts';
+
+/** The PRIMARY members of a view. AWS lists members in any order, so only their role counts. */
+const primaries = ({ members }: GroupView): Region[] =>
+  members.filter(({ role }) => role === 'PRIMARY').map(({ region }) => region);
+
+/** The one PRIMARY of a view, or `undefined` for none or several. */
+export const onlyPrimary = (view: GroupView): Region | undefined => {
+  const [first, ...others] = primaries(view);
+  return others.length === 0 ? first : undefined;
+};
+
+/** This Region's own member in a view. */
+export const memberIn = (view: GroupView | undefined, { here, datastore }: Pick<Observation, 'here' | 'datastore'>) =>
+  view?.members.find(
+    ({ region, replicationGroupId }) => region === here && replicationGroupId === datastore.replicationGroups[here],
+  );
+
+/** Which Region is the primary in this Region's view, and which answering Regions see it differently. */
+export const assessRoles = (observation: Observation, expected: Region | undefined): Evidence['roles'] => {
+  const { here, groups } = observation;
+  const own = valueIfAnswered(groups.get(here));
+  const primary = own && onlyPrimary(own);
+  const role = memberIn(own, observation)?.role;
+  const disagree = [...groups].flatMap(([region, look]) => {
+    const view = region === here ? undefined : valueIfAnswered(look);
+    if (!view || onlyPrimary(view) === primary) return [];
+    return [`${region} sees ${primaries(view).join(' and ') || 'no PRIMARY'}`];
+  });
+  return {
+    ...(primary && { primary }),
+    here: role === 'PRIMARY' || role === 'SECONDARY' ? role : 'unknown',
+    disagree: [
+      ...disagree,
+      ...(role === 'SECONDARY' ? promotedElsewhere(observation, primary) : []),
+      ...(role === 'PRIMARY' ? unseenSuccessor(observation, observation.memory).map(describeSuccessor) : []),
+    ],
+    ...(expected && { expected }),
+  };
+};
+
+/**
+ * A third Region that published itself under the highest epoch of all. It was promoted, even if this Region's view does
+ * not show that yet. The old primary and this Region itself do not count.
+ */
+const promotedElsewhere = (observation: Observation, primary: Region | undefined): string[] => {
+  const highest = highestEpoch(publishedEpochs(observation));
+  if (!highest || primary === undefined || [primary, observation.here].includes(highest.region)) return [];
+  return [`${highest.region} has published itself at epoch ${formatEpoch(highest)}`];
+};
+
+/**
+ * The epoch of a Region that published itself after this one, and whose API does not answer. Clients may be served
+ * there. Empty if this Region was promoted even later: it saw itself as SECONDARY under that epoch, and is PRIMARY now.
+ */
+export const unseenSuccessor = (observation: Observation, memory: RoleMemory | undefined): Epoch[] => {
+  const { here, groups, incident } = observation;
+  const published = publishedEpochs(observation);
+  const own = highestEpoch(published.filter((epoch) => epoch?.region === here));
+  const other = highestEpoch([...published, incident.epoch].filter((epoch) => epoch?.region !== here));
+  if (!other || (own && compareEpochs(own, other) > 0) || groups.get(other.region)?.outcome === 'answered') return [];
+  const { sawItselfSecondary = false, secondaryAtEpoch } = memory ?? {};
+  const wasPromotedSince = sawItselfSecondary && secondaryAtEpoch && compareEpochs(secondaryAtEpoch, other) >= 0;
+  return wasPromotedSince ? [] : [other];
+};
+
+export const describeSuccessor = (epoch: Epoch): string =>
+  `${epoch.region} has published itself at epoch ${formatEpoch(epoch)}, and does not answer`;
+
+/**
+ * Whether a cluster belongs to no Global Datastore, according to the API of its own Region. This does not prove that
+ * the cluster takes writes.
+ */
+export const isStandalone = ({ role, globalReplicationGroupId }: MemberView): boolean =>
+  role === undefined && globalReplicationGroupId === undefined;
+
+/** Whether this Region's own cluster belongs to no Global Datastore. False if the cluster could not be read. */
+export const standsAlone = ({ member }: Pick<Observation, 'member'>): boolean => {
+  const own = valueIfAnswered(member);
+  return own !== undefined && isStandalone(own);
+};
+
+/**
+ * The Region that is published as separated from its Global Datastore, according to the record with the highest epoch.
+ */
+export const separatedRegion = ({ published }: Pick<Observation, 'published'>): Region | undefined => {
+  const record = highestOf([...published.values()].map((look) => valueIfAnswered(look)));
+  return record?.separated ? record.primaryRegion : undefined;
+};
+
+/**
+ * Says that clients are directed to a Region that is not the primary. Undefined if they are directed to the primary.
+ */
+export const leadsElsewhere = (primary: Region | undefined, published: Region | undefined): string | undefined =>
+  primary === published ? undefined : `the primary is ${primary}, and clients are led to ${published ?? 'nowhere'}`;
+
+/**
+ * Like `leadsElsewhere`, but only if every Region that answers sees `primary` as the primary, and the Region to which
+ * clients are directed is among them. Then that Region's record is only older than the promotion. This is certain
+ * enough to inform people, but not to promote a Region, because views may be stale.
+ */
+export const agreedElsewhere = (observation: Observation, primary: Region): string | undefined => {
+  const { groups } = observation;
+  const published = highestRecord(observation)?.primaryRegion;
+  if (published === undefined || valueIfAnswered(groups.get(published)) === undefined) return undefined;
+  const views = [...groups.values()].flatMap((look) => valueIfAnswered(look) ?? []);
+  return views.every((view) => onlyPrimary(view) === primary) ? leadsElsewhere(primary, published) : undefined;
+};

@@ -1,0 +1,208 @@
+import { PlanChanged } from '../../contract/errors.ts';
+import type { Move } from '../../contract/evidence.ts';
+import type { Fence, FenceAnswer, FencedShard, FenceRequest } from '../../contract/fence.ts';
+import { maxLeaseMs } from '../../contract/fence.ts';
+import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
+import type { Region } from '../../contract/region.ts';
+import type { Target } from '../../contract/touch.ts';
+import { maxLagMs } from '../../failover/guards.ts';
+import type { CallResult, Ports } from '../../ports.ts';
+import { valueIfAnswered } from '../../shared/call-result.ts';
+import type { Observation, Subject } from '../../state/observation.ts';
+import { asReported, localTarget, publishedTarget } from '../../state/targets.ts';
+import { afterRenewal, obstacleIn } from '../fence.ts';
+
+export type FencePorts = Pick<Ports, 'clock' | 'functions' | 'secrets'>;
+
+/** If functions start slowly and leave less time than this, the fence might end before the run's next reading. */
+const enoughMs = 10_000;
+
+/** A fence ends by itself then, whatever happens to the run. Each reading of the run renews it. */
+const leaseEnd = ({ clock }: FencePorts): number => clock.now().getTime() + maxLeaseMs;
+
+type Where = Pick<Target, 'host' | 'port' | 'tls' | 'cluster'>;
+
+type Order = Omit<FenceRequest, 'datastore' | 'target'> & { readonly region: Region; readonly at: Where };
+
+/** Never rejects. If `FenceCache` gives no answer, the detail names the function and says why. */
+const ask = async (
+  { functions, secrets }: FencePorts,
+  { name, datastore }: Subject,
+  { region, at, ...order }: Order,
+): Promise<CallResult<FenceAnswer>> => {
+  try {
+    const credentials = await secrets.credentials(name, region);
+    const { ca } = datastore.access;
+    const target = { ...at, ...(ca !== undefined && { ca }), ...(credentials && { credentials }) };
+    return { outcome: 'answered', value: await functions.fence(region, { datastore: name, target, ...order }) };
+  } catch (error) {
+    return { outcome: 'unknown', detail: whyUnanswered(region, error) };
+  }
+};
+
+/** What Lambda answers for a function that it has deactivated, and now wakes. */
+const waking: readonly string[] = ['ResourceNotReadyException', 'CodeArtifactUserPendingException'];
+
+const whyUnanswered = (region: Region, error: unknown): string => {
+  const { name, message } = error instanceof Error ? error : new Error(String(error));
+  return waking.includes(name)
+    ? `FenceCache in ${region} was idle, and Lambda is waking it: that takes a minute or more`
+    : `FenceCache in ${region}: ${message}`;
+};
+
+const whereOf = ({ host, port, tls, cluster }: Target): Where => ({ host, port, tls, cluster });
+
+interface Sought {
+  /** This Region's own cache, and how many shards it has. */
+  readonly at: Where;
+  readonly shards: number;
+  readonly mark: string;
+}
+
+/** Whether the mark is on every shard of the given cache in this Region. Unknown unless every shard answered. */
+const findMark = async (
+  ports: FencePorts,
+  subject: Subject,
+  { at, shards, mark }: Sought,
+): Promise<CallResult<boolean>> => {
+  const { here } = subject;
+  const look = await ask(ports, subject, { region: here, at, act: 'find', mark, until: 0 });
+  if (look.outcome !== 'answered') return look;
+  const { shards: found, detail = `${found.length} of ${shards} shards answered` } = look.value;
+  return found.length < Math.max(1, shards)
+    ? { outcome: 'unknown', detail: `FenceCache cannot read the cache in ${here}: ${detail}` }
+    : { outcome: 'answered', value: found.every(({ marked }) => marked) };
+};
+
+type Trial = Pick<Move, 'lag' | 'obstacle'>;
+
+/**
+ * How long a mark takes to arrive on every shard here, in milliseconds. It is `late` only if it was seen to be missing
+ * after the time that a switchover may wait. If it cannot be looked for, that is an obstacle.
+ */
+const lagOf = async (ports: FencePorts, subject: Subject, sought: Sought): Promise<Trial> => {
+  const { clock } = ports;
+  const since = clock.now().getTime();
+  for (;;) {
+    const found = await findMark(ports, subject, sought);
+    const lag = clock.now().getTime() - since;
+    if (valueIfAnswered(found)) return { lag };
+    if (lag > maxLagMs)
+      return found.outcome === 'answered'
+        ? { lag: 'late' }
+        : { obstacle: { guard: 'FenceUnavailable', reason: found.detail } };
+    await clock.sleep(200);
+  }
+};
+
+/** The address of the primary for its clients, and this Region's own cluster. Undefined if either is unknown. */
+const endsOf = ({ member, ownRecord: record, datastore }: Observation) => {
+  const login = { access: datastore.access, credentials: undefined };
+  const own = valueIfAnswered(member);
+  const target = record && publishedTarget(record, login);
+  const local = own && localTarget(own, login);
+  if (!record || !target || !own || !local) return undefined;
+  return {
+    primary: { region: record.primaryRegion, at: whereOf(target) },
+    copy: { at: whereOf(local), shards: own.shards.length },
+  };
+};
+
+/** Whether writes to the primary could be held back, and how long a write takes to arrive here. Holds nothing back. */
+export const tryFence = async (
+  ports: FencePorts,
+  { observation, execution }: { observation: Observation; execution: string },
+): Promise<Trial> => {
+  const doubt = observation.ownRecord?.doubt;
+  if (doubt !== undefined) return { obstacle: { guard: 'FenceUnavailable', reason: doubt } };
+  const ends = endsOf(observation);
+  if (!ends) return {};
+  const { primary, copy } = ends;
+  const mark = `${execution}/trial`;
+  const obstacle = obstacleIn(await ask(ports, observation, { ...primary, act: 'try', mark, until: 0 }));
+  return obstacle ? { obstacle } : lagOf(ports, observation, { ...copy, mark });
+};
+
+/**
+ * Holds writes to the primary back, and resolves once every write that the primary acknowledged is here. Throws
+ * `PlanChanged` if that is not possible. Then nothing is held back any more.
+ */
+export const raiseFence = async (
+  ports: FencePorts,
+  { observation, mark }: { observation: Observation; mark: string },
+): Promise<Fence> => {
+  const ends = endsOf(observation);
+  if (!ends) throw new PlanChanged('it is not known any more where the primary is reached');
+  const { primary, copy } = ends;
+  const raisedAt = ports.clock.now().toISOString();
+  const until = leaseEnd(ports);
+  const look = await ask(ports, observation, { ...primary, act: 'raise', mark, until, count: true });
+  const found = valueIfAnswered(look)?.shards ?? [];
+  const fence: Fence = { ...primary, mark, raisedAt, until, ...startOf(found) };
+  const refused = obstacleIn(look) ?? (fence.shards.length < found.length ? unidentified : undefined);
+  const { lag, obstacle } = refused ? { obstacle: refused } : await lagOf(ports, observation, { ...copy, mark });
+  const isHere = typeof lag === 'number';
+  const isShort = fence.until - ports.clock.now().getTime() < enoughMs;
+  const held = isHere && isShort ? await renewFence(ports, observation, fence) : fence;
+  if (isHere && held.broken === undefined) return held;
+  await lowerFence(ports, observation, fence);
+  if (held.broken !== undefined) throw new PlanChanged(`FenceUnavailable: ${held.broken}`);
+  throw new PlanChanged(
+    obstacle
+      ? `${obstacle.guard}: ${obstacle.reason}`
+      : `LagTooHigh: the last write of ${primary.region} did not arrive within ${maxLagMs / 1000} s`,
+  );
+};
+
+const unidentified = {
+  guard: 'FenceUnavailable',
+  reason: 'a node of the primary does not tell its process and its replication offset',
+} as const;
+
+/** The state of the nodes behind a new fence. Each renewal is compared with it. */
+const startOf = (found: readonly FencedShard[]): Pick<Fence, 'shards' | 'changes'> => {
+  const counts = found.flatMap(({ shard, changes }) => (changes ? [[shard, changes] as const] : []));
+  return {
+    shards: found.flatMap(({ shard, process, position }) =>
+      process === undefined || position === undefined ? [] : [{ shard, process, position }],
+    ),
+    ...(counts.length > 0 && { changes: Object.fromEntries(counts) }),
+  };
+};
+
+/** Holds writes back for longer. If the old primary is a replica by now, its waiting clients are released instead. */
+export const renewFence = async (ports: FencePorts, subject: Subject, fence: Fence): Promise<Fence> => {
+  const { region, at, mark, changes } = fence;
+  const until = leaseEnd(ports);
+  const look = await ask(ports, subject, { region, at, mark, act: 'renew', until, ...(changes && { count: true }) });
+  return afterRenewal(fence, look, { now: ports.clock.now(), until });
+};
+
+/** Lets writes through again. If no node answers, the fence ends by itself. */
+export const lowerFence = async (ports: FencePorts, subject: Subject, fence: Fence): Promise<void> => {
+  const { region, at, mark } = fence;
+  await ask(ports, subject, { region, at, mark, act: 'lower', until: 0 });
+};
+
+/**
+ * At the end of a switchover: checks whether the mark is on every shard of the new primary. While a shard does not
+ * answer, it asks again until `end`.
+ */
+export const proveFence = async (
+  ports: FencePorts,
+  subject: Subject,
+  { fence, record, end }: { fence: Fence; record: PublishedEndpoint; end: number },
+): Promise<Fence> => {
+  if (fence.broken !== undefined) return fence;
+  const target = publishedTarget(asReported(record), { access: subject.datastore.access, credentials: undefined });
+  if (!target) return { ...fence, broken: 'it is not known where the new primary is reached' };
+  const sought = { at: whereOf(target), shards: fence.shards.length, mark: fence.mark };
+  let isHere = valueIfAnswered(await findMark(ports, subject, sought));
+  while (isHere === undefined && ports.clock.now().getTime() < end) {
+    await ports.clock.sleep(500);
+    isHere = valueIfAnswered(await findMark(ports, subject, sought));
+  }
+  if (isHere) return fence;
+  const broken = isHere === undefined ? 'could not be looked for' : 'was not found';
+  return { ...fence, broken: `the last write of the old primary ${broken} on the new one` };
+};

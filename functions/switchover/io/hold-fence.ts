@@ -1,0 +1,151 @@
+import { ClaimLost, PlanChanged, PromotionThrottled } from '../../contract/errors.ts';
+import type { Fence } from '../../contract/fence.ts';
+import type { Intent } from '../../contract/journal.ts';
+import type { RunState } from '../../contract/run-state.ts';
+import type { TouchAnswer } from '../../contract/touch.ts';
+import type { PromotionObservation } from '../../failover/promotion-status.ts';
+import { promotionProgress } from '../../failover/promotion-status.ts';
+import type { CallResult, Ports } from '../../ports.ts';
+import { valueIfAnswered } from '../../shared/call-result.ts';
+import { isRefusal } from '../../shared/errors.ts';
+import { fenceOf } from '../../state/fence-note.ts';
+import type { Subject } from '../../state/observation.ts';
+import type { FencePorts } from './fence.ts';
+import { lowerFence, renewFence } from './fence.ts';
+
+type Used = FencePorts & Pick<Ports, 'journal' | 'log'>;
+
+interface Called {
+  readonly intent: Intent;
+  readonly fence: Fence;
+}
+
+interface Behind {
+  readonly subject: Subject;
+  readonly raised: Fence;
+  readonly call: () => Promise<Intent>;
+}
+
+/** The time between two renewals of the fence while ElastiCache has not answered. */
+const renewEveryMs = 5000;
+
+/**
+ * Makes the call, and renews the fence in the meantime. If the call had no effect, writes are let through again at
+ * once, and the error is thrown. If the answer was lost, the primary may be moving. Then writes keep waiting, and
+ * `CheckPromotion` reads the result.
+ */
+export const behindFence = async (ports: Used, { subject, raised, call }: Behind): Promise<Called> => {
+  let fence = raised;
+  let isOver = false;
+  const renewing = async (): Promise<void> => {
+    await ports.clock.sleep(renewEveryMs);
+    if (isOver) return;
+    fence = await renewFence(ports, subject, fence);
+    return renewing();
+  };
+  void renewing();
+  try {
+    return { intent: await call(), fence };
+  } catch (error) {
+    const intent = hadNoEffect(error) ? undefined : await notedCall(ports, subject, fence);
+    if (intent) {
+      ports.log.warn('what ElastiCache answered is not known', { datastore: subject.name, error: String(error) });
+      return { intent, fence };
+    }
+    await lowerFence(ports, subject, fence);
+    throw error;
+  } finally {
+    isOver = true;
+  }
+};
+
+const hadNoEffect = (error: unknown): boolean =>
+  error instanceof PromotionThrottled ||
+  error instanceof PlanChanged ||
+  error instanceof ClaimLost ||
+  (error instanceof Error && isRefusal({ Error: error.name }));
+
+/** The call is noted before it is made. So without a note there was no call. */
+const notedCall = async ({ journal }: Used, { name }: Subject, { mark }: Fence): Promise<Intent | undefined> => {
+  const { intent } = await journal.readIncident(name);
+  return intent?.fence?.mark === mark ? intent : undefined;
+};
+
+/** Publishing takes less time than this, and then `VerifyCutover` renews the fence. */
+const enoughMs = 8000;
+
+interface Tended {
+  readonly state: RunState;
+  readonly look: PromotionObservation;
+  /** `in vain`: the promotion failed, so there is nothing to wait for. */
+  readonly stage: 'moving' | 'moved' | 'in vain';
+  readonly subject: Subject;
+}
+
+/**
+ * Keeps the fence of a switchover up until the primary has moved. If `SwitchOver` died, the journal has its fence.
+ *
+ * The fence is lowered after the policy's time (`freeze`), or if the promotion failed, but only while all shards here
+ * are replicas. Once a shard here is a primary, writes that the old primary takes would be lost.
+ */
+export const tendFence = async (
+  ports: FencePorts,
+  { state, look, stage, subject }: Tended,
+): Promise<Fence | undefined> => {
+  const fence = state.check?.fence ?? state.promotion?.fence ?? fenceOf(look.intent);
+  if (!fence || fence.loweredAt !== undefined) return fence;
+  const now = ports.clock.now().getTime();
+  // Clients are about to be led here, and should not wait for a renewal as well.
+  if (stage === 'moved' && (fence.demotedAt !== undefined || fence.until - now > enoughMs)) return fence;
+  const heldMs = now - Date.parse(fence.raisedAt);
+  const shards = valueIfAnswered(look.touch)?.local?.shards ?? [];
+  const isUnmoved = shards.length > 0 && shards.every(({ role }) => role === 'slave');
+  const isOver = stage === 'in vain' || heldMs > subject.datastore.policy.freeze * 1000;
+  if (!isOver || !isUnmoved) return renewFence(ports, subject, fence);
+  await lowerFence(ports, subject, fence);
+  const loweredAt = ports.clock.now().toISOString();
+  return { ...fence, loweredAt, broken: `writes were let through again after ${Math.round(heldMs / 1000)} s` };
+};
+
+/** How long one step of the workflow keeps reading. The fence is renewed after each step. */
+const pageAfterMs = 2000;
+/**
+ * The time between two readings of the cache, and between two readings of ElastiCache's API. The API may show the new
+ * primary later, and is not called as often.
+ */
+const touchEveryMs = 200;
+const lookEveryMs = 500;
+
+interface Looks {
+  readonly look: () => Promise<PromotionObservation>;
+  /** Reads only this Region's cache. */
+  readonly touch: (last: PromotionObservation) => Promise<CallResult<TouchAnswer>>;
+}
+
+/**
+ * Reads until the promotion is over, or for two seconds. So clients whose writes wait can go on as soon as the new
+ * primary is seen.
+ */
+export const untilMoved = async (
+  { clock }: Pick<Ports, 'clock'>,
+  { look, touch }: Looks,
+): Promise<PromotionObservation> => {
+  const end = clock.now().getTime() + pageAfterMs;
+  const isInTime = (): boolean => clock.now().getTime() < end;
+  for (;;) {
+    const found = await look();
+    if (promotionProgress(found).state !== 'pending' || !isInTime()) return found;
+    let seen = found.touch;
+    if (!isCopy(seen)) await clock.sleep(lookEveryMs);
+    while (isCopy(seen) && isInTime()) {
+      await clock.sleep(touchEveryMs);
+      seen = await touch(found);
+    }
+    if (isCopy(seen)) return found;
+  }
+};
+
+const isCopy = (touch: CallResult<TouchAnswer>): boolean => {
+  const shards = valueIfAnswered(touch)?.local?.shards ?? [];
+  return shards.length > 0 && shards.every(({ role }) => role === 'slave');
+};

@@ -1,0 +1,64 @@
+import { Annotations, Token } from 'aws-cdk-lib';
+import { PolicyStatement, ServicePrincipal } from 'aws-cdk-lib/aws-iam';
+import type { IKey } from 'aws-cdk-lib/aws-kms';
+import { type ITopic, Topic } from 'aws-cdk-lib/aws-sns';
+import { EmailSubscription } from 'aws-cdk-lib/aws-sns-subscriptions';
+import type { Construct } from 'constructs';
+import { names } from '../../functions/contract/names.ts';
+import type { RegionContext } from './region-context.ts';
+import { arns } from './region-context.ts';
+import { addToTopicPolicy } from './topic-policy.ts';
+
+const cloudWatch = new ServicePrincipal('cloudwatch.amazonaws.com');
+
+/**
+ * The topic that pages people: the given one, or a new one. The policy must allow this product's alarms to publish.
+ * With `enforceSSL` alone, it would only contain a Deny, and CloudWatch could not publish.
+ */
+export const pagingTopic = (scope: Construct, context: RegionContext, given?: ITopic): ITopic => {
+  const { account, pageTo } = context.config;
+  const unfit = given && whyUnfit(given, context);
+  if (unfit) throw new Error(`${scope.node.path}: topic: ${unfit}`);
+
+  const topic = given ?? new Topic(scope, 'Paging', { topicName: names.topic, enforceSSL: true });
+  const statement = new PolicyStatement({
+    sid: 'AlarmsPage',
+    principals: [cloudWatch],
+    actions: ['sns:Publish'],
+    resources: [topic.topicArn],
+    conditions: {
+      StringEquals: { 'aws:SourceAccount': account },
+      ArnLike: { 'aws:SourceArn': arns(context).alarm('failover-*') },
+    },
+  });
+  if (given) addToTopicPolicy(scope, { topic, account, statement });
+  else topic.addToResourcePolicy(statement);
+  if (topic.masterKey) letAlarmsUse(scope, topic.masterKey);
+  for (const address of new Set(pageTo)) topic.addSubscription(new EmailSubscription(address));
+  return topic;
+};
+
+/** Why no page would reach people through this topic. */
+const whyUnfit = ({ env, fifo }: ITopic, { region }: RegionContext): string | undefined => {
+  if (!Token.isUnresolved(env.region) && env.region !== region)
+    return `expected a topic in ${region}, because a Region must page while the others are down; got one in ${env.region}`;
+  return fifo
+    ? 'expected a standard topic, because alarms and pages have no message group; got a FIFO topic'
+    : undefined;
+};
+
+/**
+ * Whoever publishes to an encrypted topic needs its key, and only the key's policy can give it to CloudWatch.
+ * https://repost.aws/knowledge-center/cloudwatch-configure-alarm-sns
+ */
+const letAlarmsUse = (scope: Construct, key: IKey): void => {
+  const actions = ['kms:GenerateDataKey*', 'kms:Decrypt'];
+  const statement = new PolicyStatement({ principals: [cloudWatch], actions, resources: ['*'] });
+  if (key.addToResourcePolicy(statement).statementAdded) return;
+  Annotations.of(scope).addWarningV2(
+    'global-datastore-failover:topicKey',
+    key.keyArn.endsWith('alias/aws/sns')
+      ? 'No alarm will page: CloudWatch cannot use the key alias/aws/sns of the topic. Encrypt the topic with a key of your own.'
+      : `The key of the topic is imported, so its policy stays as it is. No alarm pages unless that allows ${actions.join(' and ')} to cloudwatch.amazonaws.com. CloudWatch can never use alias/aws/sns.`,
+  );
+};

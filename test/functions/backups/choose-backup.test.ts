@@ -1,0 +1,160 @@
+import { expect, test } from '@jest/globals';
+import config from '../../../failover.config.ts';
+import { cacheDownPage, cacheFollowsPage } from '../../../functions/backups/cache-pages.ts';
+import { backupName, backupOf, filesOf } from '../../../functions/backups/catalog.ts';
+import type { FoundBackup } from '../../../functions/backups/choose-backup.ts';
+import {
+  chooseBackup,
+  doubtAbout,
+  needlessBackups,
+  whyNoNewer,
+  whyTooSmall,
+} from '../../../functions/backups/choose-backup.ts';
+import { clusterOrder } from '../../../functions/backups/create-cluster-request.ts';
+import { expiredShare, planRestore } from '../../../functions/backups/plan-restore.ts';
+import type { Manifest } from '../../../functions/contract/manifest.ts';
+
+const { catalog: cache } = config.backups ?? {};
+if (!cache) throw new Error('the demo names its cache catalog');
+const hourMs = 3_600_000;
+const manifest = (backup: string, more: Partial<Manifest> = {}): Manifest => ({
+  ...{ version: 1, cache: 'catalog', backup, region: 'us-east-1', dataFrom: '2026-12-22T00:00:00.000Z' },
+  ...{ engine: 'valkey', engineVersion: '8.0.1', nodeType: 'cache.r7g.large', cluster: false, port: 6379, replicas: 1 },
+  ...{ shards: [], keys: 100, ...more },
+});
+const found = (name: string, more: Partial<FoundBackup> = {}): FoundBackup => ({
+  ...{
+    name,
+    bucket: 'copies',
+    keys: [`${name}.json`],
+    at: Number(name.at(-1)) * hourMs,
+    manifest: manifest(name),
+    missing: [],
+  },
+  ...more,
+});
+const monday = found('monday-1');
+const tuesday = found('monday-2');
+const half = found('monday-3', { missing: ['monday-3-0001.rdb'] });
+const small = found('monday-4', { manifest: manifest('monday-4', { doubt: 'it has 1 keys' }) });
+
+test('the newest complete backup without a doubt is restored, or the one that people name', () => {
+  const all = [monday, small, half, tuesday];
+  expect(chooseBackup(all, undefined)).toBe(tuesday);
+  expect(chooseBackup(all, 'monday-4')).toBe(small);
+  expect(chooseBackup(all, 'monday-3')).toEqual({ none: 'monday-3 lacks monday-3-0001.rdb' });
+  expect(chooseBackup(all, 'friday')).toEqual({
+    none: 'there is no backup friday here; there are: monday-1, monday-2, monday-3, monday-4',
+  });
+  expect(whyNoNewer(all, tuesday)).toBe('monday-4 is in doubt: it has 1 keys; monday-3 lacks monday-3-0001.rdb');
+  expect(chooseBackup([], undefined)).toEqual({ none: 'there is no complete backup here' });
+});
+
+const needless = (all: readonly FoundBackup[], { keep = 1, hours = 100 } = {}) =>
+  needlessBackups(all, { keep, every: '2h', now: new Date(hours * hourMs) });
+
+test('an old backup is deleted only if a newer one is complete', () => {
+  expect(needless([monday, tuesday, half, small])).toEqual([monday]);
+  expect(needless([monday, half, small])).toEqual([]);
+  expect(needless([found('monday-0', { manifest: undefined }), monday], { keep: 2 })).toMatchObject([
+    { name: 'monday-0' },
+  ]);
+});
+
+test('backups by hand push out none that is younger than keep × every', () => {
+  const all = [monday, tuesday, found('monday-3'), found('monday-4')];
+  expect([4.9, 5].map((hours) => needless(all, { keep: 2, hours }))).toEqual([[], [monday]]);
+});
+
+test('backups are ordered by the time of their data, whatever their names say', () => {
+  const misnamed = found('sunday-0');
+  expect(chooseBackup([misnamed, monday], undefined)).toBe(monday);
+  expect(whyNoNewer([misnamed, monday], monday)).toBeUndefined();
+  expect(needless([misnamed, monday])).toEqual([misnamed]);
+});
+
+test('a backup with less than half the keys of the previous one is doubtful', () => {
+  expect(doubtAbout(49, manifest('monday'))).toBe('it has 49 keys, and monday had 100');
+  expect([
+    doubtAbout(50, manifest('monday')),
+    doubtAbout(0, undefined),
+    doubtAbout(undefined, manifest('monday')),
+  ]).toEqual([undefined, undefined, undefined]);
+});
+
+test('a backup with less than a tenth of the bytes of the previous one is doubtful', () => {
+  const sized = (bytes: number) => manifest('monday', { shards: [{ key: 'a', bytes, etag: '"1"' }] });
+  expect(whyTooSmall(sized(9), sized(100))).toBe('it has 9 bytes, and monday had 100');
+  expect([whyTooSmall(sized(10), sized(100)), whyTooSmall(sized(0), undefined)]).toEqual([undefined, undefined]);
+});
+
+test('clients can be led to a cluster while ElastiCache makes a snapshot of it, but not while it is created', () => {
+  const planFor = (status: string) => {
+    const place = {
+      region: 'us-west-2',
+      replicationGroupId: 'catalog-usw2',
+      servedBy: undefined,
+      elsewhere: undefined,
+    };
+    const request = { cache: 'catalog', existing: true };
+    return planRestore({ ...place, request, found: [], cluster: { status }, now: new Date() }, () => undefined);
+  };
+  expect(planFor('snapshotting').obstacles).toEqual([]);
+  expect(planFor('creating').obstacles).toEqual(['catalog-usw2 is creating. Wait until it is available']);
+});
+
+test('only the Region of a cache is sure that its clients cannot write', () => {
+  const seen = { name: 'catalog', cache, published: 'us-east-1', detail: 'why', outage: undefined, unused: undefined };
+  expect(['us-east-1', 'us-west-2'].map((here) => cacheDownPage({ ...seen, here }).clients)).toEqual([
+    'Clients cannot write: why.',
+    'Clients probably cannot write: why.',
+  ]);
+});
+
+test('people learn that a cluster which clients have left prevents a restore in its Region', () => {
+  const factsIn = (here: string, published: string) =>
+    cacheFollowsPage({ name: 'catalog', cache, here, published }).facts.join(' ');
+  expect(factsIn('us-west-2', 'us-east-1')).toContain('While catalog-usw2 exists, no backup can be restored here.');
+  // No restore is configured at home.
+  expect(factsIn('us-east-1', 'us-west-2')).not.toContain('restored');
+});
+
+test('the share of expired keys is estimated from their average time to live', () => {
+  const at = (hours: number) => new Date(Date.parse('2026-12-22T00:00:00.000Z') + hours * hourMs);
+  const expiring = manifest('monday', { expiring: 50, averageTtlMs: 2 * hourMs });
+  expect([0, 2, 4, 99].map((hours) => expiredShare(expiring, at(hours)))).toEqual([0, 0.25, 0.5, 0.5]);
+  expect(expiredShare(manifest('monday', { expiring: 0 }), at(9))).toBe(0);
+  expect(expiredShare(manifest('monday', { keys: undefined }), at(9))).toBeUndefined();
+});
+
+test('a file belongs to a backup only if its name begins with the name of the backup', () => {
+  const name = backupName('catalog', new Date('2026-12-22T20:04:59.000Z'));
+  expect(name).toBe('catalog-202612222004');
+  const files = [
+    `${name}-0002.rdb`,
+    `${name}-0001.rdb`,
+    `${name}.json`,
+    'catalog-eu-202612222004-0001.rdb',
+    'notes.txt',
+  ];
+  const listed = files.map((key) => ({ key }));
+  expect(filesOf(name, listed).map(({ key }) => key)).toEqual([`${name}-0001.rdb`, `${name}-0002.rdb`]);
+  expect(files.map((file) => backupOf('catalog', file))).toEqual([name, name, name, undefined, undefined]);
+});
+
+test('a restored cluster with cluster mode gets its slot ranges and a parameter group that enables cluster mode', () => {
+  const orderOf = (slots: readonly string[], more: Partial<Manifest> = {}) => {
+    const shards = slots.map((each, index) => ({ key: `a-000${index + 1}.rdb`, bytes: 1, etag: '"1"', slots: each }));
+    const backup = { bucket: 'copies', manifest: manifest('a', { cluster: true, shards, ...more }) };
+    return clusterOrder(backup, { cache, region: 'us-west-2' });
+  };
+  const uneven = ['0-99', '100-16383'];
+  expect(orderOf(uneven)).toMatchObject({ slots: uneven, parameterGroup: 'default.valkey8.cluster.on' });
+  expect(orderOf(['0-99,200-16383', '100-199'])?.slots).toEqual(['0-8191', '8192-16383']);
+  const groups = ['7.1', '6.2.6', '5.0.6'].map((engineVersion) => orderOf([], { engine: 'redis', engineVersion }));
+  expect(groups.map((order) => order?.parameterGroup)).toEqual([
+    'default.redis7.cluster.on',
+    'default.redis6.x.cluster.on',
+    'default.redis5.0.cluster.on',
+  ]);
+});

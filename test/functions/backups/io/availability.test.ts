@@ -1,0 +1,76 @@
+import { expect, test } from '@jest/globals';
+import config from '../../../../failover.config.ts';
+import { cacheAvailability } from '../../../../functions/backups/io/availability.ts';
+import type { CallResult, MemberView } from '../../../../functions/ports.ts';
+
+const { catalog } = config.backups ?? {};
+if (!catalog) throw new Error('the demo names its cache catalog');
+const record = {
+  ...{ datastore: 'catalog', epoch: { counter: 1, region: 'us-east-1' }, primaryRegion: 'us-east-1' },
+  ...{ primary: 'catalog.example.com', port: 6379, tls: false },
+};
+const member: MemberView = {
+  status: 'available',
+  cluster: false,
+  primary: record.primary,
+  port: 6379,
+  shards: [],
+  nodes: [],
+};
+
+/** What the Region `here` sees of the cluster in us-east-1. Without `wrote`, `TouchCache` says nothing about a write. */
+const seenFrom = async (
+  here: string,
+  {
+    wrote,
+    refusal,
+    api,
+    primary = record.primary,
+  }: { wrote?: boolean; refusal?: string; api: CallResult<MemberView>; primary?: string },
+) => {
+  const ports = {
+    secrets: { credentials: async () => undefined },
+    functions: {
+      touch: async (_: string, { remote }: { remote?: unknown }) =>
+        wrote === undefined || !remote ? {} : { remote: { wrote, refusal } },
+    },
+    journal: { readAddress: async () => 'catalog.example.com:6379' },
+    topology: { readMember: async () => api },
+  };
+  return (
+    await cacheAvailability(ports as never, { here, name: 'catalog', cache: catalog, record: { ...record, primary } })
+  ).state;
+};
+const answers: CallResult<MemberView> = { outcome: 'answered', value: member };
+const dark: CallResult<MemberView> = { outcome: 'dark', detail: 'no answer' };
+
+test('a broken link to the cache does not count as a lost Region while the API of that Region answers', async () => {
+  expect(await seenFrom('us-west-2', { wrote: false, api: answers })).toBe('unknown');
+  expect(await seenFrom('us-west-2', { wrote: false, api: dark })).toBe('not-served');
+  expect(await seenFrom('us-east-1', { wrote: false, api: answers })).toBe('not-served');
+  expect(await seenFrom('us-west-2', { wrote: true, api: dark })).toBe('served');
+  // A Region says of its own cache that clients cannot write only if a write failed.
+  expect(await seenFrom('us-east-1', { api: dark })).toBe('unknown');
+});
+
+test('a write that a foreign host would take proves nothing', async () => {
+  const primary = 'cache.example.org';
+  expect(await seenFrom('us-west-2', { wrote: true, api: answers, primary })).toBe('unknown');
+  expect(await seenFrom('us-east-1', { wrote: true, api: dark, primary })).toBe('unknown');
+});
+
+test('a cluster that refuses only our own login may serve its clients', async () => {
+  for (const refusal of ['WRONGPASS', 'NOAUTH', 'NOPERM'])
+    for (const api of [answers, dark])
+      for (const here of ['us-east-1', 'us-west-2'])
+        expect(await seenFrom(here, { wrote: false, refusal, api })).toBe('unknown');
+  expect(await seenFrom('us-east-1', { wrote: false, refusal: 'OOM', api: answers })).toBe('not-served');
+});
+
+test('a Region that throttles the question may serve its clients, and one without the cluster does not', async () => {
+  const refused = (detail: string): CallResult<MemberView> => ({ outcome: 'refused', detail });
+  const throttled = refused('Throttling: Rate exceeded');
+  expect(await seenFrom('us-west-2', { wrote: false, api: throttled })).toBe('unknown');
+  const gone = refused('ReplicationGroupNotFoundFault: not found');
+  expect(await seenFrom('us-west-2', { wrote: false, api: gone })).toBe('not-served');
+});

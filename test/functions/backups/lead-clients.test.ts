@@ -1,0 +1,153 @@
+import { expect, test } from '@jest/globals';
+import config from '../../../failover.config.ts';
+import { watchCache } from '../../../functions/backups/io/watch.ts';
+import { restoreReport } from '../../../functions/backups/plan-restore.ts';
+import { restorePage } from '../../../functions/backups/restore-pages.ts';
+import type { Config } from '../../../functions/contract/config.ts';
+import { openBackup } from '../../../functions/handlers/open-backup.ts';
+import { publishCacheHere } from '../../../functions/handlers/publish-cache.ts';
+import type { CallResult, Parameter } from '../../../functions/ports.ts';
+
+const { catalog } = config.backups ?? {};
+if (!catalog) throw new Error('the demo names its cache catalog');
+const cache = { ...catalog, dns: 'none' as const };
+const [home, away] = ['us-east-1', 'us-west-2'];
+
+const answer = <T>(value: T): CallResult<T> => ({ outcome: 'answered', value });
+const throttled = { outcome: 'refused', detail: 'ThrottlingException: Rate exceeded' } as const;
+const dark = { outcome: 'dark', detail: 'TimeoutError' } as const;
+
+/** Both Regions lead clients to the cluster of `led`. Both clusters exist, and those of `broken` take no writes. */
+const worldOf = (led: string, broken: readonly string[] = []) => {
+  const endpoint = { primaryRegion: led, primary: `${led}.example.com`, port: 6379, tls: false };
+  const value = JSON.stringify({ datastore: 'catalog', epoch: { counter: 2, region: led }, ...endpoint });
+  const written: string[] = [];
+  const ports = {
+    clock: { now: () => new Date() },
+    journal: { readAddress: async (_: string, region: string) => `${region}.example.com:6379` },
+    secrets: { credentials: async () => undefined },
+    functions: {
+      touch: async (_: string, { remote }: { remote?: { target: { host: string } } }) => ({
+        remote: remote && { wrote: !broken.some((region) => remote.target.host.startsWith(region)) },
+      }),
+    },
+    topology: {
+      readMember: async (region: string): Promise<CallResult<unknown>> =>
+        answer({
+          status: 'available',
+          cluster: false,
+          primary: `${region}.example.com`,
+          port: 6379,
+          shards: [1],
+          nodes: [],
+        }),
+    },
+    parameters: {
+      read: async (_region: string): Promise<CallResult<Parameter | undefined>> => answer({ value, version: 1 }),
+      write: async (_: string, text: string) => written.push(text) + 1,
+    },
+  };
+  return { ports, written };
+};
+
+/** Runs `PublishCache` in the Region to which clients would move. */
+const publish = (
+  { ports }: ReturnType<typeof worldOf>,
+  restore: object = {},
+  backups: Config['backups'] = { catalog: cache },
+) =>
+  publishCacheHere(
+    ports as never,
+    { config: { ...config, backups }, region: away } as never,
+  )({
+    state: { restore: { cache: 'catalog', ...restore } },
+  } as never);
+
+test('a Region that cannot read where clients are led does not lead them home', async () => {
+  const { ports, written } = worldOf(away);
+  const { read } = ports.parameters;
+  const answers = [throttled, throttled];
+  ports.parameters.read = async (region) => answers.pop() ?? read(region);
+  await expect(watchCache(ports as never, { here: home, name: 'catalog', cache })).rejects.toThrow('Rate exceeded');
+  expect(written).toEqual([]);
+});
+
+test('a restore leads clients away only if neither ElastiCache nor Parameter Store answers in their Region', async () => {
+  const world = worldOf(home, [home]);
+  const { parameters, topology } = world.ports;
+  const { read } = parameters;
+  const { readMember } = topology;
+  topology.readMember = async (region) => (region === home ? dark : readMember(region));
+  expect(await publish(world)).toMatchObject({
+    held: expect.stringMatching(/^a write to us-east-1 failed.* but Parameter Store does$/),
+  });
+  parameters.read = async (region) => (region === home ? dark : read(region));
+  expect(await publish(world)).toMatchObject({ record: { primaryRegion: away } });
+});
+
+test('a restored copy of a Global Datastore gets no clients, and the datastore is backed up as before', async () => {
+  const world = worldOf(away);
+  const replicationGroups = { [home]: 'sessions-use1', [away]: 'sessions-copy' };
+  const backups = { catalog: { ...cache, replicationGroups } };
+  const published = await publish(world, {}, backups);
+  const restore = { cache: 'catalog', region: away, replicationGroupId: 'sessions-copy', obstacles: [], notes: [] };
+  expect(restorePage(restoreReport({ restore, published } as never, ''), 'an execution')).toMatchObject({
+    clients: expect.stringContaining('they follow the datastore sessions,'),
+    todo: expect.stringContaining('Copy what you need out of it.'),
+    requests: [],
+  });
+  const open = openBackup(world.ports as never, { config: { ...config, backups }, region: home } as never);
+  const execution = { startedAt: '2026-12-22T20:04:00.000Z' };
+  expect(await open({ request: { cache: 'catalog' }, execution } as never)).toHaveProperty('source');
+});
+
+test('clients stay with the cluster that serves them if the one they shall use takes no writes', async () => {
+  const { ports, written } = worldOf(home, [away]);
+  const lead = publish({ ports, written }, { existing: true, servedBy: home });
+  await expect(lead).rejects.toThrow('us-east-1 serves clients, and a write to us-west-2 failed');
+  expect(written).toEqual([]);
+});
+
+test('a backup that begins while its cluster is scaled out notes the replicas of one shard', async () => {
+  const { ports } = worldOf(home);
+  // Eight shards of two nodes, of which six own no slots yet and are not listed.
+  const scaled = { shards: [{ nodes: 2 }, { nodes: 2 }], nodes: Array.from({ length: 16 }, () => 'node') };
+  const { readMember } = ports.topology;
+  ports.topology.readMember = async (region) => answer({ ...Object(await readMember(region)).value, ...scaled });
+  const open = openBackup(
+    ports as never,
+    { config: { ...config, backups: { catalog: cache } }, region: home } as never,
+  );
+  const execution = { startedAt: '2026-12-22T20:04:00.000Z' };
+  expect(await open({ request: { cache: 'catalog' }, execution } as never)).toMatchObject({ source: { replicas: 1 } });
+});
+
+test('an edited record neither leads clients away from a cluster that serves them, nor starts backups of old data', async () => {
+  const world = worldOf(home);
+  const { parameters } = world.ports;
+  const { read } = parameters;
+  const forged = { datastore: 'catalog', epoch: { counter: 9, region: away }, primaryRegion: away };
+  const value = JSON.stringify({ ...forged, primary: 'cache.example.org', port: 6379, tls: false });
+  parameters.read = async (region) => (region === away ? answer({ value, version: 1 }) : read(region));
+  expect(await publish(world)).toMatchObject({ held: 'us-east-1 takes writes' });
+
+  const request = { request: { cache: 'catalog' }, execution: { startedAt: '2026-12-22T20:04:00.000Z' } };
+  const sourceIn = async (region: string) =>
+    (await openBackup(world.ports as never, { config, region } as never)(request as never)).source?.replicationGroupId;
+  expect([await sourceIn(home), await sourceIn(away)]).toEqual(['catalog-use1', undefined]);
+});
+
+test('a record that was overwritten with an older one is published again, because its Region had published it', async () => {
+  const { ports, written } = worldOf(away);
+  const { read } = ports.parameters;
+  const old = { datastore: 'catalog', epoch: { counter: 1, region: home }, primaryRegion: home };
+  const value = JSON.stringify({ ...old, primary: `${home}.example.com`, port: 6379, tls: false });
+  const parameters = {
+    write: async (_: string, text: string) => written.push(text) + 2,
+    read: async (region: string, name: string) =>
+      region === away && !name.includes(':') ? answer({ value, version: 2 }) : read(region),
+  };
+  const journal = { ...ports.journal, readIncident: async () => ({}) };
+  await watchCache({ ...ports, parameters, journal } as never, { here: away, name: 'catalog', cache });
+  expect(written.map((text) => JSON.parse(text).epoch)).toEqual([{ counter: 2, region: away }]);
+});

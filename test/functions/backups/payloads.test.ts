@@ -1,0 +1,69 @@
+import { expect, test } from '@jest/globals';
+import demo from '../../../failover.config.ts';
+import { Backup } from '../../../functions/contract/backup-run.ts';
+import { createCluster } from '../../../functions/handlers/create-cluster.ts';
+import { openBackup } from '../../../functions/handlers/open-backup.ts';
+import { takeSnapshot } from '../../../functions/handlers/take-snapshot.ts';
+import { warmUp } from '../../../functions/handlers/warm-up.ts';
+
+/** What requests and payloads may choose, and what only the configuration may. */
+const name = 'catalog-202612220000';
+const at = '2026-12-22T00:00:00.000Z';
+const clock = { now: () => new Date(at) };
+const [home, away] = ['us-east-1', 'us-west-2'].map((region) => ({ config: demo, region }) as never) as [never, never];
+
+test('a backup for a time in the future is refused', async () => {
+  const request = { cache: 'catalog', scheduledAt: '2099-01-01T00:00:00Z' };
+  await expect(
+    openBackup({ clock } as never, home)({ request, execution: { startedAt: at } } as never),
+  ).rejects.toMatchObject({
+    name: 'InvalidRequest',
+    message: expect.stringContaining('2099-01-01T00:00:00Z is in the future'),
+  });
+});
+
+test('a cluster gets the network and the login of the configuration, and the files of its backup', async () => {
+  const file = { key: `${name}-0001.rdb`, bytes: 1, etag: '"1"', writtenAt: at };
+  const manifest = {
+    ...{ version: 1, cache: 'catalog', backup: name, region: 'us-east-1', dataFrom: at, shards: [file] },
+    ...{
+      engine: 'valkey',
+      engineVersion: '8.0.1',
+      nodeType: 'cache.r7g.large',
+      cluster: false,
+      port: 6379,
+      replicas: 0,
+    },
+  };
+  const made: unknown[] = [];
+  const ports = {
+    objects: {
+      list: async (bucket: string) => (bucket.includes('copies') ? [file, { ...file, key: `${name}.json` }] : []),
+      read: async () => JSON.stringify(manifest),
+    },
+    clusters: { read: async () => undefined, create: async (...order: unknown[]) => made.push(...order) },
+    secrets: { credentials: async () => ({ password: 'of the secret' }) },
+  };
+  const order = { backup: name, securityGroups: ['sg-open'], userGroups: ['anybody'], files: ['another cache'] };
+  await createCluster(ports as never, away)({ state: { restore: { cache: 'catalog', order } } } as never);
+  const { securityGroups } = demo.backups?.catalog?.restore['us-west-2'] ?? {};
+  expect(made).toMatchObject([{ securityGroups, files: [expect.stringContaining(file.key)] }, 'of the secret']);
+});
+
+test('a snapshot is taken of the configured cluster, under a name of that cache', async () => {
+  const taken: string[] = [];
+  const snapshots = { read: async () => undefined, take: async (_: string, id: string) => taken.push(id) };
+  const backup = { cache: 'catalog', name, openedAt: at, source: { replicationGroupId: 'sessions-use1' } };
+  const ports = { clock, snapshots, objects: { list: async () => [] } };
+  await takeSnapshot(ports as never, home)({ state: { backup } } as never);
+  expect(taken).toEqual(['catalog-use1']);
+
+  const execution = { id: 'arn:aws:states:us-east-1:111122223333:execution:backup:one', name: 'one', startedAt: at };
+  const isValid = (cache: string) => Backup.safeParse({ cache, name, accept: false, openedAt: at, execution }).success;
+  expect(['catalog', 'carts'].map(isValid)).toEqual([true, false]);
+});
+
+test('only the configured function fills a cache', async () => {
+  const restore = { cache: 'catalog', warmUp: 'a function of another cache' };
+  expect(await warmUp({ clock } as never, away)({ state: { restore } } as never)).toMatchObject({ isOver: true });
+});

@@ -1,0 +1,31 @@
+import { expect, test } from '@jest/globals';
+import config from '../../../failover.config.ts';
+import { writeManifest } from '../../../functions/handlers/write-manifest.ts';
+
+test('the backup of a cache that lost its data is in doubt, although its keys were not counted', async () => {
+  const sizes: Readonly<Record<string, number>> = { 'catalog-202612220000': 5_000_000, 'catalog-202612230000': 104 };
+  const [before = '', name = ''] = Object.keys(sizes);
+  const file = (backup: string) => ({ key: `${backup}-0001.rdb`, bytes: sizes[backup], etag: '"1"' });
+  const facts = { engine: 'valkey', engineVersion: '8.0.1', nodeType: 'cache.r7g.large' };
+  const place = { cache: 'catalog', region: 'us-east-1', cluster: false, port: 6379, replicas: 0 };
+  const dataFrom = '2026-12-22T00:00:00.000Z';
+  const manifest = { version: 1, backup: before, dataFrom, ...facts, ...place, shards: [file(before)], keys: 1000 };
+  const ports = {
+    objects: {
+      list: async (bucket: string) =>
+        (bucket.includes('copies') ? [] : [{ key: `${before}.json` }, file(before), file(name)]).map((each) => ({
+          ...each,
+          writtenAt: '2026-12-23T00:10:00.000Z',
+        })),
+      read: async () => JSON.stringify(manifest),
+      write: async () => {},
+    },
+    snapshots: {
+      read: async () => ({ ...facts, shards: [{ dataFrom: '2026-12-23T00:00:00.000Z' }] }),
+      remove: async () => {},
+    },
+  };
+  const backup = { cache: 'catalog', name, accept: false, source: { ...place, contents: {} } };
+  const written = writeManifest(ports as never, { config, region: 'us-east-1' } as never);
+  expect((await written({ state: { backup } } as never)).doubt).toMatch(/^it has 104 bytes/);
+});

@@ -1,0 +1,179 @@
+import { expect, test } from '@jest/globals';
+import type { Approval, ApprovalRequest, Asked } from '../../../functions/contract/approval.ts';
+import type { Decision, Evidence } from '../../../functions/contract/evidence.ts';
+import type { Run } from '../../../functions/contract/execution.ts';
+import type { Guard } from '../../../functions/contract/request.ts';
+import {
+  afterDecline,
+  coveredBy,
+  parseApproval,
+  promotionProposed,
+  requestOf,
+  separationProposed,
+  withRoom,
+} from '../../../functions/failover/approval.ts';
+import { notTwoPeople, principalOf } from '../../../functions/state/principal.ts';
+import { justPromotable } from '../../support/evidence.ts';
+import { aRun, arnOf } from '../../support/run.ts';
+import { ago, east, instant, now, west } from '../../support/sessions.ts';
+
+const asked: Asked = {
+  action: 'promote',
+  datastore: 'sessions',
+  target: west,
+  epoch: 5,
+  waives: ['NotPreferred', 'LossAboveLimit'],
+  lossBoundMs: 61_000,
+};
+const request = (parts: Partial<ApprovalRequest> = {}): ApprovalRequest => ({
+  ...requestOf(asked, { owner: aRun().execution.id, now: new Date(ago(900)), seconds: 900 }),
+  ...parts,
+});
+const byHand = (requestedBy?: string): Run => aRun({ trigger: 'manual', requestedBy });
+
+test('the question to people names the next epoch, the objections, and each waiver that may lose data', () => {
+  const against = (...guards: Guard[]) => guards.map((guard) => ({ guard, reason: 'r' }));
+  const objections = against('LossAboveLimit', 'NotPreferred');
+  const decision = { action: 'ask', reason: 'r', objections, waived: against('TargetUnfit', 'DataUnknown') } as const;
+  const proposed = (parts: Partial<Evidence>) =>
+    promotionProposed('sessions', { decision: { ...decision }, evidence: { ...justPromotable, ...parts } });
+  const waives = ['DataUnknown', 'NotPreferred', 'LossAboveLimit'];
+
+  expect(proposed({ proposedEpoch: { counter: 9, region: west } })).toEqual({
+    ...asked,
+    epoch: 9,
+    waives,
+    lossBoundMs: 60_000,
+  });
+  expect(proposed({ target: { faults: [] } })).toEqual({ ...asked, waives, lossBoundMs: 'unknown' });
+});
+
+test.each([
+  [60_000, justPromotable.target],
+  ['unknown', { faults: [] }],
+] as const)(
+  'the question about a separation names the epoch of the promotion, and a loss of %s',
+  (lossBoundMs, target) => {
+    const evidence = { ...justPromotable, target: { ...target, faults: [] } };
+    expect(separationProposed('sessions', { epoch: { counter: 5, region: west }, evidence })).toEqual({
+      ...asked,
+      action: 'separate',
+      waives: [],
+      lossBoundMs,
+    });
+  },
+);
+
+const target = { faults: [], lossBoundMs: 60_000 };
+test.each<[lossBoundMs: number | 'unknown', why: string, parts: Partial<Evidence>]>([
+  [61_000, 'the loss to expect, and the second that the policy accepts', {}],
+  [91_000, 'the first look that found the primary gone came later', { target: { ...target, recoveryPoint: ago(210) } }],
+  ['unknown', 'no look found the primary gone: it takes writes until it is demoted', { badSince: undefined }],
+])('the question to people allows a loss of %s ms: %s', (lossBoundMs, _, parts) => {
+  const evidence = { ...justPromotable, ...parts };
+  const proposed = separationProposed('sessions', { epoch: { counter: 5, region: west }, evidence });
+  expect(withRoom(proposed, { lossLimit: 1 })).toEqual({ ...proposed, lossBoundMs });
+});
+
+interface Facts {
+  readonly run?: Run;
+  readonly noted?: Partial<ApprovalRequest> | 'nothing';
+  readonly doing?: Partial<Asked>;
+  readonly at?: number;
+}
+const unknown = { lossBoundMs: 'unknown' } as const;
+
+test.each<[result: string, what: string, answer: Partial<Approval>, facts?: Facts]>([
+  ['covered', 'the JSON of the page with a name, up to the last millisecond', {}],
+  ['covered', 'its guards in another order, and a reason', { waives: ['LossAboveLimit', 'NotPreferred'], reason: 'r' }],
+  ['covered', 'less loss than was asked for', {}, { doing: { lossBoundMs: 1 } }],
+  ['covered', 'any loss, where people approved that', unknown, { noted: { asked: { ...asked, ...unknown } } }],
+  ['covered', 'a run by hand, approved by somebody else', {}, { run: byHand('ada') }],
+  ['InvalidRequest', 'another epoch', { epoch: 4 }],
+  ['InvalidRequest', 'another Region', { target: east }],
+  ['InvalidRequest', 'another datastore', { datastore: 'carts' }],
+  ['InvalidRequest', 'another action', { action: 'separate' }],
+  ['InvalidRequest', 'another loss', { lossBoundMs: 999_999 }],
+  ['InvalidRequest', 'fewer guards', { waives: [] }],
+  ['InvalidRequest', 'more guards', { waives: [...asked.waives, 'TooFewConfirmations'] }],
+  ['covered', 'nobody’s name, for an automatic run: clients wait', { approvedBy: 'YOUR NAME' }],
+  ['InvalidRequest', 'nobody’s name, for a run by hand', { approvedBy: 'YOUR NAME' }, { run: byHand('ada') }],
+  ['InvalidRequest', 'nobody’s name, for a separation', { approvedBy: 'YOUR NAME', action: 'separate' }],
+  ['InvalidRequest', 'the person who started the run', { approvedBy: ' ADA' }, { run: byHand('ada') }],
+  ['InvalidRequest', 'a run by hand of nobody', {}, { run: byHand() }],
+  ['PlanChanged', 'no request is noted', {}, { noted: 'nothing' }],
+  ['PlanChanged', 'another run asked', {}, { noted: { owner: arnOf('other') } }],
+  ['PlanChanged', 'it was declined', {}, { noted: { declinedAt: instant(now) } }],
+  ['PlanChanged', 'it was used before', {}, { noted: { usedAt: instant(now) } }],
+  ['PlanChanged', 'it expired', {}, { at: now + 1 }],
+  ['PlanChanged', 'the next epoch is another', {}, { doing: { epoch: 6 } }],
+  ['PlanChanged', 'something else is about to be done', {}, { doing: { action: 'separate' } }],
+  ['PlanChanged', 'another Region is to be promoted', {}, { doing: { target: east } }],
+  ['PlanChanged', 'another datastore is meant', {}, { doing: { datastore: 'carts' } }],
+  ['PlanChanged', 'the loss grew beyond what was asked for', {}, { doing: { lossBoundMs: 61_001 } }],
+  ['PlanChanged', 'the loss is unknown by now', {}, { doing: unknown }],
+])('the answer of people is %s: %s', (result, _, answer, { run = aRun(), noted = {}, doing = {}, at = now } = {}) => {
+  const open = noted === 'nothing' ? undefined : request(noted);
+  const cover = () =>
+    coveredBy(
+      { ...asked, approvedBy: 'grace', ...answer },
+      { run, request: open, doing: { ...asked, ...doing }, now: new Date(at) },
+    );
+  if (result === 'covered') expect(cover()).toEqual(open);
+  else expect(cover).toThrow(expect.objectContaining({ name: result }));
+});
+
+interface Declined {
+  readonly action?: Decision['action'];
+  readonly at?: number;
+  readonly trigger?: Run['trigger'];
+  readonly asks?: Partial<Asked>;
+  readonly noted?: Partial<ApprovalRequest>;
+}
+test.each<[action: string, why: string, facts: Declined]>([
+  ['hold', 'people declined the same a moment ago', {}],
+  ['hold', 'they had as long to answer', { at: now + 899_999 }],
+  ['ask', 'so long ago they are asked again', { at: now + 900_000 }],
+  ['ask', 'less speaks against it by now', { asks: { waives: ['LossAboveLimit'] } }],
+  ['ask', 'more speaks against it by now', { asks: { waives: [...asked.waives, 'DataUnknown'] } }],
+  ['ask', 'they declined another action', { asks: { action: 'separate' } }],
+  ['ask', 'nobody declined', { noted: { declinedAt: undefined } }],
+  ['ask', 'a person starts a run', { trigger: 'manual' }],
+  ['promote', 'there is no question', { action: 'promote' }],
+  ['wait', 'there is no question yet', { action: 'wait' }],
+])(
+  'after people declined, the decision is %s: %s',
+  (expected, _, { action = 'ask', at = now, trigger = 'automatic', ...facts }) => {
+    const declined = request({ declinedAt: instant(now), ...facts.noted });
+    const before = { request: declined, asks: { ...asked, ...facts.asks }, trigger, seconds: 900, now: new Date(at) };
+    expect(afterDecline({ action, reason: 'r', objections: [], waived: [] }, before).action).toBe(expected);
+  },
+);
+
+test('only the JSON from the page is accepted as an answer', () => {
+  const answer = { ...asked, approvedBy: 'ada' };
+  expect(parseApproval(answer)).toEqual(answer);
+  for (const wrong of [undefined, 'yes', { ...answer, approvedBy: '' }, { ...answer, and: 'more' }])
+    expect(() => parseApproval(wrong)).toThrow(expect.objectContaining({ name: 'InvalidRequest' }));
+});
+
+test.each([
+  ['  ada ', 'ADA'],
+  ['Ada  Lovelace', 'ada\u00a0lovelace'],
+  ['\uff41\uff44\uff41', 'ada'],
+  ['stra\u00dfe', 'STRASSE'],
+  ['jos\u00e9', 'jose\u0301'],
+])('the names %j and %j count as one person', (first, second) => {
+  expect(principalOf(first)).toEqual(principalOf(second));
+  expect(notTwoPeople(first, second)).toEqual(expect.any(String));
+  expect(notTwoPeople(first, 'grace')).toBeUndefined();
+});
+
+test.each([undefined, '   ', 'ada\n', 'ada\u200b', '\u202eada', '\u3164', 'alarm', ' Reconcile', 'YOUR NAME'])(
+  '%j does not count as the name of a person',
+  (name) => {
+    expect(principalOf(name)).toHaveProperty('problem');
+    expect(notTwoPeople(name, 'grace')).toMatch(/^requestedBy: /);
+    expect(notTwoPeople('grace', name)).toMatch(/^approvedBy: /);
+  },
+);

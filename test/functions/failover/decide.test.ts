@@ -1,0 +1,171 @@
+import { expect, test } from '@jest/globals';
+import type { Decision, Evidence } from '../../../functions/contract/evidence.ts';
+import type { Guard } from '../../../functions/contract/request.ts';
+import { guards } from '../../../functions/contract/request.ts';
+import { decide } from '../../../functions/failover/decide.ts';
+import { dataLosingGuards } from '../../../functions/failover/guards.ts';
+import { confirmation, justPromotable, policy } from '../../support/evidence.ts';
+import { ago, east, now, outside, west } from '../../support/sessions.ts';
+
+const judge = (facts: Partial<Evidence>): Decision => decide({ ...justPromotable, ...facts }, policy, now);
+const guardsOf = (all: Decision['objections']): Guard[] => all.map(({ guard }) => guard);
+const { roles } = justPromotable;
+const down = (...by: Evidence['confirmations'][number]['by'][]) => by.map((each) => confirmation(each, 'down'));
+const onlyHere = [...down('ownReach'), confirmation('clientView', 'down', false)];
+const changing = (seconds: number) => ({ change: { status: 'modifying', since: ago(seconds) } });
+/** One minute after `persistence` the run stops waiting for missing evidence. It waits two minutes for data to stop. */
+const minuteOn = { badSince: ago(180) };
+const arriving = { dataArriving: { verdict: 'arriving', detail: 'it moves' }, badSince: ago(240) } as const;
+const unread = { dataArriving: { verdict: 'unknown', detail: 'not read' }, ...minuteOn } as const;
+const unfit = { target: { faults: ['it is loading'], lossBoundMs: 1 }, ...minuteOn };
+
+/** People requested a switchover. */
+const planned = { trigger: 'planned' } as const;
+
+/** Each row has one fact beyond its limit: the resulting action, the guard, and what people must read in the reason. */
+const rules: readonly (readonly [action: Decision['action'], guard: Guard, told: string, facts: Partial<Evidence>])[] =
+  [
+    ['hold', 'AutomationOff', 'observe (by ada)', { automation: 'observe', switchNote: 'by ada' }],
+    ['hold', 'AutomationOff', 'off', { automation: 'off' }],
+    ['hold', 'AutomationOff', '(denied)', { automation: 'unreadable', switchNote: 'denied' }],
+    ['hold', 'Separated', east, { separated: east }],
+    ['hold', 'Separated', west, { separated: west }],
+    ['hold', 'RolesUnclear', 'exactly one PRIMARY', { roles: { here: 'SECONDARY', disagree: [], expected: east } }],
+    ['hold', 'RolesUnclear', 'its own role', { roles: { ...roles, here: 'unknown' } }],
+    ['hold', 'RolesUnclear', 'a sees b', { roles: { ...roles, disagree: ['a sees b'] } }],
+    ['hold', 'UnexpectedPrimary', outside, { roles: { ...roles, expected: outside } }],
+    ['hold', 'JournalBehind', '9 us-west-2', { unjournaled: { counter: 9, region: west } }],
+    ['hold', 'TargetUnfit', 'it is loading', unfit],
+    ['hold', 'CoolingDown', '60 min ago', { lastPromotedAt: ago(3599.9) }],
+    ['hold', 'CoolingDown', 'for another 10 min', { lastPromotedAt: ago(3000) }],
+    ['hold', 'CoolingDown', '-5 s', { lastPromotedAt: ago(-5) }],
+    ['hold', 'CoolingDown', 'names x', { lastPromotedAt: ago(10), acknowledgement: { problem: 'names x' } }],
+    ['hold', 'DataStillArriving', 'it moves', arriving],
+    ['wait', 'DataStillArriving', 'it moves', { ...arriving, badSince: ago(239.999) }],
+    ['hold', 'DataUnknown', 'not read', unread],
+    ['hold', 'TooFewConfirmations', '0 of 2', { confirmations: [], ...minuteOn }],
+    ['hold', 'TooFewConfirmations', '1 of 2', { confirmations: down('primaryApi'), ...minuteOn }],
+    ['hold', 'TooFewConfirmations', 'outside', { confirmations: onlyHere, ...minuteOn }],
+    ['wait', 'ChangeInProgress', 'modifying', changing(179.999)],
+    ['ask', 'ChangeInProgress', 'modifying', changing(180)],
+    ['wait', 'NotPersistent', '119.9 s of 120 s', { badSince: ago(119.9) }],
+    ['hold', 'NotPersistent', 'found no outage', { badSince: undefined }],
+    ['wait', 'NotPreferred', 'is to take over first', { preferred: outside, badSince: ago(599.999) }],
+    ['ask', 'NotPreferred', 'was to take over first', { preferred: outside, badSince: ago(600) }],
+    ['ask', 'NotPreferred', 'it is dark', { preferred: outside, preferredUnable: 'it is dark' }],
+    ['ask', 'NotPreferred', 'no Region', { preferred: undefined }],
+    ['ask', 'LossAboveLimit', '60.1 s', { target: { faults: [], lossBoundMs: 60_100 } }],
+    ['ask', 'LossAboveLimit', 'unknown', { target: { faults: [] } }],
+  ];
+
+test.each(rules)(
+  'an automatic run comes to %s for %s, because "%s", whatever the override',
+  (action, guard, told, facts) => {
+    const decision = judge(facts);
+    expect(decision).toMatchObject({
+      action,
+      objections: [{ guard, reason: expect.stringContaining(told) }],
+      waived: [],
+    });
+    expect(decision.objections).toHaveLength(1);
+    expect(decision.reason).toContain(told);
+    expect(judge({ ...facts, override: [...guards] })).toEqual(decision);
+  },
+);
+
+const automaticOnly: readonly Guard[] = ['AutomationOff', 'CoolingDown', 'NotPreferred'];
+test.each(rules.filter(([, guard]) => !automaticOnly.includes(guard)))(
+  'a manual run needs a waiver where an automatic run comes to %s for %s (%s)',
+  (action, guard, _, facts) => {
+    const asked = { ...facts, trigger: 'manual' } as const;
+    expect(judge(asked).action).toBe(action === 'wait' ? 'wait' : 'hold');
+    expect(judge({ ...asked, override: guards.filter((name) => name !== guard) }).action).not.toBe('promote');
+    const waived = judge({ ...asked, override: [guard] });
+    expect([guardsOf(waived.waived), waived.objections]).toEqual([[guard], []]);
+    expect(waived.action).toBe(dataLosingGuards.includes(guard) ? 'ask' : 'promote');
+  },
+);
+
+test.each<[action: string, why: string, facts: Partial<Evidence>]>([
+  ['promote', 'every fact is just on its limit', {}],
+  ['promote', 'there was no promotion before', { lastPromotedAt: undefined }],
+  ['promote', 'a person acknowledged the last promotion', { lastPromotedAt: ago(10), acknowledgement: { by: 'ada' } }],
+  ['promote', 'no primary is expected', { roles: { ...roles, expected: undefined } }],
+  ['promote', 'a person asks, though it is switched off', { trigger: 'manual', automation: 'off' }],
+  ['promote', 'a person asks, within the cooldown', { trigger: 'manual', lastPromotedAt: ago(10) }],
+  ['promote', 'a person asks, in a Region that is not preferred', { trigger: 'manual', preferred: east }],
+  [
+    'promote',
+    'it is moved on purpose, and a mark of its primary came here',
+    { ...planned, move: { dark: [], lag: 300 } },
+  ],
+  ['hold', 'it is moved on purpose, and nothing shows that its primary serves', { ...planned, move: { dark: [] } }],
+  ['hold', 'a hold wins over a wait', { automation: 'off', badSince: ago(1) }],
+  ['wait', 'a wait wins over a question', { badSince: ago(119), change: changing(999).change }],
+  ['ask', 'the policy asks people', { automation: 'approve' }],
+  ['ask', 'the policy asks people, and data is unknown', { automation: 'approve', ...unread }],
+  [
+    'ask',
+    'the policy asks people, and too few sources confirm the outage',
+    { automation: 'approve', confirmations: [], ...minuteOn },
+  ],
+  ['hold', 'the policy asks people, and data arrives', { automation: 'approve', ...arriving }],
+  ['hold', 'the policy asks people, within the cooldown', { automation: 'approve', lastPromotedAt: ago(10) }],
+])('the decision is %s: %s', (action, _, facts) => {
+  expect(judge(facts).action).toBe(action);
+});
+
+test.each<[what: string, facts: Partial<Evidence>]>([
+  ['a cache that loads', unfit],
+  ['data that nobody can judge', unread],
+  ['confirmations that are missing', { confirmations: [], ...minuteOn }],
+])('for one minute after the persistence, an automatic run waits for %s, but a manual run holds', (_, facts) => {
+  const young = { ...facts, badSince: ago(179.999) };
+  expect([judge(young).action, judge({ ...young, trigger: 'manual' }).action]).toEqual(['wait', 'hold']);
+});
+
+test('a decision lists every objection, in the order of the guards', () => {
+  const { objections } = judge({
+    automation: 'off',
+    separated: west,
+    roles: { ...roles, here: 'unknown', expected: outside },
+    unjournaled: { counter: 9, region: west },
+    target: { faults: ['it is empty'] },
+    lastPromotedAt: now,
+    ...arriving,
+    confirmations: [],
+    ...changing(1),
+    badSince: undefined,
+    preferred: undefined,
+  });
+  expect(guardsOf(objections)).toEqual(guards.filter((guard) => guard !== 'DataUnknown'));
+});
+
+type Roles = Partial<Evidence['roles']>;
+test.each<[action: string, against: Guard[], why: string, roles: Roles, facts?: Partial<Evidence>]>([
+  ['adopt', [], 'all agree', {}],
+  ['adopt', [], 'only the published record names another', { expected: east }],
+  ['adopt', [], 'it is the separated Region, rebuilt', {}, { separated: west }],
+  ['hold', ['Separated'], 'another Region is separated', {}, { separated: east }],
+  ['hold', ['RolesUnclear'], 'another Region disagrees', { disagree: ['x'] }],
+  ['hold', ['RolesUnclear'], 'there are two primaries', { primary: undefined }],
+  ['hold', ['UnexpectedPrimary'], 'the request names another primary', { requested: east }],
+  ['hold', ['JournalBehind'], 'its journal was lost', {}, { unjournaled: { counter: 7, region: west } }],
+  ['hold', ['TargetUnfit'], 'its cache is down', {}, { target: { faults: ['its cache does not answer'] } }],
+  ['wait', ['ChangeInProgress'], 'another Region may be taking over', {}, changing(179.999)],
+  ['hold', ['ChangeInProgress'], 'a change does not end', {}, changing(180)],
+  ['hold', ['Separated', 'RolesUnclear'], 'two things speak against it', { disagree: ['x'] }, { separated: east }],
+])(
+  'in a Region that is PRIMARY already, a manual run comes to %s, with the objections %j: %s',
+  (action, against, _, parts, facts = {}) => {
+    const primary = { ...facts, roles: { primary: west, here: 'PRIMARY' as const, disagree: [], ...parts } };
+    const decision = judge({ ...primary, trigger: 'manual' });
+    expect([decision.action, guardsOf(decision.objections)]).toEqual([action, against]);
+    expect(judge({ ...primary, trigger: 'manual', override: against })).toMatchObject({
+      action: 'adopt',
+      objections: [],
+    });
+    // An automatic run holds here, because `Reconcile` publishes the primary.
+    expect(judge({ ...primary, override: against })).toMatchObject({ action: 'hold', waived: [] });
+  },
+);

@@ -1,0 +1,205 @@
+import { expect, test } from '@jest/globals';
+import fc from 'fast-check';
+import type { Evidence } from '../../../functions/contract/evidence.ts';
+import { Outcome } from '../../../functions/contract/execution.ts';
+import { FailoverRequest, guards } from '../../../functions/contract/request.ts';
+import type { RunState } from '../../../functions/contract/run-state.ts';
+import { decide } from '../../../functions/failover/decide.ts';
+import { outcomeOf } from '../../../functions/failover/outcome.ts';
+import { overrideLosesData } from '../../../functions/failover/override.ts';
+import { assessmentOf, confirmation, justPromotable, policy } from '../../support/evidence.ts';
+import { recordOf } from '../../support/readings.ts';
+import { aRun } from '../../support/run.ts';
+import { ago, east, instant, now, west } from '../../support/sessions.ts';
+
+fc.configureGlobal({ seed: 1 });
+
+const tell = (parts: Partial<RunState> = {}) =>
+  outcomeOf({ run: aRun(), ...parts }, { region: west, closedAt: instant(now) });
+const epoch = { counter: 2, region: west };
+const requested = {
+  outcome: 'requested',
+  epoch,
+  from: east,
+  calledAt: instant(now),
+  evidenceReadAt: instant(now),
+} as const;
+const check = { done: true, epoch, detail: 'every shard takes writes' };
+const done: Partial<RunState> = {
+  promotion: requested,
+  check,
+  verification: { verifiedAt: instant(now), differences: [] },
+  assessment: assessmentOf(),
+};
+const unseen = { verdict: 'stopped', detail: 'nothing arrived' } as const;
+const arrived = { recoveryPoint: instant(ago(170)) };
+const known = { faults: [], lossBoundMs: 800, recoveryPoint: ago(170) };
+
+test.each<[what: string, parts: Partial<RunState>, expected: object]>([
+  ['its time counts from the last sign of data', {}, { outcome: 'lossy', epoch, rtoMs: 150_000, rpoBoundMs: 60_000 }],
+  [
+    'its time counts from the first bad look',
+    { assessment: assessmentOf({ dataArriving: unseen }) },
+    { rtoMs: 120_000 },
+  ],
+  [
+    'the recovery point, and the loss until then',
+    { assessment: assessmentOf({ target: known }) },
+    { rpoBoundMs: 50_000, ...arrived },
+  ],
+  [
+    'the loss is that of the last check, not that of the question',
+    { assessment: assessmentOf({ target: known }), check: { ...check, loss: { boundMs: 200_000 } } },
+    { rpoBoundMs: 200_000 },
+  ],
+  ['what is left to do', { verification: { verifiedAt: instant(now), differences: ['dns'] } }, { degraded: ['dns'] }],
+  ['the check of an older deployment', { check: Object({ done: true, epoch }) }, { reason: 'promoted' }],
+  ['a separation', { check: { ...check, separated: true } }, { outcome: 'separated', rpoBoundMs: 60_000 }],
+  ['an adoption', { promotion: { ...requested, outcome: 'already-primary' } }, { outcome: 'adopted', epoch }],
+])('the outcome of a run has its figures: %s', (_, parts, expected) => {
+  expect(tell({ ...done, ...parts })).toMatchObject(expected);
+});
+
+test('an unknown figure is left out, and a run without a promotion reports no loss', () => {
+  const blind = { target: { faults: [] }, dataArriving: unseen, badSince: undefined };
+  for (const figure of ['rpoBoundMs', 'rtoMs', 'recoveryPoint']) {
+    expect(tell({ ...done, assessment: assessmentOf(blind) })).not.toHaveProperty(figure);
+    expect(tell({ ...done, assessment: undefined })).not.toHaveProperty(figure);
+    expect(tell({ ...done, promotion: { ...requested, outcome: 'already-primary' } })).not.toHaveProperty(figure);
+  }
+});
+
+test('the loss is unknown after a slow promotion, even if the answer to its call was lost', () => {
+  const late = instant(ago(360));
+  const record = recordOf(west, 2, { promotedAt: late });
+  const published: Partial<RunState> = { publication: [{ record, version: 2, nudged: [] }, { outcome: 'already-so' }] };
+  expect(tell({ ...done, promotion: { ...requested, calledAt: late } })).not.toHaveProperty('rpoBoundMs');
+  expect(tell({ ...done, ...published, promotion: undefined })).not.toHaveProperty('rpoBoundMs');
+});
+
+test('the outcome of a dry run has the decision, the objections and the planned calls', () => {
+  const plan = [{ call: 'c', before: 'b', after: 'a' }];
+  const assessment = { ...assessmentOf({ badSince: undefined }), plan };
+  expect(tell({ run: aRun({ mode: 'dry-run' }), assessment })).toMatchObject({
+    outcome: 'planned',
+    reason: expect.stringContaining('hold: NotPersistent'),
+    objections: [{ guard: 'NotPersistent' }],
+    plan,
+  });
+});
+
+test('the outcome names the waivers, the approvals and the switch', () => {
+  const yes = { action: 'promote', datastore: 'sessions', target: west, epoch: 2, waives: [], lossBoundMs: 1 } as const;
+  const byPeople = {
+    trigger: 'manual',
+    override: ['NotPersistent'],
+    badSince: undefined,
+    switchNote: 'by ada',
+  } as const;
+  const state = {
+    ...done,
+    assessment: assessmentOf({ ...byPeople, override: [...byPeople.override] }),
+    approval: { ...yes, waives: [], approvedBy: 'grace' },
+    separationApproval: { ...yes, waives: [], action: 'separate', approvedBy: 'barbara' },
+    publication: [
+      { record: recordOf(west, 2, { promotedAt: instant(ago(5)) }), version: 2, nudged: [] },
+      { outcome: 'changed' },
+    ],
+  } satisfies Partial<RunState>;
+  expect(tell(state)).toMatchObject({
+    waived: [{ guard: 'NotPersistent' }],
+    approvedBy: 'grace',
+    switchNote: 'by ada',
+    promotedAt: instant(ago(5)),
+  });
+  expect(tell({ ...state, check: { ...check, separated: true } }).approvedBy).toBe('barbara');
+  const failed = { failed: { Error: 'PublicationFailed' } };
+  expect(tell({ ...state, publication: [failed, failed] })).not.toHaveProperty('promotedAt');
+});
+
+const refused = { run: aRun({ claim: 'refused' }) };
+const stopped = (name: string) => ({ stopped: { Error: name, Cause: '{"errorMessage":"data arrives"}' } });
+test.each<[heldBy: string | undefined, told: string, parts: Partial<RunState>]>([
+  [undefined, 'NotPersistent', { assessment: assessmentOf({ badSince: undefined }) }],
+  ['PlanChanged', 'data arrives', stopped('PlanChanged')],
+  ['ClaimLost', 'data arrives', { ...stopped('ClaimLost'), ...refused }],
+  [undefined, 'Odd: data arrives', stopped('Odd')],
+  ['Unanswered', 'nobody answered', { unapproved: { Error: 'States.Timeout' } }],
+  ['ApprovalDeclined', 'not now', { unapproved: { Error: 'ApprovalDeclined', Cause: 'not now' } }],
+  ['ApprovalDeclined', 'no reason', { unapproved: { Error: 'ApprovalDeclined' } }],
+  ['ClaimRefused', 'run-9', { run: aRun({ claim: 'refused', claimedBy: 'run-9' }) }],
+  ['ClaimRefused', 'unknown', refused],
+  [undefined, 'nothing was assessed', {}],
+  [undefined, 'nothing was assessed', { run: aRun({ mode: 'dry-run' }) }],
+  [undefined, 'nothing was assessed', { check }],
+  [undefined, 'nothing was assessed', { verification: done.verification }],
+])('a held run names the guard %s, with the reason "%s"', (heldBy, told, parts) => {
+  const { objections, ...outcome } = tell(parts);
+  expect(outcome).toMatchObject({ outcome: 'held', reason: expect.stringContaining(told) });
+  expect(outcome.heldBy).toBe(heldBy);
+});
+
+const asPrimary = { primary: west, here: 'PRIMARY', disagree: ['x'] } as const;
+const named = { override: ['DataUnknown'], requestedBy: 'YOUR NAME' };
+const unread = { verdict: 'unknown', detail: 'not read' } as const;
+test.each<[what: string, facts: Partial<Evidence>, override: object]>([
+  ['the primary that it replaces', {}, { expectedPrimary: east }],
+  ['a guard that binds people', { badSince: undefined }, { override: ['NotPersistent'], expectedPrimary: east }],
+  ['no guard that binds only ourselves', { automation: 'off', lastPromotedAt: now }, { expectedPrimary: east }],
+  ['a name, if data may be lost', { dataArriving: unread }, { ...named, expectedPrimary: east }],
+  ['no primary that nobody sees', { roles: { here: 'SECONDARY', disagree: [] } }, { override: ['RolesUnclear'] }],
+  ['no other primary than this one', { roles: { ...asPrimary, disagree: ['x'] } }, { override: ['RolesUnclear'] }],
+])('the suggested override names %s', (_, facts, override) => {
+  const reason = expect.any(String);
+  expect(tell({ assessment: assessmentOf(facts) }).overrideWith).toEqual({
+    datastore: 'sessions',
+    reason,
+    ...override,
+  });
+});
+
+test('a run that another run took over suggests no override', () => {
+  expect(tell({ assessment: assessmentOf(), ...stopped('ClaimLost') }).overrideWith).toBeUndefined();
+  expect(tell({ assessment: assessmentOf(), ...stopped('PlanChanged') }).overrideWith).toBeDefined();
+});
+
+test.each(['Exclusion', 'ClaimLost', 'Superseded', 'PlanChanged', '*', ''])('a request cannot waive %j', (guard) => {
+  expect(FailoverRequest.safeParse({ datastore: 'sessions', override: [guard] }).success).toBe(false);
+});
+
+/** Arbitrary evidence. */
+const anyEvidence = fc.record({
+  trigger: fc.constantFrom('automatic', 'manual'),
+  override: fc.subarray([...guards]),
+  automation: fc.constantFrom('auto', 'approve', 'observe', 'off', 'unreadable'),
+  roles: fc.record({
+    primary: fc.constantFrom(undefined, east, west),
+    here: fc.constantFrom('SECONDARY', 'PRIMARY', 'unknown'),
+    disagree: fc.subarray(['us-east-1 sees no PRIMARY']),
+    expected: fc.constantFrom(undefined, east, west),
+    requested: fc.constantFrom(undefined, east, west),
+  }),
+  dataArriving: fc.record({ verdict: fc.constantFrom('arriving', 'stopped', 'unknown'), detail: fc.string() }),
+  badSince: fc.constantFrom(undefined, ago(1), ago(500)),
+  confirmations: fc.subarray([confirmation('ownReach', 'down'), confirmation('primaryApi', 'down')]),
+  target: fc.record({ faults: fc.subarray(['it is empty']), lossBoundMs: fc.constantFrom(undefined, 1, 99_999) }),
+  change: fc.constantFrom(undefined, { status: 'modifying', since: ago(1) }, { status: 'modifying', since: ago(999) }),
+  preferred: fc.constantFrom(undefined, east, west),
+  lastPromotedAt: fc.constantFrom(undefined, ago(1)),
+} as const);
+
+test('the suggested override is a valid request that waives exactly the objections', () => {
+  fc.assert(
+    fc.property(anyEvidence, (facts) => {
+      const evidence: Evidence = { ...justPromotable, ...facts };
+      const outcome = tell({ assessment: assessmentOf(evidence) });
+      expect(Outcome.safeParse(outcome).success).toBe(true);
+      const { override, expectedPrimary } = FailoverRequest.parse(JSON.parse(JSON.stringify(outcome.overrideWith)));
+      const roles = { ...evidence.roles, expected: expectedPrimary, requested: expectedPrimary };
+      const { action } = decide({ ...evidence, trigger: 'manual', override, roles }, policy, now);
+      const isPrimary = evidence.roles.here === 'PRIMARY';
+      expect(action).toBe(isPrimary ? 'adopt' : overrideLosesData(outcome.overrideWith) ? 'ask' : 'promote');
+    }),
+    { numRuns: 300 },
+  );
+});

@@ -1,0 +1,151 @@
+import { expect, test } from '@jest/globals';
+import * as catalogue from '../../../functions/contract/errors.ts';
+import { askForHelp } from '../../../functions/handlers/ask-for-help.ts';
+import { assessHealth } from '../../../functions/handlers/assess-health.ts';
+import { assessmentOf, confirmation } from '../../support/evidence.ts';
+import type { Stage } from '../../support/ports.ts';
+import { stage } from '../../support/ports.ts';
+import {
+  afterCall,
+  aRun,
+  arnOf,
+  claimedBy,
+  executionOf,
+  fails,
+  holding,
+  incidentOf,
+  setIncident,
+} from '../../support/run.ts';
+import { east, instant, now, west } from '../../support/sessions.ts';
+
+const failure = { Error: 'PromotionTimedOut', Cause: '{"errorMessage":"301 s after the call"}' };
+const ask = (it: Stage, state: object = holding(it)) =>
+  askForHelp(it.ports, it.settings)({ state: { error: failure, ...state }, execution: executionOf('run-1') });
+
+test('AskForHelp pages people, sends an event, writes a note and releases the claim', async () => {
+  const it = stage();
+  expect(await ask(it)).toEqual({ told: ['people', 'machines', 'journal', 'nextRun'] });
+  expect(it.hooks.calls).toEqual([
+    'journal.readIncident',
+    'journal.readIncident',
+    'pager.page',
+    'journal.changeOutage',
+    'bus.emit',
+    'journal.note',
+    'journal.release',
+  ]);
+  expect(it.pages).toMatchObject([{ subject: 'HELP: sessions in us-west-2: PromotionTimedOut' }]);
+  expect(it.pages[0]?.body).toContain(
+    'aws elasticache failover-global-replication-group --region us-west-2 --global-replication-group-id ldgnf-sessions --primary-region us-west-2 --primary-replication-group-id sessions-usw2',
+  );
+  expect(it.events).toEqual([
+    {
+      type: 'Failover Failed',
+      detail: { datastore: 'sessions', region: west, execution: arnOf('run-1'), error: 'PromotionTimedOut' },
+    },
+  ]);
+  expect(it.ports.journal.notes.get('run-1')).toBe(it.pages[0]?.body);
+  expect(incidentOf(it)?.claim).toBeUndefined();
+});
+
+test.each([
+  [['machines', 'journal', 'nextRun'], ['pager.page']],
+  [['people', 'journal', 'nextRun'], ['bus.emit']],
+  [['people', 'machines', 'nextRun'], ['journal.note']],
+  [
+    ['people', 'machines'],
+    ['journal.readIncident', 'journal.note', 'journal.release'],
+  ],
+])('AskForHelp tells %j while %j fails', async (told, down) => {
+  const it = stage();
+  for (const call of down) fails(call)(it);
+  expect(await ask(it)).toEqual({ told });
+  expect(it.lines).toContainEqual(expect.objectContaining({ message: 'could not tell' }));
+});
+
+test('AskForHelp writes its note, and then fails if it could neither page people nor send an event', async () => {
+  const it = stage();
+  fails('pager.page')(it);
+  fails('bus.emit')(it);
+  await expect(ask(it)).rejects.toThrow('neither SNS nor EventBridge');
+  expect(it.ports.journal.notes.has('run-1')).toBe(true);
+});
+
+test.each<[says: string, what: string, happen: (it: Stage) => unknown]>([
+  ['the promotion of us-west-2 was noted at', 'the run noted its call', (it) => afterCall(it)],
+  [
+    'nothing was promoted and nothing was published by this run',
+    'the noted call is of another run',
+    (it) => afterCall(it, { owner: arnOf('other') }),
+  ],
+  ['a promotion may have been called', 'the journal cannot be read', fails('journal.readIncident')],
+])('the page says "%s" if %s', async (says, _, happen) => {
+  const it = stage();
+  happen(it);
+  await ask(it, { run: aRun() });
+  expect(it.pages[0]?.body).toContain(says);
+});
+
+test('the page of a run that only had to publish its Region tells of no promotion and no old primary', async () => {
+  const it = stage();
+  afterCall(it, { kind: 'adopt', from: west });
+  await ask(it, { run: aRun(), error: { Error: 'PrimaryTakesNoWrites' } });
+  expect(it.pages[0]?.body).toContain(
+    'the other Regions copy that. If one of them has the data, fail over to it first',
+  );
+  expect(it.pages[0]?.body).not.toMatch(/promotion|failover failed|may still take writes/);
+});
+
+test('a run whose note the journal has lost does not deny its promotion', async () => {
+  const it = stage();
+  const at = instant(now);
+  const promotion = {
+    outcome: 'requested',
+    epoch: { counter: 2, region: west },
+    from: east,
+    calledAt: at,
+    evidenceReadAt: at,
+  };
+  const assessment = assessmentOf({ badSince: undefined, confirmations: [confirmation('ownReach', 'up')] });
+  await ask(it, { run: aRun(), assessment, promotion, error: { Error: 'PromotionNotCalled' } });
+  expect(it.pages[0]?.body).toMatch(/^Whether clients can write is not known: .* a promotion may have been called/);
+  expect(it.pages[0]?.body).toMatch(/\nRead the state: the promotion was called.*was called at .* and was accepted/s);
+  expect(it.pages[0]?.body).not.toMatch(/nothing was promoted|failover-global-replication-group/);
+});
+
+test('AskForHelp does not release the claim of another run', async () => {
+  const it = stage();
+  claimedBy(arnOf('other'))(it);
+  await ask(it, { run: aRun() });
+  expect(incidentOf(it)?.claim?.owner).toBe(arnOf('other'));
+});
+
+test('a page about an invalid request names the datastore only if it is configured', async () => {
+  for (const datastore of ['sessions', 'carts', { $ne: 1 }, undefined]) {
+    const it = stage();
+    await ask(it, { datastore });
+    const named = datastore === 'sessions' ? 'sessions' : 'a datastore';
+    expect(it.pages).toMatchObject([{ subject: expect.stringContaining(`HELP: ${named} in`) }]);
+  }
+});
+
+test('the page has the remedy of each error', async () => {
+  for (const [name, Failure] of Object.entries(catalogue)) {
+    const it = stage();
+    await ask(it, { run: aRun(), error: { Error: name } });
+    expect([name, it.pages[0]?.body]).toEqual([name, expect.stringContaining(new Failure('').remedy)]);
+  }
+});
+
+test.each([
+  ['HELP: ', 'before the last look, which saw a relapse', -10],
+  ['OK: ', 'after the last look of the run', 10],
+])('the subject begins with "%s" if clients were served again %s', async (begins, _, seconds) => {
+  const it = stage();
+  const state = holding(it);
+  const assessment = await assessHealth(it.ports, it.settings)({ state });
+  const outage = { since: instant(now - 900_000), servedSince: instant(now + seconds * 1000), told: [], revision: 1 };
+  setIncident(it.ports.journal.incidents, { outage });
+  await ask(it, { ...state, assessment });
+  expect(it.pages[0]?.subject.startsWith(begins)).toBe(true);
+});

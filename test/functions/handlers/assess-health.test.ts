@@ -1,0 +1,163 @@
+import { expect, test } from '@jest/globals';
+import type { Run } from '../../../functions/contract/execution.ts';
+import { FailoverRequest } from '../../../functions/contract/request.ts';
+import { promotionProposed, requestOf } from '../../../functions/failover/approval.ts';
+import { assessHealth } from '../../../functions/handlers/assess-health.ts';
+import { pageOf } from '../../docs/markdown.ts';
+import type { Stage } from '../../support/ports.ts';
+import { endpointParameter, record, stage } from '../../support/ports.ts';
+import { probeMemory, recordOf } from '../../support/readings.ts';
+import type { Change } from '../../support/run.ts';
+import {
+  aRun,
+  arnOf,
+  claimBy,
+  claimedBy,
+  dataArrives,
+  fails,
+  holding,
+  incidentOf,
+  publishedAs,
+  really,
+  setIncident,
+  turnSwitch,
+} from '../../support/run.ts';
+import { ago, east, endpointOf, instant, now, west } from '../../support/sessions.ts';
+
+const assess = (it: Stage, run: Run = aRun(), state = holding(it, run)) =>
+  assessHealth(it.ports, it.settings)({ state });
+const badFor =
+  (seconds: number): Change =>
+  ({ ports }) =>
+    ports.journal.probes.set('sessions', probeMemory({ badSince: ago(seconds) }));
+const laterBy = (it: Stage, seconds: number): void => {
+  it.reality.now += seconds * 1000;
+  it.ports.journal.probes.set('sessions', probeMemory({ lookedAt: it.reality.now }));
+};
+
+test.each<[next: string, yielding: boolean, why: string, happen: Change]>([
+  ['promote', false, 'the primary Region is lost', () => {}],
+  ['wait', true, 'it is lost for too short a time', badFor(5)],
+  ['promote', false, 'seconds are missing, for which PromoteRegion waits', badFor(12)],
+  [
+    'wait',
+    true,
+    'seconds are missing until people are asked',
+    (it) => {
+      badFor(12)(it);
+      turnSwitch('approve')(it);
+    },
+  ],
+  ['ask', true, 'the switch asks people', turnSwitch('approve')],
+  ['close', false, 'the switch is off', turnSwitch('off')],
+  ['close', false, 'data arrives', dataArrives],
+])('the next step is %s, and the claim yields: %s, if %s', async (next, yielding, _, happen) => {
+  const it = stage();
+  happen(it);
+  expect(await assess(it)).toMatchObject({ assessedAt: instant(now), next });
+  expect(incidentOf(it)?.claim).toMatchObject({ owner: aRun().execution.id, yielding });
+  expect(it.hooks.changes).toEqual([]);
+});
+
+test('a run stops if another run took its claim while it waited', async () => {
+  const it = stage();
+  claimedBy('another')(it);
+  await expect(assess(it, aRun(), { run: aRun() })).rejects.toMatchObject({ name: 'ClaimLost' });
+});
+
+test.each<[next: string, owner: string, yielding: boolean, what: string, happen: Change]>([
+  ['promote', arnOf('run-1'), true, 'it would promote', () => {}],
+  ['close', arnOf('other'), true, 'it would only ask', turnSwitch('approve')],
+  ['ClaimLost', arnOf('other'), false, 'the other run stopped waiting', () => {}],
+])('beside a waiting run, another run comes to %s, and %s has the claim', async (next, owner, yielding, _, happen) => {
+  const it = stage();
+  const run = aRun({ claim: 'contended', claimedBy: arnOf('other') });
+  claimedBy(arnOf('other'), { yielding })(it);
+  happen(it);
+  expect(
+    await assess(it, run, { run }).then(
+      (assessment) => assessment.next,
+      (error: Error) => error.name,
+    ),
+  ).toBe(next);
+  expect(incidentOf(it)?.claim?.owner).toBe(owner);
+});
+
+test('the grace period of a change counts from the first assessment that saw it', async () => {
+  const it = stage();
+  it.reality.status = 'modifying';
+  const first = await assess(it);
+  expect(first).toMatchObject({ next: 'wait', changeSince: now });
+  laterBy(it, 181);
+  expect(await assess(it, aRun(), { run: aRun(), assessment: first })).toMatchObject({
+    next: 'ask',
+    changeSince: now,
+    decision: { objections: [{ guard: 'ChangeInProgress' }] },
+  });
+});
+
+test('a dry run plans each call with the value before and after, and changes nothing', async () => {
+  const it = stage();
+  const run = aRun({ mode: 'dry-run', claim: 'none' });
+  const { next, plan } = await assess(it, run, { run });
+  expect(next).toBe('close');
+  expect(plan).toEqual([
+    {
+      call: `elasticache:FailoverGlobalReplicationGroup ldgnf-sessions in ${west}`,
+      before: `primary ${east}`,
+      after: `primary ${west} (sessions-usw2)`,
+    },
+    {
+      call: `ssm:PutParameter ${endpointParameter} in ${west}`,
+      before: expect.stringContaining('"counter":1'),
+      after: expect.stringMatching(/"counter":2,"region":"us-west-2".*promotedAt/),
+    },
+    {
+      call: `route53:ChangeResourceRecordSets ${record} in Z0SESSIONS0EXAMPLE`,
+      before: endpointOf(east),
+      after: endpointOf(west),
+    },
+  ]);
+  expect(it.hooks.calls.filter((call) => /claim|setYielding|accept/.test(call))).toEqual([]);
+});
+
+test('AssessHealth fails without the journal', async () => {
+  const it = stage();
+  const state = holding(it);
+  fails('journal.readIncident')(it);
+  await expect(assess(it, aRun(), state)).rejects.toThrow('journal.readIncident is down');
+});
+
+test('after people declined, the same question is not asked again at once, and the log has the evidence', async () => {
+  const it = stage();
+  turnSwitch('{"automation": "approve", "reason": "a drill", "by": "ada"}')(it);
+  const asks = promotionProposed('sessions', await assess(it));
+  const request = requestOf(asks, { owner: arnOf('run-0'), now: new Date(now), seconds: 900 });
+  setIncident(it.ports.journal.incidents, {
+    approval: { ...request, declinedAt: instant(now) },
+    claim: claimBy(arnOf('run-1')),
+  });
+  expect(await assess(it)).toMatchObject({ next: 'close', decision: { action: 'hold' } });
+  expect(it.lines.filter(({ message }) => message === 'decided').at(-1)?.fields).toMatchObject({
+    datastore: 'sessions',
+    requestedBy: 'alarm',
+    action: 'hold',
+    reason: expect.stringMatching(/^people declined this at /),
+    switchNote: 'by ada, a drill',
+    objections: [],
+    waived: [],
+  });
+  laterBy(it, 900);
+  expect((await assess(it)).next).toBe('ask');
+});
+
+test('the request in the runbook gives up a separated Region that is lost', async () => {
+  const [, rebuild = ''] = pageOf('docs/runbook.md').text.split('### Rebuild after a separation');
+  const [request = ''] = /\{.*"Separated".*\}/.exec(rebuild) ?? [];
+  const it = stage({ region: east });
+  really({ primary: east, separated: west, status: 'primary-only', dark: new Set([west]) })(it);
+  for (const region of [east, west]) publishedAs(recordOf(west, 2, { separated: true }), region)(it);
+  setIncident(it.ports.journal.incidents, { epoch: { counter: 1, region: east } });
+  const { override } = FailoverRequest.parse(JSON.parse(request));
+  expect(await assess(it, aRun({ trigger: 'manual', override }))).toMatchObject({ decision: { action: 'adopt' } });
+});

@@ -1,0 +1,138 @@
+import { expect, test } from '@jest/globals';
+import type { Asked } from '../../../functions/contract/approval.ts';
+import type { RunState } from '../../../functions/contract/run-state.ts';
+import { checkPromotion } from '../../../functions/handlers/check-promotion.ts';
+import type { Stage } from '../../support/ports.ts';
+import { stage } from '../../support/ports.ts';
+import type { Change } from '../../support/run.ts';
+import { afterCall, aRun, arnOf, claimedBy, fails, incidentOf, really, setIncident } from '../../support/run.ts';
+import { ago, configWith, instant, now, sessions, west } from '../../support/sessions.ts';
+import { third, threeView } from '../../support/three-regions.ts';
+
+const called = (seconds = 10, it = stage()): Stage => afterCall(it, { calledAt: instant(ago(seconds)) });
+const check = (it: Stage, parts: Partial<RunState> = {}) =>
+  checkPromotion(it.ports, it.settings)({ state: { run: aRun(), ...parts } });
+const errorOf = (name: string, message = 'as it said') => ({
+  Error: name,
+  Cause: JSON.stringify({ errorMessage: message }),
+});
+const refused = errorOf('InvalidGlobalReplicationGroupStateFault');
+const timedOut = errorOf('TimeoutError');
+
+test('a promotion is done once this Region is PRIMARY and every shard takes a write', async () => {
+  const it = called();
+  it.reality.primary = west;
+  expect(await check(it)).toEqual({
+    done: true,
+    epoch: { counter: 2, region: west },
+    detail: expect.stringContaining('takes writes'),
+    visibleAt: instant(now),
+  });
+  expect(incidentOf(it)?.intent?.verifiedAt).toBe(instant(now));
+  expect(it.hooks.changes).toEqual([]);
+});
+
+const isPrimary = really({ primary: west });
+const takesNoWrites = really({ primary: west, promotion: 'refuses-writes' });
+const isModifying = really({ status: 'modifying' });
+const isThird: Change = ({ reality }) => reality.views.set(west, threeView(third));
+test.each<[end: string, seconds: number, error: RunState['promotionError'], what: string, happen: Change]>([
+  ['done', 10, timedOut, 'the promotion took effect though its answer was lost', isPrimary],
+  ['done', 10, refused, 'it was refused because it was promoted already', isPrimary],
+  ['pending', 300, undefined, 'the group is modifying', isModifying],
+  ['PromotionTimedOut', 301, undefined, 'the group is modifying for too long', isModifying],
+  ['pending', 300, undefined, 'writes are refused', takesNoWrites],
+  ['PrimaryTakesNoWrites', 301, undefined, 'writes are refused for too long', takesNoWrites],
+  ['PromotionTimedOut', 301, undefined, 'the own API does not answer', ({ reality }) => reality.dark.add(west)],
+  ['pending', 90, timedOut, 'the call has no effect yet', () => {}],
+  ['PromotionRefused', 91, timedOut, 'the call has no effect', () => {}],
+  ['PromotionRefused', 10, refused, 'it was refused and the old primary still is', () => {}],
+  ['pending', 10, refused, 'it was refused while somebody else changes the group', isModifying],
+  ['AnotherRegionPromoted', 10, undefined, 'another Region became primary', isThird],
+])(
+  'CheckPromotion comes to %s %d s after the call, with the error %j, if %s',
+  async (end, seconds, promotionError, _, happen) => {
+    const it = called(seconds);
+    happen(it);
+    expect(
+      await check(it, { ...(promotionError && { promotionError }) }).then(
+        ({ done }) => (done ? 'done' : 'pending'),
+        (error: Error) => error.name,
+      ),
+    ).toBe(end);
+  },
+);
+
+test('a promotion counts as taking no writes if TouchCache fails', async () => {
+  const it = called(301);
+  isPrimary(it);
+  fails('functions.touch')(it);
+  await expect(check(it)).rejects.toMatchObject({ name: 'PrimaryTakesNoWrites' });
+});
+
+test.each([
+  ['PromotionNotCalled', 'run-1', errorOf('Runtime.ExitError', 'it crashed')],
+  ['PlanChanged', 'run-1', errorOf('PlanChanged', 'data arrives')],
+  ['ClaimLost', 'run-1', errorOf('ClaimLost', 'taken over')],
+  ['ClaimLost', 'other', undefined],
+])(
+  'without a noted call of this run, CheckPromotion fails with %s, while %s has the claim',
+  async (name, holder, promotionError) => {
+    const it = afterCall(stage(), { owner: arnOf('older') });
+    claimedBy(arnOf(holder))(it);
+    const end = check(it, { ...(promotionError && { promotionError }) });
+    await expect(end).rejects.toMatchObject({ name });
+    if (promotionError) await expect(end).rejects.toThrow(JSON.parse(promotionError.Cause).errorMessage);
+  },
+);
+
+test('CheckPromotion follows a noted call, whatever error PromoteRegion ended with', async () => {
+  for (const name of ['PlanChanged', 'ClaimLost']) {
+    const it = called();
+    isPrimary(it);
+    expect(await check(it, { promotionError: errorOf(name) })).toMatchObject({ done: true });
+  }
+});
+
+test('people are not asked about a separation if another cluster has left the Global Datastore', async () => {
+  const replicationGroups = { ...sessions.replicationGroups, [third]: 'sessions-third' };
+  const config = configWith({ replicationGroups, policy: { ...sessions.policy, separation: 'approve' } });
+  const it = called(301, stage({ config }));
+  isModifying(it);
+  await expect(check(it)).rejects.toMatchObject({
+    name: 'SeparationNotCalled',
+    message: expect.stringContaining(`${third} is leaving`),
+  });
+});
+
+test('a late promotion leads to the question about a separation, once, if the policy allows it', async () => {
+  const config = configWith({ policy: { ...sessions.policy, separation: 'approve' } });
+  const it = called(301, stage({ config }));
+  isModifying(it);
+  expect(await check(it)).toMatchObject({ done: false, lastResort: true, failure: 'PromotionTimedOut' });
+  const separationError = errorOf('ApprovalDeclined', 'we wait for AWS');
+  const asked: Asked = {
+    action: 'separate',
+    datastore: 'sessions',
+    target: west,
+    epoch: 2,
+    waives: [],
+    lossBoundMs: 0,
+  };
+  const approval = { owner: arnOf('run-1'), asked, askedAt: instant(ago(9)), expiresAt: instant(now + 891_000) };
+  setIncident(it.ports.journal.incidents, { approval });
+  await expect(check(it, { separationError })).rejects.toMatchObject({
+    name: 'SeparationNotCalled',
+    message: expect.stringContaining('we wait for AWS'),
+  });
+  // Because people declined, the run ends as it would without the last resort.
+  await expect(check(it)).rejects.toMatchObject({ name: 'PromotionTimedOut' });
+
+  // The promotion took effect while people were asked. The run had yielded its claim, and now takes the claim again.
+  isPrimary(it);
+  claimedBy(arnOf('run-1'), { yielding: true })(it);
+  expect(await check(it, { separationError })).toMatchObject({ done: true });
+  expect(incidentOf(it)?.claim).toMatchObject({ yielding: false });
+  claimedBy(arnOf('other'))(it);
+  await expect(check(it, { separationError })).rejects.toMatchObject({ name: 'ClaimLost' });
+});

@@ -1,0 +1,189 @@
+import { expect, test } from '@jest/globals';
+import type { RunState } from '../../../functions/contract/run-state.ts';
+import { promotionProposed, requestOf } from '../../../functions/failover/approval.ts';
+import { closeIncident } from '../../../functions/handlers/close-incident.ts';
+import { assessmentOf, confirmation } from '../../support/evidence.ts';
+import type { Stage } from '../../support/ports.ts';
+import { stage } from '../../support/ports.ts';
+import { recordOf } from '../../support/readings.ts';
+import { aRun, arnOf, claimedBy, fails, holding, incidentOf, setIncident } from '../../support/run.ts';
+import { east, instant, now, west } from '../../support/sessions.ts';
+
+const held = { assessment: assessmentOf({ badSince: undefined }) };
+const close = (it: Stage, state = holding(it, aRun({ trigger: 'manual' }), held)) =>
+  closeIncident(it.ports, it.settings)({ state });
+
+test('CloseIncident pages people, sends an event, writes a note and releases the claim', async () => {
+  const it = stage();
+  const outcome = await close(it);
+  expect(outcome).toMatchObject({ outcome: 'held', region: west, closedAt: instant(now) });
+  expect(it.hooks.calls).toEqual([
+    ...['journal.readIncident', 'pager.page', 'bus.emit', 'journal.note', 'journal.release'],
+    // Checks whether a request for approval is open, from a run that lost its claim to this run.
+    'journal.readIncident',
+  ]);
+  expect(it.pages).toMatchObject([{ subject: 'HELD, nothing changed: sessions in us-west-2' }]);
+  expect(it.events).toEqual([{ type: 'Failover Closed', detail: { ...outcome, execution: arnOf('run-1') } }]);
+  expect(it.ports.journal.notes.get('run-1')).toBe(JSON.stringify(outcome));
+  expect(incidentOf(it)?.claim).toBeUndefined();
+  expect(await close(it, { run: aRun(), ...held })).toMatchObject({ outcome: 'held' });
+});
+
+test.each([
+  ['PlanChanged', 'data arrives', { override: ['NotPersistent'] }],
+  ['ClaimLost', 'another run took sessions over', undefined],
+])(
+  'a run that stopped for %s because "%s" is held, and suggests an override if one would help',
+  async (name, why, overrideWith) => {
+    const it = stage();
+    claimedBy(arnOf('other'))(it);
+    const stopped = { Error: name, Cause: JSON.stringify({ errorMessage: why }) };
+    const outcome = await close(it, { run: aRun({ trigger: 'manual' }), ...held, stopped });
+    expect(outcome).toMatchObject({ outcome: 'held', reason: `${name}: ${why}` });
+    expect(outcome.overrideWith).toEqual(overrideWith && expect.objectContaining(overrideWith));
+    expect(it.pages).toHaveLength(1);
+    expect(incidentOf(it)?.claim?.owner).toBe(arnOf('other'));
+  },
+);
+
+test.each([
+  ['ApprovalDeclined', instant(now)],
+  ['States.Timeout', undefined],
+])('after %s, the request in the journal was declined at %s', async (name, expected) => {
+  const it = stage();
+  const state = holding(it, aRun(), { ...held, unapproved: { Error: name, Cause: 'no' } });
+  const asked = promotionProposed('sessions', held.assessment);
+  const request = requestOf(asked, { owner: aRun().execution.id, now: new Date(now), seconds: 900 });
+  setIncident(it.ports.journal.incidents, { approval: request });
+  await close(it, state);
+  expect(incidentOf(it)?.approval?.declinedAt).toBe(expected);
+});
+
+test.each([
+  ['is open', 'other', 900, arnOf('other')],
+  ['has expired', 'other', 0, undefined],
+  ['was its own', 'run-1', 900, undefined],
+])(
+  'a manual run that holds returns the claim to a run whose question to people %s',
+  async (_, owner, seconds, expected) => {
+    const it = stage();
+    const state = holding(it, aRun({ trigger: 'manual' }), held);
+    const asked = promotionProposed('sessions', held.assessment);
+    const approval = requestOf(asked, { owner: arnOf(owner), now: new Date(now), seconds });
+    setIncident(it.ports.journal.incidents, { approval });
+    await close(it, state);
+    expect(incidentOf(it)?.claim?.owner).toBe(expected);
+  },
+);
+
+test('the note of a run that changed something is kept for good, and any other expires', async () => {
+  const it = stage();
+  const epoch = { counter: 2, region: west };
+  const state: RunState = {
+    ...{ ...holding(it), assessment: assessmentOf() },
+    promotion: { outcome: 'already-primary', epoch, from: west, calledAt: instant(now), evidenceReadAt: instant(now) },
+    check: { done: true, epoch, detail: 'it takes writes' },
+    verification: { verifiedAt: instant(now), differences: [] },
+  };
+  const outcome = await close(it, state);
+  expect(it.hooks.calls).toContain('journal.keep');
+  expect(it.hooks.calls).not.toContain('journal.note');
+  expect(JSON.parse(it.ports.journal.notes.get('run-1') ?? '')).toEqual(
+    JSON.parse(JSON.stringify({ ...outcome, state })),
+  );
+});
+
+test('the page about a promotion has the command that ends the cooldown in the other Regions', async () => {
+  const it = stage();
+  const promotedAt = instant(now);
+  const epoch = { counter: 2, region: west };
+  const state: RunState = {
+    ...holding(it),
+    assessment: assessmentOf(),
+    approval: { ...promotionProposed('sessions', assessmentOf()), approvedBy: 'grace' },
+    promotion: { outcome: 'requested', epoch, from: 'us-east-1', calledAt: promotedAt, evidenceReadAt: promotedAt },
+    check: { done: true, epoch, detail: 'd' },
+    publication: [{ record: recordOf(west, 2, { promotedAt }), version: 2, nudged: [] }, { outcome: 'changed' }],
+    verification: { verifiedAt: promotedAt, differences: [] },
+  };
+  expect(await close(it, state)).toMatchObject({ outcome: 'lossy', approvedBy: 'grace', promotedAt });
+  const [, value = ''] =
+    /put-parameter --region us-east-1 --name \/failover\/sessions\/acknowledged .*--value '([^']+)'/.exec(
+      it.pages[0]?.body ?? '',
+    ) ?? [];
+  expect(JSON.parse(value)).toMatchObject({ epoch: 2, region: west, promotedAt });
+});
+
+test.each<[line: string, facts: Parameters<typeof assessmentOf>[0]]>([
+  ['unserved (us-east-1 does not answer us-west-2, and nothing arrived for 150 s). What ends it: the return', {}],
+  ['moving (the datastore is modifying). What ends it: the end', { change: { status: 'modifying', since: now } }],
+  [
+    'unpublished (the primary is us-east-1, and clients are led to us-west-2)',
+    { roles: { primary: east, here: 'SECONDARY', disagree: [], expected: west } },
+  ],
+  [
+    'served (us-east-1 answers us-west-2).\n',
+    {
+      badSince: undefined,
+      confirmations: [confirmation('ownReach', 'up')],
+      roles: { primary: east, here: 'SECONDARY', disagree: [], expected: west, requested: west },
+    },
+  ],
+])('a dry run names the situation %s', async (line, facts) => {
+  const it = stage();
+  await close(it, { run: aRun({ mode: 'dry-run', claim: 'none' }), assessment: assessmentOf(facts) });
+  expect(it.pages[0]?.body).toContain(`\nSituation: ${line}`);
+});
+
+test('a dry run in a primary that tried no write does not call it unserved', async () => {
+  const it = stage();
+  const assessment = assessmentOf({ roles: { primary: west, here: 'PRIMARY', disagree: [] }, confirmations: [] });
+  await close(it, { run: aRun({ mode: 'dry-run', claim: 'none' }), assessment });
+  expect(it.pages[0]?.body).toMatch(/^Whether clients can write is not known(?!.*unserved)/s);
+});
+
+test('a dry run is reported and noted, but releases no claim', async () => {
+  const it = stage();
+  claimedBy(arnOf('other'))(it);
+  await close(it, { run: aRun({ mode: 'dry-run', claim: 'none' }), ...held });
+  expect(it.pages).toMatchObject([{ subject: 'DRY RUN, nothing changed: sessions in us-west-2' }]);
+  expect(it.ports.journal.notes.has('run-1')).toBe(true);
+  expect(incidentOf(it)?.claim?.owner).toBe(arnOf('other'));
+});
+
+test('a failed page, event, note or release marks the outcome as degraded, and the run succeeds', async () => {
+  for (const call of ['pager.page', 'bus.emit', 'journal.note', 'journal.release']) {
+    const it = stage();
+    fails(call)(it);
+    expect(await close(it)).toMatchObject({ degraded: [expect.stringContaining(`${call} is down`)] });
+    expect(it.lines).toMatchObject([{ message: 'could not tell' }]);
+  }
+});
+
+test('CloseIncident fails if it could neither page people nor send an event, so that AskForHelp runs', async () => {
+  const it = stage();
+  fails('pager.page')(it);
+  fails('bus.emit')(it);
+  await expect(close(it)).rejects.toThrow('neither SNS nor EventBridge');
+});
+
+test('if nobody needs a page about the run, CloseIncident succeeds without the event too', async () => {
+  const it = stage();
+  fails('bus.emit')(it);
+  const untold = [expect.stringContaining('machines')];
+  expect(await close(it, { run: aRun({ claim: 'refused' }) })).toMatchObject({ outcome: 'held', degraded: untold });
+});
+
+test('a run that lost its claim does not report the outage that it saw before', async () => {
+  const it = stage();
+  const stopped = { Error: 'ClaimLost', Cause: 'another run took sessions over' };
+  await close(it, { run: aRun({ trigger: 'manual' }), assessment: assessmentOf({}), stopped });
+  expect(it.pages[0]?.body).toMatch(/^Whether clients can write is not known: .*\nFollow the other pages/);
+});
+
+test('a run that was refused the claim sends people to the run at work', async () => {
+  const it = stage();
+  await close(it, { run: aRun({ trigger: 'manual', claim: 'refused', claimedBy: arnOf('other') }) });
+  expect(it.pages[0]?.body).toContain('Wait for the run named below');
+  expect(it.pages[0]?.body).toContain(arnOf('other'));
+});

@@ -1,0 +1,127 @@
+import { readFileSync } from 'node:fs';
+import { afterEach, expect, test } from '@jest/globals';
+import type { FenceRequest } from '../../../functions/contract/fence.ts';
+import { FenceAnswer } from '../../../functions/contract/fence.ts';
+import { fenceCacheStep } from '../../../functions/handlers/fence-cache.ts';
+import { touchCacheStep } from '../../../functions/handlers/touch-cache.ts';
+import { eventually } from '../../support/eventually.ts';
+import { aWorld } from '../a-world.ts';
+import { aServer } from '../redis/a-server.ts';
+
+const stops: (() => unknown)[] = [];
+afterEach(async () => {
+  for (const stop of stops.splice(0).reverse()) await stop();
+});
+
+/** A server whose user `failover` has the permissions that docs/deploy.md names, changed by `but`. */
+const server = async ({ directives = [], but = [] }: { directives?: string[]; but?: string[] } = {}) => {
+  const started = await aServer(...directives);
+  stops.push(started.stop);
+  await started.client.call('ACL', 'SETUSER', 'failover', ...rules.split(' '), '>secret', ...but);
+  return started;
+};
+
+/** The permissions that the functions' user needs, as docs/deploy.md names them. */
+const [, rules = ''] = /^ {4}(on ~failover:\* .+)$/m.exec(readFileSync('docs/deploy.md', 'utf8')) ?? [];
+const credentials = { username: 'failover', password: 'secret' };
+
+const targetAt = (port: number) => ({ host: '127.0.0.1', port, tls: false, cluster: false, credentials });
+const fence = async (
+  port: number,
+  act: FenceRequest['act'],
+  { mark = 'run-1', leaseMs = 3000, count = false } = {},
+) => {
+  const { world } = aWorld();
+  const until = world.clock.now().getTime() + leaseMs;
+  const request = { datastore: 'sessions', target: targetAt(port), act, mark, until, ...(count && { count }) };
+  const { shards, detail } = FenceAnswer.parse(
+    await fenceCacheStep.inWorld(world)(request, { awsRequestId: 'request-1' }),
+  );
+  return { ...shards[0], detail };
+};
+
+const aPair = async () => {
+  const primary = await server();
+  const copy = await server({
+    directives: ['--replicaof', `127.0.0.1 ${primary.port}`],
+  });
+  await eventually(async () => /master_link_status:up/.test(await copy.client.info('replication')));
+  return { primary, copy };
+};
+
+test('a fence holds writes back until it is lowered, and every earlier write reaches the replica before its mark', async () => {
+  const { primary, copy } = await aPair();
+  await primary.client.set('before', '1');
+  expect(await fence(primary.port, 'raise')).toMatchObject({ role: 'master', marked: true });
+  const write = primary.client.set('behind', '1');
+
+  await eventually(async () => (await fence(copy.port, 'find')).marked === true);
+  expect(await copy.client.get('before')).toBe('1');
+  expect(await fence(primary.port, 'lower', { mark: 'run-2' })).toMatchObject({ marked: false });
+  expect(await copy.client.exists('behind')).toBe(0);
+
+  await fence(primary.port, 'lower');
+  await write;
+  await eventually(async () => (await copy.client.exists('behind')) === 1);
+  expect(await fence(primary.port, 'find')).toMatchObject({ marked: false });
+});
+
+test('the count of changes stands still behind a fence, rises with a write, and is told only when asked for', async () => {
+  const { port, client } = await server();
+  await client.set('expiring', '1', 'PX', 200);
+  const { changes } = await fence(port, 'raise', { leaseMs: 15_000, count: true });
+  expect(changes).toMatchObject({ count: 2 });
+  await eventually(async () => (await client.get('expiring')) === null);
+  expect(await fence(port, 'renew', { count: true })).toMatchObject({ changes });
+  expect(await fence(port, 'renew')).not.toHaveProperty('changes');
+
+  await client.client('UNPAUSE');
+  await client.set('behind', '1');
+  expect((await fence(port, 'renew', { count: true })).changes?.count).toBeGreaterThan(2);
+});
+
+test('a fence expires by itself, and a late request raises none', async () => {
+  const { port, client } = await server();
+  await fence(port, 'raise', { leaseMs: 300 });
+  expect(await client.set('after', '1')).toBe('OK');
+  expect(await fence(port, 'raise', { mark: 'late', leaseMs: -1 })).toMatchObject({ marked: false });
+  expect(await client.set('after', '2')).toBe('OK');
+});
+
+test('a primary that became a replica is released at once, and its waiting writes are refused', async () => {
+  const { primary, copy } = await aPair();
+  await fence(primary.port, 'raise', { leaseMs: 60_000 });
+  await eventually(async () => (await fence(copy.port, 'find')).marked === true);
+  const another = primary.client.duplicate();
+  stops.push(() => another.disconnect());
+  const write = another.set('behind', '1');
+  await copy.client.replicaof('NO', 'ONE');
+  await primary.client.replicaof('127.0.0.1', copy.port);
+  expect(await fence(primary.port, 'renew', { leaseMs: 60_000 })).toMatchObject({ role: 'slave' });
+  await expect(write).rejects.toThrow('READONLY');
+  expect(await fence(copy.port, 'find')).toMatchObject({ role: 'master', marked: true });
+});
+
+test.each([
+  ['NOPERM', 'the login may not pause', { but: ['-client|pause'] }],
+  ['OOM', 'the cache is full', { directives: ['--maxmemory', '1', '--maxmemory-policy', 'noeviction'] }],
+])('a fence is refused with %s if %s, and no write waits', async (refusal, _, setting) => {
+  const { port, client } = await server(setting);
+  for (const act of ['try', 'raise'] as const)
+    expect(await fence(port, act)).toMatchObject({
+      marked: false,
+      refusal,
+    });
+  expect(await client.del('any')).toBe(0);
+});
+
+test('the Redis user of docs/deploy.md has every permission that TouchCache needs', async () => {
+  const { port } = await server();
+  const { world } = aWorld();
+  const target = targetAt(port);
+  const look = { datastore: 'sessions', local: { target, beat: true, canary: true }, remote: { target } };
+  expect(await touchCacheStep.inWorld(world)(look, { awsRequestId: 'request-1' })).toMatchObject({
+    local: { shards: [{ wrote: true, beat: true }] },
+    remote: { wrote: true },
+  });
+});

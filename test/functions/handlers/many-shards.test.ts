@@ -1,0 +1,107 @@
+import { setImmediate } from 'node:timers/promises';
+import { expect, test } from '@jest/globals';
+import { slotsOf } from '../../../bench/shards/one-server.ts';
+import type { TouchAnswer } from '../../../functions/contract/touch.ts';
+import { fenceCacheStep } from '../../../functions/handlers/fence-cache.ts';
+import { touchCacheStep } from '../../../functions/handlers/touch-cache.ts';
+import { assessTestWrite, refusesWrites } from '../../../functions/health/confirmations.ts';
+import type { CacheNetwork } from '../../../functions/middleware/cache-network.ts';
+import { functionMemoryFor, lacksMemory } from '../../../functions/readiness/function-memory.ts';
+import { within } from '../../../functions/redis/within.ts';
+import { untriedWrites } from '../../../functions/state/own-region.ts';
+import { answered, primaryLost } from '../../support/readings.ts';
+import { aWorld } from '../a-world.ts';
+
+const at = (host: string) => ({ host, port: 6379, tls: true, cluster: true });
+const never = () => new Promise<never>(() => {});
+
+/**
+ * A cluster that answers at once, and a function that works for `costMs` on each connection. Time passes only by that
+ * work, or when there is nothing to do. The host `dark` never answers.
+ */
+const slowFunction = ({ shards, costMs }: { shards: number; costMs: number }) => {
+  const seen = { now: 0, workedMs: 0, open: 0, mostOpen: 0 };
+  const network: CacheNetwork = {
+    ...{ reach: never, cname: never, txt: never },
+    thread: { workedMs: () => seen.workedMs, caughtUp: () => setImmediate() },
+    open: async ({ host }) => {
+      if (host === 'dark') return never();
+      seen.now += costMs;
+      seen.workedMs += costMs;
+      seen.mostOpen = Math.max(seen.mostOpen, ++seen.open);
+      const keys = new Map<unknown, unknown>();
+      const answers: Record<string, (key?: unknown, value?: unknown) => unknown> = {
+        CLUSTER: () => Array.from({ length: shards }, (_, index) => [...slotsOf(index, shards), [`n${index}`, 6379]]),
+        INFO: () => 'role:master',
+        SET: (key, value) => keys.set(key, value),
+        GET: (key) => keys.get(key),
+      };
+      return { call: async (name, ...args) => answers[name]?.(...args), close: () => void seen.open-- };
+    },
+  };
+  const sleep = async (ms: number): Promise<void> => {
+    for (const due = seen.now + ms; seen.now < due; ) {
+      const before = seen.workedMs;
+      for (const _ of [1, 2, 3]) if (seen.now < due) await setImmediate();
+      if (seen.workedMs === before) seen.now = Math.max(seen.now, Math.min(due, seen.now + 100));
+    }
+  };
+  const world = { ...aWorld().world, network, clock: { now: () => new Date(seen.now), sleep } };
+  const touch = async (remote: string): Promise<TouchAnswer> => {
+    const local = { target: at('here'), beat: false, canary: true };
+    const request = { datastore: 'sessions', local, remote: { target: at(remote) } };
+    return (await touchCacheStep.inWorld(world)(request, { awsRequestId: 'r' })) as TouchAnswer;
+  };
+  return { seen, world, touch };
+};
+
+const written = ({ local }: TouchAnswer) => local?.shards.filter(({ wrote }) => wrote).length;
+
+test('500 shards are read although that takes longer than a cache may be silent, and few connections are open at once', async () => {
+  const { seen, touch } = slowFunction({ shards: 500, costMs: 3 });
+  const answer = await touch('there');
+  expect([written(answer), answer.remote]).toEqual([500, { reach: 'alive', wrote: true }]);
+  expect(seen.mostOpen).toBeLessThan(50);
+});
+
+test('a function that is busy with its own cache still finds a dark primary unreachable, if it had time to wait', async () => {
+  expect((await slowFunction({ shards: 500, costMs: 3 }).touch('dark')).remote).toMatchObject({ reach: 'unreachable' });
+  expect((await slowFunction({ shards: 500, costMs: 20 }).touch('dark')).remote).toMatchObject({ reach: 'unknown' });
+});
+
+test('a function that is too slow keeps the shards that answered, names the remedy, and reports no outage', async () => {
+  const answer = await slowFunction({ shards: 500, costMs: 20 }).touch('there');
+  const tooSlow = { reach: 'alive', cutShort: 'working', detail: expect.stringMatching(/ more: .*functionMemory/) };
+  expect(answer).toMatchObject({ local: tooSlow, remote: { ...tooSlow, wrote: false } });
+  expect(written(answer)).toBeGreaterThan(50);
+
+  const seen = primaryLost({ touch: answered(answer) });
+  const ownReach = assessTestWrite(seen);
+  expect([ownReach.verdict, refusesWrites(ownReach)]).toEqual(['up', false]);
+  expect(untriedWrites(seen)).toContain('functionMemory');
+});
+
+test('a fence that is too slow keeps the shards that it reached, and names the remedy', async () => {
+  const { world } = slowFunction({ shards: 500, costMs: 20 });
+  const request = { datastore: 'sessions', target: at('here'), act: 'raise', mark: 'm', until: 15_000 };
+  expect(await fenceCacheStep.inWorld(world)(request, { awsRequestId: 'r' })).toMatchObject({
+    shards: expect.arrayContaining([expect.objectContaining({ marked: true })]),
+    detail: expect.stringContaining('functionMemory'),
+  });
+});
+
+test('an answer that arrives while the thread works is not late', async () => {
+  const answer = within(
+    100,
+    'call',
+    setImmediate().then(() => setImmediate('answer')),
+  );
+  for (const end = performance.now() + 150; performance.now() < end; );
+  expect(await answer).toBe('answer');
+});
+
+test.each([true, false])('with TLS %s, the memory that a number of shards needs is enough for it', (tls) => {
+  expect([90, 91, 500].map(functionMemoryFor)).toEqual([undefined, 1769, 1769]);
+  for (const shards of [1, 90, 91, 500])
+    expect(lacksMemory({ access: { tls }, functionMemory: functionMemoryFor(shards) }, shards)).toBe(false);
+});

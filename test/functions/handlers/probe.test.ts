@@ -1,0 +1,164 @@
+import { expect, test } from '@jest/globals';
+import { probe } from '../../../functions/handlers/probe.ts';
+import type { Stage } from '../../support/ports.ts';
+import { stage } from '../../support/ports.ts';
+import { probeMemory, recordOf } from '../../support/readings.ts';
+import type { Change } from '../../support/run.ts';
+import { dataArrives, fails, publishedAs, really, turnSwitch } from '../../support/run.ts';
+import { ago, configWith, east, endpointOf, now, outside, west } from '../../support/sessions.ts';
+
+const look = (it: Stage, input: { looks?: number } = { looks: 1 }) => probe(it.ports, it.settings)(input);
+const values = ({ metrics }: Stage) => Object.fromEntries(metrics.map(({ name, value }) => [name, value]));
+const memoryOf = ({ ports }: Stage) => ports.journal.probes.get('sessions');
+
+test.each<[what: string, published: object, remembered: object, happen: Change]>([
+  [
+    'as SECONDARY with the primary lost',
+    { ProbeRan: 1, DataArriving: 0, PrimaryReachable: 0 },
+    { role: 'SECONDARY', badSince: expect.any(Number) },
+    () => {},
+  ],
+  [
+    'as SECONDARY in health',
+    { ProbeRan: 1, DataArriving: 1, PrimaryReachable: 1 },
+    { primaryReachedAt: now },
+    (it) => {
+      it.reality.dark.clear();
+      dataArrives(it);
+      delete memoryOf(it)?.badSince;
+    },
+  ],
+  [
+    'as SECONDARY at the end of an outage',
+    { ProbeRan: 1, DataArriving: 1 },
+    { primaryReachedAt: now },
+    (it) => {
+      it.reality.dark.clear();
+      dataArrives(it);
+    },
+  ],
+  ['as PRIMARY', { ProbeRan: 1 }, { role: 'PRIMARY' }, really({ primary: west })],
+  ['as a cluster that left its group', { ProbeRan: 1 }, { role: 'PRIMARY' }, really({ separated: west })],
+  ['with no memory of the primary', { ProbeRan: 1 }, {}, ({ ports }) => ports.journal.probes.clear()],
+  ['without an answer of TouchCache', {}, {}, fails('functions.touch')],
+  ['without its own role', {}, {}, ({ reality }) => reality.dark.add(west)],
+  ['as PRIMARY that takes no heartbeat', {}, {}, really({ primary: west, promotion: 'refuses-writes' })],
+])('a look %s publishes %j', async (_, published, remembered, happen) => {
+  const it = stage();
+  happen(it);
+  expect(await look(it)).toEqual({ looked: 1 });
+  expect(values(it)).toEqual(published);
+  expect(memoryOf(it)).toMatchObject(remembered);
+  if (!('ProbeRan' in published)) expect(it.lines[0]).toMatchObject({ message: 'look saw nothing' });
+});
+
+test('after an outage, PrimaryReachable waits one look for DataArriving, and no longer', async () => {
+  const it = stage();
+  it.reality.dark.clear();
+  await look(it);
+  expect(values(it)).toEqual({ ProbeRan: 1, DataArriving: 0 });
+  await look(it);
+  expect(values(it)).toEqual({ ProbeRan: 1, DataArriving: 0, PrimaryReachable: 1 });
+});
+
+test('after a gap between two looks, the outage counts from the new look', async () => {
+  for (const [seconds, badSince] of [
+    [130, ago(200)],
+    [131, now],
+  ] as const) {
+    const it = stage();
+    it.ports.journal.probes.set('sessions', probeMemory({ lookedAt: ago(seconds), badSince: ago(200) }));
+    await look(it);
+    expect([seconds, memoryOf(it)?.badSince]).toEqual([seconds, badSince]);
+  }
+});
+
+/** The last look reached the primary. */
+const lately: Change = ({ ports }) => ports.journal.probes.set('sessions', probeMemory({ badSince: undefined }));
+const longAgo: Change = ({ ports }) => ports.journal.probes.set('sessions', probeMemory({ badSince: ago(60) }));
+test.each<[runs: number, what: string, happen: readonly Change[]]>([
+  [1, 'a bad look is followed by another one', [lately]],
+  [0, 'the outage is a minute old: other runs were started for it', [longAgo]],
+  [0, 'the switch is off', [lately, turnSwitch('off')]],
+  [0, 'the switch is unreadable', [lately, turnSwitch('?')]],
+  [0, 'data arrives', [lately, dataArrives]],
+])('Probe starts this many runs: %d, if %s', async (runs, _, happen) => {
+  const it = stage();
+  for (const change of happen) change(it);
+  await look(it);
+  expect(it.started).toHaveLength(runs);
+});
+
+test('only the Region of the primary writes the heartbeat', async () => {
+  for (const [primary, beat] of [
+    [west, true],
+    ['us-east-1', false],
+  ] as const) {
+    const it = stage();
+    really({ primary })(it);
+    const beats: unknown[] = [];
+    const { functions } = it.ports;
+    const touch: typeof functions.touch = (name, request) => {
+      beats.push(request.local?.beat);
+      return functions.touch(name, request);
+    };
+    await look({ ...it, ports: { ...it.ports, functions: { ...functions, touch } } });
+    expect([...new Set(beats)]).toEqual([beat]);
+  }
+});
+
+test.each([
+  [west, [endpointOf(west)]],
+  [east, []],
+])("without ElastiCache's API, and with %s published, the heartbeat goes to %j", async (published, hosts) => {
+  const it = stage();
+  const { functions, topology } = it.ports;
+  const beaten: string[] = [];
+  const dark = async () => ({ outcome: 'dark', detail: 'no answer' }) as const;
+  const touch: typeof functions.touch = (name, request) => {
+    if (request.local?.beat) beaten.push(request.local.target.host);
+    return functions.touch(name, request);
+  };
+  publishedAs(recordOf(published, 2))(it);
+  const ports = {
+    ...it.ports,
+    functions: { ...functions, touch },
+    topology: { ...topology, readGroup: dark, readMember: dark },
+  };
+  await look({ ...it, ports });
+  expect([...new Set(beaten)]).toEqual(hosts);
+  expect(values(it)).toEqual({});
+});
+
+test('Probe looks as often in a minute as the profile says, at fixed times', async () => {
+  const it = stage();
+  it.hooks.before('functions.touch', () => really({ now: it.reality.now + 3000 })(it));
+  expect(await look(it, {})).toEqual({ looked: 6 });
+  expect(it.reality.now).toBe(now + 53_000);
+  expect(it.metrics[0]).toMatchObject({ dimensions: { Datastore: 'sessions' }, highResolution: true });
+
+  const economy = stage({ config: configWith({ profile: 'economy' }) });
+  expect(await look(economy, {})).toEqual({ looked: 1 });
+  expect(economy.metrics[0]).toMatchObject({ highResolution: false });
+});
+
+test('a failed look is logged, does not count as ProbeRan, and does not stop the next look', async () => {
+  for (const call of ['journal.writeProbe', 'journal.readProbe']) {
+    const it = stage();
+    let first = true;
+    it.hooks.before(call, () => {
+      if (!first) return;
+      first = false;
+      throw new Error(`${call} failed once`);
+    });
+    expect(await look(it, { looks: 2 })).toEqual({ looked: 1 });
+    expect(it.lines).toMatchObject([
+      { message: 'look failed', fields: { reason: expect.stringContaining(`${call} failed once`) } },
+    ]);
+    expect(it.metrics.filter(({ name }) => name === 'ProbeRan')).toHaveLength(1);
+  }
+});
+
+test('Probe looks at nothing in a Region without a member', async () => {
+  expect(await look(stage({ region: outside }))).toEqual({ looked: 0 });
+});

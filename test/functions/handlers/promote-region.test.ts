@@ -1,0 +1,352 @@
+import { describe, expect, test } from '@jest/globals';
+import type { Run } from '../../../functions/contract/execution.ts';
+import type { Intent } from '../../../functions/contract/journal.ts';
+import type { RunState } from '../../../functions/contract/run-state.ts';
+import { assessHealth } from '../../../functions/handlers/assess-health.ts';
+import { promoteRegion } from '../../../functions/handlers/promote-region.ts';
+import { requestApproval } from '../../../functions/handlers/request-approval.ts';
+import type { Stage } from '../../support/ports.ts';
+import { epochRecord, record, stage, switchParameter } from '../../support/ports.ts';
+import { probeMemory, recordOf } from '../../support/readings.ts';
+import type { Change } from '../../support/run.ts';
+import {
+  approvalIn,
+  aRun,
+  arnOf,
+  claimedBy,
+  dataArrives,
+  executionOf,
+  fails,
+  holding,
+  incidentOf,
+  promotedIntent,
+  publishedAs,
+  really,
+  setIncident,
+  turnSwitch,
+} from '../../support/run.ts';
+import { ago, east, endpointOf, instant, metricAlarm, now, outside, west } from '../../support/sessions.ts';
+import { memory } from '../../support/standing.ts';
+import { third, threeStage, threeView } from '../../support/three-regions.ts';
+
+const promote = (it: Stage, state: RunState = holding(it)) => promoteRegion(it.ports, it.settings)({ state });
+const promoted = [`accept 2 ${west}`, 'promote sessions-usw2'];
+const remember =
+  (parts: Parameters<typeof probeMemory>[0]): Change =>
+  ({ ports }) =>
+    ports.journal.probes.set('sessions', probeMemory(parts));
+const later =
+  (ms: number): Change =>
+  ({ reality }) =>
+    Object.assign(reality, { now: reality.now + ms });
+
+test('PromoteRegion accepts the epoch and notes the call in one write, then calls once, even if it is invoked again', async () => {
+  const it = stage();
+  it.reality.promotion = 'ignored';
+  const state = holding(it);
+  const promotion = {
+    outcome: 'requested',
+    epoch: { counter: 2, region: west },
+    from: east,
+    calledAt: instant(now),
+    evidenceReadAt: instant(now),
+  };
+  expect(await promote(it, state)).toEqual(promotion);
+  expect(incidentOf(it)?.intent).toEqual({
+    ...promotedIntent,
+    calledAt: instant(now),
+    lossBoundMs: 800,
+    loss: { boundMs: 10_000, recoveryPoint: now - 60_000 },
+  });
+
+  later(3000)(it);
+  expect(await promote(it, state)).toMatchObject({ epoch: promotion.epoch, calledAt: instant(now) });
+  expect(it.hooks.changes).toEqual(promoted);
+});
+
+test('the new epoch is above every epoch that can be read', async () => {
+  const it = stage();
+  const state = holding(it);
+  setIncident(it.ports.journal.incidents, { epoch: { counter: 6, region: west } });
+  expect((await promote(it, state)).epoch).toEqual({ counter: 7, region: west });
+});
+
+test.each(['before', 'after'] as const)('a call that fails %s its effect is noted, and not repeated', async (when) => {
+  const it = stage();
+  it.hooks[when]('topology.promote', () => {
+    throw Object.assign(new Error('no answer'), { name: 'TimeoutError' });
+  });
+  await expect(promote(it)).rejects.toMatchObject({ name: 'TimeoutError' });
+  expect(incidentOf(it)?.intent).toMatchObject({ calledAt: instant(now) });
+  expect(it.hooks.calls.filter((call) => call === 'topology.promote')).toHaveLength(1);
+});
+
+test('if PromoteRegion is invoked twice at once, it calls once', async () => {
+  const it = stage();
+  const state = holding(it);
+  it.reality.promotion = 'ignored';
+  const ends: Promise<unknown>[] = [];
+  const start = () => ends.push(promote(it, state).catch((error: Error) => error.name));
+  // The second call begins a moment later, between the readings of the first call and its acceptance of the epoch.
+  it.hooks.before('journal.setYielding', () => {
+    later(1)(it);
+    if (ends.length === 1) start();
+  });
+  start();
+  await ends[0];
+  expect((await Promise.all(ends)).filter((end) => end === 'ClaimLost')).toHaveLength(1);
+  expect(it.hooks.changes).toEqual([expect.stringMatching(/^accept/), 'promote sessions-usw2']);
+});
+
+test.each<[error: string, what: string, happen: Change]>([
+  ['PlanChanged', 'data arrives again', dataArrives],
+  ['PlanChanged', 'the primary takes a write again', ({ reality }) => reality.dark.delete(east)],
+  ['PlanChanged', 'the switch is off', turnSwitch('off')],
+  ['PlanChanged', 'the switch is at observe', turnSwitch('observe')],
+  ['PlanChanged', 'the switch asks people first', turnSwitch('approve')],
+  ['PlanChanged', 'the switch is unreadable', turnSwitch('perhaps')],
+  ['PlanChanged', 'somebody promoted this Region', really({ primary: west })],
+  ['PlanChanged', 'Probe saw the primary once more', remember({ badSince: undefined })],
+  [
+    'PlanChanged',
+    'clients are fine and the witness fails',
+    (it) => {
+      it.alarms.set(outside, [metricAlarm('sessions-client-errors', { state: 'OK' })]);
+      fails('functions.witness')(it);
+    },
+  ],
+  [
+    'PlanChanged',
+    'somebody used up the epochs: the journal could not be read any more',
+    publishedAs(recordOf(east, 999_999_999_999)),
+  ],
+  ['ClaimLost', 'another run has the claim', claimedBy('another')],
+  [
+    'ClaimLost',
+    'another run takes the claim at the last moment',
+    (it) => it.hooks.before('journal.accept', () => claimedBy('another')(it)),
+  ],
+  [
+    'PlanChanged',
+    'its readings are more than 20 s old by the time of the call',
+    (it) => it.hooks.before('journal.setYielding', () => later(20_001)(it)),
+  ],
+  [
+    'PlanChanged',
+    'one of its readings took more than 20 s',
+    (it) => it.hooks.before('functions.touch', () => later(20_001)(it)),
+  ],
+  ['ServiceUnavailable', 'the journal takes no write', fails('journal.accept')],
+])('PromoteRegion stops with %s, and neither notes nor calls anything, if %s', async (name, _, happen) => {
+  const it = stage();
+  const state = holding(it);
+  happen(it);
+  await expect(promote(it, state)).rejects.toMatchObject({ name });
+  expect([it.hooks.changes, incidentOf(it)?.intent]).toEqual([[], undefined]);
+});
+
+test('evidence of 20 s is accepted, and evidence that becomes older before the call stops it', async () => {
+  const it = stage();
+  it.hooks.before('journal.setYielding', () => later(20_000)(it));
+  expect(await promote(it)).toMatchObject({ outcome: 'requested' });
+
+  const slow = stage();
+  slow.hooks.after('journal.accept', () => later(20_001)(slow));
+  await expect(promote(slow)).rejects.toMatchObject({ name: 'PlanChanged' });
+  expect(slow.hooks.changes).toEqual([`accept 2 ${west}`]);
+});
+
+const byHand = (override: Run['override'] = []) => aRun({ trigger: 'manual', requestedBy: 'ada', override });
+
+test('a manual run in a Region that people promoted accepts an epoch, but calls nothing', async () => {
+  const it = stage();
+  it.reality.primary = west;
+  it.ports.journal.reconciles.set('sessions', memory(1));
+  expect(await promote(it, holding(it, byHand()))).toMatchObject({ outcome: 'already-primary', from: west });
+  expect(it.hooks.changes).toEqual([`accept 2 ${west}`]);
+  expect(incidentOf(it)?.intent).toMatchObject({ kind: 'adopt', to: west });
+});
+
+const separatedBefore = (seconds: number, parts: Partial<Intent> = {}): { it: Stage; separating: Intent } => {
+  const it = stage();
+  const separateCalledAt = instant(ago(seconds));
+  const separating = { ...promotedIntent, owner: arnOf('another'), separateCalledAt, ...parts };
+  setIncident(it.ports.journal.incidents, { intent: separating, epoch: separating.epoch });
+  it.reality.status = 'modifying';
+  return { it, separating };
+};
+const separatingRun = byHand(['TargetUnfit', 'ChangeInProgress']);
+
+test('no run promotes a Region that is being separated: the note of the separation stays', async () => {
+  // Half an hour later, ElastiCache may still show the member as associated.
+  const { it, separating } = separatedBefore(1800);
+  await expect(promote(it, holding(it, separatingRun))).rejects.toMatchObject({ name: 'PlanChanged' });
+  expect([it.hooks.changes, incidentOf(it)?.intent]).toEqual([[], separating]);
+});
+
+test('a separation that ElastiCache refused hinders no other run', async () => {
+  const { it } = separatedBefore(10, { separateRefusedAt: instant(ago(9)) });
+  expect(await promote(it, holding(it, separatingRun))).toMatchObject({ outcome: 'requested' });
+});
+
+/** People were asked as in the workflow. `answer` is the approval that the page tells them to send. */
+const asked = async (it: Stage = stage(), run: Run = aRun(), ports: Stage['ports'] = it.ports) => {
+  if (run.trigger === 'automatic') turnSwitch('approve')(it);
+  const assessment = await assessHealth(ports, it.settings)({ state: holding(it, run) });
+  expect(assessment.next).toBe('ask');
+  await requestApproval(ports, it.settings)({ state: { run, assessment }, token: 'AQC+token==' });
+  const answer = approvalIn(it.pages.at(-1)?.body ?? '');
+  return { it, answer, state: (approval: unknown = answer): RunState => ({ run, assessment, approval }) };
+};
+
+describe('after people approved', () => {
+  test('one write accepts the epoch and uses up the approval, which allows one promotion', async () => {
+    const { it, state } = await asked();
+    later(899_000)(it);
+    remember({ lookedAt: it.reality.now })(it);
+    expect(await promote(it, state())).toMatchObject({ outcome: 'requested', epoch: { counter: 2, region: west } });
+    expect(it.hooks.changes).toEqual(promoted);
+    expect(incidentOf(it)?.approval).toMatchObject({ usedAt: instant(now + 899_000) });
+
+    it.reality.primary = east;
+    const run = aRun({ execution: executionOf('run-2') });
+    claimedBy(run.execution.id)(it);
+    await expect(promote(it, { ...state(), run })).rejects.toMatchObject({ name: 'PlanChanged' });
+    expect(it.hooks.changes).toEqual(promoted);
+  });
+
+  test('an approval counts while another run only waits, and not once that run is at work', async () => {
+    for (const yielding of [true, false]) {
+      const { it, state } = await asked();
+      claimedBy('another', { yielding })(it);
+      const end = promote(it, state()).catch(({ name }: Error) => name);
+      expect(await end).toEqual(yielding ? expect.objectContaining({ outcome: 'requested' }) : 'ClaimLost');
+    }
+  });
+
+  test.each<[why: string, what: string, happen: Change]>([
+    ['DataStillArriving', 'data arrives', dataArrives],
+    [
+      'TooFewConfirmations',
+      'a confirmation is missing',
+      (it) => {
+        it.alarms.clear();
+        fails('functions.witness')(it);
+      },
+    ],
+    ['LossAboveLimit', 'the loss is not known any more', remember({ lastDelayMs: undefined })],
+    [
+      'the approval expired',
+      'the answer is late',
+      (it) => {
+        later(901_000)(it);
+        remember({ lookedAt: it.reality.now })(it);
+      },
+    ],
+  ])('an approved promotion stops with "%s" if %s', async (why, _, happen) => {
+    const { it, state } = await asked();
+    happen(it);
+    const end = promote(it, state());
+    await expect(end).rejects.toMatchObject({ name: 'PlanChanged', message: expect.stringContaining(why) });
+    expect(it.hooks.changes).toEqual([]);
+    expect(incidentOf(it)?.approval).not.toHaveProperty('usedAt');
+  });
+
+  test.each([{ epoch: 3 }, { action: undefined }])(
+    'a wrong answer with %j is refused, and nothing is changed',
+    async (parts) => {
+      const { it, answer, state } = await asked();
+      await expect(promote(it, state({ ...answer, ...parts }))).rejects.toMatchObject({
+        name: 'InvalidRequest',
+        message: expect.stringMatching(`^approval: ${Object.keys(parts)[0]}: `),
+      });
+      expect(it.hooks.changes).toEqual([]);
+    },
+  );
+
+  test('an override that may lose data needs two people', async () => {
+    const it = stage();
+    remember({ lastDelayMs: undefined })(it);
+    const run = byHand(['LossAboveLimit']);
+    await expect(promote(it, holding(it, run))).rejects.toThrow(
+      /must approve the promotion: the override of LossAboveLimit/,
+    );
+    const { answer, state } = await asked(it, run);
+    await expect(promote(it, state({ ...answer, approvedBy: ' ADA ' }))).rejects.toThrow(
+      'somebody else must approve it',
+    );
+    expect(it.hooks.changes).toEqual([]);
+    expect(await promote(it, state())).toMatchObject({ outcome: 'requested' });
+  });
+
+  /**
+   * us-west-2 is lost. us-east-1 comes first by name, which decides between equal counters if both Regions may take an
+   * epoch.
+   */
+  test.each([
+    ['never', false, false],
+    ['only while people are asked', true, false],
+    ['only at the promotion', false, true],
+    ['both times', true, true],
+  ])('an approval stays valid if the Parameter Store of the lost Region answers %s', async (_, first, then) => {
+    const it = stage({ region: east });
+    really({ primary: west })(it);
+    it.reality.dark.clear();
+    it.reality.dark.add(west);
+    for (const region of [east, west]) publishedAs(recordOf(west, 1), region)(it);
+    it.ports.records.sets.splice(
+      0,
+      2,
+      { name: record, type: 'CNAME', ttl: 5, values: [endpointOf(west)], routed: false },
+      { name: epochRecord, type: 'TXT', ttl: 5, values: [`"1 ${west}"`], routed: false },
+    );
+    const { parameters } = it.ports;
+    let answers = first;
+    const read: typeof parameters.read = async (region, name) =>
+      region === west && answers
+        ? { outcome: 'answered', value: parameters.current(west, name) }
+        : parameters.read(region, name);
+    const ports = { ...it.ports, parameters: { ...parameters, read } };
+    const { state } = await asked(it, aRun(), ports);
+    answers = then;
+    expect(await promoteRegion(ports, it.settings)({ state: state() })).toMatchObject({ epoch: { region: east } });
+    expect(parameters.current(east, switchParameter)?.value).toBe('approve');
+  });
+});
+
+describe('with three Regions', () => {
+  const byPerson = aRun({ trigger: 'manual', requestedBy: 'arn:aws:iam::111122223333:user/ann' });
+
+  test('people may promote a Region that is not preferred, even if the preferred one is dark', async () => {
+    const it = threeStage(third);
+    expect(await promote(it, holding(it, byPerson))).toMatchObject({ epoch: { counter: 4, region: third } });
+    const alone = threeStage(third);
+    alone.reality.dark.add(west);
+    expect(await promote(alone, holding(alone, byPerson))).toMatchObject({ outcome: 'requested' });
+  });
+
+  test.each<[string, here: string, run: Run, happen: Change]>([
+    [
+      'is being promoted',
+      third,
+      byPerson,
+      ({ reality }) => reality.views.set(west, threeView(east, { status: 'modifying' })),
+    ],
+    ['is the primary', third, byPerson, ({ reality }) => reality.views.set(west, threeView(west))],
+    ['publishes a higher epoch', third, byPerson, publishedAs(recordOf(west, 2))],
+    ['is the primary', west, aRun(), ({ reality }) => reality.views.set(third, threeView(third))],
+  ])('a promotion stops if the other secondary %s after the readings, in %s', async (_, here, run, happen) => {
+    const it = threeStage(here);
+    it.hooks.before('journal.setYielding', () => happen(it));
+    await expect(promote(it, holding(it, run))).rejects.toMatchObject({
+      name: 'PlanChanged',
+      message: expect.stringContaining('another Region was faster'),
+    });
+    expect(it.hooks.changes).toEqual([]);
+  });
+
+  test('a Region that is not preferred never promotes itself without people', async () => {
+    const it = threeStage(third, 500);
+    await expect(promote(it)).rejects.toMatchObject({ name: 'PlanChanged' });
+  });
+});

@@ -1,0 +1,82 @@
+import { expect, test } from '@jest/globals';
+import { reconcile } from '../../../functions/handlers/reconcile.ts';
+import type { Stage } from '../../support/ports.ts';
+import { stage } from '../../support/ports.ts';
+import { fails, promotedIntent } from '../../support/run.ts';
+import { ago, config, east, instant, outside, sessions, west } from '../../support/sessions.ts';
+import { minuteLater } from '../reconcile/io/a-pass.ts';
+
+const two = { ...config, datastores: { carts: sessions, sessions } };
+const invocation = { requestId: 'request-1', signal: new AbortController().signal };
+const run = (it: Stage) => reconcile(it.ports, it.settings)({}, invocation);
+
+test('Reconcile returns one word for each datastore', async () => {
+  const it = stage();
+  it.reality.dark.clear();
+  expect(await run(it)).toEqual({ sessions: 'settled' });
+});
+
+test('an error in one datastore does not stop the others, and fails the invocation at the end', async () => {
+  const it = stage({ config: two });
+  const { journal } = it.ports;
+  const broken: typeof journal = {
+    ...journal,
+    readIncident: async (name) => {
+      if (name === 'carts') throw new Error('carts is broken');
+      return journal.readIncident(name);
+    },
+  };
+  await expect(run({ ...it, ports: { ...it.ports, journal: broken } })).rejects.toThrow('carts is broken');
+  expect(journal.reconciles.has('sessions')).toBe(true);
+});
+
+test('if several datastores wait for promotions, Reconcile invokes itself once for each, and these invocations start no others', async () => {
+  const it = stage({ config: two });
+  const promotedAt = it.reality.now + 30_000;
+  const intent = { ...promotedIntent, calledAt: instant(ago(10)) };
+  for (const datastore of ['carts', 'sessions']) it.ports.journal.incidents.set(datastore, { datastore, intent });
+  it.endings.set(intent.owner, { state: 'ended', at: new Date(ago(5)) });
+  it.hooks.before(`topology.readGroup ${west}`, () => {
+    if (it.reality.now >= promotedAt) it.reality.primary = west;
+  });
+  const started: object[] = [];
+  Object.assign(it.ports.functions, { nudge: async (_: string, input: object) => void started.push(input) });
+  const take = reconcile(it.ports, it.settings);
+
+  await take({ follow: true, datastore: 'carts' }, invocation);
+  expect([started, it.reality.primary]).toEqual([[], east]);
+  await take({}, invocation);
+  expect(new Set(started)).toEqual(new Set(['carts', 'sessions'].map((datastore) => ({ follow: true, datastore }))));
+  expect(await take({ follow: true, datastore: 'carts' }, invocation)).toEqual({ carts: 'finish' });
+  expect(started).toHaveLength(2);
+});
+
+test('if the journal is unreadable in an outage, people are told every hour what to do, and when it is over', async () => {
+  const it = stage();
+  const take = reconcile(it.ports, it.settings);
+  const minutes = async (count: number) => {
+    for (let minute = 0; minute < count; minute += 1) {
+      await take({}, invocation).catch(() => {});
+      minuteLater(it);
+    }
+  };
+  await minutes(1);
+  fails('journal.readIncident')(it);
+  await minutes(4);
+  expect(it.pages).toEqual([]);
+  await minutes(60);
+  expect(it.pages).toMatchObject([
+    {
+      subject: 'HELP: sessions in us-west-2: nothing here can fail over',
+      body: expect.stringContaining('aws elasticache'),
+    },
+  ]);
+  it.hooks.before('journal.readIncident', () => {});
+  it.reality.dark.clear();
+  await minutes(4);
+  expect(it.pages.slice(1)).toMatchObject([{ subject: 'OK: sessions in us-west-2: ServiceUnavailable is over' }]);
+});
+
+test('Reconcile does nothing in a Region without members', async () => {
+  expect(await run(stage({ region: outside }))).toEqual({});
+});

@@ -1,0 +1,67 @@
+import { expect, test } from '@jest/globals';
+import { requestApproval } from '../../../functions/handlers/request-approval.ts';
+import { assessmentOf } from '../../support/evidence.ts';
+import type { Stage } from '../../support/ports.ts';
+import { stage } from '../../support/ports.ts';
+import { approvalIn, aRun, claimedBy, executionOf, fails, holding, incidentOf } from '../../support/run.ts';
+import { instant, now } from '../../support/sessions.ts';
+
+const assessment = assessmentOf({ target: { faults: [] } }, 'ask');
+const ask = (it: Stage, state = holding(it, aRun(), { assessment })) =>
+  requestApproval(it.ports, it.settings)({ state, token: 'AQC+token==' });
+
+test('people get the commands for both answers, and the journal keeps the question without the token', async () => {
+  const it = stage();
+  expect(await ask(it)).toEqual({ askedPeople: true });
+  expect(it.pages).toMatchObject([
+    { subject: 'APPROVE? sessions in us-west-2, outage of 2026-11-23 11:58Z: make us-west-2 the primary' },
+  ]);
+  const [{ body } = { body: '' }] = it.pages;
+  for (const answer of ['success', 'failure'])
+    expect(body).toContain(`aws stepfunctions send-task-${answer} --region us-west-2 --task-token 'AQC+token=='`);
+  const asked = {
+    action: 'promote',
+    datastore: 'sessions',
+    target: 'us-west-2',
+    epoch: 5,
+    waives: ['LossAboveLimit'],
+    lossBoundMs: 'unknown',
+  };
+  expect(approvalIn(body, 'grace')).toEqual({ ...asked, approvedBy: 'grace' });
+  expect(incidentOf(it)).toMatchObject({ claim: { yielding: true } });
+  expect(incidentOf(it)?.approval).toEqual({
+    owner: aRun().execution.id,
+    asked,
+    askedAt: instant(now),
+    expiresAt: instant(now + 900_000),
+  });
+  expect(it.hooks.changes).toEqual([]);
+});
+
+test('a newer request replaces the previous one', async () => {
+  const it = stage();
+  await ask(it);
+  const later = aRun({ execution: executionOf('run-2') });
+  await ask(it, holding(it, later, { assessment }));
+  expect(incidentOf(it)?.approval).toMatchObject({ owner: later.execution.id });
+});
+
+test('a manual run says that somebody else must approve it, and asks nobody if it has no name', async () => {
+  const it = stage();
+  const byHand = (requestedBy?: string) => aRun({ trigger: 'manual', requestedBy, override: ['LossAboveLimit'] });
+  await ask(it, holding(it, byHand('ada'), { assessment }));
+  expect(it.pages[0]?.body).toContain('Somebody other than ada must approve it');
+  for (const name of [undefined, 'YOUR NAME'])
+    await expect(ask(it, holding(it, byHand(name), { assessment }))).rejects.toMatchObject({ name: 'InvalidRequest' });
+  expect(it.pages).toHaveLength(1);
+});
+
+test('RequestApproval asks nobody without a claim or an assessment, and fails if the page is not sent', async () => {
+  const it = stage();
+  claimedBy('another')(it);
+  await expect(ask(it, { run: aRun(), assessment })).rejects.toMatchObject({ name: 'ClaimLost' });
+  await expect(ask(it, holding(it))).rejects.toMatchObject({ name: 'InvalidRequest' });
+  expect(it.pages).toEqual([]);
+  fails('pager.page')(it);
+  await expect(ask(it)).rejects.toThrow('pager.page is down');
+});

@@ -1,0 +1,201 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import net from 'node:net';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterEach, expect, test } from '@jest/globals';
+import { build } from 'esbuild';
+import type { Target, TouchRequest } from '../../../functions/contract/touch.ts';
+import { TouchAnswer } from '../../../functions/contract/touch.ts';
+import { touchCacheStep } from '../../../functions/handlers/touch-cache.ts';
+import { lostKeys } from '../../../functions/health/candidate.ts';
+import { readShard } from '../../../functions/redis/read-shard.ts';
+import { networkWith } from '../../../functions/redis/real-network.ts';
+import { freePort } from '../../../sandbox/world/datastores.ts';
+import { eventually } from '../../support/eventually.ts';
+import { aWorld } from '../a-world.ts';
+import { aServer } from '../redis/a-server.ts';
+
+const stops: (() => unknown)[] = [];
+afterEach(async () => {
+  for (const stop of stops.splice(0)) await stop();
+});
+
+const server = async (...directives: string[]) => {
+  const started = await aServer(...directives);
+  stops.push(started.stop);
+  return started;
+};
+
+const clusterNode = async () => {
+  const folder = mkdtempSync(path.join(tmpdir(), 'touch-cache-'));
+  const node = await server('--cluster-enabled', 'yes', '--dir', folder);
+  stops.push(() => rmSync(folder, { recursive: true, force: true }));
+  return node;
+};
+
+/** A server that accepts connections and passes each to `onSocket`. */
+const listener = async (onSocket: (socket: net.Socket) => unknown) => {
+  const port = await freePort();
+  const sockets = new Set<net.Socket>();
+  const listening = net.createServer((socket) => {
+    sockets.add(socket.on('error', () => {}));
+    onSocket(socket);
+  });
+  listening.listen(port, '127.0.0.1');
+  stops.push(() => {
+    for (const socket of sockets) socket.destroy();
+    listening.close();
+  });
+  return port;
+};
+
+const at = (port: number, more: Partial<Target> = {}): Target => ({
+  host: '127.0.0.1',
+  port,
+  tls: false,
+  cluster: false,
+  ...more,
+});
+const touch = async (request: Omit<TouchRequest, 'datastore'>) => {
+  const { world, lines } = aWorld();
+  const handler = touchCacheStep.inWorld(world);
+  const answer = await handler({ datastore: 'sessions', ...request }, { awsRequestId: 'request-1' });
+  return { ...TouchAnswer.parse(answer), lines };
+};
+/** Reads one cache both as this Region's own and as the published primary. */
+const both = (target: Target) => touch({ local: { target, beat: true, canary: true }, remote: { target } });
+
+test('a primary accepts the test writes, and the keys of users stay unchanged', async () => {
+  const { port, client } = await server();
+  await client.set('a-users-key', 'untouched');
+  await both(at(port));
+
+  const { local, remote } = await both(at(port));
+  expect(local).toMatchObject({
+    reach: 'alive',
+    shards: [{ shard: '0', role: 'master', wrote: true, beat: true, heartbeat: { count: 1 } }],
+  });
+  expect(remote).toEqual({ reach: 'alive', wrote: true });
+  // A full cache evicts keys that expire.
+  expect(await client.ttl('failover:heartbeat:{0}')).toBe(-1);
+  expect((await client.keys('*')).sort()).toEqual(['a-users-key', 'failover:heartbeat:{0}']);
+});
+
+test.each([
+  [false, 'leaderboard', '~*'],
+  [true, 'ElastiCacheMasterReplicationTimestamp', '~*'],
+  [true, 'ElastiCacheMasterReplicationTimestamp', '~failover:*'],
+])('a cache counts as empty: %s, with a heartbeat and %s, if we may read %s', async (isEmpty, key, readable) => {
+  const { port, client } = await server();
+  await client.set(key, '1');
+  await client.call('ACL', 'SETUSER', 'default', 'resetkeys', readable);
+  await both(at(port));
+
+  const { shards = [] } = (await touch({ local: { target: at(port), beat: false, canary: false } })).local ?? {};
+  expect(shards.map(({ keys, refusal }) => [keys, refusal])).toEqual([[2, undefined]]);
+  expect(lostKeys(shards, { calledAt: new Date(0).toISOString(), now: 0 }) !== undefined).toBe(isEmpty);
+});
+
+test('a replica is alive, shows the heartbeat and stream of its primary, and refuses writes', async () => {
+  const primary = await server();
+  const replica = await server('--replicaof', `127.0.0.1 ${primary.port}`);
+  await both(at(primary.port));
+  await eventually(async () => expect(await replica.client.get('failover:heartbeat:{0}')).not.toBeNull());
+  const ofPrimary = (await both(at(primary.port))).local?.shards[0];
+
+  const { local, remote } = await both(at(replica.port));
+  expect(local).toMatchObject({ reach: 'alive', shards: [{ role: 'slave', wrote: false, refusal: 'READONLY' }] });
+  expect(local?.shards[0]?.offset?.stream).toBe(ofPrimary?.offset?.stream);
+  expect(remote).toMatchObject({ reach: 'alive', wrote: false, refusal: 'READONLY' });
+});
+
+test.each<[reach: string, what: string, port: () => Promise<number>]>([
+  ['unreachable', 'nobody listens', freePort],
+  ['unreachable', 'the server takes connections and says nothing', () => listener(() => {})],
+  ['unknown', 'something else than Redis answers', () => listener((it) => it.end('HTTP/1.1 400 Bad Request\r\n\r\n'))],
+])('the cache is %s if %s', async (reach, _, port) => {
+  const began = performance.now();
+  const { local, remote } = await both(at(await port()));
+  expect(local).toMatchObject({ reach, shards: [{ role: 'unknown' }] });
+  expect(remote).toMatchObject({ reach, wrote: false });
+  expect(performance.now() - began).toBeLessThan(4500);
+});
+
+test('a server that refuses a command is alive, and no password is logged', async () => {
+  const { port, client } = await server();
+  await client.config('SET', 'requirepass', 'hunter2');
+  const withPassword = (password: string) => both(at(port, { credentials: { password } }));
+  const right = await withPassword('hunter2');
+  expect(right.remote).toMatchObject({ reach: 'alive', wrote: true });
+  const wrong = await withPassword('swordfish');
+  expect(wrong.remote).toMatchObject({ reach: 'alive', wrote: false, refusal: 'WRONGPASS' });
+  expect((await both(at(port))).remote).toMatchObject({ reach: 'alive', wrote: false, refusal: 'NOAUTH' });
+  expect(JSON.stringify([right, wrong])).not.toMatch(/hunter2|swordfish/);
+
+  await client.call('ACL', 'SETUSER', 'narrow', 'on', '>pw', '~failover:*', '+get', '+set', '+role');
+  const narrow = await both(at(port, { credentials: { username: 'narrow', password: 'pw' } }));
+  expect(narrow.local?.shards).toMatchObject([{ role: 'master', wrote: true, refusal: 'NOPERM' }]);
+
+  await client.config('SET', 'maxclients', '1');
+  // Redis may refuse the client before or after its first command, so this is tried several times.
+  for (let look = 0; look < 5; look += 1)
+    expect((await both(at(port))).remote).toMatchObject({ reach: 'alive', refusal: 'MAXCLIENTS' });
+});
+
+test('with cluster mode, every shard is checked; a lost shard takes no write, and the cluster stays alive', async () => {
+  const one = await clusterNode();
+  const two = await clusterNode();
+  await one.client.call('CLUSTER', 'ADDSLOTSRANGE', 0, 8191);
+  await two.client.call('CLUSTER', 'ADDSLOTSRANGE', 8192, 16383);
+  await one.client.call('CLUSTER', 'MEET', '127.0.0.1', two.port, two.busPort);
+  for (const { client } of [one, two])
+    await eventually(async () => expect(String(await client.call('CLUSTER', 'INFO'))).toContain('cluster_state:ok'));
+  const target = at(one.port, { cluster: true });
+
+  const { local, remote } = await both(target);
+  expect(local).toMatchObject({ reach: 'alive', shards: [{ wrote: true }, { wrote: true }] });
+  expect(new Set(local?.shards.map(({ shard }) => shard)).size).toBe(2);
+  expect(remote).toEqual({ reach: 'alive', wrote: true });
+
+  stops.splice(stops.indexOf(two.stop), 1);
+  await two.stop();
+  const half = await both(target);
+  expect(half.remote).toMatchObject({ reach: 'alive', wrote: false });
+  expect(half.local?.shards).toHaveLength(2);
+});
+
+test('the bundle of TouchCache has no AWS SDK', async () => {
+  const { metafile } = await build({
+    entryPoints: ['functions/handlers/touch-cache.ts'],
+    bundle: true,
+    format: 'esm',
+    platform: 'node',
+    mainFields: ['module', 'main'],
+    write: false,
+    metafile: true,
+    logLevel: 'silent',
+  });
+  expect(Object.keys(metafile.inputs).filter((file) => /@aws-sdk|@smithy|functions\/aws\//.test(file))).toEqual([]);
+});
+
+test('with cluster mode, the heartbeat is read from a replica too', async () => {
+  const [primary, replica] = [await clusterNode(), await clusterNode()];
+  await primary.client.cluster('ADDSLOTSRANGE', 0, 16_383);
+  await replica.client.call('CLUSTER', 'MEET', '127.0.0.1', primary.port, primary.busPort);
+  const id = String(await primary.client.cluster('MYID'));
+  await eventually(async () => {
+    expect(await replica.client.cluster('REPLICATE', id)).toBe('OK');
+  });
+  const key = 'failover:heartbeat:{0}';
+  await eventually(async () => {
+    expect(await primary.client.set(key, '{"writtenAt":1,"count":7}')).toBe('OK');
+    expect(await replica.client.dbsize()).toBe(1);
+  });
+  await expect(replica.client.get(key)).rejects.toThrow(/MOVED/);
+
+  const node = { host: '127.0.0.1', port: replica.port, servername: '127.0.0.1' };
+  const connection = await networkWith({ deadlineMs: 1000 }).open(node, at(replica.port, { cluster: true }));
+  stops.push(connection.close);
+  const task = { beat: false, canary: false, token: 'x', now: () => new Date() };
+  expect(await readShard(connection, { tag: '0', task })).toMatchObject({ role: 'slave', heartbeat: { count: 7 } });
+});

@@ -1,0 +1,77 @@
+import { expect, test } from '@jest/globals';
+import { updateDns } from '../../../functions/handlers/update-dns.ts';
+import type { Stage } from '../../support/ports.ts';
+import { epochRecord, record, stage } from '../../support/ports.ts';
+import type { Change } from '../../support/run.ts';
+import { afterCall, aRun, claimedBy, fails, really, turnSwitch } from '../../support/run.ts';
+import { configWith, east, endpointOf, west } from '../../support/sessions.ts';
+import { third, threeView } from '../../support/three-regions.ts';
+
+const promoted = (parts: Parameters<typeof stage>[0] = {}): Stage => {
+  const it = afterCall(stage(parts));
+  it.reality.primary = west;
+  return it;
+};
+const update = (it: Stage) => updateDns(it.ports, it.settings)({ state: { run: aRun() } });
+const led = `change ${record}=${endpointOf(west)} ${epochRecord}="2 ${west}"`;
+
+test('UpdateDns changes the record and its epoch in one batch, and a retry changes nothing', async () => {
+  const it = promoted();
+  expect(await update(it)).toMatchObject({ outcome: 'changed' });
+  expect(await update(it)).toEqual({ outcome: 'already-so' });
+  expect(it.hooks.changes).toEqual([led]);
+});
+
+test('a batch that the SDK repeats after a lost answer counts as done', async () => {
+  const it = promoted();
+  const { records } = it.ports;
+  const change: typeof records.change = async (zone, batch) => {
+    await records.change(zone, batch);
+    return records.change(zone, batch);
+  };
+  const ports = { ...it.ports, records: { ...records, change } };
+  expect(await update({ ...it, ports })).toEqual({ outcome: 'already-so' });
+});
+
+test('a record is changed only if it points to an endpoint that was published before', async () => {
+  const it = promoted();
+  afterCall(it, { replaces: [] });
+  await expect(update(it)).rejects.toMatchObject({ name: 'RecordConflict' });
+  expect(it.hooks.changes).toEqual([]);
+
+  const memory = { datastore: 'sessions', sawItselfSecondary: true, attempts: 0 };
+  it.ports.journal.reconciles.set('sessions', { ...memory, knownHosts: [endpointOf(east)] });
+  expect(await update(it)).toMatchObject({ outcome: 'changed' });
+});
+
+test('UpdateDns does nothing without a configured record', async () => {
+  const it = promoted({ config: configWith({ dns: 'none' }) });
+  expect(await update(it)).toEqual({ outcome: 'not-configured' });
+  expect(it.hooks.calls).toEqual([]);
+});
+
+const editedBy =
+  (name: string, value: string): Change =>
+  ({ ports }) => {
+    const sets = ports.records.sets.map((set) => (set.name === name ? { ...set, values: [value] } : set));
+    ports.records.sets.splice(0, sets.length, ...sets);
+  };
+test.each<[error: string, what: string, happen: Change]>([
+  ['ClaimLost', 'another run holds the datastore', claimedBy('another')],
+  ['SwitchedOff', 'the switch was turned off', turnSwitch('off')],
+  ['PublicationFailed', 'this Region still sees the primary of before', really({ primary: east })],
+  ['AnotherRegionPromoted', 'a third Region is primary', ({ reality }) => reality.views.set(west, threeView(third))],
+  ['Superseded', 'the zone has a higher epoch', editedBy(epochRecord, `"3 ${east}"`)],
+  [
+    'RecordConflict',
+    'somebody edits the record between the reading and the change',
+    (it) => it.hooks.before('records.change', () => editedBy(record, 'by.hand.example.com')(it)),
+  ],
+  ['ServiceUnavailable', 'Route 53 cannot be read', fails('records.read')],
+  ['ServiceUnavailable', 'Route 53 takes no change', fails('records.change')],
+])('UpdateDns fails with %s and changes nothing if %s', async (name, _, happen) => {
+  const it = promoted();
+  happen(it);
+  await expect(update(it)).rejects.toMatchObject({ name });
+  expect(it.hooks.changes).toEqual([]);
+});

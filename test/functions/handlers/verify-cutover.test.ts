@@ -1,0 +1,80 @@
+import { expect, test } from '@jest/globals';
+import type { RunState } from '../../../functions/contract/run-state.ts';
+import { verifyCutover } from '../../../functions/handlers/verify-cutover.ts';
+import type { Stage } from '../../support/ports.ts';
+import { endpointParameter, stage } from '../../support/ports.ts';
+import { recordOf } from '../../support/readings.ts';
+import type { Change } from '../../support/run.ts';
+import { aRun, fails, publishedAs, really } from '../../support/run.ts';
+import { east, instant, now, west } from '../../support/sessions.ts';
+
+const record = recordOf(west, 2);
+const failed = (name: string) => ({ failed: { Error: name, Cause: '{"errorMessage":"throttled"}' } });
+type Publication = NonNullable<RunState['publication']>;
+const done: Publication = [{ record, version: 2, nudged: [] }, { outcome: 'changed' }];
+
+const published = (): Stage => {
+  const it = stage();
+  it.reality.primary = west;
+  publishedAs(record)(it);
+  return it;
+};
+const verify = (it: Stage, parts: Partial<RunState> = { publication: done }) =>
+  verifyCutover(it.ports, it.settings)({ state: { run: aRun(), ...parts } });
+
+test('VerifyCutover reads the parameter, and writes through the endpoint in it', async () => {
+  const it = published();
+  expect(await verify(it)).toEqual({ verifiedAt: instant(now), differences: [] });
+  expect(it.hooks.changes).toEqual([]);
+});
+
+test('an unchanged record is reported as a difference, not as a failure', async () => {
+  const publication: Publication = [done[0], failed('ThrottlingException')];
+  expect((await verify(published(), { publication })).differences).toEqual([
+    'the DNS record was not changed: ThrottlingException: throttled',
+  ]);
+});
+
+test.each([
+  [2, 'proven all the same', undefined],
+  [99, 'not proven', expect.stringContaining('could not be looked for')],
+])('if FenceCache fails %d times, the switchover is %s', async (times, _, broken) => {
+  const at = { host: 'old.example', port: 6379, tls: false, cluster: false };
+  const fence = {
+    region: east,
+    at,
+    mark: 'm',
+    raisedAt: instant(now),
+    until: now,
+    demotedAt: instant(now),
+    shards: [],
+  };
+  const it = published();
+  let left = times;
+  it.hooks.before('functions.fence', () => {
+    left -= 1;
+    if (left >= 0) throw new Error('late');
+  });
+  const check = { done: true, epoch: record.epoch, detail: '', fence };
+  expect((await verify(it, { publication: done, check })).fence?.broken).toEqual(broken);
+});
+
+test('VerifyCutover fails with the reason if the parameters were not published', async () => {
+  await expect(verify(published(), { publication: [failed('Superseded'), done[1]] })).rejects.toMatchObject({
+    name: 'PublicationFailed',
+    message: 'Superseded: throttled',
+  });
+});
+
+test.each<[string, Change]>([
+  ['the parameter holds something else', publishedAs(recordOf(west, 3))],
+  ['the parameter is gone', ({ ports }) => ports.parameters.remove(west, endpointParameter)],
+  ['the parameter cannot be read', ({ reality }) => reality.dark.add(west)],
+  ['the write is refused', really({ promotion: 'refuses-writes' })],
+  ['TouchCache fails', fails('functions.touch')],
+  ['the secret cannot be read', fails('secrets.credentials')],
+])('VerifyCutover fails with VerificationFailed, which is retried, if %s', async (_, happen) => {
+  const it = published();
+  happen(it);
+  await expect(verify(it)).rejects.toMatchObject({ name: 'VerificationFailed' });
+});

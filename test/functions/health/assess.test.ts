@@ -1,0 +1,123 @@
+import { expect, test } from '@jest/globals';
+import { decide } from '../../../functions/failover/decide.ts';
+import { objections } from '../../../functions/failover/guards.ts';
+import type { AssessmentContext } from '../../../functions/health/assess.ts';
+import { assess, darkMembers } from '../../../functions/health/assess.ts';
+import type { GroupView } from '../../../functions/ports.ts';
+import type { Observation } from '../../../functions/state/observation.ts';
+import {
+  answered,
+  failed,
+  primaryLost,
+  probeMemory,
+  recordOf,
+  shardLook,
+  touchAnswer,
+  witnessAnswer,
+} from '../../support/readings.ts';
+import { ago, east, groupView, instant, now, sessions, west } from '../../support/sessions.ts';
+
+const weighed = (parts: Partial<Observation> = {}, asked: Partial<AssessmentContext> = {}) =>
+  assess(primaryLost(parts), { trigger: 'automatic', override: [], ...asked });
+const actionOf = (parts: Partial<Observation> = {}) => decide(weighed(parts), sessions.policy, now).action;
+const views = (own: GroupView, other?: GroupView) => ({
+  groups: new Map([[west, answered(own)], ...(other ? [[east, answered(other)] as const] : [])]),
+});
+const witness = (status: string) => ({ witness: new Map([[east, answered(witnessAnswer({ api: 'alive', status }))]]) });
+const memberOf = (region: string) => ({ region, replicationGroupId: region, role: 'SECONDARY', status: 'associated' });
+const written = { touch: answered(touchAnswer({ remote: { reach: 'alive', wrote: true } })) };
+
+test.each<[promoted: boolean, without: string, parts: Partial<Observation>]>([
+  [true, 'nothing', {}],
+  [true, 'the witness', { witness: new Map() }],
+  [true, 'the client alarm', { clientAlarms: [] }],
+  [false, 'the own view', { groups: new Map([[west, failed('unknown')]]) }],
+  [false, 'the own cluster', { member: failed('unknown') }],
+  [false, 'TouchCache', { touch: failed('unknown') }],
+  [false, 'what Probe remembers', { probe: undefined }],
+  [false, 'the switch', { automation: 'unreadable' }],
+])('a promotion follows the loss of the primary Region: %s, with %s missing', (promoted, _, parts) => {
+  expect(actionOf(parts) === 'promote').toBe(promoted);
+});
+
+test('a full copy that arrives from the primary stops a promotion, though no heartbeat and no offset moves', () => {
+  const local = { reach: 'alive' as const, shards: [shardLook({ copying: true })] };
+  const evidence = weighed({ touch: answered(touchAnswer({ local })) });
+  expect(evidence.badSince).toBe(weighed().badSince);
+  const against = (trigger: 'automatic' | 'planned') =>
+    objections({ ...evidence, trigger }, sessions.policy, now).map(({ guard }) => guard);
+  expect(against('automatic')).toEqual(['TargetUnfit', 'DataStillArriving']);
+  expect(against('planned')).toContain('TargetUnfit');
+});
+
+test('a Region that left the Global Datastore is not waited for', () => {
+  const third = 'eu-central-1';
+  const gone = failed('refused');
+  const still = { ...groupView(east), members: [...groupView(east).members, memberOf(third)] };
+  const darkOf = (view: GroupView) =>
+    darkMembers(
+      primaryLost({
+        groups: new Map([
+          [west, answered(view)],
+          [third, gone],
+        ]),
+      }),
+    );
+  expect(darkOf(groupView(east))).toEqual([]);
+  expect(darkOf(still)).toEqual([third]);
+});
+
+test('sources that could not be read add nothing to the evidence', () => {
+  const none = { groups: new Map(), witness: new Map(), published: new Map(), probe: undefined, clientAlarms: [] };
+  const unread = { member: failed('unknown'), touch: failed('unknown'), recordEpoch: failed('unknown') };
+  const evidence = weighed({ ...none, ...unread, incident: { datastore: 'sessions' }, automation: 'unreadable' });
+  const { dataArriving, confirmations, roles, ...rest } = evidence;
+  expect([dataArriving, ...confirmations].map(({ verdict }) => verdict)).toEqual(Array(4).fill('unknown'));
+  expect(roles).toEqual({ here: 'unknown', disagree: [] });
+  const known = ['automation', 'here', 'override', 'proposedEpoch', 'readAt', 'readFrom', 'target', 'trigger'];
+  expect(Object.keys(rest).sort()).toEqual(known);
+});
+
+const incident = { datastore: 'sessions', epoch: { counter: 9, region: west } };
+const promotedAt = instant(ago(100));
+const record = recordOf(east, 4, { separated: true, promotedAt });
+const acknowledged = answered({ value: JSON.stringify({ epoch: 4, region: east, promotedAt, by: 'ada' }), version: 1 });
+const published = new Map([
+  [east, answered(record)],
+  [west, answered(recordOf(west, 3, { promotedAt: instant(ago(200)) }))],
+]);
+const epoch8 = { counter: 8, region: east };
+const unjournaled = { counter: 3, region: west };
+const byHand: Partial<AssessmentContext> = { trigger: 'manual', override: ['TargetUnfit'] };
+const modifying = groupView(east, 'modifying');
+
+test.each<[what: string, expected: object, parts: Partial<Observation>, asked?: Partial<AssessmentContext>]>([
+  ['when the first reading began', { readFrom: ago(4), readAt: now }, { readFrom: ago(4) }],
+  ['what people ask', { ...byHand, roles: { expected: west } }, {}, { ...byHand, expectedPrimary: west }],
+  ['the published primary as the expected one', { roles: { expected: east } }, {}],
+  ['what people noted at the switch', { switchNote: 'by ada' }, { switchNote: 'by ada' }],
+  ['what other Regions published', { lastPromotedAt: ago(100), separated: east, unjournaled }, { published }],
+  ['who acknowledged the last promotion', { acknowledgement: { by: 'ada' } }, { published, acknowledged }],
+  ['the highest epoch, from the journal', { highestEpoch: { counter: 9 } }, { incident }],
+  ['the epoch of the DNS record', { highestEpoch: { counter: 8 } }, { recordEpoch: answered(epoch8) }],
+  ['the next epoch, above what an unread Region may have taken', { proposedEpoch: { counter: 2, region: west } }, {}],
+  ['since when all is bad', { badSince: ago(50) }, { probe: probeMemory({ lookedAt: ago(30) }) }],
+  ['since when the datastore changes', { change: { status: 'modifying', since: now } }, views(modifying)],
+  ['since when this run saw that change', { change: { since: ago(30) } }, views(modifying), { changeSince: ago(30) }],
+  ['a change that only the primary sees', { change: { status: 'modifying' } }, views(groupView(east), modifying)],
+  ['a change that only the witness sees', { change: { status: 'modifying' } }, witness('modifying')],
+])('the evidence includes %s', (_, expected, parts, asked = {}) => {
+  expect(weighed(parts, asked)).toMatchObject(expected);
+});
+
+const leaving = groupView(east).members.map((it) => (it.region === west ? { ...it, status: 'disassociating' } : it));
+test.each<[member: string, why: string, parts: Partial<Observation>]>([
+  ['badSince', 'a write passes through the published primary', written],
+  ['badSince', 'Probe looks no more', { probe: probeMemory({ lookedAt: ago(131) }) }],
+  ['change', 'a snapshot excuses nobody', witness('snapshotting')],
+  ['change', 'the witness sees health', witness('available')],
+  ['lastPromotedAt', 'no promotion is published', {}],
+  ['preferredUnable', 'this Region itself is the preferred one', views({ ...groupView(east), members: leaving })],
+])('the evidence has no %s if %s', (member, _, parts) => {
+  expect(weighed(parts)).not.toHaveProperty(member);
+});

@@ -1,0 +1,62 @@
+import { expect, test } from '@jest/globals';
+import type { ShardReading } from '../../../functions/contract/touch.ts';
+import { assessCandidate, lostKeys } from '../../../functions/health/candidate.ts';
+import type { GroupView, MemberView } from '../../../functions/ports.ts';
+import type { Observation } from '../../../functions/state/observation.ts';
+import { answered, failed, primaryLost, shardLook, touchAnswer } from '../../support/readings.ts';
+import { ago, east, groupView, instant, memberView, now, west } from '../../support/sessions.ts';
+
+const shards = (...states: string[]) => states.map((status, at) => ({ id: `${at}`, status }));
+const own = (parts: Partial<MemberView>) => ({ member: answered({ ...memberView(west, 'SECONDARY'), ...parts }) });
+const inGroup = (parts: Partial<GroupView['members'][number]>) => {
+  const view = groupView(east);
+  const members = view.members.map((it) => (it.region === west ? { ...it, ...parts } : it));
+  return { groups: new Map([[west, answered({ ...view, members })]]) };
+};
+const holding = (...looks: Partial<ShardReading>[]) => {
+  const seen = looks.map((parts, at) => shardLook({ shard: `${at}`, ...parts }));
+  const touch = answered(touchAnswer({ local: { reach: 'alive', shards: seen } }));
+  return { ...own({ shards: shards(...looks.map(() => 'available')) }), touch };
+};
+
+test('an associated SECONDARY with all shards and with keys is fit for a promotion', () => {
+  expect(assessCandidate(primaryLost())).toEqual({ faults: [], lossBoundMs: 800, recoveryPoint: ago(60) });
+});
+
+test.each<[fault: string | undefined, what: string, parts: Partial<Observation>]>([
+  [
+    'does not answer',
+    'its cache is down',
+    { touch: answered(touchAnswer({ local: { reach: 'unreachable', shards: [] } })) },
+  ],
+  ['PRIMARY', 'it is PRIMARY', inGroup({ role: 'PRIMARY' })],
+  ['disassociating', 'its membership is ending', inGroup({ status: 'disassociating' })],
+  ['not a member', 'another cluster of this Region is the member', inGroup({ replicationGroupId: 'x' })],
+  ['not a member', 'its group cannot be read', { groups: new Map([[west, failed('dark')]]) }],
+  ['cannot be read', 'its own cluster cannot be read', { member: failed('refused') }],
+  ['no Global Datastore', 'it was separated', own({ globalReplicationGroupId: undefined })],
+  ['ldgnf-other', 'it belongs to another datastore', own({ globalReplicationGroupId: 'ldgnf-other' })],
+  ['deleting', 'a shard is being deleted', own({ shards: shards('deleting') })],
+  [undefined, 'a shard is modifying, and takes writes all the same', own({ shards: shards('modifying') })],
+  [undefined, 'a snapshot of a shard is made', own({ shards: shards('snapshotting') })],
+  ['could not be read', 'TouchCache fails', { touch: failed('unknown') }],
+  ['could not be read', 'its cache has no address', { touch: answered(touchAnswer({ local: undefined })) }],
+  ['1 of 2', 'a shard does not answer', own({ shards: shards('available', 'available') })],
+  ['loading', 'a shard is loading', holding({ refusal: 'LOADING' })],
+  ['no keys but ours', "it is empty but for the heartbeats and ElastiCache's key", holding({ keys: 1 }, { keys: 2 })],
+  [undefined, 'one shard holds a key of a user', holding({ keys: 1 }, { keys: 3 })],
+  ['shard 1 holds no keys', 'one shard lacks even ours', holding({}, { keys: 0 })],
+  ['unknown', 'nobody could count the keys of a shard', holding({ keys: 2 }, { keys: undefined })],
+])('a target has the fault "%s" where %s', (fault, _, parts) => {
+  expect(assessCandidate(primaryLost(parts)).faults).toEqual(fault ? [expect.stringContaining(fault)] : []);
+});
+
+const beats = (count: number, keys: number) => shardLook({ keys, heartbeat: { count, writtenAt: ago(1) } });
+test.each<[lost: boolean, what: string, shards: ShardReading[]]>([
+  [false, 'its keys expired, and the heartbeat counts on', [beats(500, 1)]],
+  [true, 'its heartbeat counts from one, as on a node that came back empty', [beats(3, 1)]],
+  [true, 'one shard of two came back empty', [beats(500, 9), shardLook({ keys: 0, heartbeat: undefined })]],
+  [false, 'a young datastore has its keys', [beats(3, 9)]],
+])('a minute after its promotion, a new primary has lost its keys: %s, because %s', (lost, _, seen) => {
+  expect(lostKeys(seen, { calledAt: instant(ago(60)), now }) !== undefined).toBe(lost);
+});

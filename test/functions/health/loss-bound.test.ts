@@ -1,0 +1,184 @@
+import { expect, test } from '@jest/globals';
+import type { ProbeMemory } from '../../../functions/contract/journal.ts';
+import { servedAfter } from '../../../functions/health/client-alarms.ts';
+import { reportedLoss } from '../../../functions/health/data-loss.ts';
+import { lossBound, recoveryPoint } from '../../../functions/health/loss-bound.ts';
+import type { AlarmPoint, AlarmView } from '../../../functions/ports.ts';
+import type { ClientAlarm, Observation } from '../../../functions/state/observation.ts';
+import { confirmation } from '../../support/evidence.ts';
+import { answered, failed, primaryLost, probeMemory, shardLook, touchAnswer } from '../../support/readings.ts';
+import { ago, memberView, metricAlarm, now, outside, sessions, west } from '../../support/sessions.ts';
+
+const written = answered(touchAnswer({ remote: { reach: 'alive', wrote: true } }));
+/**
+ * The seconds since the heartbeat of each shard last moved, and since the primary was last reached. Every look since
+ * then was bad.
+ */
+const beaten = (movedAgo: readonly (number | undefined)[], reachedAgo?: number): Partial<ProbeMemory> => ({
+  shards: movedAgo.map((at, index) => ({
+    shard: `${index}`,
+    heartbeatMovedAt: at === undefined ? undefined : ago(at),
+  })),
+  primaryReachedAt: reachedAgo === undefined ? undefined : ago(reachedAgo),
+  badSince: ago(Math.min(600, reachedAgo ?? 600, ...movedAgo.flatMap((at) => at ?? []))),
+});
+
+/** The data of an alarm, newest first: when a period began, and whether it breached. */
+const points = (...all: readonly (readonly [secondsAgo: number, breaches?: boolean])[]): AlarmPoint[] =>
+  all.map(([seconds, breaches]) => ({
+    at: new Date(ago(seconds)),
+    value: 1,
+    ...(breaches !== undefined && { breaches }),
+  }));
+const named = (recent: readonly AlarmPoint[], parts: Parameters<typeof metricAlarm>[1] = {}): AlarmView =>
+  metricAlarm('errors', { recent, ...parts });
+const seen = (alarm: AlarmView, children?: readonly AlarmView[]): ClientAlarm => ({
+  region: outside,
+  alarm: answered(alarm),
+  ...(children && { children: answered(children) }),
+});
+
+test.each<[bound: number | undefined, why: string, probe: Partial<ProbeMemory> | 'none', parts?: Partial<Observation>]>(
+  [
+    [800, 'the delay of the last heartbeat', {}],
+    [800, 'the primary was reached for as long as an outage may look like it', beaten([80], 60)],
+    [20_801, 'it was reached for longer: replication broke first', beaten([80.001], 60)],
+    [1_800_800, 'one of the shards stopped half an hour before', beaten([60, 1860], 60)],
+    [600_800, 'the primary takes a write by now', beaten([600], 600), { touch: written }],
+    [800, 'the primary was never reached from here', beaten([60])],
+    [130_800, 'nobody looked for two minutes, and then it was gone', { ...beaten([130]), badSince: ago(0) }],
+    [
+      800,
+      'nobody looked for ten minutes, and clients have failed for all that time',
+      { ...beaten([600]), badSince: ago(0) },
+      { clientAlarms: [seen(named(points([10, true], [300, true], [590, true], [650, false])))] },
+    ],
+    [800, 'one run of Probe was lost', { ...beaten([80]), badSince: ago(0) }],
+    [undefined, 'on one shard no heartbeat ever moved', beaten([60, undefined])],
+    [undefined, 'no shard is remembered', beaten([])],
+    [undefined, 'no delay was ever measured', { ...beaten([600], 60), lastDelayMs: undefined }],
+    [undefined, 'Probe remembers nothing', 'none'],
+  ],
+)('the loss is at most %s ms: %s', (bound, _, probe, parts = {}) => {
+  const observation = primaryLost({
+    clientAlarms: [],
+    ...parts,
+    probe: probe === 'none' ? undefined : probeMemory(probe),
+  });
+  expect(lossBound(observation)?.boundMs).toBe(bound);
+});
+
+test.each<[point: number | undefined, why: string, written: readonly (number | undefined)[], shards?: number]>([
+  [ago(60), 'what was written before the last heartbeat has arrived', [ago(60)]],
+  [ago(90), 'the shard that is furthest behind counts', [ago(60), ago(90)]],
+  [now, 'a heartbeat of this very moment', [now]],
+  [undefined, 'a heartbeat of the future tells nothing', [ago(60), now + 1]],
+  [undefined, 'one of the shards holds no heartbeat', [ago(60), undefined]],
+  [undefined, 'one of the shards did not answer', [ago(60)], 2],
+  [undefined, 'a shard that nobody counted yet holds no heartbeat', [ago(60), undefined], 1],
+  [undefined, 'there is no shard', [], 0],
+])('the recovery point is %s: %s', (point, _, written, count = written.length) => {
+  const shards = written.map((at, index) =>
+    shardLook({ shard: `${index}`, heartbeat: at === undefined ? undefined : { count: 7, writtenAt: at } }),
+  );
+  const known = Array.from({ length: count }, (_, index) => ({ id: `${index}`, status: 'available' }));
+  const member = answered({ ...memberView(west, 'SECONDARY'), shards: known });
+  const touch = answered(touchAnswer({ local: { reach: 'alive', shards } }));
+  expect(recoveryPoint(primaryLost({ member, touch }))).toBe(point);
+  expect(recoveryPoint(primaryLost({ member: failed('dark'), touch }))).toBeUndefined();
+});
+
+const odd = points([10, true], [20, false], [490, true], [500, false]);
+const unsure = named(points([10, true], [20, false], [490], [500, false]), { breaches: 'unknown' });
+/** Clients were served until this many seconds ago, and have failed since. */
+const until = (seconds: number) =>
+  points([10, true], [seconds - 10, true], [seconds, false], [seconds + 10, false], [900, false]);
+const ok = { state: 'OK' } as const;
+const composite = (state: AlarmView['state']) => named([], { state, kind: 'composite' });
+
+test.each<[verdict: 'down' | 'up', served: number | undefined, what: string, alarms: readonly ClientAlarm[]]>([
+  ['down', 40, 'until the first breach', [seen(named(until(40)))]],
+  ['down', 500, 'a fine minute within an outage is one in which nobody wrote', [seen(named(odd))]],
+  ['down', 500, 'a period that nobody can judge ends what is known', [seen(unsure)]],
+  ['down', 40, 'of two alarms the later one counts', [seen(named(until(90))), seen(named(until(40)))]],
+  ['down', 40, 'of a composite, its children', [seen(composite('ALARM'), [named(until(40)), named(until(20), ok)])]],
+  ['down', undefined, 'it has breached ever since', [seen(named(points([10, true], [500, true], [700, false])))]],
+  ['down', undefined, 'it was fine only before', [seen(named(until(600)))]],
+  ['down', undefined, 'an alarm that is OK', [seen(named(until(40), ok))]],
+  ['down', undefined, 'an alarm that cannot be read', [{ region: outside, alarm: failed('dark') }]],
+  ['up', 10, 'an alarm that is OK', [seen(named(points([10, false], [70, false]), ok))]],
+  ['up', 70, 'an alarm that has not moved yet', [seen(named(points([10, true], [70, false]), ok))]],
+  ['up', 10, 'a forced alarm over fine data', [seen(named(points([10, false])))]],
+  ['up', undefined, 'an alarm that is down', [seen(named(until(40)))]],
+])('client alarms that say %s show that the primary served until %s s ago: %s', (verdict, served, _, clientAlarms) => {
+  const found = servedAfter({ clientAlarms, readAt: now }, { since: ago(600), verdict });
+  expect(found).toBe(served === undefined ? undefined : ago(served));
+});
+
+/**
+ * Data stopped 600 s ago, when this network also lost its path to the primary. A loss of more than 60 s needs approval.
+ */
+const lossBy = (alarm: AlarmView | undefined, { persistence = 20, reachedAgo = 600 } = {}) => {
+  const datastore = { ...sessions, policy: { ...sessions.policy, persistence, lossLimit: 60 } };
+  const clientAlarms = alarm ? [seen(alarm)] : [];
+  return lossBound(primaryLost({ probe: probeMemory(beaten([600], reachedAgo)), datastore, clientAlarms }));
+};
+const night = points([5, true], [30, false], [40, false], [50, false], [280, true], [290, false]);
+const quiet = points([5, true], [30, false], [280, true], [290, false]);
+
+test.each<
+  [bound: number, grows: boolean, why: string, alarm: AlarmView | undefined, facts?: Parameters<typeof lossBy>[1]]
+>([
+  [800, false, 'nobody saw clients', undefined],
+  [570_800, false, 'clients were served for nine and a half minutes more', named(until(30))],
+  [60_801, false, 'they were served for longer than may be lost', named(until(539.999))],
+  [800, false, 'clients may notice an outage as late as that', named(until(540))],
+  [
+    800,
+    false,
+    'with a longer persistence, clients may notice an outage later',
+    named(until(480)),
+    { persistence: 120 },
+  ],
+  [310_800, false, 'a quiet minute within the outage changes nothing, or each yes would be void', named(quiet)],
+  [310_800, false, 'three quiet minutes in a row change nothing', named(night)],
+  [310_800, false, 'a later quiet minute changes nothing', named([...points([1, true], [2, false]), ...quiet])],
+  [800, false, 'an alarm that is OK may still move', named(points([10, true], [360, false]), ok)],
+  [
+    590_800,
+    true,
+    'clients failed for a moment, and write again',
+    named(points([10, false], [20, false], [30, false], [200, true], [210, false]), ok),
+  ],
+  [240_801, true, 'it should have moved by then', named(points([10, true], [359.999, false]), ok)],
+  [500_800, false, 'this network reached it for longer', named(until(300)), { reachedAgo: 100 }],
+])(
+  'if replication broke first, %d ms may be lost, and the loss still grows: %s, because %s',
+  (boundMs, grows, _, alarm, facts = {}) => {
+    expect(lossBy(alarm, facts)).toEqual({ boundMs, grows });
+  },
+);
+
+type By = Parameters<typeof confirmation>[0];
+type Verdict = Parameters<typeof confirmation>[1];
+const target = { lossBoundMs: 27, recoveryPoint: ago(70.027) };
+test.each<
+  [told: number | undefined, why: string, views: Partial<Record<By, Verdict>>, facts?: object, badSince?: number]
+>([
+  [10_027, 'until the first look that found the primary gone', { ownReach: 'down', primaryApi: 'down' }],
+  [undefined, 'its Region answers somebody: it may serve', { ownReach: 'down', primaryApi: 'up' }],
+  [undefined, 'it is reached again', { ownReach: 'up', clientView: 'unknown' }],
+  [10_027, 'its Region answers, and clients fail', { primaryApi: 'up', clientView: 'down' }],
+  [10_027, 'an alarm that has not moved says little', { ownReach: 'down', clientView: 'up' }],
+  [300_000, 'it was seen to serve for longer', {}, { lossBoundMs: 300_000 }],
+  [27, 'nobody knows what has arrived', {}, { recoveryPoint: undefined }],
+  [27, 'by its own clock, which is ahead, it was gone before', {}, { recoveryPoint: ago(50) }],
+  [undefined, 'clients are served by this very look', {}, { lossGrows: true }],
+  [undefined, 'its cache has lost its keys', {}, { faults: ['shard 1 holds no keys'] }],
+  [undefined, 'the bound is unknown', {}, { lossBoundMs: undefined }],
+  [undefined, 'no look found it gone: it takes writes until it is demoted', {}, {}, 0],
+])('people are told that %s ms may be lost: %s', (told, _, views, facts = {}, badSince = ago(60)) => {
+  const confirmations = Object.entries(views).map(([by, verdict]) => confirmation(by as By, verdict));
+  const evidence = { confirmations, target: { faults: [], ...target, ...facts }, badSince: badSince || undefined };
+  expect(reportedLoss(evidence)).toBe(told);
+});

@@ -1,0 +1,181 @@
+import { expect, test } from '@jest/globals';
+import type { ProbeMemory } from '../../../functions/contract/journal.ts';
+import { leastLossLimitSeconds, Policy, Profile, probeIntervalSeconds } from '../../../functions/contract/policy.ts';
+import type { TouchAnswer } from '../../../functions/contract/touch.ts';
+import { rememberCheck } from '../../../functions/health/probe-history.ts';
+import { probeMemory, shardLook, touchAnswer } from '../../support/readings.ts';
+import { ago, now } from '../../support/sessions.ts';
+
+const memory = { shard: '0', heartbeatCount: 7, stream: 'a', position: 100 };
+/** What `Probe` remembers after a look at `now`. It looks every 10 s. */
+const look = (
+  answer: TouchAnswer | undefined,
+  { before = probeMemory(), role = 'SECONDARY' }: { before?: ProbeMemory; role?: ProbeMemory['role'] } = {},
+) => rememberCheck(before, { datastore: 'sessions', role, answer, at: now, intervalMs: 10_000 });
+const shards = (...all: Parameters<typeof shardLook>[0][]): TouchAnswer =>
+  touchAnswer({ local: { reach: 'alive', shards: all.map((parts) => shardLook(parts)) } });
+const beat = (ageMs: number, shard = '0') => ({ shard, heartbeat: { writtenAt: now - ageMs, count: 8 } });
+const offset = (stream: string, position: number) => ({ offset: { stream, position } });
+const beaten = { heartbeatCount: 8, heartbeatMovedAt: now };
+const bad = touchAnswer();
+const passed = touchAnswer({ remote: { reach: 'alive', wrote: true } });
+
+test('the first look remembers values, but no movement', () => {
+  const first = { datastore: 'sessions', role: 'SECONDARY', at: now, intervalMs: 10_000 } as const;
+  const remembered = { datastore: 'sessions', lookedAt: now, role: 'SECONDARY' };
+  const shards = [{ ...memory, readAt: now }];
+  expect(rememberCheck(undefined, { ...first, answer: bad })).toStrictEqual({ ...remembered, shards });
+  expect(rememberCheck(undefined, { ...first, answer: undefined })).toStrictEqual({ ...remembered, shards: [] });
+});
+
+const stopped = { badSince: ago(50), stoppedSince: ago(300) };
+const fresh = { badSince: undefined, stoppedSince: undefined };
+/** This Region's cache was last read before the series of bad looks began. */
+const unread = { shards: [{ ...memory, readAt: ago(51) }] };
+type Row = readonly [badSince?: number, stoppedSince?: number];
+const answering = touchAnswer({ remote: { reach: 'alive', wrote: false } });
+const unsure = touchAnswer({ local: { reach: 'unknown', shards: [shardLook()] } });
+const empty = touchAnswer({ local: { reach: 'alive', shards: [] } });
+test.each<[what: string, answer: TouchAnswer | undefined, row: Row, before?: Partial<ProbeMemory>]>([
+  ['the first bad look begins the row and the stop', bad, [now, now], fresh],
+  ['the next bad looks keep the beginning', bad, [ago(50), ago(300)]],
+  ['a primary that answers and takes no write changes nothing', answering, [ago(50), ago(300)]],
+  ['looks that are an interval and two minutes apart are one row', bad, [ago(50), ago(300)], { lookedAt: ago(130) }],
+  ['after a longer gap the row begins anew, and the stop does not', bad, [now, ago(300)], { lookedAt: ago(130.001) }],
+  ['a look that failed changes nothing', undefined, [ago(50), ago(300)]],
+  ['a cache that is not alive changes nothing', unsure, [ago(50), ago(300)]],
+  ['a look without shards changes nothing', empty, [ago(50), ago(300)]],
+  ['bad looks begin nothing if the primary was not asked', { ...unsure, remote: undefined }, [], fresh],
+  ['bad looks begin the row if the primary was reached before and is not now', unsure, [now, now], fresh],
+  ['a heartbeat that may have come before the row does not end it', shards(beat(1)), [ago(50), ago(300)], unread],
+  ['a heartbeat that moved ends both', shards(beat(1)), []],
+  ['an offset that moved ends both', shards(offset('a', 101)), []],
+  ['a write that the primary took ends the row', passed, []],
+  ['a shard that nobody knew ends the row', shards({}, { shard: '1' }), []],
+])('since when looks have been bad: %s', (_, answer, [badSince, stoppedSince], before = {}) => {
+  const found = look(answer, { before: probeMemory({ ...stopped, ...before }) });
+  expect([found.badSince, found.stoppedSince]).toEqual([badSince, stoppedSince]);
+});
+
+test('a PRIMARY Region has no bad looks, and a Region of unknown role keeps what it knew', () => {
+  const before = probeMemory(stopped);
+  expect(look(bad, { before, role: 'PRIMARY' })).not.toHaveProperty('stoppedSince');
+  expect(look(bad, { before, role: 'unknown' })).toMatchObject(stopped);
+});
+
+test.each([
+  [
+    'what moved, with its time',
+    shardLook({ ...beat(1), ...offset('a', 150) }),
+    { ...beaten, readAt: now, position: 150, offsetMovedAt: now },
+  ],
+  [
+    'an offset of another stream, as no movement',
+    shardLook(offset('b', 900)),
+    { stream: 'b', position: 900, readAt: now },
+  ],
+  ['a smaller offset, as no movement', shardLook(offset('a', 90)), { position: 90, readAt: now }],
+  ['nothing of what could not be read', shardLook({ heartbeat: undefined, offset: undefined }), {}],
+])('Probe remembers of a shard %s', (_, shard, parts) => {
+  const [before] = probeMemory().shards;
+  expect(look(shards(shard)).shards).toEqual([{ ...before, ...parts }]);
+});
+
+test('a look without an answer keeps the memory, and a successful write sets the time of the last contact', () => {
+  expect(look(undefined).shards).toEqual(probeMemory().shards);
+  expect([look(undefined).primaryReachedAt, look(passed).primaryReachedAt]).toEqual([ago(60), now]);
+});
+
+test('the delay is measured when a heartbeat arrives, on the slowest shard, and is never negative', () => {
+  const before = probeMemory({ shards: [memory, { ...memory, shard: '1' }] });
+  expect(look(bad).lastDelayMs).toBe(800);
+  expect(look(shards(beat(100), beat(900, '1')), { before }).lastDelayMs).toBe(900);
+  expect(look(shards(beat(-400))).lastDelayMs).toBe(0);
+});
+
+/** Heartbeats arrived until the last look at `lookedAt`. Then a heartbeat arrives that is 60 s old. */
+test.each<[delay: number, what: string, parts: Partial<ProbeMemory>, movedAt?: number | 'never']>([
+  [800, 'one run of Probe was lost: the delay of before', {}],
+  [60_000, 'a look came as late as it may: the whole age', { lookedAt: ago(20) }],
+  [800, 'a look came later', { lookedAt: ago(20.001) }],
+  [800, 'one run, and no more, was lost', { lookedAt: ago(80) }],
+  [60_000, 'more than one run was lost', { lookedAt: ago(80.001) }],
+  [60_000, 'no delay was ever measured', { lastDelayMs: undefined }],
+  [60_000, 'the delay of before was longer than its age', { lastDelayMs: 70_000 }],
+  [800, 'others came until a lost run before the pause', {}, ago(141)],
+  [60_000, 'others had stopped before', {}, ago(141.001)],
+  [60_000, 'none had come before', {}, 'never'],
+])('a late heartbeat has a delay of %d ms: %s', (delay, _, parts, movedAt = parts.lookedAt ?? ago(61)) => {
+  const lookedAt = parts.lookedAt ?? ago(61);
+  const heartbeatMovedAt = movedAt === 'never' ? undefined : movedAt;
+  const reached = { lookedAt, primaryReachedAt: lookedAt, badSince: undefined };
+  const before = probeMemory({ ...reached, ...parts, shards: [{ ...memory, heartbeatMovedAt }] });
+  expect(look(shards(beat(60_000)), { before }).lastDelayMs).toBe(delay);
+});
+
+test.each([
+  [30_000, 'was found gone half a minute after it was written', { badSince: ago(30) }],
+  [25_000, 'last took a write 15 s after it, and may have for an interval more', {}],
+])('a heartbeat that arrived between two looks has a delay of %d ms if the primary %s', (delay, _, parts) => {
+  const unseen = { primaryReachedAt: ago(45), badSince: undefined, shards: [{ ...memory, readAt: ago(100) }] };
+  const before = probeMemory({ ...unseen, ...parts });
+  expect(look(shards(beat(60_000)), { before }).lastDelayMs).toBe(delay);
+});
+
+/** When a look read the cache, and when it ended. A look that waits for a dark primary ends 5 s later. */
+interface Seen {
+  readonly readAt: number;
+  readonly endedAt: number;
+}
+const looksOf = (intervalMs: number, lost: number, slow: readonly number[]): readonly Seen[] =>
+  [0, 1, 2, 3, 4, 5 + lost].map((index) => {
+    const readAt = index * intervalMs;
+    return { readAt, endedAt: readAt + (slow.includes(index) ? 5_000 : 10) };
+  });
+
+/**
+ * What `Probe` remembers if each heartbeat is written 1 ms after a look, and the primary is lost after the fifth
+ * heartbeat.
+ */
+const afterLoss = (intervalMs: number, looks: readonly Seen[], lastLagMs = 0): ProbeMemory | undefined =>
+  looks.reduce<ProbeMemory | undefined>((before, { readAt, endedAt }) => {
+    const arrivals = [0, 1, 2, 3, 4].map((index) => index * intervalMs + 1 + (index === 4 ? lastLagMs : 0));
+    const count = arrivals.findLastIndex((arrivedAt) => arrivedAt <= readAt);
+    const answer = shards({ heartbeat: { writtenAt: now + (count < 0 ? 0 : count * intervalMs + 1), count } });
+    return rememberCheck(before, { datastore: 'sessions', role: 'SECONDARY', answer, at: now + endedAt, intervalMs });
+  }, undefined);
+
+const profiles = Profile.options.map((profile) => [profile, probeIntervalSeconds[profile]] as const);
+test.each(profiles)('%s: the lowest loss limit allows for one lost look or run of Probe', (profile, seconds) => {
+  const leastMs = leastLossLimitSeconds[profile] * 1000;
+  expect(Policy.parse({}).lossLimit * 1000).toBeGreaterThanOrEqual(leastMs);
+  for (const lost of [0, 1, 60 / seconds])
+    for (const slow of [[5 + lost], [4, 5 + lost]]) {
+      const found = afterLoss(seconds * 1000, looksOf(seconds * 1000, lost, slow));
+      expect(found?.shards[0]?.heartbeatCount).toBe(4);
+      expect(found?.lastDelayMs).toBeLessThanOrEqual(leastMs);
+    }
+});
+
+test.each([0, 10_000, 59_000, 61_000, 119_000, 179_000])(
+  'economy: a heartbeat with a lag of %d ms is never remembered with a shorter one',
+  (lagMs) => {
+    for (const lost of [0, 1, 2, 3])
+      for (const slow of [[], [4], [5 + lost], [4, 5 + lost]]) {
+        const found = afterLoss(60_000, looksOf(60_000, lost, slow), lagMs);
+        if (found?.shards[0]?.heartbeatCount === 4) expect(found.lastDelayMs).toBeGreaterThanOrEqual(lagMs);
+      }
+  },
+);
+
+test('`role:master` means a writable node, unless heartbeats arrive in that very stream while its Region is SECONDARY', () => {
+  const fed = shards({ role: 'master', ...beat(0), ...offset('a', 200) });
+  const copy = look(fed);
+  expect(copy.shards[0]).toMatchObject({ copiedAsMaster: 'a' });
+  expect(copy.shards[0]?.isWritable).toBeUndefined();
+  // A promotion begins another stream.
+  expect(look(shards({ role: 'master', ...offset('b', 300) }), { before: copy }).shards[0]?.isWritable).toBe(true);
+  // A deposed primary reads the last heartbeat that it wrote itself.
+  expect(look(fed, { before: probeMemory({ role: 'PRIMARY' }) }).shards[0]?.isWritable).toBe(true);
+  expect(look(shards({ role: 'slave' }), { before: copy }).shards[0]?.copiedAsMaster).toBeUndefined();
+});

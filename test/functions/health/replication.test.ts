@@ -1,0 +1,89 @@
+import { expect, test } from '@jest/globals';
+import type { ProbeMemory, ShardMemory } from '../../../functions/contract/journal.ts';
+import type { ShardReading } from '../../../functions/contract/touch.ts';
+import { assessReplication, quietWindowMs } from '../../../functions/health/replication.ts';
+import type { Observation } from '../../../functions/state/observation.ts';
+import { answered, failed, primaryLost, probeMemory, shardLook, touchAnswer } from '../../support/readings.ts';
+import { ago, now } from '../../support/sessions.ts';
+
+const day = 24 * 3600;
+const [remembered] = probeMemory().shards;
+const memory = (parts: Partial<ShardMemory> = {}): ShardMemory => ({ shard: '0', ...remembered, ...parts });
+const local = (...shards: Partial<ShardReading>[]) => ({
+  touch: answered(touchAnswer({ local: { reach: 'alive', shards: shards.map((parts) => shardLook(parts)) } })),
+});
+/** One shard as it is read now, and as `Probe` remembers it. Nothing has moved for 60 s, and the limit is 20 s. */
+const shard = (look: Partial<ShardReading>, before: Partial<ShardMemory> = {}): Partial<Observation> => ({
+  ...local(look),
+  probe: probeMemory({ shards: [memory(before)] }),
+});
+const at = (position: number, stream = 'a') => ({ offset: { stream, position } });
+/** Heartbeat and offset last moved this many seconds ago. */
+const moved = (seconds: number, parts: Partial<ProbeMemory> = {}): Partial<Observation> => ({
+  probe: probeMemory({ ...parts, shards: [memory({ heartbeatMovedAt: ago(seconds), offsetMovedAt: ago(seconds) })] }),
+});
+const two = (look: Partial<ShardReading>, before: Partial<ShardMemory> = {}): Partial<Observation> => ({
+  ...local({}, { shard: '1', ...look }),
+  probe: probeMemory({ shards: [memory(), memory({ shard: '1', ...before })] }),
+});
+const read = { readAt: ago(10) };
+const noOffset = shard({ offset: undefined }, { offsetMovedAt: undefined });
+
+test.each<[verdict: string, why: string, parts: Partial<Observation>]>([
+  ['stopped', 'nothing moved for longer than the window', moved(20.001)],
+  ['arriving', 'something moved within the window', moved(20)],
+  ['arriving', 'only the offset moved', shard({}, { offsetMovedAt: ago(20) })],
+  ['arriving', 'only the heartbeat ever moved', shard({}, { heartbeatMovedAt: ago(5), offsetMovedAt: undefined })],
+  ['arriving', 'the heartbeat moves at this look', shard({ heartbeat: { writtenAt: ago(1), count: 8 } })],
+  ['arriving', 'the offset moves, and heartbeats stopped', shard(at(101), { heartbeatMovedAt: ago(3 * day) })],
+  ['arriving', 'a replica that hears its primary got a timestamp', shard(at(153))],
+  ['stopped', 'a replica that hears nothing grew by timestamps', shard({ ...at(100 + 10 * 53), silent: true }, read)],
+  ['stopped', 'a master grew by timestamps and a ping', shard({ ...at(100 + 10 * 53 + 14), role: 'master' }, read)],
+  ['arriving', 'a master grew by a write as well', shard({ ...at(100 + 10 * 53 + 27), role: 'master' }, read)],
+  ['arriving', 'a master grew faster than timestamps come', shard({ ...at(100 + 20 * 53), role: 'master' }, read)],
+  ['stopped', 'the offset is of another stream, which proves nothing', shard(at(900, 'b'))],
+  ['unknown', 'the heartbeat cannot be read', shard({ heartbeat: undefined })],
+  ['unknown', 'the heartbeat never moved', shard({}, { heartbeatMovedAt: undefined })],
+  ['unknown', 'the offset never moved', shard({}, { offsetMovedAt: undefined })],
+  ['unknown', 'the offset cannot be read', noOffset],
+  ['unknown', 'nothing ever moved', shard({}, { heartbeatMovedAt: undefined, offsetMovedAt: undefined })],
+  ['unknown', 'the shard is new', shard({ shard: '7' })],
+  ['unknown', 'Probe has not looked yet', { probe: undefined }],
+  ['unknown', 'TouchCache fails', { touch: failed('unknown') }],
+  ['unknown', 'no shard answers', local()],
+  ['stopped', 'it moved within a day', moved(day, { badSince: undefined })],
+  ['unknown', 'it moved more than a day ago', moved(day + 0.001, { badSince: undefined })],
+  ['stopped', 'it moved within a day before it became bad', moved(4 * day, { badSince: ago(3 * day) })],
+  ['unknown', 'it moved more than a day before it became bad', moved(4 * day + 0.001, { badSince: ago(3 * day) })],
+  [
+    'stopped',
+    'it moved within a day, then a look failed',
+    moved(4 * day, { badSince: undefined, stoppedSince: ago(3 * day) }),
+  ],
+  [
+    'unknown',
+    'it moved within a day, and Probe is dead',
+    moved(4 * day, { badSince: ago(3 * day), lookedAt: ago(131) }),
+  ],
+  ['stopped', 'both shards stand still', two({})],
+  ['arriving', 'one of two shards moves', two(at(101))],
+  ['unknown', 'one of two shards cannot be read', two({ heartbeat: undefined })],
+  ['arriving', 'the offset is unknown, and the replication lag is low', { ...noOffset, replicationLag: answered(4.9) }],
+  ['unknown', 'the offset is unknown, and the lag is not low', { ...noOffset, replicationLag: answered(5) }],
+  ['unknown', 'the offset is unknown, and so is the lag', { ...noOffset, replicationLag: failed('unknown') }],
+  ['stopped', 'all is known: CloudWatch may repeat an old low lag', { replicationLag: answered(0) }],
+])('data is %s: %s', (verdict, _, parts) => {
+  expect(assessReplication(primaryLost(parts))).toMatchObject({ verdict, detail: expect.any(String) });
+});
+
+test('the evidence has the time of the last movement on any shard', () => {
+  expect(assessReplication(primaryLost(two({}, { offsetMovedAt: ago(40) }))).lastMovedAt).toBe(ago(40));
+  expect(assessReplication(primaryLost(shard(at(101)))).lastMovedAt).toBe(now);
+});
+
+test.each([
+  ['fast', 20_000],
+  ['economy', 120_000],
+] as const)('with profile %s, data counts as stopped after %d ms without movement', (profile, windowMs) => {
+  expect(quietWindowMs({ profile })).toBe(windowMs);
+});

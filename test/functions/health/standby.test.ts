@@ -1,0 +1,19 @@
+import { expect, test } from '@jest/globals';
+import type { TouchAnswer } from '../../../functions/contract/touch.ts';
+import { standbyDown } from '../../../functions/health/standby.ts';
+import { answered, shardLook, touchAnswer } from '../../support/readings.ts';
+import { west } from '../../support/sessions.ts';
+
+test.each<[what: string, reported: string | undefined, local: TouchAnswer['local']]>([
+  ['answers', undefined, { reach: 'alive', shards: [shardLook()] }],
+  ['loads its data', undefined, { reach: 'alive', shards: [shardLook({ refusal: 'LOADING' })] }],
+  ['was not read', undefined, undefined],
+  ['is silent', 'the cache in us-west-2 does not answer: unreachable', { reach: 'unreachable', shards: [] }],
+  [
+    'has another password',
+    'the cache in us-west-2 refuses the login of TouchCache: WRONGPASS',
+    { reach: 'alive', shards: [shardLook({ refusal: 'WRONGPASS' })] },
+  ],
+])('for a standby that %s, the report is: %s', (_, reported, local) => {
+  expect(standbyDown({ here: west, touch: answered(touchAnswer({ local })) })).toBe(reported);
+});

@@ -1,0 +1,66 @@
+import { expect, test } from '@jest/globals';
+import type { Topic } from '../../../functions/paging/outage-log.ts';
+import { followOutage, isPageDue, notePaged } from '../../../functions/paging/outage-log.ts';
+import { ago, east, instant, now } from '../../support/sessions.ts';
+
+const minuteMs = 60_000;
+
+test.each<[isNews: boolean, why: string, Topic, Topic, minutes: number]>([
+  [false, 'the same guards within the hour', 'held:CoolingDown', 'held:CoolingDown', 59],
+  [true, 'the same guards after an hour', 'held:CoolingDown', 'held:CoolingDown', 60],
+  [false, 'the same guards, noted a moment later', 'held:CoolingDown', 'held:CoolingDown', -1],
+  [true, 'the same guards, noted in the future', 'held:CoolingDown', 'held:CoolingDown', -1.01],
+  [false, 'other guards after less than ten minutes', 'held:CoolingDown', 'held:DataUnknown', 9],
+  [true, 'other guards after ten minutes', 'held:CoolingDown', 'held:DataUnknown', 10],
+  [true, 'another kind of page', 'held:CoolingDown', 'over', 0],
+  [false, 'confirmations that Reconcile does not read', 'held:TooFewConfirmations', 'held:', 59],
+  [false, 'the same, beside another guard', 'held:CoolingDown', 'held:CoolingDown,TooFewConfirmations', 59],
+  [false, 'the same, before it', 'held:TooFewConfirmations,DataUnknown', 'held:DataUnknown', 59],
+  [true, 'another failure, at once', 'failed:PromotionRefused', 'failed:PromotionTimedOut', 1],
+])('a page is news: %s, for %s', (expected, _, before, topic, minutes) => {
+  const outage = notePaged(undefined, { topic: before, now: 0 });
+  expect(isPageDue(outage, topic, minutes * minuteMs)).toBe(expected);
+});
+
+test('a failure and a hold that alternate are each reported once an hour, and again in the next outage', () => {
+  const told = (topics: readonly Topic[]) =>
+    topics.reduce(
+      (outage, topic, minute) => notePaged(outage, { topic, now: minute * minuteMs }),
+      notePaged(undefined, { topic: 'began', now: 0 }),
+    );
+  const storm = told(['failed:PromotionRefused', 'held:']);
+  expect([isPageDue(storm, 'failed:PromotionRefused', 2 * minuteMs), isPageDue(storm, 'held:', 2 * minuteMs)]).toEqual([
+    false,
+    false,
+  ]);
+  const over = told(['failed:PromotionRefused', 'held:', 'over']);
+  expect([isPageDue(over, 'failed:PromotionRefused', 3 * minuteMs), isPageDue(over, 'over', 3 * minuteMs)]).toEqual([
+    true,
+    false,
+  ]);
+});
+
+test('a Region that was replaced stays awaited through a later outage of its successor', () => {
+  const replaced = { since: instant(ago(3600)), told: [{ topic: 'over', at: instant(ago(3000)) }], revision: 4 };
+  const before = { ...replaced, servedSince: instant(ago(3000)), replaced: east };
+  const down = followOutage(before, { isServed: false, since: ago(60), now });
+  expect(down).toMatchObject({ since: instant(ago(60)), replaced: east });
+  expect(followOutage(down, { isServed: true, since: now, now })).toMatchObject({ replaced: east });
+  const calm = { isServed: true, since: now, now };
+  expect(followOutage(before, calm)).toBe(before);
+  // Its successor was replaced, too.
+  expect(followOutage(before, { ...calm, isReplaced: true })).toBeUndefined();
+});
+
+test.each<[awaited: string | undefined, when: string, before: Topic[], replaced?: string]>([
+  [east, 'it has not followed yet', ['began']],
+  [undefined, 'it has followed', ['follows']],
+  [undefined, 'it followed before a relapse', ['follows', 'began']],
+  [east, 'it has followed and is replaced again', ['follows', 'began'], east],
+])('a second end of an outage awaits the replaced Region (%s) if %s', (...[awaited, , before, replaced]) => {
+  const outage = before.reduce(
+    (each, topic) => notePaged(each, { topic, now: minuteMs }),
+    notePaged(undefined, { topic: 'over', now: 0, replaced: east }),
+  );
+  expect(notePaged(outage, { topic: 'over', now: 2 * minuteMs, replaced }).replaced).toBe(awaited);
+});

@@ -1,0 +1,392 @@
+import { expect, test } from '@jest/globals';
+import type { Evidence, Verdict } from '../../../functions/contract/evidence.ts';
+import type { Outcome } from '../../../functions/contract/execution.ts';
+import { Acknowledgement } from '../../../functions/contract/operator-parameters.ts';
+import { FailoverRequest } from '../../../functions/contract/request.ts';
+import { promotionProposed, requestOf } from '../../../functions/failover/approval.ts';
+import { lastCheckFound } from '../../../functions/failover/recheck.ts';
+import type { Availability } from '../../../functions/health/availability.ts';
+import { situationOf } from '../../../functions/health/situation.ts';
+import { questionPage } from '../../../functions/paging/pages/approval.ts';
+import { differencePage, finishedPage, settledPage } from '../../../functions/paging/pages/difference.ts';
+import { separationCommand } from '../../../functions/paging/pages/lines.ts';
+import { beganPage, followsPage, overPage, reminderPage } from '../../../functions/paging/pages/outage.ts';
+import type { Message } from '../../../functions/paging/pages/page.ts';
+import { renderPage } from '../../../functions/paging/pages/page.ts';
+import { helpPage, promotionCommand } from '../../../functions/paging/pages/run-failed.ts';
+import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
+import { blindPage, unservedPage } from '../../../functions/paging/pages/unavailable.ts';
+import { assessmentOf, confirmation } from '../../support/evidence.ts';
+import { approvalIn, aRun } from '../../support/run.ts';
+import { ago, east, instant, now, outside, sessions, west } from '../../support/sessions.ts';
+import { intent } from '../../support/standing.ts';
+
+/** These tests check the facts and commands that a page must contain. Its wording is free. */
+
+const datastore = 'sessions';
+const outage = instant(ago(120));
+const served: Availability = { state: 'served', detail: 'every shard of us-west-2 takes writes' };
+const unserved: Availability = { state: 'unserved', detail: 'us-east-1 does not answer us-west-2' };
+const outcomeWith = (parts: Partial<Outcome>): Outcome => ({
+  datastore,
+  outcome: 'lossy',
+  degraded: [],
+  reason: 'r',
+  region: west,
+  objections: [],
+  closedAt: instant(now),
+  ...parts,
+});
+const ended = (parts: Partial<Outcome>, others?: string[]): Message =>
+  renderPage(outcomePage({ outcome: outcomeWith(parts), run: aRun(), service: unserved, others, outage }));
+const help = (parts: Partial<Parameters<typeof helpPage>[0]> = {}): Message =>
+  renderPage(
+    helpPage({
+      region: west,
+      execution: 'arn',
+      datastore,
+      error: { Error: 'PublicationFailed', Cause: '{"errorMessage":"throttled"}' },
+      remedy: 'Do this.',
+      state: {},
+      intent: undefined,
+      now: new Date(now),
+      ...parts,
+    }),
+  );
+const difference = (reason: string, detail = 'd'): Message =>
+  renderPage(differencePage({ datastore, region: west, reason, detail, service: served }));
+const ask = (
+  facts: Partial<Evidence>,
+  { action = 'promote' as 'promote' | 'separate', detail = undefined as string | undefined, run = aRun() } = {},
+) => {
+  const assessment = assessmentOf(facts, 'ask');
+  const asked = { ...promotionProposed(datastore, assessment), action };
+  const request = requestOf(asked, { owner: 'me', now: new Date(now), seconds: 900 });
+  const page = questionPage({ run, assessment, request, region: west, token: 'AQC+/==', detail, outage });
+  return { asked, request, ...renderPage(page) };
+};
+/** The requests in a page that people can paste. Each is on its own line. */
+const requestsIn = ({ body }: Message) =>
+  body.split('\n').flatMap((line) => (line.trim().startsWith('{') ? [FailoverRequest.parse(JSON.parse(line))] : []));
+
+const nasty = `line\r\nbreak \u001b[31mred\u0007 \u202e Ünicode ${'long '.repeat(50)}`;
+test.each<[string, Message]>([
+  ['an outcome', ended({ reason: nasty, degraded: [nasty], switchNote: nasty, approvedBy: nasty })],
+  ['a call for help', help({ error: { Error: nasty, Cause: nasty } })],
+  ['a difference', difference(nasty, nasty)],
+  ['a question', ask({ dataArriving: { verdict: 'unknown', detail: nasty } })],
+  ['a question about separation', ask({}, { action: 'separate', detail: nasty })],
+])('text quoted in %s cannot forge a line, and SNS accepts the subject', (_, { subject, body }) => {
+  expect(subject).toMatch(/^[\x20-\x7e]{1,100}$/);
+  expect(body).toMatch(/^[^\p{Cc}\p{Bidi_Control}]*(\n[^\p{Cc}\p{Bidi_Control}]*)*$/u);
+  expect(body).not.toMatch(/^break/m);
+});
+
+const point = Date.parse('2026-11-23T11:59:00Z');
+const known = { faults: ['it is empty'], lossBoundMs: 1500, recoveryPoint: point };
+const waiving: Partial<Evidence> = {
+  trigger: 'manual',
+  override: ['NotPersistent', 'LossAboveLimit'],
+  badSince: undefined,
+};
+const unseen = { here: 'SECONDARY' as const, disagree: [] };
+const byHand = aRun({ trigger: 'manual', requestedBy: 'ada' });
+const byNobody = aRun({ trigger: 'manual', requestedBy: undefined });
+test.each<[what: string, page: ReturnType<typeof ask>, facts: string[]]>([
+  ['the evidence', ask({ roles: { ...unseen, disagree: ['x sees none'] } }), ['unclear', 'x sees none']],
+  ['what is waived', ask({ ...waiving, target: { faults: [] } }, { run: byHand }), ['unknown', 'LossAbove', 'ada']],
+  ['the loss to expect', ask({ target: known }), ['it is empty', '1.5 s', '11:59:00']],
+  ['a loss of all keys', ask({ target: { ...known, faults: ['it holds no keys but ours'] } }), ['expect: all that is']],
+  ['a loss that grows', ask({ badSince: undefined }), ['until it is demoted']],
+  ['a separation', ask({}, { action: 'separate', detail: 'it is late' }), ['it is late', 'cannot be undone', east]],
+  ['one from an unknown primary', ask({ roles: unseen }, { action: 'separate', run: byNobody }), ['cannot be undone']],
+])('a question to people has the commands for both answers: %s', (_, { asked, body }, facts) => {
+  expect(approvalIn(body, 'ada')).toEqual({ approvedBy: 'ada', ...asked });
+  expect(body).toContain("aws stepfunctions send-task-success --region us-west-2 --task-token 'AQC+/=='");
+  expect(body).toContain("aws stepfunctions send-task-failure --region us-west-2 --task-token 'AQC+/=='");
+  for (const fact of facts) expect(body).toContain(fact);
+});
+
+/** The two pages on which people decide about a failover: the question, and the hold of a run. */
+const decisions = (facts: Partial<Evidence>, run = aRun()): string[] => {
+  const outcome = outcomeWith({ outcome: 'held', overrideWith: { datastore } });
+  const held = outcomePage({ outcome, run, service: unserved, evidence: assessmentOf(facts).evidence });
+  return [ask(facts, { run }).body, renderPage(held).body];
+};
+
+test.each<[risks: string[], what: string, ownReach: Verdict, primaryApi: Verdict, clientView: Verdict]>([
+  [[], 'the primary Region is dark', 'down', 'down', 'down'],
+  [['waiting'], 'only its cache is down', 'down', 'up', 'down'],
+  [['a failover'], 'only replication is broken', 'up', 'up', 'up'],
+  [['a failover', 'waiting'], 'the link or the cache may be down', 'down', 'up', 'unknown'],
+])('people who decide read the risks of %j if %s', (risks, _, ...[reach, api, clients]) => {
+  const confirmations = [
+    confirmation('ownReach', reach),
+    confirmation('primaryApi', api),
+    confirmation('clientView', clients),
+  ];
+  for (const body of decisions({ confirmations })) expect(body.match(/(?<=^Risk of )[^:]+/gm) ?? []).toEqual(risks);
+});
+
+test('a Region that is not preferred sends people to the preferred one, unless that cannot act or they chose', () => {
+  const defers = (body: string) => body.includes(`Look first for a page of ${outside}`);
+  expect(decisions({ preferred: outside }).map(defers)).toEqual([true, true]);
+  expect(decisions({ preferred: outside, preferredUnable: 'it is dark' }).map(defers)).toEqual([false, false]);
+  expect(decisions({ preferred: outside }, byHand).map(defers)).toEqual([false, false]);
+});
+
+test.each([
+  [true, 'heartbeats stopped before the data did', 200_000],
+  [false, 'replication lagged', 390_000],
+])('a page doubts its estimate of the loss: %s, if %s', (isDoubted, _, lossBoundMs) => {
+  const facts: Partial<Evidence> = {
+    badSince: ago(120),
+    target: { faults: [], lossBoundMs, recoveryPoint: ago(520) },
+  };
+  for (const body of decisions(facts)) expect(body.includes('may be far smaller')).toBe(isDoubted);
+  expect(ask(facts).body).toMatch(/Loss to expect: about 400.0 s.*LossAboveLimit: up to 400 s/s);
+});
+
+test('the page of an approved failover lists its objections as waived', () => {
+  const objections = [{ guard: 'LossAboveLimit' as const, reason: 'r' }];
+  expect(ended({ objections, approvedBy: 'bob' }).body).toContain('Waived LossAboveLimit');
+});
+
+test('the page of a held run lists each objection, and the request that overrides them', () => {
+  const overrideWith = { datastore, override: ['DataUnknown'], reason: 'r', requestedBy: 'ada' };
+  const objections = [{ guard: 'DataUnknown' as const, reason: 'not read' }];
+  const page = ended({
+    outcome: 'held',
+    objections,
+    waived: [{ guard: 'TargetUnfit', reason: 'empty' }],
+    overrideWith,
+  });
+  expect(requestsIn(page)).toMatchObject([{ override: ['DataUnknown'] }]);
+  for (const fact of ['DataUnknown: not read', 'TargetUnfit: empty', 'somebody else must approve'])
+    expect(page.body).toContain(fact);
+  expect(requestsIn(ended({ outcome: 'held', heldBy: 'ClaimLost' }))).toEqual([]);
+  const plan = [{ call: 'c', before: 'b', after: 'a' }];
+  expect(ended({ outcome: 'planned', plan, overrideWith: { datastore } }).body).toContain('c: b -> a');
+});
+
+test('an approval that comes after the Region was promoted by hand does not lead to another decision', () => {
+  const reason = lastCheckFound('hold', 'us-west-2 is the primary already; Reconcile publishes it');
+  const page = ended({ outcome: 'held', heldBy: 'PlanChanged', reason, overrideWith: { datastore } });
+  expect(page.body).toContain('Nothing to do at once');
+  expect(requestsIn(page)).toEqual([]);
+});
+
+const epoch = { counter: 2, region: west };
+const published = { epoch, promotedAt: instant(now) };
+const acknowledgementIn = ({ body }: Message) =>
+  /--region (\S+) --name \S+acknowledged .*--value '([^']+)'/.exec(body) ?? [];
+
+test('the page of a failover has its figures, the open tasks, and the command that ends the cooldown elsewhere', () => {
+  const page = ended(
+    { ...published, degraded: ['dns'], rtoMs: 31_000, rpoBoundMs: 800, recoveryPoint: instant(point) },
+    [east],
+  );
+  for (const fact of ['31.0 s', '0.8 s', instant(point), 'dns']) expect(page.body).toContain(fact);
+  expect(page.subject).toContain('DEGRADED');
+  const [, region, value = ''] = acknowledgementIn(page);
+  expect(region).toBe(east);
+  expect(Acknowledgement.parse(JSON.parse(value))).toMatchObject({ epoch: 2, region: west, promotedAt: instant(now) });
+});
+
+test('the page of a failover says that Reconcile repeats the DNS change, and not the change of the group', () => {
+  const repeats = (difference: string) =>
+    ended({ ...published, degraded: [difference] }).body.includes('Reconcile repeats');
+  expect(repeats('the DNS record was not changed: Throttling')).toBe(true);
+  expect(repeats('the group is still modifying')).toBe(false);
+});
+
+test.each<[string, Message]>([
+  ['no other Region may take over', ended(published, [])],
+  ['no time was published', ended({ epoch }, [east])],
+  ['nothing was published', ended({ promotedAt: instant(now) }, [east])],
+  ['the Region is separated, and people must rebuild', ended({ ...published, outcome: 'separated' }, [east])],
+])('a page has no command to end the cooldown if %s', (_, page) => {
+  expect(acknowledgementIn(page)).toEqual([]);
+});
+
+const called = intent(2);
+const failed = { failed: { Error: 'Superseded' } };
+const changed = { outcome: 'changed' as const };
+const half = { intent: called, state: { publication: [failed, changed] } } satisfies Parameters<typeof help>[0];
+test.each<[done: RegExp, parts: Parameters<typeof help>[0]]>([
+  [/nothing was promoted and nothing was published/, {}],
+  [/journal cannot be read/, { intent: 'unreadable' }],
+  [/promotion of us-west-2 .* epoch 2 .*\n.*not seen yet\n.*not published\n.*not changed/, { intent: called }],
+  [/was the primary already/, { intent: { ...called, kind: 'adopt' } }],
+  [/separation of us-west-2 was noted at now/, { intent: { ...called, separateCalledAt: 'now' } }],
+  [/passed at now\n.*published at then/, { intent: { ...called, verifiedAt: 'now', publishedAt: 'then' } }],
+  [/parameter: failed \(Superseded\)\n.*record: changed/, half],
+  [/record: failed \(Superseded\)/, { intent: called, state: { publication: [failed, failed] } }],
+])('a call for help says what was done: %s', (done, parts) => {
+  expect(help(parts).body).toMatch(done);
+});
+
+test('after a promotion call, a call for help does not use older evidence to say that clients are served', () => {
+  const state = {
+    assessment: assessmentOf({
+      confirmations: [confirmation('ownReach', 'up')],
+      dataArriving: { verdict: 'arriving', detail: 'data arrived' },
+      badSince: undefined,
+    }),
+  };
+  const first = (parts: Parameters<typeof help>[0]): string =>
+    help({ ...parts, state })
+      .body.split('\n', 1)
+      .join();
+  expect(first({})).toMatch(/^Clients are served/);
+  for (const noted of ['unreadable', called] as const)
+    expect(first({ intent: noted })).toMatch(/^Whether clients can write is not known/);
+});
+
+test('a promotion that Reconcile finished tells people if the new primary came back empty', () => {
+  const page = (lost?: string): string =>
+    renderPage(finishedPage({ name: datastore, settings: { region: west } }, called, lost)).body;
+  expect(page()).toContain('Nothing to do now.');
+  expect(page('it holds no keys but ours')).toMatch(/Fill the cache again.*is lost: it holds no keys but ours/s);
+});
+
+test('a call for help has the cause, the remedy and the request to try again', () => {
+  const page = help();
+  for (const fact of ['throttled', 'Do this.']) expect(page.body).toContain(fact);
+  expect(requestsIn(page)).toMatchObject([{ datastore }]);
+  expect(requestsIn(help({ datastore: undefined, remedy: undefined }))).toEqual([]);
+});
+
+const promote = promotionCommand(sessions, west);
+const separate = separationCommand(sessions, west);
+test('the manual AWS commands name the Region and its own replication group', () => {
+  expect(promote).toBe(
+    'aws elasticache failover-global-replication-group --region us-west-2 --global-replication-group-id ldgnf-sessions --primary-region us-west-2 --primary-replication-group-id sessions-usw2',
+  );
+  expect(separate).toBe(
+    'aws elasticache disassociate-global-replication-group --region us-west-2 --global-replication-group-id ldgnf-sessions --replication-group-region us-west-2 --replication-group-id sessions-usw2',
+  );
+  for (const command of [promotionCommand, separationCommand]) expect(command(sessions, outside)).toMatch(/-id $/);
+  expect(help({ byHand: promote }).body.split('\n')).toContain(promote);
+});
+
+test.each([
+  [true, 'PromotionTimedOut'],
+  [true, 'PromotionRefused'],
+  [true, 'SeparationNotCalled'],
+  [true, 'SeparationRefused'],
+  // After this failure the separation was already called.
+  [false, 'SeparationTimedOut'],
+  [false, 'AnotherRegionPromoted'],
+  [false, 'PublicationFailed'],
+])('a call for help offers the separation command: %s after %s', (offered, name) => {
+  expect(help({ error: { Error: name }, lastResort: separate }).body.includes(separate)).toBe(offered);
+});
+
+test('the page of a separated datastore leads to the rebuild steps, and offers no other run', () => {
+  expect(requestsIn(difference('Separated'))).toEqual([]);
+  for (const { body } of [difference('Separated'), ended({ outcome: 'separated' })])
+    expect(body).toMatch(/new Global Datastore.*\{"datastore": "sessions"\}.*#rebuild-after-a-separation/s);
+});
+
+test('during an outage, people are told to wait for a change, and a primary does not read what it would lose', () => {
+  const page = (parts: Partial<Evidence>): string =>
+    renderPage(unservedPage({ ...facts, ...assessmentOf(parts), service: unserved })).body;
+  expect(page({ change: { status: 'modifying', since: now } })).toMatch(/Wait some minutes.*Loss to expect/s);
+  expect(page({ change: { status: 'modifying', since: now - 3_600_000 } })).toContain('Decide whether to fail over');
+  const roles: Evidence['roles'] = { here: 'PRIMARY', primary: west, disagree: [] };
+  expect(page({ roles })).not.toContain('Loss to expect');
+  expect(page({ roles, change: { status: 'primary-only', since: now } })).toContain(
+    'no other Region that could take over',
+  );
+});
+
+test('a Region that cannot read its own role weighs no promotion of itself', () => {
+  const seen = assessmentOf({ roles: { here: 'unknown', disagree: [] }, preferred: east });
+  const { body } = renderPage(unservedPage({ ...facts, ...seen, service: unserved }));
+  expect(body).toContain('us-west-2 cannot read its own role');
+  expect(body).not.toMatch(/Fail over to|NotPreferred|Loss to expect/);
+});
+
+test.each<[advice: string, state: Availability['state'], preferred: string, published: string]>([
+  ['Fail over by hand if clients cannot wait', 'unserved', west, east],
+  ['Look first for a page of eu-central-1', 'unserved', 'eu-central-1', east],
+  ['Find out first whether clients can write', 'unknown', west, east],
+  ['Lead clients to us-east-1', 'unserved', west, west],
+])(
+  'a Region in which Reconcile fails says "%s" (%s, %s preferred, %s published)',
+  (advice, ...[state, preferred, published]) => {
+    const { evidence } = assessmentOf({ preferred });
+    const situation = situationOf({ evidence, published, service: { state, detail: 'd' } });
+    const failure = { since: outage, reason: 'InternalServerError', detail: 'd' };
+    expect(blindPage({ ...facts, evidence, situation, failure, settings: sessions }).todo).toContain(advice);
+  },
+);
+
+test('a request that nobody approved is not offered again while clients are served', () => {
+  const outcome = outcomeWith({ outcome: 'held', heldBy: 'Unanswered', overrideWith: { datastore } });
+  const page = (service: Availability) => outcomePage({ outcome, run: byHand, service });
+  expect(page(served)).toMatchObject({ todo: expect.stringMatching(/^Nothing to do/), requests: [] });
+  expect(page(unserved).requests).toHaveLength(1);
+});
+
+test('a switchover that an outage holds offers the failover', () => {
+  const outcome = outcomeWith({ outcome: 'held', objections: [{ guard: 'OutageInProgress', reason: 'r' }] });
+  const page = (service: Availability) => outcomePage({ outcome, run: aRun({ mode: 'switchover' }), service });
+  expect(page(unserved)).toMatchObject({
+    todo: expect.stringMatching(/^Decide/),
+    requests: [{ input: { datastore } }],
+  });
+  expect(page(served)).toMatchObject({ todo: expect.stringMatching(/switchover again/), requests: [] });
+  // Clients cannot write during a colleague's promotion either.
+  const objections = [...outcome.objections, { guard: 'ChangeInProgress', reason: 'r' } as const];
+  const run = aRun({ mode: 'switchover' });
+  expect(outcomePage({ outcome: { ...outcome, objections }, run, service: unserved }).requests).toEqual([]);
+});
+
+test('a page that cannot tell whether clients are served says that the loss may be greater', () => {
+  const { body } = renderPage(
+    unservedPage({ ...facts, ...assessmentOf(), service: { state: 'unknown', detail: 'd' } }),
+  );
+  expect(body).toContain('More is lost if us-east-1 still serves clients');
+});
+
+const unclear = assessmentOf({ dataArriving: { verdict: 'unknown', detail: 'no heartbeat can be read' } });
+const facts = { datastore, region: west, outage };
+/** One page of each kind, as people get it. The snapshot shows every change, and should be read as a whole. */
+test.each<[kind: string, Message]>([
+  [
+    'an outage that began',
+    renderPage(beganPage({ ...facts, ...unclear, calledAt: instant(now), promotionSeconds: 300 })),
+  ],
+  ['an outage that people must decide on', renderPage(unservedPage({ ...facts, ...unclear, service: unserved }))],
+  ['a question', ask({ target: known })],
+  [
+    'a question that is still open',
+    renderPage(reminderPage({ ...facts, service: unserved, question: ask({}).request })),
+  ],
+  ['a failover', ended({ ...published, reason: 'every shard takes writes', rtoMs: 31_000, rpoBoundMs: 800 }, [east])],
+  ['the old primary that follows', renderPage(followsPage({ ...facts, service: served, old: east }))],
+  ['an outage that is over', renderPage(overPage({ ...facts, service: served, until: instant(now) }))],
+  [
+    'an outage that ended under another primary, and left a difference',
+    renderPage(
+      overPage({
+        ...{ ...facts, service: served, until: instant(now), remains: 'NotAMember' },
+        moved: { to: west, at: instant(ago(60)) },
+      }),
+    ),
+  ],
+  ['a run that failed', help()],
+  [
+    'a run that failed after the outage was over',
+    help({ servedSince: instant(ago(60)), byHand: 'aws', lastResort: separate }),
+  ],
+  ['a difference', difference('RecordConflict')],
+  [
+    'a difference that is over',
+    renderPage(settledPage({ datastore, region: west, service: served, reasons: ['RecordConflict'] })),
+  ],
+])('the page of %s', (_, { subject, body }) => {
+  expect(`${subject}\n\n${body}`).toMatchSnapshot();
+});

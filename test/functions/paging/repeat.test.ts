@@ -1,0 +1,81 @@
+import { expect, test } from '@jest/globals';
+import { differencePageDue, endedDifferences } from '../../../functions/paging/repeat.ts';
+import { ago, instant, now } from '../../support/sessions.ts';
+
+interface Options {
+  /** Reasons that may resolve themselves, so that people are paged later. */
+  readonly passing?: readonly string[];
+  readonly isReminder?: boolean;
+}
+/**
+ * The minutes in which people are paged. Each character of `minutes` is the difference found in that minute, and `-`
+ * means none.
+ */
+const pagedIn = (minutes: string, { passing = [], isReminder = false }: Options = {}): number[] => {
+  let memory: Parameters<typeof differencePageDue>[0];
+  return [...minutes].flatMap((reason, minute) => {
+    const found =
+      reason === '-' ? undefined : { reason, pageAfterMs: passing.includes(reason) ? 90_000 : 0, isReminder };
+    const step = differencePageDue(memory, { found, now: new Date(now + minute * 60_000) });
+    memory = step.page ? step.afterPage : step.memory;
+    return step.page ? [minute] : [];
+  });
+};
+
+test.each<[rule: string, minutes: string, paged: number[], options?: Options]>([
+  ['a difference is paged at once, and every hour while it stands', 'A'.repeat(122), [0, 60, 120]],
+  ['nothing is paged without a difference', '-'.repeat(5), []],
+  ['differences that take turns are each paged once', 'AB'.repeat(20), [0, 1]],
+  ['a difference that comes and goes is paged once', 'A-'.repeat(20), [0]],
+  ['a difference that returns after nine minutes is not paged again', `A${'-'.repeat(8)}A`, [0]],
+  ['a difference that returns after ten minutes is paged again', `A${'-'.repeat(9)}A`, [0, 10]],
+  ['a difference that may end by itself is not paged if it ends soon', 'AA-AA', [], { passing: ['A'] }],
+  ['a difference that may end by itself is paged from its third minute in a row', 'AAAA', [2], { passing: ['A'] }],
+  [
+    'a difference that may end by itself is paged in its third minute, even under changing names',
+    'ABABA',
+    [2, 3],
+    { passing: ['A', 'B'] },
+  ],
+  [
+    'a lasting difference is paged beside a passing one, and does not restart its count',
+    'AABAA',
+    [2, 3],
+    { passing: ['A'] },
+  ],
+  ['a reminder is paged once a day', 'A'.repeat(49 * 60), [0, 24 * 60, 48 * 60], { isReminder: true }],
+])('%s', (_, minutes, paged, options = {}) => {
+  expect(pagedIn(minutes, options)).toEqual(paged);
+});
+
+const found = { reason: 'A', pageAfterMs: 0 };
+const at = new Date(now);
+
+test('a page that could not be sent is sent again in the next minute', () => {
+  const first = differencePageDue(undefined, { found, now: at });
+  expect([first.page, differencePageDue(first.memory, { found, now: new Date(now + 60_000) }).page]).toEqual([
+    true,
+    true,
+  ]);
+});
+
+test('a page with a time in the future does not silence later pages', () => {
+  const tomorrow = instant(now + 86_400_000);
+  const standing = [{ reason: 'A', lastSeenAt: instant(ago(60)), pagedAt: tomorrow }];
+  expect(differencePageDue({ standing }, { found, now: at }).page).toBe(true);
+  const passing = [{ reason: 'A', lastSeenAt: instant(ago(60)), firstSeenAt: tomorrow }];
+  expect(differencePageDue({ standing: passing }, { found: { ...found, pageAfterMs: 90_000 }, now: at }).page).toBe(
+    true,
+  );
+});
+
+test.each([
+  [ago(301), [], 'before'],
+  [ago(299), ['A'], 'after'],
+])(
+  'the end of a difference that was paged at %s is told: %j, if it was paged %s the end of the outage',
+  (paged, news) => {
+    const standing = [{ reason: 'A', lastSeenAt: instant(ago(300)), pagedAt: instant(paged) }];
+    expect(endedDifferences({ standing }, { now: at, overToldAt: instant(ago(300)) }).news).toEqual(news);
+  },
+);

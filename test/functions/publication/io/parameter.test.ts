@@ -1,0 +1,74 @@
+import { expect, test } from '@jest/globals';
+import { publishRecord } from '../../../../functions/publication/io/parameter.ts';
+import { canonical } from '../../../../functions/state/published-record.ts';
+import type { Stage } from '../../../support/ports.ts';
+import { endpointParameter, stage } from '../../../support/ports.ts';
+import { recordOf } from '../../../support/readings.ts';
+import { configWith, east, endpointOf, sessions, west } from '../../../support/sessions.ts';
+
+const record = recordOf(west, 5);
+const publish = ({ ports }: Stage, datastore = sessions) => publishRecord(ports, { here: west, datastore, record });
+const valueIn = ({ ports }: Stage) => ports.parameters.current(west, endpointParameter)?.value;
+const write = (it: Stage, value: string) => it.ports.parameters.set(west, endpointParameter, value);
+
+test.each<[version: number | string, what: string, before: string | undefined]>([
+  [1, 'nothing', undefined],
+  [2, 'an older record', canonical(recordOf(east, 1))],
+  [2, 'text that is no record', 'use the other one'],
+  ['Superseded', 'a record of a higher epoch', canonical(recordOf(east, 6))],
+])('a publication returns %s if the parameter held %s', async (end, _, before) => {
+  const it = stage();
+  it.ports.parameters.remove(west, endpointParameter);
+  if (before) write(it, before);
+  expect(await publish(it).catch((error: Error) => error.name)).toBe(end);
+  expect(valueIn(it)).toBe(end === 'Superseded' ? before : canonical(record));
+});
+
+test('a record that is already published is not written again', async () => {
+  const it = stage();
+  await publish(it);
+  expect(await publish(it)).toBe(2);
+  expect(it.hooks.changes).toHaveLength(1);
+});
+
+test.each([
+  ['ours', 'an older record', [canonical(recordOf(east, 4))]],
+  ['ours', 'our own record, whose answer was lost', [canonical(record)]],
+  ['the highest', 'records of higher epochs', [7, 6].map((counter) => canonical(recordOf(east, counter)))],
+])('after a publication, the record that remains is %s if others meanwhile wrote %s', async (winner, _, values) => {
+  const it = stage();
+  const others = [...values];
+  it.hooks.before('parameters.write', () => {
+    for (const value of others.splice(0)) write(it, value);
+  });
+  const end = await publish(it).catch((error: Error) => error.name);
+  expect(end === 'Superseded').toBe(winner !== 'ours');
+  expect(valueIn(it)).toBe(winner === 'ours' ? canonical(record) : values[0]);
+});
+
+test('a publication gives up if others keep writing, or if it may not read or write the parameter', async () => {
+  const busy = stage();
+  busy.hooks.before('parameters.write', () => write(busy, canonical(recordOf(east, 1))));
+  busy.hooks.after('parameters.write', () => write(busy, canonical(recordOf(east, 1))));
+  const dark = stage();
+  dark.reality.dark.add(west);
+  const denied = stage();
+  denied.hooks.fail('parameters.write', Object.assign(new Error('no'), { name: 'AccessDeniedException' }));
+  for (const [it, why] of [
+    [busy, 'written by others'],
+    [dark, 'could not be read'],
+    [denied, 'AccessDeniedException'],
+  ] as const)
+    await expect(publish(it)).rejects.toMatchObject({
+      name: 'PublicationFailed',
+      // People who point clients to the endpoint by hand find it in the page.
+      message: expect.stringMatching(new RegExp(`${why}.*the endpoint is ${endpointOf(west)}`)),
+    });
+});
+
+test('the plain parameters are written beside the record if the datastore asks for them', async () => {
+  const it = stage();
+  await publish(it, configWith({ plainParameters: true }).datastores.sessions);
+  const plain = (member: string) => it.ports.parameters.current(west, `/failover/sessions/${member}`)?.value;
+  expect(['primary', 'reader', 'port'].map(plain)).toEqual([endpointOf(west), endpointOf(west, true), '6379']);
+});

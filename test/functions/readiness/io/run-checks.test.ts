@@ -1,0 +1,226 @@
+import { expect, test } from '@jest/globals';
+import { describeFinding, isPaged, readiness } from '../../../../functions/contract/findings.ts';
+import { observeOutage } from '../../../../functions/health/io/gather.ts';
+import type { Parameter } from '../../../../functions/ports.ts';
+import { checkReadiness, readinessNow } from '../../../../functions/readiness/io/run-checks.ts';
+import type { Stage } from '../../../support/ports.ts';
+import { endpointParameter, switchParameter } from '../../../support/ports.ts';
+import { answered, failed, probeMemory, recordOf } from '../../../support/readings.ts';
+import { setIncident } from '../../../support/run.ts';
+import { ago, east, groupView, instant, metricAlarm, now, west } from '../../../support/sessions.ts';
+import { calm } from '../../reconcile/io/a-pass.ts';
+
+const day = 86_400;
+
+/** us-west-2 is ready to take over: everything was set up long ago, and rehearsed. */
+const ready = (): Stage => {
+  const it = calm({ deployment: 'one/one' });
+  const data = metricAlarm('failover-sessions-data-arriving', { recent: [{ at: new Date(ago(60)), value: 1 }] });
+  it.alarms.set(west, [data, metricAlarm('failover-sessions-primary-down')]);
+  changedAt(it, endpointParameter, 30 * day);
+  const { sessions } = it.settings.config.datastores;
+  Object.assign(sessions ?? {}, { gameDays: { home: east, soak: 10, criteria: { outage: 180 } } });
+  for (const what of ['game-day', 'alarm', 'promotion'])
+    it.ports.journal.notes.set(`rehearsed ${what}`, new Date(ago(30 * day)).toISOString());
+  return it;
+};
+
+/** Sets when a parameter was last written, which AWS returns with its value. */
+const changedAt = ({ ports }: Stage, changed: string, seconds: number): void => {
+  const { read } = ports.parameters;
+  const dated = async (region: string, name: string): ReturnType<typeof read> => {
+    const look = await read(region, name);
+    if (look.outcome !== 'answered' || !look.value || name !== changed) return look;
+    const value: Parameter = { ...look.value, changedAt: new Date(ago(seconds)) };
+    return { outcome: 'answered', value };
+  };
+  Object.assign(ports.parameters, { read: dated });
+};
+
+const switchedOff =
+  (value: string, seconds: number) =>
+  (it: Stage): void => {
+    it.ports.parameters.set(west, switchParameter, value);
+    changedAt(it, switchParameter, seconds);
+  };
+
+const ownCache =
+  (parts: Readonly<Record<string, unknown>>) =>
+  ({ ports: { topology } }: Stage): void => {
+    const { readMember } = topology;
+    const changed = async (...of: Parameters<typeof readMember>) => {
+      const look = await readMember(...of);
+      return look.outcome === 'answered' ? { ...look, value: { ...look.value, ...parts } } : look;
+    };
+    Object.assign(topology, { readMember: changed });
+  };
+
+const changingFor =
+  (seconds: number) =>
+  ({ ports, reality }: Stage): void => {
+    reality.status = 'modifying';
+    const memory = { datastore: 'sessions', sawItselfSecondary: true, attempts: 0, changingSince: ago(seconds) };
+    ports.journal.reconciles.set('sessions', memory);
+  };
+
+const runs =
+  (deployment: string | undefined) =>
+  ({ ports }: Stage): void =>
+    void Object.assign(ports.functions, { deploymentIn: async () => deployment });
+
+const findingsOf = async (it: Stage) => {
+  const observation = await observeOutage(it.ports, it.settings, 'sessions');
+  const memory = it.ports.journal.reconciles.get('sessions');
+  return (await checkReadiness(it.ports, { settings: it.settings, observation, memory })).findings;
+};
+
+test('a primary has no standby if no other Region answers it, unless that Region was just replaced', async () => {
+  const reasons = async (it: Stage): Promise<string[]> => {
+    it.ports.parameters.set(west, endpointParameter, JSON.stringify(recordOf(west, 2)));
+    const readGroup = async (region: string) => (region === west ? answered(groupView(west)) : failed('dark'));
+    Object.assign(it.ports.topology, { readGroup });
+    return (await findingsOf(it)).map(({ reason }) => reason);
+  };
+  expect(await reasons(ready())).toContain('NoStandby');
+  const it = ready();
+  setIncident(it.ports.journal.incidents, { outage: { since: instant(now), told: [], revision: 1, replaced: east } });
+  expect(await reasons(it)).not.toContain('NoStandby');
+});
+
+test('a Region that is ready has no findings', async () => {
+  expect(await findingsOf(ready())).toEqual([]);
+});
+
+test.each<[reason: keyof typeof readiness, detail: string, spoil: (it: Stage) => unknown]>([
+  ['NotRedundant', 'shard 0001 has no replica', ownCache({ shards: [{ id: '0001', status: 'available', nodes: 1 }] })],
+  ['NotRedundant', 'Multi-AZ is off', ownCache({ isMultiAz: false })],
+  [
+    'ManyShards',
+    'have 256 MB for 91 shards',
+    ownCache({ shards: Array(91).fill({ id: '0001', status: 'available' }) }),
+  ],
+  [
+    'CacheTooLarge',
+    'did not get through',
+    ({ ports: { functions } }) => {
+      const { touch } = functions;
+      const local = { reach: 'alive', cutShort: 'working', shards: [] } as const;
+      Object.assign(functions, {
+        touch: async (...asked: Parameters<typeof touch>) => ({ ...(await touch(...asked)), local }),
+      });
+    },
+  ],
+  [
+    'LittleConcurrency',
+    'in us-west-2 only 10 functions',
+    ({ ports }) => Object.assign(ports.functions, { concurrency: async () => 10 }),
+  ],
+  ['DeploymentsDiffer', 'us-east-1 runs another configuration than us-west-2', runs('two/one')],
+  ['DeploymentsDiffer', 'us-east-1 runs another version than us-west-2', runs('one/two')],
+  ['DeploymentsDiffer', 'us-east-1 runs another version, or', runs(undefined)],
+  [
+    'DeploymentsDiffer',
+    'nothing is deployed in us-east-1',
+    ({ ports }) =>
+      Object.assign(ports.functions, { deploymentIn: () => Promise.reject(new Error('Function not found: arn')) }),
+  ],
+  [
+    'PrimaryOutOfReach',
+    'us-east-1 takes no write from the network in us-west-2: WRONGPASS',
+    ({ ports: { functions } }) => {
+      const { touch } = functions;
+      const remote = { reach: 'alive', wrote: false, refusal: 'WRONGPASS' } as const;
+      Object.assign(functions, {
+        touch: async (...asked: Parameters<typeof touch>) => ({ ...(await touch(...asked)), remote }),
+      });
+    },
+  ],
+  ['SwitchForgotten', 'the switch is off', switchedOff('off', 2 * day)],
+  ['ChangeInProgress', 'the datastore is modifying since', changingFor(6 * 3600)],
+  ['PromotionUntried', 'never promoted itself', ({ ports }) => ports.journal.notes.delete('rehearsed promotion')],
+  ['RehearsalOverdue', 'no alarm was tried', ({ ports }) => ports.journal.notes.delete('rehearsed alarm')],
+  [
+    'MetricsMissing',
+    'no data behind failover-sessions-data-arriving',
+    ({ alarms }) =>
+      alarms.set(
+        west,
+        ['data-arriving', 'primary-down'].map((name) => metricAlarm(`failover-sessions-${name}`, { recent: [] })),
+      ),
+  ],
+  [
+    'ReplicationStopped',
+    'us-west-2 has received nothing from us-east-1 since',
+    ({ ports }) => ports.journal.probes.set('sessions', probeMemory({ stoppedSince: ago(180) })),
+  ],
+  [
+    'SecondarySaysMaster',
+    'the cache in us-west-2 says role:master',
+    ({ ports }) => {
+      const shards = probeMemory().shards.map((shard) => ({ ...shard, copiedAsMaster: 'a' }));
+      ports.journal.probes.set('sessions', probeMemory({ shards }));
+    },
+  ],
+  [
+    'ShardNotReplicated',
+    'us-west-2 has received nothing from us-east-1 on shard 5 yet',
+    ({ ports }) =>
+      ports.journal.probes.set('sessions', probeMemory({ shards: [...probeMemory().shards, { shard: '5' }] })),
+  ],
+])('a Region is not ready, for the reason %s: %s', async (reason, detail, spoil) => {
+  const it = ready();
+  spoil(it);
+  const findings = await findingsOf(it);
+  expect(findings).toEqual([{ reason, detail: expect.stringContaining(detail) }]);
+  expect(findings.map(describeFinding).join()).toContain(readiness[reason].todo);
+});
+
+test.each([
+  ['was turned off today', switchedOff('off', 3600)],
+  ['has an end', switchedOff(JSON.stringify({ automation: 'off', until: '2026-12-01T00:00:00Z' }), 2 * day)],
+])('a switch that %s is not reported as forgotten', async (_, spoil) => {
+  const it = ready();
+  spoil(it);
+  expect(await findingsOf(it)).toEqual([]);
+});
+
+test('a change that may still end by itself is no obstacle', async () => {
+  const it = ready();
+  changingFor(6 * 3600 - 1)(it);
+  expect(await findingsOf(it)).toEqual([]);
+});
+
+test('a dry run checks the readiness again, or says that it could not and reports the last findings', async () => {
+  const it = ready();
+  const obstacles = [{ reason: 'NobodyIsPaged', detail: 'it was so an hour ago' }];
+  it.ports.journal.reconciles.set('sessions', {
+    ...{ datastore: 'sessions', sawItselfSecondary: true, attempts: 0, obstacles },
+  });
+  const observation = await observeOutage(it.ports, it.settings, 'sessions');
+  const looked = { settings: it.settings, observation, memory: observation.memory };
+  expect(await readinessNow(it.ports, { ...looked, isServed: true })).toEqual([]);
+  expect(await readinessNow(it.ports, { ...looked, isServed: false })).toEqual(obstacles);
+  Object.assign(it.ports.subscribers, { count: () => Promise.reject(new Error('denied')) });
+  expect(await readinessNow(it.ports, { ...looked, isServed: true })).toEqual([
+    ...obstacles,
+    { reason: 'Unreadable', detail: expect.stringContaining('denied') },
+  ]);
+});
+
+test('findings that an alarm already pages, or that are not urgent, are not paged', () => {
+  const quiet = Object.keys(readiness).filter((reason) => !isPaged({ reason, detail: '' }));
+  expect(quiet).toEqual([
+    'ReplicationStopped',
+    'NoStandby',
+    'SecondarySaysMaster',
+    'PromotionUntried',
+    'RehearsalOverdue',
+  ]);
+});
+
+test('an unreadable quota does not hide other findings', async () => {
+  const it = ready();
+  Object.assign(it.ports.functions, { concurrency: () => Promise.reject(new Error('denied')) });
+  Object.assign(it.ports.subscribers, { count: async () => 0 });
+  expect(await findingsOf(it)).toMatchObject([{ reason: 'NobodyIsPaged' }]);
+});

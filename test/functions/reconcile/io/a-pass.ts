@@ -1,0 +1,42 @@
+import { reconcileDatastore } from '../../../../functions/reconcile/io/reconcile.ts';
+import type { Pass } from '../../../../functions/reconcile/pass.ts';
+import type { Stage } from '../../../support/ports.ts';
+import { stage } from '../../../support/ports.ts';
+import { probeMemory } from '../../../support/readings.ts';
+import { afterCall, arnOf, dataArrives } from '../../../support/run.ts';
+import { ago, west } from '../../../support/sessions.ts';
+
+/** Runs `Reconcile` once in us-west-2, and returns its result. */
+export const turn = (it: Stage, parts: Partial<Pass> = {}): Promise<string> => {
+  const { sessions } = it.settings.config.datastores;
+  if (!sessions) throw new Error('the stage has the datastore sessions');
+  return reconcileDatastore(it.ports, {
+    settings: it.settings,
+    name: 'sessions',
+    datastore: sessions,
+    requestId: 'request-1',
+    ...parts,
+  });
+};
+
+/** Lets a minute pass in which `Probe` keeps looking. */
+export const minuteLater = ({ reality, ports }: Stage): void => {
+  reality.now += 60_000;
+  ports.journal.probes.set('sessions', probeMemory({ lookedAt: reality.now }));
+};
+
+/** Both Regions are healthy, and us-east-1 is the published primary. */
+export const calm = (settings?: Parameters<typeof stage>[0]): Stage => {
+  const it = stage(settings);
+  it.reality.dark.clear();
+  dataArrives(it);
+  return it;
+};
+
+/** us-west-2 was promoted, but its run ended before the primary was published. us-east-1 is dark. */
+export const interrupted = (settings?: Parameters<typeof stage>[0]): Stage => {
+  const it = afterCall(stage(settings));
+  it.reality.primary = west;
+  it.endings.set(arnOf('run-1'), { state: 'ended', at: new Date(ago(61)) });
+  return it;
+};

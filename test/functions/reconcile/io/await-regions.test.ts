@@ -1,0 +1,56 @@
+import { expect, test } from '@jest/globals';
+import { nudgeReturned } from '../../../../functions/reconcile/io/await-regions.ts';
+import type { Stage } from '../../../support/ports.ts';
+import { stage } from '../../../support/ports.ts';
+import { primaryLost, recordOf } from '../../../support/readings.ts';
+import { publishedAs } from '../../../support/run.ts';
+import { ago, east, instant, now, west } from '../../../support/sessions.ts';
+
+const nudges = (it: Stage) => it.hooks.changes.filter((change) => change.startsWith('nudge'));
+/** us-east-1 was replaced an hour ago. */
+const replaced = (since = ago(3600)) => {
+  const outage = { since: instant(since), told: [], replaced: east, revision: 1 };
+  return { ...primaryLost({ incident: { datastore: 'sessions', outage } }), readFrom: now };
+};
+
+test('a Region that returns is nudged within seconds', async () => {
+  const it = stage();
+  publishedAs(recordOf(east, 1), east)(it);
+  const from = it.reality.now;
+  const { sleep } = it.ports.clock;
+  const waiting = async (ms: number) => {
+    await sleep(ms);
+    if (it.reality.now - from >= 20_000) it.reality.dark.clear();
+  };
+  Object.assign(it.ports.clock, { sleep: waiting });
+  await nudgeReturned(it.ports, replaced());
+  expect([nudges(it), it.reality.now - from]).toEqual([[`nudge ${east}`], 20_000]);
+});
+
+test('a Region that stays dark is left to the next minute, and one that already follows is not nudged', async () => {
+  const away = stage();
+  await nudgeReturned(away.ports, replaced());
+  expect([nudges(away), away.reality.now - now]).toEqual([[], 45_000]);
+  const follows = stage();
+  follows.reality.dark.clear();
+  publishedAs(recordOf(west, 2), east)(follows);
+  await nudgeReturned(follows.ports, replaced());
+  expect([nudges(follows), follows.reality.now]).toEqual([[], now]);
+});
+
+test('after a day, a dark Region is checked only once a minute', async () => {
+  const it = stage();
+  await nudgeReturned(it.ports, replaced(ago(25 * 3600)));
+  expect(it.reality.now).toBe(now);
+});
+
+test('a failed nudge is repeated', async () => {
+  const it = stage();
+  it.reality.dark.clear();
+  publishedAs(recordOf(east, 1), east)(it);
+  let sent = 0;
+  const nudge = () => (++sent === 1 ? Promise.reject(new Error('not yet')) : Promise.resolve());
+  Object.assign(it.ports.functions, { nudge });
+  await nudgeReturned(it.ports, replaced());
+  expect(sent).toBe(2);
+});

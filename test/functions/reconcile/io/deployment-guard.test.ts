@@ -1,0 +1,25 @@
+import { expect, test } from '@jest/globals';
+import { stopIfConfiguredOtherwise } from '../../../../functions/reconcile/io/deployment-guard.ts';
+import { answered, recordOf } from '../../../support/readings.ts';
+import { east, memberView, sessions, west } from '../../../support/sessions.ts';
+import { observation } from '../../../support/standing.ts';
+
+/** us-east-1 wants to publish itself, and us-west-2 is published with this host and this deployment. */
+const publish = (host: string | undefined, deployment: string): Promise<void> => {
+  const ports = {
+    topology: { readMember: async () => answered(memberView(west, 'PRIMARY')) },
+    functions: { deploymentIn: async () => deployment },
+  };
+  const turn = { settings: { deployment: 'new/1' }, datastore: sessions };
+  const theirs = recordOf(west, 7, host === undefined ? {} : { primary: host });
+  return stopIfConfiguredOtherwise(ports as never, turn as never, observation({ here: east, theirs }));
+};
+
+test('a Region waits while another one publishes the cluster of another configuration', async () => {
+  await expect(publish('old-cluster.example', 'old/1')).rejects.toThrow('until both Regions are deployed');
+});
+
+test('a forged host, another version of the code, or a promotion by hand makes no Region wait', async () => {
+  await expect(publish('forged.example', 'new/2')).resolves.toBeUndefined();
+  await expect(publish(undefined, 'old/1')).resolves.toBeUndefined();
+});

@@ -1,0 +1,234 @@
+import { expect, test } from '@jest/globals';
+import type { Stage } from '../../../support/ports.ts';
+import { endpointParameter, stage, switchParameter } from '../../../support/ports.ts';
+import { recordOf } from '../../../support/readings.ts';
+import type { Change } from '../../../support/run.ts';
+import {
+  afterCall,
+  arnOf,
+  claimedBy,
+  fails,
+  publishedAs,
+  really,
+  turnSwitch,
+  unclaimed,
+} from '../../../support/run.ts';
+import { ago, configWith, east, endpointOf, instant, now, outside, sessions, west } from '../../../support/sessions.ts';
+import { calm, minuteLater, turn } from './a-pass.ts';
+
+const subjects = ({ pages }: Stage) => pages.map(({ subject }) => subject.replace(/^.*: /, ''));
+const minutes = async (it: Stage, count: number): Promise<void> => {
+  for (let minute = 0; minute < count; minute += 1) {
+    await turn(it);
+    minuteLater(it);
+  }
+};
+/** us-west-2 is the primary for an unknown reason, and us-east-1 is still published. */
+const unexplained = (): Stage => {
+  const it = stage();
+  it.reality.primary = west;
+  return it;
+};
+
+test('a lasting difference is counted every minute and paged every hour', async () => {
+  const it = unexplained();
+  await minutes(it, 61);
+  expect(it.pages).toHaveLength(2);
+  expect(it.metrics.filter(({ name }) => name === 'DifferenceFound')).toHaveLength(61);
+});
+
+test('a page that SNS refuses is sent again in the next minute, and the memory is kept', async () => {
+  const it = stage();
+  publishedAs(recordOf(outside, 9, { primary: endpointOf(east) }))(it);
+  await minutes(it, 2);
+  fails('pager.page')(it);
+  await expect(turn(it)).rejects.toThrow('pager.page is down');
+  expect(it.ports.journal.reconciles.get('sessions')).toMatchObject({ downSince: instant(now), attempts: 1 });
+  it.hooks.before('pager.page', () => {});
+  minuteLater(it);
+  await turn(it);
+  expect(it.pages).toHaveLength(1);
+});
+
+test('a difference that may end by itself is paged once, in its third minute', async () => {
+  const it = calm();
+  turnSwitch('{"automation": "auto", "untill": "tomorrow"}')(it);
+  for (const pages of [0, 0, 1, 1]) {
+    await minutes(it, 1);
+    expect(it.pages).toHaveLength(pages);
+  }
+  expect(subjects(it)).toEqual(['SwitchUnreadable']);
+  expect(it.pages[0]?.body).toMatch(/\nSwitchUnreadable: \/failover\/sessions\/switch counts as off: .*"untill"/);
+  it.ports.parameters.remove(west, switchParameter);
+  await turn(it);
+  expect(it.pages).toHaveLength(1);
+});
+
+test('a single turn that cannot confirm the record of a new primary pages nobody', async () => {
+  const it = calm();
+  publishedAs(recordOf(outside, 9), east)(it);
+  expect(await turn(it)).toBe('Unconfirmed');
+  expect(it.pages).toEqual([]);
+});
+
+test.each(['OFF', 'maintenance'])(
+  'an outage is paged every hour while the switch has the invalid value %s',
+  async (word) => {
+    const it = stage();
+    turnSwitch(word)(it);
+    await minutes(it, 65);
+    expect(it.pages).toHaveLength(2);
+    for (const { body } of it.pages) expect(body).toMatch(/us-east-1 does not answer/);
+  },
+);
+
+test('a member that is missing from the configuration is reported once a day', async () => {
+  const { [east]: home = '', [west]: here = '' } = sessions.replicationGroups;
+  const it = calm({ config: configWith({ replicationGroups: { [west]: here, [outside]: home } }) });
+  await minutes(it, 70);
+  expect(subjects(it)).toEqual(['UnknownMember']);
+  expect(it.pages[0]?.body).toMatch(/UnknownMember: us-east-1: .*\n/);
+});
+
+test('an invalid acknowledgement is reported within minutes', async () => {
+  const it = calm();
+  it.ports.parameters.set(west, '/failover/sessions/acknowledged', 'yes, ada');
+  await minutes(it, 4);
+  expect(subjects(it)).toEqual(['AcknowledgementIgnored']);
+});
+
+/** Parameter Store of us-west-2 does not answer for the published record. That of us-east-1 does. */
+const ownRecordUnreadable: Change = ({ ports: { parameters } }) => {
+  const { read } = parameters;
+  const dark = { outcome: 'dark', detail: 'no answer' } as const;
+  Object.assign(parameters, {
+    read: async (region: string, name: string) =>
+      region === west && name === endpointParameter ? dark : read(region, name),
+  });
+};
+
+/** us-west-2 is the published primary, and both Regions are healthy. */
+const asPrimary = async (): Promise<Stage> => {
+  const it = calm();
+  really({ primary: west })(it);
+  await minutes(it, 2);
+  return it;
+};
+
+test.each<[string, Change]>([
+  ['its invalid acknowledgement', ({ ports }) => ports.parameters.set(west, '/failover/sessions/acknowledged', 'yes')],
+  [
+    'its unreadable parameter',
+    (it) => {
+      publishedAs(recordOf(west, 2), east)(it);
+      ownRecordUnreadable(it);
+    },
+  ],
+])('a primary that takes no writes pages that, and not %s', async (_, happen) => {
+  const it = await asPrimary();
+  really({ promotion: 'refuses-writes' })(it);
+  happen(it);
+  await minutes(it, 8);
+  expect(it.pages.map(({ body }) => body.split('\n')[1])).toEqual([expect.stringMatching(/^Repair the cluster/)]);
+});
+
+test('a new primary that cannot read its parameter pages that, because nothing else says why it is not published', async () => {
+  const it = calm();
+  really({ primary: west })(it);
+  ownRecordUnreadable(it);
+  await minutes(it, 8);
+  expect(subjects(it)).toEqual(['Unreadable']);
+});
+
+test('while the switch is off, an outage is paged at once and every hour, with the name of who turned it off', async () => {
+  const it = stage();
+  const until = instant(now + 86_400_000);
+  turnSwitch(JSON.stringify({ automation: 'off', by: 'ada', until, reason: 'maintenance' }))(it);
+  await minutes(it, 60);
+  expect(subjects(it)).toEqual(['OutageIgnored']);
+  expect(it.pages[0]?.body).toContain(`but the switch is off (by ada, until ${until}, maintenance)`);
+  // An invalid word does not count as a decision to turn automation off, so people are asked to decide.
+  turnSwitch('on')(it);
+  await minutes(it, 3);
+  expect(subjects(it)).toEqual(['OutageIgnored', expect.stringContaining('outage of')]);
+  expect(it.pages[1]?.body).toContain('AutomationOff: the switch cannot be read, which counts as off');
+
+  const configured = stage({ config: configWith({ policy: { ...sessions.policy, automation: 'off' } }) });
+  await turn(configured);
+  expect(configured.pages[0]?.body).toContain('but failover.config.ts says off\n');
+});
+
+test('the page about an ignored outage offers a plain failover, unless a guard would hold it', async () => {
+  const plain = stage();
+  turnSwitch('off')(plain);
+  await turn(plain);
+  expect(plain.pages[0]?.body).toMatch(
+    /\nCluster to promote: fit\nLoss to expect: .*with:\n\{"datastore":"sessions"\}\n/s,
+  );
+
+  const unread = stage();
+  turnSwitch('off')(unread);
+  fails('functions.touch')(unread);
+  await turn(unread);
+  expect(unread.pages[0]?.body).toMatch(/\nTargetUnfit: its cache could not be read\n.*"override":\["TargetUnfit"/s);
+});
+
+const off = turnSwitch('off');
+test.each<[string, readonly Change[]]>([
+  ['automation acts', []],
+  ['the switch is at observe', [turnSwitch('observe')]],
+  ['a run of a person is at work', [off, claimedBy(arnOf('run-1'))]],
+  ['the primary is well', [off, ({ reality }) => reality.dark.clear()]],
+])('an outage is not reported as ignored if %s', async (_, happen) => {
+  const it = stage();
+  for (const change of happen) change(it);
+  await minutes(it, 3);
+  expect(subjects(it)).not.toContain('OutageIgnored');
+});
+
+test.each<[string, (since: string) => Change]>([
+  ['the claim of a run', (since) => claimedBy(arnOf('run-1'), { since })],
+  ['the claim of a run that waits', (since) => claimedBy(arnOf('run-1'), { since, yielding: true })],
+  [
+    'the call of a run that did not publish',
+    (calledAt) => (it) => {
+      unclaimed(afterCall(it, { calledAt }));
+      really({ primary: west })(it);
+    },
+  ],
+])('%s is reported once it is older than any run can be', async (_, happen) => {
+  const { persistence, grace, approval, promotion } = sessions.policy;
+  // The run may first have waited for the turn of the preferred Region.
+  const longest = persistence + grace + promotion + approval + promotion + 600;
+  const after = async (seconds: number) => {
+    const it = stage();
+    happen(instant(ago(seconds)))(it);
+    await turn(it);
+    return it.pages;
+  };
+  expect(await after(longest)).toEqual([]);
+  expect(await after(longest + 1)).toMatchObject([
+    { subject: expect.stringContaining('RunAtWork'), body: expect.stringContaining(arnOf('run-1')) },
+  ]);
+});
+
+test('if the only record is lost with the primary Region, no page sends people to that Region', async () => {
+  const it = stage();
+  it.ports.parameters.set(west, endpointParameter, 'nonsense');
+  await minutes(it, 10);
+  const pages = it.pages.map(({ body }) => body).join('\n');
+  expect(pages).toContain('"failover" in us-west-2');
+  expect(pages).not.toContain('"failover" in us-east-1');
+});
+
+test('the end of an outage is told once, also if a difference ended before it', async () => {
+  const it = stage();
+  turnSwitch('off')(it);
+  await minutes(it, 2);
+  turnSwitch('observe')(it);
+  await minutes(it, 4);
+  it.reality.dark.clear();
+  await minutes(it, 8);
+  const ends = it.pages.filter(({ subject }) => subject.startsWith('OK'));
+  expect(ends).toMatchObject([{ subject: expect.stringContaining('outage of') }]);
+});

@@ -1,0 +1,127 @@
+import { expect, test } from '@jest/globals';
+
+import type { Stage } from '../../../support/ports.ts';
+import { stage } from '../../../support/ports.ts';
+import { recordOf } from '../../../support/readings.ts';
+import { afterCall, publishedAs, unclaimed } from '../../../support/run.ts';
+import { east, endpointOf, instant, now, outside, west } from '../../../support/sessions.ts';
+import { calm, minuteLater, turn } from './a-pass.ts';
+
+const name = 'sessions.example.internal';
+const cname = { name, type: 'CNAME' as const, ttl: 5, values: [endpointOf(west)], routed: false };
+const epoch = { ...cname, name: `_failover.${name}`, type: 'TXT' as const, values: [`"2 ${west}"`] };
+const alarm = { name: 'sessions-client-errors', state: 'OK', kind: 'metric', recent: [], children: [] } as const;
+
+/** us-west-2 is the primary, published in the parameters and in DNS. */
+const served = (): Stage => {
+  const it = afterCall(calm(), { publishedAt: instant(now) });
+  it.reality.primary = west;
+  publishedAs(recordOf(west, 2))(it);
+  publishedAs(recordOf(west, 2), east)(it);
+  unclaimed(it);
+  it.ports.records.sets.splice(0, 9, cname, epoch);
+  it.alarms.set(outside, [alarm]);
+  return it;
+};
+const toldIn = async (it: Stage, minutes: number): Promise<readonly string[]> => {
+  for (let minute = 0; minute < minutes; minute += 1) {
+    await turn(it);
+    minuteLater(it);
+  }
+  return it.pages.map(({ body }) => body);
+};
+
+test('nobody is paged while the next failover would work', async () => {
+  expect(await toldIn(served(), 130)).toEqual([]);
+});
+
+test('a record that could not follow a failover is paged once a day, and once when it is corrected', async () => {
+  const it = served();
+  it.ports.records.sets.splice(0, 1, { ...cname, routed: true });
+  const [told, ...more] = await toldIn(it, 130);
+  expect([told, more]).toEqual([
+    expect.stringMatching(/RecordConflict: .*simple records are changed\. It would not follow/),
+    [],
+  ]);
+  it.ports.records.sets.splice(0, 1, cname);
+  expect((await toldIn(it, 10)).slice(1)).toEqual([expect.stringContaining('what you were told of is over')]);
+});
+
+test('people are told of a protected record', async () => {
+  const it = served();
+  Object.assign(it.ports.records, { protected: async () => [name] });
+  expect(await toldIn(it, 3)).toEqual([expect.stringMatching(/RecordConflict: .*Route 53 protects it/)]);
+});
+
+test('a missing client alarm is reported by the Region whose failover it would confirm', async () => {
+  const it = calm();
+  it.alarms.set(outside, []);
+  expect(await toldIn(it, 3)).toEqual([
+    expect.stringContaining('there is no alarm sessions-client-errors in eu-west-1'),
+  ]);
+});
+
+test.each<[reason: string, what: string, spoil: (it: Stage) => unknown]>([
+  [
+    'NobodyIsPaged',
+    'nobody has confirmed a subscription',
+    ({ ports }) => Object.assign(ports.subscribers, { count: async () => 0 }),
+  ],
+  [
+    'WitnessSilent',
+    'the witness fails',
+    ({ ports }) => Object.assign(ports.functions, { witness: () => Promise.reject(new Error('x')) }),
+  ],
+  ['TriggerDisabled', 'the alarm that starts a failover is gone', ({ alarms }) => alarms.delete(west)],
+])('people are told of %s if %s', async (reason, _, spoil) => {
+  const it = calm();
+  spoil(it);
+  expect(await toldIn(it, 13)).toEqual([expect.stringContaining(`${reason}: `)]);
+});
+
+test('a primary that has been away from its home Region for a day is reported by its current Region', async () => {
+  const it = served();
+  it.reality.now += 25 * 3_600_000;
+  const { sessions } = it.settings.config.datastores;
+  Object.assign(sessions ?? {}, { gameDays: { home: east, soak: 10, criteria: { outage: 180 } } });
+  expect(await toldIn(it, 130)).toEqual([expect.stringContaining(`the primary is ${west}, and belongs to ${east}`)]);
+});
+
+test('a correct record that does not resolve is reported after ten minutes', async () => {
+  const it = served();
+  const { touch } = it.ports.functions;
+  const absent = [name, epoch.name].map((each) => ({ name: each, outcome: 'absent' as const, txt: [] }));
+  Object.assign(it.ports.functions, {
+    touch: async (...ask: Parameters<typeof touch>) => ({ ...(await touch(...ask)), names: absent }),
+  });
+  expect(await toldIn(it, 9)).toEqual([]);
+  expect(await toldIn(it, 3)).toEqual([expect.stringMatching(/RecordUnresolved: .* is right in Z0SESSIONS0EXAMPLE/)]);
+});
+
+test.each([
+  ['ThrottlingException: Rate exceeded', []],
+  ['AccessDenied: not authorized', [expect.stringContaining('AccessDenied')]],
+])(
+  'people are told that a client alarm is unreadable only if they must act on "%s" (case %#)',
+  async (detail, told) => {
+    const it = calm();
+    Object.assign(it.ports.monitoring, { readAlarms: async () => ({ outcome: 'refused', detail }) });
+    expect(await toldIn(it, 3)).toEqual(told);
+  },
+);
+
+test('the record is still checked if its protection cannot be read', async () => {
+  const it = served();
+  it.ports.records.sets.splice(0, 1, { ...cname, ttl: 3600 });
+  Object.assign(it.ports.records, { protected: () => Promise.reject(new Error('unknown operation')) });
+  await turn(it);
+  expect(it.ports.records.sets.find((set) => set.name === name)?.ttl).toBe(5);
+});
+
+test('during an outage, no time is spent on checks for the next failover', async () => {
+  const it = stage();
+  let reads = 0;
+  Object.assign(it.ports.monitoring, { readAlarms: async () => ({ outcome: 'answered', value: [], reads: ++reads }) });
+  await turn(it);
+  expect(reads).toBe(0);
+});

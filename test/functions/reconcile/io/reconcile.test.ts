@@ -1,0 +1,331 @@
+import { expect, test } from '@jest/globals';
+import { canonical } from '../../../../functions/state/published-record.ts';
+import type { Stage } from '../../../support/ports.ts';
+import { endpointParameter, epochRecord, record, stage, switchParameter } from '../../../support/ports.ts';
+import { recordOf } from '../../../support/readings.ts';
+import type { Change } from '../../../support/run.ts';
+import {
+  afterCall,
+  arnOf,
+  claimBy,
+  claimedBy,
+  fails,
+  incidentOf,
+  promotedIntent,
+  publishedAs,
+  setIncident,
+  turnSwitch,
+  unclaimed,
+} from '../../../support/run.ts';
+import { ago, configWith, east, endpointOf, instant, now, west } from '../../../support/sessions.ts';
+import { third, threeStage } from '../../../support/three-regions.ts';
+import { calm, interrupted, minuteLater, turn } from './a-pass.ts';
+
+const valueIn = ({ ports }: Stage, name = endpointParameter) => ports.parameters.current(west, name)?.value;
+const wrote = `write ${endpointParameter}`;
+const led = (epoch = 2) => `change ${record}=${endpointOf(west)} ${epochRecord}="${epoch} ${west}"`;
+const sawItselfSecondary: Change = ({ ports }) =>
+  ports.journal.reconciles.set('sessions', {
+    datastore: 'sessions',
+    sawItselfSecondary: true,
+    secondaryAtEpoch: { counter: 1, region: east },
+    attempts: 0,
+  });
+/** People promoted us-west-2 in the console; us-east-1 is dark. */
+const promotedByHand = (): Stage => {
+  const it = stage();
+  it.reality.primary = west;
+  sawItselfSecondary(it);
+  return it;
+};
+/** us-west-2 is published, and somebody pointed the DNS record elsewhere. */
+const recordLedElsewhere = (): Stage => {
+  const it = afterCall(stage(), { publishedAt: instant(now) });
+  unclaimed(it);
+  it.reality.primary = west;
+  publishedAs(recordOf(west, 2))(it);
+  return it;
+};
+
+test('without an outage, Reconcile changes nothing, pages nobody, and remembers its own role', async () => {
+  const it = calm();
+  expect(await turn(it)).toBe('settled');
+  expect([it.hooks.changes, it.pages, it.started]).toEqual([[], [], []]);
+  expect(it.ports.journal.reconciles.get('sessions')).toEqual({
+    datastore: 'sessions',
+    checkedAheadAt: instant(now),
+    obstacles: [{ reason: 'PromotionUntried', detail: expect.any(String) }],
+    sawItselfSecondary: true,
+    secondaryAtEpoch: { counter: 1, region: east },
+    knownHosts: [endpointOf(east)],
+    attempts: 0,
+  });
+});
+
+test('Reconcile finishes the publication of a dead run under its epoch, and frees its claim', async () => {
+  const it = interrupted();
+  expect(await turn(it)).toBe('finish');
+  expect(valueIn(it)).toBe(canonical(recordOf(west, 2, { promotedAt: promotedIntent.calledAt })));
+  expect(it.hooks.changes).toEqual([wrote, led()]);
+  expect(incidentOf(it)?.intent).toMatchObject({ publishedAt: instant(now) });
+  expect(incidentOf(it)).not.toHaveProperty('claim');
+  expect(await turn(it)).toBe('settled');
+  expect(it.hooks.changes).toHaveLength(2);
+});
+
+test('Reconcile publishes a promotion by people under a new epoch, even while a run waits for people', async () => {
+  const it = promotedByHand();
+  claimedBy(arnOf('run-1'), { yielding: true })(it);
+  expect(await turn(it)).toBe('adopt');
+  expect(it.hooks.changes).toEqual([`accept 2 ${west}`, wrote, led()]);
+  expect(valueIn(it)).toBe(canonical(recordOf(west, 2, { promotedAt: instant(now) })));
+  expect(incidentOf(it)).not.toHaveProperty('claim');
+});
+
+test('the first publication has no time of promotion, and creates the DNS records', async () => {
+  const it = calm();
+  it.reality.primary = west;
+  for (const region of [east, west]) it.ports.parameters.remove(region, endpointParameter);
+  it.ports.records.sets.splice(0);
+  expect(await turn(it)).toBe('first');
+  expect(valueIn(it)).toBe(canonical(recordOf(west, 1)));
+  expect(it.hooks.changes).toEqual([`accept 1 ${west}`, wrote, `nudge ${east}`, led(1)]);
+});
+
+test('Reconcile copies a record with a higher epoch from another Region, and leaves the DNS record to that Region', async () => {
+  const it = calm();
+  publishedAs(recordOf(east, 7), east)(it);
+  expect(await turn(it)).toBe('copy');
+  expect(valueIn(it)).toBe(canonical(recordOf(east, 7)));
+  expect(it.hooks.changes).toEqual([wrote]);
+  expect(incidentOf(it)?.epoch).toEqual({ counter: 7, region: east });
+});
+
+test('Reconcile corrects the DNS record only if it points to an endpoint that was published before', async () => {
+  const it = recordLedElsewhere();
+  setIncident(it.ports.journal.incidents, { intent: { ...promotedIntent, replaces: [], publishedAt: instant(now) } });
+  const memory = { datastore: 'sessions', sawItselfSecondary: true, attempts: 0 };
+  it.ports.journal.reconciles.set('sessions', { ...memory, knownHosts: [endpointOf(east)] });
+  expect(await turn(it)).toBe('NoStandby');
+  expect(it.hooks.changes).toEqual([led()]);
+
+  const silent = recordLedElsewhere();
+  fails('functions.touch')(silent);
+  await turn(silent);
+  expect(silent.hooks.changes).toEqual([]);
+});
+
+test('Reconcile writes missing or outdated plain parameters once', async () => {
+  const config = configWith({ plainParameters: true });
+  const copies = ['primary', 'reader', 'port'].map((member) => `write /failover/sessions/${member}`);
+  const wanted = calm({ config });
+  expect(await turn(wanted)).toBe('settled');
+  expect(wanted.hooks.changes).toEqual(copies);
+
+  const it = interrupted({ config });
+  it.ports.parameters.set(west, '/failover/sessions/primary', endpointOf(east));
+  let writes = 0;
+  it.hooks.before('parameters.write', () => {
+    writes += 1;
+    if (writes === 2) throw Object.assign(new Error('Rate exceeded'), { name: 'ThrottlingException' });
+  });
+  expect(await turn(it)).toBe('PublicationFailed');
+  await turn(it);
+  expect(valueIn(it, '/failover/sessions/primary')).toBe(endpointOf(west));
+  const changes = [...it.hooks.changes];
+  expect(await turn(it)).toBe('NoStandby');
+  expect(it.hooks.changes).toEqual(changes);
+});
+
+const noted =
+  (parts: Parameters<typeof afterCall>[1]): Change =>
+  (it) =>
+    unclaimed(afterCall(it, parts));
+test.each<[end: string, what: string, happen: Change]>([
+  ['hold', 'the run that noted the call may live', ({ endings }) => endings.clear()],
+  ['hold', 'Step Functions does not say whether it lives', fails('executions.status')],
+  ['RolesUnclear', 'the call was noted in the future', noted({ calledAt: instant(now + 86_400_000) })],
+  ['RolesUnclear', 'the call was noted by Reconcile, which promotes nothing', noted({ owner: 'reconcile/somebody' })],
+  [
+    'hold',
+    'the call was noted by a run that nobody knows',
+    ({ endings }) => endings.set(arnOf('run-1'), { state: 'gone' }),
+  ],
+  ['finish', 'another run is faster', (it) => it.hooks.before('journal.claim', () => claimedBy(arnOf('run-2'))(it))],
+])('Reconcile comes to %s and publishes nothing if %s', async (end, _, happen) => {
+  const it = interrupted();
+  happen(it);
+  expect(await turn(it)).toBe(end);
+  expect(it.hooks.changes).toEqual([]);
+});
+
+test('after a separation, people read what remains, even if the DNS record cannot be changed either', async () => {
+  const it = interrupted();
+  const told = [{ topic: 'held:TargetUnfit', at: instant(ago(100)) }];
+  setIncident(it.ports.journal.incidents, {
+    intent: { ...promotedIntent, separateCalledAt: instant(ago(200)) },
+    outage: { since: instant(ago(300)), told, revision: 1 },
+  });
+  Object.assign(it.reality, { primary: east, separated: west });
+  fails('records.change')(it);
+  for (let minute = 0; minute < 3; minute += 1) {
+    await turn(it);
+    minuteLater(it);
+  }
+  expect(it.pages.at(-1)?.body).toContain('Now rebuild the Global Datastore');
+});
+
+test.each([
+  [3, 7, 'Fill the cache again'],
+  [500, 7, 'Nothing to do'],
+  [3, 0, 'Nothing to do'],
+])('an outage ends, a cache has %d heartbeats and had %d: people read "%s"', async (count, before, advice) => {
+  const it = calm();
+  if (before === 0) it.ports.journal.probes.clear();
+  const told = [{ topic: 'held:TargetUnfit', at: instant(ago(100)) }];
+  const outage = { since: instant(ago(300)), servedSince: instant(ago(60)), told, revision: 1 };
+  setIncident(it.ports.journal.incidents, { outage });
+  it.reality.heartbeat = { writtenAt: ago(1), count };
+  await turn(it);
+  expect(it.pages).toMatchObject([{ body: expect.stringContaining(advice) }]);
+});
+
+/** An outage that lasts for more than an hour. The last run for it was started this many seconds ago. */
+const longOutage = (it: Stage, told: { topic: string; at: string }[], lastRun: number): void => {
+  const downSince = instant(ago(4000));
+  setIncident(it.ports.journal.incidents, { outage: { since: downSince, downSince, told, revision: 1 } });
+  const level = { downSince, attempts: 20, lastAttemptAt: instant(ago(lastRun)) };
+  it.ports.journal.reconciles.set('sessions', { datastore: 'sessions', sawItselfSecondary: true, ...level });
+};
+
+test('a run that was just started tells people first, also where another Region is preferred', async () => {
+  const it = threeStage(third, 4000);
+  longOutage(it, [], 900);
+  await turn(it);
+  expect([it.started.length, it.pages]).toEqual([1, []]);
+});
+
+test.each([
+  [1800, []],
+  [3660, [{ body: expect.stringContaining('Loss to expect: unknown') }]],
+])('%d s after a run held for a loss that only runs see, people read: %j', async (secondsAgo, pages) => {
+  const it = stage();
+  longOutage(it, [{ topic: 'held:LossAboveLimit', at: instant(ago(secondsAgo)) }], 60);
+  await turn(it);
+  expect(it.pages).toMatchObject(pages);
+});
+
+test('without the journal, Reconcile fails and changes nothing', async () => {
+  const it = interrupted();
+  fails('journal.readIncident')(it);
+  await expect(turn(it)).rejects.toThrow('journal.readIncident is down');
+  expect(it.hooks.changes).toEqual([]);
+});
+
+test.each([
+  ['parameters.write', 'PublicationFailed'],
+  ['records.change', 'RecordNotChanged'],
+])('if %s fails, people are told %s and the endpoint, and the next minute continues', async (call, reason) => {
+  const it = interrupted();
+  fails(call)(it);
+  expect(await turn(it)).toBe(reason);
+  expect(it.pages).toMatchObject([{ body: expect.stringContaining(endpointOf(west)) }]);
+  expect(incidentOf(it)).not.toHaveProperty('claim');
+  it.hooks.before(call, () => {});
+  minuteLater(it);
+  await turn(it);
+  expect(it.hooks.changes).toEqual([wrote, led()]);
+});
+
+const recordToCopy = (): Stage => {
+  const it = calm();
+  publishedAs(recordOf(east, 7), east)(it);
+  return it;
+};
+const copiesToWrite = () => calm({ config: configWith({ plainParameters: true }) });
+test.each<[word: string, what: string, moment: string, changes: readonly string[], of: () => Stage]>([
+  ['off', 'publishes', 'journal.claim', [], interrupted],
+  ['observe', 'publishes', 'journal.claim', [], interrupted],
+  ['nonsense', 'publishes', 'journal.claim', [], interrupted],
+  ['off', 'leads the record', 'parameters.write', [wrote], interrupted],
+  ['off', 'publishes what it adopted', 'journal.accept', [`accept 2 ${west}`], promotedByHand],
+  ['off', 'mends the record', 'journal.claim', [], recordLedElsewhere],
+  ['off', 'copies a record', 'journal.claim', [], recordToCopy],
+  ['off', 'writes plain copies', 'journal.claim', [], copiesToWrite],
+])('a switch that is turned to %s before Reconcile %s stops it until the switch is on again', async (...row) => {
+  const [word, , moment, changes, of] = row;
+  const it = of();
+  it.hooks.after(moment, () => turnSwitch(word)(it));
+  expect(await turn(it)).toBe('AutomationOff');
+  expect(it.hooks.changes).toEqual(changes);
+  expect(incidentOf(it)).not.toHaveProperty('claim');
+
+  it.hooks.after(moment, () => {});
+  it.ports.parameters.remove(west, switchParameter);
+  it.reality.now += 61_000;
+  await turn(it);
+  expect(it.hooks.changes.length).toBeGreaterThan(changes.length);
+});
+
+test('a lost journal is rebuilt once every Region names this one as the primary, and people are told', async () => {
+  const it = calm();
+  it.reality.primary = west;
+  for (const region of [east, west]) publishedAs(recordOf(west, 3), region)(it);
+  it.ports.records.sets.splice(0);
+  expect(await turn(it)).toBe('adopt');
+  expect(incidentOf(it)?.epoch).toEqual({ counter: 4, region: west });
+  expect(it.pages.map(({ subject }) => subject)).toEqual([expect.stringContaining('JournalBehind is over')]);
+  expect(it.pages[0]?.body).toContain('Nothing to do');
+});
+
+test('a published epoch that the journal does not know stops every change, and people are told once', async () => {
+  const it = stage();
+  it.reality.primary = west;
+  publishedAs(recordOf(west, 3))(it);
+  for (const _ of ['first', 'second']) {
+    expect(await turn(it)).toBe('JournalBehind');
+    minuteLater(it);
+  }
+  expect([it.hooks.changes, it.pages.length]).toEqual([[], 1]);
+  expect(it.pages[0]?.body).toContain('{"datastore":"sessions","override":["JournalBehind"]}');
+
+  // The journal may first have been read before the epoch was accepted.
+  const late = stage();
+  late.reality.primary = west;
+  publishedAs(recordOf(west, 3))(late);
+  late.hooks.after('journal.readIncident', () =>
+    setIncident(late.ports.journal.incidents, { epoch: { counter: 3, region: west } }),
+  );
+  expect(await turn(late)).not.toBe('JournalBehind');
+});
+
+test.each<[left: boolean, what: string, happen: Change]>([
+  [true, 'a run that waits', claimedBy(arnOf('run-1'), { yielding: true })],
+  [false, 'a run that ended', (it) => it.endings.set(arnOf('run-1'), { state: 'ended', at: new Date(ago(61)) })],
+  [
+    true,
+    'a run that took it since the dead one was read',
+    (it) => {
+      it.endings.set(arnOf('run-1'), { state: 'ended', at: new Date(ago(61)) });
+      it.hooks.before('journal.claim', () => claimedBy(arnOf('run-2'))(it));
+    },
+  ],
+])('with nothing to do, Reconcile leaves the claim (%s) to %s', async (left, _, happen) => {
+  const it = calm();
+  setIncident(it.ports.journal.incidents, { claim: claimBy(arnOf('run-1'), { since: instant(ago(600)) }) });
+  happen(it);
+  expect(await turn(it)).toBe('settled');
+  expect(incidentOf(it)?.claim !== undefined).toBe(left);
+});
+
+test('while TLS is rolled out Region by Region, a record with TLS is copied by a Region that has none yet', async () => {
+  const it = calm();
+  publishedAs(recordOf(east, 2, { tls: true }), east)(it);
+  expect(await turn(it)).toBe('copy');
+  expect([valueIn(it), it.pages]).toEqual([canonical(recordOf(east, 2, { tls: true })), []]);
+
+  const plain = calm({ config: configWith({ access: { tls: true, auth: 'none' } }) });
+  publishedAs(recordOf(east, 2), east)(plain);
+  await turn(plain);
+  expect(plain.pages[0]?.body).toMatch(/without TLS, which failover\.config\.ts asks for: deploy all Regions/);
+});

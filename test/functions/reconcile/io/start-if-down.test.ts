@@ -1,0 +1,85 @@
+import { expect, test } from '@jest/globals';
+import { FailoverRequest } from '../../../../functions/contract/request.ts';
+import type { Stage } from '../../../support/ports.ts';
+import { stage, switchParameter } from '../../../support/ports.ts';
+import { probeMemory } from '../../../support/readings.ts';
+import type { Change } from '../../../support/run.ts';
+import { arnOf, claimedBy, dataArrives, fails, really, turnSwitch } from '../../../support/run.ts';
+import { ago, instant, now, west } from '../../../support/sessions.ts';
+import { minuteLater, turn } from './a-pass.ts';
+
+const startedBy = ({ started }: Stage) => started.map(({ name }) => name);
+const attempts = (count: number) =>
+  Array.from({ length: count }, (_, index) => `sessions-20261123T120000000Z-r${index + 1}`);
+
+test('during an outage, Reconcile starts runs at growing intervals, each with its own name', async () => {
+  const it = stage();
+  for (let minute = 0; minute < 16; minute++) {
+    await turn(it);
+    minuteLater(it);
+  }
+  expect(startedBy(it)).toEqual(attempts(13));
+  expect(FailoverRequest.parse(JSON.parse(it.started[0]?.input ?? ''))).toMatchObject({
+    datastore: 'sessions',
+    requestedBy: 'reconcile',
+    mode: 'failover',
+    override: [],
+  });
+});
+
+const ended: Change = ({ endings }) => endings.set(arnOf('run-1'), { state: 'ended', at: new Date(ago(61)) });
+test.each<[runs: number, what: string, happen: Change]>([
+  [0, 'a run is at work', claimedBy(arnOf('run-1'))],
+  [
+    1,
+    'a run only waits for people, and nothing speaks against a promotion',
+    claimedBy(arnOf('run-1'), { yielding: true }),
+  ],
+  [1, 'the run that has the claim is dead', (it) => [claimedBy(arnOf('run-1')), ended].map((happen) => happen(it))],
+  [0, 'the switch is off', turnSwitch('off')],
+  [0, 'the switch is unreadable', turnSwitch('?')],
+  [1, 'the switch is at observe: the run decides and reports', turnSwitch('observe')],
+  [0, 'data arrives', dataArrives],
+  [0, 'the primary takes writes', ({ reality }) => reality.dark.clear()],
+  [0, 'this Region is the primary', really({ primary: west })],
+  [
+    1,
+    'it is lost for 19 s: the run watches',
+    ({ ports }) => ports.journal.probes.set('sessions', probeMemory({ badSince: ago(19) })),
+  ],
+  [1, 'TouchCache cannot tell, and the looks of Probe were bad', fails('functions.touch')],
+])('Reconcile starts this many runs: %d, if %s', async (runs, _, happen) => {
+  const it = stage();
+  happen(it);
+  await turn(it);
+  expect(startedBy(it)).toEqual(attempts(runs));
+});
+
+test('a run starts as soon as the switch allows it, and the outage counts from its first look', async () => {
+  for (const word of ['off', JSON.stringify({ automation: 'off', until: instant(now + 60_000), by: 'ada' })]) {
+    const it = stage();
+    turnSwitch(word)(it);
+    await turn(it);
+    expect(startedBy(it)).toEqual([]);
+    if (word === 'off') it.ports.parameters.remove(west, switchParameter);
+    minuteLater(it);
+    await turn(it);
+    expect(startedBy(it)).toEqual(attempts(1));
+  }
+});
+
+test('a failed look does not end the outage, and a failed start does not count as an attempt', async () => {
+  const it = stage();
+  await turn(it);
+  minuteLater(it);
+  fails('functions.touch')(it);
+  await turn(it);
+  expect(it.ports.journal.reconciles.get('sessions')).toMatchObject({ downSince: instant(now), attempts: 2 });
+
+  const failing = stage();
+  fails('executions.start')(failing);
+  await expect(turn(failing)).rejects.toThrow();
+  failing.hooks.before('executions.start', () => {});
+  await turn(failing);
+  expect(startedBy(failing)).toEqual(attempts(1));
+});

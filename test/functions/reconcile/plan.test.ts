@@ -1,0 +1,344 @@
+import { expect, test } from '@jest/globals';
+import type { PlanInput, ReconcileAction } from '../../../functions/reconcile/action.ts';
+import { rememberRole } from '../../../functions/reconcile/plan.ts';
+import { maxExecutionMs } from '../../../functions/state/claim.ts';
+import { formatEpoch } from '../../../functions/state/epoch.ts';
+import type { PublishedResult } from '../../../functions/state/observation.ts';
+import { takesWrites } from '../../../functions/state/own-region.ts';
+import { answered, failed, recordOf, shardLook, touchAnswer } from '../../support/readings.ts';
+import { claimBy } from '../../support/run.ts';
+import {
+  east,
+  endpointOf,
+  groupView,
+  instant,
+  memberView,
+  now,
+  outside,
+  sessions,
+  west,
+} from '../../support/sessions.ts';
+import type { Facts } from '../../support/standing.ts';
+import { intent, memory, noted, observation, promoted, seen, step, writing } from '../../support/standing.ts';
+
+/** A step as text: what is done and under which epoch, or why nothing is done. */
+const wordOf = (it: ReconcileAction): string => {
+  if (it.kind === 'hold') return it.reason;
+  if (it.kind === 'finish') return `finish ${formatEpoch(it.epoch)}`;
+  return it.kind === 'copy' ? `copy ${formatEpoch(it.record.epoch)}` : it.kind;
+};
+type Row = readonly [step: string, what: string, facts: Facts, standing?: Partial<PlanInput>];
+
+const [east1, west2, east5] = [recordOf(east, 1), recordOf(west, 2), recordOf(east, 5)];
+const epoch = (counter: number, region: string) => ({ counter, region });
+const highest = (counter: number, region: string) => ({ recordEpoch: answered(epoch(counter, region)) });
+const incident = (parts: object) => ({ incident: { datastore: 'sessions', ...parts } });
+const published = (...all: readonly (readonly [string, PublishedResult])[]) => ({ rest: { published: new Map(all) } });
+const dead = { intentOwner: 'dead' } as const;
+const silent = { touch: writing(false) };
+/** Every Region sees us-west-2 as the primary. */
+const agreed = { own: seen(west), other: seen(west) };
+/** The run is dead, and since then this Region saw itself as SECONDARY. */
+const later = { ...dead, memory: { ...memory(2), secondaryAtEpoch: epoch(2, west) } };
+const none = { mine: 'none', theirs: 'none' } as const;
+const nothing = { here: east, ...none };
+const call = intent(2);
+const called = (parts: object = {}) => ({ ...promoted, rest: noted(intent(2, parts)) });
+const claimed = (owner: string, yielding: boolean) => claimBy(owner, { yielding });
+const withClaim = (owner: string, yielding = false) => ({
+  ...promoted,
+  rest: incident({ claim: claimed(owner, yielding) }),
+});
+
+/** This Region's own noted call, together with the claim of a run that only waits. */
+const beside = (owner: string) => ({
+  ...promoted,
+  rest: incident({ ...noted(call).incident, claim: claimed(owner, true) }),
+});
+
+const settled: readonly Row[] = [
+  ['settled', 'the published primary is the primary', {}],
+  [
+    'settled',
+    'the published primary is the primary, and another Region has an older record',
+    { ...agreed, mine: west2 },
+  ],
+  ['settled', 'nothing is published, and another Region is the primary', { mine: 'none', theirs: 'none' }],
+  ['first', 'nothing was ever published, and every Region agrees', nothing],
+  [
+    'RolesUnclear',
+    'nothing was ever published, and another Region sees another primary',
+    { ...nothing, other: seen(west) },
+  ],
+  [
+    'PrimaryUnpublished',
+    'nothing was ever published, and another Region does not answer',
+    { ...nothing, other: failed('dark'), theirs: 'dark' },
+  ],
+  [
+    'PrimaryUnpublished',
+    'nothing was ever published, and the parameter of another Region cannot be read',
+    { ...nothing, theirs: 'dark' },
+  ],
+  [
+    'PrimaryUnpublished',
+    'nothing was ever published, and the DNS name does not resolve',
+    { ...nothing, rest: { recordEpoch: failed('unknown') } },
+  ],
+  ['TakesNoWrites', 'nothing was ever published, and a shard takes no write', { ...nothing, rest: silent }],
+  ['Unreadable', 'the own parameter cannot be read', { mine: 'dark' }],
+  ['Unreadable', 'the own parameter was not read', published([east, answered(east1)])],
+  ['Unreadable', 'the own API does not answer', { own: failed('dark') }],
+  ['Unreadable', 'the own API was not asked', { rest: { groups: new Map() } }],
+  ['RolesUnclear', 'there is no primary', { own: seen('nowhere') }],
+  ['NotAMember', 'this Region is no member', { own: answered({ ...groupView(east), members: [] }) }],
+  ['NotAMember', 'it is not configured', { rest: { datastore: { ...sessions, replicationGroups: {} } } }],
+  ['PrimaryUnpublished', 'another Region is the primary than is published', { mine: west2, theirs: west2 }],
+];
+
+const ownCall: readonly Row[] = [
+  ['finish 2 us-west-2', 'its run died before the publication', called(), dead],
+  ['finish 2 us-west-2', 'its run ended a moment ago', called(), { owner: 'ended', intentOwner: 'ended' }],
+  ['RunAtWork', 'its run may live', called()],
+  ['adopt', 'its call was refused, and somebody promoted it later', called({ refusedAt: instant(now) }), later],
+  ['adopt', 'its call is too old to have worked', called({ calledAt: instant(now - 3_600_001) }), later],
+  [
+    'adopt',
+    'it is so old that Step Functions forgot its run',
+    called({ calledAt: instant(now - maxExecutionMs - 1) }),
+    { ...later, intentOwner: 'unknown' },
+  ],
+  [
+    'finish 2 us-west-2',
+    'it is old, and was seen to work',
+    called({ calledAt: instant(now - 3_600_001), verifiedAt: instant(now - 3_500_000) }),
+    later,
+  ],
+  [
+    'finish 2 us-west-2',
+    'it is old, and people were told that its keys are gone',
+    called({ calledAt: instant(now - 3_600_001) }),
+    { ...dead, memory: { ...later.memory, standing: [{ reason: 'CameBackEmpty', lastSeenAt: instant(now) }] } },
+  ],
+  ['RunAtWork', 'its run lives', called(), { intentOwner: 'alive' }],
+  ['TakesNoWrites', 'a shard takes no write', { ...promoted, rest: { ...noted(intent(2)), ...silent } }, dead],
+  ['RolesUnclear', 'it was published', called({ publishedAt: instant(now) }), dead],
+  ['settled', 'another Region is the primary', { rest: noted(intent(2)) }, dead],
+  ['RolesUnclear', 'a higher epoch stands', { ...promoted, rest: { ...noted(call), ...highest(3, east) } }, dead],
+  ['RolesUnclear', 'it was for another Region', called({ to: east }), dead],
+  ['finish 2 us-west-2', 'it is of a clock that is a minute ahead', called({ calledAt: instant(now + 60_000) }), dead],
+  ['RolesUnclear', 'it is of the future: forged', called({ calledAt: instant(now + 60_001) }), dead],
+  ['RolesUnclear', 'a promotion by Reconcile: forged', called({ owner: 'reconcile/1' }), dead],
+  ['finish 2 us-west-2', 'an adoption by Reconcile', called({ owner: 'reconcile/1', kind: 'adopt' }), dead],
+  ['finish 2 us-west-2', 'its run waits for people', beside('run-1')],
+  ['RunAtWork', 'another run waits for people', beside('run-9')],
+];
+
+const byHand = { ...west2, byHand: true as const };
+const brokenGlass = { ...promoted, mine: byHand };
+const misled = { ...agreed, mine: recordOf(east, 9), theirs: recordOf(east, 9) };
+const behind = incident({ epoch: epoch(1, west) });
+const west3 = recordOf(west, 3);
+const adopted: readonly Row[] = [
+  ['adopt', 'it was SECONDARY at the highest epoch', promoted, { memory: memory(1) }],
+  ['RolesUnclear', 'it was SECONDARY long before', { ...promoted, mine: east5 }, { memory: memory(4) }],
+  ['adopt', 'it was SECONDARY before all records', { ...promoted, mine: 'none' }, { memory: memory(undefined) }],
+  ['adopt', 'it was SECONDARY at an epoch that is gone', promoted, { memory: memory(9) }],
+  ['RolesUnclear', 'it was never seen SECONDARY', promoted, { memory: memory(undefined, false) }],
+  ['RolesUnclear', 'nothing is remembered', promoted],
+  ['RolesUnclear', 'another Region sees another primary', { ...promoted, other: seen(east) }, { memory: memory(1) }],
+  ['TakesNoWrites', 'a shard takes no write', { ...promoted, rest: silent }, { memory: memory(1) }],
+  ['TakesNoWrites', 'TouchCache fails', { ...promoted, rest: { touch: failed('unknown') } }, { memory: memory(1) }],
+  ['RunAtWork', 'a run is at work', withClaim('run-1'), { owner: 'alive', memory: memory(1) }],
+  ['RunAtWork', 'a run may be at work', withClaim('run-1'), { owner: 'unknown', memory: memory(1) }],
+  [
+    'RunAtWork',
+    'a function of a run that ended may be at work',
+    withClaim('run-1'),
+    { owner: 'ended', memory: memory(1) },
+  ],
+  ['adopt', 'the run is dead', withClaim('run-1'), { owner: 'dead', memory: memory(1) }],
+  ['adopt', 'the run only waits', withClaim('run-1', true), { owner: 'alive', memory: memory(1) }],
+  ['adopt', 'a person published it', brokenGlass],
+  ['adopt', 'a person edited it, and not its copy', { ...agreed, mine: { ...west2, port: 1 }, theirs: west2 }],
+  ['TakesNoWrites', 'a person published it, and a shard takes no write', { ...brokenGlass, rest: silent }],
+  ['RolesUnclear', 'a person published it, and another Region disagrees', { ...brokenGlass, other: seen(east) }],
+  [
+    'copy 5 us-east-1',
+    'a person published it, and another Region was promoted',
+    { ...brokenGlass, other: seen(east), theirs: east5 },
+  ],
+  ['adopt', 'every Region names it, though another is published at a higher epoch', misled],
+  [
+    'adopt',
+    'every Region names it, though no record is left',
+    { ...agreed, ...none, rest: incident({ epoch: epoch(3, east) }) },
+  ],
+  ['adopt', 'every Region names it, though its journal was lost', { ...misled, rest: highest(8, west) }],
+  ['RolesUnclear', 'one Region does not answer', { ...misled, other: failed('dark') }],
+  ['PrimaryUnpublished', 'a change is under way', { ...misled, other: answered(groupView(west, 'modifying')) }],
+  ['adopt', 'its journal was lost, and every Region names it', { ...agreed, mine: west3, theirs: west3, rest: behind }],
+  ['adopt', 'its journal and its record were lost', { ...agreed, mine: 'none', theirs: west3, rest: behind }],
+  [
+    'JournalBehind',
+    'its journal was lost, and one Region does not answer',
+    { ...agreed, other: failed('dark'), mine: west3, rest: behind },
+  ],
+  [
+    'TakesNoWrites',
+    'its journal was lost, and its cache is down',
+    { ...agreed, mine: west3, theirs: west3, rest: { ...behind, ...silent } },
+  ],
+  [
+    'PrimaryUnpublished',
+    'a change is under way, and the Region of a higher epoch names this one',
+    { ...agreed, other: answered(groupView(west, 'modifying')), mine: east1, theirs: east5 },
+  ],
+  ['JournalBehind', 'its journal was lost, and another Region is the primary', { mine: west3, rest: behind }],
+  [
+    'copy 5 us-east-1',
+    'its journal was lost, and another Region was promoted',
+    { mine: west3, theirs: east5, rest: behind },
+  ],
+];
+
+/** us-west-2 was promoted and published. us-east-1, the old primary, still publishes itself. */
+const moved = { ...agreed, here: east, mine: east1, theirs: west2 };
+const kept = { ...agreed, other: failed('dark'), mine: west2, theirs: recordOf(west, 5) };
+const editedElsewhere = { ...kept, theirs: { ...recordOf(west, 5), port: 1 } };
+const third = (theirs: PublishedResult) =>
+  published([outside, answered(recordOf(east, 9))], [east, theirs], [west, answered(east1)]);
+const done = intent(2, { publishedAt: instant(now) });
+const replaced = { own: seen(west), mine: 'none', theirs: east1 } as const;
+const copied: readonly Row[] = [
+  ['copy 2 us-west-2', 'its own API confirms it', moved],
+  ['copy 2 us-west-2', 'its own API confirms it, against the view of an old primary', { ...moved, own: seen(east) }],
+  [
+    'copy 2 us-west-2',
+    'its own API confirms it, while the API of this Region is dark',
+    { ...moved, own: failed('dark') },
+  ],
+  ['copy 2 us-west-2', 'nothing is published here', { ...moved, mine: 'none' }],
+  ['Unconfirmed', 'its own API is dark', { ...moved, other: failed('dark') }],
+  ['Unconfirmed', 'its Region was not read', { theirs: recordOf(outside, 9) }],
+  ['Unconfirmed', 'only a third Region holds it, and its own publishes nothing', third(answered(undefined))],
+  ['Unconfirmed', 'only a third Region holds it, and its own a lower one', third(answered(recordOf(east, 3)))],
+  ['Unconfirmed', 'only a third Region holds it, and its own cannot be read', third(failed('dark'))],
+  ['copy 1 us-east-1', 'somebody edited the copy here', { mine: { ...east1, port: 1 } }],
+  [
+    'settled',
+    'somebody edited the copy here, and the primary does not answer',
+    { mine: { ...east1, port: 1 }, theirs: 'dark' },
+  ],
+  ['copy 5 us-west-2', 'it is the own record, which was lost here', kept],
+  ['copy 5 us-west-2', 'it is the own record, and nothing is left here', { ...kept, mine: 'none' }],
+  ['adopt', 'it is an edited copy of the own record, which is older here', editedElsewhere],
+  ['adopt', 'it is an edited copy of the own record, and nothing is left here', { ...editedElsewhere, mine: 'none' }],
+  ['Unconfirmed', 'it is the own record, and another Region is the primary', { ...kept, own: seen(east) }],
+  ['finish 2 us-west-2', 'the own one replaced it, and was deleted', { ...replaced, rest: noted(done) }],
+  [
+    'settled',
+    'a third Region replaced it',
+    { ...replaced, own: seen(east), rest: incident({ epoch: epoch(2, outside) }) },
+  ],
+];
+
+/** This Region's own parameter was overwritten with text that is no record. */
+const garbled = { outcome: 'unknown', detail: 'no record', garbled: true } as const;
+const overwritten = (theirs: Facts['theirs'], facts: Facts = {}): Facts => {
+  const there: PublishedResult =
+    typeof theirs === 'object' ? answered(theirs) : theirs === 'none' ? answered(undefined) : failed('dark');
+  return {
+    ...facts,
+    rest: {
+      ...facts.rest,
+      published: new Map([
+        [east, there],
+        [west, garbled],
+      ]),
+    },
+  };
+};
+const own4 = { ...agreed, rest: noted(intent(4, { publishedAt: instant(now) })) };
+const journaled = incident({ epoch: epoch(2, west) });
+const mended: readonly Row[] = [
+  ['copy 1 us-east-1', 'the primary publishes itself', overwritten(east1)],
+  ['Unconfirmed', 'the primary does not answer', overwritten(east1, { other: failed('dark') })],
+  ['finish 4 us-west-2', 'it is the primary, by its own call', overwritten('dark', { ...own4, other: failed('dark') })],
+  ['finish 4 us-west-2', 'it is the primary by its own call, beside an older copy', overwritten(west2, own4)],
+  [
+    'finish 4 us-west-2',
+    'it is the primary by its own call, beside an intact copy',
+    overwritten(recordOf(west, 4), own4),
+  ],
+  [
+    'copy 2 us-west-2',
+    'it is the primary without a call, beside a copy',
+    overwritten(west2, { ...agreed, rest: journaled }),
+  ],
+  ['adopt', 'it is the primary without a call or a copy', overwritten(east1, agreed), { memory: memory(1) }],
+  ['PrimaryUnpublished', 'nothing else is published: it is not the first time', overwritten('none', agreed)],
+];
+
+const check = (expected: string, _: string, facts: Facts, standing: Partial<PlanInput> = {}): void =>
+  expect(wordOf(step(facts, standing))).toBe(expected);
+test.each<Row>(settled)('Reconcile comes to %s if %s', check);
+test.each<Row>(ownCall)('Reconcile comes to %s for a promotion call of this Region: %s', check);
+test.each<Row>(adopted)('Reconcile comes to %s for a primary that people promoted: %s', check);
+test.each<Row>(copied)('Reconcile comes to %s for a higher epoch from another Region: %s', check);
+test.each<Row>(mended)('Reconcile comes to %s for an overwritten parameter: %s', check);
+
+test('Reconcile copies a record only from the Region that publishes itself, or says what is missing', () => {
+  const odd = recordOf(west, 2, { primary: 'somewhere.else.example.com' });
+  const all = published([outside, answered(odd)], [west, answered(west2)], [east, answered(east1)]);
+  expect(step({ ...moved, ...all })).toEqual({ kind: 'copy', record: west2 });
+  expect(step(third(failed('dark')))).toMatchObject({ detail: expect.stringContaining('publish that itself') });
+  expect(step({ ...moved, other: failed('dark') })).toMatchObject({ detail: expect.stringContaining('its own API') });
+});
+
+/** N15: PRIMARY in the own view may be stale, if another Region was promoted since. */
+test.each([
+  ['settled', 'it leads here', east, false],
+  ['settled', 'it leads elsewhere, and writes pass', west, true],
+  ['TakesNoWrites', 'it leads elsewhere, and writes do not pass', west, false],
+])('Reconcile comes to %s for the DNS record if %s', (expected, _, leadsTo, wrote) => {
+  const names = [{ name: 'sessions.example.internal', outcome: 'found' as const, cname: endpointOf(leadsTo), txt: [] }];
+  const shards = [shardLook({ role: 'master', wrote })];
+  const touch = answered(touchAnswer({ local: { reach: 'alive', shards }, names }));
+  expect(wordOf(step({ here: east, rest: { touch, ...highest(1, east) } }))).toBe(expected);
+});
+
+test('the DNS record is not changed while the cluster of the primary cannot be read', () => {
+  const right = { ...agreed, mine: west2, theirs: west2 };
+  expect(step(right)).toEqual({ kind: 'settled', record: west2 });
+  expect(step({ ...right, rest: { member: failed('dark') } })).toEqual({ kind: 'settled', record: undefined });
+});
+
+test.each([
+  [true, 2, [true, true]],
+  [false, 2, [true, false]],
+  [false, 2, [true]],
+  [false, 0, []],
+])('a cluster takes writes: %s, with %d shards whose writes succeeded %j', (expected, count, wrote) => {
+  const shards = Array.from({ length: count }, (_, at) => ({ id: `${at}`, status: 'available' }));
+  const looks = wrote.map((it, at) => shardLook({ shard: `${at}`, wrote: it }));
+  const touch = answered(touchAnswer({ local: { reach: 'alive', shards: looks } }));
+  const member = answered({ ...memberView(west, 'PRIMARY'), shards });
+  expect(takesWrites(observation({ rest: { member, touch } }))).toBe(expected);
+  expect(takesWrites(observation({ rest: { member: failed('dark'), touch } }))).toBe(false);
+});
+
+test('a SECONDARY Region remembers the highest epoch that it has read', () => {
+  const at4 = { sawItselfSecondary: true, secondaryAtEpoch: epoch(4, east) };
+  expect(rememberRole(undefined, observation({ rest: highest(4, east) }))).toEqual(at4);
+  expect(rememberRole(undefined, observation({ mine: 'none', theirs: 'none' }))).toEqual({ sawItselfSecondary: true });
+  expect(rememberRole(memory(4), observation({ ...promoted, mine: recordOf(east, 9) }))).toEqual(at4);
+  for (const own of [failed('dark'), answered({ ...groupView(east), members: [] })])
+    expect(rememberRole(undefined, observation({ own }))).toEqual({ sawItselfSecondary: false });
+});
+
+test('the DNS record follows the record of the primary, and not the edited copy of another Region', () => {
+  const edited = { ...west2, primary: 'typo.example.com' };
+  const { rest } = published([east, answered(edited)], [west, answered(west2)]);
+  expect(step({ ...agreed, rest: { ...rest, ...noted(done) } })).toEqual({ kind: 'settled', record: west2 });
+});

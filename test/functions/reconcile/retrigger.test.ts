@@ -1,0 +1,52 @@
+import { expect, test } from '@jest/globals';
+import type { Retrigger } from '../../../functions/reconcile/retrigger.ts';
+import { isFreshStart, retrigger } from '../../../functions/reconcile/retrigger.ts';
+import { ago, instant, now } from '../../support/sessions.ts';
+
+const at = (
+  before: Retrigger | undefined,
+  { outage = 'seen' as 'seen' | 'not' | 'unknown', mayStart = true, isReady = false, seconds = 0 } = {},
+) => retrigger(before, { outage, mayStart, isReady, now: new Date(now + seconds * 1000) });
+const before = { downSince: instant(ago(600)), attempts: 5, lastAttemptAt: instant(ago(900)) };
+
+test.each([
+  ['something speaks against a promotion', false, [0, 1, 3, 7, 15, 30, 45, 60]],
+  ['nothing speaks against a promotion', true, [...Array(12).keys(), 13, 17, 25, 40, 55]],
+])('during an outage, runs start at once and then at growing intervals, if %s', (_, isReady, minutes) => {
+  const starts: number[] = [];
+  let memory: Retrigger | undefined;
+  for (let minute = 0; minute <= 62; minute++) {
+    const step = at(memory, { isReady, seconds: minute * 60 });
+    memory = step.memory;
+    if (step.start) starts.push(minute);
+  }
+  expect(starts).toEqual(minutes);
+  expect(memory).toMatchObject({ downSince: instant(now), attempts: minutes.length });
+});
+
+test.each([
+  ['something forbids a run', { mayStart: false }],
+  ['a look cannot tell', { outage: 'unknown' as const }],
+])('while %s, no run starts, and the start of the outage is remembered', (_, facts) => {
+  expect(at(before, facts)).toEqual({ start: false, memory: before });
+  expect(at(undefined, facts)).toMatchObject({ start: false, memory: { attempts: 0 } });
+  expect(at(before).start).toBe(true);
+});
+
+test('after a recovery, the next outage starts runs at once again', () => {
+  expect(at(before, { outage: 'not' })).toEqual({ start: false, memory: { attempts: 0 } });
+  expect(at({ attempts: 0 })).toMatchObject({ start: true, memory: { downSince: instant(now), attempts: 1 } });
+});
+
+test('a run counts as a fresh start if it is the first one in two minutes', () => {
+  const started = (ms: number): Retrigger => ({ attempts: 1, lastAttemptAt: instant(now + ms) });
+  expect(isFreshStart({ attempts: 0 }, started(0))).toBe(true);
+  expect(isFreshStart(started(0), started(120_001))).toBe(true);
+  expect(isFreshStart(started(0), started(60_000))).toBe(false);
+  expect(isFreshStart(started(0), started(0))).toBe(false);
+});
+
+test('an attempt with a time in the future does not stop new runs', () => {
+  const noted = (ms: number) => at({ attempts: 1, lastAttemptAt: instant(now + ms) }).start;
+  expect([noted(60_000), noted(60_001)]).toEqual([false, true]);
+});

@@ -1,0 +1,150 @@
+import { expect, test } from '@jest/globals';
+import type { ProbeMemory } from '../../../functions/contract/journal.ts';
+import type { ShardReading, TouchAnswer } from '../../../functions/contract/touch.ts';
+import { blindness } from '../../../functions/health/probe-history.ts';
+import { slotCount, slotOf, tagFor } from '../../../functions/redis/hash-tags.ts';
+import { cacheFailureOf } from '../../../functions/shared/redis-errors.ts';
+import { replicationOfInfo, replicationOfRole } from '../../../functions/shared/replication-info.ts';
+import { asReported, checkedAgainst, localTarget, publishedTarget } from '../../../functions/state/targets.ts';
+import { answered, failed, recordOf, shardLook, touchAnswer } from '../../support/readings.ts';
+import { endpointOf, memberView, west } from '../../support/sessions.ts';
+
+const reply = (message: string) => ({ name: 'ReplyError', message });
+const coded = (code: string) => Object.assign(new Error('any'), { code });
+
+test.each([
+  ["READONLY You can't write against a read only replica.", 'READONLY'],
+  ['ERR Error running script: @user_script: -READONLY You cannot write', 'READONLY'],
+  ["ERR You can't write against a read only slave.", 'READONLY'],
+  ['LOADING Redis is loading the dataset in memory', 'LOADING'],
+  ['-OOM command not allowed', 'OOM'],
+  ['ERR max number of clients reached', 'MAXCLIENTS'],
+  ['something odd', 'ERR'],
+])('a server that replies "%s" is alive, and refused with %s', (message, refusal) => {
+  expect(cacheFailureOf(reply(message))).toMatchObject({ reach: 'alive', refusal });
+});
+
+test.each<[reach: string, what: string, error: unknown]>([
+  ['unreachable', 'no connection', coded('ECONNREFUSED')],
+  ['unreachable', 'no name', coded('ENOTFOUND')],
+  ['unreachable', 'a bad certificate', coded('CERT_HAS_EXPIRED')],
+  ['unreachable', 'no answer in time', { name: 'TimeoutError' }],
+  ['unreachable', 'a connection that ended', new Error('Connection is closed.')],
+  ['unreachable', 'no address answers', new AggregateError([coded('ECONNREFUSED'), coded('ETIMEDOUT')])],
+  ['unknown', 'one address failed for another reason', new AggregateError([coded('ECONNREFUSED'), coded('EMFILE')])],
+  ['unknown', 'garbage', new Error('Protocol error, got "H" as reply type byte. Please report this.')],
+  ['unknown', 'a fault of our own', coded('EMFILE')],
+  ['unknown', 'a text', 'ECONNREFUSED'],
+  ['unknown', 'nothing', undefined],
+])('a cache is %s: %s', (reach, _, error) => {
+  expect(cacheFailureOf(error)).toEqual({ reach, detail: expect.any(String) });
+});
+
+test('a failure is described in one line of at most 200 characters', () => {
+  expect(cacheFailureOf(new Error(`a\r\nb${'x'.repeat(300)}`)).detail).toMatch(/^Error: a b?[ bx]{0,191}$/);
+});
+
+const replid = 'a'.repeat(40);
+const info = (role: string, offset: string, stream = replid) =>
+  `# Replication\r\nrole:${role}\r\nmaster_replid:${stream}\r\nmaster_repl_offset:100\r\nslave_repl_offset:${offset}\r\n`;
+
+test.each([
+  ['a primary', info('master', '90'), { role: 'master', offset: { stream: replid, position: 100 } }],
+  ['a replica', info('slave', '90'), { role: 'slave', offset: { stream: replid, position: 90 } }],
+  ['a replica without an offset', 'role:slave\r\nmaster_repl_offset:100', { role: 'slave' }],
+  [
+    'a replica that is copying its primary',
+    'role:slave\r\nmaster_sync_last_io_seconds_ago:9\r\n',
+    { role: 'slave', copying: true },
+  ],
+  ['a replica whose copy got stuck', 'role:slave\r\nmaster_sync_last_io_seconds_ago:10\r\n', { role: 'slave' }],
+  ['nothing', '', { role: 'unknown' }],
+])('INFO of %s gives its role and its replication offset', (_, text, expected) => {
+  expect(replicationOfInfo(text)).toEqual(expected);
+});
+
+test.each(['', '1e308', '0x10', '-1', '9'.repeat(16), ' 1'])(
+  'the replication offset %j is ignored as invalid',
+  (offset) => {
+    expect(replicationOfInfo(info('slave', offset))).toEqual({ role: 'slave' });
+  },
+);
+
+test.each(['x'.repeat(65), '\u001b[31m', ''])('the replication ID %j is ignored as invalid', (stream) => {
+  expect(replicationOfInfo(info('slave', '1', stream))).toEqual({ role: 'slave' });
+});
+
+test('ROLE gives the role, but no replication offset', () => {
+  expect(replicationOfRole(['slave', 'host', 6379, 'connected', 5])).toEqual({ role: 'slave' });
+  expect(replicationOfRole('slave')).toEqual({ role: 'unknown' });
+});
+
+test('the slot of a hash tag is the one that Redis computes', () => {
+  // One is the reference value of the cluster specification, the other an answer of CLUSTER KEYSLOT.
+  expect([slotOf('123456789'), slotOf('foo')]).toEqual([12_739, 12_182]);
+});
+
+test('each shard gets a hash tag of its own, which depends on its slots only', () => {
+  const ranges = Array.from({ length: 512 }, (_, at) => [at * 32, at * 32 + 31] as const);
+  const slots = ranges.map((range) => slotOf(tagFor([range]) ?? ''));
+  expect(slots.map((slot) => Math.floor(slot / 32))).toEqual(ranges.map((_, at) => at));
+  expect(slotOf(tagFor([[slotCount - 1, slotCount - 1]]) ?? '')).toBe(slotCount - 1);
+  const [first, second] = [[0, 10] as const, [12_182, 12_182] as const];
+  expect(tagFor([first, second])).toBe(tagFor([second, first]));
+  expect(tagFor([])).toBeUndefined();
+});
+
+const seen = (...shards: Partial<ShardReading>[]) =>
+  answered(touchAnswer({ local: { reach: 'alive', shards: shards.map((parts) => shardLook(parts)) } }));
+const local = (parts: TouchAnswer['local']) => answered(touchAnswer({ local: parts }));
+const mute = { heartbeat: undefined };
+
+// A look that cannot show an outage must not count as a look. Otherwise an outage would be held, and nobody would be
+// told.
+test.each<[role: ProbeMemory['role'], why: RegExp | undefined, what: string, touch: Parameters<typeof blindness>[1]]>([
+  ['SECONDARY', undefined, 'every shard shows heartbeat and offset', seen({}, { shard: '1' })],
+  ['SECONDARY', /^shard 1 .*NOPERM/, 'one shows no heartbeat', seen({}, { shard: '1', ...mute, refusal: 'NOPERM' })],
+  ['SECONDARY', /^shard 0 /, 'one shows no offset', seen({ offset: undefined })],
+  ['SECONDARY', /it was unknown/, 'TouchCache fails', failed('unknown')],
+  ['SECONDARY', /address/, 'its own cache has no address', local(undefined)],
+  ['SECONDARY', /too late/, 'its cache fails unclearly', local({ reach: 'unknown', detail: 'too late', shards: [] })],
+  ['SECONDARY', undefined, 'its cache is down, which Reconcile pages', local({ reach: 'unreachable', shards: [] })],
+  ['SECONDARY', /alive/, 'no shard answers', local({ reach: 'alive', shards: [] })],
+  ['PRIMARY', undefined, 'every shard takes a heartbeat', seen({ ...mute, offset: undefined, beat: true })],
+  ['PRIMARY', /^shard 1 .*OOM/, 'one takes none', seen({ beat: true }, { shard: '1', beat: false, refusal: 'OOM' })],
+  ['unknown', /role/, 'it does not know its role', seen({ beat: true })],
+])('as %s, the reason why a look is blind is %s: %s', (role, why, _, touch) => {
+  expect(blindness(role, touch)).toEqual(why ? expect.stringMatching(why) : undefined);
+});
+
+const plain = { access: { tls: false, auth: 'none' as const }, credentials: undefined };
+const secured = { access: { tls: true, auth: 'none' as const, ca: 'PEM' }, credentials: { password: 'p' } };
+const member = memberView(west, 'SECONDARY');
+const cluster = { ...member, cluster: true, configuration: 'cfg.example.com' };
+
+test('the local cache is reached at the endpoint from ElastiCache, with the login of this Region', () => {
+  const host = endpointOf(west);
+  expect(localTarget(member, plain)).toEqual({ host, port: 6379, tls: false, cluster: false });
+  expect(localTarget(member, secured)).toMatchObject({ host, tls: true, ca: 'PEM', credentials: { password: 'p' } });
+  expect(localTarget(cluster, plain)).toMatchObject({ host: 'cfg.example.com', cluster: true });
+  expect(localTarget({ ...cluster, configuration: undefined }, plain)).toBeUndefined();
+});
+
+test('the published primary is reached at the endpoint that clients use, with the TLS of the configuration', () => {
+  const record = asReported(recordOf(west, 1, { port: 6380, tls: false }));
+  const configuration = 'cfg.example.com';
+  expect(publishedTarget(record, plain)).toEqual({ host: endpointOf(west), port: 6380, tls: false, cluster: false });
+  expect(publishedTarget(record, secured)).toMatchObject({ tls: true });
+  expect(publishedTarget({ ...record, configuration }, plain)).toMatchObject({ host: configuration, cluster: true });
+  expect(publishedTarget({ ...record, primary: undefined }, plain)).toBeUndefined();
+});
+
+test.each([
+  ['another host', { primary: 'cache.example.org' }],
+  ['another port', { port: 22 }],
+  ['a foreign configuration endpoint beside the right primary', { configuration: 'cache.example.org' }],
+])('a record with %s gets no connection', (_, change) => {
+  const record = checkedAgainst({ ...recordOf(west, 1), ...change }, { outcome: 'answered', value: member });
+  expect(record.doubt).toContain('which is not the cluster of us-west-2');
+  expect(publishedTarget(record, secured)).toBeUndefined();
+});

@@ -1,0 +1,73 @@
+import { expect, test } from '@jest/globals';
+import type { FailureKind } from '../../../functions/shared/call-result.ts';
+import { attempt, failureKindOf } from '../../../functions/shared/call-result.ts';
+import { errorMessage, isRefusal } from '../../../functions/shared/errors.ts';
+
+const coded = (code: string) => Object.assign(new Error('any'), { code });
+const status = (httpStatusCode: unknown, name = 'AnyFault') => ({ name, $metadata: { httpStatusCode } });
+
+test.each<[FailureKind, string, unknown]>([
+  ['dark', 'no answer in time', { name: 'TimeoutError', $metadata: { attempts: 1 } }],
+  ['dark', 'no connection', coded('ECONNREFUSED')],
+  ['dark', 'no name', coded('ENOTFOUND')],
+  ['dark', 'no TLS', coded('ERR_TLS_CERT_ALTNAME_INVALID')],
+  ['dark', 'no address answers', new AggregateError([coded('ETIMEDOUT'), coded('ENETUNREACH')])],
+  ['dark', 'a connection failed inside fetch', new TypeError('failed', { cause: coded('ECONNREFUSED') })],
+  ['dark', '500', status(500)],
+  ['dark', '599', status(599)],
+  ['refused', '400', status(400)],
+  ['refused', '499', status(499)],
+  ['refused', 'throttled with 400', status(400, 'ThrottlingException')],
+  ['refused', 'throttled with 503', status(503, 'SlowDown')],
+  ['refused', 'throttled without a status', { name: 'TooManyRequestsException' }],
+  ['unknown', 'a 200 that was cut off', { ...status(200), code: 'ECONNRESET' }],
+  ['unknown', 'a redirect', status(301)],
+  ['unknown', 'no status of HTTP', status(600)],
+  ['unknown', 'a status that is no number', status('none')],
+  ['unknown', 'metadata that is none', { $metadata: null }],
+  ['unknown', 'no credentials of our own', { name: 'CredentialsProviderError' }],
+  ['unknown', 'no file handle of our own', coded('EMFILE')],
+  ['unknown', 'one address failed for a reason of our own', new AggregateError([coded('ETIMEDOUT'), coded('EMFILE')])],
+  ['unknown', 'no address was tried', new AggregateError([])],
+  ['unknown', 'a text', 'ECONNREFUSED'],
+  ['unknown', 'null', null],
+])('an error from a Region counts as %s: %s', (expected, _, error) => {
+  expect(failureKindOf(error)).toBe(expected);
+});
+
+test.each<[detail: string, thrown: unknown]>([
+  ['Error: connect', new Error('connect\n  at x')],
+  ['Odd: 3', { name: 'Odd', message: 3 }],
+  ['Error: no message', { message: '' }],
+  ['null', null],
+  ['x'.repeat(300), 'x'.repeat(400)],
+  [`Error: ${'x'.repeat(293)}`, new Error('x'.repeat(400))],
+])('a failed look becomes an unknown outcome with one short line (case %#)', async (detail, thrown) => {
+  await expect(attempt(() => Promise.reject(thrown))).resolves.toEqual({ outcome: 'unknown', detail });
+});
+
+test('a successful look returns the answer', async () => {
+  await expect(attempt(async () => 7)).resolves.toEqual({ outcome: 'answered', value: 7 });
+});
+
+test.each([
+  [undefined, 'no cause was given'],
+  ['as it stands', 'as it stands'],
+  ['{"errorMessage":"inside"}', 'inside'],
+  ['{}', '{}'],
+  ['null', 'null'],
+  ['7', '7'],
+])('the cause %j becomes the sentence %j', (Cause, sentence) => {
+  expect(errorMessage({ Error: 'Any', ...(Cause !== undefined && { Cause }) })).toBe(sentence);
+});
+
+test.each([
+  [true, 'InvalidGlobalReplicationGroupStateFault'],
+  [true, 'AccessDeniedException'],
+  [true, 'ThrottlingException'],
+  [false, 'TimeoutError'],
+  [false, 'ServiceUnavailable'],
+  [false, 'States.Timeout'],
+])('ElastiCache refused the call: %s for %s', (expected, name) => {
+  expect(isRefusal({ Error: name })).toBe(expected);
+});

@@ -1,0 +1,112 @@
+import { expect, test } from '@jest/globals';
+import {
+  canonical,
+  isGarbled,
+  namesEndpointsOf,
+  promotionTime,
+  publishedHosts,
+  readRecord,
+  recordOf as recordFor,
+  rememberHosts,
+  sameRecord,
+  targetOf,
+  unreadRecords,
+} from '../../../functions/state/published-record.ts';
+import { answered, failed, recordOf } from '../../support/readings.ts';
+import { ago, east, endpointOf, instant, memberView, now, outside, west } from '../../support/sessions.ts';
+import { intent } from '../../support/standing.ts';
+
+const record = recordOf(west, 2);
+const { primary, reader, ...bare } = record;
+const member = memberView(west, 'PRIMARY');
+const cluster = { ...member, cluster: true, configuration: 'cfg.example' };
+const read = (value: string) => readRecord(answered({ value, version: 3 }), 'sessions');
+
+test('a published record is read back as it was written, and a missing parameter is a valid answer', () => {
+  expect(read(canonical(record))).toEqual(answered(record));
+  expect(readRecord(answered(undefined), 'sessions')).toEqual(answered(undefined));
+  expect(readRecord(failed('dark'), 'sessions')).toEqual(failed('dark'));
+  expect([isGarbled(failed('dark')), isGarbled(undefined)]).toEqual([false, false]);
+});
+
+test.each([
+  ['no JSON', '{'],
+  ['null', 'null'],
+  ['a host name', 'sessions.example.internal'],
+  ['an unknown member', JSON.stringify({ ...record, extra: 1 })],
+  ['no endpoint', JSON.stringify(bare)],
+  ['an epoch below zero', JSON.stringify({ ...record, epoch: { counter: -1, region: west } })],
+  ['another datastore', JSON.stringify({ ...record, datastore: 'carts' })],
+])('a parameter with %s is garbled, not missing', (_, text) => {
+  expect(read(text)).toMatchObject({ outcome: 'unknown' });
+  expect(isGarbled(read(text))).toBe(true);
+});
+
+test('a record has the endpoints that ElastiCache names, and without them there is no record', () => {
+  const facts = { datastore: 'sessions', region: west, epoch: record.epoch, tls: true, promotedAt: undefined };
+  expect(recordFor(member, facts)).toEqual({ ...record, tls: true });
+  const { reader: _, primary: __, ...rest } = record;
+  expect(recordFor(cluster, { ...facts, promotedAt: instant(now), separated: true })).toEqual({
+    ...rest,
+    tls: true,
+    configuration: 'cfg.example',
+    promotedAt: instant(now),
+    separated: true,
+  });
+  for (const odd of [
+    { ...member, primary: undefined },
+    { ...member, port: 0 },
+  ])
+    expect(() => recordFor(odd, facts)).toThrow(expect.objectContaining({ name: 'PublicationFailed' }));
+});
+
+test.each([
+  [true, 'the endpoints of its cluster', record, member],
+  [true, 'them in capitals', { ...record, primary: primary?.toUpperCase() }, member],
+  [true, 'no reader endpoint', { ...bare, primary }, member],
+  [false, 'another reader endpoint', { ...record, reader: 'x.example' }, member],
+  [false, 'another port', { ...record, port: 1 }, member],
+  [false, 'no encryption where it is configured', { ...record, tls: true }, member],
+  [false, 'a configuration endpoint beside the primary', { ...record, configuration: 'cfg.example' }, member],
+  [false, 'an endpoint that its cluster does not have', record, { ...member, primary: undefined }],
+  [true, 'the configuration endpoint', { ...bare, configuration: 'CFG.example' }, cluster],
+  [false, 'another configuration endpoint', { ...bare, configuration: 'x.example' }, cluster],
+  [false, 'a primary endpoint of a cluster with cluster mode', { ...record, configuration: 'cfg.example' }, cluster],
+])('a record matches its cluster: %s, if it names %s', (right, _, published, view) => {
+  expect(namesEndpointsOf(published, view, false)).toBe(right);
+});
+
+const before = instant(ago(500));
+const of = (region: string, byHand?: true) => recordOf(region, 1, { promotedAt: before, ...(byHand && { byHand }) });
+test.each([
+  ['a promotion counts from its call', 'promote', of(west), instant(now)],
+  ['the first publication counts as none', 'first', undefined, undefined],
+  ['the same primary, published once more, keeps its time', 'adopt', of(west), before],
+  ['another primary counts from the call', 'adopt', of(east), instant(now)],
+  ['a time that a person wrote does not count', 'adopt', of(west, true), instant(now)],
+  ['without a record before, the call counts', 'adopt', undefined, instant(now)],
+] as const)('the cooldown starts at the right time: %s', (_, kind, previous, expected) => {
+  expect(promotionTime(intent(2, { kind }), previous)).toBe(expected);
+});
+
+test('records are equal whatever the order of their members', () => {
+  expect(sameRecord(record, { ...Object.fromEntries(Object.entries(record).reverse()), ...record })).toBe(true);
+  expect(canonical({ b: { d: 1, c: [2, { f: 3, e: 4 }] }, a: null })).toBe(
+    '{"a":null,"b":{"c":[2,{"e":4,"f":3}],"d":1}}',
+  );
+  expect(sameRecord(record, recordOf(west, 3))).toBe(false);
+});
+
+test('published endpoints are collected from every readable Region, and the last six are remembered', () => {
+  const published = new Map([
+    [east, answered(recordOf(east, 1))],
+    [west, answered(recordOf(east, 1))],
+    [outside, failed('dark')],
+  ]);
+  expect(publishedHosts({ published })).toEqual([endpointOf(east)]);
+  expect(unreadRecords({ published })).toEqual([outside]);
+  expect(rememberHosts(undefined, { published })).toEqual([endpointOf(east)]);
+  const known = ['a', 'b', endpointOf(east), 'c', 'd', 'e', 'f'];
+  expect(rememberHosts(known, { published })).toEqual(['b', 'c', 'd', 'e', 'f', endpointOf(east)]);
+  expect([targetOf(record), targetOf(bare)]).toEqual([endpointOf(west), 'no known endpoint']);
+});

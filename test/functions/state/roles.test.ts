@@ -1,0 +1,163 @@
+import { expect, test } from '@jest/globals';
+import { decide } from '../../../functions/failover/decide.ts';
+import type { RivalReport } from '../../../functions/failover/recheck.ts';
+import { overtakenBy, rivalsOf } from '../../../functions/failover/recheck.ts';
+import { assess } from '../../../functions/health/assess.ts';
+import { preferredTarget } from '../../../functions/health/candidate.ts';
+import type { CallResult, GroupView } from '../../../functions/ports.ts';
+import { unjournaledEpoch } from '../../../functions/state/journal-behind.ts';
+import type { Observation } from '../../../functions/state/observation.ts';
+import { assessRoles } from '../../../functions/state/roles.ts';
+import { answered, failed, primaryLost, probeMemory, recordOf, witnessAnswer } from '../../support/readings.ts';
+import { ago, east, groupView, now, outside, west } from '../../support/sessions.ts';
+import { memory } from '../../support/standing.ts';
+import { lostForThird, third, threeSessions, threeView } from '../../support/three-regions.ts';
+
+const withRoles = (here: string, there: string): GroupView => ({
+  ...groupView(east),
+  members: groupView(east).members.map((it) => ({ ...it, role: it.region === west ? here : there })),
+});
+const views = (own: CallResult<GroupView>, other: CallResult<GroupView> = failed('dark')) => ({
+  groups: new Map([
+    [east, other],
+    [west, own],
+  ]),
+});
+const own = answered(groupView(east));
+const primary = answered(groupView(west));
+const publishedAt = (counter: number, region: string) => ({
+  published: new Map([[west, answered(recordOf(region, counter))]]),
+});
+
+/** us-west-2 sees itself as the primary. us-east-1 is dark, and was published at epoch 7. */
+const disagree = { disagree: [expect.any(String)] };
+const successor = { ...views(primary), ...publishedAt(7, east) };
+
+test.each<[what: string, expected: object, parts: Partial<Observation>]>([
+  ['a dark Region has no vote', { primary: east, here: 'SECONDARY', disagree: [] }, views(own)],
+  ['one that answers agrees', { primary: east, here: 'SECONDARY', disagree: [] }, views(own, own)],
+  ['one that answers disagrees', { disagree: ['us-east-1 sees us-west-2'] }, views(own, primary)],
+  ['one sees no primary', { disagree: ['us-east-1 sees no PRIMARY'] }, views(own, answered(withRoles('x', 'y')))],
+  [
+    'with two primaries, none counts',
+    { primary: undefined, here: 'PRIMARY' },
+    views(answered(withRoles('PRIMARY', 'PRIMARY'))),
+  ],
+  [
+    'no Region names a primary',
+    { primary: undefined, here: 'SECONDARY' },
+    views(answered(withRoles('SECONDARY', 'SECONDARY'))),
+  ],
+  ['an unreadable view tells nothing', { primary: undefined, here: 'unknown' }, views(failed('dark'), own)],
+  ['another cluster here is not ours', { here: 'unknown' }, { datastore: { ...threeSessions, replicationGroups: {} } }],
+  ['a third Region published itself', { disagree: [expect.stringContaining('7 eu-west-1')] }, publishedAt(7, outside)],
+  ['the lost primary published itself', { disagree: [] }, publishedAt(7, east)],
+  ['a dark Region published itself after this primary', disagree, successor],
+  [
+    'a dark Region published itself, and this one was promoted since',
+    { disagree: [] },
+    { ...successor, memory: memory(7) },
+  ],
+  [
+    'a dark Region published itself, and this one was SECONDARY before',
+    { disagree: [expect.any(String)] },
+    { ...successor, memory: memory(6) },
+  ],
+  [
+    'a dark Region published itself before this one',
+    { disagree: [] },
+    { ...successor, recordEpoch: answered({ counter: 8, region: west }) },
+  ],
+])('who is primary: %s', (_, expected, parts) => {
+  expect({ primary: undefined, ...assessRoles(primaryLost(parts), undefined) }).toMatchObject(expected);
+});
+
+const epoch = (counter: number, region: string) => ({ counter, region });
+const journal = (counter: number, region: string) => ({
+  incident: { datastore: 'sessions', epoch: epoch(counter, region) },
+});
+const byHand = answered(recordOf(west, 3, { byHand: true }));
+test.each<[found: number | undefined, what: string, parts: Partial<Observation>]>([
+  [3, 'an own epoch is published above it', { ...publishedAt(3, west), ...journal(2, west) }],
+  [3, 'an own epoch is published, and it is empty', { ...publishedAt(3, west), incident: { datastore: 'sessions' } }],
+  [2, 'an own epoch stands beside the DNS record', { recordEpoch: answered(epoch(2, west)) }],
+  [undefined, 'it knows the own epoch', { ...publishedAt(3, west), ...journal(3, west) }],
+  [undefined, 'another Region published a higher one', { ...publishedAt(9, east), ...journal(1, west) }],
+  [undefined, 'a person published the own one', { published: new Map([[west, byHand]]) }],
+])('the journal lacks epoch %s if %s', (found, _, parts) => {
+  expect(unjournaledEpoch(primaryLost(parts))).toEqual(found && epoch(found, west));
+});
+
+const { policy } = threeSessions;
+const turn = policy.persistence + policy.grace + policy.promotion;
+const judge = (parts: Partial<Observation>, badFor = 60) => {
+  const observation = lostForThird({ probe: probeMemory({ badSince: ago(badFor) }), ...parts });
+  return decide(assess(observation, { trigger: 'automatic', override: [] }), policy, now).action;
+};
+const groups = (region: string, look: CallResult<GroupView>) => ({
+  groups: new Map([...lostForThird().groups, [region, look]]),
+});
+const told = (look: Observation['witness'] extends ReadonlyMap<string, infer L> ? L : never) => ({
+  witness: new Map([...lostForThird().witness, [west, look]]),
+});
+const unfit = answered(threeView(east, { memberships: { [west]: 'disassociating' } }));
+const westDark = groups(west, failed('dark'));
+const copied = { published: new Map([[third, answered(recordOf(west, 2))]]) };
+
+/** us-west-2 is preferred, and eu-central-1 is next. */
+test.each<[first: string, later: string, what: string, parts: Partial<Observation>]>([
+  ['promote', 'promote', 'in the preferred Region itself', { here: west }],
+  ['wait', 'ask', 'the preferred Region is well', {}],
+  ['ask', 'ask', 'it is dark from here and from the witness', { ...westDark, ...told(answered(witnessAnswer())) }],
+  ['wait', 'ask', 'it is dark from here only: the link may be cut', westDark],
+  ['wait', 'ask', 'it is dark from here, and the witness cannot tell', { ...westDark, ...told(failed('unknown')) }],
+  ['wait', 'ask', 'it refuses to answer', groups(west, failed('refused'))],
+  ['ask', 'ask', 'it is no whole member, seen from here', groups(third, unfit)],
+  ['ask', 'ask', 'it is no whole member by its own view', groups(west, unfit)],
+  ['wait', 'wait', 'it is being promoted', groups(west, answered(threeView(east, { status: 'modifying' })))],
+  ['hold', 'hold', 'it was promoted', groups(west, answered(threeView(west)))],
+  ['hold', 'hold', 'it was promoted, as the DNS record says', { recordEpoch: answered(epoch(2, west)) }],
+  ['hold', 'hold', 'it was promoted, as was copied here', copied],
+])(
+  'a Region that is not preferred comes to %s, and after the turn of the preferred one to %s: %s',
+  (first, later, _, parts) => {
+    expect([judge(parts), judge(parts, turn)]).toEqual([first, later]);
+    expect(judge(parts, turn - 0.001)).toBe(first);
+  },
+);
+
+test('if Regions see different members, only one Region may promote itself', () => {
+  const members = threeView(east).members.filter(({ region }) => region !== west);
+  const split = lostForThird(groups(third, answered({ ...threeView(east), members })));
+  expect(preferredTarget(split)).toBe(west);
+  const alone = { ...split, groups: new Map([...split.groups, [west, failed('dark')]]) };
+  expect(preferredTarget(alone)).toBe(third);
+  expect(preferredTarget({ ...split, groups: new Map() })).toBeUndefined();
+});
+
+const view = (of: string, status = 'available') => answered(threeView(of, { status }));
+const publishes = (counter: number, region: string) => ({ published: answered(recordOf(region, counter)) });
+test.each<
+  [stopped: string | undefined, what: string, word: Partial<RivalReport>, before?: CallResult<GroupView> | 'none']
+>([
+  [undefined, 'nothing was heard', {}],
+  [undefined, 'it is dark, and its record too', { group: failed('dark'), published: failed('dark') }],
+  [undefined, 'nothing is new', { group: view(east), ...publishes(1, east) }],
+  [undefined, 'it publishes nothing', { published: answered(undefined) }],
+  [west, 'another Region is PRIMARY', { group: view(west) }],
+  [undefined, 'it was PRIMARY when it was weighed', { group: view(west) }, view(west)],
+  ['no single Region', 'no Region is PRIMARY', { group: view('nowhere') }],
+  ['modifying', 'a change began', { group: view(east, 'modifying') }],
+  ['modifying', 'a change is under way, and it was not heard before', { group: view(east, 'modifying') }, 'none'],
+  [undefined, 'the change was weighed', { group: view(east, 'modifying') }, view(east, 'modifying')],
+  ['2 us-west-2', 'it published a higher epoch', { group: failed('dark'), ...publishes(2, west) }],
+])('right before a promotion, the other Region stops it with "%s": %s', (stopped, _, word, before = view(east)) => {
+  const known = before === 'none' ? { groups: new Map() } : groups(west, before);
+  const found = overtakenBy(lostForThird(known), {
+    rival: west,
+    from: east,
+    word: { group: undefined, published: undefined, ...word },
+  });
+  expect(found).toEqual(stopped === undefined ? undefined : expect.stringContaining(stopped));
+  expect(rivalsOf(lostForThird(), east)).toEqual([west]);
+});

@@ -1,0 +1,109 @@
+import { expect, test } from '@jest/globals';
+import type { Fence, FenceAnswer, FencedShard } from '../../../functions/contract/fence.ts';
+import { whyUnproven } from '../../../functions/failover/outcome.ts';
+import { fenceOf, toNote } from '../../../functions/state/fence-note.ts';
+import { afterRenewal, obstacleIn } from '../../../functions/switchover/fence.ts';
+import { ago, east, instant, now } from '../../support/sessions.ts';
+
+const second = 1_000;
+const held: Fence = {
+  mark: 'a-run',
+  region: east,
+  at: { host: 'old.example', port: 6379, tls: false, cluster: false },
+  raisedAt: instant(ago(10)),
+  until: now + 5 * second,
+  shards: [{ shard: '0', process: 'p1', position: 1_000 }],
+};
+const primary: FencedShard = { shard: '0', marked: true, role: 'master', process: 'p1', position: 1_000 };
+const answer = (shard: Partial<FencedShard>): { outcome: 'answered'; value: FenceAnswer } => ({
+  outcome: 'answered',
+  value: { shards: [{ ...primary, ...shard }] },
+});
+const renewed = (shard: Partial<FencedShard>, fence = held, at = now): Fence =>
+  afterRenewal(fence, answer(shard), { now: new Date(at), until: at + 15 * second });
+
+test('a fence that held until the old primary became a replica proves that no write was lost', () => {
+  const waiting = renewed({ position: 1_000 + 3 * 14 });
+  expect(whyUnproven(waiting)).toMatch(/not seen as a replica yet/);
+  const demoted = renewed({ role: 'slave', process: 'p1', position: 9_999 }, waiting);
+  expect(demoted.demotedAt).toBe(instant(now));
+  expect(whyUnproven(demoted)).toBeUndefined();
+});
+
+test.each<[string, Partial<FencedShard>, RegExp]>([
+  ['it gives no count, and its stream grew by a timestamp', { position: 1_000 + 53 }, /not known.*gave no count/],
+  ['its stream grew by a write', { position: 1_000 + 14 + 35 }, /took writes on shard 0/],
+  ['its stream grew by more pings than it sends', { position: 1_000 + 12 * 14 }, /took writes on shard 0/],
+  ['its position is unknown', { position: undefined }, /took writes on shard 0/],
+  ['it restarted', { process: 'p2' }, /restarted/],
+  ['it refused to be paused', { refusal: 'LOADING' }, /answered LOADING/],
+])('a fence proves nothing any more if %s', (_, shard, why) => {
+  const broken = renewed(shard);
+  expect(whyUnproven(broken)).toMatch(why);
+  expect(whyUnproven(renewed({ role: 'slave' }, broken))).toMatch(why);
+});
+
+const counted: Fence = { ...held, changes: { 0: { count: 40, savedAt: 7 } } };
+
+test.each<[string, FencedShard['changes'], RegExp]>([
+  ['is unchanged', { count: 40, savedAt: 7 }, /not seen as a replica yet/],
+  ['rose', { count: 41, savedAt: 7 }, /^the old primary took writes on shard 0/],
+  ['fell', { count: 0, savedAt: 8 }, /a snapshot of shard 0 ended/],
+  ['is the same after a snapshot', { count: 40, savedAt: 8 }, /a snapshot of shard 0 ended/],
+  ['is missing', undefined, /gave no count/],
+])('among timestamps, the count of changes decides whether a write passed: it %s', (_, changes, why) => {
+  expect(whyUnproven(renewed({ position: 1_000 + 10 * 53 + 14, changes }, counted))).toMatch(why);
+});
+
+test('the journal keeps the count beside the fence, which earlier versions parse strictly', () => {
+  expect(toNote(counted).fence).toStrictEqual(held);
+  expect(fenceOf(toNote(counted))).toStrictEqual(counted);
+});
+
+test('a fence proves nothing if a node was out of reach for longer than writes were held back', () => {
+  const unreached = afterRenewal(
+    held,
+    { outcome: 'answered', value: { shards: [] } },
+    { now: new Date(now), until: now + 15 * second },
+  );
+  expect(whyUnproven(renewed({ role: 'slave' }, unreached, now + 14 * second))).toMatch(/held back no longer/);
+});
+
+test('a failover within the old Region is not taken for the end of the switchover', () => {
+  const replaced = renewed({ role: 'slave', process: 'p2' });
+  expect(whyUnproven(replaced)).toMatch(/replaced/);
+  // The endpoint's name led to the old node first, and leads to the new one now.
+  const twoPrimaries = renewed({ process: 'p2' }, renewed({ role: 'slave' }));
+  expect(twoPrimaries.demotedAt).toBeUndefined();
+  expect(whyUnproven(twoPrimaries)).toMatch(/replaced/);
+});
+
+test('an old primary that goes dark after it became a replica proves no less', () => {
+  const demoted = renewed({ role: 'slave' });
+  const dark = afterRenewal(
+    demoted,
+    { outcome: 'dark', detail: 'timeout' },
+    { now: new Date(now + 60 * second), until: 0 },
+  );
+  expect(whyUnproven(dark)).toBeUndefined();
+});
+
+test('a fence that expired before its renewal proves nothing', () => {
+  const late = held.until + 1;
+  expect(whyUnproven(renewed({ role: 'slave' }, held, late))).toMatch(/held back no longer/);
+  const silent = afterRenewal(held, { outcome: 'dark', detail: 'timeout' }, { now: new Date(late), until: late });
+  expect(whyUnproven(silent)).toMatch(/held back no longer/);
+  expect(whyUnproven(undefined)).toMatch(/not known/);
+});
+
+test.each<[Partial<FencedShard>, string | undefined]>([
+  [{ engine: 'redis 6.2.5' }, 'EngineTooOld'],
+  [{ engine: 'redis 6.2.6' }, undefined],
+  [{ engine: 'redis 7.0.7' }, undefined],
+  [{ engine: 'valkey 7.2.6' }, undefined],
+  [{ marked: false, refusal: 'OOM' }, 'CacheFull'],
+  [{ marked: false, refusal: 'NOPERM' }, 'FenceForbidden'],
+  [{ marked: false, refusal: 'READONLY' }, 'FenceUnavailable'],
+])('for a fence, a primary with %j meets the guard %s', (shard, guard) => {
+  expect(obstacleIn(answer(shard))?.guard).toBe(guard);
+});
