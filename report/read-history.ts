@@ -2,6 +2,7 @@ import * as z from 'zod';
 import { parseJson } from '../functions/contract/parse-json.ts';
 import type { Region } from '../functions/contract/region.ts';
 import { inPlainWords } from '../functions/shared/errors.ts';
+import { dayMs } from '../functions/shared/time.ts';
 import type { Subject } from './aws/connect.ts';
 import { type Note, readNotes } from './aws/read-notes.ts';
 
@@ -61,7 +62,7 @@ const End = z.object({
 });
 
 const changing = ['lossless', 'lossy', 'separated', 'adopted', 'passed', 'failed', 'restored', 'published'];
-const lifeMs = 90 * 86_400_000;
+const lifeMs = 90 * dayMs;
 
 const pastRun = ({ run, workflow, text, expiresAt = 0 }: Note, region: Region): PastRun => {
   const kept = parseJson(text);

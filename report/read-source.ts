@@ -1,5 +1,6 @@
 import { parseJson } from '../functions/contract/parse-json.ts';
 import { PublishedEndpoint } from '../functions/contract/published-endpoint.ts';
+import { minuteMs } from '../functions/shared/time.ts';
 import type { Subject, Window } from './aws/connect.ts';
 import { endpointOf } from './aws/endpoint-of.ts';
 import { readAlarms } from './aws/read-alarms.ts';
@@ -53,7 +54,7 @@ export const readSource = async (subject: Subject, { run, now }: { run?: string;
 };
 
 /** How much time before and after the runs is shown, for comparison. */
-const marginMs = 10 * 60_000;
+const marginMs = 10 * minuteMs;
 
 const windowOf = (runs: readonly RunRecord[], now: number): Window => ({
   from: Math.min(...runs.map(({ startedAt }) => startedAt)) - marginMs,

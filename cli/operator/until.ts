@@ -1,7 +1,8 @@
+import { dayMs, hourMs, minuteMs } from '../../functions/shared/time.ts';
 import { maxSwitchDays } from '../../functions/state/automation-switch.ts';
 import { UsageError } from '../usage-error.ts';
 
-const units: Readonly<Record<string, number>> = { m: 60_000, h: 3_600_000, d: 86_400_000 };
+const units: Readonly<Record<string, number>> = { m: minuteMs, h: hourMs, d: dayMs };
 
 /**
  * An instant from `30m`, `2h`, `1d`, or a time with its zone. Throws `UsageError` if the text is invalid, or if the
@@ -21,7 +22,7 @@ export const instantOf = (text: string, now: Date): string => {
       `--until: '${text}' is no time: write 30m, 2h, 1d or ${new Date(now.getTime() + 7_200_000).toISOString().slice(0, 16)}Z`,
     );
   if (at <= now.getTime()) throw new UsageError(`--until: ${text} is over already`);
-  if (at - now.getTime() > maxSwitchDays * 86_400_000)
+  if (at - now.getTime() > maxSwitchDays * dayMs)
     throw new UsageError(`--until: ${text} is more than ${maxSwitchDays} days away, which the switch does not take`);
   return new Date(at).toISOString();
 };

@@ -4,6 +4,7 @@ import type { Region } from '../../functions/contract/region.ts';
 import { onDenial } from '../../functions/paging/pages/page.ts';
 import { attempt, valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { runbookSection, withRunbookUrl } from '../../functions/shared/runbook-link.ts';
+import { hourMs } from '../../functions/shared/time.ts';
 import { journalIn } from '../aws/journal-in.ts';
 import { datastoresNamed, type Named } from '../datastores.ts';
 import { explain } from '../failure.ts';
@@ -39,7 +40,7 @@ export const showReadiness = async (connection: Connection, name: string | undef
 };
 
 /** `Reconcile` checks every hour, as long as clients are served and it can read all that a failover needs. */
-const isOld = (checkedAt: string): boolean => Date.now() - Date.parse(checkedAt) > 2 * 3_600_000;
+const isOld = (checkedAt: string): boolean => Date.now() - Date.parse(checkedAt) > 2 * hourMs;
 
 const readReadiness = async (session: Session, [datastore]: Named, region: Region): Promise<Readiness> => {
   const read = await session.inTime(

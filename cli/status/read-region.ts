@@ -2,6 +2,7 @@ import { monitoring } from '../../functions/aws/monitoring.ts';
 import { parameters } from '../../functions/aws/parameters.ts';
 import { topologyAskedOnce } from '../../functions/aws/topology.ts';
 import type { Datastore } from '../../functions/contract/config.ts';
+import { groupIdIn } from '../../functions/contract/config-regions.ts';
 import type { Incident, ProbeMemory } from '../../functions/contract/journal.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
@@ -40,7 +41,7 @@ export const readRegion = async (
     inRegion(parameters(world).read(region, names.switchParameter(name))),
     inRegion(attempt(async () => (await journal).readProbe(name))),
     inRegion(attempt(async () => (await journal).readIncident(name))),
-    inRegion(readLag(session, { region, replicationGroupId: datastore.replicationGroups[region] ?? '' })),
+    inRegion(readLag(session, { region, replicationGroupId: groupIdIn(datastore, region) })),
   ]);
   const automation = automationInForce(datastore.policy.automation, { read: flag, now: new Date() });
   return { region, group, published, automation, probe, incident, lag };

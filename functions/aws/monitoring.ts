@@ -2,6 +2,7 @@ import { CloudWatchClient, DescribeAlarmsCommand, type MetricAlarm } from '@aws-
 import type { Adapter } from '../middleware/runtime.ts';
 import type { AlarmView, Monitoring } from '../ports.ts';
 import { attempt } from '../shared/call-result.ts';
+import { hourMs } from '../shared/time.ts';
 import { type AlarmMetric, compositeView, metricOfAlarm, metricView, periodOf } from './alarm-view.ts';
 import { clientsOf } from './clients.ts';
 import { readMetricData } from './metric-data.ts';
@@ -12,7 +13,7 @@ const freshMs = 180_000;
  * How far back an alarm's values are read, to find out since when they breach. CloudWatch charges no more for this than
  * for the newest value.
  */
-const historyMs = 3_600_000;
+const historyMs = hourMs;
 
 /**
  * How far back an alarm's values are read, in milliseconds. The value of an expression such as `RUNNING_SUM` may depend

@@ -8,6 +8,7 @@ import {
 import { RecordBusy, RecordConflict } from '../contract/errors.ts';
 import type { Adapter } from '../middleware/runtime.ts';
 import type { RecordSet, Records } from '../ports.ts';
+import { messageOf } from '../shared/errors.ts';
 import { clientsOf } from './clients.ts';
 import { given, isNamed } from './given.ts';
 import { inBatches } from './in-batches.ts';
@@ -110,5 +111,3 @@ const changeOf =
     Action,
     ResourceRecordSet: { Name: name, Type: type, TTL: ttl, ResourceRecords: values.map((Value) => ({ Value })) },
   });
-
-const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));

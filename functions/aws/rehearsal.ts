@@ -4,11 +4,11 @@ import { partitionOf } from '../contract/aws-regions.ts';
 import { metrics, names } from '../contract/names.ts';
 import type { Adapter } from '../middleware/runtime.ts';
 import type { Rehearsal } from '../ports.ts';
+import { minuteMs } from '../shared/time.ts';
 import { clientsOf } from './clients.ts';
 import { isNamed } from './given.ts';
 import { readMetricData } from './metric-data.ts';
 
-const minuteMs = 60_000;
 /** An execution in any other state may still act, also in a state that AWS may add. */
 const isRunning = (status: string | undefined): boolean => !/^(SUCCEEDED|FAILED|TIMED_OUT|ABORTED)$/.test(status ?? '');
 

@@ -1,6 +1,7 @@
 import type { Manifest } from '../contract/manifest.ts';
 import type { ClusterOrder, RestoreReport, RestoreRequest, RestoreState } from '../contract/restore.ts';
 import { errorMessage } from '../shared/errors.ts';
+import { minuteMs } from '../shared/time.ts';
 import { targetOf } from '../state/published-record.ts';
 import { isUsable } from './catalog.ts';
 import type { CompleteBackup, FoundBackup } from './choose-backup.ts';
@@ -113,7 +114,7 @@ const notesOn = (manifest: Manifest, { now }: RestoreFacts): readonly string[] =
 };
 
 const ageOf = (ms: number): string => {
-  const minutes = Math.round(ms / 60_000);
+  const minutes = Math.round(ms / minuteMs);
   return minutes < 120 ? `${minutes} min` : `${Math.round(minutes / 60)} hours`;
 };
 

@@ -74,3 +74,9 @@ const checkPartition = (mentions: readonly Mention[]): readonly Problem[] => {
     return [{ path, expected: `a Region of the partition ${home}, like ${first?.region}`, got: shown(region) }];
   });
 };
+
+/** The id of a cache's replication group in one of its Regions. Empty for any other Region. */
+export const groupIdIn = (
+  { replicationGroups }: { readonly replicationGroups: Readonly<Record<string, string>> },
+  region: string,
+): string => replicationGroups[region] ?? '';

@@ -3,7 +3,7 @@ import type { Policy } from '../contract/policy.ts';
 import { type Guard, guards, switchoverGuards } from '../contract/request.ts';
 import { reportedLoss } from '../health/data-loss.ts';
 import { situations } from '../health/situation.ts';
-import { durationOf } from '../shared/time.ts';
+import { durationOf, minuteMs } from '../shared/time.ts';
 import { preferredTurnMs } from '../state/claim.ts';
 import { journalBehindBy } from '../state/journal-behind.ts';
 
@@ -171,7 +171,7 @@ const isQuiet: GuardRow['waitWhile'] = ({ badSince }, { persistence }, now) =>
 /**
  * Client alarms are expected within a minute after the persistence, and a cache that is loading may be ready by then.
  */
-const followsWithinMs = 60_000;
+const followsWithinMs = minuteMs;
 
 const mayBeConfirmed: GuardRow['waitWhile'] = ({ badSince, trigger }, { persistence }, now) =>
   trigger === 'automatic' && badSince !== undefined && now - badSince < persistence * 1000 + followsWithinMs;

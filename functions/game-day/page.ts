@@ -1,6 +1,7 @@
 import type { GameDayReport, GameDayState } from '../contract/game-day.ts';
 import type { Region } from '../contract/region.ts';
 import type { Page } from '../paging/pages/page.ts';
+import { minuteMs } from '../shared/time.ts';
 
 interface Facts {
   readonly report: GameDayReport;
@@ -58,7 +59,7 @@ const whyNotMoved = ({ day, movedAway, movedHome }: GameDayState): readonly stri
   );
 
 /** How long a successful write proves that clients are served. */
-const recentMs = 2 * 60_000;
+const recentMs = 2 * minuteMs;
 
 /**
  * Whether clients are served, according to the last test write of the game day. This write may be hours old, because

@@ -7,6 +7,7 @@ import type { Region } from '../contract/region.ts';
 import type { CallResult, GroupView } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { errorMessage } from '../shared/errors.ts';
+import { minuteMs } from '../shared/time.ts';
 import type { InForce } from '../state/automation-switch.ts';
 import { describeSwitch, mayAct } from '../state/automation-switch.ts';
 import { onlyPrimary } from '../state/roles.ts';
@@ -55,7 +56,7 @@ const final = /^(OutageInProgress|UnexpectedPrimary|AlreadyPrimary|Separated|Aut
 const unread = /^(RolesUnclear|AutomationOff: the switch cannot be read)/;
 
 /** After a promotion the Global Datastore stays `modifying` for minutes, and ElastiCache refuses another one. */
-const longestChangeMs = 15 * 60_000;
+const longestChangeMs = 15 * minuteMs;
 
 /**
  * Whether a run that held for a temporary reason is started again. Runs that held because something could not be read,
@@ -91,7 +92,7 @@ const inSeconds = (ms: number | undefined): string | undefined =>
   ms === undefined ? undefined : `${(ms / 1000).toFixed(1)} s`;
 
 /** How long forced alarms may take to reach `ReceiveAlarm`. CloudWatch evaluates alarms every minute. */
-export const alarmPathMs = 5 * 60_000;
+export const alarmPathMs = 5 * minuteMs;
 
 /**
  * The journal keys under which a game day notes when a rehearsal succeeded. The finding `RehearsalOverdue` is based on

@@ -25,7 +25,7 @@ import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
 import { readinessNow } from '../readiness/io/run-checks.ts';
-import { stopIfRedriven } from '../state/claim.ts';
+import { newClaim, stopIfRedriven } from '../state/claim.ts';
 import { datastoreOf } from '../state/observation.ts';
 import { tryFence } from '../switchover/io/fence.ts';
 
@@ -110,7 +110,7 @@ const settleClaim = async ({ journal, clock }: EvidencePorts, run: Run, next: As
   }
   if (claim !== 'contended' || next !== 'promote') return;
   const { claim: found } = await journal.readIncident(datastore);
-  const mine = { owner, since: clock.now().toISOString(), yielding: false };
+  const mine = newClaim(owner, clock.now());
   const free = found === undefined || found.yielding || found.owner === owner;
   if (!free || !(await journal.claim(datastore, { claim: mine, from: found })))
     throw new ClaimLost(`${found?.owner ?? 'another run'} holds ${datastore} and no longer waits`);

@@ -18,17 +18,16 @@ import { step } from '../middleware/step.ts';
 import { notifyAll } from '../paging/io/notify.ts';
 import { renderPage } from '../paging/pages/page.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
+import { hourMs, minuteMs } from '../shared/time.ts';
 import { touchCaches } from '../state/io/touch-caches.ts';
 
 type Used = Pick<BackupPorts, 'clock' | 'clusters' | 'functions' | 'log' | 'pager' | 'secrets' | 'topology'>;
-
-const hourMs = 3_600_000;
 
 /** Less than the execution's own time limit. If Step Functions ended the run at that limit, nobody would be told. */
 const longestMs = 12 * hourMs;
 
 /** In this time replicas join, and names become known. A cluster that cannot be read by then is out of reach. */
-const readableWithinMs = 10 * 60_000;
+const readableWithinMs = 10 * minuteMs;
 
 /**
  * Task state `CheckCluster`: checks whether the restored cluster holds its data. The workflow calls it until that is

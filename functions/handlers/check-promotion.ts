@@ -25,7 +25,7 @@ import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { errorMessage } from '../shared/errors.ts';
-import { stopIfRedriven } from '../state/claim.ts';
+import { newClaim, stopIfRedriven } from '../state/claim.ts';
 import { touchCaches } from '../state/io/touch-caches.ts';
 import { datastoreOf } from '../state/observation.ts';
 import { tendFence, untilMoved } from '../switchover/io/hold-fence.ts';
@@ -119,7 +119,7 @@ const whyEmpty = ({ touch, intent }: PromotionObservation, { assessment }: RunSt
 const holdAgain = async ({ journal, clock }: Used, { run }: RunState): Promise<void> => {
   const owner = run.execution.id;
   if (await journal.setYielding(run.datastore, owner, false)) return;
-  const claim = { owner, since: clock.now().toISOString(), yielding: false };
+  const claim = newClaim(owner, clock.now());
   if (!(await journal.claim(run.datastore, { claim, from: undefined })))
     throw new ClaimLost(`another run took ${run.datastore} over while people were asked`);
 };

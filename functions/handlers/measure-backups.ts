@@ -9,6 +9,7 @@ import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, meter } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
+import { hourMs } from '../shared/time.ts';
 
 const Input = z.object({});
 
@@ -26,7 +27,7 @@ export const measureBackups =
       own.map(async ([name]): Promise<[string, number]> => {
         const newest = newestBackup(await readBackups(ports, settings, name));
         if (!newest) return [name, noBackupHours];
-        return [name, (ports.clock.now().getTime() - Date.parse(newest.manifest.dataFrom)) / 3_600_000];
+        return [name, (ports.clock.now().getTime() - Date.parse(newest.manifest.dataFrom)) / hourMs];
       }),
     );
     for (const [name, value] of values)

@@ -18,13 +18,14 @@ import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
+import { minuteMs } from '../shared/time.ts';
 import { readPublished } from '../state/io/read-published.ts';
 import { touchCaches } from '../state/io/touch-caches.ts';
 
 type Used = Pick<Ports, 'clock' | 'functions' | 'parameters' | 'secrets' | 'topology'>;
 
 /** The clocks of the scheduler and of Step Functions differ by less than this. */
-const skewMs = 60_000;
+const skewMs = minuteMs;
 
 /**
  * Task state `OpenBackup`: checks the request, and whether clients use this Region's cluster. Counts the keys of the

@@ -12,6 +12,7 @@ import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
+import { hourMs, minuteMs } from '../shared/time.ts';
 import { automationInForce } from '../state/automation-switch.ts';
 import { datastoreOf } from '../state/observation.ts';
 
@@ -19,7 +20,7 @@ import { datastoreOf } from '../state/observation.ts';
  * How long a game day may last in addition to the soak. This is enough for two moves with several attempts, and for the
  * test of the alarm path.
  */
-const longestMs = 2 * 3_600_000;
+const longestMs = 2 * hourMs;
 
 /**
  * Task state `OpenGameDay`: checks the request, and whether a game day may begin now. Changes nothing; may be retried.
@@ -54,7 +55,7 @@ export const openGameDay =
     return {
       ...asked,
       ...{ soak, home, away, execution, openedAt: now.toISOString() },
-      endsAt: new Date(now.getTime() + soak * 60_000 + longestMs).toISOString(),
+      endsAt: new Date(now.getTime() + soak * minuteMs + longestMs).toISOString(),
       ...(held !== undefined && { held }),
     };
   };

@@ -13,7 +13,7 @@ import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
 import type { ClaimStep } from '../state/claim.ts';
-import { claimStep, ownerOf } from '../state/claim.ts';
+import { claimStep, newClaim, ownerOf } from '../state/claim.ts';
 import { ownerState } from '../state/io/claim-owner.ts';
 import { datastoreOf } from '../state/observation.ts';
 import { principalOf } from '../state/principal.ts';
@@ -108,7 +108,7 @@ const claimDatastore = async (
   const next = claimStep(found, { owner, ownerState: state, trigger });
   if (next !== 'take') return { claim: outcomes[next], ...(found && { claimedBy: found.owner }) };
 
-  const claim = { owner, since: clock.now().toISOString(), yielding: false };
+  const claim = newClaim(owner, clock.now());
   if (await journal.claim(datastore, { claim, from: found })) return { claim: 'held' };
   const { claim: winner } = await journal.readIncident(datastore);
   awaitReconcile(winner, datastore);

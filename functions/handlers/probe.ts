@@ -15,6 +15,7 @@ import { deployed } from '../middleware/deployed.ts';
 import { clock, log, meter } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
+import { messageOf } from '../shared/errors.ts';
 import { automationInForce } from '../state/automation-switch.ts';
 import { datastoresIn } from '../state/observation.ts';
 
@@ -69,7 +70,7 @@ const lookOften = async (ports: Used, { region }: Settings, { name, datastore, l
     } catch (error) {
       ports.log.warn('look failed', {
         datastore: name,
-        reason: error instanceof Error ? error.message : String(error),
+        reason: messageOf(error),
       });
     }
   }

@@ -5,6 +5,7 @@ import { cacheOf, manifestKey } from '../backups/catalog.ts';
 import { needlessBackups } from '../backups/choose-backup.ts';
 import { readBackups } from '../backups/io/read-backups.ts';
 import { BackupInput, type Pruned } from '../contract/backup-run.ts';
+import { groupIdIn } from '../contract/config-regions.ts';
 import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
@@ -19,7 +20,7 @@ export const pruneBackups =
   (ports: Pick<BackupPorts, 'clock' | 'clusters' | 'objects'>, settings: Settings) =>
   async ({ state: { backup } }: BackupInput): Promise<Pruned> => {
     const cache = cacheOf(settings.config, backup.cache);
-    const cluster = await ports.clusters.read(cache.replicationGroups[settings.region] ?? '');
+    const cluster = await ports.clusters.read(groupIdIn(cache, settings.region));
     if (cluster?.status === 'creating') return { removed: [] };
 
     const found = await readBackups(ports, settings, backup.cache);

@@ -5,6 +5,7 @@ import { parameters } from '../aws/parameters.ts';
 import { secrets } from '../aws/secrets.ts';
 import { separation } from '../aws/separation.ts';
 import { topology } from '../aws/topology.ts';
+import { groupIdIn } from '../contract/config-regions.ts';
 import { ClaimLost, PlanChanged, SwitchedOff } from '../contract/errors.ts';
 import type { Separation } from '../contract/execution.ts';
 import type { Incident, Intent } from '../contract/journal.ts';
@@ -76,7 +77,7 @@ export const separateRegion =
       freshNow(evidence, ports.clock.now());
       await ports.separation.separate({
         globalReplicationGroupId: datastore.globalReplicationGroupId,
-        replicationGroupId: datastore.replicationGroups[region] ?? '',
+        replicationGroupId: groupIdIn(datastore, region),
       });
     } catch (error) {
       const separateRefusedAt = ports.clock.now().toISOString();

@@ -10,13 +10,14 @@ import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
+import { hourMs } from '../shared/time.ts';
 
 const Answer = z.object({ done: z.boolean() });
 
 /**
  * How long warming up may take. A cache that is not warm by then will not get warm, and its clients wait all the while.
  */
-const longestMs = 2 * 3_600_000;
+const longestMs = 2 * hourMs;
 
 /**
  * Task state `WarmUp`: calls the user's function, which fills the restored cache with what matters and deletes what

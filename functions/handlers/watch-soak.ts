@@ -13,6 +13,7 @@ import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
+import { minuteMs } from '../shared/time.ts';
 import { checkPublished } from '../state/io/check-published.ts';
 import { readPublishedIn } from '../state/io/read-published.ts';
 import { touchCaches } from '../state/io/touch-caches.ts';
@@ -31,7 +32,7 @@ export const watchSoak =
     const datastore = datastoreOf(config, name);
     const now = ports.clock.now().getTime();
     const minutes = day.soak ?? 0;
-    const until = soak?.until ?? new Date(now + minutes * 60_000).toISOString();
+    const until = soak?.until ?? new Date(now + minutes * minuteMs).toISOString();
     const published = valueIfAnswered(await readPublishedIn(ports, { region: here, name }));
     const record = published && (await checkPublished(ports, { name, datastore, record: published }));
     const look = valueIfAnswered(await touchCaches(ports, { here, name, datastore, record }));

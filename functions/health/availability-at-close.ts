@@ -1,5 +1,5 @@
 import type { Assessment, Outcome } from '../contract/execution.ts';
-import { timeOf } from '../shared/time.ts';
+import { minuteMs, timeOf } from '../shared/time.ts';
 import type { Availability } from './availability.ts';
 import { availabilityFromEvidence } from './availability.ts';
 
@@ -9,7 +9,7 @@ import { availabilityFromEvidence } from './availability.ts';
  */
 const freshMs = 30_000;
 /** The greatest age of an assessment whose outage still counts. */
-const recentMs = 2 * 60_000;
+const recentMs = 2 * minuteMs;
 
 const ageMs = ({ assessedAt }: Assessment, now: Date): number => now.getTime() - Date.parse(assessedAt);
 

@@ -1,5 +1,6 @@
 import type { Evidence } from '../contract/evidence.ts';
 import type { ExpectedLoss } from '../contract/journal.ts';
+import { minuteMs } from '../shared/time.ts';
 
 /**
  * The loss that people are told, in milliseconds: how long after the recovery point the old primary may have taken
@@ -67,7 +68,7 @@ const mayHaveServedUntil = ({
  * did, or if this Region checked late.
  */
 export const isOverestimate = (evidence: Evidence): boolean =>
-  (reportedLoss(evidence) ?? 0) - (evidence.target.lossBoundMs ?? 0) > 60_000;
+  (reportedLoss(evidence) ?? 0) - (evidence.target.lossBoundMs ?? 0) > minuteMs;
 
 /** What says that the target lost its keys, or those of a shard. The delay of replication tells nothing about them. */
 export const keysGone = ({ faults }: Evidence['target']): string | undefined =>
@@ -77,7 +78,7 @@ export const keysGone = ({ faults }: Evidence['target']): string | undefined =>
  * The longest unobserved time with which the reported loss is still valid. It applies to the time between the last
  * heartbeat and the first bad reading, and to the duration of the promotion.
  */
-export const maxUnseenMs = 5 * 60_000;
+export const maxUnseenMs = 5 * minuteMs;
 
 /**
  * Whether the old primary may still serve clients: it or its Region answers somebody, and no client alarm is `down`. A

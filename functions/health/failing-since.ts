@@ -1,6 +1,7 @@
 import type { ProbeMemory } from '../contract/journal.ts';
 import { probeIntervalSeconds } from '../contract/policy.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
+import { dayMs } from '../shared/time.ts';
 import type { Observation } from '../state/observation.ts';
 import { cameSince } from './heartbeat.ts';
 
@@ -59,8 +60,6 @@ export const badSinceOf = (
 
 const earliest = (one: number | undefined, other: number | undefined): number | undefined =>
   one === undefined || other === undefined ? (one ?? other) : Math.min(one, other);
-
-const dayMs = 24 * 3600 * 1000;
 
 /**
  * Whether something was seen at most a day before everything stopped, or before now if nothing has stopped. Counting

@@ -1,6 +1,7 @@
 import type { ProbeMemory, ShardMemory } from '../contract/journal.ts';
 import type { ShardReading } from '../contract/touch.ts';
 import { isIdleGrowth } from '../shared/replication-info.ts';
+import { minuteMs } from '../shared/time.ts';
 
 /** Readings count as regular if at most this many intervals lie between two of them. */
 const mostMissed = 2;
@@ -8,7 +9,7 @@ const mostMissed = 2;
 /**
  * `Probe` starts once a minute, and takes one or more readings in each run. After a lost run, the next run continues.
  */
-const RUN_MS = 60_000;
+const RUN_MS = minuteMs;
 
 /** The longest time between two readings if one run of `Probe` was lost. */
 export const lostRunMs = (intervalMs: number): number => RUN_MS + mostMissed * intervalMs;

@@ -1,6 +1,6 @@
 import type { Outage, ReconcileMemory } from '../contract/journal.ts';
+import { minuteMs } from '../shared/time.ts';
 
-const minuteMs = 60_000;
 /** If clients fail again within this time after they were served, it is still the same outage. */
 const relapseMs = 10 * minuteMs;
 /** A page with changed content, but of the same kind, is sent at most this often. */

@@ -1,6 +1,6 @@
 import type { ReconcileMemory } from '../contract/journal.ts';
+import { minuteMs } from '../shared/time.ts';
 
-const minuteMs = 60_000;
 /** A difference that persists is paged again after this time. */
 const againMs = 60 * minuteMs;
 /** A reminder of something that people know is repeated after this time. */

@@ -7,6 +7,7 @@ import type { Assessed } from '../health/assess.ts';
 import type { Topic } from '../paging/outage-log.ts';
 import type { Page } from '../paging/pages/page.ts';
 import type { Ports } from '../ports.ts';
+import { minuteMs } from '../shared/time.ts';
 import type { Observation } from '../state/observation.ts';
 
 /** The ports that `Reconcile` needs. */
@@ -64,7 +65,6 @@ export interface News {
   readonly replaced?: Region;
 }
 
-const minuteMs = 60_000;
 /**
  * How long after the persistence the runs have time to tell people first: in the Region that takes over, and in the
  * other Regions.

@@ -4,6 +4,7 @@ import { lostKeys } from '../health/candidate.ts';
 import { situations } from '../health/situation.ts';
 import { dnsDiffers } from '../publication/dns-change.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
+import { hourMs } from '../shared/time.ts';
 import { maxExecutionMs } from '../state/claim.ts';
 import { compareEpochs, sameEpoch } from '../state/epoch.ts';
 import { highestReadEpoch, isNewName } from '../state/journal-behind.ts';
@@ -64,7 +65,7 @@ export const planPrimary = (standing: PlanInput, record: PublishedEndpoint | und
 };
 
 /** The longest time that a promotion may take (`policy.promotion`). */
-const longestPromotionMs = 3_600_000;
+const longestPromotionMs = hourMs;
 
 /**
  * Whether a run's promotion never took effect. If this Region is PRIMARY by now, somebody promoted it later. The

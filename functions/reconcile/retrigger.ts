@@ -2,8 +2,8 @@ import type { ReconcileMemory } from '../contract/journal.ts';
 import type { Policy } from '../contract/policy.ts';
 import { guardTable, objections } from '../failover/guards.ts';
 import type { Assessed } from '../health/assess.ts';
+import { minuteMs } from '../shared/time.ts';
 
-const minuteMs = 60_000;
 /** Runs of `Reconcile` start a minute apart, or slightly less. */
 const earlyMs = 15_000;
 /**

@@ -2,8 +2,9 @@ import type { ShardReading } from '../contract/touch.ts';
 import type { CacheConnection } from '../middleware/cache-network.ts';
 import { cacheFailureOf } from '../shared/redis-errors.ts';
 import { replicationOfInfo, replicationOfRole } from '../shared/replication-info.ts';
+import { minuteMs } from '../shared/time.ts';
 
-const canaryTtlMs = 60_000;
+const canaryTtlMs = minuteMs;
 
 /** What to do on a shard besides reading. */
 export interface Task {

@@ -1,6 +1,6 @@
 import { plainLine } from '../contract/plain-line.ts';
 import type { CallResult } from '../ports.ts';
-import { inPlainWords, isNetworkFailure } from './errors.ts';
+import { inPlainWords, isNetworkFailure, messageOf } from './errors.ts';
 
 /**
  * What a failed call proves about the other side: `dark` (no sign of life), `refused` (alive), or `unknown` (nothing).
@@ -77,7 +77,7 @@ export const attemptOrUnknown = async <T>(ask: () => Promise<T>): Promise<CallRe
   try {
     return { outcome: 'answered', value: await ask() };
   } catch (error) {
-    return { outcome: 'unknown', detail: error instanceof Error ? error.message : String(error) };
+    return { outcome: 'unknown', detail: messageOf(error) };
   }
 };
 

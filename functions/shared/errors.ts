@@ -78,3 +78,10 @@ export const isThrottling = (name: string): boolean => throttlings.includes(name
  * effect is unknown.
  */
 export const isRefusal = ({ Error: name }: CaughtError): boolean => refusals.includes(name);
+
+/** The message of whatever was thrown. */
+export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+/** The name and the message of whatever was thrown. */
+export const describeError = (error: unknown): string =>
+  error instanceof Error ? `${error.name}: ${error.message}` : String(error);

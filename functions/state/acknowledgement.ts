@@ -6,7 +6,7 @@ import { valueIfAnswered } from '../shared/call-result.ts';
 import { compareEpochs, formatEpoch } from './epoch.ts';
 import type { Observation } from './observation.ts';
 import { principalOf } from './principal.ts';
-import { highestOf } from './published-record.ts';
+import { highestRecord } from './published-record.ts';
 
 interface Known {
   readonly published: Observation['published'];
@@ -32,7 +32,7 @@ export const assessAcknowledgement = (
   if ('problem' in given) return given;
 
   const epoch = { counter: given.epoch, region: given.region };
-  const record = highestOf([...published.values()].map(valueIfAnswered));
+  const record = highestRecord({ published });
   if (highest === undefined || record === undefined || compareEpochs(record.epoch, highest) !== 0)
     return { problem: `names epoch ${formatEpoch(epoch)}, and the newest epoch is not published yet` };
   if (compareEpochs(epoch, record.epoch) !== 0)
@@ -53,7 +53,7 @@ export const mistakenAcknowledgement = (
   weighed: Evidence['acknowledgement'],
 ): string | undefined => {
   const read = valueIfAnswered(acknowledged);
-  const record = highestOf([...published.values()].map(valueIfAnswered));
+  const record = highestRecord({ published });
   if (!read || !record || !weighed || 'by' in weighed) return undefined;
   const given = acknowledgementOf(read.value);
   if ('epoch' in given && compareEpochs({ counter: given.epoch, region: given.region }, record.epoch) < 0)

@@ -1,6 +1,7 @@
 import { Switch } from '../contract/operator-parameters.ts';
 import { Automation } from '../contract/policy.ts';
 import type { CallResult, Parameter } from '../ports.ts';
+import { dayMs } from '../shared/time.ts';
 import type { Observation } from './observation.ts';
 
 /** From the most careful to the most permissive. */
@@ -35,7 +36,7 @@ export const automationInForce = (
   if (typeof asked === 'string') return { automation: 'unreadable', note: asked };
 
   const left = asked.until === undefined ? undefined : Date.parse(asked.until) - now.getTime();
-  if (left !== undefined && left > maxSwitchDays * 86_400_000)
+  if (left !== undefined && left > maxSwitchDays * dayMs)
     return { automation: 'unreadable', note: `until: ${asked.until} is more than ${maxSwitchDays} days away` };
   const note = noteOf(asked);
   if (left !== undefined && left <= 0)

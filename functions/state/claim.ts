@@ -3,6 +3,7 @@ import type { Trigger } from '../contract/evidence.ts';
 import type { Execution, Run } from '../contract/execution.ts';
 import type { Claim } from '../contract/journal.ts';
 import type { Policy } from '../contract/policy.ts';
+import { minuteMs } from '../shared/time.ts';
 
 /**
  * What is known of a claim's owner. `dead`: it is proven that the owner can change nothing any more. The claim's age
@@ -57,7 +58,7 @@ export const claimStep = (
  * The longest time that a function can still run after its execution stopped. For `Reconcile`, which has no execution,
  * this is the longest run time.
  */
-export const maxAfterlifeMs = 60_000;
+export const maxAfterlifeMs = minuteMs;
 
 /**
  * The `TimeoutSeconds` of state-machines/failover.asl.json: no execution runs longer. Step Functions deletes an
@@ -67,7 +68,7 @@ export const maxAfterlifeMs = 60_000;
 export const maxExecutionMs = 180_000_000;
 
 /** Added to the times that a run may wait for its turn, for people and for its promotion. */
-const slackMs = 10 * 60_000;
+const slackMs = 10 * minuteMs;
 
 /** Whether a claim is older than any run needs. People are then asked to check its owner. */
 export const isOverdue = ({ since }: Pick<Claim, 'since'>, { policy, now }: { policy: Policy; now: Date }): boolean => {
@@ -117,3 +118,6 @@ export const executionName = (datastore: string, since: Date, attempt?: number):
   const stamp = since.toISOString().replace(/[-:.]/g, '');
   return `${datastore}-${stamp}${attempt === undefined ? '' : `-r${attempt}`}`;
 };
+
+/** The claim of an owner that begins to work now. */
+export const newClaim = (owner: string, now: Date): Claim => ({ owner, since: now.toISOString(), yielding: false });

@@ -3,6 +3,7 @@ import { isPromotion } from '../contract/journal.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { isLoginRefusal } from '../shared/redis-errors.ts';
+import { minuteMs } from '../shared/time.ts';
 import { compareEpochs } from './epoch.ts';
 import { highestReadEpoch } from './journal-behind.ts';
 import type { Observation } from './observation.ts';
@@ -17,7 +18,7 @@ export const ownIntent = (observation: Observation): Intent | undefined => {
 };
 
 /** Clocks within one Region differ by less than this. */
-const skewMs = 60_000;
+const skewMs = minuteMs;
 
 /**
  * Whether our own code can have written this intent: its time is not in the future, and only a run notes a promotion.

@@ -7,7 +7,7 @@ import { valueIfAnswered } from '../shared/call-result.ts';
 import { compareEpochs, formatEpoch, highestEpoch } from './epoch.ts';
 import { publishedEpochs } from './journal-behind.ts';
 import type { Observation } from './observation.ts';
-import { highestOf, highestRecord } from './published-record.ts';
+import { highestRecord } from './published-record.ts';
 
 /** The PRIMARY members of a view. AWS lists members in any order, so only their role counts. */
 const primaries = ({ members }: GroupView): Region[] =>
@@ -93,7 +93,7 @@ export const standsAlone = ({ member }: Pick<Observation, 'member'>): boolean =>
  * The Region that is published as separated from its Global Datastore, according to the record with the highest epoch.
  */
 export const separatedRegion = ({ published }: Pick<Observation, 'published'>): Region | undefined => {
-  const record = highestOf([...published.values()].map((look) => valueIfAnswered(look)));
+  const record = highestRecord({ published });
   return record?.separated ? record.primaryRegion : undefined;
 };
 

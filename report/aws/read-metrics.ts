@@ -5,6 +5,7 @@ import {
   type ReplicationGroup,
 } from '@aws-sdk/client-elasticache';
 import { readMetricData } from '../../functions/aws/metric-data.ts';
+import { dayMs } from '../../functions/shared/time.ts';
 import type { Metric } from '../source.ts';
 import type { Place, Window } from './connect.ts';
 
@@ -50,7 +51,7 @@ export const readMetrics = async (
   });
 };
 
-const day = 86_400_000;
+const day = dayMs;
 
 /**
  * The metric period in seconds. CloudWatch keeps 1-minute periods for 15 days, 5-minute periods for 63, and hours for

@@ -1,4 +1,5 @@
 import { h, type JSX } from 'preact';
+import { minuteMs } from '../../functions/shared/time.ts';
 import type { Report, TimelineEvent } from '../contract.ts';
 import { lengthOf } from '../format.ts';
 import { afterOf, axis, gridLines, placeOf, type Span, spanOf } from './axis.ts';
@@ -24,7 +25,7 @@ export const timeline = ({ happenings, origin, runs, writtenAt }: Report): JSX.E
 };
 
 /** The time axis ends this long after the last run. */
-const afterwardsMs = 10 * 60_000;
+const afterwardsMs = 10 * minuteMs;
 
 const line = ({ at, until, what, detail, kind }: TimelineEvent, span: Span): JSX.Element => {
   const [from, to] = [Date.parse(at), until === undefined ? undefined : Date.parse(until)];

@@ -1,4 +1,5 @@
 import type { BackedUpCache } from '../../contract/backups.ts';
+import { groupIdIn } from '../../contract/config-regions.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
 import type { Resolved } from '../../contract/touch.ts';
@@ -33,7 +34,7 @@ export const cacheAvailability = async (
   { here, name, cache, record, resolve, remember = false }: Published,
 ): Promise<CacheAvailability> => {
   const there = record.primaryRegion;
-  const cluster = ports.topology.readMember(there, cache.replicationGroups[there] ?? '');
+  const cluster = ports.topology.readMember(there, groupIdIn(cache, there));
   const hasPath = there === here || cache.network[here]?.reachesOthers === true;
   const checked =
     hasPath && (await checkPublished(ports, { name, datastore: cache, record, member: cluster, remember }));

@@ -1,16 +1,18 @@
+import { groupIdIn } from '../../contract/config-regions.ts';
 import type { Outage } from '../../contract/journal.ts';
 import type { Region } from '../../contract/region.ts';
 import { pageOnce } from '../../paging/io/notify.ts';
 import { followOutage, notePaged, wasEndPaged } from '../../paging/outage-log.ts';
 import { renderPage } from '../../paging/pages/page.ts';
 import { differencePageDue } from '../../paging/repeat.ts';
+import { minuteMs } from '../../shared/time.ts';
 import type { Unconfirmed } from '../cache-pages.ts';
 import { cacheDownPage, cacheFollowsPage, cacheUnconfirmedPage, cacheUpPage } from '../cache-pages.ts';
 import type { CacheAvailability } from './availability.ts';
 import type { WatchedCache, WatchPorts } from './watch.ts';
 
 /** A cluster that heals itself does so within this time, so nobody is paged earlier. */
-const unavailableForMs = 3 * 60_000;
+const unavailableForMs = 3 * minuteMs;
 
 /**
  * Tells people that clients now use another Region's cluster. Tells them that clients are not served, again every hour,
@@ -51,7 +53,7 @@ export const pageAvailability = async (
 
 /** The status of this Region's cluster, for the page. A page without the status is better than no page. */
 const statusOf = async ({ clusters }: WatchPorts, { here, cache }: WatchedCache): Promise<string | undefined> => {
-  const found = await clusters.read(cache.replicationGroups[here] ?? '').catch(() => undefined);
+  const found = await clusters.read(groupIdIn(cache, here)).catch(() => undefined);
   return found?.status;
 };
 
@@ -88,7 +90,7 @@ const pageMoveOnce = async (
 };
 
 /** The other Region repairs what it can within this time, and a call that failed is repeated. */
-const unconfirmedForMs = 3 * 60_000;
+const unconfirmedForMs = 3 * minuteMs;
 
 /** Tells people of a record that is neither confirmed nor repaired, and again every hour. */
 export const pageUnconfirmed = async ({ clock, journal, pager }: WatchPorts, seen: Unconfirmed): Promise<void> => {

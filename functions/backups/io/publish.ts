@@ -1,16 +1,16 @@
 import type { BackedUpCache } from '../../contract/backups.ts';
+import { groupIdIn } from '../../contract/config-regions.ts';
 import { PublicationFailed } from '../../contract/errors.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
 import type { MemberView, Ports } from '../../ports.ts';
 import { changeDnsRecord, earlierHosts } from '../../publication/io/dns-record.ts';
 import { publishRecord } from '../../publication/io/parameter.ts';
-import { valueIfAnswered } from '../../shared/call-result.ts';
 import { inPlainWords } from '../../shared/errors.ts';
 import { nextEpoch } from '../../state/epoch.ts';
 import { readPublished } from '../../state/io/read-published.ts';
 import type { PublishedResult } from '../../state/observation.ts';
-import { highestOf, isGarbled, namesEndpointsOf, recordOf, unreadRecords } from '../../state/published-record.ts';
+import { highestRecord, isGarbled, namesEndpointsOf, recordOf, unreadRecords } from '../../state/published-record.ts';
 
 interface Subject {
   readonly here: Region;
@@ -42,7 +42,7 @@ export const recordHere = (
   { here, name, cache, published }: Subject,
   { member, now }: { readonly member: MemberView; readonly now: Date },
 ): PublishedEndpoint => {
-  const highest = highestOf([...published.values()].map(valueIfAnswered));
+  const highest = highestRecord({ published });
   const { tls } = cache.access;
   if (highest?.primaryRegion === here && namesEndpointsOf(highest, member, tls)) return highest;
   const epoch = nextEpoch(highest?.epoch, here, unreadRecords({ published }));
@@ -75,7 +75,7 @@ export const readOwnMember = async (
   { topology }: Pick<Ports, 'topology'>,
   { here, cache }: Pick<Subject, 'here' | 'cache'>,
 ): Promise<MemberView> => {
-  const look = await topology.readMember(here, cache.replicationGroups[here] ?? '');
+  const look = await topology.readMember(here, groupIdIn(cache, here));
   if (look.outcome === 'answered') return look.value;
   throw new PublicationFailed(`${cache.replicationGroups[here]} could not be read: ${look.detail}`);
 };

@@ -6,6 +6,7 @@ import { names } from '../../contract/names.ts';
 import { parseJson } from '../../contract/parse-json.ts';
 import type { Settings } from '../../contract/settings.ts';
 import type { Clock } from '../../ports.ts';
+import { hourMs } from '../../shared/time.ts';
 import { backupOf, manifestKey } from '../catalog.ts';
 import type { FoundBackup } from '../choose-backup.ts';
 
@@ -78,7 +79,7 @@ const longestHours = 20;
 
 /** Returns the progress of ElastiCache. Throws `BackupFailed` if it takes too long. */
 export const inTime = (clock: Clock, { name, openedAt }: Backup, progress: Progress): Progress => {
-  const hours = (clock.now().getTime() - Date.parse(openedAt)) / 3_600_000;
+  const hours = (clock.now().getTime() - Date.parse(openedAt)) / hourMs;
   if (progress.isOver || hours < longestHours) return progress;
   throw new BackupFailed(`ElastiCache did not finish ${name} within ${longestHours} hours: ${progress.detail}`);
 };

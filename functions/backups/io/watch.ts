@@ -1,5 +1,6 @@
 import type { BackupPorts } from '../../backup-ports.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
+import { groupIdIn } from '../../contract/config-regions.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
 import type { MemberView } from '../../ports.ts';
@@ -37,7 +38,7 @@ export const watchCache = async (ports: WatchPorts, assessed: WatchedCache): Pro
   const { here, cache } = assessed;
   const [published, look] = await Promise.all([
     readRecords(ports, assessed),
-    ports.topology.readMember(here, cache.replicationGroups[here] ?? ''),
+    ports.topology.readMember(here, groupIdIn(cache, here)),
   ]);
   const subject = { ...assessed, published };
   const judged = await judgeRecords(ports, subject, new Map([[here, look]]));

@@ -1,4 +1,5 @@
 import type { ApprovalRequest } from '../../contract/approval.ts';
+import { groupIdIn } from '../../contract/config-regions.ts';
 import type { Epoch } from '../../contract/epoch.ts';
 import { ClaimLost, PlanChanged, PromotionThrottled } from '../../contract/errors.ts';
 import type { Evidence } from '../../contract/evidence.ts';
@@ -11,6 +12,8 @@ import { expectedLoss } from '../../health/data-loss.ts';
 import type { Ports } from '../../ports.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
 import { isThrottling } from '../../shared/errors.ts';
+import { hourMs } from '../../shared/time.ts';
+import { newClaim } from '../../state/claim.ts';
 import { fenceOf, toNote } from '../../state/fence-note.ts';
 import { readPublishedIn } from '../../state/io/read-published.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
@@ -73,7 +76,7 @@ const holdAlone = ({ journal, clock }: Used, { observation, owner, approval }: D
   const { name, incident } = observation;
   const { claim: found } = incident;
   if (!approval || !found?.yielding || found.owner === owner) return journal.setYielding(name, owner, false);
-  const claim = { owner, since: clock.now().toISOString(), yielding: false };
+  const claim = newClaim(owner, clock.now());
   return journal.claim(name, { claim, from: found });
 };
 
@@ -86,7 +89,7 @@ const stopWhileSeparating = ({ observation: { here, incident }, evidence: { chan
   const { to, separateCalledAt, separateRefusedAt, publishedAt } = incident.intent ?? {};
   if (to !== here || separateCalledAt === undefined || separateRefusedAt !== undefined) return;
   if (publishedAt !== undefined || !change) return;
-  if (now.getTime() - Date.parse(separateCalledAt) < 3_600_000)
+  if (now.getTime() - Date.parse(separateCalledAt) < hourMs)
     throw new PlanChanged(
       `${here} may be leaving its Global Datastore: that was called at ${separateCalledAt}, and no run promotes it within an hour`,
     );
@@ -102,7 +105,7 @@ const callOnce = async (
 ): Promise<void> => {
   const { globalReplicationGroupId, replicationGroups } = datastore;
   try {
-    await topology.promote({ globalReplicationGroupId, replicationGroupId: replicationGroups[here] ?? '' });
+    await topology.promote({ globalReplicationGroupId, replicationGroupId: groupIdIn({ replicationGroups }, here) });
   } catch (error) {
     if (!(error instanceof Error) || !isThrottling(error.name)) throw error;
     await journal.noteProgress(name, epoch, { refusedAt: clock.now().toISOString() });
@@ -132,7 +135,7 @@ export const observePromotion = async (
   { subject, intent }: { subject: Subject; intent: Intent },
 ): Promise<PromotionObservation> => {
   const { here, datastore } = subject;
-  const member = ports.topology.readMember(here, datastore.replicationGroups[here] ?? '');
+  const member = ports.topology.readMember(here, groupIdIn(datastore, here));
   const [group, own, touch] = await Promise.all([
     ports.topology.readGroup(here, datastore.globalReplicationGroupId),
     member,

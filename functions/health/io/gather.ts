@@ -1,4 +1,5 @@
 import type { Datastore } from '../../contract/config.ts';
+import { groupIdIn } from '../../contract/config-regions.ts';
 import { names } from '../../contract/names.ts';
 import type { Region } from '../../contract/region.ts';
 import type { Settings } from '../../contract/settings.ts';
@@ -46,7 +47,7 @@ export const observeDatastore = async (ports: EvidencePorts, subject: Subject): 
   const { here, name, datastore, purpose } = subject;
   const readFrom = clock.now().getTime();
   const members = Object.keys(datastore.replicationGroups);
-  const member = topology.readMember(here, datastore.replicationGroups[here] ?? '');
+  const member = topology.readMember(here, groupIdIn(datastore, here));
   const ownGroup = topology.readGroup(here, datastore.globalReplicationGroupId);
   const ownRecord = readPublishedIn(ports, { region: here, name });
   const checked = ownRecord.then((look) => {
@@ -118,9 +119,7 @@ const askWitness = ({ functions }: EvidencePorts, { here, datastore, hasWitness,
       ? Object.keys(datastore.replicationGroups).filter((region) => region !== here)
       : [];
   return each(others, (region) =>
-    attemptOrUnknown(() =>
-      functions.witness({ region, replicationGroupId: datastore.replicationGroups[region] ?? '' }),
-    ),
+    attemptOrUnknown(() => functions.witness({ region, replicationGroupId: groupIdIn(datastore, region) })),
   );
 };
 

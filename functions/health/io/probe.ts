@@ -1,4 +1,5 @@
 import type { Datastore } from '../../contract/config.ts';
+import { groupIdIn } from '../../contract/config-regions.ts';
 import type { Verdict } from '../../contract/evidence.ts';
 import type { ProbeMemory } from '../../contract/journal.ts';
 import { metrics } from '../../contract/names.ts';
@@ -48,7 +49,7 @@ export const checkOnce = async (ports: LookPorts, subject: Subject): Promise<Che
   const remembered = attemptOrUnknown(() => journal.readProbe(name));
   const [group, member] = await Promise.all([
     topology.readGroup(here, datastore.globalReplicationGroupId),
-    topology.readMember(here, datastore.replicationGroups[here] ?? ''),
+    topology.readMember(here, groupIdIn(datastore, here)),
   ]);
   const own = valueIfAnswered(member);
   const role = roleOf(memberIn(valueIfAnswered(group), subject)?.role, own);

@@ -1,6 +1,7 @@
 import type { Outage } from '../../contract/journal.ts';
 import type { DatastoreName, Region } from '../../contract/region.ts';
 import type { Ports } from '../../ports.ts';
+import { describeError } from '../../shared/errors.ts';
 import type { Topic } from '../outage-log.ts';
 import { hasEnded, isAfter, isPageDue, notePaged } from '../outage-log.ts';
 import type { Page } from '../pages/page.ts';
@@ -95,7 +96,7 @@ export const notifyAll = async (
       await tell();
       outcome.told.push(way);
     } catch (error) {
-      const reason = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
+      const reason = describeError(error);
       log.warn('could not tell', { way, reason });
       outcome.failed.push({ way, reason });
     }

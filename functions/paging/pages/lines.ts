@@ -1,3 +1,4 @@
+import { groupIdIn } from '../../contract/config-regions.ts';
 import type { Confirmation, Evidence } from '../../contract/evidence.ts';
 import type { Region } from '../../contract/region.ts';
 import { overrideLosesData } from '../../failover/override.ts';
@@ -142,7 +143,7 @@ export const separationCommand = (
   }: { globalReplicationGroupId: string; replicationGroups: Readonly<Record<string, string>> },
   region: string,
 ): string =>
-  `aws elasticache disassociate-global-replication-group --region ${region} --global-replication-group-id ${globalReplicationGroupId} --replication-group-region ${region} --replication-group-id ${replicationGroups[region] ?? ''}`;
+  `aws elasticache disassociate-global-replication-group --region ${region} --global-replication-group-id ${globalReplicationGroupId} --replication-group-region ${region} --replication-group-id ${groupIdIn({ replicationGroups }, region)}`;
 
 /**
  * The request that overrides a hold, with a note if a second person must approve it. In an outage, this request is the

@@ -1,4 +1,5 @@
 import type { Datastore } from '../../contract/config.ts';
+import { groupIdIn } from '../../contract/config-regions.ts';
 import { type Intent, isPromotion } from '../../contract/journal.ts';
 import type { Region } from '../../contract/region.ts';
 import type { CaughtError, RunState } from '../../contract/run-state.ts';
@@ -204,7 +205,7 @@ const lastResort = ({ error, region, lastResort: command }: Facts): NonNullable<
  * the Region afterwards.
  */
 export const promotionCommand = ({ globalReplicationGroupId, replicationGroups }: Datastore, region: Region): string =>
-  `aws elasticache failover-global-replication-group --region ${region} --global-replication-group-id ${globalReplicationGroupId} --primary-region ${region} --primary-replication-group-id ${replicationGroups[region] ?? ''}`;
+  `aws elasticache failover-global-replication-group --region ${region} --global-replication-group-id ${globalReplicationGroupId} --primary-region ${region} --primary-replication-group-id ${groupIdIn({ replicationGroups }, region)}`;
 
 const becameOf = ({ error, intent, state }: Facts): string => {
   if (hasMoved(error) || isVerified(intent)) return 'worked';

@@ -4,7 +4,7 @@ import type { Region } from '../../contract/region.ts';
 import { overrideOf } from '../../failover/override.ts';
 import type { Assessed } from '../../health/assess.ts';
 import type { Availability } from '../../health/availability.ts';
-import { timeOf } from '../../shared/time.ts';
+import { minuteMs, timeOf } from '../../shared/time.ts';
 import { clientsLine, deferToPreferred, evidenceLines, overrideRequest, roleLines } from './lines.ts';
 import type { OutageFacts } from './outage.ts';
 import type { Page } from './page.ts';
@@ -93,7 +93,7 @@ const whyNothing = (outage: string, declinedAt: string | undefined): string =>
     : 'Nothing that is read every minute speaks against it: the last page or output of a run says why it promoted nothing.';
 
 /** A change that lasts longer may never end while the primary is lost. */
-const usualChangeMs = 10 * 60_000;
+const usualChangeMs = 10 * minuteMs;
 
 const whatToDecide = (
   region: Region,

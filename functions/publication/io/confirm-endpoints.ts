@@ -1,4 +1,5 @@
 import type { Datastore } from '../../contract/config.ts';
+import { groupIdIn } from '../../contract/config-regions.ts';
 import { PublicationFailed } from '../../contract/errors.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Ports } from '../../ports.ts';
@@ -22,7 +23,7 @@ export const confirmEndpoints = async (
     throw new PublicationFailed(
       `the record of ${primaryRegion} says that it was promoted at ${promotedAt}, in the future`,
     );
-  const look = await topology.readMember(primaryRegion, datastore.replicationGroups[primaryRegion] ?? '');
+  const look = await topology.readMember(primaryRegion, groupIdIn(datastore, primaryRegion));
   if (look.outcome !== 'answered')
     throw new PublicationFailed(
       `the endpoints of ${primaryRegion} could not be read to confirm its record: ${look.detail}`,

@@ -6,6 +6,7 @@ import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
 import type { Ports } from '../../ports.ts';
 import { attempt, valueIfAnswered } from '../../shared/call-result.ts';
+import { describeError } from '../../shared/errors.ts';
 import { hostsOf, readRecord, targetOf } from '../../state/published-record.ts';
 import type { DnsChange } from '../dns-change.ts';
 import { dnsChange, isTooLong } from '../dns-change.ts';
@@ -140,7 +141,7 @@ export class RecordNotChanged extends Error {
     cause,
   }: { datastore: Datastore; record: PublishedEndpoint; cause: unknown }) {
     const name = dns === 'none' ? 'the record' : dns.record;
-    const why = cause instanceof Error ? `${cause.name}: ${cause.message}` : String(cause);
+    const why = describeError(cause);
     super(`${name} should lead to ${targetOf(record)}: ${why}`, { cause });
   }
 }

@@ -1,4 +1,5 @@
 import type { Datastore } from '../../contract/config.ts';
+import { groupIdIn } from '../../contract/config-regions.ts';
 import { AnotherRegionPromoted, PublicationFailed } from '../../contract/errors.ts';
 import type { Intent } from '../../contract/journal.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
@@ -28,7 +29,7 @@ export const ownRecord = async (
 ): Promise<PublishedEndpoint> => {
   const [group, member] = await Promise.all([
     topology.readGroup(here, datastore.globalReplicationGroupId),
-    topology.readMember(here, datastore.replicationGroups[here] ?? ''),
+    topology.readMember(here, groupIdIn(datastore, here)),
   ]);
   if (member.outcome !== 'answered') throw new PublicationFailed(`the endpoints could not be read: ${member.detail}`);
   const wasSeparated =

@@ -5,6 +5,7 @@ import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
 import type { CallResult, Parameter, Ports } from '../../ports.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
+import { describeError } from '../../shared/errors.ts';
 import { compareEpochs, formatEpoch } from '../../state/epoch.ts';
 import type { Observation } from '../../state/observation.ts';
 import { canonical, highestOf, readRecord, sameRecord, targetOf } from '../../state/published-record.ts';
@@ -111,7 +112,7 @@ const writeParameter = async (
   } catch (cause) {
     const isOtherType = cause instanceof Error && cause.name === 'HierarchyTypeMismatchException';
     if (isOtherType) throw new ParameterEncrypted(`${name} is no String any more: delete it`, { cause });
-    const why = cause instanceof Error ? `${cause.name}: ${cause.message}` : String(cause);
+    const why = describeError(cause);
     throw new PublicationFailed(`${name} could not be written: ${why}`, { cause });
   }
 };

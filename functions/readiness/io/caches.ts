@@ -3,6 +3,7 @@ import type { ShardMemory } from '../../contract/journal.ts';
 import { noStandby } from '../../health/standby.ts';
 import { obstacleTo, readDnsRecord } from '../../publication/io/dns-record.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
+import { hourMs, minuteMs } from '../../shared/time.ts';
 import { highestRecord, publishedHosts } from '../../state/published-record.ts';
 import { lacksMemory, memoryInForce, wasTooSlow } from '../function-memory.ts';
 import type { ReadinessCheck, ReadinessInput, ReadinessPorts } from './check.ts';
@@ -18,7 +19,7 @@ export const checkCaches: ReadinessCheck = async (_, input) => [
 ];
 
 /** Longer than an ordinary change takes. To scale out a large cache may take hours. */
-const longChangeMs = 6 * 3_600_000;
+const longChangeMs = 6 * hourMs;
 
 /** While ElastiCache reports a change, an automatic run asks people instead of promoting. */
 export const checkChange: ReadinessCheck = async (_, input) => {
@@ -70,7 +71,7 @@ const standbys = ({ observation }: ReadinessInput): readonly Finding[] => {
 };
 
 /** Two heartbeats may be late before replication counts as stopped. */
-const lateMs = 2 * 60_000;
+const lateMs = 2 * minuteMs;
 
 /** When `Probe` last saw data arrive on a shard. 0 if it never did. */
 const movedAt = ({ heartbeatMovedAt = 0, offsetMovedAt = 0 }: ShardMemory): number =>

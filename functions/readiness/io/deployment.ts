@@ -4,11 +4,10 @@ import { isPromotion } from '../../contract/journal.ts';
 import { names } from '../../contract/names.ts';
 import { rehearsed } from '../../game-day/verdict.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
+import { dayMs } from '../../shared/time.ts';
 import { automationInForce, describeSwitch, mayAct } from '../../state/automation-switch.ts';
 import type { ReadinessCheck } from './check.ts';
 import { isStandby } from './check.ts';
-
-const dayMs = 24 * 3_600_000;
 
 /** Lambda's answer if there is no such function. An error of the function itself begins with the function's name. */
 const missing = /^Function not found: /;

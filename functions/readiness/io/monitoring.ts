@@ -1,7 +1,9 @@
+import { groupIdIn } from '../../contract/config-regions.ts';
 import type { Finding } from '../../contract/findings.ts';
 import { names } from '../../contract/names.ts';
 import { readClientAlarms } from '../../health/io/gather.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
+import { minuteMs } from '../../shared/time.ts';
 import { highestRecord } from '../../state/published-record.ts';
 import type { ReadinessCheck } from './check.ts';
 import { isStandby } from './check.ts';
@@ -40,7 +42,7 @@ export const checkWitness: ReadinessCheck = async ({ functions }, input) => {
   const { datastore } = input.observation;
   const primary = highestRecord(input.observation)?.primaryRegion;
   if (config.witness === undefined || primary === undefined || !isStandby(input)) return [];
-  const replicationGroupId = datastore.replicationGroups[primary] ?? '';
+  const replicationGroupId = groupIdIn(datastore, primary);
   const look = await attemptOrUnknown(() => functions.witness({ region: primary, replicationGroupId }));
   return look.outcome === 'answered'
     ? []
@@ -68,7 +70,7 @@ export const checkReach: ReadinessCheck = async (_, input) => {
  * `Probe` publishes data only in a Region that may take over. A Region that became a secondary recently has no data
  * yet.
  */
-const firstDataMs = 15 * 60_000;
+const firstDataMs = 15 * minuteMs;
 
 /**
  * Checks the alarm that starts a failover, and the data behind it. The alarm `primary-reachable` may have no data by

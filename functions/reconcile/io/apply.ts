@@ -9,6 +9,7 @@ import { nudge } from '../../publication/io/nudge.ts';
 import { ownRecord } from '../../publication/io/own-record.ts';
 import { publishRecord, recordAheadOfCopies, writePlainCopies } from '../../publication/io/parameter.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
+import { newClaim } from '../../state/claim.ts';
 import { highestEpoch, nextEpoch, sameEpoch } from '../../state/epoch.ts';
 import { stopWhileOff } from '../../state/io/preconditions.ts';
 import { highestReadEpoch } from '../../state/journal-behind.ts';
@@ -43,7 +44,7 @@ export const applyAction = async (ports: ReconcilePorts, pass: Pass, work: Work)
   if (!allowed) return toBeDone(next, { here: observation.here, ahead });
 
   const owner = `reconcile/${pass.requestId}`;
-  const claim = { owner, since: ports.clock.now().toISOString(), yielding: false };
+  const claim = newClaim(owner, ports.clock.now());
   const found = observation.incident.claim;
   if (!(await ports.journal.claim(pass.name, { claim, from: found }))) throw new ClaimLost('another run was faster');
   try {

@@ -3,6 +3,7 @@ import { hadNoEffect } from '../../failover/promotion-status.ts';
 import type { CallResult, GroupView, Ports } from '../../ports.ts';
 import { nudge } from '../../publication/io/nudge.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
+import { dayMs, minuteMs } from '../../shared/time.ts';
 import type { OwnerState } from '../../state/claim.ts';
 import { readPublishedIn } from '../../state/io/read-published.ts';
 import type { Observation } from '../../state/observation.ts';
@@ -15,7 +16,7 @@ import { onlyPrimary } from '../../state/roles.ts';
 const everyMs = 5000;
 const untilMs = 45_000;
 /** How long after its call a promotion is waited for. Later, the turn of each minute reads the role only once. */
-const longestMs = 10 * 60_000;
+const longestMs = 10 * minuteMs;
 
 interface Seen {
   readonly observation: Observation;
@@ -72,7 +73,7 @@ const isLeftBehind = ({ observation, owner, intentOwner }: Seen): boolean => {
 const returnEveryMs = 5000;
 const returnUntilMs = 45_000;
 /** If a Region stays away for longer than this, only the turn of each minute looks for it. */
-const closelyMs = 24 * 3_600_000;
+const closelyMs = dayMs;
 
 /**
  * Waits for the Region that was replaced, and starts its `Reconcile` as soon as it answers. Until its parameter names

@@ -1,3 +1,4 @@
+import { groupIdIn } from '../../contract/config-regions.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
 import type { Observation } from '../../state/observation.ts';
 import { highestRecord, namesEndpointsOf, targetOf } from '../../state/published-record.ts';
@@ -23,7 +24,7 @@ export const stopIfConfiguredOtherwise = async (
   const { primaryRegion: region } = record;
   // A Region that does not answer is not waited for, and leads nobody back.
   if (observation.groups.get(region)?.outcome !== 'answered') return;
-  const configured = valueIfAnswered(await topology.readMember(region, datastore.replicationGroups[region] ?? ''));
+  const configured = valueIfAnswered(await topology.readMember(region, groupIdIn(datastore, region)));
   if (configured === undefined || namesEndpointsOf(record, configured, record.tls)) return;
   const theirs = await attemptOrUnknown(() => functions.deploymentIn(region));
   if (theirs.outcome !== 'answered' || configurationOf(theirs.value) === configurationOf(deployment)) return;

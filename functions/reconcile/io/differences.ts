@@ -7,6 +7,7 @@ import { noStandby, standbyDown } from '../../health/standby.ts';
 import { overrideRequest } from '../../paging/pages/lines.ts';
 import { seenLines } from '../../paging/pages/unavailable.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
+import { minuteMs } from '../../shared/time.ts';
 import { mistakenAcknowledgement } from '../../state/acknowledgement.ts';
 import { describeSwitch, inForceOf } from '../../state/automation-switch.ts';
 import type { OwnerState } from '../../state/claim.ts';
@@ -84,7 +85,7 @@ const ignoredAcknowledgement = ({ name }: Pass, { observation, assessed }: Seen)
 };
 
 /** How long no other Region may answer before people are told. Short network failures pass by themselves. */
-const aloneMs = 10 * 60_000;
+const aloneMs = 10 * minuteMs;
 
 const aloneAsPrimary = ({ next, observation, assessed }: Seen): Difference | undefined => {
   const detail = next.kind === 'settled' ? noStandby(observation) : undefined;
@@ -95,7 +96,7 @@ const aloneAsPrimary = ({ next, observation, assessed }: Seen): Difference | und
 };
 
 /** How long the cache of a secondary may be down before people are told. A restart of a node passes by itself. */
-const standbyDownMs = 3 * 60_000;
+const standbyDownMs = 3 * minuteMs;
 
 /** While clients are not served, the pages about the outage report the state of this Region's cache. */
 const lostStandby = ({ observation, assessed: { evidence, situation } }: Seen): Difference | undefined => {
@@ -127,7 +128,7 @@ const obstructed = ({ ahead: { obstacles }, assessed }: Seen): Difference | unde
 };
 
 /** A Region that was replaced, or that was away, copies the record within some minutes. */
-const followsWithinMs = 5 * 60_000;
+const followsWithinMs = 5 * minuteMs;
 
 /**
  * Another Region answers, but leads its clients elsewhere. Either nothing of this project works there, or it may not

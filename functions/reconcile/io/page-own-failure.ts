@@ -3,9 +3,9 @@ import { assessObservation } from '../../health/assess.ts';
 import { observeDatastore } from '../../health/io/gather.ts';
 import { renderPage } from '../../paging/pages/page.ts';
 import { blindPage } from '../../paging/pages/unavailable.ts';
+import { minuteMs } from '../../shared/time.ts';
 import type { Failing, Pass, ReconcilePorts } from '../pass.ts';
 
-const minuteMs = 60_000;
 /** The same time for which a Region waits if another Region may tell people. */
 const pageAfterMs = 4 * minuteMs;
 const againMs = 60 * minuteMs;

@@ -5,8 +5,8 @@ import { wasTooSlow } from '../../readiness/function-memory.ts';
 import type { ReadinessInput, ReadinessPorts } from '../../readiness/io/run-checks.ts';
 import { checkReadiness } from '../../readiness/io/run-checks.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
+import { minuteMs } from '../../shared/time.ts';
 
-const minuteMs = 60_000;
 /** How often this is checked. Route 53's control plane accepts only five calls per second for the whole account. */
 const againMs = 60 * minuteMs;
 const againWhileObstructedMs = 5 * minuteMs;

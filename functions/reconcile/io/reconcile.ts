@@ -8,6 +8,8 @@ import { observeDatastore } from '../../health/io/gather.ts';
 import { wasEndPaged } from '../../paging/outage-log.ts';
 import { confirmEndpoints } from '../../publication/io/confirm-endpoints.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
+import { hourMs } from '../../shared/time.ts';
+import { newClaim } from '../../state/claim.ts';
 import { ownerSeen } from '../../state/io/claim-owner.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
 import type { Observation } from '../../state/observation.ts';
@@ -143,8 +145,6 @@ const endToldAt = ({ incident: { outage }, readAt }: Observation): string | unde
   return outage && isRecent && wasEndPaged(outage) ? last.at : undefined;
 };
 
-const hourMs = 3_600_000;
-
 /** Differences whose correction does not help a published primary that takes no writes. */
 const chores: readonly string[] = ['AcknowledgementIgnored', 'SwitchUnreadable', 'UnknownMember', 'Unreadable'];
 
@@ -171,7 +171,7 @@ const suppressDuplicate = (
  * Frees the claim of a dead owner, even if there is nothing else to do. The claim must still be exactly as it was read.
  */
 const freeDeadClaim = async ({ journal, clock }: ReconcilePorts, pass: Pass, dead: Claim): Promise<boolean> => {
-  const claim = { owner: `reconcile/${pass.requestId}`, since: clock.now().toISOString(), yielding: false };
+  const claim = newClaim(`reconcile/${pass.requestId}`, clock.now());
   const isOurs = await journal.claim(pass.name, { claim, from: dead });
   if (isOurs) await journal.release(pass.name, claim.owner);
   return isOurs;

@@ -9,6 +9,7 @@ import type { Page } from '../../paging/pages/page.ts';
 import { renderPage } from '../../paging/pages/page.ts';
 import { RecordNotChanged } from '../../publication/io/dns-record.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
+import { minuteMs } from '../../shared/time.ts';
 import { describeSwitch, inForceOf, mayAct } from '../../state/automation-switch.ts';
 import type { Observation } from '../../state/observation.ts';
 import type { ReconcileAction } from '../action.ts';
@@ -29,7 +30,7 @@ interface Decided {
 export const someMinutesMs = 90_000;
 
 /** Resolvers remember the old record for its TTL, which is at most 300 s. */
-const resolversMs = 10 * 60_000;
+const resolversMs = 10 * minuteMs;
 
 /** The names of errors, and of reasons to hold, that often pass by themselves. */
 const passing: readonly string[] = [

@@ -1,4 +1,5 @@
 import type { Datastore } from '../../contract/config.ts';
+import { groupIdIn } from '../../contract/config-regions.ts';
 import { names } from '../../contract/names.ts';
 import type { Region } from '../../contract/region.ts';
 import type { Ports } from '../../ports.ts';
@@ -45,6 +46,6 @@ export const readSeparated = async (
   const regions = Object.keys(replicationGroups).filter(
     (region) => region !== here && named.some((record) => record?.primaryRegion === region),
   );
-  const read = (region: Region) => topology.readMember(region, replicationGroups[region] ?? '');
+  const read = (region: Region) => topology.readMember(region, groupIdIn({ replicationGroups }, region));
   return new Map(await Promise.all(regions.map(async (region) => [region, await read(region)] as const)));
 };

@@ -1,4 +1,5 @@
 import { Effect } from 'aws-cdk-lib/aws-iam';
+import { groupIdIn } from '../../../functions/contract/config-regions.ts';
 import { names, plainMembers } from '../../../functions/contract/names.ts';
 import type { RegionContext } from '../region-context.ts';
 import { arns, cachesAt, regionsOf } from '../region-context.ts';
@@ -32,7 +33,7 @@ export const backupGrants = (context: RegionContext) => {
   const { config, region } = context;
   const arn = arns(context);
   const caches = cachesAt(context);
-  const groups = caches.map(([, { replicationGroups }]) => replicationGroups[region] ?? '');
+  const groups = caches.map(([, { replicationGroups }]) => groupIdIn({ replicationGroups }, region));
   const regions = [...new Set(caches.flatMap(([, cache]) => regionsOf(cache, context)))];
   const own = arn.bucket(names.backupBucket(config.account, region));
   const copies = arn.bucket(names.copyBucket(config.account, region));
@@ -183,7 +184,7 @@ const restoreClusters = (context: RegionContext): Grant => {
   const { region } = context;
   const restored = cachesAt(context).flatMap(([, { replicationGroups, restore }]) => {
     const settings = restore[region];
-    return settings ? [{ id: replicationGroups[region] ?? '', settings }] : [];
+    return settings ? [{ id: groupIdIn({ replicationGroups }, region), settings }] : [];
   });
   const keys = restored.flatMap(({ settings }) => settings.kmsKey ?? []);
   return {

@@ -1,4 +1,5 @@
 import type { Datastore } from '../../../functions/contract/config.ts';
+import { groupIdIn } from '../../../functions/contract/config-regions.ts';
 import { names } from '../../../functions/contract/names.ts';
 import type { RegionContext } from '../region-context.ts';
 import { arns, datastoresAt, otherRegions, regionsOf } from '../region-context.ts';
@@ -19,7 +20,7 @@ export const cacheGrants = (context: RegionContext) => {
     sid: 'ReadOwnMember',
     actions: ['elasticache:DescribeReplicationGroups'],
     resources: here.map(([, { replicationGroups }]) =>
-      arn.replicationGroup(replicationGroups[context.region] ?? '', context.region),
+      arn.replicationGroup(groupIdIn({ replicationGroups }, context.region), context.region),
     ),
   });
 
@@ -96,7 +97,7 @@ export const useCredentials = (
     const { auth } = datastore.access;
     if (auth === 'none' || !('iam' in auth)) return [];
     return regionsOf(datastore, context).flatMap((region) => [
-      arn.replicationGroup(datastore.replicationGroups[region] ?? '', region),
+      arn.replicationGroup(groupIdIn(datastore, region), region),
       arn.cacheUser(auth.iam.user, region),
     ]);
   });
