@@ -19,11 +19,22 @@ import { switchover } from './commands/switchover.ts';
 
 /** In the order of the help text: the most needed commands come first. */
 export const commands = [
-  ...[status, ready, plan],
-  ...[failover, switchover, gameDay, restore],
-  ...[approve, acknowledge, pause, resume],
-  ...[history, report],
-  ...[init, drill, sandbox],
+  status,
+  ready,
+  plan,
+  failover,
+  switchover,
+  gameDay,
+  restore,
+  approve,
+  acknowledge,
+  pause,
+  resume,
+  history,
+  report,
+  init,
+  drill,
+  sandbox,
 ] as const;
 
 /** The command line. Each command has a file in `commands/`. */

@@ -34,7 +34,9 @@ export const openSession = async (connection: Connection): Promise<Session> => {
   const { config: named, profile, sandbox } = connection;
   const config = await (sandbox && named === undefined ? sandboxConfig() : readConfig(named));
   const place = (region: Region): Place => ({
-    ...{ region, account: config.account, profile },
+    region,
+    account: config.account,
+    profile,
     isSandbox: sandbox === true,
   });
   // The witness comes first: it is not the Region whose loss made somebody run gdf.

@@ -88,7 +88,8 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
         new TouchCache(this, `TouchCache-${name}`, { context, name, datastore, kind: 'datastores' }),
     );
     const { stateMachine } = new Workflow(this, 'Workflow', {
-      ...{ context, name: names.stateMachine },
+      context,
+      name: names.stateMachine,
       tasks: (workflow) => taskFunctions(workflow, { context, allow }),
     });
     this.stateMachine = stateMachine;

@@ -75,7 +75,13 @@ export const fromNote = ({ run, region, workflow, endedAt, outcome, kept }: Past
   const { state, ...output } = Object(kept);
   const startedAt = Date.parse(Object(Object(state).run).openedAt ?? output.openedAt);
   return {
-    ...{ name: run, region, workflow, state, output, endedAt, steps: [] },
+    name: run,
+    region,
+    workflow,
+    state,
+    output,
+    endedAt,
+    steps: [],
     status: outcome === 'failed' ? 'FAILED' : 'SUCCEEDED',
     startedAt: Number.isNaN(startedAt) ? endedAt : startedAt,
   };

@@ -69,7 +69,11 @@ const pastRun = ({ run, workflow, text, expiresAt = 0 }: Note, region: Region): 
   const end = End.safeParse(kept).data;
   const outcome = end?.outcome ?? end?.verdict ?? 'failed';
   return {
-    ...{ run, region, workflow, outcome, kept },
+    run,
+    region,
+    workflow,
+    outcome,
+    kept,
     endedAt: end ? Date.parse(end.closedAt) : expiresAt * 1000 - lifeMs,
     reason: end?.reason ?? text.split('\n', 1).join(),
     counts: changing.includes(outcome),

@@ -46,7 +46,12 @@ export const readSource = async (subject: Subject, { run, now }: { run?: string;
     }),
   );
   return {
-    ...{ datastore, run: main, others, published, unread, readAt: now },
+    datastore,
+    run: main,
+    others,
+    published,
+    unread,
+    readAt: now,
     alarms: read.flatMap(({ alarms }) => alarms),
     metrics: read.flatMap(({ metrics }) => metrics),
     endpoint: await endpointOf({ connect, datastore, region: main.region }),

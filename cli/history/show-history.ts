@@ -34,7 +34,11 @@ export const showHistory = async (
         })),
         ...shown.map(({ startedAt, region, datastore = '', asked, outcome, reason }) => [
           `${startedAt.toISOString().slice(0, 19)}Z`,
-          ...[region, datastore, asked, outcome, reason],
+          region,
+          datastore,
+          asked,
+          outcome,
+          reason,
         ]),
       ]),
     );

@@ -27,8 +27,11 @@ export const foundIn = (estates: readonly RegionEstate[]): readonly Found[] => {
         estates
           .find((estate) => estate.region === region)
           ?.clusters.find(({ group }) => group.ReplicationGroupId === ReplicationGroupId) ?? {
-          ...{ region, group: { ReplicationGroupId } },
-          ...{ vpc: '', subnets: [], securityGroups: [] },
+          region,
+          group: { ReplicationGroupId },
+          vpc: '',
+          subnets: [],
+          securityGroups: [],
         },
     );
     return clusters.length > 1 ? [{ id, clusters }] : [];

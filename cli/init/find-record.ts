@@ -81,7 +81,9 @@ const readZone = async (ask: Ask, zone: string): Promise<Findings> => {
 const cnamesIn = (zone: string, { ResourceRecordSets = [] }: ListResourceRecordSetsCommandOutput): FoundRecord[] =>
   ResourceRecordSets.filter(({ Type }) => Type === 'CNAME').map(
     ({ Name = '', TTL = 60, ResourceRecords = [], SetIdentifier }) => ({
-      ...{ zone, record: bare(Name), ttl: TTL },
+      zone,
+      record: bare(Name),
+      ttl: TTL,
       host: bare(ResourceRecords[0]?.Value ?? ''),
       isRouted: SetIdentifier !== undefined,
     }),

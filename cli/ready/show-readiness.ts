@@ -53,7 +53,9 @@ const readReadiness = async (session: Session, [datastore]: Named, region: Regio
       ? 'does not answer'
       : read.outcome !== 'answered' && explain(read.detail, session.place(region));
   return {
-    ...{ datastore, region, checkedAt: memory?.checkedAheadAt },
+    datastore,
+    region,
+    checkedAt: memory?.checkedAheadAt,
     findings: (memory?.obstacles ?? []).map((obstacle) => ({
       ...obstacle,
       isBlocking: isBlocking(obstacle),

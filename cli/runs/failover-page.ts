@@ -41,7 +41,11 @@ export const failoverPage = async (session: Session, { arn, end, state }: EndedR
   const [, settings] = theDatastore(session.config, datastore);
   const error = { Error: end.error ?? end.status, Cause: end.cause };
   return helpPage({
-    ...{ region, datastore, error, now, execution: arn },
+    region,
+    datastore,
+    error,
+    now,
+    execution: arn,
     remedy: remedyOf(error.Error),
     state: known,
     intent: await intentOf(session, { arn, datastore, region }),

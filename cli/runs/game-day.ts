@@ -54,7 +54,8 @@ const leadingHome = ({ datastore, home, away }: GameDayState['day']): Pick<Page,
   todo: `See where the primary is: it may be in ${away}, and nothing moves it home any more.`,
   requests: [
     {
-      ...{ why: 'To lead the primary home', region: home },
+      why: 'To lead the primary home',
+      region: home,
       input: { datastore, mode: 'switchover', reason: 'home after a game day' },
     },
   ],

@@ -34,7 +34,10 @@ export const readStatus = async (session: Session, name: string, datastore: Data
   ]);
   const readAt = Date.now();
   return {
-    ...{ name, datastore, readAt, regions },
+    name,
+    datastore,
+    readAt,
+    regions,
     service: serviceSeen(regions, { datastore, now: readAt }),
     ...(record && { record }),
     lastChange: lastChangeIn(regions),

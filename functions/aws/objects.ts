@@ -23,7 +23,9 @@ export const objects: Adapter<Objects> = (runtime) => {
       return pages
         .flatMap(({ Contents = [] }) => Contents)
         .map(({ Key, Size, ETag, LastModified }) => ({
-          ...{ key: given(Key, 'a key'), bytes: given(Size, 'a size'), etag: given(ETag, 'an ETag') },
+          key: given(Key, 'a key'),
+          bytes: given(Size, 'a size'),
+          etag: given(ETag, 'an ETag'),
           writtenAt: given(LastModified, 'a time').toISOString(),
         }));
     },

@@ -64,7 +64,8 @@ const viewOf = (parameter: Parameter | undefined): View | undefined => {
   if (typeof Value !== 'string' || !Number.isSafeInteger(Version))
     throw new Error('AWS answered without a value and its version');
   return {
-    ...{ value: Value, version: given(Version, 'a version') },
+    value: Value,
+    version: given(Version, 'a version'),
     ...(LastModifiedDate && { changedAt: LastModifiedDate }),
     ...(Type === 'SecureString' && { isEncrypted: true }),
   };

@@ -22,7 +22,11 @@ interface Seen {
 
 /** A cache without a standby is down. If it does not recover by itself, only a restore brings it back. */
 export const cacheDownPage = (seen: Seen): Page => ({
-  ...{ kind: 'began', datastore: seen.name, region: seen.here, outage: seen.outage, about: ['Restore a cache'] },
+  kind: 'began',
+  datastore: seen.name,
+  region: seen.here,
+  outage: seen.outage,
+  about: ['Restore a cache'],
   // Another Region sees only that ElastiCache does not answer. The caches may serve all the same.
   clients: `Clients ${seen.published === seen.here ? '' : 'probably '}cannot write: ${seen.detail.replace(/\.$/, '')}.`,
   facts: [],
@@ -61,7 +65,11 @@ const whatToDo = ({ name, cache, here, published, unused }: Seen): Pick<Page, 't
 };
 
 export const cacheUpPage = ({ name, cache, here, published, detail, outage, unused }: Seen): Page => ({
-  ...{ kind: 'over', datastore: name, region: here, outage, about: ['Restore a cache'] },
+  kind: 'over',
+  datastore: name,
+  region: here,
+  outage,
+  about: ['Restore a cache'],
   clients: `Clients are served again: ${detail}.`,
   todo:
     unused === 'creating'
@@ -80,13 +88,11 @@ export const cacheFollowsPage = ({
   here,
   published,
 }: Pick<Seen, 'name' | 'cache' | 'here' | 'published'>): Page => ({
-  ...{
-    kind: 'over',
-    datastore: name,
-    region: here,
-    headline: `clients use ${published}`,
-    about: ['Lead clients home after a restore'],
-  },
+  kind: 'over',
+  datastore: name,
+  region: here,
+  headline: `clients use ${published}`,
+  about: ['Lead clients home after a restore'],
   clients: `Clients are led to ${published}, also those that ask ${here}.`,
   todo: `Decide what becomes of ${cache.replicationGroups[here]} in ${here}: it holds what was written before clients left it. See first that its metric SetTypeCmds is zero: clients that keep their connection still write there.`,
   facts: [
@@ -118,7 +124,11 @@ export const cacheUnconfirmedPage = ({ name, cache, here, doubted, believed, ser
   const regions = isWrong && believed !== undefined ? [believed] : Object.keys(cache.replicationGroups);
   const others = service?.state === 'served' && doubted.region !== here ? ` Those that ask ${here} are served.` : '';
   return {
-    ...{ kind: 'difference', datastore: name, region: here, headline: 'Unconfirmed', about: ['Unconfirmed'] },
+    kind: 'difference',
+    datastore: name,
+    region: here,
+    headline: 'Unconfirmed',
+    about: ['Unconfirmed'],
     clients: `Clients that ask ${doubted.region} follow a record that ${isWrong ? 'is' : 'may be'} wrong.${others}`,
     todo: isForPeople
       ? `Find out who wrote ${names.endpointParameter(name)} in ${doubted.region} (CloudTrail, PutParameter), or whether the Regions are deployed with different configurations. Then lead all clients to the cluster that has the current data.`
@@ -138,7 +148,12 @@ export const backupPage = (report: BackupReport, execution: string): Page => {
   const { cache, region, outcome, reason, backup } = report;
   const isDoubtful = outcome === 'doubtful';
   return {
-    ...{ kind: 'backup', datastore: cache, region, headline: outcome, execution, about: ['Backups'] },
+    kind: 'backup',
+    datastore: cache,
+    region,
+    headline: outcome,
+    execution,
+    about: ['Backups'],
     clients: 'Clients notice nothing of it.',
     todo: isDoubtful
       ? 'See whether the cache lost its data. Until you accept its new size, a restore takes an older backup.'

@@ -156,7 +156,14 @@ export const restoreReport = (
   };
   const base = {
     ...(Object.keys(asked).length > 0 && { asked }),
-    ...{ cache, region, replicationGroupId, obstacles, notes, openedAt, closedAt, degraded: published?.degraded ?? [] },
+    cache,
+    region,
+    replicationGroupId,
+    obstacles,
+    notes,
+    openedAt,
+    closedAt,
+    degraded: published?.degraded ?? [],
     ...(manifest && { backup: manifest.backup, dataFrom: manifest.dataFrom }),
     ...(restore.order && { nodeType: restore.order.nodeType }),
     ...(restore.servedBy !== undefined && { servedBy: restore.servedBy }),

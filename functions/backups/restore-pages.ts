@@ -9,7 +9,12 @@ const about = ['Restore a cache'] as const;
 
 /** Sent every hour while the restored cluster is still being created. */
 export const restoringPage = ({ cache, region, execution, openedAt, manifest }: Restoration, detail: string): Page => ({
-  ...{ kind: 'restoring', datastore: cache, region, headline: 'still being made', about, execution: execution.id },
+  kind: 'restoring',
+  datastore: cache,
+  region,
+  headline: 'still being made',
+  about,
+  execution: execution.id,
   clients: `Clients are not led to ${region} yet.`,
   todo: 'Nothing to do: the run goes on, and you hear of it every hour.',
   facts: [
@@ -23,7 +28,11 @@ export const restorePage = (report: RestoreReport, execution: string): Page => {
   const { cache, region, outcome, obstacles, notes, degraded, replicationGroupId } = report;
   const isUnused = outcome === 'held' && obstacles.length === 0;
   return {
-    ...{ kind: kinds[outcome], datastore: cache, region, execution, about },
+    kind: kinds[outcome],
+    datastore: cache,
+    region,
+    execution,
+    about,
     clients: clientsOf(report),
     todo: todoOf(report),
     facts: [
@@ -116,7 +125,10 @@ const afterFailure = ({ reason, region, replicationGroupId: id }: RestoreReport)
 const machine = names.restore;
 
 export const restoreRequest = (cache: string, region: Region, why: string): PageRequest => ({
-  ...{ why, region, machine, input: { cache } },
+  why,
+  region,
+  machine,
+  input: { cache },
 });
 
 /** The two requests for a restore, as the pages about an outage offer them. */
@@ -127,7 +139,10 @@ export const restoreRequests = (cache: string, region: Region): readonly PageReq
 
 /** Directs clients to a Region's existing cluster, without a restore. */
 export const existingRequest = (cache: string, region: Region, why: string): PageRequest => ({
-  ...{ why, region, machine, input: { cache, existing: true } },
+  why,
+  region,
+  machine,
+  input: { cache, existing: true },
 });
 
 /** Whether a run restored a copy of a datastore's cluster. Clients follow the datastore, and no request changes it. */

@@ -154,10 +154,7 @@ const gameDays: Check = ({ gameDays, replicationGroups }) => {
   return [{ path: ['gameDays', 'home'], expected, got: shown(gameDays.home) }];
 };
 
-const checks: readonly Check[] = [
-  ...[members, network, preference, checkAccess],
-  ...[lossLimit, confirmations, gameDays],
-];
+const checks: readonly Check[] = [members, network, preference, checkAccess, lossLimit, confirmations, gameDays];
 
 export const sameRegions = (
   path: readonly string[],

@@ -33,7 +33,8 @@ export const gameDayPage = ({ report, state, region }: Facts): Page => {
       ? []
       : [
           {
-            ...{ why: 'To lead the primary home', region: day.home },
+            why: 'To lead the primary home',
+            region: day.home,
             input: { datastore, mode: 'switchover', reason: 'home after a game day' },
           },
         ],

@@ -80,7 +80,11 @@ export const moveOf = (output: Partial<Outcome> | undefined, before: Move): Move
   const isTriedAgain = outcome === 'held' && mayPass;
   const blind = (before.unread ?? 0) + (!isChanging && unread.test(reason) ? 1 : 0);
   return {
-    ...{ isOver: !isTriedAgain, execution, attempt, isMoved, detail: reason },
+    isOver: !isTriedAgain,
+    execution,
+    attempt,
+    isMoved,
+    detail: reason,
     ...(blind > 0 && { unread: blind }),
     ...(changing && { changing }),
     ...(isMoved && { isLossless: outcome === 'lossless' }),
@@ -118,7 +122,8 @@ const moved = (name: string, move: Move | undefined, { outage }: Criteria): read
   const loss = { true: 'none', false: 'possible' }[String(move?.isLossless)];
   return [
     {
-      ...{ criterion: `clients wait while the primary moves ${name}`, limit: `${outage} s` },
+      criterion: `clients wait while the primary moves ${name}`,
+      limit: `${outage} s`,
       value: inSeconds(move?.outageMs),
       passed: move?.outageMs !== undefined && move.outageMs <= outage * 1000,
     },
@@ -132,19 +137,22 @@ export const judge = (
   { criteria, primary }: { criteria: Criteria; primary: Region | undefined },
 ): readonly Criterion[] => [
   {
-    ...{ criterion: alarmArrives, limit: `${alarmPathMs / 1000} s` },
+    criterion: alarmArrives,
+    limit: `${alarmPathMs / 1000} s`,
     value: inSeconds(alarm?.passedMs),
     passed: alarm?.passedMs !== undefined,
   },
   ...moved('away', movedAway, criteria),
   {
-    ...{ criterion: `${day.away} serves clients`, limit: 'no failed write, no alarm' },
+    criterion: `${day.away} serves clients`,
+    limit: 'no failed write, no alarm',
     value: soak && `${soak.failed} of ${soak.writes} writes failed${soak.alarm === undefined ? '' : `; ${soak.alarm}`}`,
     passed: soak !== undefined && soak.writes > 0 && soak.failed === 0 && soak.alarm === undefined,
   },
   ...moved('home', movedHome, criteria),
   {
-    ...{ criterion: 'the primary is at home again', limit: day.home },
+    criterion: 'the primary is at home again',
+    limit: day.home,
     value: primary,
     passed: primary === day.home,
   },
@@ -167,7 +175,10 @@ export const reportOf = (
 ): GameDayReport => {
   const { day, movedAway, movedHome, error } = state;
   const base = {
-    ...{ version: 1 as const, datastore: day.datastore, openedAt: day.openedAt, closedAt: facts.closedAt },
+    version: 1 as const,
+    datastore: day.datastore,
+    openedAt: day.openedAt,
+    closedAt: facts.closedAt,
     ...(day.requestedBy !== undefined && { requestedBy: day.requestedBy }),
     ...(facts.primary !== undefined && { primary: facts.primary }),
     executions: [movedAway, movedHome].flatMap((move) => move?.execution ?? []),

@@ -74,7 +74,9 @@ export const assessHealth =
         plan: planCalls(observation, await plannedDns(ports, observation), run),
         readiness: [
           ...(await readinessNow(ports, {
-            ...{ settings, observation, memory: observation.memory },
+            settings,
+            observation,
+            memory: observation.memory,
             isServed: availabilityFromEvidence(evidence).state === 'served',
           })),
         ],

@@ -61,7 +61,9 @@ export const checkPromotion =
     const failure =
       progress.state === 'done' ? undefined : whyOver({ state, intent, progress, group: look.group, now, limitMs });
     const fence = await tendFence(ports, {
-      ...{ state, look, subject },
+      state,
+      look,
+      subject,
       stage: failure ? 'in vain' : progress.state === 'done' ? 'moved' : 'moving',
     });
 
@@ -93,7 +95,10 @@ export const checkPromotion =
     if (second !== undefined) throw new SeparationNotCalled(`PlanChanged: ${second}; ${progress.detail}`);
     const detail = failure ? describe(failure) : progress.detail;
     return {
-      ...{ done: false, lastResort, epoch: intent.epoch, detail },
+      done: false,
+      lastResort,
+      epoch: intent.epoch,
+      detail,
       ...(failure && { failure: failure.name }),
       ...(fence && { fence }),
     };

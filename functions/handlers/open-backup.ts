@@ -69,7 +69,9 @@ export const openBackup =
     return {
       ...backup,
       source: {
-        ...{ replicationGroupId, cluster: member.cluster, port: member.port },
+        replicationGroupId,
+        cluster: member.cluster,
+        port: member.port,
         replicas: Math.max(0, ...member.shards.map(({ nodes = 1 }) => nodes - 1)),
         contents: contentsOf(touched?.local?.shards),
       },
@@ -94,7 +96,8 @@ const contentsOf = (shards: Shards = []): NonNullable<Backup['source']>['content
   const sum = (of: (count: (typeof counts)[number]) => number) => counts.reduce((total, count) => total + of(count), 0);
   const expiring = sum((count) => count.expiring);
   return {
-    ...{ keys: sum((count) => count.keys), expiring },
+    keys: sum((count) => count.keys),
+    expiring,
     averageTtlMs: expiring === 0 ? 0 : Math.round(sum((count) => count.ttl) / expiring),
   };
 };

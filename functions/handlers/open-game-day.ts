@@ -54,7 +54,11 @@ export const openGameDay =
     const held = whyNoGameDay({ home, group, atHome, incident, inForce, obstacles: memory?.obstacles ?? [] });
     return {
       ...asked,
-      ...{ soak, home, away, execution, openedAt: now.toISOString() },
+      soak,
+      home,
+      away,
+      execution,
+      openedAt: now.toISOString(),
       endsAt: new Date(now.getTime() + soak * minuteMs + longestMs).toISOString(),
       ...(held !== undefined && { held }),
     };

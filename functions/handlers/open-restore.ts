@@ -60,9 +60,13 @@ export const openRestore =
     const warmUp = request.existing ? undefined : cache.restore[region]?.warmUp;
     return {
       ...request,
-      ...{ region, execution, openedAt: now.toISOString(), replicationGroupId },
+      region,
+      execution,
+      openedAt: now.toISOString(),
+      replicationGroupId,
       next: obstacles.length > 0 || request.dryRun ? 'close' : request.existing ? 'publish' : 'create',
-      ...{ obstacles: [...obstacles], notes: [...notes] },
+      obstacles: [...obstacles],
+      notes: [...notes],
       ...(servedBy !== undefined && { servedBy }),
       ...(backup && { manifest: backup.manifest }),
       ...(order && { order }),

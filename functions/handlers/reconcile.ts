@@ -76,8 +76,19 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
 export const reconcileStep = step(
   Input,
   {
-    ...{ clock, meter, executions, functions, journal, log, monitoring },
-    ...{ pager, parameters, records, secrets, subscribers, topology },
+    clock,
+    meter,
+    executions,
+    functions,
+    journal,
+    log,
+    monitoring,
+    pager,
+    parameters,
+    records,
+    secrets,
+    subscribers,
+    topology,
   },
   reconcile,
 );

@@ -39,7 +39,9 @@ export const warmUp =
       await ports.hooks.call(hook, {
         cache: name,
         endpoint: { host: configuration ?? primary, port, tls: cache.access.tls, cluster: configuration !== undefined },
-        ...{ backup: manifest?.backup, dataFrom: manifest?.dataFrom, keys: manifest?.keys },
+        backup: manifest?.backup,
+        dataFrom: manifest?.dataFrom,
+        keys: manifest?.keys,
       }),
     );
     if (!answer.success) throw new WarmUpFailed(`${hook} must answer {"done": true}, or false to be called again`);

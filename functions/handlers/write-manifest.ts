@@ -48,8 +48,18 @@ export const writeManifest =
         whyTooSmall({ shards }, newestBackup(older)?.manifest));
     const { engine, engineVersion, nodeType } = snapshot;
     const manifest: Manifest = {
-      ...{ version: 1, cache, backup: name, region: settings.region, dataFrom },
-      ...{ engine, engineVersion, nodeType, cluster, port, replicas, shards },
+      version: 1,
+      cache,
+      backup: name,
+      region: settings.region,
+      dataFrom,
+      engine,
+      engineVersion,
+      nodeType,
+      cluster,
+      port,
+      replicas,
+      shards,
       ...contents,
       ...(doubt !== undefined && { doubt }),
     };

@@ -35,7 +35,8 @@ export const onceServed = (
     const failover = failoverIn(observation.incident, outage);
     if (failover)
       return {
-        ...{ topic: 'over', replaced: failover.from },
+        topic: 'over',
+        replaced: failover.from,
         page: { ...finishedPage({ name, settings: { region } }, failover), outage: outage.since },
       };
     const page =

@@ -30,15 +30,21 @@ export const backupTasks = (scope: Construct, given: Given): Tasks => {
   const task = tasksIn(scope, given);
   return {
     OpenBackup: task('OpenBackup', [
-      ...[may.readClusters, may.readOtherClusters, may.readEndpoints, may.touchCaches, may.useCredentials],
+      may.readClusters,
+      may.readOtherClusters,
+      may.readEndpoints,
+      may.touchCaches,
+      may.useCredentials,
     ]),
     TakeSnapshot: task('TakeSnapshot', [
-      ...[may.readClusters, may.readSnapshots, may.takeSnapshots, may.useKeysOfClusters, may.readBackups],
+      may.readClusters,
+      may.readSnapshots,
+      may.takeSnapshots,
+      may.useKeysOfClusters,
+      may.readBackups,
     ]),
     ExportSnapshot: task('ExportSnapshot', [may.readSnapshots, may.exportSnapshots, may.useKeysOfClusters]),
-    WriteManifest: task('WriteManifest', [
-      ...[may.readSnapshots, may.removeSnapshots, may.readBackups, may.writeManifests],
-    ]),
+    WriteManifest: task('WriteManifest', [may.readSnapshots, may.removeSnapshots, may.readBackups, may.writeManifests]),
     PruneBackups: task('PruneBackups', [may.readClusters, may.readBackups, may.removeBackups]),
     CloseBackup: task('CloseBackup', [may.pagePeople, may.tellMachines, may.removeSnapshots]),
   };
@@ -61,17 +67,30 @@ export const restoreTasks = (scope: Construct, given: Given): Tasks => {
       may.readJournal,
     ]),
     CreateCluster: task('CreateCluster', [
-      ...[may.readClusters, may.useCredentials, may.readBackups, may.loadBackups, may.restoreClusters],
+      may.readClusters,
+      may.useCredentials,
+      may.readBackups,
+      may.loadBackups,
+      may.restoreClusters,
     ]),
     CheckCluster: task('CheckCluster', [...looking, may.pagePeople]),
     /** The timeout is long because this function waits for the user's own function. */
     WarmUp: task('WarmUp', [may.readClusters, may.warmUp], 885),
     PublishCache: task('PublishCache', [
-      ...[...looking, may.readOtherClusters, may.readEndpoints, may.publishEndpoint],
-      ...[may.readRecords, may.changeRecords, may.readJournal],
+      ...looking,
+      may.readOtherClusters,
+      may.readEndpoints,
+      may.publishEndpoint,
+      may.readRecords,
+      may.changeRecords,
+      may.readJournal,
     ]),
     CloseRestore: task('CloseRestore', [
-      ...[may.pagePeople, may.tellMachines, may.noteInJournal, may.readJournal, may.changeJournal],
+      may.pagePeople,
+      may.tellMachines,
+      may.noteInJournal,
+      may.readJournal,
+      may.changeJournal,
     ]),
   };
 };
@@ -83,9 +102,18 @@ export const watchers = (scope: Construct, { context, may }: Given): { readonly 
     ...props,
     description: 'Publishes where the backed-up caches are, and tells people while one serves nobody.',
     may: [
-      ...[may.readClusters, may.readOtherClusters, may.touchCaches, may.useCredentials],
-      ...[may.readEndpoints, may.publishEndpoint, may.readRecords, may.changeRecords],
-      ...[may.readJournal, may.changeJournal, may.noteInJournal, may.pagePeople],
+      may.readClusters,
+      may.readOtherClusters,
+      may.touchCaches,
+      may.useCredentials,
+      may.readEndpoints,
+      may.publishEndpoint,
+      may.readRecords,
+      may.changeRecords,
+      may.readJournal,
+      may.changeJournal,
+      may.noteInJournal,
+      may.pagePeople,
     ],
   });
   const measure = new TaskFunction(scope, 'MeasureBackups', {

@@ -43,7 +43,9 @@ export class Backups extends Construct {
     );
     const workflow = (name: string, tasks: typeof backupTasks) =>
       new Workflow(this, name === names.backup ? 'Backup' : 'Restore', {
-        ...{ context, name, page: allow.pagePeople },
+        context,
+        name,
+        page: allow.pagePeople,
         tasks: (inside) => tasks(inside, { context, may }),
       }).stateMachine;
     this.backup = workflow(names.backup, backupTasks);
@@ -55,7 +57,10 @@ export class Backups extends Construct {
       alarmName: names.operationAlarm('caches-unwatched'),
       alarmDescription: `Nobody can look at the caches that are backed up. ${whatToDo(context.config.runbook, 'caches-unwatched')}`,
       metric: watch.metricErrors({ period: Duration.minutes(1), statistic: 'Sum' }),
-      ...{ threshold: 1, evaluationPeriods: 5, datapointsToAlarm: 3, treatMissingData: TreatMissingData.NOT_BREACHING },
+      threshold: 1,
+      evaluationPeriods: 5,
+      datapointsToAlarm: 3,
+      treatMissingData: TreatMissingData.NOT_BREACHING,
     }).addAlarmAction(page);
 
     const role = schedulerRole(new Construct(this, 'Schedules'), context);
@@ -101,7 +106,9 @@ export class Backups extends Construct {
         statistic: 'Maximum',
       }),
       threshold: (2 * intervalMs(every)) / 3_600_000,
-      ...{ evaluationPeriods: 3, datapointsToAlarm: 3, treatMissingData: TreatMissingData.MISSING },
+      evaluationPeriods: 3,
+      datapointsToAlarm: 3,
+      treatMissingData: TreatMissingData.MISSING,
     });
     alarm.addAlarmAction(page);
     alarm.addInsufficientDataAction(page);

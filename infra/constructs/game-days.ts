@@ -28,7 +28,8 @@ export class GameDays extends Construct {
   constructor(scope: Construct, id: string, { context, allow }: GameDaysProps) {
     super(scope, id);
     const { stateMachine } = new Workflow(this, 'Workflow', {
-      ...{ context, name: names.gameDay },
+      context,
+      name: names.gameDay,
       tasks: (workflow) => tasksOf(workflow, { context, allow }),
     });
 
@@ -59,13 +60,15 @@ const tasksOf = (scope: Construct, { context, allow }: GameDaysProps): Readonly<
     TryAlarmPath: task('TryAlarmPath', [allow.forceAlarms, allow.readReplicationLag]),
     MoveAway: task('MoveAway', [allow.startMoves(context.region)]),
     WatchSoak: task('WatchSoak', [
-      ...[allow.readOwnEndpoint, allow.touchCaches, allow.useCredentials, allow.readAlarms],
-      ...[allow.readJournal, allow.readMembers],
+      allow.readOwnEndpoint,
+      allow.touchCaches,
+      allow.useCredentials,
+      allow.readAlarms,
+      allow.readJournal,
+      allow.readMembers,
     ]),
     MoveHome: task('MoveHome', [allow.startMoves(...homesOf(context))]),
-    JudgeGameDay: task('JudgeGameDay', [
-      ...[allow.readRoles, allow.pagePeople, allow.tellMachines, allow.noteInJournal],
-    ]),
+    JudgeGameDay: task('JudgeGameDay', [allow.readRoles, allow.pagePeople, allow.tellMachines, allow.noteInJournal]),
   };
 };
 

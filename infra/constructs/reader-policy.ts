@@ -54,8 +54,11 @@ const reads = ({ context, journal }: Props): readonly Statement[] => {
     {
       sid: 'ReadCachesAndAlarms',
       actions: [
-        ...['elasticache:DescribeGlobalReplicationGroups', 'elasticache:DescribeReplicationGroups'],
-        ...['cloudwatch:DescribeAlarms', 'cloudwatch:DescribeAlarmHistory', 'cloudwatch:GetMetricData'],
+        'elasticache:DescribeGlobalReplicationGroups',
+        'elasticache:DescribeReplicationGroups',
+        'cloudwatch:DescribeAlarms',
+        'cloudwatch:DescribeAlarmHistory',
+        'cloudwatch:GetMetricData',
         'states:ListStateMachines',
       ],
       resources: ['*'],

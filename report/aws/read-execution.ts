@@ -56,7 +56,13 @@ const recordOf = (described: DescribeExecutionOutput, steps: readonly Step[], st
   const [, , , region = '', , , workflow = ''] = arn.split(':');
   const { error, cause } = described;
   return {
-    ...{ name, region, workflow, arn, status, steps, state },
+    name,
+    region,
+    workflow,
+    arn,
+    status,
+    steps,
+    state,
     startedAt: startDate?.getTime() ?? 0,
     endedAt: stopDate?.getTime(),
     output: parseJson(output),

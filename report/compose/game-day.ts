@@ -41,5 +41,9 @@ export const gameDayVerdict = (record: RunRecord, { waits, loss }: Told): Report
 
 export const criteriaOf = (record: RunRecord): Report['checks'] =>
   (gameDayOf(record).report?.criteria ?? []).map(({ criterion, value = 'not measured', limit, passed }) => ({
-    ...{ what: criterion, value, limit, passed, details: [] },
+    what: criterion,
+    value,
+    limit,
+    passed,
+    details: [],
   }));

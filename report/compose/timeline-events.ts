@@ -16,7 +16,9 @@ export const happeningsOf = (source: Source, waits: readonly Wait[]): readonly T
     ...alarmsIn(source.alarms),
     ...runs.flatMap((run) => [...phasesOf(run, nameOf(run)), ...callIn(knownOf(run))]),
     ...waits.map(({ who, from: at, until }) => ({
-      ...{ at, what: `${who} cannot write`, kind: 'trouble' as const },
+      at,
+      what: `${who} cannot write`,
+      kind: 'trouble' as const,
       ...(until !== undefined && { until }),
     })),
     ...publishingIn(source),

@@ -24,7 +24,11 @@ export const pageRefused = async (
   const reason = error ? `${error.Error}: ${errorMessage(error)}` : 'no error was given';
   await pager.page(
     renderPage({
-      ...{ kind: 'failed', datastore: cache, region, execution, headline: `${workflow} did not begin` },
+      kind: 'failed',
+      datastore: cache,
+      region,
+      execution,
+      headline: `${workflow} did not begin`,
       clients: 'Whether clients are served was not looked at.',
       todo: `Nothing was changed. ${remedyOf(error?.Error ?? '') ?? 'Start it again.'}`,
       facts: [reason],

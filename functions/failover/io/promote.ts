@@ -52,7 +52,12 @@ export const promoteOnce = async (ports: Used, decided: Decided): Promise<Intent
   const { lossBoundMs } = evidence.target;
   const epoch = proposedEpoch(evidence);
   const intent: Intent = {
-    ...{ kind, epoch, owner, from, to: epoch.region, replaces: publishedHosts(observation) },
+    kind,
+    epoch,
+    owner,
+    from,
+    to: epoch.region,
+    replaces: publishedHosts(observation),
     calledAt: freshNow(evidence, ports.clock.now()).toISOString(),
     ...(kind === 'promote' && lossBoundMs !== undefined && { lossBoundMs }),
     ...(kind === 'promote' && { loss: expectedLoss(evidence) }),

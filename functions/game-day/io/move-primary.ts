@@ -34,8 +34,11 @@ export const movePrimary = async (
   const move = before && end && moveOf(outcomeIn(end.output), before);
   if (move?.isOver) return move;
   const input = {
-    ...{ datastore: day.datastore, mode: 'switchover', expectedPrimary: from },
-    ...{ reason: `game day ${day.execution.name}`, requestedBy: gameDayRequester },
+    datastore: day.datastore,
+    mode: 'switchover',
+    expectedPrimary: from,
+    reason: `game day ${day.execution.name}`,
+    requestedBy: gameDayRequester,
   };
   const execution = await rehearsal.start(to, `${day.execution.name}-${to}-${attempt}`.slice(-80), canonical(input));
   const { unread, changing } = move ?? {};

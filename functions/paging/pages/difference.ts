@@ -59,7 +59,9 @@ export const unpublishedPage = ({
 }): Page =>
   differencePage({
     ...facts,
-    ...{ reason: 'PrimaryUnpublished', detail, service },
+    reason: 'PrimaryUnpublished',
+    detail,
+    service,
     requests: [
       {
         why: `If ${primary} is the primary that clients should use`,

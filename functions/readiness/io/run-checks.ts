@@ -18,8 +18,18 @@ export type { ReadinessInput, ReadinessPorts } from './check.ts';
 
 /** In the order in which people are told about them. */
 const checks: readonly ReadinessCheck[] = [
-  ...[checkPaging, checkClientAlarms, checkWitness, checkTrigger, checkCaches],
-  ...[checkSwitch, checkHome, checkDeployments, checkConcurrency, checkReach, checkRehearsals, checkChange],
+  checkPaging,
+  checkClientAlarms,
+  checkWitness,
+  checkTrigger,
+  checkCaches,
+  checkSwitch,
+  checkHome,
+  checkDeployments,
+  checkConcurrency,
+  checkReach,
+  checkRehearsals,
+  checkChange,
   checkPromotionTried,
 ];
 

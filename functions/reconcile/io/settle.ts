@@ -34,7 +34,11 @@ const resolversMs = 10 * minuteMs;
 
 /** The names of errors, and of reasons to hold, that often pass by themselves. */
 const passing: readonly string[] = [
-  ...['TimeoutError', 'RecordBusy', 'Unreadable', 'PrimaryUnpublished', 'RolesUnclear'],
+  'TimeoutError',
+  'RecordBusy',
+  'Unreadable',
+  'PrimaryUnpublished',
+  'RolesUnclear',
   // The API of another Region is asked only once a minute. One late answer after a promotion leads to this reason.
   'Unconfirmed',
   // The Regions are deployed one after the other.
@@ -121,7 +125,10 @@ export const pageFinished = async (ports: ReconcilePorts, pass: Pass, observatio
   }
   if (intent?.kind !== 'promote' || intent.separateCalledAt) return;
   await pageOnce(ports, {
-    ...{ datastore: pass.name, topic: 'over', isAnswer: false, replaced: intent.from },
+    datastore: pass.name,
+    topic: 'over',
+    isAnswer: false,
+    replaced: intent.from,
     since: outage && Date.parse(outage.downSince ?? outage.since),
     page: (since) => ({ ...finishedPage(pass, intent, lost), outage: since }),
   }).catch((error: unknown) => notTold(ports, error));

@@ -88,20 +88,26 @@ export const backupGrants = (context: RegionContext) => {
     ),
 
     readSnapshots: grant({
-      ...{ sid: 'ReadSnapshots', actions: ['elasticache:DescribeSnapshots'], because },
+      sid: 'ReadSnapshots',
+      actions: ['elasticache:DescribeSnapshots'],
+      because,
       resources: snapshots,
     }),
     takeSnapshots: grant({
-      ...{ sid: 'TakeSnapshots', actions: withTags('CreateSnapshot') },
+      sid: 'TakeSnapshots',
+      actions: withTags('CreateSnapshot'),
       resources: [...snapshots, ...groups.map((id) => arn.replicationGroup(id, region)), arn.cluster('*')],
       because: `${because} A node that is older than its group has a name of its own.`,
     }),
     useKeysOfClusters: grant({
-      ...{ ...throughElastiCache(context), resources: [arn.anyKey] },
+      ...throughElastiCache(context),
+      resources: [arn.anyKey],
       because: 'The configuration does not name the key of an existing cluster. Only ElastiCache can use it this way.',
     }),
     removeSnapshots: grant({
-      ...{ sid: 'RemoveSnapshots', actions: ['elasticache:DeleteSnapshot'], because },
+      sid: 'RemoveSnapshots',
+      actions: ['elasticache:DeleteSnapshot'],
+      because,
       resources: snapshots,
     }),
     /**
@@ -111,7 +117,9 @@ export const backupGrants = (context: RegionContext) => {
     exportSnapshots: {
       statements: [
         ...grant({
-          ...{ sid: 'ExportSnapshots', actions: withTags('CopySnapshot'), because },
+          sid: 'ExportSnapshots',
+          actions: withTags('CopySnapshot'),
+          because,
           resources: snapshots,
         }).statements,
         ...grant({
@@ -120,15 +128,21 @@ export const backupGrants = (context: RegionContext) => {
           resources: [own],
         }).statements,
         ...grant({
-          ...{ sid: 'WriteFiles', actions: ['s3:PutObject', 's3:GetObject', 's3:DeleteObject'], because },
+          sid: 'WriteFiles',
+          actions: ['s3:PutObject', 's3:GetObject', 's3:DeleteObject'],
+          because,
           resources: [`${own}/*`],
         }).statements,
         ...grant({
-          ...{ sid: 'SpareManifests', effect: Effect.DENY, actions: ['s3:PutObject', 's3:DeleteObject'] },
+          sid: 'SpareManifests',
+          effect: Effect.DENY,
+          actions: ['s3:PutObject', 's3:DeleteObject'],
           resources: [`${own}/*.json`],
         }).statements,
         ...grant({
-          ...{ sid: 'ListBuckets', actions: ['s3:ListAllMyBuckets'], resources: ['*'] },
+          sid: 'ListBuckets',
+          actions: ['s3:ListAllMyBuckets'],
+          resources: ['*'],
           because: 'S3 takes no resource for this call.',
         }).statements,
       ],
@@ -138,22 +152,33 @@ export const backupGrants = (context: RegionContext) => {
       statements: [
         ...grant({ sid: 'ListBackups', actions: ['s3:ListBucket'], resources: [own, copies], conditions }).statements,
         ...grant({
-          ...{ sid: 'ReadManifests', actions: ['s3:GetObject'], conditions, because },
+          sid: 'ReadManifests',
+          actions: ['s3:GetObject'],
+          conditions,
+          because,
           resources: [`${own}/*.json`, `${copies}/*.json`],
         }).statements,
       ],
     } satisfies Grant,
     /** ElastiCache loads only files that its caller may read. */
     loadBackups: grant({
-      ...{ sid: 'LoadBackups', actions: ['s3:GetObject'], because },
+      sid: 'LoadBackups',
+      actions: ['s3:GetObject'],
+      because,
       resources: caches.some(([, { restore }]) => restore[region]) ? [`${own}/*`, `${copies}/*`] : [],
     }),
     writeManifests: grant({
-      ...{ sid: 'WriteManifests', actions: ['s3:PutObject'], conditions, because },
+      sid: 'WriteManifests',
+      actions: ['s3:PutObject'],
+      conditions,
+      because,
       resources: [`${own}/*.json`],
     }),
     removeBackups: grant({
-      ...{ sid: 'RemoveBackups', actions: ['s3:DeleteObject'], conditions, because },
+      sid: 'RemoveBackups',
+      actions: ['s3:DeleteObject'],
+      conditions,
+      because,
       resources: [`${own}/*`, `${copies}/*`],
     }),
     restoreClusters: restoreClusters(context),
@@ -203,7 +228,9 @@ const restoreClusters = (context: RegionContext): Grant => {
         because: 'ElastiCache names the nodes, and the default parameter group by the engine.',
       }).statements,
       ...grant({
-        ...{ sid: 'ConnectNodes', actions: connectNodes, resources: restored.length > 0 ? ['*'] : [] },
+        sid: 'ConnectNodes',
+        actions: connectNodes,
+        resources: restored.length > 0 ? ['*'] : [],
         because: 'ElastiCache makes the network interfaces of the nodes in the name of its caller.',
       }).statements,
       ...grant({ ...throughElastiCache(context), resources: keys }).statements,

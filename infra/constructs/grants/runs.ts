@@ -32,11 +32,13 @@ export const executionGrants = (context: RegionContext) => {
     startMoves: (...regions: readonly string[]): Grant => ({
       statements: [
         ...grant({
-          ...{ sid: 'StartMoves', actions: ['states:StartExecution'] },
+          sid: 'StartMoves',
+          actions: ['states:StartExecution'],
           resources: regions.map((region) => arn.stateMachineIn(region)),
         }).statements,
         ...grant({
-          ...{ sid: 'FollowMoves', actions: ['states:DescribeExecution'] },
+          sid: 'FollowMoves',
+          actions: ['states:DescribeExecution'],
           resources: regions.map((region) => arn.executionsIn(region)),
           because: 'An execution is named when it starts; these are the executions of our state machine only.',
         }).statements,
