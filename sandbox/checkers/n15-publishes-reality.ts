@@ -136,7 +136,7 @@ const hostsIn = (record: RunRecord, batch: Batch): readonly Violation[] =>
 export const n15: Checker = {
   id: 'N15',
   promise:
-    "Nothing is published before the writes of N13 succeed. A Region publishes only itself, or copies another Region's own record if the API of that Region confirms it. The copied record has a higher epoch, or repairs a copy that somebody edited.",
+    "Nothing is published before the writes of N13 succeed. A Region publishes only itself, or copies another Region's own parameter if the API of that Region confirms it. The copied value has a higher epoch, or repairs a copy that somebody edited.",
   check: (record) => [
     ...parameters(record),
     ...caches(record),
