@@ -1,8 +1,10 @@
 import { expect, test } from '@jest/globals';
+import { program } from '../../cli/program.ts';
 import * as catalogue from '../../functions/contract/errors.ts';
 import { HoldName, type Outcome } from '../../functions/contract/execution.ts';
 import { readiness } from '../../functions/contract/findings.ts';
-import { guards, switchoverGuards } from '../../functions/contract/request.ts';
+import { FailoverRequest, guards, switchoverGuards } from '../../functions/contract/request.ts';
+import { appliesTo } from '../../functions/failover/guards.ts';
 import type { Availability } from '../../functions/health/availability.ts';
 import { situations } from '../../functions/health/situation.ts';
 import { differencePage } from '../../functions/paging/pages/difference.ts';
@@ -13,7 +15,7 @@ import type { HoldReason } from '../../functions/reconcile/action.ts';
 import { anotherError, runbookSection } from '../../functions/shared/runbook-link.ts';
 import { aRun } from '../support/run.ts';
 import { instant, now, west } from '../support/sessions.ts';
-import { anchorsOf, pageOf } from './markdown.ts';
+import { anchorsOf, linksOf, pageOf } from './markdown.ts';
 
 const runbook = pageOf('docs/runbook.md');
 const errors = Object.values(catalogue).map((Failure) => new Failure(''));
@@ -37,7 +39,8 @@ const failures = sectionsUnder('Failures');
 const sentence = expect.stringMatching(/^.{5,}/);
 
 test.each(guards)('the runbook says of the guard %s when it holds, what an override risks, and what to do', (guard) => {
-  expect(holds.get(guard)).toEqual({ 'Holds when': sentence, 'Before you waive it': sentence, Do: sentence });
+  const risk = appliesTo(guard, 'manual') && { 'Before you waive it': sentence };
+  expect(holds.get(guard)).toEqual({ 'Holds when': sentence, ...risk, Do: sentence });
 });
 
 test.each(switchoverGuards)('the runbook says of the guard %s when it holds, and what to do', (guard) => {
@@ -47,12 +50,14 @@ test.each(switchoverGuards)('the runbook says of the guard %s when it holds, and
 test.each(errors.map(({ name, remedy }) => [name, remedy] as const))(
   'the runbook says of the error %s what it means, what was changed, and the same remedy as the page',
   (name, remedy) => {
-    expect(failures.get(name) ?? holds.get(name)).toEqual({ Means: sentence, Changed: sentence, Do: remedy });
+    // A hold has changed nothing.
+    const changed = !holds.has(name) && { Changed: sentence };
+    expect(failures.get(name) ?? holds.get(name)).toEqual({ Means: sentence, ...changed, Do: remedy });
   },
 );
 
 test('the runbook lists the situations in the order of their table, each with what ends it', () => {
-  const [, part = ''] = /^## Situations$(.*?)^## /ms.exec(runbook.prose) ?? [];
+  const [, part = ''] = /^## Situations$(.*)/ms.exec(runbook.prose) ?? [];
   const rows = [...part.matchAll(/^\| `(\w+)` \|[^|]+\| ([^|]+) \|/gm)].map(([, name, endsBy]) => [name, endsBy]);
   expect(rows).toEqual(Object.entries(situations).map(([name, row]) => [name, 'endsBy' in row ? row.endsBy : '–']));
 });
@@ -152,3 +157,60 @@ test.each([...sectionsUnder('Alarms')])(
     expect(section).toEqual({ Means: sentence, 'Look at': sentence, Do: sentence });
   },
 );
+
+/** The anchors of the released runbooks. Deployed pages and alarms link to them, so none may ever leave this list. */
+const releasedAnchors: readonly string[] = `
+  runbook what-the-page-says situations read-the-roles runs holds automationoff separated rolesunclear unexpectedprimary
+  journalbehind targetunfit coolingdown datastillarriving dataunknown toofewconfirmations changeinprogress notpersistent
+  notpreferred lossabovelimit alreadyprimary outageinprogress lagtoohigh fenceunavailable enginetooold fenceforbidden
+  cachefull planchanged claimlost claimrefused approvaldeclined unanswered differences outageignored primaryunpublished
+  unconfirmed takesnowrites camebackempty notfollowing unreadable notamember runatwork recordnotchanged switchunreadable
+  acknowledgementignored standbydown unknownmember nobodyispaged witnesssilent primaryoutofreach triggerdisabled
+  awayfromhome clientalarmmissing metricsmissing nostandby secondarysaysmaster notredundant deploymentsdiffer manyshards
+  cachetoolarge littleconcurrency switchforgotten replicationstopped shardnotreplicated promotionuntried
+  rehearsaloverdue failures invalidrequest unknowndatastore reconcileatwork promotionnotcalled promotionrefused
+  promotionthrottled switchedoff promotiontimedout primarytakesnowrites primarycamebackempty separationnotcalled
+  separationrefused separationtimedout anotherregionpromoted superseded publicationfailed parameterencrypted
+  recordconflict recordunresolved recordbusy verificationfailed backupfailed clusterrefused restorefailed warmupfailed
+  settingmissing another-error alarms data-arriving primary-reachable probe-ran primary-down replication-broken
+  executions-failed executions-timed-out executions-aborted reconcile-failing alarms-dropped game-days-failed
+  game-days-aborted backup-age caches-unwatched what-people-decide a-request-for-approval the-switch
+  acknowledge-a-promotion game-days restore-a-cache lead-clients-home-after-a-restore backups break-glass
+  last-resort-separate rebuild-after-a-separation after-it-is-over what-is-left-to-do
+`
+  .trim()
+  .split(/\s+/);
+
+test('every anchor of a released runbook is still there', () => {
+  const anchors = anchorsOf(runbook);
+  expect(releasedAnchors.filter((anchor) => !anchors.has(anchor))).toEqual([]);
+});
+
+test('the first screen says how to see whether clients are served, to approve, to fail over and to break glass', () => {
+  const screen = runbook.text.split('\n').slice(0, 24).join('\n');
+  for (const way of ['gdf status', 'gdf approve', 'gdf failover', '(#break-glass)']) expect(screen).toContain(way);
+});
+
+test('the index links to every hold, difference, failure and alarm', () => {
+  const [, index = ''] = /^## Index$(.*?)^## /ms.exec(runbook.prose) ?? [];
+  const [, named = ''] = /^## Holds$(.*)/ms.exec(runbook.prose) ?? [];
+  const links = linksOf({ ...runbook, prose: index });
+  const anchors = anchorsOf({ ...runbook, prose: named.replace(/^## .*/gm, '') });
+  expect([...anchors].filter((anchor) => !links.includes(`#${anchor}`))).toEqual([]);
+});
+
+// The real parser, without the commands' effects. An override must name guards that a request accepts.
+for (const command of [program, ...program.commands])
+  command
+    .exitOverride()
+    .configureOutput({ outputError: () => {} })
+    .action(() => {
+      FailoverRequest.shape.override.parse(command.getOptionValue('override'));
+    });
+
+const commandLines = new Set([...runbook.text.matchAll(/(?:^ {4,}|`)(gdf [^`\n]+)/gm)].map(([, line = '']) => line));
+
+test.each([...commandLines])('gdf accepts: %s', async (line) => {
+  const [, ...words] = [...line.matchAll(/'([^']*)'|\S+/g)].map(([word, quoted]) => quoted ?? word);
+  await expect(program.parseAsync(words, { from: 'user' })).resolves.toBe(program);
+});

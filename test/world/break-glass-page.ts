@@ -14,49 +14,48 @@ if (spawnSync('python3', ['-c', 'import boto3']).status !== 0) missing.push('bot
 export const withTools = (name: string, play: () => Promise<void>): void =>
   missing.length === 0 ? test(name, play) : test.skip(`${name} (skipped: no ${missing.join(', no ')} here)`, play);
 
-/**
- * The commands of one part of the page's section, block by block. A part is a numbered step, or the text under a
- * heading.
- */
-export const blocksOf = (part: number | string): readonly string[] => {
-  const { text } = pageOf('docs/runbook.md');
-  const [, section = ''] = /^## Break glass$(.*?)^## /ms.exec(text) ?? [];
-  const found = section.split(/^(?:\*\*(?=\d)|### )/m).find((each) => each.startsWith(headOf(part)));
-  const indented = [...(found ?? '').matchAll(/(?:^ {4,}.*\n)+/gm)].map(([block]) => block);
-  // A request in JSON is an input for the Step Functions console, and no command.
-  const blocks = indented.filter((block) => !block.trim().startsWith('{'));
-  if (blocks.length === 0) throw new Error(`the page has no commands of ${part}`);
-  return blocks;
+/** The one block of commands under a heading of the page. */
+export const blockOf = (heading: string): string => {
+  const section = pageOf('docs/runbook.md')
+    .text.split(/^#+ /m)
+    .find((each) => each.startsWith(`${heading}\n`));
+  const [block, ...others] = [...(section ?? '').matchAll(/```bash\n(.*?)```/gs)].map(([, commands]) => commands);
+  if (block === undefined || others.length > 0) throw new Error(`expected one block under "${heading}"`);
+  return block;
 };
-
-const headOf = (part: number | string): string => (typeof part === 'number' ? `${part}. ` : `${part}\n`);
 
 /** A shell in which the page's commands run unchanged. Only the names of the caches are resolved differently. */
 export interface Shell {
   /**
-   * Runs these blocks in a new shell, up to the first one that fails. Returns their whole output, or throws the
-   * failure.
+   * Runs commands in a new shell. Returns their whole output, or throws the failure. Interrupts them once the output
+   * matches `until`.
    */
-  readonly paste: (blocks: readonly string[]) => Promise<string>;
+  readonly paste: (commands: string, until?: RegExp) => Promise<string>;
   readonly close: () => void;
 }
 
-export const shellAt = (world: World): Shell => {
+/** The cache of us-west-2. With TLS, `ca` is its authority, which the person's host would trust. */
+interface Cache {
+  readonly ip: string;
+  readonly ca?: string;
+}
+
+export const shellAt = (world: World, cache: Cache = { ip: '127.0.2.1' }): Shell => {
   const tools = mkdtempSync(path.join(tmpdir(), 'break-glass-'));
-  putNamesInReach(world, tools);
+  putNamesInReach(tools, cache);
   return {
-    paste: (blocks) => runScript(['set -eo pipefail', ...blocks].join('\n'), environment(world, tools)),
+    paste: (commands, until) => runScript(commands, { env: environment(world, tools), until }),
     close: () => rmSync(tools, { recursive: true, force: true }),
   };
 };
 
 /** Replaces only the person's network: `redis-cli` reaches the name of an endpoint at the sandbox's address. */
-const putNamesInReach = (world: World, tools: string): void => {
+const putNamesInReach = (tools: string, { ip, ca = '' }: Cache): void => {
   const command = path.join(tools, 'redis-cli');
-  const port = world.redis.get('sessions')?.port;
   const real = spawnSync('which', ['redis-cli']).stdout.toString().trim();
-  const address = `case "$2" in *.usw2.*) at=127.0.2.1 ;; *) exit 9 ;; esac`;
-  writeFileSync(command, `#!/bin/sh\n${address}\nshift 4\nexec ${real} -h "$at" -p ${port} "$@"\n`);
+  const address = `case "$2" in *.usw2.*) at=${ip} ;; *) exit 9 ;; esac`;
+  writeFileSync(path.join(tools, 'ca.pem'), ca);
+  writeFileSync(command, `#!/bin/sh\n${address}\nshift 2\nSSL_CERT_FILE=${tools}/ca.pem exec ${real} -h "$at" "$@"\n`);
   chmodSync(command, 0o755);
 };
 
@@ -66,20 +65,30 @@ const environment = (world: World, tools: string): NodeJS.ProcessEnv => ({
   AWS_ENDPOINT_URL: world.endpoint,
   AWS_ACCESS_KEY_ID: 'test',
   AWS_SECRET_ACCESS_KEY: 'test',
-  // Route 53 has no Region, but with a custom endpoint the CLI needs one for the signature.
+  // The person's default is the lost Region.
   AWS_DEFAULT_REGION: 'us-east-1',
   AWS_EC2_METADATA_DISABLED: 'true',
   AWS_PAGER: '',
 });
 
-const runScript = async (script: string, env: NodeJS.ProcessEnv): Promise<string> => {
-  const child = spawn('bash', ['-c', script], { env, stdio: ['ignore', 'pipe', 'pipe'] });
+const runScript = async (
+  script: string,
+  { env, until }: { readonly env: NodeJS.ProcessEnv; readonly until: RegExp | undefined },
+): Promise<string> => {
+  // The shell gets a process group of its own, so that an interruption reaches its children.
+  const child = spawn('bash', ['-c', script], { env, stdio: ['ignore', 'pipe', 'pipe'], detached: true });
+  const interrupt = (): boolean => child.pid !== undefined && process.kill(-child.pid, 'SIGTERM');
+  // The page's waits have no end of their own.
+  const deadline = setTimeout(interrupt, 50_000);
   let said = '';
+  let isInterrupted = false;
   for (const stream of [child.stdout, child.stderr])
     stream.on('data', (chunk) => {
       said += chunk;
+      if (!isInterrupted && until?.test(said)) isInterrupted = interrupt();
     });
   const status = await new Promise((resolve, reject) => child.once('error', reject).once('close', resolve));
-  if (status !== 0) throw new Error(`the page's commands ended with ${status}:\n${said}`);
+  clearTimeout(deadline);
+  if (status !== 0 && !isInterrupted) throw new Error(`the page's commands ended with ${status}:\n${said}`);
   return said;
 };

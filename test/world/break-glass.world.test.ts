@@ -1,8 +1,7 @@
 import { afterAll, beforeAll, expect } from '@jest/globals';
 import type { World } from '../../sandbox/world.ts';
-import { eventually } from '../support/eventually.ts';
 import { east, look, published, reconcile, refIn, run, settledWorld, stop, watch, west } from '../support/world.ts';
-import { blocksOf, type Shell, shellAt, withTools } from './break-glass-page.ts';
+import { blockOf, type Shell, shellAt, withTools } from './break-glass-page.ts';
 
 /** What people can do with their own tools. The tests run one after the other in the same world. */
 let world: World;
@@ -30,7 +29,7 @@ const loseEverything = async () => {
 const putBack = async () => {
   const byHand = published(world, west);
   await world.orchestrator.putBack();
-  await shell.paste(blocksOf(7));
+  await shell.paste(`aws ssm delete-parameter --region ${west} --name /failover/sessions/switch`);
   expect(await reconcile(world, west)).toBe('adopt');
   const ours = published(world, west);
   expect(ours).toMatchObject({ epoch: { region: west }, primaryRegion: west });
@@ -49,13 +48,13 @@ withTools('the AWS CLI starts a dry run from one line of JSON, and botocore talk
   const machine = `arn:aws:states:${west}:${world.account}:stateMachine:failover`;
   const input = `'{"datastore":"sessions","mode":"dry-run"}'`;
   const start = `aws stepfunctions start-execution --region ${west} --state-machine-arn ${machine} --input ${input}`;
-  const { executionArn } = JSON.parse(await shell.paste([start]));
+  const { executionArn } = JSON.parse(await shell.paste(start));
   const { output = '{}' } = await world.execution(executionArn);
   expect(JSON.parse(output)).toMatchObject({ outcome: 'planned' });
 
   const topic = `arn:aws:sns:${west}:${world.account}:failover`;
   const logGroup = refIn(world, west, 'AWS::Logs::LogGroup');
-  expect(await shell.paste([`python3 test/clients/services.py ${topic} ${logGroup}`])).toMatch(/sts\n$/);
+  expect(await shell.paste(`python3 test/clients/services.py ${topic} ${logGroup}`)).toMatch(/sts\n$/);
 });
 
 withTools(
@@ -63,10 +62,11 @@ withTools(
   async () => {
     await loseEverything();
     const seen = watch(world);
-    expect(await shell.paste([1, 2, 3, 4, 5, 6].flatMap(blocksOf))).toMatch(/PRIMARY[\s\S]*OK/);
+    expect(await shell.paste(blockOf('Without cluster mode'))).toMatch(/^PRIMARY$.*^OK$.*^Published/ms);
     expect(seen.promotions()).toEqual([west]);
+    expect(world.ssm.value(west, '/failover/sessions/switch')).toBe('off');
     const byHand = published(world, west);
-    expect(byHand).toMatchObject({ epoch: { counter: 2, region: west }, byHand: true });
+    expect(byHand).toMatchObject({ epoch: { counter: 2, region: west }, byHand: true, tls: false });
     expect(record()).toMatchObject([{ data: byHand?.primary }]);
     await putBack();
   },
@@ -86,16 +86,17 @@ withTools('a promotion that hangs: the commands of the runbook separate, publish
     failoverWhilePrimaryDark: 'sticks',
     disassociateWhileModifying: 'allowed',
   });
-  expect(await shell.paste([1, 2, 3].flatMap(blocksOf))).toMatch(/SECONDARY$/m);
-  const [separate = '', lookAtIt = '', sayIt = '', ...others] = blocksOf('Last resort: separate');
-  expect(others).toEqual([]);
-  await shell.paste([separate]);
-  await eventually(async () => expect(await shell.paste([lookAtIt])).toBe('None\n'));
-  expect(await shell.paste([sayIt, ...[4, 5, 6].flatMap(blocksOf)])).toMatch(/^OK$/m);
+  expect(await shell.paste(blockOf('Without cluster mode'), /SECONDARY\nSECONDARY\n/)).not.toContain('Published');
+  await shell.paste(blockOf('Last resort: separate'));
+
+  const withoutDns = blockOf('Without cluster mode').replace(/^zone=\w+/m, 'zone=');
+  expect(await shell.paste(withoutDns)).toMatch(/^OK$/m);
+  await shell.paste(blockOf('Change only the DNS record'));
+  expect(record()).toMatchObject([{ data: published(world, west)?.primary }]);
   expect(members('ldgnf-sessions')).toEqual(['sessions-use1 PRIMARY']);
   expect(published(world, west)).toMatchObject({ byHand: true, separated: true });
   expect(await putBack()).toMatchObject({ separated: true });
 
-  const { GlobalReplicationGroup } = JSON.parse(await shell.paste(blocksOf('Rebuild after a separation')));
+  const { GlobalReplicationGroup } = JSON.parse(await shell.paste(blockOf('Rebuild after a separation')));
   expect(members(GlobalReplicationGroup.GlobalReplicationGroupId)).toEqual(['sessions-usw2 PRIMARY']);
 });
