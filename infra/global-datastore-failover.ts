@@ -14,13 +14,13 @@ import { GameDays, hasGameDays } from './constructs/game-days.ts';
 import { grantsAt } from './constructs/grants/vocabulary.ts';
 import { Journal } from './constructs/journal.ts';
 import { type OwnNetworkProps, ownNetwork } from './constructs/own-network.ts';
-import { ownPlace } from './constructs/own-place.ts';
 import { People } from './constructs/people.ts';
 import { refuseLongPolicies } from './constructs/policy-sizes.ts';
 import { Probe } from './constructs/probe.ts';
 import { Reconcile } from './constructs/reconcile.ts';
 import type { RegionContext } from './constructs/region-context.ts';
 import { cachesAt, datastoresAt } from './constructs/region-context.ts';
+import { stackContext } from './constructs/stack-context.ts';
 import { taskFunctions } from './constructs/task-functions.ts';
 import { pagingTopic } from './constructs/topic.ts';
 import { TouchCache } from './constructs/touch-cache.ts';
@@ -75,7 +75,7 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
     super(scope, id);
     const { config } = props;
     const { connections, vpcConfig } = ownNetwork(this, props);
-    const context: RegionContext = { ...ownPlace(this, { ...props, among: config.regions }), vpcConfig };
+    const context: RegionContext = { ...stackContext(this, { ...props, among: config.regions }), vpcConfig };
     refuseLongPolicies(this);
 
     this.connections = connections;

@@ -3,7 +3,7 @@ import { Construct } from 'constructs';
 import type { Config } from '../functions/contract/config.ts';
 import { InvalidConfig } from '../functions/contract/define-config.ts';
 import type { Region } from '../functions/contract/region.ts';
-import { ownPlace } from './constructs/own-place.ts';
+import { stackContext } from './constructs/stack-context.ts';
 import { Witness } from './constructs/witness.ts';
 
 export interface GlobalDatastoreWitnessProps {
@@ -22,7 +22,7 @@ export class GlobalDatastoreWitness extends Construct {
     super(scope, id);
     if (config.witness === undefined)
       throw new InvalidConfig(['witness: expected a Region without members, got nothing']);
-    const context = ownPlace(this, { config, region, among: [config.witness] });
+    const context = stackContext(this, { config, region, among: [config.witness] });
     this.function = new Witness(this, 'Witness', { context }).function;
   }
 }

@@ -6,9 +6,9 @@ import type { Config } from '../../functions/contract/config.ts';
 import { names } from '../../functions/contract/names.ts';
 import { acknowledgeWildcard } from './acknowledge.ts';
 import { inOwnAccount } from './grants/backups.ts';
-import { ownPlace } from './own-place.ts';
 import type { RegionContext } from './region-context.ts';
 import { arns, cachesAt, regionsOf } from './region-context.ts';
+import { stackContext } from './stack-context.ts';
 
 /** ElastiCache can use these buckets only with S3-managed encryption. A deleted file can be recovered for a week. */
 const common: BucketProps = {
@@ -61,7 +61,7 @@ export class BackupCopies extends Construct {
 
   constructor(scope: Construct, id: string, { config }: { readonly config: Config }) {
     super(scope, id);
-    const context = ownPlace(this, { config, among: config.regions });
+    const context = stackContext(this, { config, among: config.regions });
     const bucketName = names.copyBucket(context.config.account, context.region);
     const bucket = new Bucket(this, 'Copies', { ...common, bucketName });
     withoutAccessLog(bucket);
@@ -112,6 +112,7 @@ const allowReplication = (role: Role, context: RegionContext): void => {
   const arn = arns(context);
   const own = arn.bucket(names.backupBucket(config.account, region));
   const others = new Set(cachesAt(context).flatMap(([, cache]) => regionsOf(cache, context).slice(1)));
+  const copies = [...others].map((other) => `${arn.bucket(names.copyBucket(config.account, other))}/*`);
   const allow = (sid: string, actions: string[], resources: string[]) =>
     role.addToPrincipalPolicy(new PolicyStatement({ sid, actions, resources, conditions: inOwnAccount(context) }));
   allow('ReadRules', ['s3:GetReplicationConfiguration', 's3:ListBucket'], [own]);
@@ -120,15 +121,6 @@ const allowReplication = (role: Role, context: RegionContext): void => {
     ['s3:GetObjectVersionForReplication', 's3:GetObjectVersionAcl', 's3:GetObjectVersionTagging'],
     [`${own}/*`],
   );
-  allow(
-    'WriteCopies',
-    ['s3:ReplicateObject', 's3:ReplicateTags'],
-    [...others].map((other) => `${arn.bucket(names.copyBucket(config.account, other))}/*`),
-  );
-  acknowledgeWildcard(role, {
-    resources: [own, ...[...others].map((other) => arn.bucket(names.copyBucket(config.account, other)))].map(
-      (bucket) => `${bucket}/*`,
-    ),
-    because: 'Every backup in the bucket is copied.',
-  });
+  allow('WriteCopies', ['s3:ReplicateObject', 's3:ReplicateTags'], copies);
+  acknowledgeWildcard(role, { resources: [`${own}/*`, ...copies], because: 'Every backup in the bucket is copied.' });
 };

@@ -57,10 +57,10 @@ export const backupTasks = (scope: Construct, given: Given): Tasks => {
 export const restoreTasks = (scope: Construct, given: Given): Tasks => {
   const { may } = given;
   const task = tasksIn(scope, given);
-  const looking = [may.readClusters, may.touchCaches, may.useCredentials];
+  const checking = [may.readClusters, may.touchCaches, may.useCredentials];
   return {
     OpenRestore: task('OpenRestore', [
-      ...looking,
+      ...checking,
       may.readOtherClusters,
       may.readEndpoints,
       may.readBackups,
@@ -73,11 +73,11 @@ export const restoreTasks = (scope: Construct, given: Given): Tasks => {
       may.loadBackups,
       may.restoreClusters,
     ]),
-    CheckCluster: task('CheckCluster', [...looking, may.pagePeople]),
+    CheckCluster: task('CheckCluster', [...checking, may.pagePeople]),
     /** The timeout is long because this function waits for the user's own function. */
     WarmUp: task('WarmUp', [may.readClusters, may.warmUp], 885),
     PublishCache: task('PublishCache', [
-      ...looking,
+      ...checking,
       may.readOtherClusters,
       may.readEndpoints,
       may.publishEndpoint,

@@ -1,12 +1,13 @@
 import { Duration } from 'aws-cdk-lib';
-import { Alarm, type IAlarmAction, Metric, TreatMissingData } from 'aws-cdk-lib/aws-cloudwatch';
+import type { IAlarmAction } from 'aws-cdk-lib/aws-cloudwatch';
 import type { IRole } from 'aws-cdk-lib/aws-iam';
 import { ContextAttribute, Schedule, ScheduleExpression, ScheduleTargetInput } from 'aws-cdk-lib/aws-scheduler';
 import { StepFunctionsStartExecution } from 'aws-cdk-lib/aws-scheduler-targets';
 import type { StateMachine } from 'aws-cdk-lib/aws-stepfunctions';
 import { Construct } from 'constructs';
 import { intervalMs } from '../../functions/contract/backups.ts';
-import { metrics, names } from '../../functions/contract/names.ts';
+import { names } from '../../functions/contract/names.ts';
+import { pageIfUnwatched, pageOnBackupAge } from './alarms/backups.ts';
 import { BackupBucket } from './backup-buckets.ts';
 import { backupTasks, restoreTasks, watchers } from './backup-tasks.ts';
 import { schedulerRole } from './every-minute.ts';
@@ -14,7 +15,6 @@ import { backupGrants } from './grants/backups.ts';
 import type { Grants } from './grants/vocabulary.ts';
 import type { RegionContext } from './region-context.ts';
 import { cachesAt } from './region-context.ts';
-import { whatToDo } from './runbook.ts';
 import { TouchCache } from './touch-cache.ts';
 import { Workflow } from './workflow.ts';
 
@@ -53,28 +53,21 @@ export class Backups extends Construct {
 
     const { watch } = watchers(this, { context, may });
     watch.node.addDependency(...touchCaches);
-    new Alarm(this, 'Unwatched', {
-      alarmName: names.operationAlarm('caches-unwatched'),
-      alarmDescription: `Nobody can look at the caches that are backed up. ${whatToDo(context.config.runbook, 'caches-unwatched')}`,
-      metric: watch.metricErrors({ period: Duration.minutes(1), statistic: 'Sum' }),
-      threshold: 1,
-      evaluationPeriods: 5,
-      datapointsToAlarm: 3,
-      treatMissingData: TreatMissingData.NOT_BREACHING,
-    }).addAlarmAction(page);
+    const paging = { page, runbook: context.config.runbook };
+    pageIfUnwatched(this, { watch, ...paging });
 
     const role = schedulerRole(new Construct(this, 'Schedules'), context);
     for (const [name, { every, restore }] of caches) {
       // The first backup starts as soon as its schedule exists, and `TouchCache` counts its keys. Without the policy of
       // the role it would be refused, and the scheduler does not repeat what was refused.
       this.backUpEvery(name, { every, role }).node.addDependency(role, ...touchCaches);
-      if (restore[context.region]) this.pageOnAge(name, { every, page, runbook: context.config.runbook });
+      if (restore[context.region]) pageOnBackupAge(this, { name, every, ...paging });
     }
   }
 
   /** Runs in both Regions. The Region that clients use makes the backup, and each Region deletes its old ones. */
   private backUpEvery(name: string, { every, role }: { readonly every: string; readonly role: IRole }): Schedule {
-    const hours = intervalMs(every) / 3_600_000;
+    const hours = Duration.millis(intervalMs(every)).toHours({ integral: false });
     return new Schedule(this, `Schedule-${name}`, {
       schedule: ScheduleExpression.rate(Duration.hours(hours)),
       description: `Backs ${name} up.`,
@@ -85,32 +78,5 @@ export class Backups extends Construct {
         retryAttempts: 10,
       }),
     });
-  }
-
-  /**
-   * Pages people if the newest backup is too old, or if its age is no longer measured. A new alarm, which has no data
-   * yet, does not page.
-   */
-  private pageOnAge(
-    name: string,
-    { every, page, runbook }: { readonly every: string; readonly page: IAlarmAction; readonly runbook: string },
-  ): void {
-    const alarm = new Alarm(this, `Age-${name}`, {
-      alarmName: names.backupAgeAlarm(name),
-      alarmDescription: `The newest complete backup of ${name} is older than twice ${every}, or there is none. ${whatToDo(runbook, 'backup-age')}`,
-      metric: new Metric({
-        namespace: metrics.namespace,
-        metricName: metrics.backupAge,
-        dimensionsMap: { [metrics.dimension]: name },
-        period: Duration.hours(1),
-        statistic: 'Maximum',
-      }),
-      threshold: (2 * intervalMs(every)) / 3_600_000,
-      evaluationPeriods: 3,
-      datapointsToAlarm: 3,
-      treatMissingData: TreatMissingData.MISSING,
-    });
-    alarm.addAlarmAction(page);
-    alarm.addInsufficientDataAction(page);
   }
 }

@@ -13,9 +13,7 @@ import { arns } from './region-context.ts';
  */
 export const onlyNow = { retryAttempts: 0, maxEventAge: Duration.seconds(60) };
 
-/**
- * At one invocation a minute, X-Ray would record every one. That would cost more than all else about these functions.
- */
+/** At one invocation a minute, X-Ray would trace every one. That would cost more than the functions themselves. */
 export const untraced = { tracing: Tracing.DISABLED };
 
 /** The role that EventBridge Scheduler takes on for the schedules of this Region. */

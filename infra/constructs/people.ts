@@ -18,7 +18,7 @@ const workflowsAt = (context: RegionContext): readonly string[] => [
 
 /**
  * Managed policies for people: operators start runs and turn the switch, approvers answer requests for approval, and
- * readers only look. Nobody has them by default. Only by giving the first two to different people do you ensure that an
+ * readers only read. Nobody has them by default. Only by giving the first two to different people do you ensure that an
  * approval takes two: the names in requests and answers are not verified.
  */
 export class People extends Construct {

@@ -15,7 +15,7 @@ interface Props {
 }
 
 /** https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/cloudformation-limits.html */
-const mostResources = 500;
+const maxResources = 500;
 
 /**
  * What `gdf status`, `history` and `report` read in this Region. AWS's own `ReadOnlyAccess` would also download every
@@ -33,7 +33,7 @@ export class ReaderPolicy extends CfnManagedPolicy {
     for (const { resources, because } of statements)
       if (because !== undefined) acknowledgeWildcard(this, { resources, because });
     const value = Lazy.uncachedString({
-      produce: () => (this.shouldSynthesize() ? this.ref : `none: the stack has ${mostResources} resources without it`),
+      produce: () => (this.shouldSynthesize() ? this.ref : `none: the stack has ${maxResources} resources without it`),
     });
     new CfnOutput(scope, `${id}PolicyArn`, { value, description }).overrideLogicalId(`${id}PolicyArn`);
   }
@@ -41,7 +41,7 @@ export class ReaderPolicy extends CfnManagedPolicy {
   /** The CDK asks this last, when the app has added its own resources and the CDK has split long policies. */
   protected override shouldSynthesize(): boolean {
     const resources = this.stack.node.findAll().filter((each) => CfnResource.isCfnResource(each));
-    return resources.filter((each) => Stack.of(each) === this.stack).length <= mostResources;
+    return resources.filter((each) => Stack.of(each) === this.stack).length <= maxResources;
   }
 }
 

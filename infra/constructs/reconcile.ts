@@ -4,7 +4,7 @@ import { LambdaFunction } from 'aws-cdk-lib/aws-events-targets';
 import { Construct } from 'constructs';
 import { names } from '../../functions/contract/names.ts';
 import { EveryMinute, onlyNow, untraced } from './every-minute.ts';
-import { weighPublication } from './grants/vocabulary.ts';
+import { assessPublication } from './grants/vocabulary.ts';
 import type { ScheduledProps } from './probe.ts';
 import { arns } from './region-context.ts';
 import { TaskFunction } from './task-function.ts';
@@ -26,7 +26,7 @@ export class Reconcile extends Construct {
       ...onlyNow,
       ...untraced,
       may: [
-        ...weighPublication(allow),
+        ...assessPublication(allow),
         allow.changeJournal,
         allow.noteInJournal,
         allow.publishEndpoint,
@@ -37,7 +37,7 @@ export class Reconcile extends Construct {
         allow.readProtections,
         allow.changeRecords,
         allow.startRuns,
-        allow.lookAtRuns,
+        allow.describeRuns,
         allow.pagePeople,
         allow.readSubscriptions,
         allow.readConcurrency,

@@ -1,7 +1,7 @@
 import { Duration } from 'aws-cdk-lib';
 import type { Construct } from 'constructs';
 import type { Grant } from './grants/grant.ts';
-import { type Grants, weighOutage, weighSeparation } from './grants/vocabulary.ts';
+import { assessOutage, assessSeparation, type Grants } from './grants/vocabulary.ts';
 import type { RegionContext } from './region-context.ts';
 import { TaskFunction } from './task-function.ts';
 
@@ -19,9 +19,9 @@ export const taskFunctions = (
     new TaskFunction(scope, state, { config: context.config, may, timeout: Duration.seconds(timeout) });
 
   return {
-    OpenIncident: task('OpenIncident', [allow.readJournal, allow.changeJournal, allow.lookAtRuns]),
+    OpenIncident: task('OpenIncident', [allow.readJournal, allow.changeJournal, allow.describeRuns]),
     AssessHealth: task('AssessHealth', [
-      ...weighOutage(allow),
+      ...assessOutage(allow),
       allow.changeJournal,
       allow.readRecords,
       allow.readProtections,
@@ -34,12 +34,12 @@ export const taskFunctions = (
     /** Only `PromoteRegion`, after an outage, and `SwitchOver`, as planned, may change which Region is primary. */
     PromoteRegion: task(
       'PromoteRegion',
-      [...weighOutage(allow), allow.changeJournal, allow.promoteThisRegion, allow.pagePeople],
+      [...assessOutage(allow), allow.changeJournal, allow.promoteThisRegion, allow.pagePeople],
       55,
     ),
     SwitchOver: task(
       'SwitchOver',
-      [...weighOutage(allow), allow.changeJournal, allow.lookAtRuns, allow.promoteThisRegion, allow.fenceCaches],
+      [...assessOutage(allow), allow.changeJournal, allow.describeRuns, allow.promoteThisRegion, allow.fenceCaches],
       55,
     ),
     CheckPromotion: task(
@@ -58,7 +58,7 @@ export const taskFunctions = (
     /** The only function that may remove a cluster from its Global Datastore, if the datastore's policy allows it. */
     SeparateRegion: task(
       'SeparateRegion',
-      [...weighSeparation(allow), allow.changeJournal, allow.separateThisRegion],
+      [...assessSeparation(allow), allow.changeJournal, allow.separateThisRegion],
       45,
     ),
     PublishParameters: task('PublishParameters', [

@@ -17,7 +17,7 @@ export class Witness extends Construct {
       functionName: names.witness,
       description: 'Tells whether the ElastiCache API of a member Region answers, as seen from here.',
       timeout: Duration.seconds(5),
-      may: [lookAtMembers(context)],
+      may: [describeMembers(context)],
     });
   }
 }
@@ -26,17 +26,17 @@ export class Witness extends Construct {
  * The clusters in their own Regions, and the same ids in this Region. Here no cluster has such an id, but any answer
  * shows that the witness itself can reach an API.
  */
-const lookAtMembers = (context: RegionContext): Grant => {
+const describeMembers = (context: RegionContext): Grant => {
   const members = Object.values(context.config.datastores).flatMap(({ replicationGroups }) =>
     Object.entries(replicationGroups),
   );
-  const look = (sid: string, among: readonly string[]) =>
+  const describe = (sid: string, among: readonly string[]) =>
     grant({ sid, actions: ['elasticache:DescribeReplicationGroups'], resources: [...new Set(among)] });
-  const there = look(
+  const there = describe(
     'LookAtMembers',
     members.map(([region, id]) => arns(context).replicationGroup(id, region)),
   );
-  const here = look(
+  const here = describe(
     'AskOwnApi',
     members.map(([, id]) => arns(context).replicationGroup(id, context.region)),
   );

@@ -1,9 +1,10 @@
 import { Duration } from 'aws-cdk-lib';
 import {
   Alarm,
+  AlarmRule,
   ComparisonOperator,
+  CompositeAlarm,
   type IAlarmAction,
-  Metric,
   Stats,
   TreatMissingData,
 } from 'aws-cdk-lib/aws-cloudwatch';
@@ -12,41 +13,46 @@ import type { Datastore } from '../../../functions/contract/config.ts';
 import { metrics, names } from '../../../functions/contract/names.ts';
 import { probeIntervalSeconds } from '../../../functions/contract/policy.ts';
 import { whatToDo } from '../runbook.ts';
-import { compositeAlarms } from './primary-down.ts';
+import type { Paging } from './parts.ts';
+import { metricOf, perMinute } from './parts.ts';
 
-export interface DatastoreAlarmsProps {
+export interface DatastoreAlarmsProps extends Paging {
   readonly name: string;
   readonly datastore: Datastore;
-  /** The URL or path of the runbook. */
-  readonly runbook: string;
-  readonly page: IAlarmAction;
   /** Starts the workflow. */
   readonly receive: IAlarmAction;
 }
 
 /**
- * The alarms on one datastore's metrics. Missing data does not count against a primary. It only pages people, through
- * `ProbeRan`.
+ * The alarms of one datastore. Missing data does not count against a primary.
+ *
+ * | alarm                                | action                                                       |
+ * |--------------------------------------|--------------------------------------------------------------|
+ * | `data-arriving`, `primary-reachable` | none: they are the inputs of the two composite alarms        |
+ * | `primary-down` (composite)           | starts the workflow; pages unless there are game days       |
+ * | `replication-broken` (composite)     | pages                                                        |
+ * | `probe-ran`                          | pages, also if data is missing                               |
  */
 export class DatastoreAlarms extends Construct {
-  constructor(scope: Construct, id: string, { name, datastore, runbook, page, receive }: DatastoreAlarmsProps) {
+  constructor(scope: Construct, id: string, props: DatastoreAlarmsProps) {
     super(scope, id);
-    const every = Duration.seconds(probeIntervalSeconds[datastore.profile]);
-    /** In alarm when two of three periods are bad. `MAXIMUM`, because one good reading makes its period good. */
+    const { name, datastore, runbook, page } = props;
+    const period = Duration.seconds(probeIntervalSeconds[datastore.profile]);
+    /** In alarm when two of three periods are bad. `MAXIMUM`, because one good check makes its period good. */
     const twoOfThree = { evaluationPeriods: 3, datapointsToAlarm: 2, treatMissingData: TreatMissingData.MISSING };
 
     const evidence = [
       new Alarm(this, 'DataArriving', {
         alarmName: names.dataArrivingAlarm(name),
         alarmDescription: `No data arrives in ${name} from its primary. ${whatToDo(runbook, 'data-arriving')}`,
-        metric: metricOf(metrics.dataArriving, { name, every, statistic: Stats.MAXIMUM }),
+        metric: metricOf(metrics.dataArriving, { name, period, statistic: Stats.MAXIMUM }),
         ...belowOne,
         ...twoOfThree,
       }),
       new Alarm(this, 'PrimaryReachable', {
         alarmName: names.primaryReachableAlarm(name),
         alarmDescription: `The published primary of ${name} takes no write from here. ${whatToDo(runbook, 'primary-reachable')}`,
-        metric: metricOf(metrics.primaryReachable, { name, every, statistic: Stats.MAXIMUM }),
+        metric: metricOf(metrics.primaryReachable, { name, period, statistic: Stats.MAXIMUM }),
         ...belowOne,
         ...twoOfThree,
       }),
@@ -55,7 +61,7 @@ export class DatastoreAlarms extends Construct {
     const ran = new Alarm(this, 'ProbeRan', {
       alarmName: names.probeRanAlarm(name),
       alarmDescription: `Nobody looked at ${name} for 3 minutes: an outage would go unnoticed. In the first 10 minutes after it was deployed, or after this Region came back from an outage, this ends by itself. ${whatToDo(runbook, 'probe-ran')}`,
-      metric: metricOf(metrics.probeRan, { name, every: Duration.minutes(1), statistic: Stats.SUM }),
+      metric: metricOf(metrics.probeRan, { name, ...perMinute }),
       ...belowOne,
       evaluationPeriods: 3,
       datapointsToAlarm: 3,
@@ -63,21 +69,37 @@ export class DatastoreAlarms extends Construct {
     });
     ran.addAlarmAction(page);
 
-    for (const composite of compositeAlarms(this, { name, datastore, runbook, page, receive }))
-      composite.node.addDependency(...evidence);
+    for (const composite of compositeAlarms(this, props)) composite.node.addDependency(...evidence);
   }
 }
 
 const belowOne = { threshold: 1, comparisonOperator: ComparisonOperator.LESS_THAN_THRESHOLD };
 
-const metricOf = (
-  metricName: string,
-  { name, every, statistic }: { readonly name: string; readonly every: Duration; readonly statistic: string },
-) =>
-  new Metric({
-    namespace: metrics.namespace,
-    metricName,
-    dimensionsMap: { [metrics.dimension]: name },
-    period: every,
-    statistic,
+const compositeAlarms = (
+  scope: Construct,
+  { name, datastore, runbook, page, receive }: DatastoreAlarmsProps,
+): readonly CompositeAlarm[] => {
+  const noData = `ALARM("${names.dataArrivingAlarm(name)}")`;
+  const reachable = `OK("${names.primaryReachableAlarm(name)}")`;
+
+  // NOT OK instead of ALARM: if this network cannot tell whether the primary is reachable, the workflow must still
+  // start and assess the outage.
+  const primaryDown = new CompositeAlarm(scope, 'PrimaryDown', {
+    compositeAlarmName: names.primaryDownAlarm(name),
+    alarmDescription: `No data arrives in ${name} and its primary is not known to be reachable. ${whatToDo(runbook, 'primary-down')}`,
+    alarmRule: AlarmRule.fromString(`${noData} AND NOT ${reachable}`),
   });
+  primaryDown.addAlarmAction(receive);
+  // For a pager that reads only CloudWatch's messages, this is the one page of a lost primary. A game day forces this
+  // alarm while nothing is wrong, and must wake nobody.
+  if (datastore.gameDays === undefined) primaryDown.addAlarmAction(page);
+
+  const replicationBroken = new CompositeAlarm(scope, 'ReplicationBroken', {
+    compositeAlarmName: names.replicationBrokenAlarm(name),
+    alarmDescription: `No data arrives in ${name}. When this network last reached the primary, that took writes. ${whatToDo(runbook, 'replication-broken')}`,
+    alarmRule: AlarmRule.fromString(`${noData} AND ${reachable}`),
+  });
+  replicationBroken.addAlarmAction(page);
+
+  return [primaryDown, replicationBroken];
+};

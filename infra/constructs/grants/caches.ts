@@ -9,14 +9,14 @@ import { type Grant, grant } from './grant.ts';
 export const cacheGrants = (context: RegionContext) => {
   const arn = arns(context);
   const here = datastoresAt(context);
-  const lookAtGroups = (sid: string, regions: readonly string[]) => ({
+  const describeGroups = (sid: string, regions: readonly string[]) => ({
     sid,
     actions: ['elasticache:DescribeGlobalReplicationGroups'],
     resources: ['*'],
     conditions: { StringEquals: { 'aws:RequestedRegion': regions } },
     because: 'The guide lists both the group and * for this read; only * is sure to answer.',
   });
-  const { statements: lookAtOwnMember } = grant({
+  const { statements: describeOwnMember } = grant({
     sid: 'ReadOwnMember',
     actions: ['elasticache:DescribeReplicationGroups'],
     resources: here.map(([, { replicationGroups }]) =>
@@ -26,9 +26,9 @@ export const cacheGrants = (context: RegionContext) => {
 
   return {
     /** Read only the roles, from the API of every member Region. */
-    readRoles: { statements: [lookAtGroups('ReadRoles', [context.region, ...otherRegions(context)])] },
+    readRoles: { statements: [describeGroups('ReadRoles', [context.region, ...otherRegions(context)])] },
     /** Read the roles and this Region's own cluster, from the API of this Region only. */
-    readTopologyHere: { statements: [lookAtGroups('ReadRolesHere', [context.region]), ...lookAtOwnMember] },
+    readTopologyHere: { statements: [describeGroups('ReadRolesHere', [context.region]), ...describeOwnMember] },
     /** The one call that changes which Region is primary, at this Region's endpoint only. */
     promoteThisRegion: grant({
       sid: 'PromoteThisRegion',
@@ -48,7 +48,7 @@ export const cacheGrants = (context: RegionContext) => {
         .map(([, { globalReplicationGroupId }]) => arn.globalReplicationGroup(globalReplicationGroupId)),
       conditions: { StringEquals: { 'aws:RequestedRegion': context.region } },
     }),
-    /** Read the clusters of all member Regions. A published record counts only if the API of its Region confirms it. */
+    /** Read the clusters of all member Regions. A parameter counts only if the API of its Region confirms it. */
     readMembers: grant({
       sid: 'ReadMembers',
       actions: ['elasticache:DescribeReplicationGroups'],

@@ -23,7 +23,7 @@ export interface Statement extends PolicyStatementProps {
  * policies, but never splits a statement. A managed policy holds 6,144 characters.
  * https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_iam-quotas.html
  */
-const mostCharacters = 4500;
+const maxCharacters = 4500;
 
 /** Splits a list so that each part is short enough for one statement. */
 export const inStatements = <T>(items: readonly T[], lengthOf: (item: T) => number): readonly (readonly T[])[] => {
@@ -31,7 +31,7 @@ export const inStatements = <T>(items: readonly T[], lengthOf: (item: T) => numb
   let length = Number.POSITIVE_INFINITY;
   for (const item of items) {
     length += lengthOf(item);
-    if (length <= mostCharacters) parts.at(-1)?.push(item);
+    if (length <= maxCharacters) parts.at(-1)?.push(item);
     else {
       parts.push([item]);
       length = lengthOf(item);

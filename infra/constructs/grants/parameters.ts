@@ -8,7 +8,7 @@ import { grant } from './grant.ts';
 const any = '*';
 const because = 'One pattern below /failover/ stands for the same parameter of every datastore.';
 
-/** Permissions for Parameter Store: the published records, the switch, and the acknowledgement. */
+/** Permissions for Parameter Store: the published endpoints, the switch, and the acknowledgement. */
 export const parameterGrants = (context: RegionContext) => {
   const arn = arns(context);
   const here = datastoresAt(context);
@@ -27,13 +27,13 @@ export const parameterGrants = (context: RegionContext) => {
     });
 
   return {
-    /** The published records of every member Region. */
+    /** The published endpoints of every member Region. */
     readEndpoints: read('ReadEndpoints', [context.region, ...otherRegions(context)].map(endpoint)),
     readOwnEndpoint: read('ReadOwnEndpoint', [endpoint(context.region)]),
     readSwitch: read('ReadSwitch', [arn.parameter(names.switchParameter(any))]),
     /** Whether a person has acknowledged the last promotion. */
     readAcknowledged: read('ReadAcknowledged', [arn.parameter(names.acknowledgedParameter(any))]),
-    /** The plain parameters, which an interrupted publication may have left behind the record. */
+    /** The plain parameters, which an interrupted publication may have left behind the JSON parameter. */
     readPlainCopies: read('ReadPlainCopies', plainCopies),
     /** A Region writes only its own parameters. */
     publishEndpoint: grant({

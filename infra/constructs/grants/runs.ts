@@ -45,7 +45,7 @@ export const executionGrants = (context: RegionContext) => {
       ],
     }),
     /** Find out whether the run that holds a claim has ended. */
-    lookAtRuns: grant({
+    describeRuns: grant({
       sid: 'LookAtRuns',
       actions: ['states:DescribeExecution'],
       resources: [arn.executions],

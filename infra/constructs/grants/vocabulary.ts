@@ -38,13 +38,13 @@ const readSituation = (allow: Grants) => [
  * What it takes to assess an outage. `AssessHealth` does it first. `PromoteRegion` and `SwitchOver` repeat it just
  * before they call ElastiCache.
  */
-export const weighOutage = (allow: Grants) => [...readSituation(allow), allow.askWitness, allow.readAlarms];
+export const assessOutage = (allow: Grants) => [...readSituation(allow), allow.askWitness, allow.readAlarms];
 
 /**
  * What it takes to read everything again before a separation. Alarms and the witness are left out, because they have
  * confirmed the outage before.
  */
-export const weighSeparation = (allow: Grants) => [...readSituation(allow), allow.readReplicationLag];
+export const assessSeparation = (allow: Grants) => [...readSituation(allow), allow.readReplicationLag];
 
 /** What it takes to decide what to publish. `readAlarms` only serves to check that the clients' alarms exist. */
-export const weighPublication = (allow: Grants) => [...readSituation(allow), allow.readAlarms];
+export const assessPublication = (allow: Grants) => [...readSituation(allow), allow.readAlarms];

@@ -19,7 +19,7 @@ interface Wanted {
  * The account and Region of the stack that holds a construct. Names and grants contain both, so they must match the
  * configuration. Throws an error of one line that says what to correct.
  */
-export const ownPlace = (scope: Construct, { config, region: named, among }: Wanted): RegionContext => {
+export const stackContext = (scope: Construct, { config, region: named, among }: Wanted): RegionContext => {
   // The app may have added to the configuration after `defineConfig` checked it.
   const tokens = tokensIn(config);
   if (tokens.length > 0) throw new InvalidConfig(tokens.map(problemLine));

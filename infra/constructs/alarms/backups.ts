@@ -1,0 +1,44 @@
+import { Duration } from 'aws-cdk-lib';
+import { Alarm, Stats, TreatMissingData } from 'aws-cdk-lib/aws-cloudwatch';
+import type { IFunction } from 'aws-cdk-lib/aws-lambda';
+import type { Construct } from 'constructs';
+import { intervalMs } from '../../../functions/contract/backups.ts';
+import { metrics, names } from '../../../functions/contract/names.ts';
+import { whatToDo } from '../runbook.ts';
+import type { Paging } from './parts.ts';
+import { metricOf, perMinute, threeOfFive } from './parts.ts';
+
+/** `caches-unwatched` pages while `WatchCaches` fails. */
+export const pageIfUnwatched = (
+  scope: Construct,
+  { watch, page, runbook }: Paging & { readonly watch: IFunction },
+): void =>
+  new Alarm(scope, 'Unwatched', {
+    alarmName: names.operationAlarm('caches-unwatched'),
+    alarmDescription: `Nobody can look at the caches that are backed up. ${whatToDo(runbook, 'caches-unwatched')}`,
+    metric: watch.metricErrors(perMinute),
+    threshold: 1,
+    ...threeOfFive,
+    treatMissingData: TreatMissingData.NOT_BREACHING,
+  }).addAlarmAction(page);
+
+/**
+ * `backup-age` pages if the newest backup is too old, or if its age is no longer measured. A new alarm, which has no
+ * data yet, does not page.
+ */
+export const pageOnBackupAge = (
+  scope: Construct,
+  { name, every, page, runbook }: Paging & { readonly name: string; readonly every: string },
+): void => {
+  const alarm = new Alarm(scope, `Age-${name}`, {
+    alarmName: names.backupAgeAlarm(name),
+    alarmDescription: `The newest complete backup of ${name} is older than twice ${every}, or there is none. ${whatToDo(runbook, 'backup-age')}`,
+    metric: metricOf(metrics.backupAge, { name, period: Duration.hours(1), statistic: Stats.MAXIMUM }),
+    threshold: Duration.millis(2 * intervalMs(every)).toHours({ integral: false }),
+    evaluationPeriods: 3,
+    datapointsToAlarm: 3,
+    treatMissingData: TreatMissingData.MISSING,
+  });
+  alarm.addAlarmAction(page);
+  alarm.addInsufficientDataAction(page);
+};
