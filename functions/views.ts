@@ -6,7 +6,16 @@
  */
 export type CallResult<T> =
   | { readonly outcome: 'answered'; readonly value: T }
-  | { readonly outcome: 'dark' | 'refused' | 'unknown'; readonly detail: string };
+  | {
+      readonly outcome: 'dark' | 'refused' | 'unknown';
+      /** For people. No decision reads it. */
+      readonly detail: string;
+      /**
+       * The error's name from AWS, such as `AccessDenied`, or its code from the network, such as `ECONNRESET`. It is
+       * never stored, and never sent to another Region: older versions parse strictly.
+       */
+      readonly code?: string;
+    };
 
 /**
  * A Global Datastore as one Region's API reports it. Roles and statuses are plain strings, because AWS adds new values.

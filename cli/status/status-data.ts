@@ -19,6 +19,6 @@ export const statusData = ({ name, service, regions, record, lastChange, readAt 
     claim: valueIfAnswered(incident)?.claim,
     approval: valueIfAnswered(incident)?.approval,
   })),
-  record,
+  record: record && (record.outcome === 'answered' ? record : { outcome: record.outcome, detail: record.detail }),
   lastChange,
 });

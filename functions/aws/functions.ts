@@ -77,8 +77,8 @@ export const functions: Adapter<Functions> = (runtime) => {
 
 const About = z.object({ deployment: z.string().optional() });
 
-/** The error of an invoked function, under the error's own name. */
+/** The error of an invoked function, under the error's own name. Its code tells it from an error of Lambda. */
 const failureOf = (name: string, answer: unknown): Error => {
   const { errorType, errorMessage } = { errorType: 'FunctionError', errorMessage: 'no message', ...Object(answer) };
-  return Object.assign(new Error(`${name}: ${errorMessage}`), { name: String(errorType) });
+  return Object.assign(new Error(`${name}: ${errorMessage}`), { name: String(errorType), code: 'FunctionError' });
 };

@@ -36,7 +36,7 @@ export const attempt = async <T>(ask: () => Promise<T>): Promise<CallResult<T>> 
   try {
     return { outcome: 'answered', value: await ask() };
   } catch (error) {
-    return { outcome: failureKindOf(error), detail: oneSentence(error) };
+    return { outcome: failureKindOf(error), detail: oneSentence(error), ...codeOf(error) };
   }
 };
 
@@ -54,6 +54,12 @@ const shapeOf = (error: object) => ({
   // If several addresses were tried, each has its own error.
   parts: 'errors' in error && Array.isArray(error.errors) ? error.errors : [],
 });
+
+/** The name `Error` says nothing, so it is no code. */
+const codeOf = (error: unknown): { readonly code?: string } => {
+  const { name, code = name } = shapeOf(Object(error));
+  return code === undefined || code === 'Error' ? {} : { code };
+};
 
 const statusIn = (metadata: unknown): number | undefined =>
   typeof metadata === 'object' && metadata !== null && 'httpStatusCode' in metadata
@@ -77,7 +83,7 @@ export const attemptOrUnknown = async <T>(ask: () => Promise<T>): Promise<CallRe
   try {
     return { outcome: 'answered', value: await ask() };
   } catch (error) {
-    return { outcome: 'unknown', detail: messageOf(error) };
+    return { outcome: 'unknown', detail: messageOf(error), ...codeOf(error) };
   }
 };
 

@@ -252,7 +252,7 @@ const overwritten = (theirs: Facts['theirs'], facts: Facts = {}): Facts => {
     ...facts,
     rest: {
       ...facts.rest,
-      published: new Map([
+      published: new Map<string, PublishedResult>([
         [east, there],
         [west, garbled],
       ]),

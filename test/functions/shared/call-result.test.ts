@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { FailureKind } from '../../../functions/shared/call-result.ts';
-import { attempt, failureKindOf } from '../../../functions/shared/call-result.ts';
+import { attempt, attemptOrUnknown, failureKindOf } from '../../../functions/shared/call-result.ts';
 import { errorMessage, isRefusal } from '../../../functions/shared/errors.ts';
 
 const coded = (code: string) => Object.assign(new Error('any'), { code });
@@ -42,11 +42,21 @@ test.each<[detail: string, thrown: unknown]>([
   ['null', null],
   ['x'.repeat(300), 'x'.repeat(400)],
   [`Error: ${'x'.repeat(293)}`, new Error('x'.repeat(400))],
-])('a failed look becomes an unknown outcome with one short line (case %#)', async (detail, thrown) => {
-  await expect(attempt(() => Promise.reject(thrown))).resolves.toEqual({ outcome: 'unknown', detail });
+])('a failed call becomes an unknown outcome with one short line (case %#)', async (detail, thrown) => {
+  await expect(attempt(() => Promise.reject(thrown))).resolves.toMatchObject({ outcome: 'unknown', detail });
 });
 
-test('a successful look returns the answer', async () => {
+test.each([
+  ['AccessDenied', status(403, 'AccessDenied')],
+  ['ECONNRESET', coded('ECONNRESET')],
+  [undefined, new Error('any')],
+  [undefined, null],
+])('a failed call has the code %s', async (code, thrown) => {
+  for (const call of [attempt, attemptOrUnknown])
+    expect(Object(await call(() => Promise.reject(thrown))).code).toBe(code);
+});
+
+test('a successful call returns the answer', async () => {
   await expect(attempt(async () => 7)).resolves.toEqual({ outcome: 'answered', value: 7 });
 });
 
