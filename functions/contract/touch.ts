@@ -115,6 +115,8 @@ export const TouchAnswer = z.strictObject({
       wrote: z.boolean(),
       /** The error code of a refused command. READONLY means that the published primary is no longer the primary. */
       refusal: z.string().optional(),
+      /** The published host, or that of a shard, does not exist in DNS. */
+      code: z.literal('NoSuchHost').optional(),
       detail: z.string().optional(),
       cutShort: CutShort.optional(),
     })

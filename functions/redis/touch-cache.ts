@@ -37,8 +37,10 @@ export const touchRemote = async (
     writeCanary(node, { tag, token }),
   );
   const refusal = results.find(({ failure }) => failure?.refusal)?.failure?.refusal;
+  const code = results.find(({ failure }) => failure?.code)?.failure?.code;
   return {
     ...outcome,
+    ...(code && { code }),
     wrote: results.length > 0 && results.every(({ value }) => value === true),
     ...(refusal && { refusal }),
     ...detailOf(results),

@@ -1,17 +1,9 @@
+import { parseCause } from '../contract/error-code.ts';
 import * as catalogue from '../contract/errors.ts';
 import type { CaughtError } from '../contract/run-state.ts';
 
-/** The message of a function's error. Step Functions passes such an error on as JSON text in `Cause`. */
-export const errorMessage = ({ Cause }: CaughtError): string => {
-  if (Cause === undefined) return 'no cause was given';
-  try {
-    const parsed: unknown = JSON.parse(Cause);
-    if (typeof parsed === 'object' && parsed !== null && 'errorMessage' in parsed) return String(parsed.errorMessage);
-  } catch {
-    // No JSON, so no function's error: the text itself is the message.
-  }
-  return Cause;
-};
+/** The message of an error that Step Functions has caught, for people. */
+export const errorMessage = (error: CaughtError): string => parseCause(error).message;
 
 /** The advice of the error catalogue for one of our own errors. Undefined for any other error. */
 export const remedyOf = (name: string): string | undefined =>

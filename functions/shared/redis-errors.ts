@@ -7,6 +7,8 @@ export interface CacheFailure {
   readonly reach: Reach;
   /** The error code in the server's reply, such as READONLY. */
   readonly refusal?: string;
+  /** The host does not exist in DNS. */
+  readonly code?: 'NoSuchHost';
   readonly detail: string;
 }
 
@@ -25,9 +27,10 @@ const closed = /^(Connection is closed|Stream isn't writeable)/;
  * silent. Anything else, such as a reply that makes no sense, is `unknown`.
  */
 export const cacheFailureOf = (error: unknown): CacheFailure => {
-  const { name, message } = textsOf(error);
+  const { name, message, code } = textsOf(error);
   const detail = plainLine(`${name}: ${message}`.slice(0, 200));
   if (name === 'ReplyError') return { reach: 'alive', refusal: wordOf(message), detail };
+  if (code === 'ENOTFOUND') return { reach: 'unreachable', code: 'NoSuchHost', detail };
   return { reach: isUnreachable(error) ? 'unreachable' : 'unknown', detail };
 };
 

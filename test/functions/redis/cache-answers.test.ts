@@ -26,7 +26,6 @@ test.each([
 
 test.each<[reach: string, what: string, error: unknown]>([
   ['unreachable', 'no connection', coded('ECONNREFUSED')],
-  ['unreachable', 'no name', coded('ENOTFOUND')],
   ['unreachable', 'a bad certificate', coded('CERT_HAS_EXPIRED')],
   ['unreachable', 'no answer in time', { name: 'TimeoutError' }],
   ['unreachable', 'a connection that ended', new Error('Connection is closed.')],
@@ -38,6 +37,10 @@ test.each<[reach: string, what: string, error: unknown]>([
   ['unknown', 'nothing', undefined],
 ])('a cache is %s: %s', (reach, _, error) => {
   expect(cacheFailureOf(error)).toEqual({ reach, detail: expect.any(String) });
+});
+
+test('a host that does not exist has a code of its own', () => {
+  expect(cacheFailureOf(coded('ENOTFOUND'))).toMatchObject({ reach: 'unreachable', code: 'NoSuchHost' });
 });
 
 test('a failure is described in one line of at most 200 characters', () => {

@@ -1,0 +1,32 @@
+import type { CaughtError } from './run-state.ts';
+
+const errorCodes = ['NoLongerNeeded', 'ChangeInProgress', 'OwnApiUnread', 'SecondSeparation'] as const;
+
+/**
+ * What a later state must know about an error, beyond its name.
+ *
+ * - `NoLongerNeeded`: the last check before the call saw the primary come back, or this Region promoted already.
+ * - `ChangeInProgress`: that check saw the Global Datastore changing.
+ * - `OwnApiUnread`: this Region's API does not answer, so nobody sees what became of the call.
+ * - `SecondSeparation`: another cluster is leaving the Global Datastore, or has left it.
+ */
+export type ErrorCode = (typeof errorCodes)[number];
+
+/** Step Functions passes on only the name and the message of an error. So the code travels in front of the message. */
+export const withCode = (code: ErrorCode | undefined, message: string): string =>
+  code === undefined ? message : `[${code}] ${message}`;
+
+/**
+ * The code and the message of a caught error. If a function failed, `Cause` is the JSON of its error. Any other cause
+ * is the message itself.
+ */
+export const parseCause = (error: CaughtError | undefined): { readonly code?: ErrorCode; readonly message: string } => {
+  const { Cause = 'no cause was given' } = error ?? {};
+  try {
+    const message = String(JSON.parse(Cause).errorMessage ?? Cause);
+    const code = errorCodes.find((each) => message.startsWith(withCode(each, '')));
+    return { code, message: message.slice(withCode(code, '').length) };
+  } catch {
+    return { message: Cause };
+  }
+};
