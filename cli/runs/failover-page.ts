@@ -26,7 +26,14 @@ export const failoverPage = async (session: Session, { arn, end, state }: EndedR
     const service = availabilityAtClose(whole.assessment, { servedSince: undefined, now, heldBy: outcome.heldBy });
     const evidence = whole.assessment?.evidence;
     const before = evidence && availabilityFromEvidence(evidence);
-    const page = outcomePage({ outcome: { ...outcome, plan: [] }, run: whole.run, service, before, evidence });
+    const page = outcomePage({
+      outcome: { ...outcome, plan: [] },
+      run: whole.run,
+      state: whole,
+      service,
+      before,
+      evidence,
+    });
     const facts = [...page.facts, ...plannedLoss(whole, outcome), ...(outcome.plan ?? []).flatMap(plannedLines)];
     return { ...page, facts, requests: [...(page.requests ?? []), ...overrideOfPlan(whole, outcome)] };
   }

@@ -14,9 +14,18 @@ const Confirmation = z.strictObject({
   verdict: Verdict,
   /** Whether it was observed from outside this Region: by the witness, or by a client alarm in another Region. */
   outside: z.boolean(),
+  /**
+   * Why a test write did not pass, if that matters for what clients can do. `LoginRefused`: clients may use another
+   * login than ours. `NoSuchHost`: the published host does not exist in DNS.
+   */
+  code: z.enum(['WritesRefused', 'LoginRefused', 'NoSuchHost']).optional(),
   detail: z.string(),
 });
 export type Confirmation = z.infer<typeof Confirmation>;
+
+/** Why a Region's member may not be promoted. `NoKeys`: the cache or one of its shards is empty. */
+export const FaultCode = z.enum(['Membership', 'ShardNotReady', 'CacheDown', 'Unread', 'NoKeys']);
+export type FaultCode = z.infer<typeof FaultCode>;
 
 /**
  * Who wants the change. `automatic`: our own triggers, after an outage. `manual`: a person, after an outage. `planned`:
@@ -80,6 +89,8 @@ export const Evidence = z.strictObject({
   target: z.strictObject({
     /** What is wrong with this Region's member. Empty if the member may be promoted. */
     faults: z.array(z.string()),
+    /** The code of each fault, in the same order. Absent without faults, and in what an earlier release stored. */
+    faultCodes: z.array(FaultCode).optional(),
     /**
      * How much may be lost, in milliseconds: the delay of the last heartbeat that arrived, measured while data flowed.
      * If heartbeats had stopped long before the primary was last reached or last served clients, the time in between is
@@ -140,6 +151,8 @@ export type Objection = z.infer<typeof Objection>;
  */
 export const Decision = z.strictObject({
   action: z.enum(['promote', 'adopt', 'wait', 'ask', 'hold']),
+  /** The guard that `reason` is about, if there is one. */
+  code: Guard.optional(),
   reason: z.string(),
   objections: z.array(Objection),
   waived: z.array(Objection),

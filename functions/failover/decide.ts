@@ -3,7 +3,6 @@ import type { Assessment, Run } from '../contract/execution.ts';
 import { isDryRun } from '../contract/execution.ts';
 import type { Policy } from '../contract/policy.ts';
 import type { Guard } from '../contract/request.ts';
-import { cacheDown } from '../health/candidate.ts';
 import { situations } from '../health/situation.ts';
 import { journalBehindBy } from '../state/journal-behind.ts';
 import { askedAbout } from './approval.ts';
@@ -35,20 +34,14 @@ export const decide = (evidence: Evidence, policy: Policy, now: number): Decisio
   const all = objections(evidence, policy, now);
   const waived = all.filter(({ guard }) => isWaived(guard, evidence));
   const open = all.filter(({ guard }) => !isWaived(guard, evidence));
-  const result = (action: Decision['action'], reason: string): Decision => ({
-    action,
-    reason,
-    objections: open,
-    waived,
-  });
 
   for (const action of severity) {
     const first = open.find(({ guard }) => consequence(guard, evidence, policy, now) === action);
-    if (first) return result(action, reasonOf(first));
+    if (first) return { action, ...because(first), objections: open, waived };
   }
   const question = questionFirst(evidence, waived);
-  if (question !== undefined) return result('ask', question);
-  return result('promote', 'no data arrives, the outage is confirmed, and nothing speaks against it');
+  const reason = question ?? 'no data arrives, the outage is confirmed, and nothing speaks against it';
+  return { action: question === undefined ? 'promote' : 'ask', reason, objections: open, waived };
 };
 
 /** A switchover moves a healthy primary, so there is no hurry: a single objection holds it. */
@@ -58,7 +51,7 @@ const decideSwitchover = (evidence: Evidence, policy: Policy, now: number): Deci
   const against = already ? [already] : all;
   const [first] = against;
   return first
-    ? { action: 'hold', reason: reasonOf(first), objections: against, waived: [] }
+    ? { action: 'hold', ...because(first), objections: against, waived: [] }
     : {
         action: 'promote',
         reason: 'clients are served, data arrives, and nothing speaks against it',
@@ -79,7 +72,7 @@ export const questionFirst = (evidence: Evidence, waived: readonly Objection[]):
 const isWaived = (guard: Guard, { trigger, override }: Evidence): boolean =>
   trigger === 'manual' && override.includes(guard);
 
-const reasonOf = ({ guard, reason }: Objection): string => `${guard}: ${reason}`;
+const because = ({ guard, reason }: Objection) => ({ code: guard, reason: `${guard}: ${reason}` });
 
 /** This Region already sees itself as PRIMARY. Nothing is promoted; at most, this Region is published. */
 const decideAdoption = (evidence: Evidence, policy: Policy, now: number): Decision => {
@@ -89,6 +82,7 @@ const decideAdoption = (evidence: Evidence, policy: Policy, now: number): Decisi
   if (trigger === 'automatic')
     return {
       action: 'hold',
+      code: 'AlreadyPrimary',
       reason: `${here} is the primary already; Reconcile publishes it`,
       objections: all,
       waived: [],
@@ -99,7 +93,7 @@ const decideAdoption = (evidence: Evidence, policy: Policy, now: number): Decisi
   if (!first)
     return { action: 'adopt', reason: `${here} is the primary already: publish and verify it`, objections: [], waived };
   const action = guardTable[first.guard].waitWhile?.(evidence, policy, now) ? 'wait' : 'hold';
-  return { action, reason: reasonOf(first), objections: open, waived };
+  return { action, ...because(first), objections: open, waived };
 };
 
 const adoptionObjections = (evidence: Evidence): Objection[] => {
@@ -120,10 +114,10 @@ const adoptionObjections = (evidence: Evidence): Objection[] => {
   if (roles.requested !== undefined && roles.requested !== here)
     found.push({ guard: 'UnexpectedPrimary', reason: `the primary is ${here}, expected was ${roles.requested}` });
   // The run would take an epoch and wait for writes. That epoch could outrank the failover of another Region.
-  if (evidence.target.faults.includes(cacheDown))
+  if (evidence.target.faultCodes?.includes('CacheDown'))
     found.push({
       guard: 'TargetUnfit',
-      reason: `${here} is the primary, and ${cacheDown}: repair it, or fail over to another Region`,
+      reason: `${here} is the primary, and its cache does not answer: repair it, or fail over to another Region`,
     });
   if (unjournaled) found.push({ guard: 'JournalBehind', reason: journalBehindBy(unjournaled) });
   return found;
@@ -169,6 +163,11 @@ export const afterApproval = (second: Decision, known: readonly Guard[]): Decisi
   if (second.action !== 'ask') return second;
   const fresh = askedAbout(second).find(({ guard }) => !known.includes(guard));
   return fresh
-    ? { ...second, action: 'hold', reason: `people approved before this was known: ${fresh.guard}: ${fresh.reason}` }
+    ? {
+        ...second,
+        action: 'hold',
+        code: fresh.guard,
+        reason: `people approved before this was known: ${fresh.guard}: ${fresh.reason}`,
+      }
     : { ...second, action: 'promote', reason: `approved by people, though ${second.reason}` };
 };

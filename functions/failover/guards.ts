@@ -1,4 +1,5 @@
 import type { Confirmation, Evidence, Objection, Trigger } from '../contract/evidence.ts';
+import { switchUnreadable } from '../contract/execution.ts';
 import type { Policy } from '../contract/policy.ts';
 import { type Guard, guards, switchoverGuards } from '../contract/request.ts';
 import { reportedLoss } from '../health/data-loss.ts';
@@ -15,7 +16,7 @@ const seconds = (ms: number): string => `${Math.round(ms / 100) / 10} s`;
 const automationOff: Check = (evidence) => {
   const { automation, switchNote } = evidence;
   const because = switchNote === undefined ? '' : ` (${switchNote})`;
-  if (automation === 'unreadable') return `the switch cannot be read, which counts as off${because}`;
+  if (automation === 'unreadable') return `${switchUnreadable}, which counts as off${because}`;
   return automation === 'off' || automation === 'observe' ? `the switch is at ${automation}${because}` : undefined;
 };
 

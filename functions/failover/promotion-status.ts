@@ -1,3 +1,4 @@
+import { type ErrorCode, withCode } from '../contract/error-code.ts';
 import {
   AnotherRegionPromoted,
   PrimaryTakesNoWrites,
@@ -21,7 +22,7 @@ import { isStandalone, onlyPrimary } from '../state/roles.ts';
 /** The progress of a promotion or a separation. */
 type Progress =
   | { readonly state: 'done'; readonly detail: string; readonly separated?: true }
-  | { readonly state: 'pending'; readonly detail: string }
+  | { readonly state: 'pending'; readonly detail: string; readonly code?: ErrorCode }
   /** Another Region was promoted meanwhile. */
   | { readonly state: 'elsewhere'; readonly detail: string };
 
@@ -43,7 +44,7 @@ export const promotionProgress = ({ intent, group, member, touch }: PromotionObs
   const own = valueIfAnswered(member);
   if (own && isStandalone(own)) return alone(intent, own, touch);
   const primary = view && onlyPrimary(view);
-  if (!view || !own) return { state: 'pending', detail: "this Region's own API does not answer" };
+  if (!view || !own) return { state: 'pending', code: 'OwnApiUnread', detail: "this Region's own API does not answer" };
   // If the roles were unclear at the time of the call, `from` is unknown and equals `to`. Any other primary may then be
   // the old one.
   const fromKnown = !isPromotion(intent) || intent.from !== intent.to;
@@ -97,7 +98,7 @@ export const whyOver = (waiting: Waiting): Error | undefined => {
   const { state, intent, progress } = waiting;
   if (progress.state === 'elsewhere') return new AnotherRegionPromoted(progress.detail);
   if (intent.separateCalledAt) return separationOver(waiting, intent.separateCalledAt);
-  if (state.separationError) return new SeparationNotCalled(`${named(state.separationError)}; ${progress.detail}`);
+  if (state.separationError) return new SeparationNotCalled(ending(`${named(state.separationError)};`, progress));
   return promotionOver(waiting);
 };
 
@@ -140,5 +141,9 @@ const primaryIn = (group: CallResult<GroupView>): Region | undefined => {
 const named = (error: CaughtError): string => `${error.Error}: ${errorMessage(error)}`;
 const noEffect = (calledAt: string): string =>
   `no effect of the call noted at ${calledAt} is to be seen: the group is as before`;
-const late = (sinceMs: number, { detail }: Progress): string =>
-  `${Math.round(sinceMs / 1000)} s after the call: ${detail}`;
+const late = (sinceMs: number, progress: Progress): string =>
+  ending(`${Math.round(sinceMs / 1000)} s after the call:`, progress);
+
+/** The message of a failure that ends with the progress, and has its code. */
+const ending = (text: string, progress: Progress): string =>
+  withCode('code' in progress ? progress.code : undefined, `${text} ${progress.detail}`);

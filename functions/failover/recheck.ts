@@ -1,7 +1,9 @@
 import type { Epoch } from '../contract/epoch.ts';
+import { withCode } from '../contract/error-code.ts';
 import { PlanChanged } from '../contract/errors.ts';
 import type { Decision, Evidence } from '../contract/evidence.ts';
 import type { Region } from '../contract/region.ts';
+import type { Guard } from '../contract/request.ts';
 import type { CallResult, GroupView } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { compareEpochs, formatEpoch } from '../state/epoch.ts';
@@ -18,16 +20,15 @@ const findings: Readonly<Record<Otherwise, string>> = {
   adopt: 'found the promotion done',
 };
 
-/** Why a run stops, if the check right before the promotion call does not confirm its decision. */
-export const lastCheckFound = (action: Otherwise, reason: string): string =>
-  `the last check before the call ${findings[action]}: ${reason}`;
+/** The error with which a run stops, if the check right before the promotion call does not confirm its decision. */
+export const planChanged = (action: Otherwise, { code, reason }: Pick<Decision, 'code' | 'reason'>): PlanChanged => {
+  const isNeedless = action === 'hold' && needless.some((guard) => guard === code);
+  const found = isNeedless ? 'NoLongerNeeded' : code === 'ChangeInProgress' ? code : undefined;
+  return new PlanChanged(withCode(found, `the last check before the call ${findings[action]}: ${reason}`));
+};
 
-const overtaken = new RegExp(
-  `(${findings.hold}|${findings.adopt}): (DataStillArriving|NotPersistent|\\S+ is the primary already)\\b`,
-);
-
-/** Whether that check saw the primary come back, or saw that somebody else had promoted this Region. */
-export const foundNoNeed = (reason: string): boolean => overtaken.test(reason);
+/** Guards that show that the primary is back, or that somebody else has promoted this Region. */
+const needless: readonly Guard[] = ['DataStillArriving', 'NotPersistent', 'AlreadyPrimary'];
 
 /** The greatest age of evidence at the moment of a call, counted from the start of its first read. */
 const evidenceLimitMs = 20_000;

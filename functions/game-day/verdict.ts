@@ -1,9 +1,11 @@
 import type { Datastore } from '../contract/config.ts';
-import type { Outcome } from '../contract/execution.ts';
+import type { Objection } from '../contract/evidence.ts';
+import { type Outcome, switchUnreadable } from '../contract/execution.ts';
 import { isBlocking } from '../contract/findings.ts';
 import type { Criterion, GameDayReport, GameDayState, Move, UnopenedGameDay } from '../contract/game-day.ts';
 import type { Incident, Obstacle } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
+import type { Guard } from '../contract/request.ts';
 import type { CallResult, GroupView } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { errorMessage } from '../shared/errors.ts';
@@ -50,10 +52,19 @@ export const whyNoGameDay = ({
  * Reasons for a hold that end the move: somebody else has acted, or there is a real outage, which comes before a game
  * day.
  */
-const final = /^(OutageInProgress|UnexpectedPrimary|AlreadyPrimary|Separated|AutomationOff)\b/;
+const final: readonly Guard[] = [
+  'OutageInProgress',
+  'UnexpectedPrimary',
+  'AlreadyPrimary',
+  'Separated',
+  'AutomationOff',
+];
 
-/** Holds because something could not be read. AWS may throttle calls for minutes. */
-const unread = /^(RolesUnclear|AutomationOff: the switch cannot be read)/;
+/** Whether a run held because something could not be read. AWS may throttle calls for minutes. */
+const isUnread = (cause: Objection | undefined): boolean =>
+  cause?.guard === 'RolesUnclear' || (cause?.guard === 'AutomationOff' && cause.reason.startsWith(switchUnreadable));
+
+const isFinal = (cause: Objection | undefined): boolean => final.some((guard) => guard === cause?.guard);
 
 /** After a promotion the Global Datastore stays `modifying` for minutes, and ElastiCache refuses another one. */
 const longestChangeMs = 15 * minuteMs;
@@ -62,23 +73,25 @@ const longestChangeMs = 15 * minuteMs;
  * Whether a run that held for a temporary reason is started again. Runs that held because something could not be read,
  * or for a change, do not count for the other reasons: after either, the Regions need some time to agree.
  */
-const isPassing = (reason: string, { attempt, unread: blind = 0, changing }: Move): boolean => {
+const isPassing = (cause: Objection | undefined, { attempt, unread: blind = 0, changing }: Move): boolean => {
   const others = attempt - (changing?.attempts ?? 0);
-  if (unread.test(reason)) return others < 40;
-  return !final.test(reason) && others - blind < 5;
+  if (isUnread(cause)) return others < 40;
+  return !isFinal(cause) && others - blind < 5;
 };
 
 /** What the result of a run means for the move that the run was started for. */
 export const moveOf = (output: Partial<Outcome> | undefined, before: Move): Move => {
   const { execution, attempt } = before;
   const { outcome, rtoMs, closedAt = '', objections = [], reason = 'the run failed: see its execution' } = output ?? {};
+  // A switchover is held by its first objection.
+  const [cause] = objections;
   const isMoved = outcome === 'lossless' || outcome === 'lossy';
-  const isChanging = !final.test(reason) && objections.some(({ guard }) => guard === 'ChangeInProgress');
+  const isChanging = !isFinal(cause) && objections.some(({ guard }) => guard === 'ChangeInProgress');
   const { attempts, since } = before.changing ?? { attempts: 0, since: closedAt };
   const changing = isChanging ? { attempts: attempts + 1, since } : before.changing;
-  const mayPass = isChanging ? Date.parse(closedAt) - Date.parse(since) < longestChangeMs : isPassing(reason, before);
+  const mayPass = isChanging ? Date.parse(closedAt) - Date.parse(since) < longestChangeMs : isPassing(cause, before);
   const isTriedAgain = outcome === 'held' && mayPass;
-  const blind = (before.unread ?? 0) + (!isChanging && unread.test(reason) ? 1 : 0);
+  const blind = (before.unread ?? 0) + (!isChanging && isUnread(cause) ? 1 : 0);
   return {
     isOver: !isTriedAgain,
     execution,
@@ -109,12 +122,10 @@ export const rehearsed = {
 } as const;
 
 /** The keys of the rehearsals in which a game day succeeded. */
-export const shownBy = ({ verdict, criteria }: GameDayReport): readonly string[] => [
+export const shownBy = ({ verdict }: GameDayReport, { alarm }: GameDayState): readonly string[] => [
   ...(verdict === 'passed' ? [rehearsed.gameDay] : []),
-  ...(criteria.some(({ criterion, passed }) => criterion === alarmArrives && passed) ? [rehearsed.alarm] : []),
+  ...(alarm?.passedMs !== undefined ? [rehearsed.alarm] : []),
 ];
-
-const alarmArrives = 'an alarm reaches ReceiveAlarm';
 
 type Criteria = NonNullable<Datastore['gameDays']>['criteria'];
 
@@ -137,7 +148,7 @@ export const judge = (
   { criteria, primary }: { criteria: Criteria; primary: Region | undefined },
 ): readonly Criterion[] => [
   {
-    criterion: alarmArrives,
+    criterion: 'an alarm reaches ReceiveAlarm',
     limit: `${alarmPathMs / 1000} s`,
     value: inSeconds(alarm?.passedMs),
     passed: alarm?.passedMs !== undefined,

@@ -2,6 +2,7 @@ import { functions } from '../aws/functions.ts';
 import { journal } from '../aws/journal.ts';
 import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
+import { parseCause, withCode } from '../contract/error-code.ts';
 import {
   ClaimLost,
   PlanChanged,
@@ -24,7 +25,7 @@ import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
-import { errorMessage } from '../shared/errors.ts';
+import { describeError, errorMessage } from '../shared/errors.ts';
 import { newClaim, stopIfRedriven } from '../state/claim.ts';
 import { touchCaches } from '../state/io/touch-caches.ts';
 import { datastoreOf } from '../state/observation.ts';
@@ -92,8 +93,9 @@ export const checkPromotion =
     if (failure && !lastResort) throw failure;
     // `SeparateRegion` would refuse the call, so people are not asked.
     const second = lastResort ? secondSeparationDoubt(valueIfAnswered(look.group), subject) : undefined;
-    if (second !== undefined) throw new SeparationNotCalled(`PlanChanged: ${second}; ${progress.detail}`);
-    const detail = failure ? describe(failure) : progress.detail;
+    if (second !== undefined)
+      throw new SeparationNotCalled(withCode('SecondSeparation', `PlanChanged: ${second}; ${progress.detail}`));
+    const detail = failure ? describeError(failure) : progress.detail;
     return {
       done: false,
       lastResort,
@@ -109,7 +111,7 @@ export const checkPromotion =
  * otherwise.
  */
 const whyEmpty = ({ touch, intent }: PromotionObservation, { assessment }: RunState, now: Date): string | undefined => {
-  const wasEmpty = (assessment?.evidence.target.faults ?? []).some((fault) => /\bkeys\b/.test(fault));
+  const wasEmpty = assessment?.evidence.target.faultCodes?.includes('NoKeys');
   const { calledAt } = intent;
   const fault = lostKeys(valueIfAnswered(touch)?.local?.shards ?? [], { calledAt, now: now.getTime() });
   return !isPromotion(intent) || wasEmpty || fault === undefined
@@ -134,11 +136,9 @@ const ownIntent = ({ intent, claim }: Incident, owner: string, error: CaughtErro
   if (intent?.owner === owner) return intent;
   if (error?.Error === 'ClaimLost' || (claim && claim.owner !== owner))
     throw new ClaimLost(error ? errorMessage(error) : `${claim?.owner} holds the datastore`);
-  if (error?.Error === 'PlanChanged') throw new PlanChanged(errorMessage(error));
+  if (error?.Error === 'PlanChanged') throw new PlanChanged(withCode(parseCause(error).code, errorMessage(error)));
   throw new PromotionNotCalled(error ? `${error.Error}: ${errorMessage(error)}` : 'no call is noted in the journal');
 };
-
-const describe = ({ name, message }: Error): string => `${name}: ${message}`;
 
 export const checkPromotionStep = step(StepInput, { clock, functions, journal, secrets, topology }, checkPromotion);
 export const handler = deployed(checkPromotionStep);

@@ -120,7 +120,7 @@ const tellOutcome = async (
       });
       const named = run.trigger === 'planned' ? undefined : outage;
       const { isOverestimate } = lossAtCall(state);
-      return outcomePage({ outcome, run, service, before, evidence, others, outage: named, isOverestimate });
+      return outcomePage({ outcome, run, state, service, before, evidence, others, outage: named, isOverestimate });
     },
   });
 };

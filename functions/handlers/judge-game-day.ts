@@ -45,7 +45,7 @@ export const judgeGameDay =
       machines: () => ports.bus.emit({ type: 'Game Day Closed', detail: report }),
       journal: async () => {
         await ports.journal.note(day.datastore, `game-day ${day.execution.name}`, JSON.stringify(report));
-        for (const key of shownBy(report)) await ports.journal.note(day.datastore, key, report.closedAt);
+        for (const key of shownBy(report, state)) await ports.journal.note(day.datastore, key, report.closedAt);
       },
     });
     if (!told.includes('people') && !told.includes('machines'))

@@ -7,7 +7,6 @@ import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
 import type { Approval, ApprovalRequest } from '../contract/approval.ts';
 import type { Datastore } from '../contract/config.ts';
-import { PlanChanged } from '../contract/errors.ts';
 import type { Decision, Evidence } from '../contract/evidence.ts';
 import type { Promotion, Run } from '../contract/execution.ts';
 import type { Intent } from '../contract/journal.ts';
@@ -17,7 +16,7 @@ import type { Settings } from '../contract/settings.ts';
 import { coveredBy, parseApproval, promotionProposed } from '../failover/approval.ts';
 import { afterApproval, decide } from '../failover/decide.ts';
 import { promoteOnce, promotionOf } from '../failover/io/promote.ts';
-import { lastCheckFound } from '../failover/recheck.ts';
+import { planChanged } from '../failover/recheck.ts';
 import { assess } from '../health/assess.ts';
 import type { EvidencePorts } from '../health/io/gather.ts';
 import { observeOutage } from '../health/io/gather.ts';
@@ -125,9 +124,9 @@ const confirmed = (
   answer: Approval | undefined,
   refused: Intent | undefined,
 ): Confirmed => {
-  const { action, reason } = answer === undefined ? decision : afterApproval(decision, answer.waives);
+  const { action, ...why } = answer === undefined ? decision : afterApproval(decision, answer.waives);
   if (action === 'adopt') return { kind: action };
-  if (action !== 'promote') throw new PlanChanged(lastCheckFound(action, reason));
+  if (action !== 'promote') throw planChanged(action, why);
   if (answer === undefined) return { kind: action };
   const doing = promotionProposed(run.datastore, { decision, evidence });
   const request = observation.incident.approval;

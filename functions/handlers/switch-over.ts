@@ -12,7 +12,7 @@ import { StepInput } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
 import { decide } from '../failover/decide.ts';
 import { promoteOnce, promotionOf } from '../failover/io/promote.ts';
-import { lastCheckFound } from '../failover/recheck.ts';
+import { planChanged } from '../failover/recheck.ts';
 import { assess } from '../health/assess.ts';
 import type { EvidencePorts } from '../health/io/gather.ts';
 import { observeOutage } from '../health/io/gather.ts';
@@ -47,8 +47,8 @@ export const switchOver =
     // The replication lag that the trial's mark showed. The mark of the fence has to arrive as well.
     const trial = { lag: assessment?.evidence.move?.lag };
     const evidence = assess(observation, { ...run, changeSince: assessment?.changeSince, trial });
-    const { action, reason } = decide(evidence, policy, ports.clock.now().getTime());
-    if (action !== 'promote') throw new PlanChanged(lastCheckFound(action, reason));
+    const { action, ...why } = decide(evidence, policy, ports.clock.now().getTime());
+    if (action !== 'promote') throw planChanged(action, why);
 
     // A run that people stopped must not move anything, but this function continues after the stop.
     const stopIfStopped = async (): Promise<void> => {

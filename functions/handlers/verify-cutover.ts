@@ -49,7 +49,7 @@ export const verifyCutover =
     const fence = await endFence(ports, subject, { state, record: read.value });
     // Some seconds have passed. The fence may be broken because the new primary has failed since.
     if (fence?.broken !== undefined) await writeThrough(ports, subject, read.value);
-    return { verifiedAt, differences: differencesOf(state), ...(fence && { fence }) };
+    return { verifiedAt, ...differencesOf(state), ...(fence && { fence }) };
   };
 
 /**
@@ -107,11 +107,11 @@ const publishedByRun = ({ publication }: RunState): PublishedEndpoint => {
   );
 };
 
-const differencesOf = ({ publication }: RunState): string[] => {
+const differencesOf = ({ publication }: RunState): Pick<Verification, 'differences' | 'differenceCodes'> => {
   const dns = publication?.[1];
-  return dns && 'failed' in dns
-    ? [`the DNS record was not changed: ${dns.failed.Error}: ${errorMessage(dns.failed)}`]
-    : [];
+  if (!dns || !('failed' in dns)) return { differences: [] };
+  const difference = `the DNS record was not changed: ${dns.failed.Error}: ${errorMessage(dns.failed)}`;
+  return { differences: [difference], differenceCodes: ['RecordNotChanged'] };
 };
 
 export const verifyCutoverStep = step(StepInput, { clock, functions, parameters, secrets }, verifyCutover);

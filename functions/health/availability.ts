@@ -5,7 +5,6 @@ import { isLoginRefusal } from '../shared/redis-errors.ts';
 import type { Observation } from '../state/observation.ts';
 import { noWrites, takesWrites, untriedWrites } from '../state/own-region.ts';
 import { highestRecord, hostsOf, isGarbled } from '../state/published-record.ts';
-import { findsNoHost, refusesLogin, refusesWrites } from './confirmations.ts';
 import { hasWritableNode } from './replication.ts';
 
 /**
@@ -161,13 +160,14 @@ export const availabilityFromEvidence = ({
     return unknown(`${here} leads them to ${published}, and the primary is ${primary}`);
   const says = (who: Confirmation['by'], what: Confirmation['verdict']): boolean =>
     confirmations.some(({ by, verdict }) => by === who && verdict === what);
-  const refused = confirmations.find(refusesWrites);
+  const coded = (wanted: Confirmation['code']) => confirmations.find(({ code }) => code === wanted);
+  const refused = coded('WritesRefused');
   if (refused && roles.requested !== undefined && dataArriving.verdict === 'arriving')
     return unknown(`where ${here} leads them, writes fail (${refused.detail}), and data arrives from ${primary}`);
   if (refused && roles.primary === undefined)
     return unknown(`${refused.detail}, and ${here} cannot see whether another Region has taken over`);
   if (refused) return unserved(refused.detail);
-  const isReached = says('ownReach', 'up') && !confirmations.some(refusesLogin);
+  const isReached = says('ownReach', 'up') && !coded('LoginRefused');
   if (roles.here === 'PRIMARY')
     return isReached ? served(`${here} takes writes`) : unknown(`${here} is the primary, and no write was tried`);
   if (badSince === undefined && isReached) return served(`${primary} answers ${here}`);
@@ -178,12 +178,12 @@ export const availabilityFromEvidence = ({
   const isOnlyApi = says('clientView', 'up') && !says('ownReach', 'down');
   if (isUp && (isOnlyApi || !confirmations.some(({ verdict }) => verdict === 'down')))
     return unknown(`${dataArriving.detail}, and no write to ${primary} was tried from ${here}`);
-  const silent = confirmations.find(refusesLogin)?.detail ?? `${primary} does not answer ${here}`;
+  const silent = coded('LoginRefused')?.detail ?? `${primary} does not answer ${here}`;
   const gone = unserved(`${silent}, and ${dataArriving.detail}`);
   // From here, a broken link looks like a lost primary. Only an observer outside this Region can tell them apart.
   const isConfirmed = confirmations.some(({ verdict, outside }) => verdict === 'down' && outside);
   if (!isUp || isConfirmed) return gone;
-  return confirmations.some(findsNoHost)
+  return coded('NoSuchHost')
     ? unknown(`the host in the parameter of ${here} does not resolve, and ${dataArriving.detail}`)
     : { ...gone, where: here };
 };

@@ -1,4 +1,4 @@
-import type { Evidence } from '../contract/evidence.ts';
+import type { Evidence, FaultCode } from '../contract/evidence.ts';
 import type { Region } from '../contract/region.ts';
 import type { ShardReading } from '../contract/touch.ts';
 import type { GroupView } from '../ports.ts';
@@ -12,11 +12,13 @@ import { lossBound, recoveryPoint } from './loss-bound.ts';
  * in words. If there are none, the member may be promoted.
  */
 export const assessCandidate = (observation: Observation): Evidence['target'] => {
+  const faults = [...membershipFaults(observation), ...shardFaults(observation)];
   const loss = lossBound(observation);
   const point = recoveryPoint(observation);
   const { primaryApiSeenAt } = observation.memory ?? {};
   return {
-    faults: [...membershipFaults(observation), ...shardFaults(observation)],
+    faults: faults.map(({ detail }) => detail),
+    ...(faults.length > 0 && { faultCodes: faults.map(({ code }) => code) }),
     ...(loss && { lossBoundMs: loss.boundMs }),
     ...(loss?.grows && { lossGrows: true }),
     ...(point !== undefined && { recoveryPoint: point }),
@@ -24,38 +26,46 @@ export const assessCandidate = (observation: Observation): Evidence['target'] =>
   };
 };
 
+interface Fault {
+  readonly code: FaultCode;
+  readonly detail: string;
+}
+
+const fault = (code: FaultCode, detail: string): Fault => ({ code, detail });
+
 /** A shard takes reads and writes in each of these states, also while a snapshot of it is made. */
 const working: readonly string[] = ['available', 'modifying', 'snapshotting'];
 
-const membershipFaults = (observation: Observation): string[] => {
+const membershipFaults = (observation: Observation): Fault[] => {
   const { here, groups, member, datastore } = observation;
   const inGroup = memberIn(valueIfAnswered(groups.get(here)), observation);
   const own = valueIfAnswered(member);
-  if (!inGroup) return [`${here} is not a member by its own view`];
-  if (!own) return [`the replication group of ${here} cannot be read`];
+  if (!inGroup) return [fault('Membership', `${here} is not a member by its own view`)];
+  if (!own) return [fault('Unread', `the replication group of ${here} cannot be read`)];
   const faults: string[] = [];
   if (inGroup.role !== 'SECONDARY') faults.push(`its role is ${inGroup.role}`);
   if (inGroup.status !== 'associated') faults.push(`its membership is ${inGroup.status}`);
   if (own.globalReplicationGroupId !== datastore.globalReplicationGroupId)
     faults.push(`it belongs to ${own.globalReplicationGroupId ?? 'no Global Datastore'}`);
   const sick = own.shards.filter(({ status }) => !working.includes(status));
-  return [...faults, ...sick.map(({ id, status }) => `shard ${id} is ${status}`)];
+  return [
+    ...faults.map((detail) => fault('Membership', detail)),
+    ...sick.map(({ id, status }) => fault('ShardNotReady', `shard ${id} is ${status}`)),
+  ];
 };
 
-export const cacheDown = 'its cache does not answer';
-
-const shardFaults = ({ member, touch }: Observation): string[] => {
+const shardFaults = ({ member, touch }: Observation): Fault[] => {
   const expected = valueIfAnswered(member)?.shards.length;
   const shards = valueIfAnswered(touch)?.local?.shards ?? [];
-  if (valueIfAnswered(touch)?.local?.reach === 'unreachable') return [cacheDown];
-  if (shards.length === 0) return ['its cache could not be read'];
+  if (valueIfAnswered(touch)?.local?.reach === 'unreachable') return [fault('CacheDown', 'its cache does not answer')];
+  if (shards.length === 0) return [fault('Unread', 'its cache could not be read')];
   const faults = shards.flatMap(({ shard, refusal, copying }) => {
     // Until the copy is complete, the shard holds old data.
-    if (copying) return [`shard ${shard} is receiving a full copy`];
-    return refusal === 'LOADING' ? [`shard ${shard} is loading`] : [];
+    if (copying) return [fault('ShardNotReady', `shard ${shard} is receiving a full copy`)];
+    return refusal === 'LOADING' ? [fault('ShardNotReady', `shard ${shard} is loading`)] : [];
   });
   if (expected !== undefined && shards.length < expected)
-    faults.push(`${shards.length} of ${expected} shards answered`);
+    faults.push(fault('Unread', `${shards.length} of ${expected} shards answered`));
   return [...faults, ...keyFaults(shards)];
 };
 
@@ -72,7 +82,8 @@ const leastBeatMs = 5000;
 /**
  * Evidence that a new primary has lost its keys since its promotion was called. Undefined if it has not. A new primary
  * deletes expired keys, which a replica keeps. So few keys prove nothing as long as the heartbeat's count has
- * continued. A node that came back empty has no heartbeat, or one whose count began again at one.
+ * continued. A node that came back empty has no heartbeat, or one whose count began again at one. A number of keys that
+ * could not be read proves nothing.
  */
 export const lostKeys = (
   shards: readonly ShardReading[],
@@ -80,18 +91,18 @@ export const lostKeys = (
 ): string | undefined => {
   const newBeats = 2 + (now - Date.parse(calledAt)) / leastBeatMs;
   const isKept = shards.length > 0 && shards.every(({ heartbeat }) => (heartbeat?.count ?? 0) > newBeats);
-  return isKept ? undefined : keyFaults(shards)[0];
+  return isKept ? undefined : keyFaults(shards).find(({ code }) => code === 'NoKeys')?.detail;
 };
 
 /**
  * Promoting an empty target would lose all data. Our own keys do not count as data. Each shard holds at least a
  * heartbeat, so a shard without any key has lost its keys.
  */
-const keyFaults = (shards: readonly ShardReading[]): string[] => {
-  if (shards.every(holdsNoData)) return ['it holds no keys but ours'];
+const keyFaults = (shards: readonly ShardReading[]): Fault[] => {
+  if (shards.every(holdsNoData)) return [fault('NoKeys', 'it holds no keys but ours')];
   return shards.flatMap(({ shard, keys }) => {
-    if (keys === undefined) return [`the number of keys on shard ${shard} is unknown`];
-    return keys === 0 ? [`shard ${shard} holds no keys`] : [];
+    if (keys === undefined) return [fault('Unread', `the number of keys on shard ${shard} is unknown`)];
+    return keys === 0 ? [fault('NoKeys', `shard ${shard} holds no keys`)] : [];
   });
 };
 

@@ -1,38 +1,18 @@
 import type { Confirmation } from '../contract/evidence.ts';
 import type { Region } from '../contract/region.ts';
+import type { TouchAnswer } from '../contract/touch.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { isLoginRefusal } from '../shared/redis-errors.ts';
 import type { Observation } from '../state/observation.ts';
 import { isWithinDay } from './failing-since.ts';
 
-const ownReach = (verdict: Confirmation['verdict'], detail: string): Confirmation => ({
+const ownReach = (verdict: Confirmation['verdict'], detail: string, code?: Confirmation['code']): Confirmation => ({
   by: 'ownReach',
   verdict,
   outside: false,
+  ...(code && { code }),
   detail,
 });
-
-const answers = 'the published primary answers';
-
-/** Whether the confirmation says that the published primary answers, but refuses writes. */
-export const refusesWrites = ({ by, verdict, detail }: Confirmation): boolean =>
-  by === 'ownReach' && verdict === 'up' && detail.startsWith(`${answers} `);
-
-/** Whether the test write failed because the published host does not exist in DNS. */
-export const findsNoHost = ({ by, detail }: Confirmation): boolean => by === 'ownReach' && detail.includes('ENOTFOUND');
-
-/** Why not every shard took the write: the refusal, or which shards did not answer. */
-const unwritten = ({ refusal, detail }: { refusal?: string | undefined; detail?: string | undefined }): string =>
-  refusal ?? (detail === undefined ? '' : `in part: ${detail}`);
-
-const refusesUs = 'the published primary refuses the login of TouchCache';
-
-/**
- * Whether the confirmation only says that the published primary refuses our login. Clients may use the same login or
- * another one.
- */
-export const refusesLogin = ({ by, detail }: Confirmation): boolean =>
-  by === 'ownReach' && detail.startsWith(refusesUs);
 
 /**
  * Whether test writes from this network still reach the published primary. The verdict is `unknown` if there is no
@@ -48,23 +28,29 @@ export const assessTestWrite = (
   if (!network?.reachesOthers) return ownReach('unknown', 'this network has no path to the other Regions');
   if (!seen)
     return ownReach('unknown', `no cache could be touched${touch.outcome === 'answered' ? '' : `: ${touch.detail}`}`);
-  if (seen.remote?.wrote) return ownReach('up', 'a write through the published primary passed');
-  if (isLoginRefusal(seen.remote?.refusal)) return ownReach('up', `${refusesUs}: ${seen.remote?.refusal}`);
-  if (seen.remote?.reach === 'alive' && seen.remote.cutShort && !seen.remote.refusal)
-    return ownReach(
-      'up',
-      `some shards of the published primary took a write before the time ended: ${seen.remote.detail}`,
-    );
-  if (seen.remote?.reach === 'alive') return ownReach('up', `${answers} ${unwritten(seen.remote)}`.trim());
+  const { remote } = seen;
+  if (remote?.wrote) return ownReach('up', 'a write through the published primary passed');
+  if (remote?.reach === 'alive') return unwritten(remote);
   if (!isWithinDay(probe?.primaryReachedAt, observation))
     return ownReach('unknown', 'this network did not reach the primary within a day');
   if (seen.local?.reach !== 'alive')
     return ownReach('unknown', "the self-test failed: this Region's cache did not answer");
   if (network.control && seen.control?.reach !== 'alive')
     return ownReach('unknown', 'the self-test failed: the control target did not answer');
-  if (seen.remote?.reach !== 'unreachable')
-    return ownReach('unknown', seen.remote?.detail ?? 'no primary is published here');
-  return ownReach('down', seen.remote.detail ?? 'no connection');
+  if (remote?.reach === 'unreachable') return ownReach('down', remote.detail ?? 'no connection', remote.code);
+  return ownReach('unknown', remote?.detail ?? 'no primary is published here', remote?.code);
+};
+
+/** The published primary answers, and yet not every shard took the write. */
+const unwritten = ({ refusal, cutShort, detail }: NonNullable<TouchAnswer['remote']>): Confirmation => {
+  if (isLoginRefusal(refusal))
+    return ownReach('up', `the published primary refuses the login of TouchCache: ${refusal}`, 'LoginRefused');
+  if (cutShort && !refusal)
+    return ownReach('up', `some shards of the published primary took a write before the time ended: ${detail}`);
+  const why = refusal ?? (detail && `in part: ${detail}`);
+  return why
+    ? ownReach('up', `the published primary answers ${why}`, 'WritesRefused')
+    : ownReach('up', 'the published primary answers');
 };
 
 const primaryApi = (verdict: Confirmation['verdict'], detail: string): Confirmation => ({

@@ -71,8 +71,8 @@ export const isOverestimate = (evidence: Evidence): boolean =>
   (reportedLoss(evidence) ?? 0) - (evidence.target.lossBoundMs ?? 0) > minuteMs;
 
 /** What says that the target lost its keys, or those of a shard. The delay of replication tells nothing about them. */
-export const keysGone = ({ faults }: Evidence['target']): string | undefined =>
-  faults.find((fault) => fault.includes('holds no keys'));
+export const keysGone = ({ faults, faultCodes }: Evidence['target']): string | undefined =>
+  faults.find((_, index) => faultCodes?.[index] === 'NoKeys');
 
 /**
  * The longest unobserved time with which the reported loss is still valid. It applies to the time between the last

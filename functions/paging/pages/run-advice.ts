@@ -1,15 +1,18 @@
+import type { ErrorCode } from '../../contract/error-code.ts';
 import type { Evidence } from '../../contract/evidence.ts';
 import type { Outcome, Run } from '../../contract/execution.ts';
-import { foundNoNeed } from '../../failover/recheck.ts';
 import type { Availability } from '../../health/availability.ts';
 import { deferToPreferred, overrideRequest } from './lines.ts';
 import type { PageRequest } from './page.ts';
+
+/** The outcome of a run, and the code of the error that stopped the run before any change. */
+type Ended = Outcome & { readonly stoppedBy: ErrorCode | undefined };
 
 type Asked = Pick<Run, 'mode' | 'trigger'>;
 
 /** What to do after a run, in one sentence. */
 export const todoOf = (
-  outcome: Outcome,
+  outcome: Ended,
   run: Asked,
   { service, evidence }: { readonly service: Availability; readonly evidence: Evidence | undefined },
 ): string => {
@@ -46,7 +49,7 @@ export const todoOf = (
     : 'This run changed nothing. Read below why, and override it only if you know better.';
 };
 
-const whatToDecide = (outcome: Outcome, { trigger }: Asked, evidence: Evidence | undefined): string => {
+const whatToDecide = (outcome: Ended, { trigger }: Asked, evidence: Evidence | undefined): string => {
   if (isChanging(outcome))
     return 'Wait some minutes for the change that is under way. If clients cannot write then, decide whether to fail over.';
   // Whoever starts a run has chosen the Region already.
@@ -58,7 +61,7 @@ const whatToDecide = (outcome: Outcome, { trigger }: Asked, evidence: Evidence |
 };
 
 /** What people may start after a run. */
-export const requestsOf = (outcome: Outcome, run: Asked, service: Availability): readonly PageRequest[] => {
+export const requestsOf = (outcome: Ended, run: Asked, service: Availability): readonly PageRequest[] => {
   const { datastore, region, overrideWith } = outcome;
   if (outcome.outcome === 'held' && (isNeedless(run, service) || isUnapprovedMove(outcome, service))) return [];
   // The request would belong to the situation before that change. The next run or page has one that fits.
@@ -84,14 +87,13 @@ const isNeedless = ({ trigger }: Asked, { state }: Availability): boolean =>
   trigger === 'automatic' && state === 'served';
 
 /** Whether a request for approval expired or was declined, and nobody waits for it. The primary may have moved since. */
-const isUnapprovedMove = ({ heldBy }: Outcome, { state }: Availability): boolean =>
+const isUnapprovedMove = ({ heldBy }: Ended, { state }: Availability): boolean =>
   state === 'served' && (heldBy === 'Unanswered' || heldBy === 'ApprovalDeclined');
 
-const isAlreadyPrimary = ({ objections }: Outcome): boolean =>
-  objections.some(({ guard }) => guard === 'AlreadyPrimary');
+const isAlreadyPrimary = ({ objections }: Ended): boolean => objections.some(({ guard }) => guard === 'AlreadyPrimary');
 
 /** Whether an outage held a switchover. Waiting does not help then, unless a change is under way. */
-const isSwitchoverInOutage = (outcome: Outcome, { state }: Availability): boolean =>
+const isSwitchoverInOutage = (outcome: Ended, { state }: Availability): boolean =>
   outcome.outcome === 'held' &&
   state === 'unserved' &&
   outcome.objections.some(({ guard }) => guard === 'OutageInProgress') &&
@@ -101,21 +103,21 @@ const isSwitchoverInOutage = (outcome: Outcome, { state }: Availability): boolea
  * Whether somebody asked for a failover although the primary serves clients. A switchover is better: it holds writes
  * back, and a failover would lose them.
  */
-const isMovable = ({ outcome, objections }: Outcome, { state }: Availability): boolean =>
+const isMovable = ({ outcome, objections }: Ended, { state }: Availability): boolean =>
   outcome === 'held' && state === 'served' && objections.some(({ guard }) => guard === 'DataStillArriving');
 
 /** Whether a change is in progress. Clients may be served once it has ended. */
-const isChanging = ({ objections, reason }: Outcome): boolean =>
-  reason.includes('ChangeInProgress') || objections.some(({ guard }) => guard === 'ChangeInProgress');
+const isChanging = ({ objections, stoppedBy }: Ended): boolean =>
+  stoppedBy === 'ChangeInProgress' || objections.some(({ guard }) => guard === 'ChangeInProgress');
 
 /**
  * Whether the last look before the promotion saw data arrive from the primary, or saw that somebody else had promoted
  * this Region. That look is newer than the assessment by which the page tells whether clients are served.
  */
-const isOvertaken = ({ heldBy, reason }: Outcome): boolean => heldBy === 'PlanChanged' && foundNoNeed(reason);
+const isOvertaken = ({ stoppedBy }: Ended): boolean => stoppedBy === 'NoLongerNeeded';
 
 /** Whether clients wait for a failover, or may be waiting for one. */
-const needsFailover = (outcome: Outcome, { trigger }: Asked, { state }: Availability): boolean =>
+const needsFailover = (outcome: Ended, { trigger }: Asked, { state }: Availability): boolean =>
   outcome.outcome === 'held' &&
   !isOvertaken(outcome) &&
   (state === 'unserved' || (state === 'unknown' && trigger === 'automatic'));

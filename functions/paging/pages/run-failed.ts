@@ -1,11 +1,13 @@
 import type { Datastore } from '../../contract/config.ts';
 import { groupIdIn } from '../../contract/config-regions.ts';
+import { parseCause } from '../../contract/error-code.ts';
 import { type Intent, isPromotion } from '../../contract/journal.ts';
 import type { Region } from '../../contract/region.ts';
 import type { CaughtError, RunState } from '../../contract/run-state.ts';
 import type { Availability } from '../../health/availability.ts';
 import { availabilityFromEvidence } from '../../health/availability.ts';
 import { availabilityAtClose } from '../../health/availability-at-close.ts';
+import { isThrottled } from '../../shared/call-result.ts';
 import { errorMessage, isDenial } from '../../shared/errors.ts';
 import { anotherError, runbookSection } from '../../shared/runbook-link.ts';
 import { formatEpoch } from '../../state/epoch.ts';
@@ -174,24 +176,21 @@ const warning = ({ error, intent, region, state }: Facts): string[] => {
 };
 
 /**
- * Failures after which only a separation can help. A separation that was called and is late is not listed, because
- * people can only wait for it.
+ * Whether only a separation can help. It cannot be undone, so it is not offered if a call was only throttled, if the
+ * last check spoke against it, or if nobody can see the result of the promotion. A separation that was called and is
+ * late is not offered either, because people can only wait for it.
  */
-const leadsToSeparation: readonly string[] = [
-  'PromotionTimedOut',
-  'PromotionRefused',
-  'SeparationNotCalled',
-  'SeparationRefused',
-];
+const mayNeedSeparation = (error: CaughtError, { promotionError, separationError }: Facts['state']): boolean => {
+  const { code } = parseCause(error);
+  if (code === 'OwnApiUnread' || code === 'SecondSeparation') return false;
+  if (error.Error === 'PromotionTimedOut') return true;
+  if (error.Error === 'PromotionRefused') return !isThrottled({ name: promotionError?.Error });
+  if (error.Error !== 'SeparationNotCalled' && error.Error !== 'SeparationRefused') return false;
+  return separationError?.Error !== 'PlanChanged' && !isThrottled({ name: separationError?.Error });
+};
 
-/**
- * The command that separates this Region. A separation cannot be undone, so the command is not offered if a call was
- * only throttled, if the last check spoke against a separation, or if nobody can see the result of the promotion.
- */
-const lastResort = ({ error, region, lastResort: command }: Facts): NonNullable<Page['commands']> =>
-  command === undefined ||
-  !leadsToSeparation.includes(error.Error) ||
-  /Throttl|Rate exceeded|RequestLimitExceeded|PlanChanged|own API does not answer/.test(errorMessage(error))
+const lastResort = ({ error, state, region, lastResort: command }: Facts): NonNullable<Page['commands']> =>
+  command === undefined || !mayNeedSeparation(error, state)
     ? []
     : [
         {

@@ -1,8 +1,10 @@
+import { parseCause } from '../../contract/error-code.ts';
 import type { Evidence } from '../../contract/evidence.ts';
 import type { Outcome, Run } from '../../contract/execution.ts';
 import { describeFinding } from '../../contract/findings.ts';
 import { names } from '../../contract/names.ts';
 import type { Region } from '../../contract/region.ts';
+import type { RunState } from '../../contract/run-state.ts';
 import type { Availability } from '../../health/availability.ts';
 import { situationIn, situationLines } from '../../health/situation.ts';
 import { rebuilding } from '../../shared/runbook-link.ts';
@@ -17,6 +19,8 @@ import { requestsOf, todoOf } from './run-advice.ts';
 interface Facts {
   readonly outcome: Outcome;
   readonly run: Run;
+  /** The codes behind the sentences of the outcome, which has none of its own. */
+  readonly state?: Pick<RunState, 'stopped' | 'verification'>;
   /** Whether clients are served, according to what is known after the run. Shown if the run changed nothing. */
   readonly service: Availability;
   /** Whether clients were served at the run's last assessment, before it changed anything. */
@@ -37,6 +41,7 @@ interface Facts {
 export const outcomePage = ({
   outcome,
   run,
+  state,
   service,
   before,
   evidence,
@@ -45,6 +50,7 @@ export const outcomePage = ({
   isOverestimate,
 }: Facts): Page => {
   const { datastore, region, degraded } = outcome;
+  const ended = { ...outcome, stoppedBy: parseCause(state?.stopped).code };
   const isDone = outcome.outcome !== 'held' && outcome.outcome !== 'planned';
   return {
     kind: kindOf(outcome, run),
@@ -52,7 +58,7 @@ export const outcomePage = ({
     region,
     outage,
     clients: isDone ? `Clients are served: ${region} is the primary, and takes writes.` : clientsLine(service),
-    todo: todoOf(outcome, run, { service, evidence }),
+    todo: todoOf(ended, run, { service, evidence }),
     facts: [
       ...(evidence && outcome.outcome === 'planned' ? situationLines(situationIn(evidence, service)) : []),
       ...verdictOf(outcome),
@@ -63,12 +69,14 @@ export const outcomePage = ({
       ...(outcome.epoch ? [`Published under epoch ${formatEpoch(outcome.epoch)}.`] : []),
       ...(run.mode === 'switchover' ? figuresOfSwitchover(outcome, run) : figures(outcome, before)),
       ...(outcome.rpoBoundMs !== undefined ? overestimateLines(isOverestimate) : []),
-      ...degraded.map((text) => `Left to do: ${text}. ${followUpOn(text, evidence)}`),
+      ...degraded.map(
+        (text, index) => `Left to do: ${text}. ${followUpOn(state?.verification?.differenceCodes?.[index], evidence)}`,
+      ),
       ...byPeople(outcome),
       ...(outcome.readiness ?? []).map(describeFinding),
       ...(outcome.plan ?? []).map(({ call, before, after }) => `Would call ${call}: ${before} -> ${after}`),
     ],
-    requests: requestsOf(outcome, run, service),
+    requests: requestsOf(ended, run, service),
     commands: acknowledgement(outcome, { others, mode: run.mode }),
     execution: run.execution.id,
     about: about(outcome),
@@ -76,8 +84,8 @@ export const outcomePage = ({
 };
 
 /** `Reconcile` corrects the DNS record. Any other difference does not affect writes. */
-const followUpOn = (difference: string, evidence: Evidence | undefined): string => {
-  if (!difference.startsWith('the DNS record')) return 'Writes work: look again later.';
+const followUpOn = (code: 'RecordNotChanged' | undefined, evidence: Evidence | undefined): string => {
+  if (code !== 'RecordNotChanged') return 'Writes work: look again later.';
   return evidence === undefined || mayAct(evidence.automation)
     ? 'Reconcile repeats it every minute.'
     : 'Reconcile does not repeat it before automation is turned on again.';
@@ -171,7 +179,7 @@ const aftermath = (at: { datastore: string; region: string }): string[] => [
 const byPeople = ({ waived = [], approvedBy, switchNote, objections }: Outcome): string[] => [
   ...waived.map(({ guard, reason }) => `Waived ${guard}: ${reason}`),
   ...(approvedBy === undefined ? [] : [approvedWord(approvedBy)]),
-  ...(switchNote === undefined || objections.some(({ reason }) => reason.includes(switchNote))
+  ...(switchNote === undefined || objections.some(({ guard }) => guard === 'AutomationOff')
     ? []
     : [`The switch: ${switchNote}.`]),
 ];

@@ -151,7 +151,7 @@ test.each<[action: string, against: Guard[], why: string, roles: Roles, facts?: 
   ['hold', ['RolesUnclear'], 'there are two primaries', { primary: undefined }],
   ['hold', ['UnexpectedPrimary'], 'the request names another primary', { requested: east }],
   ['hold', ['JournalBehind'], 'its journal was lost', {}, { unjournaled: { counter: 7, region: west } }],
-  ['hold', ['TargetUnfit'], 'its cache is down', {}, { target: { faults: ['its cache does not answer'] } }],
+  ['hold', ['TargetUnfit'], 'its cache is down', {}, { target: { faults: ['it is down'], faultCodes: ['CacheDown'] } }],
   ['wait', ['ChangeInProgress'], 'another Region may be taking over', {}, changing(179.999)],
   ['hold', ['ChangeInProgress'], 'a change does not end', {}, changing(180)],
   ['hold', ['Separated', 'RolesUnclear'], 'two things speak against it', { disagree: ['x'] }, { separated: east }],

@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { GameDayState } from '../../../functions/contract/game-day.ts';
+import type { Guard } from '../../../functions/contract/request.ts';
 import { gameDayPage } from '../../../functions/game-day/page.ts';
 import { moveOf, reportOf } from '../../../functions/game-day/verdict.ts';
 import { ago, east, instant, now, west } from '../../support/sessions.ts';
@@ -45,27 +46,27 @@ test('a game day fails if the primary did not return to its home Region', () => 
   expect(reported({}, west)).toMatchObject({ verdict: 'failed', reason: 'not met: the primary is at home again' });
 });
 
-test.each([
-  ['LagTooHigh: 9 s', 1, false],
-  ['LagTooHigh: 9 s', 5, true],
-  ['OutageInProgress: clients are not served', 1, true],
-  ['AutomationOff: the switch is off', 1, true],
-  ['AutomationOff: the switch cannot be read', 39, false],
-  ['RolesUnclear: us-east-1 does not see exactly one PRIMARY', 39, false],
-  ['RolesUnclear: us-east-1 does not see exactly one PRIMARY', 40, true],
-])('a move that was held by %s at attempt %i is given up: %s', (reason, attempt, isOver) => {
-  expect(moveOf({ outcome: 'held', reason }, { execution: run, attempt, isOver: false })).toMatchObject({
-    isOver,
-    isMoved: false,
-  });
+const heldBy = (guard: Guard, reason = 'r') => ({ outcome: 'held' as const, objections: [{ guard, reason }] });
+test.each<[Guard, number, boolean, reason: string]>([
+  ['LagTooHigh', 1, false, 'r'],
+  ['LagTooHigh', 5, true, 'r'],
+  ['OutageInProgress', 1, true, 'r'],
+  ['AutomationOff', 1, true, 'r'],
+  // In the words of the releases that another Region may run.
+  ['AutomationOff', 39, false, 'the switch cannot be read, which counts as off'],
+  ['RolesUnclear', 39, false, 'r'],
+  ['RolesUnclear', 40, true, 'r'],
+])('a move that was held by %s at attempt %i is given up: %s', (guard, attempt, isOver, reason) => {
+  const before = { execution: run, attempt, isOver: false };
+  expect(moveOf(heldBy(guard, reason), before)).toMatchObject({ isOver, isMoved: false });
 });
 
 test('runs that could not read something do not count against a move that is held for another reason', () => {
   const before = { execution: run, attempt: 12, isOver: false };
-  expect(moveOf({ outcome: 'held', reason: 'LagTooHigh: 9 s' }, { ...before, unread: 11 })).toMatchObject({
+  expect(moveOf(heldBy('LagTooHigh'), { ...before, unread: 11 })).toMatchObject({
     isOver: false,
   });
-  expect(moveOf({ outcome: 'held', reason: 'LagTooHigh: 9 s' }, { ...before, unread: 7 })).toMatchObject({
+  expect(moveOf(heldBy('LagTooHigh'), { ...before, unread: 7 })).toMatchObject({
     isOver: true,
   });
 });
@@ -82,7 +83,7 @@ test.each([
     changing: { attempts: 79, since: instant(ago(seconds)) },
   };
   expect(moveOf({ outcome: 'held', objections, closedAt: instant(now) }, before)).toMatchObject({ isOver });
-  expect(moveOf({ outcome: 'held', reason: 'LagTooHigh: 9 s' }, before)).toMatchObject({ isOver: false });
+  expect(moveOf(heldBy('LagTooHigh'), before)).toMatchObject({ isOver: false });
 });
 
 test('the page of a game day that ended in the other Region says what held the return, not that clients are served', () => {

@@ -153,11 +153,11 @@ test('after people declined, the same question is not asked again at once, and t
 
 test('the request in the runbook gives up a separated Region that is lost', async () => {
   const [, rebuild = ''] = pageOf('docs/runbook.md').text.split('### Rebuild after a separation');
-  const [request = ''] = /\{.*"Separated".*\}/.exec(rebuild) ?? [];
+  const [, waived = ''] = /--override (\S*Separated\S*)/.exec(rebuild) ?? [];
   const it = stage({ region: east });
   really({ primary: east, separated: west, status: 'primary-only', dark: new Set([west]) })(it);
   for (const region of [east, west]) publishedAs(recordOf(west, 2, { separated: true }), region)(it);
   setIncident(it.ports.journal.incidents, { epoch: { counter: 1, region: east } });
-  const { override } = FailoverRequest.parse(JSON.parse(request));
+  const { override } = FailoverRequest.parse({ datastore: 'sessions', override: waived.split(',') });
   expect(await assess(it, aRun({ trigger: 'manual', override }))).toMatchObject({ decision: { action: 'adopt' } });
 });

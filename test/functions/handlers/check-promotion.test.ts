@@ -1,9 +1,13 @@
 import { expect, test } from '@jest/globals';
 import type { Asked } from '../../../functions/contract/approval.ts';
+import { withCode } from '../../../functions/contract/error-code.ts';
+import type { FaultCode } from '../../../functions/contract/evidence.ts';
 import type { RunState } from '../../../functions/contract/run-state.ts';
 import { checkPromotion } from '../../../functions/handlers/check-promotion.ts';
+import { assessmentOf } from '../../support/evidence.ts';
 import type { Stage } from '../../support/ports.ts';
 import { stage } from '../../support/ports.ts';
+import { shardLook, touchAnswer } from '../../support/readings.ts';
 import type { Change } from '../../support/run.ts';
 import { afterCall, aRun, arnOf, claimedBy, fails, incidentOf, really, setIncident } from '../../support/run.ts';
 import { ago, configWith, instant, now, sessions, west } from '../../support/sessions.ts';
@@ -30,6 +34,24 @@ test('a promotion is done once this Region is PRIMARY and every shard takes a wr
   });
   expect(incidentOf(it)?.intent?.verifiedAt).toBe(instant(now));
   expect(it.hooks.changes).toEqual([]);
+});
+
+test.each<[end: string, before: FaultCode]>([
+  ['done', 'NoKeys'],
+  ['PrimaryCameBackEmpty', 'Unread'],
+])('a new primary without keys is %s, if it had the fault %s before', async (end, code) => {
+  const it = called();
+  it.reality.primary = west;
+  const shards = [shardLook({ keys: 0, heartbeat: undefined, wrote: true })];
+  const functions = { ...it.ports.functions, touch: async () => touchAnswer({ local: { reach: 'alive', shards } }) };
+  const assessment = assessmentOf({ target: { faults: ['something about its keys'], faultCodes: [code] } });
+  const checked = checkPromotion({ ...it.ports, functions }, it.settings)({ state: { run: aRun(), assessment } });
+  expect(
+    await checked.then(
+      () => 'done',
+      ({ name }: Error) => name,
+    ),
+  ).toBe(end);
 });
 
 const isPrimary = really({ primary: west });
@@ -72,7 +94,7 @@ test('a promotion counts as taking no writes if TouchCache fails', async () => {
 
 test.each([
   ['PromotionNotCalled', 'run-1', errorOf('Runtime.ExitError', 'it crashed')],
-  ['PlanChanged', 'run-1', errorOf('PlanChanged', 'data arrives')],
+  ['PlanChanged', 'run-1', errorOf('PlanChanged', withCode('NoLongerNeeded', 'data arrives'))],
   ['ClaimLost', 'run-1', errorOf('ClaimLost', 'taken over')],
   ['ClaimLost', 'other', undefined],
 ])(

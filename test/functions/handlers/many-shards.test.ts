@@ -4,7 +4,7 @@ import { slotsOf } from '../../../bench/shards/one-server.ts';
 import type { TouchAnswer } from '../../../functions/contract/touch.ts';
 import { fenceCacheStep } from '../../../functions/handlers/fence-cache.ts';
 import { touchCacheStep } from '../../../functions/handlers/touch-cache.ts';
-import { assessTestWrite, refusesWrites } from '../../../functions/health/confirmations.ts';
+import { assessTestWrite } from '../../../functions/health/confirmations.ts';
 import type { CacheNetwork } from '../../../functions/middleware/cache-network.ts';
 import { functionMemoryFor, lacksMemory } from '../../../functions/readiness/function-memory.ts';
 import { within } from '../../../functions/redis/within.ts';
@@ -77,7 +77,7 @@ test('a function that is too slow keeps the shards that answered, names the reme
 
   const seen = primaryLost({ touch: answered(answer) });
   const ownReach = assessTestWrite(seen);
-  expect([ownReach.verdict, refusesWrites(ownReach)]).toEqual(['up', false]);
+  expect([ownReach.verdict, ownReach.code]).toEqual(['up', undefined]);
   expect(untriedWrites(seen)).toContain('functionMemory');
 });
 

@@ -56,6 +56,7 @@ test.each<[lost: boolean, what: string, shards: ShardReading[]]>([
   [false, 'its keys expired, and the heartbeat counts on', [beats(500, 1)]],
   [true, 'its heartbeat counts from one, as on a node that came back empty', [beats(3, 1)]],
   [true, 'one shard of two came back empty', [beats(500, 9), shardLook({ keys: 0, heartbeat: undefined })]],
+  [false, 'the number of its keys cannot be read', [shardLook({ keys: undefined, heartbeat: undefined })]],
   [false, 'a young datastore has its keys', [beats(3, 9)]],
 ])('a minute after its promotion, a new primary has lost its keys: %s, because %s', (lost, _, seen) => {
   expect(lostKeys(seen, { calledAt: instant(ago(60)), now }) !== undefined).toBe(lost);

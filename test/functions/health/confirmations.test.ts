@@ -27,11 +27,13 @@ const networked = (parts: Partial<Datastore['network'][string]>) => {
 };
 const controlled = networked({ control: { host: 'control.example.internal', port: 443 } });
 
-test.each<[verdict: string, why: string, parts: Partial<Observation>]>([
+test.each<[verdict: string, why: string, parts: Partial<Observation>, more?: object]>([
   ['down', 'the published primary does not answer, and everything else does', {}],
   ['down', 'it does not answer, and nobody says why', remote({ reach: 'unreachable' })],
   ['up', 'a write passed', remote({ wrote: true })],
-  ['up', 'it refuses the write: alive', remote({ refusal: 'READONLY' })],
+  ['up', 'it refuses the write: alive', remote({ refusal: 'READONLY' }), { code: 'WritesRefused' }],
+  ['up', 'it refuses our login', remote({ refusal: 'NOAUTH' }), { code: 'LoginRefused' }],
+  ['down', 'its host does not exist', remote({ reach: 'unreachable', code: 'NoSuchHost' }), { code: 'NoSuchHost' }],
   ['up', 'it answers', remote({})],
   ['unknown', 'the answer says nothing', remote({ reach: 'unknown' })],
   ['unknown', 'no primary is published here', touched({ remote: undefined })],
@@ -49,9 +51,9 @@ test.each<[verdict: string, why: string, parts: Partial<Observation>]>([
   ['unknown', 'the self-test fails: the control is silent', { ...touched({ control: silent }), ...controlled }],
   ['unknown', 'the self-test fails: the control target was not asked', controlled],
   ['down', 'the self-test passes', { ...touched({ control: { reach: 'alive' } }), ...controlled }],
-])('a write to the published primary gives the verdict %s: %s', (verdict, _, parts) => {
+])('a write to the published primary gives the verdict %s: %s', (verdict, _, parts, more = {}) => {
   const found = assessTestWrite(primaryLost(parts));
-  expect(found).toEqual({ by: 'ownReach', verdict, outside: false, detail: expect.any(String) });
+  expect(found).toEqual({ by: 'ownReach', verdict, outside: false, detail: expect.any(String), ...more });
 });
 
 const asked = (

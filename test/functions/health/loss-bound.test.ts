@@ -174,7 +174,7 @@ test.each<
   [27, 'nobody knows what has arrived', {}, { recoveryPoint: undefined }],
   [27, 'by its own clock, which is ahead, it was gone before', {}, { recoveryPoint: ago(50) }],
   [undefined, 'clients are served by this very look', {}, { lossGrows: true }],
-  [undefined, 'its cache has lost its keys', {}, { faults: ['shard 1 holds no keys'] }],
+  [undefined, 'its cache has lost its keys', {}, { faults: ['shard 1 is empty'], faultCodes: ['NoKeys'] }],
   [undefined, 'the bound is unknown', {}, { lossBoundMs: undefined }],
   [undefined, 'no look found it gone: it takes writes until it is demoted', {}, {}, 0],
 ])('people are told that %s ms may be lost: %s', (told, _, views, facts = {}, badSince = ago(60)) => {

@@ -1,10 +1,12 @@
 import { expect, test } from '@jest/globals';
+import { withCode } from '../../../functions/contract/error-code.ts';
 import type { Evidence, Verdict } from '../../../functions/contract/evidence.ts';
 import type { Outcome } from '../../../functions/contract/execution.ts';
 import { Acknowledgement } from '../../../functions/contract/operator-parameters.ts';
 import { FailoverRequest } from '../../../functions/contract/request.ts';
+import type { RunState } from '../../../functions/contract/run-state.ts';
 import { promotionProposed, requestOf } from '../../../functions/failover/approval.ts';
-import { lastCheckFound } from '../../../functions/failover/recheck.ts';
+import { planChanged } from '../../../functions/failover/recheck.ts';
 import type { Availability } from '../../../functions/health/availability.ts';
 import { situationOf } from '../../../functions/health/situation.ts';
 import { questionPage } from '../../../functions/paging/pages/approval.ts';
@@ -37,8 +39,9 @@ const outcomeWith = (parts: Partial<Outcome>): Outcome => ({
   closedAt: instant(now),
   ...parts,
 });
-const ended = (parts: Partial<Outcome>, others?: string[]): Message =>
-  renderPage(outcomePage({ outcome: outcomeWith(parts), run: aRun(), service: unserved, others, outage }));
+const ended = (parts: Partial<Outcome>, others?: string[], state?: Partial<RunState>): Message =>
+  renderPage(outcomePage({ outcome: outcomeWith(parts), run: aRun(), state, service: unserved, others, outage }));
+const caught = ({ name, message }: Error) => ({ Error: name, Cause: JSON.stringify({ errorMessage: message }) });
 const help = (parts: Partial<Parameters<typeof helpPage>[0]> = {}): Message =>
   renderPage(
     helpPage({
@@ -96,7 +99,7 @@ test.each<[what: string, page: ReturnType<typeof ask>, facts: string[]]>([
   ['the evidence', ask({ roles: { ...unseen, disagree: ['x sees none'] } }), ['unclear', 'x sees none']],
   ['what is waived', ask({ ...waiving, target: { faults: [] } }, { run: byHand }), ['unknown', 'LossAbove', 'ada']],
   ['the loss to expect', ask({ target: known }), ['it is empty', '1.5 s', '11:59:00']],
-  ['a loss of all keys', ask({ target: { ...known, faults: ['it holds no keys but ours'] } }), ['expect: all that is']],
+  ['a loss of all keys', ask({ target: { ...known, faultCodes: ['NoKeys'] } }), ['expect: all that is']],
   ['a loss that grows', ask({ badSince: undefined }), ['until it is demoted']],
   ['a separation', ask({}, { action: 'separate', detail: 'it is late' }), ['it is late', 'cannot be undone', east]],
   ['one from an unknown primary', ask({ roles: unseen }, { action: 'separate', run: byNobody }), ['cannot be undone']],
@@ -170,8 +173,8 @@ test('the page of a held run lists each objection, and the request that override
 });
 
 test('an approval that comes after the Region was promoted by hand does not lead to another decision', () => {
-  const reason = lastCheckFound('hold', 'us-west-2 is the primary already; Reconcile publishes it');
-  const page = ended({ outcome: 'held', heldBy: 'PlanChanged', reason, overrideWith: { datastore } });
+  const stopped = caught(planChanged('hold', { code: 'AlreadyPrimary', reason: 'r' }));
+  const page = ended({ outcome: 'held', heldBy: 'PlanChanged', overrideWith: { datastore } }, [], { stopped });
   expect(page.body).toContain('Nothing to do at once');
   expect(requestsIn(page)).toEqual([]);
 });
@@ -194,10 +197,12 @@ test('the page of a failover has its figures, the open tasks, and the command th
 });
 
 test('the page of a failover says that Reconcile repeats the DNS change, and not the change of the group', () => {
-  const repeats = (difference: string) =>
-    ended({ ...published, degraded: [difference] }).body.includes('Reconcile repeats');
-  expect(repeats('the DNS record was not changed: Throttling')).toBe(true);
-  expect(repeats('the group is still modifying')).toBe(false);
+  const verification = { verifiedAt: instant(now), differences: ['d'] };
+  const repeats = (differenceCodes?: ['RecordNotChanged']) =>
+    ended({ ...published, degraded: ['d'] }, [], { verification: { ...verification, differenceCodes } }).body.includes(
+      'Reconcile repeats',
+    );
+  expect([repeats(['RecordNotChanged']), repeats()]).toEqual([true, false]);
 });
 
 test.each<[string, Message]>([
@@ -281,6 +286,19 @@ test.each([
   [false, 'PublicationFailed'],
 ])('a call for help offers the separation command: %s after %s', (offered, name) => {
   expect(help({ error: { Error: name }, lastResort: separate }).body.includes(separate)).toBe(offered);
+});
+
+test.each<[offered: boolean, what: string, name: string, message: string, state: Partial<RunState>]>([
+  [false, 'the own API does not answer', 'PromotionTimedOut', withCode('OwnApiUnread', 'm'), {}],
+  [false, 'another cluster has left', 'SeparationNotCalled', withCode('SecondSeparation', 'm'), {}],
+  [false, 'the promotion was throttled', 'PromotionRefused', 'm', { promotionError: { Error: 'PromotionThrottled' } }],
+  [false, 'the separation was throttled', 'SeparationRefused', 'm', { separationError: { Error: 'Throttling' } }],
+  [false, 'the last check objected', 'SeparationNotCalled', 'm', { separationError: { Error: 'PlanChanged' } }],
+  [true, 'people only wrote of throttling', 'SeparationNotCalled', 'ApprovalDeclined: Throttled, I think', {}],
+])('a call for help offers the separation: %s if %s, and shows no code', (offered, _, name, message, state) => {
+  const { body } = help({ error: caught({ name, message }), state, lastResort: separate });
+  expect(body.includes(separate)).toBe(offered);
+  expect(body).not.toContain('[');
 });
 
 test('the page of a separated datastore leads to the rebuild steps, and offers no other run', () => {
