@@ -6,36 +6,28 @@ import type { Guard } from '../contract/request.ts';
 import type { Assessed } from '../health/assess.ts';
 import type { OwnerState } from '../state/claim.ts';
 import type { Observation } from '../state/observation.ts';
+import { noWrites } from '../state/own-region.ts';
 
-/**
- * What `Reconcile` does about the publication of one datastore in this Region. If no step is safe, `Reconcile` holds
- * and says why.
- */
+/** What `Reconcile` does about the publication of one datastore in this Region. */
 export type ReconcileAction =
-  /**
-   * What is published is correct. The DNS record must agree with `record`. People may still need a reminder, the
-   * `notice`.
-   */
+  /** The parameter is right. The DNS record must agree with `record`. People are reminded of the `notice`. */
   | {
       readonly kind: 'settled';
       readonly record: PublishedEndpoint | undefined;
       readonly notice?: { readonly reason: 'Separated'; readonly detail: string };
     }
-  /** Publish this Region under its own noted epoch: its run died between promotion and publication. */
+  /** Publish this Region under the epoch in its journal: its run died between promotion and publication. */
   | { readonly kind: 'finish'; readonly epoch: Epoch }
-  /**
-   * Publish this Region under a new epoch: somebody promoted it by hand, or its journal was lost. `recovered` has the
-   * details of a lost journal.
-   */
+  /** Publish this Region under a new epoch: people promoted it, or its journal was lost, which `recovered` describes. */
   | { readonly kind: 'adopt'; readonly recovered?: string }
   /** Publish this Region for the first time. */
   | { readonly kind: 'first' }
-  /** Copy another Region's record of a higher epoch, confirmed by that Region's own API. */
+  /** Copy another Region's parameter of a higher epoch, confirmed by that Region's own API. */
   | { readonly kind: 'copy'; readonly record: PublishedEndpoint }
-  /** Nothing may be written. People are told why, unless the reason is a run at work. */
+  /** Nothing may be written. People are paged, unless the reason is a run at work. */
   | Hold;
 
-interface Hold {
+export interface Hold {
   readonly kind: 'hold';
   readonly reason: HoldReason;
   readonly detail: string;
@@ -55,10 +47,9 @@ export type HoldReason =
   | 'Unreadable'
   | 'NotAMember';
 
-/** The inputs for choosing the step. */
+/** The facts from which the action follows. */
 export interface PlanInput {
   readonly observation: Observation;
-  /** The evidence and the situation that follow from the readings. */
   readonly assessed: Assessed;
   /** The state of the claim's owner, if there is a claim. */
   readonly owner: OwnerState;
@@ -73,3 +64,5 @@ export const hold = (reason: HoldReason, detail: string, byRun?: Hold['byRun']):
   detail,
   ...(byRun && { byRun }),
 });
+
+export const holdForWrites = (observation: Observation): Hold => hold('TakesNoWrites', noWrites(observation));

@@ -1,64 +1,34 @@
-import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
-import type { Observation } from '../state/observation.ts';
-import { noWrites, ownIntent, takesWrites } from '../state/own-region.ts';
-import { isGarbled } from '../state/published-record.ts';
-import { onlyPrimary, standsAlone } from '../state/roles.ts';
+import { takesWrites } from '../state/own-region.ts';
+import { highestRecord } from '../state/published-record.ts';
+import { primaryIn, standsAlone } from '../state/roles.ts';
 import type { PlanInput, ReconcileAction } from './action.ts';
-import { hold } from './action.ts';
+import { holdForWrites } from './action.ts';
 
 /**
- * The step of `Reconcile` after a separation, for the separated Region and for the others. Undefined if no Region is
- * separated. `Reconcile` never undoes a separation: it publishes only the separated Region until people start a manual
- * run, whatever roles the rest of the old Global Datastore takes.
+ * The action while a Region is published as separated, there and in the other Regions. `Reconcile` never undoes a
+ * separation, whatever roles the rest of the old Global Datastore takes. It reminds people until they start a run.
  */
-export const planSeparated = (
-  standing: PlanInput,
-  record: PublishedEndpoint | undefined,
-): ReconcileAction | undefined => {
-  const { observation } = standing;
-  const isAlone = standsAlone(observation);
-  const finish = isAlone ? finishStep(standing) : undefined;
-  if (finish) return finish;
+export const planSeparated = ({ observation }: PlanInput): ReconcileAction | undefined => {
+  const record = highestRecord(observation);
   if (!record?.separated) return undefined;
-  if (record.primaryRegion !== observation.here) return told(record, elsewhere(observation, record));
-  if (isAlone && record.byHand) return takesWrites(observation) ? { kind: 'adopt' } : holdUnwritten(observation);
-  if (isAlone) return told(record, `${observation.here} left ${groupOf(observation)} and takes writes on its own`);
-  return isPrimary(observation) ? told(record, rebuilt(observation)) : undefined;
+  const { here, groups, datastore } = observation;
+  const { primaryRegion: separated } = record;
+  const group = datastore.globalReplicationGroupId;
+  const isPrimary = primaryIn(groups.get(here)) === here;
+  const remind = (detail: string): ReconcileAction => ({
+    kind: 'settled',
+    record,
+    notice: { reason: 'Separated', detail },
+  });
+
+  if (separated !== here) {
+    const rest = isPrimary
+      ? `${here} is PRIMARY of what remains of ${group} and takes writes that ${separated} will never see`
+      : `${here} holds what remains of ${group}`;
+    return remind(`${separated} is published as separated; ${rest}`);
+  }
+  if (!standsAlone(observation))
+    return isPrimary ? remind(`${here} is still published as separated, and is PRIMARY of ${group} by now`) : undefined;
+  if (!record.byHand) return remind(`${here} left ${group} and takes writes on its own`);
+  return takesWrites(observation) ? { kind: 'adopt' } : holdForWrites(observation);
 };
-
-/** Publishes this Region if its run died or gave up between the noted separation and the publication. */
-const finishStep = ({ observation, intentOwner }: PlanInput): ReconcileAction | undefined => {
-  const intent = ownIntent(observation);
-  const isLost = isGarbled(observation.published.get(observation.here));
-  if (!intent?.separateCalledAt || (intent.publishedAt && !isLost)) return undefined;
-  if (!intent.publishedAt && intentOwner !== 'dead') return hold('RunAtWork', intent.owner);
-  return takesWrites(observation) ? { kind: 'finish', epoch: intent.epoch } : holdUnwritten(observation);
-};
-
-const holdUnwritten = (observation: Observation): ReconcileAction => hold('TakesNoWrites', noWrites(observation));
-
-/** Nothing needs to be written, but people are reminded of the separation. */
-const told = (record: PublishedEndpoint, detail: string): ReconcileAction => ({
-  kind: 'settled',
-  record,
-  notice: { reason: 'Separated', detail },
-});
-
-const groupOf = ({ datastore }: Observation): string => datastore.globalReplicationGroupId;
-
-const isPrimary = ({ here, groups }: Observation): boolean => {
-  const view = valueIfAnswered(groups.get(here));
-  return view !== undefined && onlyPrimary(view) === here;
-};
-
-const elsewhere = (observation: Observation, { primaryRegion }: PublishedEndpoint): string => {
-  const { here } = observation;
-  const rest = isPrimary(observation)
-    ? `${here} is PRIMARY of what remains of ${groupOf(observation)} and takes writes that ${primaryRegion} will never see`
-    : `${here} holds what remains of ${groupOf(observation)}`;
-  return `${primaryRegion} is published as separated; ${rest}`;
-};
-
-const rebuilt = (observation: Observation): string =>
-  `${observation.here} is still published as separated, and is PRIMARY of ${groupOf(observation)} by now`;

@@ -12,6 +12,9 @@ import { minuteMs } from '../shared/time.ts';
  */
 export type OwnerState = 'alive' | 'ended' | 'dead' | 'unknown';
 
+/** Whether the owner's run is over, even if its last function may still be active. */
+export const isRunOver = (state: OwnerState): boolean => state === 'ended' || state === 'dead';
+
 /** Separates an execution's ARN from the number of its redrive. Names of executions cannot contain this character. */
 const redriveMark = '#';
 

@@ -9,6 +9,14 @@ import { valueIfAnswered } from '../shared/call-result.ts';
 import { compareEpochs } from './epoch.ts';
 import type { Observation, PublishedResult } from './observation.ts';
 
+/** The record of the highest epoch that any Region publishes. */
+export const highestRecord = ({ published }: Pick<Observation, 'published'>): PublishedEndpoint | undefined =>
+  highestOf([...published.values()].map(valueIfAnswered));
+
+/** What this Region publishes. Undefined if its parameter is missing, garbled or could not be read. */
+export const publishedHere = ({ here, published }: Observation): PublishedEndpoint | undefined =>
+  valueIfAnswered(published.get(here));
+
 /** Whether the parameter holds text that is no record, such as a person's edit. A record may replace such text. */
 export const isGarbled = (look: PublishedResult | undefined): boolean => look !== undefined && 'garbled' in look;
 
@@ -158,7 +166,3 @@ export const canonical = (value: unknown): string =>
         )
       : member,
   );
-
-/** The record of the highest epoch that any Region publishes. */
-export const highestRecord = ({ published }: Pick<Observation, 'published'>): PublishedEndpoint | undefined =>
-  highestOf([...published.values()].map((look) => valueIfAnswered(look)));

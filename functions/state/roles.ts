@@ -2,7 +2,7 @@ import type { Epoch } from '../contract/epoch.ts';
 import type { Evidence } from '../contract/evidence.ts';
 import type { RoleMemory } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
-import type { GroupView, MemberView } from '../ports.ts';
+import type { CallResult, GroupView, MemberView } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { compareEpochs, formatEpoch, highestEpoch } from './epoch.ts';
 import { publishedEpochs } from './journal-behind.ts';
@@ -18,6 +18,14 @@ export const onlyPrimary = (view: GroupView): Region | undefined => {
   const [first, ...others] = primaries(view);
   return others.length === 0 ? first : undefined;
 };
+
+/** The one PRIMARY that a Region's API names. Undefined if the API did not answer, or names none or several. */
+export const primaryIn = (group: CallResult<GroupView> | undefined): Region | undefined =>
+  group?.outcome === 'answered' ? onlyPrimary(group.value) : undefined;
+
+/** Whether the API of every member Region answers. */
+export const doAllAnswer = ({ groups }: Observation): boolean =>
+  [...groups.values()].every(({ outcome }) => outcome === 'answered');
 
 /** This Region's own member in a view. */
 export const memberIn = (view: GroupView | undefined, { here, datastore }: Pick<Observation, 'here' | 'datastore'>) =>
