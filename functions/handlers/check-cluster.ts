@@ -17,6 +17,7 @@ import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll } from '../paging/io/notify.ts';
 import { renderPage } from '../paging/pages/page.ts';
+import { repeatMs } from '../paging/repeat.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { hourMs, minuteMs } from '../shared/time.ts';
 import { touchCaches } from '../state/io/touch-caches.ts';
@@ -50,7 +51,7 @@ export const checkCluster =
       throw new RestoreFailed(`${id} is ${found.status}, and was not done within 12 hours. Ask AWS Support`);
     const toldAt = before?.toldAt ?? restore.openedAt;
     const waiting = async (detail: string, more: Pick<ClusterCheck, 'availableAt'> = {}): Promise<ClusterCheck> => {
-      const isDue = now.getTime() - Date.parse(toldAt) >= hourMs;
+      const isDue = now.getTime() - Date.parse(toldAt) >= repeatMs;
       const people = () => ports.pager.page(renderPage(restoringPage(restore, detail)));
       // This page asks for nothing, so its failure must not end the run. The next reading tries again.
       const { told } = await notifyAll(ports.log, isDue ? { people } : {});

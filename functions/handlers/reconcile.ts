@@ -14,14 +14,16 @@ import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log, meter } from '../middleware/runtime.ts';
 import { type Invocation, step } from '../middleware/step.ts';
-import { failedAgain, pageOwnFailure } from '../reconcile/io/page-own-failure.ts';
+import { logUnsent } from '../reconcile/io/page-outage.ts';
+import { pageOwnFailure } from '../reconcile/io/page-own-failure.ts';
 import { reconcileDatastore } from '../reconcile/io/reconcile.ts';
+import { failedAgain } from '../reconcile/memory.ts';
 import type { Failing, Pass, ReconcilePorts } from '../reconcile/pass.ts';
 import { datastoresIn } from '../state/observation.ts';
 
 /**
- * `about`: only return what was deployed here, so that another Region can compare it. `follow`: a turn that waited for
- * a promotion has seen its end, and `datastore` is to have another turn.
+ * `about`: only return what was deployed here, so that another Region can compare it. `follow`: a pass that waited for
+ * a promotion has seen its end, and `datastore` is to have another pass.
  */
 const Input = z.object({
   about: z.literal('deployment').optional(),
@@ -30,30 +32,26 @@ const Input = z.object({
 });
 
 /**
- * Runs every minute, when a run has died, and when another Region nudges it. Makes the same readings whatever happens.
- * Then takes at most one step per datastore towards published endpoints that agree with reality. Starts the workflow if
+ * Runs every minute, when a run has died, and when another Region nudges it. Observes the same things whatever happens.
+ * Then takes at most one action per datastore towards published endpoints that agree with reality. Starts the workflow if
  * the situation is bad and no run is at work.
  *
- * A failure of one datastore never stops the others. If any datastore failed, the invocation fails after all had their
- * turn.
+ * A failure of one datastore never stops the others. If any datastore failed, the invocation fails at its end.
  */
 export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
   const failures = new Map<string, Failing>();
-  const takeTurn = async (pass: Pass): Promise<string> => {
+  const runPass = async (pass: Pass): Promise<string> => {
     const { name } = pass;
     const failing = failures.get(name);
     try {
-      const cameTo = await reconcileDatastore(ports, { ...pass, failing });
+      const result = await reconcileDatastore(ports, { ...pass, failing });
       failures.delete(name);
-      return cameTo;
+      return result;
     } catch (error) {
-      const again = failedAgain(failing, { error, now: ports.clock.now().getTime() });
+      const now = ports.clock.now().getTime();
+      const again = failedAgain(failing, { error: error instanceof Error ? error : new Error(String(error)), now });
       failures.set(name, again);
-      const told = await pageOwnFailure(ports, pass, again).catch((reason: unknown) => {
-        ports.log.warn('could not tell', { way: 'people', reason: String(reason) });
-        return again;
-      });
-      failures.set(name, told);
+      await pageOwnFailure(ports, pass, again).then((paged) => failures.set(name, paged), logUnsent(ports));
       throw error;
     }
   };
@@ -65,7 +63,7 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
     if (about) return { deployment: settings.deployment ?? 'unknown' };
     const own = datastoresIn(settings.config, settings.region).filter(([name]) => only === undefined || name === only);
     const results = await Promise.allSettled(
-      own.map(async ([name, datastore]) => [name, await takeTurn({ settings, name, datastore, requestId, follows })]),
+      own.map(async ([name, datastore]) => [name, await runPass({ settings, name, datastore, requestId, follows })]),
     );
     const failed = results.flatMap((result) => (result.status === 'rejected' ? [result.reason] : []));
     if (failed.length > 0) throw new AggregateError(failed, failed.map((reason) => String(reason)).join('; '));

@@ -4,82 +4,103 @@ import type { Incident, Outage } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
 import { decide } from '../failover/decide.ts';
 import type { Topic } from '../paging/outage-log.ts';
-import { isPageDue, lastHold, wasFailurePaged } from '../paging/outage-log.ts';
+import { lastHold } from '../paging/outage-log.ts';
 import { unpublishedPage } from '../paging/pages/difference.ts';
 import { reminderPage } from '../paging/pages/outage.ts';
 import { unservedPage } from '../paging/pages/unavailable.ts';
+import { isPageDue, wasFailurePaged } from '../paging/repeat.ts';
+import { minuteMs } from '../shared/time.ts';
 import type { Observation } from '../state/observation.ts';
 import { untriedWrites } from '../state/own-region.ts';
 import { highestRecord } from '../state/published-record.ts';
 import { agreedElsewhere } from '../state/roles.ts';
-import type { News, Pass, Seen } from './pass.ts';
-import { firstWordMs, otherWordMs, runWillPage } from './pass.ts';
-import { readByRuns } from './retrigger.ts';
+import { lastPagedAt } from './memory.ts';
+import type { Applied, News } from './pass.ts';
+import { isFreshStart, readByRuns } from './retrigger.ts';
 
-/** The page about an outage that lasts, if no run has told people what this turn sees. */
-export const whileDown = (
-  { name, datastore: { policy }, settings: { region } }: Pass,
-  { observation, assessed, runsNow, isStarting, hasPublished, isTold }: Seen,
+/** After the persistence, runs have this long to page first: for the Region that takes over, and for the others. */
+const preferredRegionPagesMs = 2 * minuteMs;
+export const otherRegionPagesMs = 4 * minuteMs;
+
+/** The page about an outage that lasts, if nobody else has paged what this pass sees. */
+export const whileDown = (applied: Applied, { outage, now }: { outage: Outage; now: number }): News | undefined => {
+  const { observation, assessed, memory, retrigger, hasPublished } = applied;
+  const { name: datastore, here: region, incident } = observation;
+  const { evidence, situation } = assessed;
+  const downMs = now - Date.parse(outage.downSince ?? outage.since);
+  const waitMs = (evidence.preferred ?? region) === region ? preferredRegionPagesMs : otherRegionPagesMs;
+  if (downMs < observation.datastore.policy.persistence * 1000 + waitMs) return undefined;
+  // A run that has just been started pages people itself.
+  if (hasPublished || isFreshStart(memory, retrigger) || isCoveredByDifference(applied)) return undefined;
+
+  const facts = { datastore, region, outage: outage.since };
+  const question = openQuestion(incident, now);
+  if (question) {
+    if (!isPageDue(outage, 'question', now)) return undefined;
+    return { topic: 'question', page: reminderPage({ ...facts, service: situation.service, question }) };
+  }
+  const { primary } = evidence.roles;
+  // This pass publishes the primary, or reports a difference that says why it does not.
+  if (situation.name === 'unpublished' && primary === region) return undefined;
+  const detail = primary && primary !== region ? whyUnpublished(applied, primary) : undefined;
+  if (!primary || detail === undefined) return holdNews(applied, { outage, now });
+  const topic = 'held:PrimaryUnpublished';
+  if (!isPageDue(outage, topic, now)) return undefined;
+  return { topic, page: unpublishedPage({ ...facts, situation: { ...situation, detail }, primary }) };
+};
+
+/** The page that says what keeps a run here from ending the outage. */
+const holdNews = (
+  { observation, assessed }: Applied,
   { outage, now }: { outage: Outage; now: number },
 ): News | undefined => {
   const { evidence, situation } = assessed;
-  const downMs = now - Date.parse(outage.downSince ?? outage.since);
-  const takesOver = evidence.preferred === region || evidence.preferred === undefined;
-  const pageAfterMs = policy.persistence * 1000 + (takesOver ? firstWordMs : otherWordMs);
-  if (isTold || isStarting || hasPublished || downMs < pageAfterMs) return undefined;
-  if (runWillPage(runsNow, observation.incident, { policy, now })) return undefined;
-  const question = openQuestion(observation.incident, now);
-  if (question) {
-    if (!isPageDue(outage, 'question', now)) return undefined;
-    return {
-      topic: 'question',
-      page: reminderPage({ datastore: name, region, outage: outage.since, service: situation.service, question }),
-    };
-  }
-  const { primary } = evidence.roles;
-  // This turn publishes the primary, or reports a difference that says why it does not.
-  if (situation.name === 'unpublished' && primary === region) return undefined;
-  const detail =
-    situation.name === 'unpublished'
-      ? situation.detail
-      : primary && !evidence.separated
-        ? agreedElsewhere(observation, primary)
-        : undefined;
-  if (detail !== undefined && primary !== undefined && primary !== region && !isLostWithRecord(observation, primary)) {
-    const topic = 'held:PrimaryUnpublished';
-    const facts = { datastore: name, region, outage: outage.since, situation: { ...situation, detail }, primary };
-    return isPageDue(outage, topic, now) ? { topic, page: unpublishedPage(facts) } : undefined;
-  }
-  const decision = decide(evidence, policy, now);
+  const decision = decide(evidence, observation.datastore.policy, now);
+  const guards = decision.objections.map(({ guard }) => guard);
+  const isReady = guards.every((guard) => readByRuns.includes(guard));
   // The page of a failed run already says what to do. That page still applies while a change is under way, if nothing
   // new speaks against another run, or if this Region cannot see its role.
-  const isReady = decision.objections.every(({ guard }) => readByRuns.includes(guard));
-  const isSaid = situation.name === 'moving' || isReady || evidence.roles.here === 'unknown';
-  if (isSaid && wasFailurePaged(outage, now)) return undefined;
-  // Runs see more than this turn. So if nothing speaks against one here, this page only repeats the last hold.
+  const isCovered = situation.name === 'moving' || isReady || evidence.roles.here === 'unknown';
+  if (isCovered && wasFailurePaged(outage, now)) return undefined;
+  // Runs see more than this pass. So if nothing speaks against one here, this page only repeats the last hold.
   const repeated = isReady && evidence.roles.here === 'SECONDARY' ? lastHold(outage) : undefined;
-  const topic: Topic = `held:${repeated ?? decision.objections.map(({ guard }) => guard).join(',')}`;
+  const topic: Topic = `held:${(repeated ?? guards).join(',')}`;
   if (!isPageDue(outage, topic, now)) return undefined;
-  const { service } = situation;
-  const facts = { datastore: name, region, outage: outage.since, service, decision };
-  const declinedAt = observation.incident.approval?.declinedAt;
   // That run found clients that are still served, and what they write is lost.
   const target = repeated?.includes('LossAboveLimit') ? { ...evidence.target, lossGrows: true } : evidence.target;
-  return {
-    topic,
-    page: unservedPage({
-      ...facts,
-      evidence: { ...evidence, target, ...unable(observation, evidence) },
-      declinedAt,
-      isAlone: isAlone(observation),
-      unread: evidence.roles.here === 'SECONDARY' ? untriedWrites(observation) : undefined,
-    }),
-  };
+  const page = unservedPage({
+    datastore: observation.name,
+    region: observation.here,
+    outage: outage.since,
+    service: situation.service,
+    decision,
+    evidence: { ...evidence, target, ...unable(observation, evidence) },
+    declinedAt: observation.incident.approval?.declinedAt,
+    isAlone: isAlone(observation),
+    unread: evidence.roles.here === 'SECONDARY' ? untriedWrites(observation) : undefined,
+  });
+  return { topic, page };
 };
 
-/** The primary's Region is dark, and no other Region has a copy of its record. Nobody can start a run there. */
-const isLostWithRecord = (observation: Observation, primary: Region): boolean =>
-  observation.groups.get(primary)?.outcome === 'dark' && highestRecord(observation) === undefined;
+/** Whether the page about this pass's difference says all that a page about the outage would say. */
+const isCoveredByDifference = ({ difference, observation, assessed, memory }: Applied): boolean => {
+  if (!difference) return false;
+  const { reason, pageAfterMs, isReminder } = difference;
+  if (reason === 'NotAMember') {
+    // This difference may last for long. A page from before the outage says nothing about the outage.
+    const [pagedAt, downSince] = [lastPagedAt(memory, reason), observation.incident.outage?.downSince];
+    return pagedAt === undefined || downSince === undefined || pagedAt >= downSince;
+  }
+  return reason === 'OutageIgnored' || (assessed.evidence.roles.here === 'PRIMARY' && pageAfterMs === 0 && !isReminder);
+};
+
+/** Says that another Region is the primary and is not published. Undefined if a run there is not the remedy. */
+const whyUnpublished = ({ observation, assessed }: Applied, primary: Region): string | undefined => {
+  // Nobody can start a run in a dark Region, and no other Region has a copy of its parameter.
+  if (observation.groups.get(primary)?.outcome === 'dark' && !highestRecord(observation)) return undefined;
+  if (assessed.situation.name === 'unpublished') return assessed.situation.detail;
+  return assessed.evidence.separated ? undefined : agreedElsewhere(observation, primary);
+};
 
 /** Whether no other Region answers here. */
 const isAlone = ({ here, groups }: Observation): boolean =>

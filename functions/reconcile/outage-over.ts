@@ -1,5 +1,6 @@
 import type { Incident, Intent, Outage } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
+import { lostKeys } from '../health/candidate.ts';
 import { rememberShard } from '../health/heartbeat.ts';
 import { failureAlone, wasEndPaged } from '../paging/outage-log.ts';
 import { finishedPage, runFailedPage } from '../paging/pages/difference.ts';
@@ -7,70 +8,79 @@ import { followsPage, overPage } from '../paging/pages/outage.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import type { Observation } from '../state/observation.ts';
 import { highestRecord } from '../state/published-record.ts';
-import type { News, Pass, Seen } from './pass.ts';
-import { runWillPage } from './pass.ts';
+import { lastPagedAt } from './memory.ts';
+import type { Applied, News } from './pass.ts';
 
-/** How long clients must have been served before people are told. The next reading may be bad again. */
+/** How long clients must have been served before the end is paged. The next check may fail again. */
 const lastingMs = 30_000;
 
 /** The page about the end of an outage, and later the page about the return of the replaced Region. */
-export const onceServed = (
-  { name, datastore: { policy }, settings: { region } }: Pass,
-  { observation, assessed: { situation }, runsNow, remains, isSettled }: Seen,
-  { outage, now }: { outage: Outage; now: number },
-): News | undefined => {
-  if (runWillPage(runsNow, observation.incident, { policy, now })) return undefined;
-  const failure = failureAlone(outage);
-  const facts = { datastore: name, region, outage: outage.since, service: situation.service };
+export const onceServed = (applied: Applied, { outage, now }: { outage: Outage; now: number }): News | undefined => {
+  if (wasEndPaged(outage)) return followsNews(applied, outage);
+  const { observation, assessed, action, difference } = applied;
+  const { name: datastore, here: region } = observation;
+  const { name: situation, service } = assessed.situation;
   const until = outage.servedSince ?? outage.since;
+  // After a separation, the published Region may not answer here.
+  if (now - Date.parse(until) < lastingMs || service.state === 'unserved') return undefined;
+  const remains = remainingReason(applied);
+  // A difference that keeps this Region's own parameter from being corrected may last for long. People know of it.
+  if (service.misled?.some((each) => each !== region || remains === undefined)) return undefined;
   // The promotion that a failed run called for may still take effect, and clients cannot write then.
-  const isChanging = failure !== undefined && (!isSettled || situation.name === 'moving');
-  const isLasting = now - Date.parse(until) >= lastingMs;
-  if (!wasEndPaged(outage)) {
-    // After a separation, the published Region may not answer here.
-    const isUnserved = situation.service.state === 'unserved';
-    // A difference that keeps this Region's own parameter from being corrected may last for long. People know of it.
-    const isMisled = situation.service.misled?.some((each) => each !== region || remains === undefined);
-    if (!isLasting || isMisled || isChanging || isUnserved) return undefined;
-    const failover = failoverIn(observation.incident, outage);
-    if (failover)
-      return {
-        topic: 'over',
-        replaced: failover.from,
-        page: { ...finishedPage({ name, settings: { region } }, failover), outage: outage.since },
-      };
-    const page =
-      failure === undefined
-        ? overPage({
-            ...facts,
-            until,
-            remains,
-            moved: movedDuring(observation, outage),
-            isEmptied: isEmptied(observation, outage),
-          })
-        : runFailedPage({ datastore: name, region, service: situation.service, failure });
-    return { topic: 'over', page };
-  }
-  const { replaced, since, told } = outage;
+  const failure = failureAlone(outage);
+  const isSettled = action.kind === 'settled' && (!difference || difference.isReminder) && situation !== 'moving';
+  if (failure !== undefined && !isSettled) return undefined;
+
+  const failover = failoverIn(observation.incident, outage);
+  if (failover)
+    return {
+      topic: 'over',
+      replaced: failover.from,
+      page: { ...finishedPage(observation, failover), outage: outage.since },
+    };
+  if (failure !== undefined) return { topic: 'over', page: runFailedPage({ datastore, region, service, failure }) };
+  const [moved, isEmptied] = [movedDuring(observation, outage), wasEmptied(observation, outage)];
+  return {
+    topic: 'over',
+    page: overPage({ datastore, region, outage: outage.since, service, until, remains, moved, isEmptied }),
+  };
+};
+
+/** What shows that this Region's cache has lost its keys since its promotion. A count that was not read shows nothing. */
+export const emptiedSince = ({ touch, readAt: now }: Observation, { calledAt }: Intent): string | undefined => {
+  const shards = valueIfAnswered(touch)?.local?.shards ?? [];
+  const isCounted = shards.length > 0 && shards.every(({ keys }) => keys !== undefined);
+  return isCounted ? lostKeys(shards, { calledAt, now }) : undefined;
+};
+
+const followsNews = ({ observation, assessed }: Applied, { replaced, since, told }: Outage): News | undefined => {
   if (replaced === undefined || told.at(-1)?.topic !== 'over' || !isFollowing(observation, replaced)) return undefined;
   // A page that is older than this outage was kept, because the Region had been replaced in an earlier one.
-  const isEarlier = told.some(({ at }) => at < since);
-  const page = followsPage({ ...facts, outage: isEarlier ? undefined : since, old: replaced });
-  return { topic: 'follows', page };
+  const outage = told.some(({ at }) => at < since) ? undefined : since;
+  const { name: datastore, here: region } = observation;
+  const { service } = assessed.situation;
+  return { topic: 'follows', page: followsPage({ datastore, region, outage, service, old: replaced }) };
+};
+
+/** The paged difference that people still have to resolve. A separation comes first: another difference may hide it. */
+const remainingReason = ({ difference, assessed, memory }: Applied): string | undefined => {
+  if (assessed.evidence.separated !== undefined) return 'Separated';
+  const isPaged = difference && (difference.pageAfterMs === 0 || lastPagedAt(memory, difference.reason));
+  return isPaged ? difference.reason : undefined;
 };
 
 /**
  * Whether a shard lost its keys in the outage. The other Regions copy that, so each of them sees it. Clients may have
  * written new keys meanwhile, so the number of keys proves nothing.
  */
-const isEmptied = ({ touch, probe, readAt }: Observation, { since }: Outage): boolean =>
-  (valueIfAnswered(touch)?.local?.shards ?? []).some((look) => {
-    const memory = probe?.shards.find(({ shard }) => shard === look.shard);
-    return (rememberShard(memory, look, readAt).emptiedAt ?? 0) >= Date.parse(since);
+const wasEmptied = ({ touch, probe, readAt }: Observation, { since }: Outage): boolean =>
+  (valueIfAnswered(touch)?.local?.shards ?? []).some((reading) => {
+    const memory = probe?.shards.find(({ shard }) => shard === reading.shard);
+    return (rememberShard(memory, reading, readAt).emptiedAt ?? 0) >= Date.parse(since);
   });
 
 /**
- * The Region that was promoted during the outage, if nobody told people about it. The published record names that
+ * The Region that was promoted during the outage, if nobody paged that. The parameter names that
  * Region, while the journal may have lost the promotion.
  */
 const movedDuring = (observation: Observation, { since, told }: Outage): { to: Region; at: string } | undefined => {
@@ -79,7 +89,7 @@ const movedDuring = (observation: Observation, { since, told }: Outage): { to: R
   return told.some((page) => page.topic === 'over' && page.at >= at) ? undefined : { to, at };
 };
 
-/** The promotion that ended the outage, if its run failed afterwards and nobody told people about it. */
+/** The promotion that ended the outage, if its run failed afterwards and nobody paged it. */
 const failoverIn = ({ intent }: Incident, { since, told, replaced }: Outage): Intent | undefined => {
   // `replaced` is noted together with the page. So people know about this promotion.
   if (replaced !== undefined && replaced === intent?.from) return undefined;

@@ -1,16 +1,12 @@
 import type { Datastore } from '../contract/config.ts';
-import type { Incident, ReconcileMemory } from '../contract/journal.ts';
-import type { Policy } from '../contract/policy.ts';
+import type { Obstacle, ReconcileMemory } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
 import type { Settings } from '../contract/settings.ts';
-import type { Assessed } from '../health/assess.ts';
 import type { Topic } from '../paging/outage-log.ts';
 import type { Page } from '../paging/pages/page.ts';
 import type { Ports } from '../ports.ts';
-import { minuteMs } from '../shared/time.ts';
-import type { Observation } from '../state/observation.ts';
+import type { PlanInput, ReconcileAction } from './action.ts';
 
-/** The ports that `Reconcile` needs. */
 export type ReconcilePorts = Omit<Ports, 'bus' | 'rehearsal' | 'separation'>;
 
 /** The work of one invocation of `Reconcile` on one datastore. */
@@ -20,10 +16,43 @@ export interface Pass {
   readonly datastore: Datastore;
   /** Unique per invocation. The owner of the claim is named after it. */
   readonly requestId: string;
-  /** This turn was started by one that had waited for a promotion, and does not wait itself. */
+  /** This pass was started by one that had waited for a promotion, and does not wait itself. */
   readonly follows?: boolean | undefined;
-  /** The failures of the turns before this one, if they failed. */
+  /** Set if the passes before this one failed. */
   readonly failing?: Failing | undefined;
+}
+
+/** What a pass knows once it has observed. */
+export interface Observed extends PlanInput {
+  /** What the journal holds. `memory` is the same, plus the failure that only the warm function remembers. */
+  readonly stored: ReconcileMemory | undefined;
+  /** A run that may be alive holds the claim. */
+  readonly isClaimed: boolean;
+  readonly readiness: Readiness;
+}
+
+/** What a pass knows once it has planned. */
+export interface Planned extends Observed {
+  readonly action: ReconcileAction;
+}
+
+/** What a pass knows once it has applied its action. */
+export interface Applied extends Planned {
+  /** The pass published this Region as the primary, so what it observed of the outage is stale. */
+  readonly hasPublished: boolean;
+  readonly difference: Difference | undefined;
+  readonly retrigger: Retrigger;
+}
+
+/** When the outage began, and the runs that were started for it. */
+export type Retrigger = Pick<ReconcileMemory, 'downSince' | 'attempts' | 'lastAttemptAt'>;
+
+/** What would hinder the next failover, and when that was last checked. */
+export interface Readiness {
+  /** The TTL of the DNS record is too long for a failover, even if the record leads where it should. */
+  readonly isTtlTooLong: boolean;
+  readonly obstacles: readonly Obstacle[];
+  readonly checkedAt: string | undefined;
 }
 
 /** What `Reconcile` found but could not settle, and what people should know about it. */
@@ -38,66 +67,20 @@ export interface Difference extends Pick<Page, 'requests' | 'commands'> {
   readonly isReminder?: boolean;
 }
 
-/** What a turn of `Reconcile` knows when it decides whether people need a page about an outage. */
-export interface Seen {
-  readonly observation: Observation;
-  readonly assessed: Assessed;
-  /** A run is at work, and does not only wait. Such a run tells people itself. */
-  readonly runsNow: boolean;
-  /** This turn started a run, for the first time in some minutes. Such a run tells people itself. */
-  readonly isStarting: boolean;
-  /** This turn published this Region as the primary, so its readings of the outage are stale. */
-  readonly hasPublished: boolean;
-  /** A difference of this turn already tells people about the outage. */
-  readonly isTold: boolean;
-  /** The differences of earlier turns, and when they were paged. */
-  readonly standing: ReconcileMemory['standing'];
-  /** The difference that people are told of at once, if this turn found one. */
-  readonly remains: string | undefined;
-  /** What is published agrees with reality. */
-  readonly isSettled: boolean;
-}
-
-/** A page that people need now. */
+/** A page about an outage that people need now. */
 export interface News {
   readonly topic: Topic;
   readonly page: Page;
   readonly replaced?: Region;
 }
 
-/**
- * How long after the persistence the runs have time to tell people first: in the Region that takes over, and in the
- * other Regions.
- */
-export const firstWordMs = 2 * minuteMs;
-export const otherWordMs = 4 * minuteMs;
-
-/**
- * Whether a run at work is left to tell people itself. `Reconcile` tells them if the run says nothing for longer than
- * its promotion may take.
- */
-export const runWillPage = (
-  runsNow: boolean,
-  { claim, intent, outage }: Incident,
-  { policy, now }: { policy: Policy; now: number },
-): boolean => {
-  const since = claim?.since ?? '';
-  // If a run waited for people, its work begins with its call.
-  const called = intent?.owner === claim?.owner ? intent?.calledAt : undefined;
-  const last = Math.max(...[since, called ?? since, outage?.told.at(-1)?.at ?? since].map(Date.parse));
-  return runsNow && now - last < policy.promotion * 1000 + otherWordMs;
-};
-
-/**
- * What a warm function remembers of turns that failed. The journal cannot hold this, because the journal may be what
- * fails.
- */
+/** What a warm function remembers of passes that failed. The journal cannot hold it, because it may be what fails. */
 export interface Failing {
   readonly reason: string;
   readonly detail: string;
   readonly since: number;
   readonly lastAt: number;
-  /** How many turns have failed in a row. */
-  readonly turns: number;
-  readonly toldAt?: number;
+  /** How many passes have failed in a row. */
+  readonly passes: number;
+  readonly pagedAt?: number;
 }

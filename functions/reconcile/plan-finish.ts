@@ -8,6 +8,7 @@ import { highestRecord, isGarbled, publishedHere } from '../state/published-reco
 import { memberIn, primaryIn, standsAlone } from '../state/roles.ts';
 import type { PlanInput, ReconcileAction } from './action.ts';
 import { hold, holdForWrites } from './action.ts';
+import { lastPagedAt } from './memory.ts';
 import { isPublishedRight } from './plan-primary.ts';
 
 /** The longest time that a promotion may take (`policy.promotion`). */
@@ -60,7 +61,7 @@ const holdIfEmpty = ({ observation, memory }: PlanInput, intent: Intent): Reconc
   const { here, touch, readAt, datastore } = observation;
   const fault = lostKeys(valueIfAnswered(touch)?.local?.shards ?? [], { calledAt: intent.calledAt, now: readAt });
   if (intent.kind !== 'promote' || intent.publishedAt !== undefined || fault === undefined) return undefined;
-  const pagedAt = memory?.standing?.find(({ reason }) => reason === 'CameBackEmpty')?.pagedAt;
+  const pagedAt = lastPagedAt(memory, 'CameBackEmpty');
   if (pagedAt !== undefined && readAt - Date.parse(pagedAt) >= datastore.policy.approval * 1000) return undefined;
   return hold('CameBackEmpty', `${here} was promoted, and its keys are gone: ${fault}`, { region: here, override: [] });
 };

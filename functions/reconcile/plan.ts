@@ -1,7 +1,5 @@
 import type { Epoch } from '../contract/epoch.ts';
-import type { RoleMemory } from '../contract/journal.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
-import { highestReadEpoch, journalBehindBy, unjournaledEpoch } from '../state/journal-behind.ts';
+import { journalBehindBy, unjournaledEpoch } from '../state/journal-behind.ts';
 import type { Observation } from '../state/observation.ts';
 import { takesWrites } from '../state/own-region.ts';
 import { highestRecord, isGarbled } from '../state/published-record.ts';
@@ -81,21 +79,3 @@ const notAMember = ({ here, datastore }: Observation): ReconcileAction =>
     `${here} does not see ${datastore.replicationGroups[here] ?? 'its replication group'} in ` +
       `${datastore.globalReplicationGroupId}: it may have been separated, and takes no part in failover`,
   );
-
-/**
- * What to remember of this Region's role: whether it has seen itself as SECONDARY, and the highest epoch that could be
- * read then.
- */
-export const rememberRole = (before: RoleMemory | undefined, observation: Observation): RoleMemory => {
-  const view = valueIfAnswered(observation.groups.get(observation.here));
-  const isSecondary =
-    view?.members.some(({ region, role }) => region === observation.here && role === 'SECONDARY') ?? false;
-  if (isSecondary) {
-    const highest = highestReadEpoch(observation);
-    return { sawItselfSecondary: true, ...(highest && { secondaryAtEpoch: highest }) };
-  }
-  return {
-    sawItselfSecondary: before?.sawItselfSecondary ?? false,
-    ...(before?.secondaryAtEpoch && { secondaryAtEpoch: before.secondaryAtEpoch }),
-  };
-};

@@ -1,24 +1,16 @@
-import type { ReconcileMemory } from '../contract/journal.ts';
 import type { Policy } from '../contract/policy.ts';
+import { isSeparationAsked } from '../failover/approval.ts';
 import { guardTable, objections } from '../failover/guards.ts';
 import type { Assessed } from '../health/assess.ts';
 import { minuteMs } from '../shared/time.ts';
+import type { Observed, Retrigger } from './pass.ts';
 
-/** Runs of `Reconcile` start a minute apart, or slightly less. */
+/** Passes start a minute apart, or slightly less. */
 const earlyMs = 15_000;
-/**
- * The longest pause between two failover runs while something speaks against a promotion. The pauses are 1, 2, 4, 8 and
- * then 15 minutes.
- */
-const longestPauseMs = 15 * minuteMs;
-/**
- * The number of failover runs that start a minute apart before the pauses grow, while nothing that `Reconcile` reads
- * speaks against a promotion.
- */
+/** The pauses between failover runs are 1, 2, 4, 8 and then 15 minutes. */
+const maxPauseMs = 15 * minuteMs;
+/** While `Reconcile` sees no objection to a promotion, this many runs start a minute apart before the pauses grow. */
 const quickRuns = 10;
-
-/** The memory of the level trigger: when the outage began, and the runs that were started for it. */
-export type Retrigger = Pick<ReconcileMemory, 'downSince' | 'attempts' | 'lastAttemptAt'>;
 
 /** Whether a run was started just now, and none in the two minutes before. */
 export const isFreshStart = (before: Retrigger | undefined, { lastAttemptAt }: Retrigger): boolean => {
@@ -27,41 +19,41 @@ export const isFreshStart = (before: Retrigger | undefined, { lastAttemptAt }: R
   return last === undefined || Date.parse(lastAttemptAt) - Date.parse(last) > 2 * minuteMs;
 };
 
+interface Decision {
+  readonly start: boolean;
+  readonly memory: Retrigger;
+}
+
 /**
- * Whether to start a failover run now, and what to remember. An alarm acts only when its state changes, so after a
- * hold, a cooldown or a pause it would never start another run. The level trigger starts new runs as long as the outage
- * lasts, at growing intervals. Only a reading that shows the end of the outage resets it; an inconclusive reading does
- * not.
+ * Whether to start a failover run now, and what to remember. An alarm acts only when its state changes, so after a hold
+ * or a cooldown it would never start another run. `Reconcile` starts runs as long as the outage lasts, unless the switch
+ * forbids it or a run is at work. A run that only waits for people does not block an automatic run.
  */
+export const planRetrigger = ({ observation, assessed, memory, isClaimed }: Observed, now: Date): Decision => {
+  const { automation, datastore, incident } = observation;
+  const { seen, isReady } = outageIn(assessed, { policy: datastore.policy, downSince: memory?.downSince, now });
+  const mayTakeOver =
+    incident.claim?.yielding === true && automation === 'auto' && isReady && !isSeparationAsked(incident.approval, now);
+  const mayStart = (!isClaimed || mayTakeOver) && automation !== 'off' && automation !== 'unreadable';
+  return retrigger(memory, { outage: seen, mayStart, isReady, now });
+};
+
+type OutageSeen = 'seen' | 'not' | 'unknown';
+
+/** Spaces the runs at growing intervals. Only a check that shows the end of the outage resets them. */
 export const retrigger = (
   before: Retrigger | undefined,
-  look: {
-    readonly outage: 'seen' | 'not' | 'unknown';
-    readonly mayStart: boolean;
-    /**
-     * Nothing that `Reconcile` reads speaks against a promotion. The evidence that the last run lacked may be there by
-     * now.
-     */
-    readonly isReady: boolean;
-    readonly now: Date;
-  },
-): { readonly start: boolean; readonly memory: Retrigger } => {
-  const { outage, mayStart, isReady, now } = look;
+  { outage, mayStart, isReady, now }: { outage: OutageSeen; mayStart: boolean; isReady: boolean; now: Date },
+): Decision => {
   if (outage === 'not') return { start: false, memory: { attempts: 0 } };
-  const attempts = before?.attempts ?? 0;
-  const kept = {
-    attempts,
-    ...(before?.downSince && { downSince: before.downSince }),
-    ...(before?.lastAttemptAt && { lastAttemptAt: before.lastAttemptAt }),
-  };
-  const downSince = before?.downSince ?? now.toISOString();
-  if (outage === 'unknown') return { start: false, memory: { ...kept, downSince } };
+  const { attempts = 0, downSince = now.toISOString(), lastAttemptAt } = before ?? {};
   const doublings = Math.max(0, attempts - 1 - (isReady ? quickRuns : 0));
-  const pause = Math.min(minuteMs * 2 ** doublings, longestPauseMs) - earlyMs;
-  const sinceMs = before?.lastAttemptAt === undefined ? pause : now.getTime() - Date.parse(before.lastAttemptAt);
+  const pauseMs = Math.min(minuteMs * 2 ** doublings, maxPauseMs) - earlyMs;
+  const sinceMs = lastAttemptAt === undefined ? pauseMs : now.getTime() - Date.parse(lastAttemptAt);
   // An attempt in the future is not ours, and must not suppress new runs.
-  const due = sinceMs >= pause || sinceMs < -minuteMs;
-  if (!mayStart || !due) return { start: false, memory: { ...kept, downSince } };
+  const isDue = sinceMs >= pauseMs || sinceMs < -minuteMs;
+  if (outage === 'unknown' || !mayStart || !isDue)
+    return { start: false, memory: { attempts, downSince, ...(lastAttemptAt && { lastAttemptAt }) } };
   return { start: true, memory: { downSince, attempts: attempts + 1, lastAttemptAt: now.toISOString() } };
 };
 
@@ -69,18 +61,15 @@ export const retrigger = (
 export const readByRuns: readonly string[] = ['TooFewConfirmations'];
 
 /**
- * Whether `Reconcile` sees an outage that a run here could end: this Region is SECONDARY, and nothing shows that
- * clients are served. The result is `seen` at once if this reading shows that clients are not served. If it cannot
- * tell, the result is `seen` after the policy's persistence, so that unreadable sources do not hide an outage. The
- * result is `not` only if this reading itself shows that the outage is over.
+ * Whether there is an outage that a run here could end. It is `seen` at once if clients are shown not to be served, and
+ * after the policy's persistence if that is unknown, so that unreadable sources hide no outage.
  *
- * `isReady`: nothing that `Reconcile` can read speaks against a promotion, apart from reasons for which a run waits. So
- * a run is worth starting at once.
+ * `isReady`: `Reconcile` sees no objection to a promotion, except those for which a run would wait.
  */
 export const outageIn = (
   { evidence, situation }: Assessed,
   { policy, downSince, now }: { policy: Policy; downSince: string | undefined; now: Date },
-): { readonly seen: 'seen' | 'not' | 'unknown'; readonly isReady: boolean } => {
+): { readonly seen: OutageSeen; readonly isReady: boolean } => {
   const isTarget = evidence.roles.here === 'SECONDARY';
   const isOver = situation.name === 'separated' || situation.service.state === 'served';
   if (isOver || evidence.roles.here === 'PRIMARY') return { seen: 'not', isReady: false };

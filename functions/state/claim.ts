@@ -25,6 +25,11 @@ const redriveMark = '#';
 export const ownerOf = ({ id, redrive = 0 }: Pick<Execution, 'id' | 'redrive'>): string =>
   redrive === 0 ? id : `${id}${redriveMark}${redrive}`;
 
+/** The owner of a claim that an invocation of `Reconcile` takes. */
+export const reconcileOwner = (requestId: string): string => `reconcile/${requestId}`;
+
+export const isReconcile = (owner: string): boolean => owner.startsWith(reconcileOwner(''));
+
 /** The ARN of the execution behind an owner. */
 export const executionArnOf = (owner: string): string => owner.split(redriveMark, 1).join();
 

@@ -4,6 +4,7 @@ import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { isLoginRefusal } from '../shared/redis-errors.ts';
 import { minuteMs } from '../shared/time.ts';
+import { isReconcile } from './claim.ts';
 import { compareEpochs } from './epoch.ts';
 import { highestReadEpoch } from './journal-behind.ts';
 import type { Observation } from './observation.ts';
@@ -25,7 +26,7 @@ const skewMs = minuteMs;
  * Any other intent was written by somebody else, and is no reason to publish this Region.
  */
 const isPossible = (intent: Intent, { readAt }: Observation): boolean =>
-  Date.parse(intent.calledAt) <= readAt + skewMs && !(isPromotion(intent) && intent.owner.startsWith('reconcile/'));
+  Date.parse(intent.calledAt) <= readAt + skewMs && !(isPromotion(intent) && isReconcile(intent.owner));
 
 /**
  * Whether the API of the Region that a record names confirms the record. That Region must be the only PRIMARY. If the

@@ -122,7 +122,7 @@ export const rememberHosts = (
 };
 
 /** The endpoints to which a record directs its clients. */
-export const hostsOf = (record: PublishedEndpoint | undefined): string[] =>
+export const hostsOf = (record: Pick<PublishedEndpoint, 'primary' | 'configuration'> | undefined): string[] =>
   [record?.primary, record?.configuration].flatMap((host) => host ?? []);
 
 /** The endpoint to which a record directs its clients, as text for people. */

@@ -6,6 +6,7 @@ import type { Situation } from '../../health/situation.ts';
 import { anotherError, rebuilding } from '../../shared/runbook-link.ts';
 import { timeOf } from '../../shared/time.ts';
 import { executionArnOf } from '../../state/claim.ts';
+import type { Subject } from '../../state/observation.ts';
 import { clientsLine, rebuildLines } from './lines.ts';
 import type { Page } from './page.ts';
 
@@ -18,7 +19,7 @@ interface Facts extends Pick<Page, 'requests' | 'commands' | 'outage'> {
   readonly service: Availability;
 }
 
-/** A difference between reality and the published record that only people can resolve. */
+/** A difference between reality and what is published that only people can resolve. */
 export const differencePage = ({ service, reason, detail, ...facts }: Facts): Page => {
   const { todo, changed = nothing } = advice.get(reason) ?? { todo: tryAgain, changed: unknown };
   const isSeparated = reason === 'Separated';
@@ -76,10 +77,7 @@ const servedBy = (region: Region): string =>
   clientsLine({ state: 'served', detail: `${region} is the primary, and takes writes` });
 
 /** A journal that was lost or restored from a backup is up to date again. */
-export const recoveredPage = (
-  { name, settings: { region } }: { readonly name: string; readonly settings: { readonly region: Region } },
-  detail: string,
-): Page => ({
+export const recoveredPage = ({ name, here: region }: Pick<Subject, 'name' | 'here'>, detail: string): Page => ({
   kind: 'over',
   datastore: name,
   region,
@@ -91,11 +89,11 @@ export const recoveredPage = (
 });
 
 /**
- * A run promoted this Region, but ended before it could tell people. `Reconcile` did the rest. `lostKeys` is the
+ * A run promoted this Region, but ended before it could page people. `Reconcile` did the rest. `lostKeys` is the
  * evidence that the new primary came back empty.
  */
 export const finishedPage = (
-  { name, settings: { region } }: { readonly name: string; readonly settings: { readonly region: Region } },
+  { name, here: region }: Pick<Subject, 'name' | 'here'>,
   { kind, from, owner, calledAt }: Intent,
   lostKeys?: string,
 ): Page => ({
@@ -130,7 +128,7 @@ export const runFailedPage = ({
   about: ['Failures'],
 });
 
-/** The differences that people were told of are over. */
+/** The differences that were paged are over. */
 export const settledPage = ({
   service,
   reasons,

@@ -12,7 +12,7 @@ class DeploymentsDiffer extends Error {
 /**
  * Throws if another Region publishes the cluster of another configuration. While a Global Datastore is replaced by a new
  * one, the Regions are deployed one after the other, and each may see itself as the primary of its own. They would lead
- * all clients from one cluster to the other and back, in turns. So this Region waits until both are configured alike.
+ * all clients from one cluster to the other and back, again and again. So this Region waits until both are configured alike.
  */
 export const stopIfConfiguredOtherwise = async (
   { functions, topology }: Pick<ReconcilePorts, 'functions' | 'topology'>,

@@ -1,57 +1,42 @@
-import type { ReconcileMemory } from '../../contract/journal.ts';
 import { metrics } from '../../contract/names.ts';
-import type { Availability } from '../../health/availability.ts';
 import { differencePage, settledPage } from '../../paging/pages/difference.ts';
 import { renderPage } from '../../paging/pages/page.ts';
 import { differencePageDue, endedDifferences } from '../../paging/repeat.ts';
 import { canonical } from '../../state/published-record.ts';
-import type { Difference, Pass, ReconcilePorts } from '../pass.ts';
-
-interface Seen {
-  /** What the journal holds. */
-  readonly stored: ReconcileMemory | undefined;
-  /** The same, with the failures that only the function itself remembers. */
-  readonly memory: ReconcileMemory | undefined;
-  /** What this turn saw, except for the difference. */
-  readonly remember: Omit<ReconcileMemory, 'datastore' | 'standing'>;
-  readonly difference: Difference | undefined;
-  readonly service: Availability;
-  /** When the outage began, if there is one. */
-  readonly outage: string | undefined;
-  /** The page about the end of an outage is about to be sent. It covers the differences that ended with the outage. */
-  readonly isEndPending: boolean;
-  /** When people were told that an outage is over, if that was only some minutes ago. */
-  readonly overToldAt: string | undefined;
-}
+import { rememberPass } from '../memory.ts';
+import type { Applied, ReconcilePorts } from '../pass.ts';
+import type { OutageStatus } from './page-outage.ts';
 
 /**
- * Stores what was seen, then pages people, then stores that they were paged. So if the page fails, nothing is
- * forgotten, and the page is sent again the next minute. Once nothing else is wrong, people are also told that a
- * difference is over. While nothing changes, nothing is written.
+ * Stores what the pass saw, then pages its difference, then stores that it was paged. So a page that fails is sent
+ * again the next minute. Once nothing else is wrong, the end of a difference is paged too. While nothing changes,
+ * nothing is written.
  */
-export const rememberAndPage = async (
+export const pageDifference = async (
   { clock, meter, journal, log, pager }: ReconcilePorts,
-  { name, settings: { region } }: Pass,
-  { stored, memory: before, remember, difference, service, outage, isEndPending, overToldAt }: Seen,
+  applied: Applied,
+  { since: outage, isEndPending, endPagedAt }: OutageStatus,
 ): Promise<void> => {
-  const { page, memory, afterPage } = differencePageDue(before, { found: difference, now: clock.now() });
+  const { observation, assessed, stored, difference } = applied;
+  const { name: datastore, here: region } = observation;
+  const { service } = assessed.situation;
+  const { page, memory, afterPage } = differencePageDue(applied.memory, { found: difference, now: clock.now() });
   if (difference) {
     const { reason, detail } = difference;
-    log.warn('difference found', { datastore: name, reason, detail });
-    meter.count(metrics.differenceFound, { [metrics.dimension]: name, Reason: reason });
+    log.warn('difference found', { datastore, reason, detail });
+    meter.count(metrics.differenceFound, { [metrics.dimension]: datastore, Reason: reason });
   }
-  const after: ReconcileMemory = { datastore: name, ...remember, ...memory };
-  if (stored === undefined || canonical(stored) !== canonical(after)) await journal.writeReconcile(after);
+  const seen = rememberPass(applied);
+  if (canonical(stored) !== canonical({ ...seen, ...memory })) await journal.writeReconcile({ ...seen, ...memory });
   if (difference && page) {
-    await pager.page(renderPage(differencePage({ datastore: name, region, service, outage, ...difference })));
-    await journal.writeReconcile({ datastore: name, ...remember, ...afterPage });
-    return;
+    await pager.page(renderPage(differencePage({ datastore, region, service, outage, ...difference })));
+    return journal.writeReconcile({ ...seen, ...afterPage });
   }
-  const over = endedDifferences(memory, { now: clock.now(), overToldAt });
-  // A turn that has just published something read the situation before that, when clients could not write yet.
+  const ended = endedDifferences(memory, { now: clock.now(), endPagedAt });
+  // A pass that has just published observed the time before that, when clients could not write yet.
   const isServed = service.state === 'served' && !service.misled?.includes(region);
-  if (!over.isOver || difference || outage !== undefined || isEndPending || !isServed) return;
-  if (over.news.length > 0)
-    await pager.page(renderPage(settledPage({ datastore: name, region, service, reasons: over.news })));
-  await journal.writeReconcile({ datastore: name, ...remember, ...over.memory });
+  if (!ended.isOver || difference || outage !== undefined || isEndPending || !isServed) return;
+  if (ended.news.length > 0)
+    await pager.page(renderPage(settledPage({ datastore, region, service, reasons: ended.news })));
+  await journal.writeReconcile({ ...seen, ...ended.memory });
 };

@@ -1,57 +1,69 @@
-import type { Outage } from '../../contract/journal.ts';
 import { pageOnce } from '../../paging/io/notify.ts';
-import { failureAlone, followOutage, isEndPending, noteDifference } from '../../paging/outage-log.ts';
-import { valueIfAnswered } from '../../shared/call-result.ts';
-import { whileDown } from '../outage-ongoing.ts';
-import { onceServed } from '../outage-over.ts';
-import type { News, Pass, ReconcilePorts, Seen } from '../pass.ts';
+import { failureAlone, isEndPending, wasEndPaged } from '../../paging/outage-log.ts';
+import { finishedPage } from '../../paging/pages/difference.ts';
+import { renderPage } from '../../paging/pages/page.ts';
+import type { Observation } from '../../state/observation.ts';
+import { nextOutage, outageNews, recentEndPagedAt } from '../outage.ts';
+import { emptiedSince } from '../outage-over.ts';
+import type { Applied, ReconcilePorts } from '../pass.ts';
+
+/** What the pages about differences must know of the outage. */
+export interface OutageStatus {
+  /** When the outage began. Undefined if there is none now. */
+  readonly since: string | undefined;
+  /** The page about its end is about to be sent. That page covers the differences that ended with the outage. */
+  readonly isEndPending: boolean;
+  /** When its end was paged, if that was only some minutes ago. */
+  readonly endPagedAt: string | undefined;
+}
 
 /**
- * Follows an outage from minute to minute, and tells people what no run has told them: that clients cannot be shown to
- * be served, again every hour while this lasts, once when it is over, and when the replaced Region is back.
+ * Follows an outage from minute to minute, and pages what no run has paged: that clients cannot be shown to be served,
+ * again while this lasts, once when it is over, and when the replaced Region is back.
  */
-export const pageOutage = async (ports: ReconcilePorts, pass: Pass, seen: Seen): Promise<Followed> => {
-  const { observation, assessed } = seen;
-  const { situation, evidence } = assessed;
+export const pageOutage = async (ports: ReconcilePorts, applied: Applied): Promise<OutageStatus> => {
+  const { name: datastore, incident } = applied.observation;
   const now = ports.clock.now().getTime();
-  const before = observation.incident.outage;
-  const { state } = situation.service;
-  // Only the separated Region itself can tell whether its cluster serves clients.
-  const isLostAlone = evidence.separated === observation.here && state === 'unserved';
-  const isServed = state === 'served' || (situation.name === 'separated' && !isLostAlone);
-  const lead = valueIfAnswered(observation.published.get(observation.here))?.primaryRegion;
-  // A primary whose own record is wrong is published again, and still awaits the replaced Region.
-  const isReplaced = lead !== undefined && lead !== observation.here && evidence.roles.here === 'SECONDARY';
-  const noted = before && noteDifference(before, seen.standing);
-  const outage = followOutage(noted, { isServed, since: evidence.badSince ?? now, now, isReplaced });
-  if (outage !== before && !(await ports.journal.changeOutage(pass.name, { from: before, to: outage })))
-    return { since: before?.since };
-  const news = outage && newsOf(pass, seen, { outage, now });
-  const isTold =
-    outage !== undefined &&
-    news !== undefined &&
-    (await pageOnce(ports, {
-      datastore: pass.name,
-      topic: news.topic,
-      isAnswer: false,
-      since: Date.parse(outage.since),
-      replaced: news.replaced,
-      page: () => news.page,
-    }));
+  const [before, outage] = [incident.outage, nextOutage(applied, now)];
+  const status = { since: undefined, isEndPending: false, endPagedAt: recentEndPagedAt(applied.observation) };
+  if (outage !== before && !(await ports.journal.changeOutage(datastore, { from: before, to: outage })))
+    return { ...status, since: before?.since };
+  if (!outage) return status;
+  const news = outageNews(applied, { outage, now });
+  const since = Date.parse(outage.since);
+  const isSent = news && (await pageOnce(ports, { ...news, datastore, isAnswer: false, since, page: () => news.page }));
   return {
-    since: outage?.downSince === undefined || failureAlone(outage) !== undefined ? undefined : outage.since,
-    isEndPending: outage !== undefined && isEndPending(outage, now),
-    ...(isTold && news.topic === 'over' && { overToldAt: new Date(now).toISOString() }),
+    since: outage.downSince === undefined || failureAlone(outage) !== undefined ? undefined : outage.since,
+    isEndPending: isEndPending(outage, now),
+    endPagedAt: isSent && news.topic === 'over' ? new Date(now).toISOString() : status.endPagedAt,
   };
 };
 
-interface Followed {
-  /** Since when the outage lasts. Undefined if there is none. */
-  readonly since: string | undefined;
-  readonly isEndPending?: boolean;
-  /** When this turn told people that the outage is over. */
-  readonly overToldAt?: string;
-}
+/** Pages the result of a promotion whose own run could not. */
+export const pageFinished = async (ports: ReconcilePorts, observation: Observation): Promise<void> => {
+  const { intent, outage } = observation.incident;
+  if (!intent) return;
+  const page = finishedPage(observation, intent, emptiedSince(observation, intent));
+  const over = { datastore: observation.name, topic: 'over' } as const;
+  if (intent.kind === 'switchover') {
+    // If people were paged that the run failed, or that clients cannot write, this page is the end of that too.
+    const isOpen = outage !== undefined && outage.told.length > 0 && !wasEndPaged(outage);
+    const sent = isOpen
+      ? pageOnce(ports, { ...over, isAnswer: true, since: undefined, page: () => page })
+      : ports.pager.page(renderPage(page));
+    await sent.catch(logUnsent(ports));
+  } else if (intent.kind === 'promote' && !intent.separateCalledAt)
+    await pageOnce(ports, {
+      ...over,
+      isAnswer: false,
+      replaced: intent.from,
+      since: outage && Date.parse(outage.downSince ?? outage.since),
+      page: (since) => ({ ...page, outage: since }),
+    }).catch(logUnsent(ports));
+};
 
-const newsOf = (pass: Pass, seen: Seen, at: { outage: Outage; now: number }): News | undefined =>
-  at.outage.servedSince === undefined ? whileDown(pass, seen, at) : onceServed(pass, seen, at);
+/** Handles the failure of a page that must not fail the pass. */
+export const logUnsent =
+  ({ log }: ReconcilePorts) =>
+  (error: unknown): void =>
+    log.warn('could not tell', { way: 'people', reason: String(error) });

@@ -1,7 +1,7 @@
 import type { Claim } from '../../contract/journal.ts';
 import type { Ports } from '../../ports.ts';
 import type { OwnerState } from '../claim.ts';
-import { executionArnOf, maxAfterlifeMs, maxExecutionMs } from '../claim.ts';
+import { executionArnOf, isReconcile, maxAfterlifeMs, maxExecutionMs } from '../claim.ts';
 
 /**
  * Whether the owner of a claim still works. An execution is dead in two cases. Either Step Functions says that it
@@ -10,12 +10,12 @@ import { executionArnOf, maxAfterlifeMs, maxExecutionMs } from '../claim.ts';
  */
 export const ownerState = async (
   { executions, clock }: Pick<Ports, 'executions' | 'clock'>,
-  claim: Claim | undefined,
+  claim: Pick<Claim, 'owner' | 'since'> | undefined,
   what: 'claim' | 'call' = 'claim',
 ): Promise<OwnerState> => {
   if (!claim) return 'unknown';
   const now = clock.now().getTime();
-  if (claim.owner.startsWith('reconcile/')) return now - Date.parse(claim.since) > maxAfterlifeMs ? 'dead' : 'alive';
+  if (isReconcile(claim.owner)) return now - Date.parse(claim.since) > maxAfterlifeMs ? 'dead' : 'alive';
   const status = await executions.status(executionArnOf(claim.owner));
   // A run notes its call while it is running, and Step Functions knows a run for 90 days after its end. If either is
   // not so, somebody else wrote the note. Then `Reconcile`, which runs every minute, publishes nothing for it, and
@@ -35,7 +35,7 @@ export const ownerState = async (
  */
 export const ownerSeen = async (
   ports: Pick<Ports, 'executions' | 'clock' | 'log'>,
-  claim: Claim | undefined,
+  claim: Pick<Claim, 'owner' | 'since'> | undefined,
   what: 'claim' | 'call' = 'claim',
 ): Promise<OwnerState> => {
   try {

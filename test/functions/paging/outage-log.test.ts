@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { Topic } from '../../../functions/paging/outage-log.ts';
-import { followOutage, isPageDue, notePaged } from '../../../functions/paging/outage-log.ts';
+import { followOutage, notePaged } from '../../../functions/paging/outage-log.ts';
+import { isPageDue } from '../../../functions/paging/repeat.ts';
 import { ago, east, instant, now } from '../../support/sessions.ts';
 
 const minuteMs = 60_000;

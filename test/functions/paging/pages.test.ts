@@ -249,8 +249,7 @@ test('after a promotion call, a call for help does not use older evidence to say
 });
 
 test('a promotion that Reconcile finished tells people if the new primary came back empty', () => {
-  const page = (lost?: string): string =>
-    renderPage(finishedPage({ name: datastore, settings: { region: west } }, called, lost)).body;
+  const page = (lost?: string): string => renderPage(finishedPage({ name: datastore, here: west }, called, lost)).body;
   expect(page()).toContain('Nothing to do now.');
   expect(page('it holds no keys but ours')).toMatch(/Fill the cache again.*is lost: it holds no keys but ours/s);
 });

@@ -76,6 +76,6 @@ test.each([
   'the end of a difference that was paged at %s is told: %j, if it was paged %s the end of the outage',
   (paged, news) => {
     const standing = [{ reason: 'A', lastSeenAt: instant(ago(300)), pagedAt: instant(paged) }];
-    expect(endedDifferences({ standing }, { now: at, overToldAt: instant(ago(300)) }).news).toEqual(news);
+    expect(endedDifferences({ standing }, { now: at, endPagedAt: instant(ago(300)) }).news).toEqual(news);
   },
 );

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { PlanInput, ReconcileAction } from '../../../functions/reconcile/action.ts';
-import { rememberRole } from '../../../functions/reconcile/plan.ts';
+import { rememberRole } from '../../../functions/reconcile/memory.ts';
 import { maxExecutionMs } from '../../../functions/state/claim.ts';
 import { formatEpoch } from '../../../functions/state/epoch.ts';
 import type { PublishedResult } from '../../../functions/state/observation.ts';

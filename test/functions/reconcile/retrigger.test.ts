@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import type { Retrigger } from '../../../functions/reconcile/retrigger.ts';
+import type { Retrigger } from '../../../functions/reconcile/pass.ts';
 import { isFreshStart, retrigger } from '../../../functions/reconcile/retrigger.ts';
 import { ago, instant, now } from '../../support/sessions.ts';
 

@@ -1,0 +1,169 @@
+import { isPaged, obstaclePatience } from '../contract/findings.ts';
+import { names } from '../contract/names.ts';
+import { decide } from '../failover/decide.ts';
+import { overrideOf } from '../failover/override.ts';
+import { noStandby, standbyDown } from '../health/standby.ts';
+import { overrideRequest } from '../paging/pages/lines.ts';
+import { seenLines } from '../paging/pages/unavailable.ts';
+import { repeatMs } from '../paging/repeat.ts';
+import { valueIfAnswered } from '../shared/call-result.ts';
+import { minuteMs } from '../shared/time.ts';
+import { mistakenAcknowledgement } from '../state/acknowledgement.ts';
+import { isOverdue } from '../state/claim.ts';
+import { compareEpochs, formatEpoch } from '../state/epoch.ts';
+import { highestRecord } from '../state/published-record.ts';
+import type { Difference, Planned } from './pass.ts';
+import { readByRuns } from './retrigger.ts';
+import { switchOn, transientMs, whyOff } from './unsettled.ts';
+
+/** How long no other Region may answer before people are paged. Short network failures pass by themselves. */
+const noStandbyMs = 10 * minuteMs;
+/** How long the cache of a secondary may be down before people are paged. A restart of a node passes by itself. */
+const standbyDownMs = 3 * minuteMs;
+/** A Region that was replaced, or that was away, copies the parameter within this time. */
+const followsWithinMs = 5 * minuteMs;
+/** The difference is remembered, but not paged. */
+const never = Number.POSITIVE_INFINITY;
+
+/** The one difference that a pass reports: what the action left `unsettled`, or else the most urgent other one. */
+export const differenceToPage = (
+  planned: Planned,
+  { unsettled, now }: { readonly unsettled: Difference | undefined; readonly now: Date },
+): Difference | undefined => {
+  const found =
+    unsettled ??
+    overdueRun(planned, now) ??
+    unreadableSwitch(planned) ??
+    ignoredOutage(planned, now) ??
+    ignoredAcknowledgement(planned) ??
+    notFollowing(planned) ??
+    lostStandby(planned) ??
+    unknownMember(planned) ??
+    aloneAsPrimary(planned) ??
+    obstructed(planned);
+  return found && suppressDuplicate(found, planned);
+};
+
+/** Differences whose correction does not help a published primary that takes no writes. */
+const chores: readonly string[] = ['AcknowledgementIgnored', 'SwitchUnreadable', 'UnknownMember', 'Unreadable'];
+
+/** Delays a page that would repeat what people know. */
+const suppressDuplicate = (difference: Difference, { observation, assessed }: Planned): Difference => {
+  const { situation, evidence } = assessed;
+  // During an outage, its own pages say what stands in the way.
+  const isAside =
+    evidence.roles.here !== 'PRIMARY' || (situation.name === 'unserved' && chores.includes(difference.reason));
+  if (situation.service.state !== 'served' && isAside && difference.pageAfterMs > 0)
+    return { ...difference, pageAfterMs: never };
+  // The page about a failover has said that the DNS record did not follow.
+  const last = observation.incident.outage?.told.at(-1);
+  const isRepeat = difference.reason === 'RecordNotChanged' && last?.topic === 'over';
+  return isRepeat && observation.readAt - Date.parse(last.at) < repeatMs
+    ? { ...difference, pageAfterMs: repeatMs }
+    : difference;
+};
+
+/** A run that holds the datastore longer than any run needs. It blocks everything else, and only people may end it. */
+const overdueRun = ({ action, observation, isClaimed }: Planned, now: Date): Difference | undefined => {
+  const { claim, intent } = observation.incident;
+  const atWork = action.kind === 'hold' && action.reason === 'RunAtWork';
+  const awaited = atWork && intent ? { owner: intent.owner, since: intent.calledAt } : undefined;
+  const held = isClaimed ? claim : awaited;
+  if (!held || !isOverdue(held, { policy: observation.datastore.policy, now })) return undefined;
+  return { reason: 'RunAtWork', detail: `${held.owner} has been at work since ${held.since}`, pageAfterMs: 0 };
+};
+
+/** An unreadable switch stops every automatic run. People hear of it before they need such a run. */
+const unreadableSwitch = ({ observation }: Planned): Difference | undefined => {
+  const { automation, name, switchNote = 'not read' } = observation;
+  if (automation !== 'unreadable') return undefined;
+  const detail = `${names.switchParameter(name)} counts as off: ${switchNote}`;
+  return { reason: 'SwitchUnreadable', detail, pageAfterMs: transientMs, commands: switchOn(observation) };
+};
+
+/** An outage for which no run starts because automation is off. Whoever turned it off may have forgotten that. */
+const ignoredOutage = ({ observation, assessed, isClaimed }: Planned, now: Date): Difference | undefined => {
+  const { evidence, situation } = assessed;
+  const { name: datastore, here: region, automation } = observation;
+  const { policy } = observation.datastore;
+  const isLong = evidence.badSince !== undefined && now.getTime() - evidence.badSince >= policy.persistence * 1000;
+  if (isClaimed || automation !== 'off' || situation.name !== 'unserved' || !isLong) return undefined;
+  // The page says what a run that people start here would find, and has the request that starts it.
+  const decided = decide({ ...evidence, trigger: 'manual' }, policy, now.getTime());
+  const objections = decided.objections.filter(({ guard }) => !readByRuns.includes(guard));
+  const override = overrideOf({ datastore, decision: { ...decided, objections }, evidence });
+  return {
+    reason: 'OutageIgnored',
+    detail: `${situation.detail}, but ${whyOff(observation)}`,
+    pageAfterMs: 0,
+    facts: [
+      ...objections.map(({ guard, reason }) => `${guard}: ${reason}`),
+      '',
+      ...seenLines(evidence, situation.service),
+    ],
+    requests: [
+      objections.length > 0
+        ? overrideRequest(region, override, { isOutage: true })
+        : { why: `To fail over to ${region}`, region, input: { datastore } },
+    ],
+  };
+};
+
+/** Somebody believes that they ended the cooldown, but their acknowledgement has no effect. */
+const ignoredAcknowledgement = ({ observation, assessed }: Planned): Difference | undefined => {
+  const problem = mistakenAcknowledgement(observation, assessed.evidence.acknowledgement);
+  const detail = problem && `${names.acknowledgedParameter(observation.name)} ${problem}`;
+  return reminder('AcknowledgementIgnored', detail, transientMs);
+};
+
+/** Another Region answers, but leads its clients elsewhere. Its `Reconcile` does not run, or may not act. */
+const notFollowing = ({ observation }: Planned): Difference | undefined => {
+  const { here, published, groups } = observation;
+  const record = highestRecord(observation);
+  if (record?.primaryRegion !== here) return undefined;
+  const behind = [...published].flatMap(([region, result]) => {
+    const theirs = valueIfAnswered(result);
+    const isBehind = theirs && theirs.primaryRegion !== here && compareEpochs(theirs.epoch, record.epoch) < 0;
+    return isBehind && groups.get(region)?.outcome === 'answered'
+      ? [`${region} still leads its clients to ${theirs.primaryRegion} (epoch ${formatEpoch(theirs.epoch)})`]
+      : [];
+  });
+  if (behind.length === 0) return undefined;
+  return {
+    reason: 'NotFollowing',
+    detail: `${behind.join('; ')}; the primary is ${here}`,
+    pageAfterMs: followsWithinMs,
+  };
+};
+
+/** While clients are not served, the pages about the outage report the state of this Region's cache. */
+const lostStandby = ({ observation, assessed: { evidence, situation } }: Planned): Difference | undefined =>
+  evidence.roles.here === 'SECONDARY' && situation.service.state === 'served'
+    ? reminder('StandbyDown', standbyDown(observation), standbyDownMs)
+    : undefined;
+
+/** A Region that was removed from the configuration goes on with its old one until its stack is destroyed. */
+const unknownMember = ({ observation: { here, groups, datastore } }: Planned): Difference | undefined => {
+  const members = valueIfAnswered(groups.get(here))?.members ?? [];
+  const unknown = members.filter(({ region }) => datastore.replicationGroups[region] === undefined);
+  if (unknown.length === 0) return undefined;
+  const detail = `${unknown.map(({ region }) => region).join(', ')}: a member of ${datastore.globalReplicationGroupId} that failover.config.ts does not name`;
+  return reminder('UnknownMember', detail, transientMs);
+};
+
+/** In an outage the difference is only remembered, so that people who know of it are not paged again afterwards. */
+const aloneAsPrimary = ({ action, observation, assessed }: Planned): Difference | undefined => {
+  const pageAfterMs = assessed.situation.service.state === 'served' ? noStandbyMs : never;
+  return action.kind === 'settled' ? reminder('NoStandby', noStandby(observation), pageAfterMs) : undefined;
+};
+
+/** What would hinder the next failover. People learn it now, and not from that failover. */
+const obstructed = ({ readiness: { obstacles }, assessed }: Planned): Difference | undefined => {
+  const [first, ...others] = assessed.situation.service.state === 'served' ? obstacles.filter(isPaged) : [];
+  if (!first) return undefined;
+  const detail = [first.detail, ...others.map((other) => `${other.reason}: ${other.detail}`)].join('; ');
+  return reminder(first.reason, detail, obstaclePatience(first));
+};
+
+const reminder = (reason: string, detail: string | undefined, pageAfterMs: number): Difference | undefined =>
+  detail === undefined ? undefined : { reason, detail, pageAfterMs, isReminder: true };

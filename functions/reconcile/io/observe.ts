@@ -1,0 +1,54 @@
+import { assessObservation } from '../../health/assess.ts';
+import { observeDatastore } from '../../health/io/gather.ts';
+import { confirmEndpoints } from '../../publication/io/confirm-endpoints.ts';
+import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
+import { ownerSeen } from '../../state/io/claim-owner.ts';
+import { touchCaches } from '../../state/io/touch-caches.ts';
+import type { Observation } from '../../state/observation.ts';
+import { highestRecord } from '../../state/published-record.ts';
+import { asReported } from '../../state/targets.ts';
+import { withFailure } from '../memory.ts';
+import type { Observed, Pass, ReconcilePorts } from '../pass.ts';
+import { refreshReadiness } from './readiness.ts';
+
+/** Reads and assesses all that a pass decides on. */
+export const observe = async (
+  ports: ReconcilePorts,
+  { settings, name, datastore, failing }: Pass,
+): Promise<Observed> => {
+  const subject = { here: settings.region, name, datastore, hasWitness: false, purpose: 'publication' } as const;
+  const observation = await withWriteToLatest(ports, await observeDatastore(ports, subject));
+  const { claim, intent } = observation.incident;
+  // The owner of an intent matters only until the intent is published.
+  const call = intent && !intent.publishedAt ? { owner: intent.owner, since: intent.calledAt } : undefined;
+  const [stored, owner, intentOwner] = await Promise.all([
+    ports.journal.readReconcile(name),
+    ownerSeen(ports, claim),
+    ownerSeen(ports, call, 'call'),
+  ]);
+  const memory = withFailure(stored, failing);
+  const assessed = assessObservation(observation, memory);
+  const isServed = assessed.situation.service.state === 'served';
+  const readiness = await refreshReadiness(ports, { settings, observation, memory, isServed });
+  const isClaimed = claim !== undefined && owner !== 'dead';
+  return { observation, assessed, owner, intentOwner, stored, memory, isClaimed, readiness };
+};
+
+/**
+ * Adds a test write through the primary of the highest epoch, if this Region leads its own clients elsewhere. Nothing
+ * else shows here whether the clients of the other Regions are served.
+ */
+const withWriteToLatest = async (ports: ReconcilePorts, observation: Observation): Promise<Observation> => {
+  const { here, name, datastore, published } = observation;
+  const record = highestRecord(observation);
+  const own = published.get(here);
+  // If nothing is published here yet, this pass copies the parameter.
+  const isNew = own?.outcome === 'answered' && own.value === undefined;
+  const isLedThere = record?.primaryRegion === here || record?.primaryRegion === valueIfAnswered(own)?.primaryRegion;
+  if (record === undefined || isNew || isLedThere || !datastore.network[here]?.reachesOthers) return observation;
+  // The published endpoint will get our password, so the endpoint is confirmed first.
+  const confirmed = await attemptOrUnknown(() => confirmEndpoints(ports, { datastore, record }));
+  if (confirmed.outcome !== 'answered') return observation;
+  const touched = valueIfAnswered(await touchCaches(ports, { here, name, datastore, record: asReported(record) }));
+  return touched?.remote ? { ...observation, lead: touched.remote } : observation;
+};

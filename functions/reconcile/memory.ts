@@ -1,0 +1,62 @@
+import type { ReconcileMemory, RoleMemory } from '../contract/journal.ts';
+import { rememberPrimaryApi } from '../health/data-loss.ts';
+import { valueIfAnswered } from '../shared/call-result.ts';
+import { minuteMs } from '../shared/time.ts';
+import { highestReadEpoch } from '../state/journal-behind.ts';
+import type { Observation } from '../state/observation.ts';
+import { rememberHosts } from '../state/published-record.ts';
+import type { Applied, Failing } from './pass.ts';
+
+/** What the next pass must know of this one, except for the differences. */
+export const rememberPass = ({ observation, assessed, memory, retrigger, readiness }: Applied): ReconcileMemory => {
+  const { change } = assessed.evidence;
+  const primaryApiSeenAt = rememberPrimaryApi(assessed.evidence, memory?.primaryApiSeenAt);
+  return {
+    datastore: observation.name,
+    ...rememberRole(memory, observation),
+    knownHosts: rememberHosts(memory?.knownHosts, observation),
+    ...retrigger,
+    ...(change && { changingSince: change.since }),
+    ...(primaryApiSeenAt !== undefined && { primaryApiSeenAt }),
+    ...(readiness.checkedAt !== undefined && { checkedAheadAt: readiness.checkedAt }),
+    ...(readiness.obstacles.length > 0 && { obstacles: [...readiness.obstacles] }),
+  };
+};
+
+/** Whether this Region has seen itself as SECONDARY, and the highest epoch that could be read then. */
+export const rememberRole = (before: RoleMemory | undefined, observation: Observation): RoleMemory => {
+  const { here, groups } = observation;
+  const members = valueIfAnswered(groups.get(here))?.members ?? [];
+  const isSecondary = members.some(({ region, role }) => region === here && role === 'SECONDARY');
+  const secondaryAtEpoch = isSecondary ? highestReadEpoch(observation) : before?.secondaryAtEpoch;
+  return {
+    sawItselfSecondary: isSecondary || before?.sawItselfSecondary === true,
+    ...(secondaryAtEpoch && { secondaryAtEpoch }),
+  };
+};
+
+/** When a difference was last paged. Undefined if it was not, or is forgotten. */
+export const lastPagedAt = (memory: ReconcileMemory | undefined, reason: string): string | undefined =>
+  memory?.standing?.find((difference) => difference.reason === reason)?.pagedAt;
+
+/** Adds a failed pass to those before it. */
+export const failedAgain = (before: Failing | undefined, { error, now }: { error: Error; now: number }): Failing => {
+  const passes = (before?.passes ?? 0) + 1;
+  return { ...before, reason: error.name, detail: error.message, since: before?.since ?? now, lastAt: now, passes };
+};
+
+/** The alarm `reconcile-failing` has fired after this time, or after this many failures: the scheduler has jitter. */
+const alarmAfterMs = 2 * minuteMs;
+const alarmAfterPasses = 3;
+
+/** Adds a failure that people know of to the paged differences, so that its end is paged too. */
+export const withFailure = (
+  memory: ReconcileMemory | undefined,
+  failing: Failing | undefined,
+): ReconcileMemory | undefined => {
+  if (memory === undefined || failing === undefined) return memory;
+  const { reason, since, lastAt, passes, pagedAt = lastAt } = failing;
+  if (lastAt - since < alarmAfterMs && passes < alarmAfterPasses) return memory;
+  const entry = { reason, lastSeenAt: new Date(lastAt).toISOString(), pagedAt: new Date(pagedAt).toISOString() };
+  return { ...memory, standing: [...(memory.standing ?? []).filter((one) => one.reason !== reason), entry] };
+};

@@ -1,0 +1,50 @@
+import type { Outage } from '../contract/journal.ts';
+import { followOutage, noteDifference, wasEndPaged } from '../paging/outage-log.ts';
+import { minuteMs } from '../shared/time.ts';
+import type { Observation } from '../state/observation.ts';
+import { publishedHere } from '../state/published-record.ts';
+import { otherRegionPagesMs, whileDown } from './outage-ongoing.ts';
+import { onceServed } from './outage-over.ts';
+import type { Applied, News, Observed } from './pass.ts';
+
+/** For this long, the page about the end of an outage also covers the differences that the outage caused. */
+const endCoversMs = 15 * minuteMs;
+
+/** The journal's outage after this pass. Undefined if there is none to keep. */
+export const nextOutage = (
+  { observation, assessed: { situation, evidence }, memory }: Observed,
+  now: number,
+): Outage | undefined => {
+  const { here, incident } = observation;
+  const { state } = situation.service;
+  // Only the separated Region itself can check whether its cluster serves clients.
+  const isLostAlone = evidence.separated === here && state === 'unserved';
+  const isServed = state === 'served' || (situation.name === 'separated' && !isLostAlone);
+  // The role counts too: a primary whose parameter names another Region is about to publish itself again.
+  const isReplaced =
+    (publishedHere(observation)?.primaryRegion ?? here) !== here && evidence.roles.here === 'SECONDARY';
+  const before = incident.outage && noteDifference(incident.outage, memory?.standing);
+  return followOutage(before, { isServed, since: evidence.badSince ?? now, now, isReplaced });
+};
+
+/** The page about the outage that this pass should send, if any. */
+export const outageNews = (applied: Applied, at: { outage: Outage; now: number }): News | undefined => {
+  if (runWillPage(applied, at.now)) return undefined;
+  return at.outage.servedSince === undefined ? whileDown(applied, at) : onceServed(applied, at);
+};
+
+/** When the end of an outage was paged, if that page still covers its differences. */
+export const recentEndPagedAt = ({ incident: { outage }, readAt }: Observation): string | undefined => {
+  const last = outage && wasEndPaged(outage) ? outage.told.at(-1) : undefined;
+  return last && readAt - Date.parse(last.at) < endCoversMs ? last.at : undefined;
+};
+
+/** A run at work pages people itself, unless it is silent for longer than its promotion may take. */
+const runWillPage = ({ observation: { incident, datastore }, isClaimed }: Observed, now: number): boolean => {
+  const { claim, intent, outage } = incident;
+  if (!claim || !isClaimed || claim.yielding) return false;
+  // If a run waited for people, its work begins with its call.
+  const calledAt = intent?.owner === claim.owner ? intent.calledAt : claim.since;
+  const lastSign = Math.max(...[claim.since, calledAt, outage?.told.at(-1)?.at ?? claim.since].map(Date.parse));
+  return now - lastSign < datastore.policy.promotion * 1000 + otherRegionPagesMs;
+};
