@@ -2,7 +2,7 @@ import { names } from '../contract/names.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { RecordSet } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
-import { compareEpochs, formatEpoch, parseEpoch } from '../state/epoch.ts';
+import { compareEpochs, formatEpoch, parseEpoch, sameEpoch } from '../state/epoch.ts';
 import type { Observation } from '../state/observation.ts';
 import { isConfirmed } from '../state/own-region.ts';
 import { hostsOf } from '../state/published-record.ts';
@@ -15,7 +15,7 @@ export type DnsChange =
   | { readonly kind: 'conflict'; readonly detail: string }
   | { readonly kind: 'change'; readonly remove: readonly RecordSet[]; readonly create: readonly RecordSet[] };
 
-interface Standing {
+interface Existing {
   readonly record: string;
   readonly ttl: number;
   /** All record sets at the name of the record, and all at the name of its epoch record. */
@@ -30,11 +30,11 @@ interface Standing {
  * together with the epoch record. An existing record keeps its TTL unless the TTL is too long, and is changed only if
  * it points to a member's endpoint. Pure.
  */
-export const dnsChange = (wanted: PublishedEndpoint, standing: Standing): DnsChange => {
-  const { record, sets, epochSets } = standing;
+export const dnsChange = (wanted: PublishedEndpoint, existing: Existing): DnsChange => {
+  const { record, sets, epochSets } = existing;
   const target = wanted.configuration ?? wanted.primary;
   if (target === undefined) return { kind: 'conflict', detail: 'the published record names no endpoint' };
-  const odd = foreign(standing);
+  const odd = whyForeign(existing);
   if (odd) return { kind: 'conflict', detail: odd };
 
   const [cname] = sets;
@@ -43,7 +43,7 @@ export const dnsChange = (wanted: PublishedEndpoint, standing: Standing): DnsCha
   if (published && compareEpochs(published, wanted.epoch) > 0)
     return { kind: 'superseded', detail: `the record is at epoch ${formatEpoch(published)}` };
 
-  const ttl = cname && !isTooLong(cname) ? cname.ttl : standing.ttl;
+  const ttl = cname && !isTooLong(cname) ? cname.ttl : existing.ttl;
   const newCname: RecordSet = { name: record, type: 'CNAME', ttl, values: [target], routed: false };
   const newTxt: RecordSet = {
     name: names.epochRecord(record),
@@ -62,13 +62,10 @@ export const dnsChange = (wanted: PublishedEndpoint, standing: Standing): DnsCha
   };
 };
 
-/**
- * In seconds, like the limit of the configuration. Clients that cache a record for longer would follow a failover too
- * late.
- */
-const longestTtl = 300;
+/** In seconds, as in the configuration. Clients that cache a record for longer would follow a failover too late. */
+const maxTtl = 300;
 
-export const isTooLong = ({ ttl }: Pick<RecordSet, 'ttl'>): boolean => ttl > longestTtl;
+export const isTooLong = ({ ttl }: Pick<RecordSet, 'ttl'>): boolean => ttl > maxTtl;
 
 /** The epoch that a TXT record set names, if it is one of ours. */
 export const epochOf = ({ values }: RecordSet) => parseEpoch((values[0] ?? '').replace(/^"|"$/g, ''));
@@ -79,7 +76,7 @@ const sameHost = (values: readonly string[], host: string): boolean =>
   values.length === 1 && values.map(bare).includes(bare(host));
 
 /** Why the existing records must not be changed. Undefined if they may be. */
-const foreign = ({ record, sets, epochSets, endpoints }: Standing): string | undefined => {
+const whyForeign = ({ record, sets, epochSets, endpoints }: Existing): string | undefined => {
   const odd = [...sets, ...epochSets].find(({ routed }) => routed);
   if (odd) return `${odd.name} is an alias, another type, or one of a routed set: only simple records are changed`;
   if (sets.length > 1 || sets.some(({ type }) => type !== 'CNAME')) return `${record} is not one simple CNAME`;
@@ -92,7 +89,7 @@ const foreign = ({ record, sets, epochSets, endpoints }: Standing): string | und
 };
 
 /**
- * Whether the DNS record, as it resolves in this network, differs from the published record. Only the Region with the
+ * Whether the DNS record, as it resolves in this network, differs from the parameter. Only the Region with the
  * highest epoch maintains the DNS record, and only while that Region is confirmed as the primary. If the resolver does
  * not answer, no difference is assumed.
  */
@@ -101,7 +98,6 @@ export const dnsDiffers = (observation: Observation, record: PublishedEndpoint |
   if (dns === 'none' || record?.primaryRegion !== observation.here || !isConfirmed(observation, record)) return false;
   const found = valueIfAnswered(observation.touch)?.names?.find(({ name }) => name === dns.record);
   if (!found || found.outcome === 'unknown' || observation.recordEpoch.outcome !== 'answered') return false;
-  const epoch = observation.recordEpoch.value;
-  const sameEpoch = epoch?.counter === record.epoch.counter && epoch.region === record.epoch.region;
-  return !sameEpoch || !hostsOf(record).includes((found.cname ?? '').replace(/\.$/, ''));
+  const leadsThere = hostsOf(record).includes((found.cname ?? '').replace(/\.$/, ''));
+  return !leadsThere || !sameEpoch(observation.recordEpoch.value, record.epoch);
 };

@@ -50,18 +50,18 @@ export const assessAcknowledgement = (
  */
 export const mistakenAcknowledgement = (
   { acknowledged, published }: Pick<Observation, 'acknowledged' | 'published'>,
-  weighed: Evidence['acknowledgement'],
+  assessed: Evidence['acknowledgement'],
 ): string | undefined => {
   const read = valueIfAnswered(acknowledged);
   const record = highestRecord({ published });
-  if (!read || !record || !weighed || 'by' in weighed) return undefined;
+  if (!read || !record || !assessed || 'by' in assessed) return undefined;
   const given = acknowledgementOf(read.value);
   if ('epoch' in given && compareEpochs({ counter: given.epoch, region: given.region }, record.epoch) < 0)
     return undefined;
   const { epoch, promotedAt } = record;
   const right = { epoch: epoch.counter, region: epoch.region, promotedAt, by: 'YOUR NAME' };
   const remedy = promotedAt ? `expected ${JSON.stringify(right)}` : 'there is no promotion to acknowledge: delete it';
-  return `${weighed.problem}; ${remedy}`;
+  return `${assessed.problem}; ${remedy}`;
 };
 
 /** People may leave out the milliseconds. */

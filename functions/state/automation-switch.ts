@@ -51,8 +51,8 @@ export const automationInForce = (
 
 /** Parses the switch. The result is a text if the switch is invalid, and says why. */
 const switchOf = (text: string): Switch | string => {
-  const word = Automation.safeParse(text.toLowerCase());
-  if (word.success) return { automation: word.data };
+  const mode = Automation.safeParse(text.toLowerCase());
+  if (mode.success) return { automation: mode.data };
   if (!text.startsWith('{')) return `"${text.slice(0, 40)}" is none of ${order.join(', ')}`;
   try {
     const parsed = Switch.safeParse(JSON.parse(text));
@@ -68,11 +68,11 @@ const noteOf = ({ reason, by, until }: Switch): string =>
 
 /** The mode in force as text for people, for example `off (by ada, until 2026-11-24T10:00:00Z, maintenance)`. */
 export const describeSwitch = ({ automation, note }: InForce): string => {
-  const told = note === undefined ? '' : ` (${note})`;
-  return automation === 'unreadable' ? `unreadable${told}, which counts as off` : `${automation}${told}`;
+  const suffix = note === undefined ? '' : ` (${note})`;
+  return automation === 'unreadable' ? `unreadable${suffix}, which counts as off` : `${automation}${suffix}`;
 };
 
-/** The mode in force according to the readings. */
+/** The mode in force according to an observation. */
 export const inForceOf = ({ automation, switchNote }: Pick<Observation, 'automation' | 'switchNote'>): InForce => ({
   automation,
   ...(switchNote !== undefined && { note: switchNote }),

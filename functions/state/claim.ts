@@ -75,7 +75,7 @@ export const maxAfterlifeMs = minuteMs;
  */
 export const maxExecutionMs = 180_000_000;
 
-/** Added to the times that a run may wait for its turn, for people and for its promotion. */
+/** Added to the times that a run may wait for the preferred Region, for people and for its promotion. */
 const slackMs = 10 * minuteMs;
 
 /** Whether a claim is older than any run needs. People are then asked to check its owner. */
@@ -89,7 +89,7 @@ export const isOverdue = ({ since }: Pick<Claim, 'since'>, { policy, now }: { po
 };
 
 /**
- * How long the preferred Region has to take over, counted from the first bad reading. The time covers the persistence
+ * How long the preferred Region has to take over, counted from the first failed check. The time covers the persistence
  * of the outage, the grace for a change in progress, and the promotion. Other Regions ask people only after this time,
  * or as soon as the preferred Region is seen to be unable.
  */

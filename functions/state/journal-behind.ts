@@ -3,22 +3,22 @@ import { valueIfAnswered } from '../shared/call-result.ts';
 import { compareEpochs, formatEpoch, highestEpoch } from './epoch.ts';
 import type { Observation } from './observation.ts';
 
-/** All published epochs that could be read: those of every Region's record, and the one beside the DNS record. */
+/** All published epochs that could be read: those of every Region's parameter, and the one beside the DNS record. */
 export const publishedEpochs = ({
   published,
   recordEpoch,
 }: Pick<Observation, 'published' | 'recordEpoch'>): (Epoch | undefined)[] => [
   valueIfAnswered(recordEpoch),
-  ...[...published.values()].map((look) => valueIfAnswered(look)?.epoch),
+  ...[...published.values()].map((result) => valueIfAnswered(result)?.epoch),
 ];
 
 /**
- * Whether nothing was ever published under the datastore's name: every Region answers and has no record, and the journal
- * knows no epoch. An epoch beside the DNS record is then of another name, for example if the datastore was renamed.
+ * Whether nothing was ever published under the datastore's name: every Region answers and has no parameter, and the
+ * journal knows no epoch. An epoch beside the DNS record is then of another name, for example if the datastore was renamed.
  */
 export const isNewName = ({ incident, published }: Pick<Observation, 'incident' | 'published'>): boolean =>
   incident.epoch === undefined &&
-  [...published.values()].every((look) => look.outcome === 'answered' && look.value === undefined);
+  [...published.values()].every((result) => result.outcome === 'answered' && result.value === undefined);
 
 /**
  * The highest published epoch of this Region that its journal never accepted. An epoch is accepted in the journal
@@ -34,8 +34,8 @@ export const unjournaledEpoch = (
   observation: Pick<Observation, 'here' | 'incident' | 'published' | 'recordEpoch'>,
 ): Epoch | undefined => {
   const { here, incident } = observation;
-  const byHand = [...observation.published.values()].flatMap((look) => {
-    const record = valueIfAnswered(look);
+  const byHand = [...observation.published.values()].flatMap((result) => {
+    const record = valueIfAnswered(result);
     return record?.byHand ? [formatEpoch(record.epoch)] : [];
   });
   const own = highestEpoch(
@@ -52,8 +52,6 @@ export const unjournaledEpoch = (
 export const journalBehindBy = (unjournaled: Epoch): string =>
   `epoch ${formatEpoch(unjournaled)} is published, and its journal does not know of it: the journal was lost or restored, or somebody wrote that epoch`;
 
-/**
- * The highest epoch that can be read: in this Region's journal, in every Region's parameter, and beside the DNS record.
- */
+/** The highest epoch that can be read: in the journal, in every Region's parameter, and beside the DNS record. */
 export const highestReadEpoch = (observation: Pick<Observation, 'incident' | 'recordEpoch' | 'published'>) =>
   highestEpoch([observation.incident.epoch, ...publishedEpochs(observation)]);

@@ -10,7 +10,7 @@ import type { WitnessAnswer } from '../contract/witness.ts';
 import type { AlarmView, CallResult, GroupView, MemberView, Parameter } from '../ports.ts';
 import type { CheckedRecord } from './targets.ts';
 
-/** A published record as it was read. `garbled`: the parameter was read, and holds text that is no record. */
+/** A parameter as it was read. `garbled`: it was read, and holds text that cannot be parsed. */
 export type PublishedResult =
   | CallResult<PublishedEndpoint | undefined>
   | { readonly outcome: 'unknown'; readonly detail: string; readonly garbled: true; readonly isEncrypted?: true };
@@ -34,15 +34,12 @@ export interface Observation {
   /** What the witness reports about each other member Region. */
   readonly witness: ReadonlyMap<Region, CallResult<WitnessAnswer>>;
   readonly touch: CallResult<TouchAnswer>;
-  /**
-   * A test write through the endpoint with the highest epoch. Tried only if this Region's own record directs clients to
-   * another Region.
-   */
+  /** A test write through the endpoint of the highest epoch, if this Region's parameter leads clients elsewhere. */
   readonly lead?: TouchAnswer['remote'];
   readonly probe: ProbeMemory | undefined;
-  /** The record that each member Region publishes. If `answered` without a value, there is none. */
+  /** The parameter of each member Region. If `answered` without a value, there is none. */
   readonly published: ReadonlyMap<Region, PublishedResult>;
-  /** This Region's record, checked against ElastiCache. Only this one may be connected to. */
+  /** This Region's parameter, checked against ElastiCache. Only this one may be connected to. */
   readonly ownRecord?: CheckedRecord | undefined;
   /** The epoch beside the DNS record, as it resolves here. If `answered` without a value, there is none. */
   readonly recordEpoch: CallResult<Epoch | undefined>;

@@ -8,7 +8,7 @@ import { isReconcile } from './claim.ts';
 import { compareEpochs } from './epoch.ts';
 import { highestReadEpoch } from './journal-behind.ts';
 import type { Observation } from './observation.ts';
-import { isStandalone, onlyPrimary, standsAlone } from './roles.ts';
+import { isStandalone, primaryIn, standsAlone } from './roles.ts';
 
 /** The intent in this Region's journal, if it is for this Region and no higher epoch can be read. */
 export const ownIntent = (observation: Observation): Intent | undefined => {
@@ -29,14 +29,12 @@ const isPossible = (intent: Intent, { readAt }: Observation): boolean =>
   Date.parse(intent.calledAt) <= readAt + skewMs && !(isPromotion(intent) && isReconcile(intent.owner));
 
 /**
- * Whether the API of the Region that a record names confirms the record. That Region must be the only PRIMARY. If the
- * record says `separated`, its cluster may instead belong to no Global Datastore. After people have rebuilt, it is the
- * PRIMARY again.
+ * Whether the API of the Region that a parameter names confirms it: that Region is the only PRIMARY, or the parameter
+ * says `separated` and its cluster belongs to no Global Datastore.
  */
 export const isConfirmed = (observation: Observation, { primaryRegion, separated }: PublishedEndpoint): boolean => {
   const { here, groups, member, separatedMembers } = observation;
-  const view = valueIfAnswered(groups.get(primaryRegion));
-  if (view !== undefined && onlyPrimary(view) === primaryRegion) return true;
+  if (primaryIn(groups.get(primaryRegion)) === primaryRegion) return true;
   const alone = primaryRegion === here ? member : separatedMembers?.get(primaryRegion);
   return separated === true && alone?.outcome === 'answered' && isStandalone(alone.value);
 };
@@ -59,6 +57,7 @@ export const untriedWrites = ({ touch, member }: Pick<Observation, 'touch' | 'me
   return member.outcome === 'answered' ? undefined : `the cluster cannot be read: ${member.detail}`;
 };
 
+/** Why this Region, as a primary, is not shown to take writes. */
 export const noWrites = (observation: Observation): string => {
   const { here, member } = observation;
   const what = standsAlone({ member }) ? 'on its own' : 'PRIMARY';

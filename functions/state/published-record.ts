@@ -9,7 +9,7 @@ import { valueIfAnswered } from '../shared/call-result.ts';
 import { compareEpochs } from './epoch.ts';
 import type { Observation, PublishedResult } from './observation.ts';
 
-/** The record of the highest epoch that any Region publishes. */
+/** The parameter with the highest epoch among all Regions. */
 export const highestRecord = ({ published }: Pick<Observation, 'published'>): PublishedEndpoint | undefined =>
   highestOf([...published.values()].map(valueIfAnswered));
 
@@ -17,29 +17,30 @@ export const highestRecord = ({ published }: Pick<Observation, 'published'>): Pu
 export const publishedHere = ({ here, published }: Observation): PublishedEndpoint | undefined =>
   valueIfAnswered(published.get(here));
 
-/** Whether the parameter holds text that is no record, such as a person's edit. A record may replace such text. */
-export const isGarbled = (look: PublishedResult | undefined): boolean => look !== undefined && 'garbled' in look;
+/** Whether the parameter holds text that cannot be parsed, such as a person's edit. Such text may be replaced. */
+export const isGarbled = (result: PublishedResult | undefined): boolean => result !== undefined && 'garbled' in result;
 
 /** Whether somebody turned the parameter into a SecureString. It cannot be written until somebody deletes it. */
-export const isEncrypted = (look: PublishedResult | undefined): boolean => look !== undefined && 'isEncrypted' in look;
+export const isEncrypted = (result: PublishedResult | undefined): boolean =>
+  result !== undefined && 'isEncrypted' in result;
 
 /**
- * Parses a parameter as the record of a datastore. Invalid text is `unknown`, never "no record". A record of another
- * datastore is `unknown` too, because a copy of it would be written to the parameter of that other datastore.
+ * Parses the parameter of a datastore. Invalid text is `unknown`, never "nothing is published". A value that names
+ * another datastore is `unknown` too, because a copy of it would be written to the parameter of that other datastore.
  */
-export const readRecord = (look: CallResult<Parameter | undefined>, datastore: string): PublishedResult => {
-  if (look.outcome !== 'answered') return look;
-  if (look.value === undefined) return { outcome: 'answered', value: undefined };
-  if (look.value.isEncrypted)
+export const readRecord = (result: CallResult<Parameter | undefined>, datastore: string): PublishedResult => {
+  if (result.outcome !== 'answered') return result;
+  if (result.value === undefined) return { outcome: 'answered', value: undefined };
+  if (result.value.isEncrypted)
     return { outcome: 'unknown', detail: 'the parameter is a SecureString', garbled: true, isEncrypted: true };
-  const parsed = PublishedEndpoint.safeParse(parseJson(look.value.value));
+  const parsed = PublishedEndpoint.safeParse(parseJson(result.value.value));
   return parsed.success && parsed.data.datastore === datastore
     ? { outcome: 'answered', value: parsed.data }
     : { outcome: 'unknown', detail: `the parameter holds no published record of ${datastore}`, garbled: true };
 };
 
 /**
- * Builds the record of this Region's member. The endpoints come only from ElastiCache. Throws `PublicationFailed` if
+ * Builds what is published for this Region's member. The endpoints come only from ElastiCache. Throws `PublicationFailed` if
  * ElastiCache names no valid ones.
  */
 export const recordOf = (
@@ -72,7 +73,7 @@ export const recordOf = (
 
 /**
  * When a Region was promoted, for the cooldown. Publishing the same primary again keeps the time. The first publication
- * has no time. The time in a record that a person published by hand is not trusted.
+ * has no time. A time that a person published by hand is not trusted.
  */
 export const promotionTime = (
   { kind, to, calledAt }: Intent,
@@ -90,7 +91,7 @@ export const promotionTime = (
 
 /** The endpoints that any Region publishes, as far as they could be read. */
 export const publishedHosts = ({ published }: Pick<Observation, 'published'>): string[] => [
-  ...new Set([...published.values()].flatMap((look) => hostsOf(valueIfAnswered(look)))),
+  ...new Set([...published.values()].flatMap((result) => hostsOf(valueIfAnswered(result)))),
 ];
 
 /**
@@ -101,12 +102,12 @@ export const publishedHosts = ({ published }: Pick<Observation, 'published'>): s
 export const rivals = ({ here, published }: Pick<Observation, 'here' | 'published'>): Region[] =>
   [...published.keys()].filter((region) => region !== here);
 
-/** The Regions whose record could not be read. */
+/** The Regions whose parameter could not be read. */
 export const unreadRecords = ({ published }: Pick<Observation, 'published'>): Region[] =>
   [...published].flatMap(([region, { outcome }]) => (outcome === 'answered' ? [] : [region]));
 
 /** How many published endpoints are remembered. */
-const mostHosts = 6;
+const maxHosts = 6;
 
 /**
  * The published endpoints to remember, the newest last. They show that an existing DNS record is ours. An intent knows
@@ -118,19 +119,19 @@ export const rememberHosts = (
   observation: Pick<Observation, 'published'>,
 ): string[] => {
   const read = publishedHosts(observation);
-  return [...(before ?? []).filter((host) => !read.includes(host)), ...read].slice(-mostHosts);
+  return [...(before ?? []).filter((host) => !read.includes(host)), ...read].slice(-maxHosts);
 };
 
-/** The endpoints to which a record directs its clients. */
+/** The endpoints to which a parameter leads its clients. */
 export const hostsOf = (record: Pick<PublishedEndpoint, 'primary' | 'configuration'> | undefined): string[] =>
   [record?.primary, record?.configuration].flatMap((host) => host ?? []);
 
-/** The endpoint to which a record directs its clients, as text for people. */
+/** The endpoint to which a parameter leads its clients, as text for people. */
 export const targetOf = (record: PublishedEndpoint): string => hostsOf(record).at(-1) ?? 'no known endpoint';
 
 /**
- * Whether a record has the endpoints that ElastiCache reports for its cluster now. The reader endpoint may be missing,
- * because a record that a person wrote need not have one.
+ * Whether a parameter has the endpoints that ElastiCache reports for its cluster now. The reader endpoint may be missing,
+ * because a person who writes the parameter need not give one.
  */
 export const namesEndpointsOf = (record: PublishedEndpoint, member: MemberView, tls: boolean): boolean => {
   const same = (host: string | undefined, real: string | undefined): boolean =>
@@ -145,14 +146,14 @@ export const namesEndpointsOf = (record: PublishedEndpoint, member: MemberView, 
   );
 };
 
-/** The record of the highest epoch among those that could be read. */
+/** The value with the highest epoch among those that could be read. */
 export const highestOf = (records: readonly (PublishedEndpoint | undefined)[]): PublishedEndpoint | undefined =>
   records.reduce<PublishedEndpoint | undefined>(
     (high, record) => (record && (!high || compareEpochs(record.epoch, high.epoch) > 0) ? record : high),
     undefined,
   );
 
-/** Whether two records are equal, whatever the order of their members. */
+/** Whether two published values are equal, whatever the order of their members. */
 export const sameRecord = (a: PublishedEndpoint, b: PublishedEndpoint): boolean => canonical(a) === canonical(b);
 
 /** JSON with sorted members, so that equal values are equal text. */

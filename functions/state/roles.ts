@@ -39,8 +39,8 @@ export const assessRoles = (observation: Observation, expected: Region | undefin
   const own = valueIfAnswered(groups.get(here));
   const primary = own && onlyPrimary(own);
   const role = memberIn(own, observation)?.role;
-  const disagree = [...groups].flatMap(([region, look]) => {
-    const view = region === here ? undefined : valueIfAnswered(look);
+  const disagree = [...groups].flatMap(([region, result]) => {
+    const view = region === here ? undefined : valueIfAnswered(result);
     if (!view || onlyPrimary(view) === primary) return [];
     return [`${region} sees ${primaries(view).join(' and ') || 'no PRIMARY'}`];
   });
@@ -81,7 +81,7 @@ export const unseenSuccessor = (observation: Observation, memory: RoleMemory | u
   return wasPromotedSince ? [] : [other];
 };
 
-export const describeSuccessor = (epoch: Epoch): string =>
+const describeSuccessor = (epoch: Epoch): string =>
   `${epoch.region} has published itself at epoch ${formatEpoch(epoch)}, and does not answer`;
 
 /**
@@ -97,29 +97,25 @@ export const standsAlone = ({ member }: Pick<Observation, 'member'>): boolean =>
   return own !== undefined && isStandalone(own);
 };
 
-/**
- * The Region that is published as separated from its Global Datastore, according to the record with the highest epoch.
- */
+/** The Region that the highest epoch publishes as separated from its Global Datastore. */
 export const separatedRegion = ({ published }: Pick<Observation, 'published'>): Region | undefined => {
   const record = highestRecord({ published });
   return record?.separated ? record.primaryRegion : undefined;
 };
 
-/**
- * Says that clients are directed to a Region that is not the primary. Undefined if they are directed to the primary.
- */
+/** Says that clients are led to a Region that is not the primary. Undefined if they are led to the primary. */
 export const leadsElsewhere = (primary: Region | undefined, published: Region | undefined): string | undefined =>
   primary === published ? undefined : `the primary is ${primary}, and clients are led to ${published ?? 'nowhere'}`;
 
 /**
  * Like `leadsElsewhere`, but only if every Region that answers sees `primary` as the primary, and the Region to which
- * clients are directed is among them. Then that Region's record is only older than the promotion. This is certain
+ * clients are directed is among them. Then that Region's parameter is only older than the promotion. This is certain
  * enough to inform people, but not to promote a Region, because views may be stale.
  */
 export const agreedElsewhere = (observation: Observation, primary: Region): string | undefined => {
   const { groups } = observation;
   const published = highestRecord(observation)?.primaryRegion;
   if (published === undefined || valueIfAnswered(groups.get(published)) === undefined) return undefined;
-  const views = [...groups.values()].flatMap((look) => valueIfAnswered(look) ?? []);
+  const views = [...groups.values()].flatMap((result) => valueIfAnswered(result) ?? []);
   return views.every((view) => onlyPrimary(view) === primary) ? leadsElsewhere(primary, published) : undefined;
 };

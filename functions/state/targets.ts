@@ -8,16 +8,16 @@ interface Login {
   readonly credentials: Credentials | undefined;
 }
 
-/** A cluster's endpoints, as ElastiCache reports them or as a record names them. */
+/** A cluster's endpoints, as ElastiCache reports them or as a parameter names them. */
 type Endpoints = Pick<PublishedEndpoint, 'configuration' | 'primary' | 'port'>;
 
-/** A published record with the reason not to connect to its endpoint. Without a doubt, ElastiCache reported it. */
+/** A parameter with the reason not to connect to its endpoint. Without a doubt, ElastiCache reported it. */
 export type CheckedRecord = PublishedEndpoint & { readonly doubt: string | undefined };
 
-/** A record that the caller built from ElastiCache's answer, or has compared with it. */
+/** A parameter that the caller built from ElastiCache's answer, or has compared with it. */
 export const asReported = (record: PublishedEndpoint): CheckedRecord => ({ ...record, doubt: undefined });
 
-/** Compares a record with what ElastiCache reports of the cluster that it names. */
+/** Compares a parameter with what ElastiCache reports of the cluster that it names. */
 export const checkedAgainst = (record: PublishedEndpoint, member: CallResult<MemberView>): CheckedRecord => {
   const named = `the parameter names ${addressOf(record)}`;
   if (member.outcome !== 'answered')
@@ -38,14 +38,14 @@ export const localTarget = (member: MemberView, login: Login): Target | undefine
   return host === undefined ? undefined : { host, port: member.port, cluster: member.cluster, ...withLogin(login) };
 };
 
-/** How to connect to the published primary, through the endpoint that its clients use. Undefined for a doubted record. */
+/** How to connect to the published primary, through the endpoint that its clients use. Undefined if it is in doubt. */
 export const publishedTarget = (record: CheckedRecord, login: Login): Target | undefined => {
   const host = record.configuration ?? record.primary;
   if (host === undefined || record.doubt !== undefined) return undefined;
   return { host, port: record.port, cluster: record.configuration !== undefined, ...withLogin(login) };
 };
 
-/** TLS comes from the configuration: a record that says `tls: false` must not send the password in the clear. */
+/** TLS comes from the configuration: a parameter that says `tls: false` must not send the password in the clear. */
 const withLogin = ({ access, credentials }: Login) => ({
   tls: access.tls,
   ...(access.ca && { ca: access.ca }),

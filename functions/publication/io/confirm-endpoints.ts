@@ -9,7 +9,7 @@ import { namesEndpointsOf, targetOf } from '../../state/published-record.ts';
 const skewMs = 300_000;
 
 /**
- * Refuses another Region's record unless it names the endpoints that ElastiCache in that Region reports for that very
+ * Refuses another Region's parameter unless it names the endpoints that ElastiCache in that Region reports for that very
  * cluster. Otherwise anybody who can write one parameter could lead the clients of every Region to a host of their own
  * (N23).
  */
@@ -18,19 +18,19 @@ export const confirmEndpoints = async (
   { datastore, record }: { readonly datastore: Datastore; readonly record: PublishedEndpoint },
 ): Promise<void> => {
   const { primaryRegion, promotedAt } = record;
-  // Such a record would keep the automation of every Region in its cooldown until then.
+  // Such a time would keep the automation of every Region in its cooldown until then.
   if (promotedAt !== undefined && Date.parse(promotedAt) > clock.now().getTime() + skewMs)
     throw new PublicationFailed(
       `the record of ${primaryRegion} says that it was promoted at ${promotedAt}, in the future`,
     );
-  const look = await topology.readMember(primaryRegion, groupIdIn(datastore, primaryRegion));
-  if (look.outcome !== 'answered')
+  const result = await topology.readMember(primaryRegion, groupIdIn(datastore, primaryRegion));
+  if (result.outcome !== 'answered')
     throw new PublicationFailed(
-      `the endpoints of ${primaryRegion} could not be read to confirm its record: ${look.detail}`,
+      `the endpoints of ${primaryRegion} could not be read to confirm its record: ${result.detail}`,
     );
-  // When TLS is turned on, the Regions are deployed one after the other. So a record with TLS may be right before this
+  // When TLS is turned on, the Regions are deployed one after the other. So a parameter with TLS may be right before this
   // Region is deployed.
-  if (namesEndpointsOf(record, look.value, datastore.access.tls || record.tls)) return;
+  if (namesEndpointsOf(record, result.value, datastore.access.tls || record.tls)) return;
   const isPlain = datastore.access.tls && !record.tls;
   throw new PublicationFailed(
     isPlain

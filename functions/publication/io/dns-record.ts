@@ -11,6 +11,13 @@ import { hostsOf, readRecord, targetOf } from '../../state/published-record.ts';
 import type { DnsChange } from '../dns-change.ts';
 import { dnsChange, isTooLong } from '../dns-change.ts';
 
+interface Wanted {
+  readonly datastore: Pick<Datastore, 'dns'>;
+  readonly record: PublishedEndpoint;
+  /** Endpoints of members, besides those in `record`. A DNS record that names one of them is recognised as ours. */
+  readonly known: readonly string[];
+}
+
 /**
  * Changes the DNS record and the epoch beside it to what `record` says, in one batch. Repeating it is harmless, because
  * a record that is right already is left alone. If Route 53 refuses the batch, the record is read and judged once more:
@@ -18,22 +25,21 @@ import { dnsChange, isTooLong } from '../dns-change.ts';
  */
 export const changeDnsRecord = async (ports: Pick<Ports, 'records'>, wanted: Wanted): Promise<DnsUpdated> => {
   try {
-    return await changeAsItStands(ports, wanted);
+    return await readAndChange(ports, wanted);
   } catch (error) {
     if (!(error instanceof RecordConflict)) throw error;
-    return changeAsItStands(ports, wanted).catch((again: unknown) => {
-      throw again instanceof RecordConflict ? withTarget(again, wanted) : again;
+    return readAndChange(ports, wanted).catch((again: unknown) => {
+      if (!(again instanceof RecordConflict)) throw again;
+      throw new RecordConflict(`${shouldLead(wanted)}: ${again.message}`, { cause: again });
     });
   }
 };
 
-/** Adds the right target to the error, for people who correct the record by hand. */
-const withTarget = (error: RecordConflict, { datastore: { dns }, record }: Wanted): RecordConflict => {
-  const name = dns === 'none' ? 'the record' : dns.record;
-  return new RecordConflict(`${name} should lead to ${targetOf(record)}: ${error.message}`, { cause: error });
-};
+/** Names the right target, for people who correct the DNS record by hand. */
+const shouldLead = ({ datastore: { dns }, record }: Omit<Wanted, 'known'>): string =>
+  `${dns === 'none' ? 'the record' : dns.record} should lead to ${targetOf(record)}`;
 
-const changeAsItStands = async ({ records }: Pick<Ports, 'records'>, wanted: Wanted): Promise<DnsUpdated> => {
+const readAndChange = async ({ records }: Pick<Ports, 'records'>, wanted: Wanted): Promise<DnsUpdated> => {
   const { dns } = wanted.datastore;
   const found = await readDnsRecord({ records }, wanted);
   if (!found || dns === 'none') return { outcome: 'not-configured' };
@@ -49,13 +55,6 @@ const changeAsItStands = async ({ records }: Pick<Ports, 'records'>, wanted: Wan
       return { outcome: 'changed', changeId: await records.change(dns.zone, change) };
   }
 };
-
-interface Wanted {
-  readonly datastore: Pick<Datastore, 'dns'>;
-  readonly record: PublishedEndpoint;
-  /** Endpoints of members, besides those in `record`. A DNS record that names one of them is recognised as ours. */
-  readonly known: readonly string[];
-}
 
 /** The DNS record as it is now, and the change that it needs. */
 export interface DnsRecordState {
@@ -84,10 +83,7 @@ export const readDnsRecord = async (
   };
 };
 
-/**
- * Why a failover could not change the record, even if nothing else is wrong: the record is not ours to change, or it is
- * protected.
- */
+/** Why a failover could not change the DNS record: it is not ours to change, or it is protected. */
 export const obstacleTo = async (
   { records }: Pick<Ports, 'records'>,
   { datastore: { dns } }: Pick<Wanted, 'datastore'>,
@@ -103,7 +99,7 @@ export const obstacleTo = async (
 };
 
 /** How many earlier versions are read. A cache moves seldom, and each move makes one version. */
-const mostVersions = 5;
+const maxVersions = 5;
 
 /**
  * The hosts to which this Region's parameter led before, from the versions that Parameter Store keeps. A DNS record
@@ -116,7 +112,7 @@ export const earlierHosts = async (
   datastore: string,
 ): Promise<string[]> => (await earlierRecords({ parameters }, here, datastore)).flatMap(hostsOf);
 
-/** The records that a Region's parameter held before its present value, as far as they can be read. */
+/** The values that a Region's parameter held before its present one, as far as they can be read. */
 export const earlierRecords = async (
   { parameters }: Pick<Ports, 'parameters'>,
   region: Region,
@@ -124,24 +120,16 @@ export const earlierRecords = async (
 ): Promise<PublishedEndpoint[]> => {
   const name = names.endpointParameter(datastore);
   const last = valueIfAnswered(await parameters.read(region, name))?.version ?? 0;
-  const versions = Array.from({ length: mostVersions }, (_, index) => last - 1 - index).filter(
-    (version) => version > 0,
-  );
-  const looks = await Promise.all(versions.map((version) => parameters.read(region, `${name}:${version}`)));
-  return looks.flatMap((look) => valueIfAnswered(readRecord(look, datastore)) ?? []);
+  const versions = Array.from({ length: maxVersions }, (_, index) => last - 1 - index).filter((version) => version > 0);
+  const results = await Promise.all(versions.map((version) => parameters.read(region, `${name}:${version}`)));
+  return results.flatMap((result) => valueIfAnswered(readRecord(result, datastore)) ?? []);
 };
 
 /** The endpoint was published, but the DNS record did not follow. Only clients that read Parameter Store move. */
 export class RecordNotChanged extends Error {
   override readonly name = 'RecordNotChanged';
 
-  constructor({
-    datastore: { dns },
-    record,
-    cause,
-  }: { datastore: Datastore; record: PublishedEndpoint; cause: unknown }) {
-    const name = dns === 'none' ? 'the record' : dns.record;
-    const why = describeError(cause);
-    super(`${name} should lead to ${targetOf(record)}: ${why}`, { cause });
+  constructor({ cause, ...wanted }: Omit<Wanted, 'known'> & { cause: unknown }) {
+    super(`${shouldLead(wanted)}: ${describeError(cause)}`, { cause });
   }
 }

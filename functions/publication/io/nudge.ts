@@ -7,7 +7,7 @@ import type { Ports } from '../../ports.ts';
  * Asks the `Reconcile` of other Regions to copy what was just published, and returns the Regions that were reached. A
  * nudge that fails is not repeated, because `Reconcile` runs every minute anyway.
  *
- * With `datastore`, only that one gets a turn. If a whole Region is lost, the run of each of its datastores nudges the
+ * With `datastore`, only that one gets a pass. If a whole Region is lost, the run of each of its datastores nudges the
  * others.
  */
 export const nudge = async (
@@ -21,8 +21,8 @@ export const nudge = async (
 };
 
 /**
- * The other member Regions, which should copy the new record now. If the API of the old primary's Region was just found
- * dark, that Region is left out: nothing may delay the way to verified writes, and the Region copies the record when it
+ * The other member Regions, which should copy the new parameter now. If the API of the old primary's Region was just found
+ * dark, that Region is left out: nothing may delay the way to verified writes, and the Region copies the parameter when it
  * is back.
  */
 export const regionsToNudge = ({

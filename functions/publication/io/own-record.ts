@@ -18,7 +18,7 @@ interface Publication {
 }
 
 /**
- * The record of this Region under an intent's epoch, with endpoints that are read from ElastiCache now. Throws unless
+ * What this Region publishes under an intent's epoch, with endpoints that are read from ElastiCache now. Throws unless
  * this Region is the only PRIMARY in its own view at this moment, because only reality is published. A cluster that has
  * left its Global Datastore is published as separated, but only if the separation was called under this intent, or is
  * published already.

@@ -10,14 +10,14 @@ interface Published {
   readonly name: string;
   readonly datastore: Pick<Datastore, 'replicationGroups'>;
   readonly record: PublishedEndpoint;
-  /** The cluster that the record names, if the caller reads it anyway. */
+  /** The cluster that the parameter names, if the caller reads it anyway. */
   readonly member?: Promise<CallResult<MemberView>> | undefined;
   /** Store what ElastiCache reports, for the time when its Region is dark. */
   readonly remember?: boolean;
 }
 
 /**
- * Checks that a record names the address that ElastiCache reported for its cluster. People can write the parameter, and
+ * Checks that a parameter names the address that ElastiCache reported for its cluster. People can write it, and
  * the host in it would get the cache's password (N28). ElastiCache is asked only if the journal knows another address,
  * or none. Never throws.
  */
@@ -31,9 +31,9 @@ export const checkPublished = async (
   if (id === undefined) return { ...record, doubt: `the parameter names ${region}, which has no cluster of ${name}` };
   const stored = await attemptOrUnknown(() => ports.journal.readAddress(name, region));
   if (valueIfAnswered(stored) === addressOf(record)) return { ...record, doubt: undefined };
-  const look = await (member ?? ports.topology.readMember(region, id));
-  if (remember) await storeAddress(ports, { name, region, member: valueIfAnswered(look), stored });
-  return checkedAgainst(record, look);
+  const result = await (member ?? ports.topology.readMember(region, id));
+  if (remember) await storeAddress(ports, { name, region, member: valueIfAnswered(result), stored });
+  return checkedAgainst(record, result);
 };
 
 interface Reported {

@@ -17,9 +17,8 @@ export const ownerState = async (
   const now = clock.now().getTime();
   if (isReconcile(claim.owner)) return now - Date.parse(claim.since) > maxAfterlifeMs ? 'dead' : 'alive';
   const status = await executions.status(executionArnOf(claim.owner));
-  // A run notes its call while it is running, and Step Functions knows a run for 90 days after its end. If either is
-  // not so, somebody else wrote the note. Then `Reconcile`, which runs every minute, publishes nothing for it, and
-  // people are told.
+  // A run notes its call while it runs, and Step Functions knows a run for 90 days after its end. So somebody else wrote
+  // a note whose run is unknown, or had ended before. `Reconcile` publishes nothing for it, and pages people.
   if (what === 'call' && status.state === 'gone') return 'unknown';
   if (what === 'call' && status.state === 'ended' && Date.parse(claim.since) - status.at.getTime() > maxAfterlifeMs)
     return 'unknown';
@@ -29,7 +28,7 @@ export const ownerState = async (
 };
 
 /**
- * The same for callers that run again within a minute. If the reading fails, the result is `unknown` and the error is
+ * The same for callers that run again within a minute. If the call fails, the result is `unknown` and the error is
  * logged, so that nothing else fails. `OpenIncident` does not use this: it fails and is retried, because one throttled
  * call must not lead to a refused run.
  */

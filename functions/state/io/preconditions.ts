@@ -6,6 +6,7 @@ import { names } from '../../contract/names.ts';
 import type { Region } from '../../contract/region.ts';
 import type { CallResult, Parameter, Ports } from '../../ports.ts';
 import { automationInForce, describeSwitch, mayAct } from '../automation-switch.ts';
+import type { Subject } from '../observation.ts';
 
 /**
  * Reads the switch, and stops an automatic run that may not change anything any more. A run that a person started goes
@@ -20,19 +21,19 @@ export const stopIfSwitchedOff = async (
   const name = names.switchParameter(run.datastore);
   const read = await ports.parameters.read(here, name);
   if (read.outcome !== 'answered') throw new PublicationFailed(`${name} could not be read: ${read.detail}`);
-  stopWhereOff(read, { name: run.datastore, datastore, now: ports.clock.now() });
+  throwIfOff(read, { name: run.datastore, datastore, now: ports.clock.now() });
 };
 
 /** Reads the switch, and throws `SwitchedOff` if nothing may be changed without people. */
 export const stopWhileOff = async (
   { parameters, clock }: Pick<Ports, 'parameters' | 'clock'>,
-  { here, name, datastore }: { here: Region; name: string; datastore: Datastore },
+  { here, name, datastore }: Subject,
 ): Promise<void> => {
   const read = await parameters.read(here, names.switchParameter(name));
-  stopWhereOff(read, { name, datastore, now: clock.now() });
+  throwIfOff(read, { name, datastore, now: clock.now() });
 };
 
-const stopWhereOff = (
+const throwIfOff = (
   read: CallResult<Parameter | undefined>,
   { name, datastore, now }: { name: string; datastore: Datastore; now: Date },
 ): void => {

@@ -7,15 +7,15 @@ import { valueIfAnswered } from '../../shared/call-result.ts';
 import type { Observation, PublishedResult } from '../observation.ts';
 import { readRecord } from '../published-record.ts';
 
-/** Reads the record that one Region publishes. */
+/** Reads what one Region publishes. */
 export const readPublishedIn = async (
   { parameters }: Pick<Ports, 'parameters'>,
   { region, name }: { region: Region; name: string },
 ): Promise<PublishedResult> => readRecord(await parameters.read(region, names.endpointParameter(name)), name);
 
 /**
- * Reads the published record in every member Region at once. A dark Region costs no more than its own deadline. `own`
- * is this Region's record, so that a reading that has begun already is not repeated.
+ * Reads the parameter in every member Region at once. A dark Region costs no more than its own deadline. `own`
+ * is the read of this Region's parameter, if the caller has begun it already.
  */
 export const readPublished = async (
   ports: Pick<Ports, 'parameters'>,
@@ -28,21 +28,15 @@ export const readPublished = async (
   return new Map(await Promise.all(regions.map(async (region) => [region, await read(region)] as const)));
 };
 
-interface Subject {
-  readonly here: Region;
-  readonly datastore: Datastore;
-  readonly published: Observation['published'];
-}
-
 /**
- * Reads the clusters of other Regions that any published record calls separated. Each is read in its own Region,
- * because only that Region can confirm that the cluster stands alone. Without such a record, nothing is read.
+ * Reads the clusters of other Regions that any parameter calls separated. Each is read in its own Region,
+ * because only that Region can confirm that the cluster stands alone. Without such a parameter, nothing is read.
  */
 export const readSeparated = async (
   { topology }: Pick<Ports, 'topology'>,
-  { here, datastore: { replicationGroups }, published }: Subject,
+  { here, datastore: { replicationGroups }, published }: Pick<Observation, 'here' | 'datastore' | 'published'>,
 ): Promise<Observation['separatedMembers']> => {
-  const named = [...published.values()].map((look) => valueIfAnswered(look)).filter((record) => record?.separated);
+  const named = [...published.values()].map(valueIfAnswered).filter((record) => record?.separated);
   const regions = Object.keys(replicationGroups).filter(
     (region) => region !== here && named.some((record) => record?.primaryRegion === region),
   );

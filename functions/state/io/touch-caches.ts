@@ -13,7 +13,7 @@ export interface TouchOrder {
   readonly datastore: Pick<Datastore, 'access' | 'network'>;
   /** This Region's own member: every shard of it is read. */
   readonly member?: MemberView | undefined;
-  /** A record that names this Region as the primary. Its endpoint takes the place of a missing `member`. */
+  /** A parameter that names this Region as the primary. Its endpoint takes the place of a missing `member`. */
   readonly ownRecord?: CheckedRecord;
   /** Write this Region's heartbeat. */
   readonly beat?: boolean;
@@ -21,14 +21,14 @@ export interface TouchOrder {
   readonly canary?: boolean;
   /** Count the keys that expire, too. */
   readonly count?: boolean;
-  /** The published record. A key that expires is written through its primary, as clients would do. */
+  /** What is published. A key that expires is written through its primary, as clients would do. */
   readonly record?: CheckedRecord | undefined;
   readonly resolve?: readonly string[];
 }
 
 /**
  * Lets `TouchCache` do what is asked for. If the function fails or a secret cannot be read, the result is `unknown`.
- * A doubted record gets no connection: its write is `unknown`, with the doubt as the reason.
+ * A parameter in doubt gets no connection: its write is `unknown`, with the doubt as the reason.
  */
 export const touchCaches = (
   { functions, secrets }: Pick<Ports, 'functions' | 'secrets'>,
