@@ -45,6 +45,8 @@ export const restoreWorkflow: Workflow = {
   resultOf,
   pageOf: async (session, run) => {
     const report = knownParts(RestoreReport, run.end.output);
-    return report ? restorePage(report, run.arn) : failedPage(session, run, 'Backups');
+    if (!report) return failedPage(session, run, 'Backups');
+    const error = knownParts(RestoreState.pick({ error: true }), run.state)?.error;
+    return restorePage(report, { execution: run.arn, error, config: session.config });
   },
 };

@@ -2,6 +2,7 @@ import type { BackupReport } from '../contract/backup-run.ts';
 import type { BackedUpCache } from '../contract/backups.ts';
 import { names } from '../contract/names.ts';
 import type { Region } from '../contract/region.ts';
+import type { Availability } from '../health/availability.ts';
 import type { Page } from '../paging/pages/page.ts';
 import { isUsable } from './catalog.ts';
 import { existingRequest, restoreRequest, restoreRequests } from './restore-pages.ts';
@@ -115,7 +116,7 @@ export interface Unconfirmed extends Pick<Seen, 'name' | 'cache' | 'here'> {
   /** The Region that clients shall use, by the records that nothing contradicts. */
   readonly believed: Region | undefined;
   /** What became of a write through this Region's parameter, if it has a record. */
-  readonly service: { readonly state: 'served' | 'not-served' | 'unknown' } | undefined;
+  readonly service: Pick<Availability, 'state'> | undefined;
 }
 
 export const cacheUnconfirmedPage = ({ name, cache, here, doubted, believed, service }: Unconfirmed): Page => {

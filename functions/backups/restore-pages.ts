@@ -1,8 +1,11 @@
+import type { Config } from '../contract/config.ts';
 import { names } from '../contract/names.ts';
 import type { Region } from '../contract/region.ts';
 import type { Restoration, RestoreReport } from '../contract/restore.ts';
+import type { CaughtError } from '../contract/run-state.ts';
 import type { Page, PageRequest } from '../paging/pages/page.ts';
-import { remedyOf } from '../shared/errors.ts';
+import { errorMessage, remedyOf } from '../shared/errors.ts';
+import { datastoreBehind } from './catalog.ts';
 import { deletionOf } from './plan-restore.ts';
 
 const about = ['Restore a cache'] as const;
@@ -23,8 +26,26 @@ export const restoringPage = ({ cache, region, execution, openedAt, manifest }: 
   ],
 });
 
+/** What the page of a restore depends on, besides the report. */
+export interface RestoreRun {
+  readonly execution: string;
+  /** The error that ended the run. */
+  readonly error: CaughtError | undefined;
+  readonly config: Config;
+}
+
+/** A report, with the codes for which its `reason` has only words. */
+interface Result extends RestoreReport {
+  readonly error: CaughtError | undefined;
+  /** The run restored a copy of a datastore's cluster. Clients follow the datastore, and no request changes that. */
+  readonly isCopyOfDatastore: boolean;
+}
+
 /** The result of a restore. */
-export const restorePage = (report: RestoreReport, execution: string): Page => {
+export const restorePage = (report: RestoreReport, { execution, error, config }: RestoreRun): Page => {
+  const configured = config.backups?.[report.cache];
+  const isCopyOfDatastore = configured !== undefined && datastoreBehind(config, configured) !== undefined;
+  const result = { ...report, error, isCopyOfDatastore };
   const { cache, region, outcome, obstacles, notes, degraded, replicationGroupId } = report;
   const isUnused = outcome === 'held' && obstacles.length === 0;
   return {
@@ -33,8 +54,8 @@ export const restorePage = (report: RestoreReport, execution: string): Page => {
     region,
     execution,
     about,
-    clients: clientsOf(report),
-    todo: todoOf(report),
+    clients: clientsOf(result),
+    todo: todoOf(result),
     facts: [
       ...obstacles.map((obstacle) => `It holds: ${ended(obstacle)}`),
       ...(outcome === 'failed' ? [] : notes),
@@ -43,7 +64,7 @@ export const restorePage = (report: RestoreReport, execution: string): Page => {
           `Left to do: ${each.replace(/\.+$/, '')}. It is tried again every minute, and no page says when it has worked.`,
       ),
     ],
-    requests: requestsAfter(report),
+    requests: requestsAfter(result),
     commands: isUnused
       ? [{ why: 'Once nobody needs it, delete the restored cluster', command: deletionOf(region, replicationGroupId) }]
       : [],
@@ -61,7 +82,7 @@ const kinds = {
   failed: 'failed',
 } as const;
 
-const clientsOf = ({ outcome, region, endpoint, servedBy, reason, obstacles, degraded }: RestoreReport): string => {
+const clientsOf = ({ outcome, region, endpoint, servedBy, reason, obstacles, degraded, error }: Result): string => {
   if (outcome === 'restored' || outcome === 'published') {
     const isPartly = degraded.length > 0;
     const who = isPartly ? 'Clients that read the parameter' : 'Clients';
@@ -69,7 +90,7 @@ const clientsOf = ({ outcome, region, endpoint, servedBy, reason, obstacles, deg
     return `${who} are led to ${region}, and ${endpoint} takes writes.${others}`;
   }
   if (outcome === 'held' && obstacles.length === 0) return `Clients stay where they are: ${reason}.`;
-  if (reason.startsWith('VerificationFailed'))
+  if (error?.Error === 'VerificationFailed')
     return `Clients are led to ${region}, and a write through the published endpoint failed.`;
   if (outcome === 'failed')
     return servedBy === undefined
@@ -80,8 +101,8 @@ const clientsOf = ({ outcome, region, endpoint, servedBy, reason, obstacles, deg
     : `Clients are served by ${servedBy}.`;
 };
 
-const todoOf = (report: RestoreReport): string => {
-  const { outcome, reason, obstacles, degraded, keys, replicationGroupId: id, servedBy, region, asked } = report;
+const todoOf = (result: Result): string => {
+  const { outcome, reason, obstacles, degraded, keys, replicationGroupId: id, servedBy, region, asked } = result;
   if (obstacles.length > 0 && servedBy === region)
     return 'Nothing was changed. If clients get what they should, nothing is to be done.';
   switch (outcome) {
@@ -100,13 +121,13 @@ const todoOf = (report: RestoreReport): string => {
         : 'A restore would make the cluster, and then leave it to you to lead clients there.';
     case 'held': {
       if (obstacles.length > 0) return 'Nothing was changed. Settle what is said below, and start it again.';
-      const next = isCopyOfDatastore(report)
+      const next = result.isCopyOfDatastore
         ? 'Copy what you need out of it.'
         : 'Decide which of the two clusters clients shall use.';
       return `${id} is made, and holds ${keys} keys. ${next}`;
     }
     case 'failed':
-      return `${afterFailure(report)} It said: ${reason}`;
+      return `${afterFailure(result)} It said: ${reason}`;
   }
 };
 
@@ -114,8 +135,8 @@ const todoOf = (report: RestoreReport): string => {
  * What to do after a failed restore. The error catalogue describes what a failover does after a failed publication. A
  * restore is not repeated automatically, so it needs other advice.
  */
-const afterFailure = ({ reason, region, replicationGroupId: id }: RestoreReport): string => {
-  const [name = ''] = reason.split(':', 1);
+const afterFailure = ({ error, region, replicationGroupId: id }: Result): string => {
+  const name = error?.Error ?? '';
   if (name === 'VerificationFailed') return 'See whether clients can write there. You hear of it if they cannot.';
   if (name === 'PublicationFailed')
     return `${id} is there, and clients were not led to ${region}. Read why, and start it again.`;
@@ -145,29 +166,30 @@ export const existingRequest = (cache: string, region: Region, why: string): Pag
   input: { cache, existing: true },
 });
 
-/** Whether a run restored a copy of a datastore's cluster. Clients follow the datastore, and no request changes it. */
-const isCopyOfDatastore = ({ reason }: RestoreReport): boolean => reason.startsWith('they follow the datastore');
-
 /** The requests that a person can start after a restore. They keep the options of the original request. */
-const requestsAfter = (report: RestoreReport): readonly PageRequest[] => {
-  const { cache, region, outcome, obstacles, reason, asked, nodeType } = report;
+const requestsAfter = (result: Result): readonly PageRequest[] => {
+  const { cache, region, outcome, obstacles, asked, nodeType, error, isCopyOfDatastore } = result;
   const input = { cache, ...asked };
   if (obstacles.length > 0) return [];
   if (outcome === 'planned')
     return [{ why: asked?.existing ? 'To lead them there' : 'To restore it', region, machine, input }];
-  // The restored cluster is ready, but another cluster serves clients. Only people know which of the two is the right
-  // one.
+  // The restored cluster is ready, but another one serves clients. Only people know which of the two is right.
   if (outcome === 'held')
-    return isCopyOfDatastore(report) ? [] : [existingRequest(cache, region, 'To lead clients to the restored cluster')];
+    return isCopyOfDatastore ? [] : [existingRequest(cache, region, 'To lead clients to the restored cluster')];
   // If only the test write at the end failed, clients are already directed to the new cluster.
-  if (outcome !== 'failed' || reason.startsWith('VerificationFailed')) return [];
-  if (reason.startsWith('WarmUpFailed'))
+  if (outcome !== 'failed' || error?.Error === 'VerificationFailed') return [];
+  if (error?.Error === 'WarmUpFailed')
     return [existingRequest(cache, region, 'To lead clients there without the function')];
-  const larger = reason.includes('InsufficientCacheClusterCapacity') ? largerThan(nodeType) : undefined;
+  const larger = lacksCapacity(error) ? largerThan(nodeType) : undefined;
   return larger === undefined
     ? [{ why: 'To start it again', region, machine, input }]
     : [{ why: 'To try a larger node type', region, machine, input: { ...input, nodeType: larger } }];
 };
+
+/** Step Functions passes on only a name and a message. So `ClusterRefused` has ElastiCache's code before a colon. */
+const lacksCapacity = (error: CaughtError | undefined): boolean =>
+  error !== undefined &&
+  [error.Error, errorMessage(error).split(':', 1).join()].includes('InsufficientCacheClusterCapacityFault');
 
 /** Node sizes that exist in every current m and r family. */
 const sizes = ['large', 'xlarge', '2xlarge', '4xlarge'];

@@ -72,9 +72,9 @@ const judgeEndpoints = (record: PublishedEndpoint, { cache, published, member }:
     : refuted(`ElastiCache reports other endpoints for ${id}`);
 };
 
-/** Whether ElastiCache said that there is no such cluster. The detail of a refusal begins with its error code. */
+/** Whether ElastiCache said that there is no such cluster. */
 export const isAbsent = (member: CallResult<MemberView>): boolean =>
-  member.outcome === 'refused' && member.detail.startsWith('ReplicationGroupNotFound');
+  member.outcome === 'refused' && member.code === 'ReplicationGroupNotFoundFault';
 
 const refuted = (why: string): Verdict => ({ verdict: 'refuted', why });
 const unknown = (why: string): Verdict => ({ verdict: 'unknown', why });

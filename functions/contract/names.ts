@@ -15,16 +15,16 @@ export const names = {
   restore: 'restore',
   topic: 'failover',
 
-  /** The published record: one JSON value, see `published-endpoint.ts`. */
+  /** The published endpoint: one JSON value, see `published-endpoint.ts`. */
   endpointParameter: (datastore: DatastoreName): string => `/failover/${datastore}/endpoint`,
-  /** A plain copy of one member of the record: `primary`, `reader`, `configuration` or `port`. */
+  /** A plain copy of one member of that value: `primary`, `reader`, `configuration` or `port`. */
   plainParameter: (datastore: DatastoreName, member: PlainMember): string => `/failover/${datastore}/${member}`,
   /**
    * The runtime switch. Without a switch, the configuration applies. An unreadable switch counts as off. See
-   * `by-people.ts`.
+   * `operator-parameters.ts`.
    */
   switchParameter: (datastore: DatastoreName): string => `/failover/${datastore}/switch`,
-  /** A person's acknowledgement of the last promotion, which ends its cooldown. See `by-people.ts`. */
+  /** A person's acknowledgement of the last promotion, which ends its cooldown. See `operator-parameters.ts`. */
   acknowledgedParameter: (datastore: DatastoreName): string => `/failover/${datastore}/acknowledged`,
 
   dataArrivingAlarm: (datastore: DatastoreName): string => `failover-${datastore}-data-arriving`,
@@ -54,13 +54,24 @@ export const names = {
 } as const;
 
 /**
+ * Every key that this project writes to Redis. All begin with `failover:`, so that no key of a user is touched. `tag`
+ * is the hash tag that puts a key on one shard.
+ */
+export const redisKeys = {
+  heartbeat: (tag: string): string => `failover:heartbeat:{${tag}}`,
+  canary: (tag: string, token: string): string => `failover:canary:${token}:{${tag}}`,
+  /** The mark of a fence. Each run has a key of its own, so that it cannot take another run's mark for its own. */
+  fence: (tag: string, mark: string): string => `failover:fence:${mark}:{${tag}}`,
+} as const;
+
+/**
  * The path of the runbook in this repository. Pages are written with this path, and sent with the configured address
  * instead.
  */
 export const runbookPath = 'docs/runbook.md';
 
 /**
- * What can go wrong with the orchestrator itself. If an execution ends in one of these ways, either it could tell
+ * What can go wrong with the orchestrator itself. If an execution ends in one of these ways, either it could page
  * nobody, or its page says why.
  */
 export type OperationTrouble =
@@ -80,7 +91,7 @@ export type PlainMember = (typeof plainMembers)[number];
 export const metrics = {
   namespace: 'GlobalDatastoreFailover',
   dimension: 'Datastore',
-  /** 1 for every reading of `Probe`. Missing data pages people, but starts no failover. */
+  /** 1 for every check of `Probe`. Missing data pages people, but starts no failover. */
   probeRan: 'ProbeRan',
   /** 1 or 0. Published only while this Region sees itself as SECONDARY. */
   dataArriving: 'DataArriving',

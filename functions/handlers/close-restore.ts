@@ -20,7 +20,7 @@ import type { Ports } from '../ports.ts';
  * then be told twice.
  */
 export const closeRestore =
-  (ports: Pick<Ports, 'bus' | 'clock' | 'journal' | 'log' | 'pager'>, { region }: Settings) =>
+  (ports: Pick<Ports, 'bus' | 'clock' | 'journal' | 'log' | 'pager'>, { region, config }: Settings) =>
   async ({
     state,
     execution: id,
@@ -36,7 +36,7 @@ export const closeRestore =
     const { cache, execution } = restore;
     const { failed } = await notifyAll(log, {
       people: () => {
-        const page = restorePage(report, execution.id);
+        const page = restorePage(report, { execution: execution.id, error, config });
         // Only a restore that ended in a published endpoint is news about the outage. After a dry run, nobody needs to
         // hear of the outage again.
         if (report.endpoint === undefined) return ports.pager.page(renderPage(page));

@@ -1,4 +1,5 @@
 import type { FencedShard, FenceRequest } from '../contract/fence.ts';
+import { redisKeys } from '../contract/names.ts';
 import type { CacheConnection } from '../middleware/cache-network.ts';
 import { cacheFailureOf } from '../shared/redis-errors.ts';
 import { replicationOfInfo } from '../shared/replication-info.ts';
@@ -7,9 +8,6 @@ import { replicationOfInfo } from '../shared/replication-info.ts';
 const markTtlMs = 3_900_000;
 /** How long a mark lives that only measures the replication lag. */
 const trialTtlMs = 10_000;
-
-/** Each run has a key of its own, so that it cannot take another run's mark for its own. */
-const markKey = (tag: string, mark: string): string => `failover:fence:${mark}:{${tag}}`;
 
 interface Order extends Pick<FenceRequest, 'act' | 'mark' | 'count'> {
   /** For how long writes are held back from now on, in milliseconds. */
@@ -66,17 +64,17 @@ const together = async (node: CacheConnection, commands: readonly (readonly [str
 };
 
 const isOurs = async (node: CacheConnection, tag: string, { mark }: Pick<Order, 'mark'>): Promise<boolean> =>
-  (await node.call('GET', markKey(tag, mark))) === mark;
+  (await node.call('GET', redisKeys.fence(tag, mark))) === mark;
 
 const acts: Readonly<Record<FenceRequest['act'], Act>> = {
   try: async (node, tag, { mark }) => {
     // If the server queues the command, the login may use it. DISCARD then drops it without any effect.
     await Promise.all([node.call('MULTI'), node.call(...pause(1)), node.call('DISCARD')]);
-    await node.call('SET', markKey(tag, mark), mark, 'PX', trialTtlMs);
+    await node.call('SET', redisKeys.fence(tag, mark), mark, 'PX', trialTtlMs);
   },
 
   raise: async (node, tag, { mark, leaseMs }) => {
-    if (leaseMs > 0) await together(node, [['SET', markKey(tag, mark), mark, 'PX', markTtlMs], pause(leaseMs)]);
+    if (leaseMs > 0) await together(node, [['SET', redisKeys.fence(tag, mark), mark, 'PX', markTtlMs], pause(leaseMs)]);
   },
 
   renew: async (node, tag, order) => {
@@ -90,7 +88,7 @@ const acts: Readonly<Record<FenceRequest['act'], Act>> = {
   lower: async (node, tag, order) => {
     if (!(await isOurs(node, tag, order))) return;
     await node.call('CLIENT', 'UNPAUSE');
-    await node.call('DEL', markKey(tag, order.mark));
+    await node.call('DEL', redisKeys.fence(tag, order.mark));
   },
 
   find: async () => {},

@@ -1,3 +1,4 @@
+import { redisKeys } from '../contract/names.ts';
 import type { ShardReading } from '../contract/touch.ts';
 import type { CacheConnection } from '../middleware/cache-network.ts';
 import { cacheFailureOf } from '../shared/redis-errors.ts';
@@ -15,10 +16,6 @@ export interface Task {
   readonly token: string;
   readonly now: () => Date;
 }
-
-/** Every key that this project writes begins with `failover:`, so that no key of a user is touched. */
-const heartbeatKey = (tag: string): string => `failover:heartbeat:{${tag}}`;
-const canaryKey = (tag: string, token: string): string => `failover:canary:${token}:{${tag}}`;
 
 /**
  * Reads one shard through its node, with all commands at once. If a command is refused, its result is left out, and its
@@ -45,7 +42,7 @@ export const readShard = async (
   // ElastiCache closes a connection that writes to a replica, so the canary comes last.
   const [info, heartbeat, keys, keyspace, wrote] = await Promise.all([
     answerOf(node.call('INFO', 'replication')),
-    answerOf(node.call('GET', heartbeatKey(tag))).then(parseHeartbeat),
+    answerOf(node.call('GET', redisKeys.heartbeat(tag))).then(parseHeartbeat),
     answerOf(node.call('DBSIZE')),
     answerOf(node.call('INFO', 'keyspace')),
     task.canary ? answerOf(writeCanary(node, { tag, token: task.token }), 'write') : undefined,
@@ -94,7 +91,7 @@ export const writeCanary = async (
   node: CacheConnection,
   { tag, token }: { tag: string; token: string },
 ): Promise<boolean> => {
-  const key = canaryKey(tag, token);
+  const key = redisKeys.canary(tag, token);
   const [, read] = await Promise.all([
     node.call('SET', key, token, 'PX', canaryTtlMs),
     node.call('GET', key),
@@ -134,7 +131,7 @@ const expiryOf = (databases: readonly Database[]): Pick<ShardReading, 'expiring'
  * default), and without its heartbeat it would look as if it had lost all keys.
  */
 const beat = (node: CacheConnection, { tag, count, now }: { tag: string; count: number; now: Date }) =>
-  node.call('SET', heartbeatKey(tag), JSON.stringify({ writtenAt: now.getTime(), count: count + 1 }));
+  node.call('SET', redisKeys.heartbeat(tag), JSON.stringify({ writtenAt: now.getTime(), count: count + 1 }));
 
 /** Any other value comes neither from a server's count nor from us, and the caller would not accept it. */
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && Number(value) >= 0;

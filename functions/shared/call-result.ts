@@ -10,8 +10,8 @@ export type FailureKind = 'dark' | 'refused' | 'unknown';
 /** Throttling errors. Most services send them as 4xx, some as 503. Both prove that the service is alive. */
 const throttled = /throttl|^TooManyRequests|^RequestLimitExceeded$|^SlowDown$|^PriorRequestNotComplete$/i;
 
-/** Whether an error's name, or a text that begins with it, says that a policy does not allow the call. */
-export const isDenial = (name: string): boolean => /^(AccessDenied|AuthorizationError)/.test(name);
+/** Whether an error's code says that a policy does not allow the call. The same call of another principal may work. */
+export const isDenial = (code: string | undefined): boolean => /^(AccessDenied|AuthorizationError)/.test(code ?? '');
 
 export const isThrottled = (error: unknown): boolean => throttled.test(shapeOf(Object(error)).name ?? '');
 

@@ -3,16 +3,17 @@ import { groupIdIn } from '../../contract/config-regions.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
 import type { Resolved } from '../../contract/touch.ts';
+import type { Availability } from '../../health/availability.ts';
 import type { Ports } from '../../ports.ts';
+import { valueIfAnswered } from '../../shared/call-result.ts';
 import { isLoginRefusal } from '../../shared/redis-errors.ts';
 import { checkPublished } from '../../state/io/check-published.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
+import { isAbsent } from '../trust.ts';
 
 /** Whether the published cluster of a cache serves its clients. */
-export interface CacheAvailability {
-  readonly state: 'served' | 'not-served' | 'unknown';
-  readonly detail: string;
-  /** ElastiCache in the cluster's Region does not answer. Perhaps nothing there can tell people. */
+export interface CacheAvailability extends Pick<Availability, 'state' | 'detail'> {
+  /** ElastiCache in the cluster's Region does not answer. Perhaps nothing there can page people. */
   readonly isRegionDark: boolean;
   /** What the cache's DNS name resolves to, if asked. */
   readonly name?: Resolved | undefined;
@@ -43,35 +44,30 @@ export const cacheAvailability = async (
     touchCaches(ports, { here, name, datastore: cache, ...target, ...(resolve && { resolve }) }),
     cluster,
   ]);
-  const answer = touched.outcome === 'answered' ? touched.value : undefined;
-  const found = { isRegionDark: member.outcome === 'dark', name: answer?.names?.[0] };
+  const answer = valueIfAnswered(touched);
+  const finding = (state: Availability['state'], detail: string): CacheAvailability => ({
+    state,
+    detail,
+    isRegionDark: member.outcome === 'dark',
+    name: answer?.names?.[0],
+  });
   const remote = answer?.remote;
-  if (remote?.wrote) return { ...found, state: 'served', detail: `${there} takes writes` };
+  if (remote?.wrote) return finding('served', `${there} takes writes`);
   const failure = remote && `a write to ${there} failed: ${remote.refusal ?? remote.detail ?? 'no answer'}`;
   // The cluster answers, and its clients may use another login than ours.
-  if (failure && isLoginRefusal(remote?.refusal)) return { ...found, state: 'unknown', detail: failure };
-  if (failure && remote?.cutShort === 'working' && !remote.refusal)
-    return { ...found, state: 'unknown', detail: failure };
-  if (failure && there === here) return { ...found, state: 'not-served', detail: failure };
+  if (failure && isLoginRefusal(remote?.refusal)) return finding('unknown', failure);
+  if (failure && remote?.cutShort === 'working' && !remote.refusal) return finding('unknown', failure);
+  if (failure && there === here) return finding('unserved', failure);
   if (member.outcome === 'dark' && there !== here) {
     const silence = `ElastiCache in ${there} does not answer`;
-    return { ...found, state: 'not-served', detail: failure ? `${failure}, and ${silence}` : silence };
+    return finding('unserved', failure ? `${failure}, and ${silence}` : silence);
   }
-  // Only this refusal proves that there is no cluster. A Region that throttles or denies the question may serve clients.
-  if (member.outcome === 'refused' && member.detail.startsWith('ReplicationGroupNotFound'))
-    return { ...found, state: 'not-served', detail: `${there}: ${member.detail}` };
-  if (checked && checked.doubt !== undefined) return { ...found, state: 'unknown', detail: checked.doubt };
+  const unread = member.outcome === 'answered' ? there : `${there}: ${member.detail}`;
+  // Only this refusal proves that there is no cluster. A Region that throttles or denies the call may serve clients.
+  if (isAbsent(member)) return finding('unserved', unread);
+  if (checked && checked.doubt !== undefined) return finding('unknown', checked.doubt);
   if (member.outcome === 'answered' && !hasPath)
-    return {
-      ...found,
-      state: 'served',
-      detail: `ElastiCache in ${there} says that the cluster is ${member.value.status}`,
-    };
-  const silent = member.outcome === 'answered' ? there : `${there}: ${member.detail}`;
+    return finding('served', `ElastiCache in ${there} says that the cluster is ${member.value.status}`);
   // Perhaps only the link between the Regions is broken. A Region that answers may well serve its clients.
-  return {
-    ...found,
-    state: 'unknown',
-    detail: failure ? `${failure}, and ElastiCache answers there` : `nothing is known of ${silent}`,
-  };
+  return finding('unknown', failure ? `${failure}, and ElastiCache answers there` : `nothing is known of ${unread}`);
 };

@@ -60,7 +60,8 @@ export const watchCache = async (ports: WatchPorts, assessed: WatchedCache): Pro
   if (doubted?.region === here) return 'unconfirmed';
   await pageAvailability(ports, assessed, { service, published: record.primaryRegion });
   if (confirmed && !doubted) await followRecord(ports, assessed, { record, service });
-  return service.state;
+  // The output of `WatchCaches` has its own word for this state, and people search the logs for it.
+  return service.state === 'unserved' ? 'not-served' : service.state;
 };
 
 /**

@@ -7,7 +7,7 @@ import { hourMs, minuteMs } from '../../shared/time.ts';
 import { highestRecord, publishedHosts } from '../../state/published-record.ts';
 import { lacksMemory, memoryInForce, wasTooSlow } from '../function-memory.ts';
 import type { ReadinessCheck, ReadinessInput, ReadinessPorts } from './check.ts';
-import { isStandby } from './check.ts';
+import { finding, isStandby } from './check.ts';
 
 /** Whether this Region's own cache could serve all clients, judged by what was read already. */
 export const checkCaches: ReadinessCheck = async (_, input) => [
@@ -29,7 +29,7 @@ export const checkChange: ReadinessCheck = async (_, input) => {
   if (status === 'available' || readAt - changingSince < longChangeMs) return [];
   if (automation !== 'auto' || !isStandby(input)) return [];
   const detail = `the datastore is ${status} ${since(changingSince)}: until that ends, ${here} asks people before it takes over`;
-  return [{ reason: 'ChangeInProgress', detail }];
+  return finding('ChangeInProgress', detail);
 };
 
 /** Each shard costs `TouchCache` a connection, and a function has only the CPU that its memory buys. */
@@ -37,8 +37,8 @@ const size = ({ observation: { here, datastore, member, touch } }: ReadinessInpu
   const shards = valueIfAnswered(member)?.shards.length ?? valueIfAnswered(touch)?.local?.shards.length ?? 0;
   const functions = `the functions in ${here} have ${memoryInForce(datastore)} MB`;
   if (wasTooSlow({ touch }))
-    return [{ reason: 'CacheTooLarge', detail: `${functions}, and did not get through ${shards} shards in time` }];
-  return lacksMemory(datastore, shards) ? [{ reason: 'ManyShards', detail: `${functions} for ${shards} shards` }] : [];
+    return finding('CacheTooLarge', `${functions}, and did not get through ${shards} shards in time`);
+  return lacksMemory(datastore, shards) ? finding('ManyShards', `${functions} for ${shards} shards`) : [];
 };
 
 const redundancy = ({ observation: { member, here } }: ReadinessInput): readonly Finding[] => {
@@ -50,24 +50,22 @@ const redundancy = ({ observation: { member, here } }: ReadinessInput): readonly
   ];
   return what.length === 0
     ? []
-    : [
-        {
-          reason: 'NotRedundant',
-          detail: `in ${here} ${what.join(', and ')}: after a failover, one lost node would be the next outage`,
-        },
-      ];
+    : finding(
+        'NotRedundant',
+        `in ${here} ${what.join(', and ')}: after a failover, one lost node would be the next outage`,
+      );
 };
 
 const reportedRole = (input: ReadinessInput): readonly Finding[] => {
   const { here, probe } = input.observation;
   const saysMaster = isStandby(input) && probe?.shards.some(({ copiedAsMaster }) => copiedAsMaster !== undefined);
   const detail = `the cache in ${here} says role:master although it copies the primary`;
-  return saysMaster ? [{ reason: 'SecondarySaysMaster', detail }] : [];
+  return saysMaster ? finding('SecondarySaysMaster', detail) : [];
 };
 
 const standbys = ({ observation }: ReadinessInput): readonly Finding[] => {
   const detail = noStandby(observation);
-  return detail === undefined ? [] : [{ reason: 'NoStandby', detail }];
+  return detail === undefined ? [] : finding('NoStandby', detail);
 };
 
 /** Two heartbeats may be late before replication counts as stopped. */
@@ -97,11 +95,11 @@ const replication = (input: ReadinessInput): readonly Finding[] => {
   const isWhole = silent.length === probe.shards.length;
   const stoppedAt = probe.stoppedSince ?? (isWhole ? lastMovedAt(silent) : undefined);
   if (stoppedAt !== undefined && readAt - stoppedAt >= lateMs)
-    return [{ reason: 'ReplicationStopped', detail: `${nothing} ${since(stoppedAt)}` }];
+    return finding('ReplicationStopped', `${nothing} ${since(stoppedAt)}`);
   if (isWhole || silent.length === 0) return [];
   const last = lastMovedAt(silent);
   const which = `on shard ${silent.map(({ shard }) => shard).join(', ')}`;
-  return [{ reason: 'ShardNotReplicated', detail: `${nothing} ${which} ${last === undefined ? 'yet' : since(last)}` }];
+  return finding('ShardNotReplicated', `${nothing} ${which} ${last === undefined ? 'yet' : since(last)}`);
 };
 
 export interface RecordReadiness {
@@ -123,6 +121,6 @@ export const checkDnsRecord = async (
   const obstacle = found && (await obstacleTo(ports, { datastore }, found));
   return {
     isTtlTooLong: found?.isTtlTooLong ?? false,
-    findings: obstacle ? [{ reason: 'RecordConflict', detail: `${obstacle}. It would not follow a failover` }] : [],
+    findings: obstacle ? finding('RecordConflict', `${obstacle}. It would not follow a failover`) : [],
   };
 };

@@ -22,3 +22,6 @@ export type ReadinessCheck = (ports: ReadinessPorts, input: ReadinessInput) => P
 /** Whether this Region may have to take over, and so needs the evidence of an outage. */
 export const isStandby = ({ observation }: ReadinessInput): boolean =>
   highestRecord(observation)?.primaryRegion !== observation.here;
+
+/** The result of a check that has one finding. */
+export const finding = (reason: Finding['reason'], detail: string): readonly Finding[] => [{ reason, detail }];

@@ -1,4 +1,3 @@
-import type { Finding } from '../../contract/findings.ts';
 import { awayOf } from '../../contract/game-day.ts';
 import { isPromotion } from '../../contract/journal.ts';
 import { names } from '../../contract/names.ts';
@@ -7,41 +6,27 @@ import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
 import { dayMs } from '../../shared/time.ts';
 import { automationInForce, describeSwitch, mayAct } from '../../state/automation-switch.ts';
 import type { ReadinessCheck } from './check.ts';
-import { isStandby } from './check.ts';
-
-/** Lambda's answer if there is no such function. An error of the function itself begins with the function's name. */
-const missing = /^Function not found: /;
+import { finding, isStandby } from './check.ts';
 
 /**
  * All member Regions must run the same configuration and the same version. A Region that does not answer is ignored. If
- * a Region has no stack, nothing there can tell people, so the primary looks for that too.
+ * a Region has no stack, nothing there can page people, so the primary checks that too.
  */
 export const checkDeployments: ReadinessCheck = async ({ functions }, input) => {
   const { settings, observation } = input;
   const own = settings.deployment;
   if (own === undefined) return [];
   const others = Object.keys(observation.datastore.replicationGroups).filter((region) => region !== observation.here);
-  const looks = await Promise.all(
-    others.map(async (region) => ({ region, look: await attemptOrUnknown(() => functions.deploymentIn(region)) })),
-  );
-  return looks.flatMap(({ region, look }): Finding[] => {
-    if (look.outcome !== 'answered')
-      return missing.test(look.detail)
-        ? [
-            {
-              reason: 'DeploymentsDiffer',
-              detail: `nothing is deployed in ${region}: it cannot take over, and its clients follow no failover`,
-            },
-          ]
-        : [];
-    if (look.value === own || !isStandby(input)) return [];
-    return [
-      {
-        reason: 'DeploymentsDiffer',
-        detail: `${region} runs ${differenceOf(look.value, own)} than ${observation.here}`,
-      },
-    ];
+  const findings = others.map(async (region) => {
+    const theirs = await attemptOrUnknown(() => functions.deploymentIn(region));
+    if (theirs.outcome !== 'answered') {
+      const detail = `nothing is deployed in ${region}: it cannot take over, and its clients follow no failover`;
+      return theirs.code === 'ResourceNotFoundException' ? finding('DeploymentsDiffer', detail) : [];
+    }
+    if (theirs.value === own || !isStandby(input)) return [];
+    return finding('DeploymentsDiffer', `${region} runs ${differenceOf(theirs.value, own)} than ${observation.here}`);
   });
+  return (await Promise.all(findings)).flat();
 };
 
 /** `<configuration>/<code>`, see `infra/constructs/deployment.ts`. */
@@ -66,12 +51,10 @@ export const checkConcurrency: ReadinessCheck = async ({ functions }, { observat
   // A limit that cannot be read must not hide the other findings.
   const count = valueIfAnswered(await attemptOrUnknown(() => functions.concurrency()));
   if (count === undefined || count >= ordinaryConcurrency) return [];
-  return [
-    {
-      reason: 'LittleConcurrency',
-      detail: `in ${here} only ${count} functions of this account can run at once, a failover's among them`,
-    },
-  ];
+  return finding(
+    'LittleConcurrency',
+    `in ${here} only ${count} functions of this account can run at once, a failover's among them`,
+  );
 };
 
 /** Finds a switch that has been off for more than a day. A switch with an end counts as intended. */
@@ -89,7 +72,7 @@ export const checkSwitch: ReadinessCheck = async ({ parameters }, { observation 
     readAt - changedAt > dayMs;
   if (!isForgotten || /"until"\s*:/.test(parameter?.value ?? '')) return [];
   const since = new Date(changedAt).toISOString();
-  return [{ reason: 'SwitchForgotten', detail: `since ${since} the switch is ${describeSwitch(inForce)}` }];
+  return finding('SwitchForgotten', `since ${since} the switch is ${describeSwitch(inForce)}`);
 };
 
 /**
@@ -102,7 +85,7 @@ export const checkHome: ReadinessCheck = async (_, input) => {
   if (home === undefined || home === here || isStandby(input)) return [];
   const { publishedAt } = incident.intent ?? {};
   if (publishedAt === undefined || readAt - Date.parse(publishedAt) < dayMs) return [];
-  return [{ reason: 'AwayFromHome', detail: `the primary is ${here}, and belongs to ${home}` }];
+  return finding('AwayFromHome', `the primary is ${here}, and belongs to ${home}`);
 };
 
 /**
@@ -114,9 +97,7 @@ export const checkPromotionTried: ReadinessCheck = async ({ journal }, input) =>
   const { intent } = incident;
   if (!isStandby(input) || (intent && isPromotion(intent) && intent.verifiedAt)) return [];
   if ((await journal.readNote(name, rehearsed.promotion)) !== undefined) return [];
-  return [
-    { reason: 'PromotionUntried', detail: `${here} has never promoted itself, so its permission to do so is unproven` },
-  ];
+  return finding('PromotionUntried', `${here} has never promoted itself, so its permission to do so is unproven`);
 };
 
 /** A failover that was not rehearsed for so long may not work. The journal keeps the notes for 90 days, too. */
@@ -132,7 +113,5 @@ export const checkRehearsals: ReadinessCheck = async ({ journal }, { observation
   ]);
   const isOld = (at: string | undefined): boolean => at === undefined || readAt - Date.parse(at) > overdueMs;
   const what = [...(isOld(gameDay) ? ['no game day passed'] : []), ...(isOld(alarm) ? ['no alarm was tried'] : [])];
-  return what.length === 0
-    ? []
-    : [{ reason: 'RehearsalOverdue', detail: `in the last 90 days ${what.join(', and ')}` }];
+  return what.length === 0 ? [] : finding('RehearsalOverdue', `in the last 90 days ${what.join(', and ')}`);
 };

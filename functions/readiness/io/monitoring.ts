@@ -2,37 +2,30 @@ import { groupIdIn } from '../../contract/config-regions.ts';
 import type { Finding } from '../../contract/findings.ts';
 import { names } from '../../contract/names.ts';
 import { readClientAlarms } from '../../health/io/gather.ts';
-import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
+import { attemptOrUnknown, isDenial, valueIfAnswered } from '../../shared/call-result.ts';
 import { minuteMs } from '../../shared/time.ts';
 import { highestRecord } from '../../state/published-record.ts';
 import type { ReadinessCheck } from './check.ts';
-import { isStandby } from './check.ts';
+import { finding, isStandby } from './check.ts';
 
 /** Whether anybody would receive a page that asks people to decide. */
 export const checkPaging: ReadinessCheck = async ({ subscribers }, { settings }) => {
   if ((await subscribers.count()) > 0) return [];
-  return [
-    {
-      reason: 'NobodyIsPaged',
-      detail: `no subscription of the topic ${names.topic} in ${settings.region} is confirmed`,
-    },
-  ];
+  return finding('NobodyIsPaged', `no subscription of the topic ${names.topic} in ${settings.region} is confirmed`);
 };
-
-/** The errors of a missing permission. A throttled call is refused as well, but says nothing about the alarm. */
-const denied = /^(AccessDenied|AuthorizationError)/;
 
 /** Client alarms confirm an outage to the Regions that may take over. An alarm in a dark Region is ignored. */
 export const checkClientAlarms: ReadinessCheck = async (ports, input) => {
   const { datastore } = input.observation;
   if (!isStandby(input)) return [];
   const found = await readClientAlarms(ports, datastore);
-  return found.flatMap(({ alarm, region }, index): Finding[] => {
+  return found.flatMap(({ alarm, region }, index) => {
     const name = `${datastore.clientAlarms[index]?.name} in ${region}`;
-    if (alarm.outcome === 'refused' && denied.test(alarm.detail))
-      return [{ reason: 'ClientAlarmMissing', detail: `${name}: ${alarm.detail}` }];
+    // A throttled call is refused as well, but says nothing about the alarm.
+    if (alarm.outcome === 'refused' && isDenial(alarm.code))
+      return finding('ClientAlarmMissing', `${name}: ${alarm.detail}`);
     const isMissing = alarm.outcome === 'answered' && alarm.value === undefined;
-    return isMissing ? [{ reason: 'ClientAlarmMissing', detail: `there is no alarm ${name}` }] : [];
+    return isMissing ? finding('ClientAlarmMissing', `there is no alarm ${name}`) : [];
   });
 };
 
@@ -43,10 +36,10 @@ export const checkWitness: ReadinessCheck = async ({ functions }, input) => {
   const primary = highestRecord(input.observation)?.primaryRegion;
   if (config.witness === undefined || primary === undefined || !isStandby(input)) return [];
   const replicationGroupId = groupIdIn(datastore, primary);
-  const look = await attemptOrUnknown(() => functions.witness({ region: primary, replicationGroupId }));
-  return look.outcome === 'answered'
+  const result = await attemptOrUnknown(() => functions.witness({ region: primary, replicationGroupId }));
+  return result.outcome === 'answered'
     ? []
-    : [{ reason: 'WitnessSilent', detail: `the witness in ${config.witness} does not answer: ${look.detail}` }];
+    : finding('WitnessSilent', `the witness in ${config.witness} does not answer: ${result.detail}`);
 };
 
 /** A write from this network to the published primary is one of the three confirmations of an outage. */
@@ -58,12 +51,10 @@ export const checkReach: ReadinessCheck = async (_, input) => {
   const isCurrent = valueIfAnswered(published.get(here))?.primaryRegion === primary;
   if (!isStandby(input) || !datastore.network[here]?.reachesOthers || !isCurrent) return [];
   if (!remote || remote.wrote || remote.cutShort === 'working') return [];
-  return [
-    {
-      reason: 'PrimaryOutOfReach',
-      detail: `${primary} takes no write from the network in ${here}: ${remote.refusal ?? remote.detail ?? 'no answer'}`,
-    },
-  ];
+  return finding(
+    'PrimaryOutOfReach',
+    `${primary} takes no write from the network in ${here}: ${remote.refusal ?? remote.detail ?? 'no answer'}`,
+  );
 };
 
 /**

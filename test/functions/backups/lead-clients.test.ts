@@ -91,14 +91,29 @@ test('a restored copy of a Global Datastore gets no clients, and the datastore i
   const backups = { catalog: { ...cache, replicationGroups } };
   const published = await publish(world, {}, backups);
   const restore = { cache: 'catalog', region: away, replicationGroupId: 'sessions-copy', obstacles: [], notes: [] };
-  expect(restorePage(restoreReport({ restore, published } as never, ''), 'an execution')).toMatchObject({
-    clients: expect.stringContaining('they follow the datastore sessions,'),
+  const report = restoreReport({ restore, published } as never, '');
+  expect(report.reason).toContain('they follow the datastore sessions,');
+  const run = { execution: 'an execution', error: undefined, config: { ...config, backups } };
+  expect(restorePage({ ...report, reason: 'any words' }, run)).toMatchObject({
     todo: expect.stringContaining('Copy what you need out of it.'),
     requests: [],
   });
   const open = openBackup(world.ports as never, { config: { ...config, backups }, region: home } as never);
   const execution = { startedAt: '2026-12-22T20:04:00.000Z' };
   expect(await open({ request: { cache: 'catalog' }, execution } as never)).toHaveProperty('source');
+});
+
+test.each([
+  ['VerificationFailed', 'any words', []],
+  ['WarmUpFailed', 'any words', [{ existing: true }]],
+  ['ClusterRefused', 'InsufficientCacheClusterCapacityFault: any words', [{ nodeType: 'cache.r7g.xlarge' }]],
+  ['RestoreFailed', 'this quotes InsufficientCacheClusterCapacityFault', [{}]],
+])('the code of %s, not the reason, decides what the page of a restore offers', (name, Cause, offers) => {
+  const error = { Error: name, Cause };
+  const restore = { cache: 'catalog', region: away, obstacles: [], notes: [], order: { nodeType: 'cache.r7g.large' } };
+  const report = { ...restoreReport({ restore, error } as never, ''), reason: 'any words' };
+  const { requests } = restorePage(report, { execution: 'an execution', error, config });
+  expect(requests?.map(({ input }) => input)).toEqual(offers.map((offer) => ({ cache: 'catalog', ...offer })));
 });
 
 test('clients stay with the cluster that serves them if the one they shall use takes no writes', async () => {

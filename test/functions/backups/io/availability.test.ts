@@ -46,8 +46,8 @@ const dark: CallResult<MemberView> = { outcome: 'dark', detail: 'no answer' };
 
 test('a broken link to the cache does not count as a lost Region while the API of that Region answers', async () => {
   expect(await seenFrom('us-west-2', { wrote: false, api: answers })).toBe('unknown');
-  expect(await seenFrom('us-west-2', { wrote: false, api: dark })).toBe('not-served');
-  expect(await seenFrom('us-east-1', { wrote: false, api: answers })).toBe('not-served');
+  expect(await seenFrom('us-west-2', { wrote: false, api: dark })).toBe('unserved');
+  expect(await seenFrom('us-east-1', { wrote: false, api: answers })).toBe('unserved');
   expect(await seenFrom('us-west-2', { wrote: true, api: dark })).toBe('served');
   // A Region says of its own cache that clients cannot write only if a write failed.
   expect(await seenFrom('us-east-1', { api: dark })).toBe('unknown');
@@ -64,13 +64,13 @@ test('a cluster that refuses only our own login may serve its clients', async ()
     for (const api of [answers, dark])
       for (const here of ['us-east-1', 'us-west-2'])
         expect(await seenFrom(here, { wrote: false, refusal, api })).toBe('unknown');
-  expect(await seenFrom('us-east-1', { wrote: false, refusal: 'OOM', api: answers })).toBe('not-served');
+  expect(await seenFrom('us-east-1', { wrote: false, refusal: 'OOM', api: answers })).toBe('unserved');
 });
 
 test('a Region that throttles the question may serve its clients, and one without the cluster does not', async () => {
-  const refused = (detail: string): CallResult<MemberView> => ({ outcome: 'refused', detail });
-  const throttled = refused('Throttling: Rate exceeded');
+  const refused = (code: string): CallResult<MemberView> => ({ outcome: 'refused', code, detail: 'any words' });
+  const throttled = refused('Throttling');
   expect(await seenFrom('us-west-2', { wrote: false, api: throttled })).toBe('unknown');
-  const gone = refused('ReplicationGroupNotFoundFault: not found');
-  expect(await seenFrom('us-west-2', { wrote: false, api: gone })).toBe('not-served');
+  const gone = refused('ReplicationGroupNotFoundFault');
+  expect(await seenFrom('us-west-2', { wrote: false, api: gone })).toBe('unserved');
 });

@@ -122,7 +122,7 @@ test.each<[reason: keyof typeof readiness, detail: string, spoil: (it: Stage) =>
     'DeploymentsDiffer',
     'nothing is deployed in us-east-1',
     ({ ports }) =>
-      Object.assign(ports.functions, { deploymentIn: () => Promise.reject(new Error('Function not found: arn')) }),
+      Object.assign(ports.functions, { deploymentIn: () => Promise.reject({ name: 'ResourceNotFoundException' }) }),
   ],
   [
     'PrimaryOutOfReach',

@@ -105,7 +105,9 @@ test.each([
   'people are told that a client alarm is unreadable only if they must act on "%s" (case %#)',
   async (detail, told) => {
     const it = calm();
-    Object.assign(it.ports.monitoring, { readAlarms: async () => ({ outcome: 'refused', detail }) });
+    Object.assign(it.ports.monitoring, {
+      readAlarms: async () => ({ outcome: 'refused', code: detail.split(':')[0], detail }),
+    });
     expect(await toldIn(it, 3)).toEqual(told);
   },
 );
