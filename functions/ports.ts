@@ -95,7 +95,7 @@ export interface Rehearsal {
 
 /** Parameter Store. Reads can go to any Region. Writes go to this Region only. */
 export interface Parameters {
-  /** The value of an `answered` look is undefined if the parameter does not exist. */
+  /** The value is undefined if the parameter does not exist. */
   readonly read: (region: Region, name: string) => Promise<CallResult<Parameter | undefined>>;
   /** Writes the parameter and returns its new version. */
   readonly write: (name: string, value: string) => Promise<number>;
@@ -124,7 +124,7 @@ export interface Records {
 export interface Functions {
   readonly touch: (datastore: DatastoreName, request: TouchRequest) => Promise<TouchAnswer>;
   readonly witness: (request: WitnessRequest) => Promise<WitnessAnswer>;
-  /** Invokes `FenceCache` in a Region: pauses writes to the cache there, or looks for a fence's mark. */
+  /** Invokes `FenceCache` in a Region: pauses writes to the cache there, or searches for a fence's mark. */
   readonly fence: (region: Region, request: FenceRequest) => Promise<FenceAnswer>;
   /** Invokes this Region's `FenceCache` with nothing to do. Does not wait for the result. */
   readonly warmFence: (datastore: DatastoreName) => Promise<void>;

@@ -54,7 +54,7 @@ export interface MemberView {
 
 /**
  * A value that an alarm has evaluated. `breaches`: whether the value breaches the alarm's own threshold. Absent if that
- * cannot be told, as with anomaly detection.
+ * cannot be known, as with anomaly detection.
  */
 export interface AlarmPoint {
   readonly at: Date;

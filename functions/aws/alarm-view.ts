@@ -18,8 +18,8 @@ export interface AlarmMetric {
 export const metricOfAlarm = (alarm: MetricAlarm): AlarmMetric | undefined => {
   const { Namespace, MetricName, Dimensions, Period, Statistic, ExtendedStatistic, Unit, Metrics } = alarm;
   if (Metrics !== undefined && Metrics.length > 0) {
-    const assessed = Metrics.find((query) => query.ReturnData !== false && query.Id !== alarm.ThresholdMetricId);
-    return assessed?.Id === undefined ? undefined : { queries: Metrics, id: assessed.Id };
+    const watched = Metrics.find((query) => query.ReturnData !== false && query.Id !== alarm.ThresholdMetricId);
+    return watched?.Id === undefined ? undefined : { queries: Metrics, id: watched.Id };
   }
   if (MetricName === undefined || Period === undefined) return undefined;
   return {
@@ -43,8 +43,8 @@ export const periodOf = ({ queries }: AlarmMetric): number =>
   Math.max(...queries.map((query) => query.MetricStat?.Period ?? query.Period ?? 60));
 
 /** An unknown state is an error, because it proves nothing, least of all that the alarm is not OK. */
-const stateOf = (word: unknown): AlarmView['state'] => {
-  if (word === 'OK' || word === 'ALARM' || word === 'INSUFFICIENT_DATA') return word;
+const stateOf = (state: unknown): AlarmView['state'] => {
+  if (state === 'OK' || state === 'ALARM' || state === 'INSUFFICIENT_DATA') return state;
   throw new Error('AWS answered with an alarm state that is none');
 };
 
@@ -58,8 +58,8 @@ export const metricView = (alarm: MetricAlarm, points: readonly DataPoint[]): Al
 });
 
 const periodSecondsOf = (alarm: MetricAlarm): Pick<AlarmView, 'periodSeconds'> => {
-  const assessed = metricOfAlarm(alarm);
-  return assessed ? { periodSeconds: periodOf(assessed) } : {};
+  const watched = metricOfAlarm(alarm);
+  return watched ? { periodSeconds: periodOf(watched) } : {};
 };
 
 const judged = (point: DataPoint, breaches: boolean | undefined): AlarmPoint => ({

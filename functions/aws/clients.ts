@@ -13,18 +13,14 @@ import { deadlines, profileFor } from './deadlines.ts';
 export const clientOptions = (
   { transport, credentials, log }: Pick<Runtime, 'transport' | 'credentials' | 'log'>,
   region: Region,
-  reach: CallProfile,
-) => {
-  const requestHandler = (transport ?? overTheNetwork)(deadlines[reach]);
-  const logger = denialsOnly(log);
-  return {
-    region,
-    maxAttempts: deadlines[reach].maxAttempts,
-    requestHandler,
-    logger,
-    ...(credentials && { credentials }),
-  };
-};
+  profile: CallProfile,
+) => ({
+  region,
+  maxAttempts: deadlines[profile].maxAttempts,
+  requestHandler: (transport ?? overTheNetwork)(deadlines[profile]),
+  logger: denialsOnly(log),
+  ...(credentials && { credentials }),
+});
 
 /**
  * Drops everything that the SDK logs, except for missing permissions. A caller may treat such a refusal as "unknown"
@@ -62,12 +58,12 @@ const overTheNetwork: Transport = ({ connectionTimeout, requestTimeout, maxAttem
 export const clientsOf = <Client>(
   runtime: Runtime,
   create: (options: ReturnType<typeof clientOptions>) => Client,
-): ((region: Region, reach?: CallProfile) => Client) => {
+): ((region: Region, profile?: CallProfile) => Client) => {
   const made = new Map<string, Client>();
 
-  return (region, reach = profileFor(runtime, region)) => {
-    const key = `${region} ${reach}`;
-    const client = made.get(key) ?? create(clientOptions(runtime, region, reach));
+  return (region, profile = profileFor(runtime, region)) => {
+    const key = `${region} ${profile}`;
+    const client = made.get(key) ?? create(clientOptions(runtime, region, profile));
     made.set(key, client);
     return client;
   };

@@ -10,7 +10,7 @@ import type { ClusterOrder } from '../contract/restore.ts';
 import type { Adapter } from '../middleware/runtime.ts';
 import { isThrottling } from '../shared/errors.ts';
 import { clientsOf } from './clients.ts';
-import { given, isNamed } from './given.ts';
+import { given, isNamed, unless } from './given.ts';
 
 /**
  * The description says from which backup a cluster was made. Tags cannot do this, because they can be read only once
@@ -29,15 +29,12 @@ export const clusters: Adapter<Clusters> = (runtime) => {
   const client = clientsOf(runtime, (options) => new ElastiCacheClient(options))(runtime.settings.region);
   return {
     read: async (ReplicationGroupId) => {
-      try {
-        const { ReplicationGroups } = await client.send(new DescribeReplicationGroupsCommand({ ReplicationGroupId }));
-        const { Description = '', Status } = given(ReplicationGroups?.[0], 'the group');
-        const backup = backupIn(Description);
-        return { status: given(Status, 'a status'), ...(backup !== undefined && { backup }) };
-      } catch (error) {
-        if (isNamed(error, 'ReplicationGroupNotFoundFault')) return undefined;
-        throw error;
-      }
+      const command = new DescribeReplicationGroupsCommand({ ReplicationGroupId });
+      const found = await unless('ReplicationGroupNotFoundFault', client.send(command));
+      if (!found) return undefined;
+      const { Description = '', Status } = given(found.ReplicationGroups?.[0], 'the group');
+      const backup = backupIn(Description);
+      return { status: given(Status, 'a status'), ...(backup !== undefined && { backup }) };
     },
 
     create: async (order, authToken) => {
@@ -49,6 +46,7 @@ export const clusters: Adapter<Clusters> = (runtime) => {
         if (isNamed(error, 'ReplicationGroupAlreadyExistsFault')) return;
         const { $fault, name, message } = Object(error);
         const isRefusal = $fault === 'client' && !isThrottling(name);
+        // The page of the restore reads the code before the colon.
         throw isRefusal ? new ClusterRefused(`${name}: ${message}`, { cause: error }) : error;
       }
     },

@@ -4,13 +4,13 @@ import type { Adapter } from '../middleware/runtime.ts';
 import { required } from '../middleware/settings.ts';
 import type { Executions } from '../ports.ts';
 import { clientsOf } from './clients.ts';
-import { given, isNamed } from './given.ts';
+import { given, unless } from './given.ts';
 
 /**
  * Only these states prove that an execution will never act again. PENDING_REDRIVE does not, nor does a state that AWS
  * may add.
  */
-const ends: readonly (string | undefined)[] = ['SUCCEEDED', 'FAILED', 'TIMED_OUT', 'ABORTED'];
+export const hasEnded = (status = ''): boolean => ['SUCCEEDED', 'FAILED', 'TIMED_OUT', 'ABORTED'].includes(status);
 
 /** Step Functions in this Region. https://docs.aws.amazon.com/step-functions/latest/apireference/ */
 export const executions: Adapter<Executions> = (runtime) => {
@@ -24,23 +24,16 @@ export const executions: Adapter<Executions> = (runtime) => {
         name,
         input,
       });
-      try {
-        await client(region).send(command);
-        return 'started';
-      } catch (error) {
-        if (isNamed(error, 'ExecutionAlreadyExists')) return 'already-started';
-        throw error;
-      }
+      return (await unless('ExecutionAlreadyExists', client(region).send(command))) ? 'started' : 'already-started';
     },
 
     status: async (executionArn) => {
-      try {
-        const { status, stopDate } = await client(region).send(new DescribeExecutionCommand({ executionArn }));
-        return ends.includes(status) ? { state: 'ended', at: given(stopDate, 'a stop date') } : { state: 'running' };
-      } catch (error) {
-        if (isNamed(error, 'ExecutionDoesNotExist')) return { state: 'gone' };
-        throw error;
-      }
+      const command = new DescribeExecutionCommand({ executionArn });
+      const found = await unless('ExecutionDoesNotExist', client(region).send(command));
+      if (!found) return { state: 'gone' };
+      return hasEnded(found.status)
+        ? { state: 'ended', at: given(found.stopDate, 'a stop date') }
+        : { state: 'running' };
     },
   };
 };

@@ -15,12 +15,16 @@ export const functions: Adapter<Functions> = (runtime) => {
   const { region, config } = runtime.settings;
   const client = clientsOf(runtime, (options) => new LambdaClient(options));
 
-  const invoke = async <T>(place: { in: Region; name: string }, payload: unknown, schema: z.ZodType<T>): Promise<T> => {
-    const { FunctionError, Payload } = await client(place.in, 'invoke').send(
-      new InvokeCommand({ FunctionName: place.name, Payload: JSON.stringify(payload) }),
+  const invoke = async <T>(
+    callee: { in: Region; name: string },
+    payload: unknown,
+    schema: z.ZodType<T>,
+  ): Promise<T> => {
+    const { FunctionError, Payload } = await client(callee.in, 'invoke').send(
+      new InvokeCommand({ FunctionName: callee.name, Payload: JSON.stringify(payload) }),
     );
     const answer: unknown = JSON.parse(Payload?.transformToString() || 'null');
-    if (FunctionError !== undefined) throw failureOf(place.name, answer);
+    if (FunctionError !== undefined) throw failureOf(callee.name, answer);
     return schema.parse(answer);
   };
 
@@ -36,12 +40,12 @@ export const functions: Adapter<Functions> = (runtime) => {
     },
 
     fence: async (there, request) => {
-      const place = { in: there, name: names.fenceCache(request.datastore) };
+      const callee = { in: there, name: names.fenceCache(request.datastore) };
       const { count, ...plain } = request;
-      if (!count) return invoke(place, plain, FenceAnswer);
+      if (!count) return invoke(callee, plain, FenceAnswer);
       // An earlier version would fail on `count`. With `warmUp` beside it, that version does nothing and answers `warm`.
-      const answer = await invoke(place, { ...request, warmUp: false }, FenceAnswer.or(z.literal('warm')));
-      return answer === 'warm' ? invoke(place, plain, FenceAnswer) : answer;
+      const answer = await invoke(callee, { ...request, warmUp: false }, FenceAnswer.or(z.literal('warm')));
+      return answer === 'warm' ? invoke(callee, plain, FenceAnswer) : answer;
     },
 
     warmFence: async (datastore) => {

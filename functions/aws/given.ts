@@ -10,3 +10,10 @@ export const given = <T>(value: T | null | undefined, what: string): T => {
 /** Whether an error is the service's error of that name. */
 export const isNamed = (error: unknown, name: string): boolean =>
   typeof error === 'object' && error !== null && 'name' in error && error.name === name;
+
+/** The answer of a call. Undefined if the service answers with the error `expected`, which is no failure here. */
+export const unless = <T>(expected: string, call: Promise<T>): Promise<T | undefined> =>
+  call.catch((error: unknown) => {
+    if (isNamed(error, expected)) return undefined;
+    throw error;
+  });

@@ -11,31 +11,31 @@ interface Batch<T> {
 const gatherMs = 10;
 
 /**
- * Reads many keys of one place (a Region or a zone) with few calls. Keys that are requested at almost the same time
- * share a call, at most `most` keys per call. If a call fails, it fails for each of its keys. `undefined`: the key does
- * not exist.
+ * Reads many keys of one scope (a Region or a zone) with few calls. Keys that are requested at almost the same time
+ * share a call, at most `maxKeys` keys per call. If a call fails, it fails for each of its keys. `undefined`: the key
+ * does not exist.
  */
 export const inBatches = <T>(
   { clock }: Pick<Runtime, 'clock'>,
-  most: number,
-  readSome: (place: string, keys: readonly string[]) => Promise<ReadonlyMap<string, T>>,
-): ((place: string, key: string) => Promise<T | undefined>) => {
+  maxKeys: number,
+  readSome: (scope: string, keys: readonly string[]) => Promise<ReadonlyMap<string, T>>,
+): ((scope: string, key: string) => Promise<T | undefined>) => {
   const open = new Map<string, Batch<T>>();
 
-  const begin = (place: string): Batch<T> => {
+  const begin = (scope: string): Batch<T> => {
     const keys = new Set<string>();
     const send = () => {
-      if (open.get(place)?.keys === keys) open.delete(place);
-      return readSome(place, [...keys]);
+      if (open.get(scope)?.keys === keys) open.delete(scope);
+      return readSome(scope, [...keys]);
     };
     return { dueAt: clock.now().getTime() + gatherMs, keys, values: clock.sleep(gatherMs).then(send) };
   };
 
-  return async (place, key) => {
-    const found = open.get(place);
-    const isOpen = found && clock.now().getTime() < found.dueAt && (found.keys.size < most || found.keys.has(key));
-    const batch = isOpen ? found : begin(place);
-    open.set(place, batch);
+  return async (scope, key) => {
+    const found = open.get(scope);
+    const isOpen = found && clock.now().getTime() < found.dueAt && (found.keys.size < maxKeys || found.keys.has(key));
+    const batch = isOpen ? found : begin(scope);
+    open.set(scope, batch);
     batch.keys.add(key);
     return (await batch.values).get(key);
   };

@@ -5,7 +5,7 @@ import { problems } from '../contract/problems.ts';
 import type { Runtime } from '../middleware/runtime.ts';
 import { required } from '../middleware/settings.ts';
 import { clientsOf } from './clients.ts';
-import { isNamed } from './given.ts';
+import { unless } from './given.ts';
 import { fromItem, toAttribute, toItem } from './items.ts';
 
 /** Where an item is: partition key `datastore`, sort key `item`. */
@@ -51,31 +51,21 @@ export const journalTable = (runtime: Runtime) => {
     /** One atomic compare-and-set. False means that the condition did not hold and nothing was written. */
     change: async (key: Key, { set, remove, when, values }: Change): Promise<boolean> => {
       const update = [set && `SET ${set}`, remove && `REMOVE ${remove}`].filter(Boolean).join(' ');
-      try {
-        await client(region).send(
-          new UpdateItemCommand({
-            TableName,
-            Key: toItem(key),
-            UpdateExpression: update,
-            ConditionExpression: when,
-            // Every name goes by its placeholder, because DynamoDB reserves many of them.
-            ExpressionAttributeNames: Object.fromEntries(
-              [...`${update} ${when}`.matchAll(/#(\w+)/g)].map(([placeholder, name]) => [placeholder, name ?? '']),
-            ),
-            ...(Object.keys(values).length > 0 && {
-              ExpressionAttributeValues: Object.fromEntries(
-                Object.entries(values).flatMap(([name, value]) =>
-                  value === undefined ? [] : [[`:${name}`, toAttribute(value)]],
-                ),
-              ),
-            }),
-          }),
-        );
-        return true;
-      } catch (error) {
-        if (isNamed(error, 'ConditionalCheckFailedException')) return false;
-        throw error;
-      }
+      const given = Object.entries(values).filter(([, value]) => value !== undefined);
+      const command = new UpdateItemCommand({
+        TableName,
+        Key: toItem(key),
+        UpdateExpression: update,
+        ConditionExpression: when,
+        // Every name goes by its placeholder, because DynamoDB reserves many of them.
+        ExpressionAttributeNames: Object.fromEntries(
+          [...`${update} ${when}`.matchAll(/#(\w+)/g)].map(([placeholder, name]) => [placeholder, name ?? '']),
+        ),
+        ...(given.length > 0 && {
+          ExpressionAttributeValues: Object.fromEntries(given.map(([name, value]) => [`:${name}`, toAttribute(value)])),
+        }),
+      });
+      return (await unless('ConditionalCheckFailedException', client(region).send(command))) !== undefined;
     },
   };
 };

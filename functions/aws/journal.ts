@@ -57,7 +57,6 @@ export const journal: Adapter<Journal> = (runtime) => {
       });
     },
 
-    /** Only the owner may change how its claim is held. */
     setYielding: (datastore, owner, yielding) =>
       table.change(incident(datastore), {
         set: '#claim.#yielding = :yielding',
@@ -91,7 +90,6 @@ export const journal: Adapter<Journal> = (runtime) => {
         },
       }),
 
-    /** Only one request is open at a time. A new request voids the earlier one. */
     ask: (datastore, request) =>
       table.change(incident(datastore), {
         set: '#approval = :approval, #claim.#yielding = :yielding',
@@ -129,7 +127,6 @@ export const journal: Adapter<Journal> = (runtime) => {
       });
     },
 
-    /** Never lowers the epoch. If an equal or higher epoch is stored, nothing is written. */
     rememberEpoch: async (datastore, epoch) => {
       await table.change(incident(datastore), {
         set: '#epoch = :epoch',

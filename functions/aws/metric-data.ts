@@ -11,14 +11,14 @@ export interface DataPoint {
  * The most queries that GetMetricData accepts.
  * https://docs.aws.amazon.com/AmazonCloudWatch/latest/APIReference/API_GetMetricData.html
  */
-const mostQueries = 500;
+const maxQueries = 500;
 
 /** All data points of the window by query id, newest first. Throws if the data of any query could not be computed. */
 export const readMetricData = async (
   client: CloudWatchClient,
   { queries, from, to }: { queries: readonly MetricDataQuery[]; from: Date; to: Date },
 ): Promise<ReadonlyMap<string, readonly DataPoint[]>> => {
-  if (queries.length > mostQueries) throw new Error(`${queries.length} queries, at most ${mostQueries} are possible`);
+  if (queries.length > maxQueries) throw new Error(`${queries.length} queries, at most ${maxQueries} are possible`);
 
   const pages = await allPages(
     (NextToken) =>

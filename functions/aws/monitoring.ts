@@ -19,10 +19,10 @@ const historyMs = hourMs;
  * How far back an alarm's values are read, in milliseconds. The value of an expression such as `RUNNING_SUM` may depend
  * on the whole window. So expressions are read over a short window, as CloudWatch evaluates them.
  */
-const windowOf = (assessed: AlarmMetric): number =>
+const windowOf = (watched: AlarmMetric): number =>
   Math.max(
-    3 * periodOf(assessed) * 1000,
-    assessed.queries.some(({ Expression }) => Expression !== undefined) ? freshMs : historyMs,
+    3 * periodOf(watched) * 1000,
+    watched.queries.some(({ Expression }) => Expression !== undefined) ? freshMs : historyMs,
   );
 
 /** CloudWatch. https://docs.aws.amazon.com/AmazonCloudWatch/latest/APIReference/ */
@@ -32,11 +32,11 @@ export const monitoring: Adapter<Monitoring> = (runtime) => {
   const last = (ms: number) => ({ from: new Date(clock.now().getTime() - ms), to: clock.now() });
 
   const withData = async (there: CloudWatchClient, alarm: MetricAlarm): Promise<AlarmView> => {
-    const assessed = metricOfAlarm(alarm);
-    if (assessed === undefined) return metricView(alarm, []);
-    const window = last(windowOf(assessed));
-    const points = await readMetricData(there, { queries: assessed.queries, ...window });
-    return metricView(alarm, points.get(assessed.id) ?? []);
+    const watched = metricOfAlarm(alarm);
+    if (watched === undefined) return metricView(alarm, []);
+    const window = last(windowOf(watched));
+    const points = await readMetricData(there, { queries: watched.queries, ...window });
+    return metricView(alarm, points.get(watched.id) ?? []);
   };
 
   return {

@@ -1,5 +1,5 @@
 /** More pages than any answer that we request has. A server that never stops causes an error, not an endless loop. */
-const mostPages = 50;
+const maxPages = 50;
 
 /**
  * Reads all pages of an answer. If one page fails, the whole call fails, because a part must never look like the
@@ -12,7 +12,7 @@ export const allPages = async <Page>(
   const pages: Page[] = [];
   let marker: string | undefined;
   do {
-    if (pages.length === mostPages) throw new Error(`AWS answered with more than ${mostPages} pages`);
+    if (pages.length === maxPages) throw new Error(`AWS answered with more than ${maxPages} pages`);
     const page = await ask(marker);
     pages.push(page);
     // Some services end with an empty marker.

@@ -8,10 +8,10 @@ import { given } from './given.ts';
 import { inBatches } from './in-batches.ts';
 
 /** The most names that `GetParameters` accepts. */
-const mostNames = 10;
+const maxNames = 10;
 
 /** How long this Region's parameters are asked for again while Parameter Store throttles. */
-const pageAfterMs = 4000;
+const maxRetryMs = 4000;
 
 /**
  * Parameter Store. A Region allows 40 reads per second for the whole account, clients included. So several names are
@@ -32,19 +32,19 @@ export const parameters: Adapter<Parameters> = (runtime) => {
     if (!isWhole) throw new Error('AWS answered without some of the parameters');
     return found;
   };
-  const readPatiently: typeof readSome = async (region, names) => {
+  const readWithRetries: typeof readSome = async (region, names) => {
     const startedAt = clock.now().getTime();
     for (;;) {
       try {
         return await readSome(region, names);
       } catch (error) {
-        const isOver = clock.now().getTime() - startedAt > pageAfterMs;
+        const isOver = clock.now().getTime() - startedAt > maxRetryMs;
         if (region !== settings.region || isOver || !isThrottled(error)) throw error;
         await clock.sleep(100);
       }
     }
   };
-  const read = inBatches(runtime, mostNames, readPatiently);
+  const read = inBatches(runtime, maxNames, readWithRetries);
 
   return {
     read: (region, name) => attempt(async () => viewOf(await read(region, name))),

@@ -15,15 +15,15 @@ import { inBatches } from './in-batches.ts';
 import { bare, readRecordSets } from './record-sets.ts';
 
 /** The most names that one listing of a zone looks for. */
-const mostNames = 100;
+const maxNames = 100;
 
 /**
  * Route 53 allows five calls per second for the whole account, and refuses to change a zone while it still applies an
  * earlier change. A refused call is repeated after a random pause, for at most this long.
  * https://docs.aws.amazon.com/Route53/latest/DeveloperGuide/DNSLimitations.html
  */
-const pageAfterMs = 8000;
-const longestPauseMs = 2000;
+const maxRetryMs = 8000;
+const maxPauseMs = 2000;
 
 /**
  * Route 53, whose control plane the SDK finds by this Region's partition. Only a refused call is sent again. After a
@@ -32,8 +32,8 @@ const longestPauseMs = 2000;
 export const records: Adapter<Records> = (runtime) => {
   const clients = clientsOf(runtime, (options) => new Route53Client(options));
   const client = () => clients(runtime.settings.region, 'route53');
-  const patiently = async <T>(call: () => Promise<T>): Promise<T> => {
-    const end = runtime.clock.now().getTime() + pageAfterMs;
+  const withRetries = async <T>(call: () => Promise<T>): Promise<T> => {
+    const end = runtime.clock.now().getTime() + maxRetryMs;
     for (;;) {
       try {
         return await call();
@@ -41,11 +41,11 @@ export const records: Adapter<Records> = (runtime) => {
         if (!isBusy(error)) throw error;
         if (runtime.clock.now().getTime() >= end) throw new RecordBusy(messageOf(error), { cause: error });
       }
-      await runtime.clock.sleep(longestPauseMs * Math.random());
+      await runtime.clock.sleep(maxPauseMs * Math.random());
     }
   };
-  const readTogether = inBatches(runtime, mostNames, (zone, names) =>
-    readRecordSets((command) => patiently(() => client().send(command)), { zone, names }),
+  const readTogether = inBatches(runtime, maxNames, (zone, names) =>
+    readRecordSets((command) => withRetries(() => client().send(command)), { zone, names }),
   );
 
   return {
@@ -53,7 +53,7 @@ export const records: Adapter<Records> = (runtime) => {
 
     // The answer starts at the given name and is in order, so the names that matter are on the first page.
     protected: async (HostedZoneId, StartRecordName) => {
-      const { ResourceRecordSetProtections } = await patiently(() =>
+      const { ResourceRecordSetProtections } = await withRetries(() =>
         client().send(new ListResourceRecordSetProtectionsCommand({ HostedZoneId, StartRecordName })),
       );
       return given(ResourceRecordSetProtections, 'protections').map(({ RecordName }) => bare(RecordName ?? ''));
@@ -62,7 +62,7 @@ export const records: Adapter<Records> = (runtime) => {
     change: async (HostedZoneId, { remove, create }) => {
       const Changes = [...remove.map(changeOf('DELETE')), ...create.map(changeOf('CREATE'))];
       try {
-        const { ChangeInfo } = await patiently(() =>
+        const { ChangeInfo } = await withRetries(() =>
           client().send(new ChangeResourceRecordSetsCommand({ HostedZoneId, ChangeBatch: { Changes } })),
         );
         return given(ChangeInfo?.Id, "the change's id");

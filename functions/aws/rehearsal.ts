@@ -6,21 +6,19 @@ import type { Adapter } from '../middleware/runtime.ts';
 import type { Rehearsal } from '../ports.ts';
 import { minuteMs } from '../shared/time.ts';
 import { clientsOf } from './clients.ts';
-import { isNamed } from './given.ts';
+import { hasEnded } from './executions.ts';
+import { unless } from './given.ts';
 import { readMetricData } from './metric-data.ts';
-
-/** An execution in any other state may still act, also in a state that AWS may add. */
-const isRunning = (status: string | undefined): boolean => !/^(SUCCEEDED|FAILED|TIMED_OUT|ABORTED)$/.test(status ?? '');
 
 /** CloudWatch and Step Functions, as game days use them. */
 export const rehearsal: Adapter<Rehearsal> = (runtime) => {
   const { region, config } = runtime.settings;
-  const watching = clientsOf(runtime, (options) => new CloudWatchClient(options));
-  const running = clientsOf(runtime, (options) => new SFNClient(options));
+  const cloudWatch = clientsOf(runtime, (options) => new CloudWatchClient(options));
+  const stepFunctions = clientsOf(runtime, (options) => new SFNClient(options));
 
   return {
     forceAlarm: async (AlarmName, StateValue, StateReason) => {
-      await watching(region).send(new SetAlarmStateCommand({ AlarmName, StateValue, StateReason }));
+      await cloudWatch(region).send(new SetAlarmStateCommand({ AlarmName, StateValue, StateReason }));
     },
 
     countSince: async (MetricName, dimensions, since) => {
@@ -29,25 +27,22 @@ export const rehearsal: Adapter<Rehearsal> = (runtime) => {
       const queries = [{ Id: 'count', MetricStat: { Metric, Period: 60, Stat: 'Sum' } }];
       // CloudWatch stores the sum of a minute under the beginning of that minute.
       const from = new Date(Math.floor(since.getTime() / minuteMs) * minuteMs);
-      const points = await readMetricData(watching(region), { queries, from, to: runtime.clock.now() });
+      const points = await readMetricData(cloudWatch(region), { queries, from, to: runtime.clock.now() });
       return (points.get('count') ?? []).reduce((sum, { value }) => sum + value, 0);
     },
 
     start: async (there, name, input) => {
       const prefix = `arn:${partitionOf(there) ?? 'aws'}:states:${there}:${config.account}`;
       const stateMachineArn = `${prefix}:stateMachine:${names.stateMachine}`;
-      try {
-        await running(there).send(new StartExecutionCommand({ stateMachineArn, name, input }));
-      } catch (error) {
-        if (!isNamed(error, 'ExecutionAlreadyExists')) throw error;
-      }
+      const command = new StartExecutionCommand({ stateMachineArn, name, input });
+      await unless('ExecutionAlreadyExists', stepFunctions(there).send(command));
       return `${prefix}:execution:${names.stateMachine}:${name}`;
     },
 
     endOf: async (executionArn) => {
       const there = executionArn.split(':')[3] ?? region;
-      const { status, output } = await running(there).send(new DescribeExecutionCommand({ executionArn }));
-      return isRunning(status) ? undefined : { output };
+      const { status, output } = await stepFunctions(there).send(new DescribeExecutionCommand({ executionArn }));
+      return hasEnded(status) ? { output } : undefined;
     },
   };
 };

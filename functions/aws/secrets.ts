@@ -45,8 +45,8 @@ export const secrets: Adapter<Secrets> = (runtime) => {
 
       // ElastiCache stores a user's id in lower case, and the name of an IAM user must be the same as its id.
       const user = auth.iam.user.toLowerCase();
-      const place = { name: `${name}.replicationGroups`, region: cacheRegion };
-      const cache = settingFor(datastore.replicationGroups, place);
+      const setting = { name: `${name}.replicationGroups`, region: cacheRegion };
+      const cache = settingFor(datastore.replicationGroups, setting);
       // The token is signed with the same credentials as our calls to AWS.
       const credentials = await client(region).config.credentials();
       const subject = { user, cache, region: cacheRegion };
@@ -55,9 +55,9 @@ export const secrets: Adapter<Secrets> = (runtime) => {
   };
 };
 
-const settingFor = (values: Readonly<Record<string, string>>, place: { name: string; region: string }): string => {
-  const value = values[place.region];
+const settingFor = (values: Readonly<Record<string, string>>, setting: { name: string; region: string }): string => {
+  const value = values[setting.region];
   if (value === undefined)
-    throw new SettingMissing(`datastores.${place.name}.${place.region}: not in failover.config.ts`);
+    throw new SettingMissing(`datastores.${setting.name}.${setting.region}: not in failover.config.ts`);
   return value;
 };

@@ -10,7 +10,7 @@ import {
 import type { Snapshots, SnapshotView } from '../backup-ports.ts';
 import type { Adapter } from '../middleware/runtime.ts';
 import { clientsOf } from './clients.ts';
-import { given, isNamed } from './given.ts';
+import { given, unless } from './given.ts';
 
 /** ElastiCache's backups. https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_CreateSnapshot.html */
 export const snapshots: Adapter<Snapshots> = (runtime) => {
@@ -30,28 +30,23 @@ export const snapshots: Adapter<Snapshots> = (runtime) => {
 
   return {
     read: async (SnapshotName) => {
-      try {
-        const command = new DescribeSnapshotsCommand({ SnapshotName, ShowNodeGroupConfig: true });
-        const { Snapshots: found = [] } = await client.send(command);
-        return found[0] && viewOf(found[0]);
-      } catch (error) {
-        if (isNamed(error, 'SnapshotNotFoundFault')) return undefined;
-        throw error;
-      }
+      const command = new DescribeSnapshotsCommand({ SnapshotName, ShowNodeGroupConfig: true });
+      const [found] = (await unless('SnapshotNotFoundFault', client.send(command)))?.Snapshots ?? [];
+      return found && viewOf(found);
     },
 
     take: async (SnapshotName, replicationGroupId) => {
       const source = await sourceOf(replicationGroupId);
-      await unlessRefused(underWay, client.send(new CreateSnapshotCommand({ SnapshotName, ...source })));
+      await client.send(new CreateSnapshotCommand({ SnapshotName, ...source })).catch(ignoreIfUnderWay);
     },
 
     export: async (name, TargetBucket) => {
       const command = new CopySnapshotCommand({ SourceSnapshotName: name, TargetSnapshotName: name, TargetBucket });
-      await unlessRefused(underWay, client.send(command));
+      await client.send(command).catch(ignoreIfUnderWay);
     },
 
     remove: async (SnapshotName) => {
-      await unlessRefused(/^SnapshotNotFound/, client.send(new DeleteSnapshotCommand({ SnapshotName })));
+      await unless('SnapshotNotFoundFault', client.send(new DeleteSnapshotCommand({ SnapshotName })));
     },
   };
 };
@@ -64,13 +59,9 @@ export const snapshots: Adapter<Snapshots> = (runtime) => {
 const underWay =
   /^(SnapshotAlreadyExists|Invalid(Snapshot|ReplicationGroup|CacheCluster)State)|already contains an object with key/;
 
-const unlessRefused = async (refusal: RegExp, work: Promise<unknown>): Promise<void> => {
-  try {
-    await work;
-  } catch (error) {
-    const { name, message } = Object(error);
-    if (!refusal.test(name) && !refusal.test(message)) throw error;
-  }
+const ignoreIfUnderWay = (error: unknown): void => {
+  const { name, message } = Object(error);
+  if (!underWay.test(name) && !underWay.test(message)) throw error;
 };
 
 const viewOf = ({

@@ -17,14 +17,14 @@ import { given } from './given.ts';
 import { allPages } from './paginate.ts';
 
 /** ElastiCache's API. https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/ */
-export const topology: Adapter<Topology> = (runtime) => asking(runtime, (region) => profileFor(runtime, region));
+export const topology: Adapter<Topology> = (runtime) => topologyWith(runtime, (region) => profileFor(runtime, region));
 
 /** The same for the witness, which gives its own Region no more time than the other Region. */
-export const topologyAskedOnce: Adapter<Topology> = (runtime) => asking(runtime, () => 'there');
+export const topologyAskedOnce: Adapter<Topology> = (runtime) => topologyWith(runtime, () => 'there');
 
-const asking = (runtime: Runtime, reach: (region: Region) => CallProfile): Topology => {
+const topologyWith = (runtime: Runtime, profileOf: (region: Region) => CallProfile): Topology => {
   const clients = clientsOf(runtime, (options) => new ElastiCacheClient(options));
-  const client = (region: Region) => clients(region, reach(region));
+  const client = (region: Region) => clients(region, profileOf(region));
 
   return {
     readGroup: (region, GlobalReplicationGroupId) =>

@@ -42,15 +42,8 @@ const whatToDo = ({ name, cache, here, published, unused }: Seen): Pick<Page, 't
       requests: [restoreRequest(name, here, 'To go on with it, if no execution of "restore" runs any more')],
     };
   const there = Object.keys(cache.restore).find((region) => region !== published);
-  const asItStands = isUsable(unused)
-    ? [
-        existingRequest(
-          name,
-          here,
-          `To lead clients to ${own} as it stands, if no execution of "restore" runs any more`,
-        ),
-      ]
-    : [];
+  const why = `To lead clients to ${own} as it stands, if no execution of "restore" runs any more`;
+  const asItStands = isUsable(unused) ? [existingRequest(name, here, why)] : [];
   const besides = isUsable(unused)
     ? ` ${own} is there, with older data. See first whether an execution of "restore" still fills it.`
     : '';
@@ -100,30 +93,24 @@ export const cacheFollowsPage = ({
     `Nothing of ${here} is copied to ${published}.`,
     ...(cache.restore[here] ? [`While ${cache.replicationGroups[here]} exists, no backup can be restored here.`] : []),
   ],
-  requests: [
-    {
-      why: 'To lead clients back to it as it stands',
-      region: here,
-      machine: names.restore,
-      input: { cache: name, existing: true },
-    },
-  ],
+  requests: [existingRequest(name, here, 'To lead clients back to it as it stands')],
 });
 
-/** A record that `WatchCaches` can neither confirm nor repair. */
+/** A parameter that `WatchCaches` can neither confirm nor repair. */
 export interface Unconfirmed extends Pick<Seen, 'name' | 'cache' | 'here'> {
   readonly doubted: Doubted;
-  /** The Region that clients shall use, by the records that nothing contradicts. */
+  /** The Region that clients shall use, by the parameters that nothing contradicts. */
   readonly believed: Region | undefined;
-  /** What became of a write through this Region's parameter, if it has a record. */
-  readonly service: Pick<Availability, 'state'> | undefined;
+  /** What became of a write through this Region's parameter, if there is one. */
+  readonly availability: Pick<Availability, 'state'> | undefined;
 }
 
-export const cacheUnconfirmedPage = ({ name, cache, here, doubted, believed, service }: Unconfirmed): Page => {
+export const cacheUnconfirmedPage = ({ name, cache, here, doubted, believed, availability }: Unconfirmed): Page => {
   const isWrong = doubted.verdict === 'refuted';
   const isForPeople = doubted.verdict !== 'unknown';
   const regions = isWrong && believed !== undefined ? [believed] : Object.keys(cache.replicationGroups);
-  const others = service?.state === 'served' && doubted.region !== here ? ` Those that ask ${here} are served.` : '';
+  const others =
+    availability?.state === 'served' && doubted.region !== here ? ` Those that ask ${here} are served.` : '';
   return {
     kind: 'difference',
     datastore: name,

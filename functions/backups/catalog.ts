@@ -53,8 +53,8 @@ export const cachesIn = ({ backups = {} }: Config, region: string): [string, Bac
   Object.entries(backups).filter(([, { replicationGroups }]) => Object.hasOwn(replicationGroups, region));
 
 /**
- * The datastore whose cluster is backed up as this cache, if there is one. Clients follow that datastore, so the record
- * of the cache does not say where they are.
+ * The datastore whose cluster is backed up as this cache, if there is one. Clients follow that datastore, so the
+ * cache's parameter does not say where they are.
  */
 export const datastoreBehind = (
   { datastores }: Config,

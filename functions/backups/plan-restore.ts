@@ -1,8 +1,6 @@
 import type { Manifest } from '../contract/manifest.ts';
-import type { ClusterOrder, RestoreReport, RestoreRequest, RestoreState } from '../contract/restore.ts';
-import { errorMessage } from '../shared/errors.ts';
+import type { ClusterOrder, RestoreRequest } from '../contract/restore.ts';
 import { minuteMs } from '../shared/time.ts';
-import { targetOf } from '../state/published-record.ts';
 import { isUsable } from './catalog.ts';
 import type { CompleteBackup, FoundBackup } from './choose-backup.ts';
 import { chooseBackup, whyNoNewer } from './choose-backup.ts';
@@ -19,7 +17,7 @@ export interface RestoreFacts {
   readonly cluster: { readonly status: string; readonly backup?: string } | undefined;
   /** The Region that serves clients now, if any. */
   readonly servedBy: string | undefined;
-  /** A wrong record that some clients follow. */
+  /** A wrong parameter that some clients follow. */
   readonly misleading?: Doubted | undefined;
   /** Another Region in which the cache can be restored. */
   readonly elsewhere: string | undefined;
@@ -35,26 +33,26 @@ export interface Plan {
 
 /** Pure. `orderOf` returns the settings of the cluster that a backup becomes here. */
 export const planRestore = (
-  standing: RestoreFacts,
+  facts: RestoreFacts,
   orderOf: (backup: CompleteBackup) => ClusterOrder | undefined,
 ): Plan & { readonly order?: ClusterOrder } => {
-  const plan = planOf(standing, orderOf);
-  const { misleading } = standing;
+  const plan = planOf(facts, orderOf);
+  const { misleading } = facts;
   return misleading
     ? { ...plan, notes: [...plan.notes, `When the run began, a record was not confirmed: ${doubtOf(misleading)}.`] }
     : plan;
 };
 
-const planOf: typeof planRestore = (standing, orderOf) => {
-  const { request, cluster, replicationGroupId: id, region, found, servedBy, misleading, elsewhere } = standing;
-  // To publish the cluster that serves once more replaces a wrong record.
+const planOf: typeof planRestore = (facts, orderOf) => {
+  const { request, cluster, replicationGroupId: id, region, found, servedBy, misleading, elsewhere } = facts;
+  // With `existing`, a run may publish the serving cluster again, to replace a wrong parameter.
   if (servedBy === region && !(request.existing && misleading)) {
     const isBackupWanted = !request.existing && elsewhere !== undefined;
     const instead = isBackupWanted ? `. To give them what a backup holds, restore it in ${elsewhere}` : '';
     return { obstacles: [`clients use ${id} in ${region} already${instead}`], notes: [] };
   }
   if (request.existing) {
-    const why = whyNotAsItStands(standing);
+    const why = whyNotAsItStands(facts);
     return why === undefined
       ? { obstacles: [], notes: [`Clients get ${id} as it stands, whatever it holds.`] }
       : { obstacles: [why], notes: [] };
@@ -69,7 +67,7 @@ const planOf: typeof planRestore = (standing, orderOf) => {
   return {
     obstacles: obstacle === undefined ? [] : [obstacle],
     notes: [
-      ...notesOn(backup.manifest, standing),
+      ...notesOn(backup.manifest, facts),
       ...(request.dryRun && others.length > 0 ? [`Others here, to be named as "backup": ${others.join(', ')}.`] : []),
       ...(newer === undefined ? [] : [`There are newer ones, which it does not take unasked: ${newer}.`]),
       ...(cluster && !obstacle
@@ -140,41 +138,4 @@ export const expiredShare = (
   if (!averageTtlMs) return undefined;
   const ageMs = Math.max(0, at.getTime() - Date.parse(dataFrom));
   return (expiring / keys) * Math.min(1, ageMs / (2 * averageTtlMs));
-};
-
-/** The report on a finished restore. Pure. */
-export const restoreReport = (
-  { restore, cluster, published, error }: RestoreState,
-  closedAt: string,
-): RestoreReport => {
-  const { cache, region, replicationGroupId, manifest, obstacles, notes, openedAt } = restore;
-  const { backup, nodeType, existing } = restore;
-  const asked = {
-    ...(backup !== undefined && { backup }),
-    ...(nodeType !== undefined && { nodeType }),
-    ...(existing && { existing }),
-  };
-  const base = {
-    ...(Object.keys(asked).length > 0 && { asked }),
-    cache,
-    region,
-    replicationGroupId,
-    obstacles,
-    notes,
-    openedAt,
-    closedAt,
-    degraded: published?.degraded ?? [],
-    ...(manifest && { backup: manifest.backup, dataFrom: manifest.dataFrom }),
-    ...(restore.order && { nodeType: restore.order.nodeType }),
-    ...(restore.servedBy !== undefined && { servedBy: restore.servedBy }),
-    ...(cluster?.keys !== undefined && { keys: cluster.keys }),
-  };
-  if (error) return { ...base, outcome: 'failed', reason: `${error.Error}: ${errorMessage(error)}` };
-  if (restore.dryRun) return { ...base, outcome: 'planned', reason: obstacles[0] ?? 'it would begin now' };
-  if (obstacles.length > 0) return { ...base, outcome: 'held', reason: obstacles.join('; ') };
-  if (!published?.record) return { ...base, outcome: 'held', reason: published?.held ?? 'nothing was published' };
-  const endpoint = targetOf(published.record);
-  return restore.existing
-    ? { ...base, endpoint, outcome: 'published', reason: `clients are led to ${region}` }
-    : { ...base, endpoint, outcome: 'restored', reason: `${cache} was restored from ${manifest?.backup}` };
 };

@@ -7,13 +7,13 @@ import { compareEpochs, formatEpoch } from '../state/epoch.ts';
 import type { PublishedResult } from '../state/observation.ts';
 import { namesEndpointsOf, sameRecord, targetOf } from '../state/published-record.ts';
 
-/** The record in one Region's parameter. People can write it, so it counts only as far as other sources agree. */
+/** The value of one Region's parameter. People can write it, so it counts only as far as other sources agree. */
 export interface Found {
   readonly region: Region;
   readonly record: PublishedEndpoint;
 }
 
-/** `why` continues a sentence about the record. */
+/** `why` continues a sentence about the parameter. */
 export type Verdict =
   /** It may be copied. */
   | { readonly verdict: 'confirmed' }
@@ -28,7 +28,7 @@ export type Judged = Found & Verdict;
 export type Doubted = Extract<Judged, { readonly why: string }>;
 type Contradicted = Extract<Judged, { readonly verdict: 'disowned' | 'refuted' }>;
 
-/** What the Region that a record names says itself. */
+/** What the Region that a parameter names says itself. */
 interface Sources {
   readonly cache: Pick<BackedUpCache, 'access' | 'replicationGroups'>;
   readonly published: ReadonlyMap<Region, PublishedResult>;
@@ -39,20 +39,21 @@ interface Sources {
 }
 
 /**
- * A record is confirmed if the Region that it names published it, and ElastiCache there reports its endpoints (N15,
+ * A parameter is confirmed if the Region that it names published it, and ElastiCache there reports its endpoints (N15,
  * N23). A Region whose parameter was deleted or garbled cannot deny a copy. Pure.
  */
 export const judgeRecord = (record: PublishedEndpoint, sources: Sources): Verdict => {
   const { cache, published, earlier } = sources;
   const there = record.primaryRegion;
   if (cache.replicationGroups[there] === undefined) return refuted(`the configuration has no cluster in ${there}`);
-  const look = published.get(there);
-  const original = valueIfAnswered(look);
+  const theirs = published.get(there);
+  const original = valueIfAnswered(theirs);
   const verdict = judgeEndpoints(record, sources);
   const isDisowned = original !== undefined && ![original, ...earlier].some((each) => sameRecord(each, record));
   if (isDisowned && verdict.verdict !== 'refuted') return { verdict: 'disowned', why: `${there} did not publish that` };
-  if (verdict.verdict !== 'confirmed' || !look || look.outcome === 'answered' || 'garbled' in look) return verdict;
-  return unknown(`the parameter of ${there} cannot be read: ${look.detail}`);
+  if (verdict.verdict !== 'confirmed' || !theirs || theirs.outcome === 'answered' || 'garbled' in theirs)
+    return verdict;
+  return unknown(`the parameter of ${there} cannot be read: ${theirs.detail}`);
 };
 
 const judgeEndpoints = (record: PublishedEndpoint, { cache, published, member }: Sources): Verdict => {
@@ -60,13 +61,13 @@ const judgeEndpoints = (record: PublishedEndpoint, { cache, published, member }:
   const id = cache.replicationGroups[there];
   if (!member) return unknown(`${there} does not answer`);
   if (isAbsent(member)) {
-    // If every Region has the record, clients were led there before the cluster was deleted. People decide what follows.
+    // If every Region agrees, clients were led there before the cluster was deleted. People decide what follows.
     const isShared = [...published.values()].map(valueIfAnswered).every((each) => !each || sameRecord(each, record));
     return (isShared ? unknown : refuted)(`there is no cluster ${id} in ${there}`);
   }
   if (member.outcome !== 'answered') return unknown(`${id} in ${there} cannot be read: ${member.detail}`);
   if (cache.access.tls && !record.tls) return refuted('it says no TLS, which the configuration asks for');
-  // When TLS is turned on, the Regions are deployed one after the other. So a record may have it first.
+  // When TLS is turned on, the Regions are deployed one after the other. So a parameter may have it first.
   return namesEndpointsOf(record, member.value, record.tls)
     ? { verdict: 'confirmed' }
     : refuted(`ElastiCache reports other endpoints for ${id}`);
@@ -79,22 +80,22 @@ export const isAbsent = (member: CallResult<MemberView>): boolean =>
 const refuted = (why: string): Verdict => ({ verdict: 'refuted', why });
 const unknown = (why: string): Verdict => ({ verdict: 'unknown', why });
 
-/** Whether a record is in the parameter of the Region that it names. Otherwise it is a copy. */
+/** Whether a parameter lies in the Region that it names. Otherwise it is a copy. */
 export const isOriginal = ({ region, record }: Found): boolean => region === record.primaryRegion;
 
 /** The highest epoch first. Within one epoch, the original comes before its copy. */
 export const highestFirst = (a: Found, b: Found): number =>
   compareEpochs(b.record.epoch, a.record.epoch) || Number(isOriginal(b)) - Number(isOriginal(a));
 
-/** Whether a source that answered speaks against a record. */
+/** Whether a source that answered speaks against a parameter. */
 export const isContradicted = (judged: Judged): judged is Contradicted =>
   judged.verdict === 'disowned' || judged.verdict === 'refuted';
 
-/** The record that says which cluster clients shall use: the highest that nothing contradicts. */
+/** The parameter that says which cluster clients shall use: the highest that nothing contradicts. */
 export const believedOf = (judged: readonly Judged[]): Judged | undefined =>
   judged.toSorted(highestFirst).find((each) => !isContradicted(each));
 
-/** A contradicted record that no higher one has replaced. Clients that read its parameter follow it. */
+/** A contradicted parameter that no higher one has replaced. Clients that read it follow it. */
 export const misleadingOf = (judged: readonly Judged[]): Doubted | undefined => {
   const believed = believedOf(judged);
   return judged

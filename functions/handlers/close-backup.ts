@@ -19,7 +19,7 @@ import { errorMessage } from '../shared/errors.ts';
 type Used = Pick<BackupPorts, 'bus' | 'clock' | 'log' | 'pager' | 'snapshots'>;
 
 /**
- * Task state `CloseBackup`: tells machines the result, and tells people if the backup failed or is doubtful. May be
+ * Task state `CloseBackup`: emits the result as an event, and pages people if the backup failed or is doubtful. May be
  * retried.
  */
 export const closeBackup =

@@ -3,8 +3,8 @@ import { bus } from '../aws/bus.ts';
 import { journal } from '../aws/journal.ts';
 import { pager } from '../aws/pager.ts';
 import { pageRefused } from '../backups/io/page-refused.ts';
-import { restoreReport } from '../backups/plan-restore.ts';
 import { restorePage } from '../backups/restore-pages.ts';
+import { restoreReport } from '../backups/restore-report.ts';
 import { names } from '../contract/names.ts';
 import { CloseRestoreInput, type RestoreReport } from '../contract/restore.ts';
 import type { Settings } from '../contract/settings.ts';
@@ -16,8 +16,8 @@ import { renderPage } from '../paging/pages/page.ts';
 import type { Ports } from '../ports.ts';
 
 /**
- * Task state `CloseRestore`: tells people and machines the result, and keeps a note. May be retried, but people may
- * then be told twice.
+ * Task state `CloseRestore`: reports the result by a page and an event, and keeps a note. May be retried, but people
+ * may then be paged twice.
  */
 export const closeRestore =
   (ports: Pick<Ports, 'bus' | 'clock' | 'journal' | 'log' | 'pager'>, { region, config }: Settings) =>

@@ -7,12 +7,13 @@ import { backupName, cacheOf, datastoreBehind } from '../backups/catalog.ts';
 import { judgeRecords } from '../backups/io/confirm-published.ts';
 import type { Judged } from '../backups/trust.ts';
 import { believedOf, doubtOf, misleadingOf } from '../backups/trust.ts';
-import { type Backup, BackupRequest, OpenBackupInput } from '../contract/backup-run.ts';
+import { type Backup, BackupRequest, type Contents, OpenBackupInput } from '../contract/backup-run.ts';
 import type { BackedUpCache } from '../contract/backups.ts';
 import { BackupFailed, InvalidRequest } from '../contract/errors.ts';
 import { problems } from '../contract/problems.ts';
 import type { Region } from '../contract/region.ts';
 import type { Settings } from '../contract/settings.ts';
+import type { ShardReading } from '../contract/touch.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
@@ -54,7 +55,7 @@ export const openBackup =
       openedAt: ports.clock.now().toISOString(),
     };
     // A cluster that clients have left holds old data, but its backup would be the newest. A Region that was away may
-    // not know yet that clients left. So the records of all Regions are read.
+    // not know yet that clients left. So the parameters of all Regions are read.
     const published = await readPublished(ports, { here, name, datastore: cache });
     const own = published.get(here);
     if (own?.outcome !== 'answered') throw new BackupFailed(`where clients are led is not known: ${own?.detail}`);
@@ -62,9 +63,10 @@ export const openBackup =
     const judged = isDatastore ? [] : await judgeRecords(ports, { name, cache, published });
     if (regionOfClients(judged, cache) !== here) return backup;
 
-    const look = await ports.topology.readMember(here, replicationGroupId);
-    if (look.outcome !== 'answered') throw new BackupFailed(`${replicationGroupId} could not be read: ${look.detail}`);
-    const member = look.value;
+    const result = await ports.topology.readMember(here, replicationGroupId);
+    if (result.outcome !== 'answered')
+      throw new BackupFailed(`${replicationGroupId} could not be read: ${result.detail}`);
+    const member = result.value;
     const touched = valueIfAnswered(await touchCaches(ports, { here, name, datastore: cache, member, count: true }));
     return {
       ...backup,
@@ -78,17 +80,15 @@ export const openBackup =
     };
   };
 
-/** An edited record neither stops the backups of the cluster that clients use, nor starts those of another one. */
+/** An edited parameter neither stops the backups of the cluster that clients use, nor starts those of another one. */
 const regionOfClients = (judged: readonly Judged[], { home }: BackedUpCache): Region => {
   const [believed, misleading] = [believedOf(judged), misleadingOf(judged)];
   if (!believed && misleading) throw new BackupFailed(`where clients are led is not known: ${doubtOf(misleading)}`);
   return believed?.record.primaryRegion ?? home;
 };
 
-type Shards = NonNullable<NonNullable<Awaited<ReturnType<Ports['functions']['touch']>>['local']>['shards']>;
-
 /** What all shards hold together. Empty if any shard could not be counted. */
-const contentsOf = (shards: Shards = []): NonNullable<Backup['source']>['contents'] => {
+const contentsOf = (shards: readonly ShardReading[] = []): Contents => {
   const counts = shards.flatMap(({ keys, expiring, averageTtlMs = 0 }) =>
     keys === undefined || expiring === undefined ? [] : [{ keys, expiring, ttl: expiring * averageTtlMs }],
   );

@@ -49,9 +49,10 @@ export const openRestore =
     ]);
     const judged = await judgeRecords(ports, { name: request.cache, cache, published });
     const [record, misleading] = [believedOf(judged)?.record, misleadingOf(judged)];
-    const service = record && (await cacheAvailability(ports, { here: region, name: request.cache, cache, record }));
+    const availability =
+      record && (await cacheAvailability(ports, { here: region, name: request.cache, cache, record }));
     const now = ports.clock.now();
-    const servedBy = service?.state === 'served' ? record?.primaryRegion : undefined;
+    const servedBy = availability?.state === 'served' ? record?.primaryRegion : undefined;
     const elsewhere = Object.keys(cache.restore).find((each) => each !== region);
     const { obstacles, notes, backup, order } = planRestore(
       { request, region, replicationGroupId, found, cluster, servedBy, misleading, elsewhere, now },

@@ -27,9 +27,9 @@ export const pruneBackups =
     const needless = needlessBackups(found, { ...cache, now: ports.clock.now() });
     for (const { name, bucket, keys } of needless) {
       // The manifest is deleted first. Without a manifest there is no backup, so half of a backup never looks complete.
-      const [manifest, ...files] = [manifestKey(name), ...keys.filter((key) => key !== manifestKey(name))];
-      if (manifest !== undefined && keys.includes(manifest)) await ports.objects.remove(bucket, manifest);
-      for (const key of files) await ports.objects.remove(bucket, key);
+      const manifest = manifestKey(name);
+      if (keys.includes(manifest)) await ports.objects.remove(bucket, manifest);
+      for (const key of keys.filter((each) => each !== manifest)) await ports.objects.remove(bucket, key);
     }
     return { removed: needless.map(({ name }) => name) };
   };

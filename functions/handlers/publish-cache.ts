@@ -60,7 +60,7 @@ export const publishCacheHere =
     return { record, degraded };
   };
 
-/** Why clients stay in the Region to which a record leads them. Undefined if nobody is served there. */
+/** Why clients stay in the Region to which the parameter leads them. Undefined if nobody is served there. */
 const whyToStay = async (
   ports: Used,
   { published, ...led }: Published & { readonly published: ReadonlyMap<Region, PublishedResult> },
@@ -73,7 +73,7 @@ const whyToStay = async (
   return isRegionDark && published.get(there)?.outcome !== 'dark' ? `${detail}, but Parameter Store does` : undefined;
 };
 
-/** Writes through the endpoint of a record. Returns why that failed, or undefined. */
+/** Writes through a published endpoint. Returns why that failed, or undefined. */
 const whyNotWritten = async (ports: Used, { here, name, cache, record }: Published): Promise<string | undefined> => {
   const remote = valueIfAnswered(
     await touchCaches(ports, { here, name, datastore: cache, record: asReported(record) }),

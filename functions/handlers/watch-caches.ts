@@ -19,18 +19,18 @@ const Input = z.object({});
 
 /**
  * Runs every minute, and checks each cache that this Region holds or restores. A failure of one cache never stops the
- * others. If any cache failed, the invocation fails after all had their turn.
+ * others. If any cache failed, the invocation fails after all were checked.
  */
 export const watchCaches =
   (ports: WatchPorts, { config, region: here }: Settings) =>
   async (): Promise<Record<string, string>> => {
     const own = cachesIn(config, here);
-    const results = await Promise.allSettled(own.map(([name, cache]) => watchCache(ports, { here, name, cache })));
+    const results = await Promise.allSettled(
+      own.map(async ([name, cache]) => [name, await watchCache(ports, { here, name, cache })] as const),
+    );
     const failed = results.flatMap((result) => (result.status === 'rejected' ? [result.reason] : []));
     if (failed.length > 0) throw new AggregateError(failed, failed.map((reason) => String(reason)).join('; '));
-    return Object.fromEntries(
-      own.map(([name], index) => [name, results[index]?.status === 'fulfilled' ? results[index].value : 'failed']),
-    );
+    return Object.fromEntries(results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : [])));
   };
 
 export const watchCachesStep = step(

@@ -2,7 +2,7 @@ import { shortLine } from '../contract/plain-line.ts';
 import { inPlainWords } from '../shared/errors.ts';
 
 /** Step Functions keeps 32768 characters of a cause. What people need is at its beginning. */
-const longest = 4_000;
+const maxLength = 4_000;
 
 /**
  * Does the work. If the work fails, the error's message becomes one plain line, because the message may quote text from
@@ -19,11 +19,11 @@ export const failingPlainly = async <T>(work: () => Promise<T>): Promise<T> => {
 
 const makePlain = (error: Error): void => {
   if (error instanceof AggregateError) for (const part of error.errors) if (part instanceof Error) makePlain(part);
-  const said = error.message;
-  const plain = shortLine(inPlainWords(said), longest);
-  if (plain === said) return;
+  const message = error.message;
+  const plain = shortLine(inPlainWords(message), maxLength);
+  if (plain === message) return;
   // The stack begins with the message, and Lambda reports the stack too.
-  const stack = said === '' ? error.stack : error.stack?.split(said).join(plain);
+  const stack = message === '' ? error.stack : error.stack?.split(message).join(plain);
   Object.defineProperty(error, 'message', { value: plain, configurable: true, writable: true });
   if (stack !== undefined) Object.defineProperty(error, 'stack', { value: stack, configurable: true, writable: true });
 };

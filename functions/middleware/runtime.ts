@@ -23,10 +23,10 @@ export interface Runtime {
   readonly network?: CacheNetwork | undefined;
 }
 
-/** Makes one port from a world. An adapter's file imports only its own SDK client. */
+/** Makes one port from a runtime. An adapter's file imports only its own SDK client. */
 export type Adapter<Port> = (runtime: Runtime) => Port;
 
-/** The ports that every world contains already. */
+/** The ports that every runtime contains already. */
 export const clock: Adapter<Clock> = (runtime) => runtime.clock;
 export const log: Adapter<Log> = (runtime) => runtime.log;
 export const meter: Adapter<Meter> = (runtime) => runtime.meter;

@@ -7,10 +7,9 @@ import type { Settings } from '../contract/settings.ts';
 import { logInvocation } from './log-invocation.ts';
 import { failingPlainly } from './plain-failure.ts';
 import type { Adapter, Runtime } from './runtime.ts';
-import { endingWarmUps } from './warm-up.ts';
 
 /**
- * What Lambda tells about one invocation, as far as it is used here. Without `getRemainingTimeInMillis` there is no
+ * What Lambda says about one invocation, as far as it is used here. Without `getRemainingTimeInMillis` there is no
  * deadline.
  */
 export interface LambdaContext {
@@ -26,7 +25,7 @@ export interface Invocation {
   readonly requestId: string;
 }
 
-/** A step that is not connected to a world yet. */
+/** A step that is not connected to a runtime yet. */
 export interface Step<Out> {
   /** Creates the adapters once. The handler may then be called any number of times. */
   readonly inWorld: (runtime: Runtime) => LambdaHandler<Out>;
@@ -48,8 +47,8 @@ type Run<In, Out, Slice> = (ports: Slice, settings: Settings) => (input: In, inv
  *     export const handler = deployed(checkPromotionStep);
  *
  * Import only the adapters that `checkPromotion` needs, so that its bundle contains no other SDK client: `topology`
- * from `../aws/topology.ts`, `clock` and `log` from `./world.ts`, and so on. A test calls `checkPromotion` with fakes,
- * or `checkPromotionStep.inWorld(world)`.
+ * from `../aws/topology.ts`, `clock` and `log` from `./runtime.ts`, and so on. A test calls `checkPromotion` with
+ * fakes, or `checkPromotionStep.inWorld(runtime)`.
  *
  * No middleware here may set a response in `onError`: middy would then report success, and Step Functions could neither
  * retry nor catch the failure. An invalid payload fails with `InvalidRequest`, which names each path.
@@ -79,6 +78,14 @@ export const step = <In, Out, Slice extends object>(
  * kills the process.
  */
 const leaveItToLambda = 0;
+
+/**
+ * The event `{"warmUp": true}` starts a function in advance, because clients will wait for its next invocation, or
+ * keeps it awake. If `before` returns a value, middy answers with that value and runs no step.
+ */
+const endingWarmUps: middy.MiddlewareObj = {
+  before: ({ event }) => (Object(event).warmUp === true ? 'warm' : undefined),
+};
 
 const parse = <T>(schema: z.ZodType<T>, event: unknown): T => {
   const parsed = schema.safeParse(event);

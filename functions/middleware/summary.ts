@@ -1,10 +1,10 @@
 import { shortLine } from '../contract/plain-line.ts';
 
 const secret = /password|secret|credential|token|authorization/i;
-const longest = 300;
-const deepest = 4;
-const most = 20;
-const mostMembers = 50;
+const maxLength = 300;
+const maxDepth = 4;
+const maxItems = 20;
+const maxMembers = 50;
 
 /**
  * A copy that is safe to log. Secrets are recognised by their key and redacted, control characters become spaces, and
@@ -14,10 +14,10 @@ export const summary = (value: unknown, depth = 0): unknown => {
   if (typeof value === 'string') return text(value);
   if (typeof value !== 'object' || value === null) return typeof value === 'bigint' ? `${value}` : value;
   if (value instanceof Date) return Number.isNaN(value.getTime()) ? 'invalid date' : value.toISOString();
-  if (depth === deepest) return '…';
+  if (depth === maxDepth) return '…';
   if (Array.isArray(value)) {
-    const head = value.slice(0, most).map((item) => summary(item, depth + 1));
-    return value.length > most ? [...head, `… ${value.length} in all`] : head;
+    const head = value.slice(0, maxItems).map((item) => summary(item, depth + 1));
+    return value.length > maxItems ? [...head, `… ${value.length} in all`] : head;
   }
   return summaryOfMembers(value, depth);
 };
@@ -26,13 +26,13 @@ export const summary = (value: unknown, depth = 0): unknown => {
 const summaryOfMembers = (value: object, depth: number): object => {
   const members = Object.entries(value);
   const head = members
-    .slice(0, mostMembers)
+    .slice(0, maxMembers)
     .map(([key, member]) => [
       text(key),
       secret.test(key) && member !== undefined ? '[redacted]' : summary(member, depth + 1),
     ]);
-  const cut = members.length > mostMembers ? [['…', `${members.length} members in all`]] : [];
+  const cut = members.length > maxMembers ? [['…', `${members.length} members in all`]] : [];
   return Object.fromEntries([...head, ...cut]);
 };
 
-const text = (value: string): string => shortLine(value, longest);
+const text = (value: string): string => shortLine(value, maxLength);

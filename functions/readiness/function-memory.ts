@@ -24,6 +24,6 @@ export const memoryInForce = (cache: Configured): number => cache.functionMemory
 export const lacksMemory = (cache: Configured, shards: number): boolean =>
   memoryInForce(cache) < Math.min(wholeCore, (defaultMemory(cache) * shards) / shardsByDefault);
 
-/** Whether `TouchCache` was too slow for this reading. Then nothing may show that clients are served. */
+/** Whether `TouchCache` was too slow for this observation. Then nothing may show that clients are served. */
 export const wasTooSlow = ({ touch }: Pick<Observation, 'touch'>): boolean =>
   [valueIfAnswered(touch)?.local, valueIfAnswered(touch)?.remote].some((part) => part?.cutShort === 'working');

@@ -36,13 +36,13 @@ export const withConnections = async <T>(surroundings: Surroundings, work: (open
   const { network } = surroundings;
   const opened = new Set<CacheConnection>();
   let over = false;
-  let pass = Promise.resolve();
+  let nextBatch = Promise.resolve();
   let asked = 0;
   const open: Open = async (node, target) => {
     // If all began at once, all would end at once: none before the deadline, and each with its memory until then.
     asked += 1;
-    if (asked % atOnce === 0) pass = pass.then(network.thread?.caughtUp);
-    await pass;
+    if (asked % atOnce === 0) nextBatch = nextBatch.then(network.thread?.caughtUp);
+    await nextBatch;
     if (over) throw new TooSlow();
     const connection = await network.open(node, target);
     if (over) connection.close();

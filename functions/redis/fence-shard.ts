@@ -1,7 +1,7 @@
 import type { FencedShard, FenceRequest } from '../contract/fence.ts';
 import { redisKeys } from '../contract/names.ts';
 import type { CacheConnection } from '../middleware/cache-network.ts';
-import { cacheFailureOf } from '../shared/redis-errors.ts';
+import { cacheFailureOf, refusalOrThrow } from '../shared/redis-errors.ts';
 import { replicationOfInfo } from '../shared/replication-info.ts';
 
 /** How long a mark lives. A mark outlives the longest promotion, and is deleted when the fence is lowered. */
@@ -22,13 +22,13 @@ export const fenceShard = async (
   node: CacheConnection,
   { tag, order }: { tag: string; order: Order },
 ): Promise<FencedShard> => {
-  const refusal = await refusalOf(acts[order.act](node, tag, order));
+  const refusal = await acts[order.act](node, tag, order).then(() => undefined, refusalOrThrow);
   const [server, replication, persistence, marked] = await Promise.all([
     node.call('INFO', 'server'),
     node.call('INFO', 'replication'),
     order.count ? node.call('INFO', 'persistence') : '',
     isOurs(node, tag, order).catch((error: unknown) => {
-      // While a node loads the data of its new primary, it tells its role, but not the mark.
+      // While a node loads the data of its new primary, it reports its role, but not the mark.
       if (order.act !== 'renew' || cacheFailureOf(error).refusal !== 'LOADING') throw error;
       return false;
     }),
@@ -92,17 +92,6 @@ const acts: Readonly<Record<FenceRequest['act'], Act>> = {
   },
 
   find: async () => {},
-};
-
-const refusalOf = async (work: Promise<void>): Promise<string | undefined> => {
-  try {
-    await work;
-    return undefined;
-  } catch (error) {
-    const { reach, refusal } = cacheFailureOf(error);
-    if (reach !== 'alive' || refusal === undefined) throw error;
-    return refusal;
-  }
 };
 
 const fieldOf = (info: string, name: string): string | undefined =>

@@ -3,7 +3,7 @@ import tls from 'node:tls';
 import { AbstractConnector } from 'ioredis';
 import type { ReplyGuard } from './reply-guard.ts';
 
-interface Way {
+interface Address {
   readonly host: string;
   readonly port: number;
   readonly tls?: tls.ConnectionOptions;
@@ -13,7 +13,7 @@ interface Way {
  * How the client connects. Every byte that arrives passes the guard first. If the guard objects, the connection is
  * closed.
  */
-export const guardedConnector = ({ host, port, tls: secure }: Way, guard: ReplyGuard) =>
+export const guardedConnector = ({ host, port, tls: secure }: Address, guard: ReplyGuard) =>
   class extends AbstractConnector {
     constructor() {
       super(disconnectTimeoutMs);

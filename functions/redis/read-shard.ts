@@ -1,7 +1,8 @@
 import { redisKeys } from '../contract/names.ts';
+import { parseJson } from '../contract/parse-json.ts';
 import type { ShardReading } from '../contract/touch.ts';
 import type { CacheConnection } from '../middleware/cache-network.ts';
-import { cacheFailureOf } from '../shared/redis-errors.ts';
+import { refusalOrThrow } from '../shared/redis-errors.ts';
 import { replicationOfInfo, replicationOfRole } from '../shared/replication-info.ts';
 import { minuteMs } from '../shared/time.ts';
 
@@ -27,17 +28,12 @@ export const readShard = async (
 ): Promise<ShardReading> => {
   const refusals: string[] = [];
   /** Undefined if the server refused. If several commands are refused, the refusal of a write is reported. */
-  const answerOf = async <T>(work: Promise<T>, weight: 'read' | 'write' = 'read'): Promise<T | undefined> => {
-    try {
-      return await work;
-    } catch (error) {
-      const { reach, refusal } = cacheFailureOf(error);
-      if (reach !== 'alive' || refusal === undefined) throw error;
-      if (weight === 'write') refusals.unshift(refusal);
-      else refusals.push(refusal);
+  const answerOf = <T>(work: Promise<T>, kind: 'read' | 'write' = 'read'): Promise<T | undefined> =>
+    work.catch((error: unknown) => {
+      if (kind === 'write') refusals.unshift(refusalOrThrow(error));
+      else refusals.push(refusalOrThrow(error));
       return undefined;
-    }
-  };
+    });
 
   // ElastiCache closes a connection that writes to a replica, so the canary comes last.
   const [info, heartbeat, keys, keyspace, wrote] = await Promise.all([
@@ -138,10 +134,6 @@ const isCount = (value: unknown): value is number => Number.isSafeInteger(value)
 
 /** Undefined for any value that this project did not write. */
 const parseHeartbeat = (value: unknown): ShardReading['heartbeat'] => {
-  try {
-    const { writtenAt, count } = Object(JSON.parse(String(value)));
-    return isCount(writtenAt) && isCount(count) ? { writtenAt, count } : undefined;
-  } catch {
-    return undefined;
-  }
+  const { writtenAt, count } = Object(parseJson(String(value)));
+  return isCount(writtenAt) && isCount(count) ? { writtenAt, count } : undefined;
 };

@@ -6,13 +6,13 @@ import { handshake } from './handshake.ts';
 import { realThread, within } from './within.ts';
 
 /** The deadline of each single operation, and the name servers to ask. Default: the machine's own name servers. */
-interface Ways {
+interface NetworkOptions {
   readonly deadlineMs: number;
   readonly nameServers?: readonly string[];
 }
 
 /** The network of deployed functions: real sockets, the Redis client and the resolver. */
-export const networkWith = ({ deadlineMs, nameServers }: Ways): CacheNetwork => {
+export const networkWith = ({ deadlineMs, nameServers }: NetworkOptions): CacheNetwork => {
   const resolve = <T>(ask: (resolver: Resolver) => Promise<T>): Promise<T> => {
     const resolver = new Resolver({ timeout: deadlineMs, tries: 1 });
     if (nameServers) resolver.setServers(nameServers);

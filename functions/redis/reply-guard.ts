@@ -2,12 +2,12 @@
  * Far more than any answer to our commands needs. The largest is the list of slots of 500 shards, each in several
  * ranges, with all replicas.
  */
-const mostBytes = 16 * 2 ** 20;
-const mostItems = 1_000_000;
-const deepest = 8;
-const longestLine = 64 * 1024;
+const maxBytes = 16 * 2 ** 20;
+const maxItems = 1_000_000;
+const maxDepth = 8;
+const maxLineBytes = 64 * 1024;
 /** Enough for a length or a number with its line end. In other lines, only the first byte is checked. */
-const longestHead = 32;
+const maxHeadBytes = 32;
 /** Simple string, error, integer, bulk string, array. https://valkey.io/topics/protocol/ */
 const types = '+-:$*';
 
@@ -46,7 +46,7 @@ export class ReplyGuard {
   /** Undefined if the bytes may pass. After a problem, no more bytes may pass. */
   check(chunk: Buffer): Problem | undefined {
     this.#bytes += chunk.length;
-    if (this.#bytes > mostBytes) return 'it said more than any answer takes';
+    if (this.#bytes > maxBytes) return 'it said more than any answer takes';
     for (let at = 0; at < chunk.length; ) {
       const text = this.#feedDue ? 0 : Math.min(this.#textLeft ?? 0, chunk.length - at);
       if (text > 0) this.#textLeft = (this.#textLeft ?? 0) - text;
@@ -69,8 +69,8 @@ export class ReplyGuard {
     this.#feedDue = piece.endsWith('\r');
     if (isFeed && piece === '\n') return undefined;
     this.#length += piece.length;
-    if (isFeed || piece.includes('\n') || this.#length > longestLine) return 'a line did not end where it must';
-    this.#line = `${this.#line}${piece}`.slice(0, longestHead);
+    if (isFeed || piece.includes('\n') || this.#length > maxLineBytes) return 'a line did not end where it must';
+    this.#line = `${this.#line}${piece}`.slice(0, maxHeadBytes);
     const isInText = this.#textLeft !== undefined;
     const problem = isInText ? this.#endText() : this.#begin(this.#line.charAt(0));
     if (problem !== undefined || !this.#feedDue) return problem;
@@ -106,15 +106,15 @@ export class ReplyGuard {
 
   #startList(length: number): Problem | undefined {
     this.#items += length;
-    if (this.#items > mostItems) return 'it announced more items than any answer has';
-    if (this.#lists.length === deepest) return 'its lists are nested too deep';
+    if (this.#items > maxItems) return 'it announced more items than any answer has';
+    if (this.#lists.length === maxDepth) return 'its lists are nested too deep';
     if (length <= 0) return this.#complete();
     this.#lists.push(length);
     return undefined;
   }
 
   #startText(length: number): Problem | undefined {
-    if (length > mostBytes) return 'it announced more text than any answer has';
+    if (length > maxBytes) return 'it announced more text than any answer has';
     if (length < 0) return this.#complete();
     this.#textLeft = length;
     return undefined;

@@ -29,8 +29,7 @@ export const shardsOf = async (target: Target, entry: CacheConnection): Promise<
     shards.set(`${own.host}:${port}`, shard);
   }
   if (shards.size === 0) throw new Error('CLUSTER SLOTS named no shard');
-  if (shards.size > mostShards)
-    throw new Error(`CLUSTER SLOTS named ${shards.size} shards, at most ${mostShards} exist`);
+  if (shards.size > maxShards) throw new Error(`CLUSTER SLOTS named ${shards.size} shards, at most ${maxShards} exist`);
 
   return [...shards.values()]
     .map(({ node, ranges }) => ({ node, tag: tagFor(ranges) ?? `no slots of ${node.host}` }))
@@ -41,10 +40,10 @@ export const shardsOf = async (target: Target, entry: CacheConnection): Promise<
  * A cluster has at most 500 nodes, and each may be a shard of its own.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/quota-limits.html
  */
-const mostShards = 500;
+const maxShards = 500;
 
-const isWithin = (value: unknown, most: number): value is number =>
-  Number.isInteger(value) && Number(value) >= 0 && Number(value) <= most;
+const isWithin = (value: unknown, max: number): value is number =>
+  Number.isInteger(value) && Number(value) >= 0 && Number(value) <= max;
 
 interface SlotsOfNode {
   readonly first: number;

@@ -4,7 +4,7 @@ import { detailOf, onEveryShard, type Surroundings } from './on-every-shard.ts';
 import type { Task } from './read-shard.ts';
 import { readShard, writeCanary } from './read-shard.ts';
 
-/** Looks at every shard of this Region's own cache. Never rejects. */
+/** Reads every shard of this Region's own cache. Never rejects. */
 export const touchLocal = async (
   surroundings: Surroundings,
   { target, task }: { target: Target; task: Task },

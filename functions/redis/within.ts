@@ -11,7 +11,7 @@ export const realThread: Thread = {
 const usualWorkMs = 100;
 
 /**
- * Starts to watch a wait of `ms`. When that time has passed, the returned function tells how much of it is left to wait.
+ * Starts to watch a wait of `ms`. When that time has passed, the returned function says how much is left to wait.
  * Time in which the thread worked does not count, because an answer may have arrived and not been read yet.
  */
 export const watchWait = (thread: Thread | undefined, ms: number): (() => number) => {

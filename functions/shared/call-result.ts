@@ -25,7 +25,7 @@ export const failureKindOf = (error: unknown): FailureKind => {
 
   const { name, code, status, parts } = shapeOf(error);
   if (name !== undefined && throttled.test(name)) return 'refused';
-  if (status !== undefined) return darknessOfStatus(status);
+  if (status !== undefined) return kindOfStatus(status);
   if (parts.length > 0) return parts.every((part) => failureKindOf(part) === 'dark') ? 'dark' : 'unknown';
   if (name === 'TimeoutError' || (code !== undefined && isNetworkFailure(code))) return 'dark';
   return 'cause' in error ? failureKindOf(error.cause) : 'unknown';
@@ -41,7 +41,7 @@ export const attempt = async <T>(ask: () => Promise<T>): Promise<CallResult<T>> 
 };
 
 /** An answer that the SDK could not parse has a status too. A 200 with unreadable content proves nothing. */
-const darknessOfStatus = (status: number): FailureKind => {
+const kindOfStatus = (status: number): FailureKind => {
   if (status >= 500 && status <= 599) return 'dark';
   return status >= 400 && status <= 499 ? 'refused' : 'unknown';
 };
@@ -87,6 +87,6 @@ export const attemptOrUnknown = async <T>(ask: () => Promise<T>): Promise<CallRe
   }
 };
 
-/** The value of an `answered` look. Undefined for any other look. */
-export const valueIfAnswered = <T>(look: CallResult<T> | undefined): T | undefined =>
-  look?.outcome === 'answered' ? look.value : undefined;
+/** The value of a call that was answered. Undefined if it failed, or was not made. */
+export const valueIfAnswered = <T>(result: CallResult<T> | undefined): T | undefined =>
+  result?.outcome === 'answered' ? result.value : undefined;

@@ -3,7 +3,7 @@
  * service control policy or a permissions boundary does not allow it. Undefined for any other text, also for a
  * permission that is only missing.
  *
- * The result is for people, and decides nothing. AWS tells the type of the policy only in the message, in this form:
+ * The result is for people, and decides nothing. AWS names the type of the policy only in the message, in this form:
  * https://docs.aws.amazon.com/IAM/latest/UserGuide/troubleshoot_access-denied.html
  */
 export const policyInTheWay = (text: string): string | undefined => {

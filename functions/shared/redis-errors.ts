@@ -41,6 +41,13 @@ const isUnreachable = (error: unknown): boolean => {
   return name === 'TimeoutError' || closed.test(message) || isNetworkFailure(code);
 };
 
+/** The error code of a refused command. Throws the error again if it is no reply of the server. */
+export const refusalOrThrow = (error: unknown): string => {
+  const { refusal } = cacheFailureOf(error);
+  if (refusal === undefined) throw error;
+  return refusal;
+};
+
 /**
  * The fields of an error as text. They are read without `instanceof`, because errors may come from other realms and
  * other packages.

@@ -17,8 +17,8 @@ const timestampBytes = 53;
 export const isIdleGrowth = (bytes: number, ms: number): boolean => {
   const seconds = ms / 1000;
   // Beyond that many PINGs, the remainders repeat.
-  const mostPings = Math.min(Math.floor(seconds / pingEverySeconds) + 2, timestampBytes);
-  return Array.from({ length: mostPings + 1 }, (_, pings) => (bytes - pings * pingBytes) / timestampBytes).some(
+  const maxPings = Math.min(Math.floor(seconds / pingEverySeconds) + 2, timestampBytes);
+  return Array.from({ length: maxPings + 1 }, (_, pings) => (bytes - pings * pingBytes) / timestampBytes).some(
     (timestamps) => Number.isInteger(timestamps) && timestamps >= 0 && timestamps <= seconds + 2,
   );
 };
@@ -55,4 +55,4 @@ export const replicationOfRole = (answer: unknown): Replication => ({
   role: roleOf(Array.isArray(answer) ? answer[0] : undefined),
 });
 
-const roleOf = (word: unknown): Replication['role'] => (word === 'master' || word === 'slave' ? word : 'unknown');
+const roleOf = (role: unknown): Replication['role'] => (role === 'master' || role === 'slave' ? role : 'unknown');

@@ -21,9 +21,9 @@ const isOld = (engine: string): boolean => {
 };
 
 /** Why writes to a primary cannot be paused, according to the answers of its nodes. Undefined if they can. */
-export const obstacleIn = (look: CallResult<FenceAnswer>): Move['obstacle'] => {
-  if (look.outcome !== 'answered') return { guard: 'FenceUnavailable', reason: look.detail };
-  const { shards, detail } = look.value;
+export const obstacleIn = (result: CallResult<FenceAnswer>): Move['obstacle'] => {
+  if (result.outcome !== 'answered') return { guard: 'FenceUnavailable', reason: result.detail };
+  const { shards, detail } = result.value;
   const [old] = shards.filter(({ engine }) => engine !== undefined && isOld(engine));
   if (old)
     return { guard: 'EngineTooOld', reason: `${old.engine} cannot hold writes back safely: 6.2.6 and later can` };
@@ -48,15 +48,15 @@ const refusedBy = ({ shard, refusal = 'no answer' }: FencedShard): NonNullable<M
  */
 export const afterRenewal = (
   fence: Fence,
-  look: CallResult<FenceAnswer>,
+  result: CallResult<FenceAnswer>,
   { now, until }: { now: Date; until: number },
 ): Fence => {
   const ended =
     fence.demotedAt === undefined && now.getTime() > fence.until
       ? 'writes were held back no longer than to the last renewal that was answered'
       : undefined;
-  if (look.outcome !== 'answered') return broken(fence, ended);
-  const { shards } = look.value;
+  if (result.outcome !== 'answered') return broken(fence, ended);
+  const { shards } = result.value;
   const why = fence.shards.map((held) => whyBroken(held, { shards, fence, now })).find((each) => each !== undefined);
   const roles = fence.shards.map(({ shard }) => roleOf(shard, shards));
   const { demotedAt, ...rest } = broken(fence, why ?? ended);

@@ -15,7 +15,7 @@ interface Subject {
 }
 
 /**
- * Judges the record of each Region by what the Region that it names says. Changes nothing, and never throws. `known`
+ * Judges each Region's parameter by the sources in the Region that it names. Changes nothing, and never throws. `known`
  * has the clusters that the caller has read already.
  */
 export const judgeRecords = (
@@ -23,17 +23,17 @@ export const judgeRecords = (
   { name, cache, published }: Subject,
   known: ReadonlyMap<Region, CallResult<MemberView>> = new Map(),
 ): Promise<readonly Judged[]> => {
-  const found = [...published].flatMap(([region, look]) => {
-    const record = valueIfAnswered(look);
+  const found = [...published].flatMap(([region, result]) => {
+    const record = valueIfAnswered(result);
     return record ? [{ region, record }] : [];
   });
   const judgeFor = async (there: Region, its: typeof found): Promise<Judged[]> => {
     const id = cache.replicationGroups[there];
-    const look = published.get(there);
-    const original = valueIfAnswered(look);
+    const result = published.get(there);
+    const original = valueIfAnswered(result);
     const isDenied = original !== undefined && its.some(({ record }) => !sameRecord(record, original));
     // A dark Region would cost its deadline once more.
-    const isAsked = id !== undefined && look?.outcome !== 'dark';
+    const isAsked = id !== undefined && result?.outcome !== 'dark';
     const [member, earlier] = await Promise.all([
       known.get(there) ?? (isAsked ? ports.topology.readMember(there, id) : undefined),
       isDenied ? earlierRecords(ports, there, name) : [],

@@ -15,23 +15,23 @@ import type { WatchedCache, WatchPorts } from './watch.ts';
 const unavailableForMs = 3 * minuteMs;
 
 /**
- * Tells people that clients now use another Region's cluster. Tells them that clients are not served, again every hour,
- * and once when clients are served again.
+ * Pages once when clients have moved to another Region's cluster. Pages every hour while they are not served, and once
+ * when they are served again.
  */
 export const pageAvailability = async (
   ports: WatchPorts,
-  assessed: WatchedCache,
-  { service, published }: { readonly service: CacheAvailability; readonly published: Region },
+  watched: WatchedCache,
+  { availability, published }: { readonly availability: CacheAvailability; readonly published: Region },
 ): Promise<void> => {
-  const { here, name } = assessed;
+  const { here, name } = watched;
   const { outage: from } = await ports.journal.readIncident(name);
-  if (from?.replaced === here && published !== here) return await pageMoveOnce(ports, assessed, { published, from });
-  // This error raises the alarm on this function, which tells people that it cannot see its own Region's cache.
-  if (service.state === 'unknown' && published === here) throw new Error(`${name}: ${service.detail}`);
-  if (service.state === 'unknown') return;
-  const isServed = service.state === 'served';
-  // The Region that clients use tells people about itself. Another Region tells them only if that Region cannot.
-  if (!isServed && published !== here && !service.isRegionDark) return;
+  if (from?.replaced === here && published !== here) return await pageMoveOnce(ports, watched, { published, from });
+  // This error raises the alarm on this function, which pages people because it cannot see its own Region's cache.
+  if (availability.state === 'unknown' && published === here) throw new Error(`${name}: ${availability.detail}`);
+  if (availability.state === 'unknown') return;
+  const isServed = availability.state === 'served';
+  // The Region that clients use pages about itself. Another Region pages only if that Region cannot.
+  if (!isServed && published !== here && !availability.isRegionDark) return;
   const now = ports.clock.now().getTime();
   const to = followOutage(from, { isServed, since: now, now });
   if (to !== from && !(await ports.journal.changeOutage(name, { from, to }))) return;
@@ -40,8 +40,8 @@ export const pageAvailability = async (
   const since = Date.parse(to.downSince ?? to.since);
   if (!isServed && now - since < unavailableForMs) return;
   if (isServed && wasEndPaged(to)) return;
-  const unused = published === here ? undefined : await statusOf(ports, assessed);
-  const facts = { ...assessed, published, unused, detail: service.detail };
+  const unused = published === here ? undefined : await statusOf(ports, watched);
+  const facts = { ...watched, published, unused, detail: availability.detail };
   await pageOnce(ports, {
     datastore: name,
     topic: isServed ? 'over' : 'began',
@@ -74,25 +74,25 @@ export const noteMove = async ({ clock, journal, log }: WatchPorts, { here, name
   }
 };
 
-export const pageMove = (ports: WatchPorts, assessed: WatchedCache, published: Region): Promise<void> =>
-  ports.pager.page(renderPage(cacheFollowsPage({ ...assessed, published })));
+export const pageMove = (ports: WatchPorts, watched: WatchedCache, published: Region): Promise<void> =>
+  ports.pager.page(renderPage(cacheFollowsPage({ ...watched, published })));
 
 /** Pages people about the noted move, and notes that they know. */
 const pageMoveOnce = async (
   ports: WatchPorts,
-  assessed: WatchedCache,
+  watched: WatchedCache,
   { published, from }: { readonly published: Region; readonly from: Outage },
 ): Promise<void> => {
-  await pageMove(ports, assessed, published);
+  await pageMove(ports, watched, published);
   const { replaced: _, ...outage } = from;
   const to = notePaged(outage, { topic: 'follows', now: ports.clock.now().getTime() });
-  await ports.journal.changeOutage(assessed.name, { from, to });
+  await ports.journal.changeOutage(watched.name, { from, to });
 };
 
 /** The other Region repairs what it can within this time, and a call that failed is repeated. */
 const unconfirmedForMs = 3 * minuteMs;
 
-/** Tells people of a record that is neither confirmed nor repaired, and again every hour. */
+/** Pages about a parameter that is neither confirmed nor repaired, and again every hour. */
 export const pageUnconfirmed = async ({ clock, journal, pager }: WatchPorts, seen: Unconfirmed): Promise<void> => {
   const found = { reason: 'Unconfirmed', pageAfterMs: unconfirmedForMs };
   const before = await journal.readReconcile(seen.name);

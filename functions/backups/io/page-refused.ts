@@ -16,7 +16,7 @@ interface Unopened {
   readonly asked?: Readonly<Record<string, unknown>>;
 }
 
-/** Tells people about a run that failed in its first step, and returns the execution's output. */
+/** Pages people about a run that failed in its first step, and returns the execution's output. */
 export const pageRefused = async (
   { pager }: Pick<Ports, 'pager'>,
   { workflow, cache, region, execution, error, asked }: Unopened,

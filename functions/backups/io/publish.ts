@@ -21,7 +21,7 @@ interface Subject {
 }
 
 /**
- * What every Region publishes for a cache. Throws if this Region's own record cannot be read: it may lead clients to
+ * What every Region publishes for a cache. Throws if this Region's own parameter cannot be read: it may lead clients to
  * another Region, and then nothing may replace it.
  */
 export const readRecords = async (
@@ -35,7 +35,7 @@ export const readRecords = async (
 };
 
 /**
- * The record that leads clients to this Region's cluster. If the published record already does so, it is kept with its
+ * The value that leads clients to this Region's cluster. If the published one already does so, it is kept with its
  * epoch. Pure.
  */
 export const recordHere = (
@@ -50,8 +50,8 @@ export const recordHere = (
 };
 
 /**
- * Leads clients to a record: first by the parameter, which is enough for clients that read it, then by the DNS record.
- * Returns what could not be done. `WatchCaches` repeats that every minute. Repeating is harmless.
+ * Leads clients to an endpoint: first by the parameter, which is enough for clients that read it, then by the DNS
+ * record. Returns what could not be done. `WatchCaches` repeats that every minute. Repeating is harmless.
  */
 export const publishCache = async (
   ports: Pick<Ports, 'parameters' | 'records'>,
@@ -75,7 +75,7 @@ export const readOwnMember = async (
   { topology }: Pick<Ports, 'topology'>,
   { here, cache }: Pick<Subject, 'here' | 'cache'>,
 ): Promise<MemberView> => {
-  const look = await topology.readMember(here, groupIdIn(cache, here));
-  if (look.outcome === 'answered') return look.value;
-  throw new PublicationFailed(`${cache.replicationGroups[here]} could not be read: ${look.detail}`);
+  const result = await topology.readMember(here, groupIdIn(cache, here));
+  if (result.outcome === 'answered') return result.value;
+  throw new PublicationFailed(`${cache.replicationGroups[here]} could not be read: ${result.detail}`);
 };

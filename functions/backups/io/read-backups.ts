@@ -20,23 +20,23 @@ export const readBackups = async (
   { config: { account }, region }: Pick<Settings, 'config' | 'region'>,
   cache: string,
 ): Promise<readonly FoundBackup[]> => {
-  const places: readonly Place[] = [
+  const sources: readonly Bucket[] = [
     { bucket: names.backupBucket(account, region), isCopy: false },
     { bucket: names.copyBucket(account, region), isCopy: true },
   ];
-  const found = await Promise.all(places.map((place) => readBucket(ports, place, cache)));
+  const found = await Promise.all(sources.map((source) => readBucket(ports, source, cache)));
   return found.flat();
 };
 
-interface Place {
+interface Bucket {
   readonly bucket: string;
   readonly isCopy: boolean;
 }
 
-const readBucket = async (ports: Used, place: Place, cache: string): Promise<readonly FoundBackup[]> => {
-  const byBackup = Map.groupBy(await ports.objects.list(place.bucket, `${cache}-`), ({ key }) => backupOf(cache, key));
+const readBucket = async (ports: Used, source: Bucket, cache: string): Promise<readonly FoundBackup[]> => {
+  const byBackup = Map.groupBy(await ports.objects.list(source.bucket, `${cache}-`), ({ key }) => backupOf(cache, key));
   return Promise.all(
-    [...byBackup].flatMap(([name, files]) => (name === undefined ? [] : [readBackup(ports, { name, files }, place)])),
+    [...byBackup].flatMap(([name, files]) => (name === undefined ? [] : [readBackup(ports, { name, files }, source)])),
   );
 };
 
@@ -48,7 +48,7 @@ const readBucket = async (ports: Used, place: Place, cache: string): Promise<rea
 const readBackup = async (
   { objects }: Used,
   { name, files }: { readonly name: string; readonly files: readonly ObjectView[] },
-  { bucket, isCopy }: Place,
+  { bucket, isCopy }: Bucket,
 ): Promise<FoundBackup> => {
   const keys = files.map(({ key }) => key);
   const lastWrite = Math.max(...files.map(({ writtenAt }) => Date.parse(writtenAt)));
@@ -74,12 +74,12 @@ export const isComplete = async (
   backup: string,
 ): Promise<boolean> => (await objects.list(names.backupBucket(config.account, region), manifestKey(backup))).length > 0;
 
-/** Less than the execution's own time limit. If Step Functions ended the run at that limit, nobody would be told. */
-const longestHours = 20;
+/** Less than the execution's own time limit. If Step Functions ended the run at that limit, nobody would be paged. */
+const maxHours = 20;
 
 /** Returns the progress of ElastiCache. Throws `BackupFailed` if it takes too long. */
 export const inTime = (clock: Clock, { name, openedAt }: Backup, progress: Progress): Progress => {
   const hours = (clock.now().getTime() - Date.parse(openedAt)) / hourMs;
-  if (progress.isOver || hours < longestHours) return progress;
-  throw new BackupFailed(`ElastiCache did not finish ${name} within ${longestHours} hours: ${progress.detail}`);
+  if (progress.isOver || hours < maxHours) return progress;
+  throw new BackupFailed(`ElastiCache did not finish ${name} within ${maxHours} hours: ${progress.detail}`);
 };

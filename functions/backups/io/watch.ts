@@ -31,43 +31,43 @@ export interface WatchedCache {
 }
 
 /**
- * Publishes the confirmed record of the highest epoch in this Region. Tells people while clients are not served, or a
- * record is not confirmed. Restores nothing. It is safe to repeat, and safe to stop at any point.
+ * Publishes the confirmed endpoint of the highest epoch in this Region. Pages while clients are not served, or a
+ * parameter is not confirmed. Restores nothing. It is safe to repeat, and safe to stop at any point.
  */
-export const watchCache = async (ports: WatchPorts, assessed: WatchedCache): Promise<string> => {
-  const { here, cache } = assessed;
-  const [published, look] = await Promise.all([
-    readRecords(ports, assessed),
+export const watchCache = async (ports: WatchPorts, watched: WatchedCache): Promise<string> => {
+  const { here, cache } = watched;
+  const [published, cluster] = await Promise.all([
+    readRecords(ports, watched),
     ports.topology.readMember(here, groupIdIn(cache, here)),
   ]);
-  const subject = { ...assessed, published };
-  const judged = await judgeRecords(ports, subject, new Map([[here, look]]));
+  const subject = { ...watched, published };
+  const judged = await judgeRecords(ports, subject, new Map([[here, cluster]]));
   const own = valueIfAnswered(published.get(here));
-  const confirmed = recordToPublish(subject, { judged, member: valueIfAnswered(look), now: ports.clock.now() });
+  const confirmed = recordToPublish(subject, { judged, member: valueIfAnswered(cluster), now: ports.clock.now() });
   if (confirmed && !(own && sameRecord(own, confirmed))) {
-    const isLeft = own?.primaryRegion === here && confirmed.primaryRegion !== here && !isAbsent(look);
-    await publish(ports, assessed, { record: confirmed, isLeft });
+    const isLeft = own?.primaryRegion === here && confirmed.primaryRegion !== here && !isAbsent(cluster);
+    await publish(ports, watched, { record: confirmed, isLeft });
   }
 
   const record = confirmed ?? own;
   const doubted = doubtedOf(judged, { here, confirmed });
   const resolve = cache.dns === 'none' ? [] : [cache.dns.record];
-  const service = record && (await cacheAvailability(ports, { ...assessed, record, resolve, remember: true }));
+  const availability = record && (await cacheAvailability(ports, { ...watched, record, resolve, remember: true }));
   const believed = believedOf(judged)?.record.primaryRegion;
-  if (doubted) await pageUnconfirmed(ports, { ...assessed, doubted, believed, service });
-  if (!record || !service) return 'nothing to publish';
-  // What a wrong record leads to says nothing about the cache, and is no reason to restore it.
+  if (doubted) await pageUnconfirmed(ports, { ...watched, doubted, believed, availability });
+  if (!record || !availability) return 'nothing to publish';
+  // What a wrong parameter leads to says nothing about the cache, and is no reason to restore it.
   if (doubted?.region === here) return 'unconfirmed';
-  await pageAvailability(ports, assessed, { service, published: record.primaryRegion });
-  if (confirmed && !doubted) await followRecord(ports, assessed, { record, service });
+  await pageAvailability(ports, watched, { availability, published: record.primaryRegion });
+  if (confirmed && !doubted) await followRecord(ports, watched, { record, availability });
   // The output of `WatchCaches` has its own word for this state, and people search the logs for it.
-  return service.state === 'unserved' ? 'not-served' : service.state;
+  return availability.state === 'unserved' ? 'not-served' : availability.state;
 };
 
 /**
- * What this Region should publish: the believed record, if it is confirmed. If that record names this Region's own
- * cluster, the record gets the cluster's current endpoints, under an epoch above every edited one. If nothing is
- * published anywhere, the home Region makes the first record. Undefined if nothing may be published. Pure.
+ * What this Region should publish: the believed parameter, if it is confirmed. If that names this Region's own
+ * cluster, it gets the cluster's current endpoints, under an epoch above every edited one. If nothing is
+ * published anywhere, the home Region publishes first. Undefined if nothing may be published. Pure.
  */
 const recordToPublish = (
   subject: WatchedCache & { readonly published: ReadonlyMap<Region, PublishedResult> },
@@ -88,7 +88,7 @@ const recordToPublish = (
   return believed?.verdict === 'confirmed' && !(own && isAbove(own, believed.record)) ? believed.record : undefined;
 };
 
-/** A record that people must know of: a wrong one that stays here, or a higher one that was not copied. Pure. */
+/** A parameter that people must know of: a wrong one that stays here, or a higher one that was not copied. Pure. */
 const doubtedOf = (
   judged: readonly Judged[],
   { here, confirmed }: { readonly here: Region; readonly confirmed: PublishedEndpoint | undefined },
@@ -102,27 +102,27 @@ const doubtedOf = (
 const isAbove = ({ record }: Judged, other: PublishedEndpoint | undefined): boolean =>
   other === undefined || compareEpochs(record.epoch, other.epoch) > 0;
 
-/** Publishes a record in this Region. `isLeft`: clients leave this Region's cluster by it, so people are told. */
+/** Writes this Region's parameter. `isLeft`: clients leave this Region's cluster, so people are paged. */
 const publish = async (
   ports: WatchPorts,
-  assessed: WatchedCache,
+  watched: WatchedCache,
   { record, isLeft }: { readonly record: PublishedEndpoint; readonly isLeft: boolean },
 ): Promise<void> => {
-  const { here, cache } = assessed;
-  const isNoted = isLeft && (await noteMove(ports, assessed));
+  const { here, cache } = watched;
+  const isNoted = isLeft && (await noteMove(ports, watched));
   await publishRecord(ports, { here, datastore: cache, record });
-  if (isLeft && !isNoted) await pageMove(ports, assessed, record.primaryRegion);
+  if (isLeft && !isNoted) await pageMove(ports, watched, record.primaryRegion);
 };
 
 /**
  * Corrects the DNS record if this network sees that the record leads elsewhere. Only the Region to which the record
- * should lead does so. Route 53's control plane may be dark for as long as a Region is. Then this reading does not
- * fail, and the next reading tries again.
+ * should lead does so. Route 53's control plane may be dark for as long as a Region is. Then this pass does not
+ * fail, and the next one tries again.
  */
 const followRecord = async (
   ports: WatchPorts,
   { here, name: datastore, cache }: WatchedCache,
-  { record, service: { name } }: { readonly record: PublishedEndpoint; readonly service: CacheAvailability },
+  { record, availability: { name } }: { readonly record: PublishedEndpoint; readonly availability: CacheAvailability },
 ): Promise<void> => {
   const isRight = name === undefined || name.outcome === 'unknown' || name.cname === targetOf(record);
   if (record.primaryRegion !== here || isRight) return;

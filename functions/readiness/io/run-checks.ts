@@ -1,4 +1,3 @@
-import type { Finding } from '../../contract/findings.ts';
 import type { Obstacle } from '../../contract/journal.ts';
 import { wasTooSlow } from '../function-memory.ts';
 import type { RecordReadiness } from './caches.ts';
@@ -16,7 +15,7 @@ import { checkClientAlarms, checkPaging, checkReach, checkTrigger, checkWitness 
 
 export type { ReadinessInput, ReadinessPorts } from './check.ts';
 
-/** In the order in which people are told about them. */
+/** In the order in which a page lists them. */
 const checks: readonly ReadinessCheck[] = [
   checkPaging,
   checkClientAlarms,
@@ -56,8 +55,7 @@ export const readinessNow = async (
   const known = input.observation.memory?.obstacles ?? [];
   if (!isServed && !wasTooSlow(input.observation)) return known;
   try {
-    const { findings }: { findings: readonly Finding[] } = await checkReadiness(ports, input);
-    return findings;
+    return (await checkReadiness(ports, input)).findings;
   } catch (error) {
     return [
       ...known,

@@ -14,10 +14,10 @@ import { afterRenewal, obstacleIn } from '../fence.ts';
 
 export type FencePorts = Pick<Ports, 'clock' | 'functions' | 'secrets'>;
 
-/** If functions start slowly and leave less time than this, the fence might end before the run's next reading. */
+/** If functions start slowly and leave less time than this, the fence might end before the run's next check. */
 const enoughMs = 10_000;
 
-/** A fence ends by itself then, whatever happens to the run. Each reading of the run renews it. */
+/** A fence ends by itself then, whatever happens to the run. Each check of the run renews it. */
 const leaseEnd = ({ clock }: FencePorts): number => clock.now().getTime() + maxLeaseMs;
 
 type Where = Pick<Target, 'host' | 'port' | 'tls' | 'cluster'>;
@@ -66,9 +66,9 @@ const findMark = async (
   { at, shards, mark }: Sought,
 ): Promise<CallResult<boolean>> => {
   const { here } = subject;
-  const look = await ask(ports, subject, { region: here, at, act: 'find', mark, until: 0 });
-  if (look.outcome !== 'answered') return look;
-  const { shards: found, detail = `${found.length} of ${shards} shards answered` } = look.value;
+  const result = await ask(ports, subject, { region: here, at, act: 'find', mark, until: 0 });
+  if (result.outcome !== 'answered') return result;
+  const { shards: found, detail = `${found.length} of ${shards} shards answered` } = result.value;
   return found.length < Math.max(1, shards)
     ? { outcome: 'unknown', detail: `FenceCache cannot read the cache in ${here}: ${detail}` }
     : { outcome: 'answered', value: found.every(({ marked }) => marked) };
@@ -78,7 +78,7 @@ type Trial = Pick<Move, 'lag' | 'obstacle'>;
 
 /**
  * How long a mark takes to arrive on every shard here, in milliseconds. It is `late` only if it was seen to be missing
- * after the time that a switchover may wait. If it cannot be looked for, that is an obstacle.
+ * after the time that a switchover may wait. If the cache cannot be read, that is an obstacle.
  */
 const lagOf = async (ports: FencePorts, subject: Subject, sought: Sought): Promise<Trial> => {
   const { clock } = ports;
@@ -136,10 +136,10 @@ export const raiseFence = async (
   const { primary, copy } = ends;
   const raisedAt = ports.clock.now().toISOString();
   const until = leaseEnd(ports);
-  const look = await ask(ports, observation, { ...primary, act: 'raise', mark, until, count: true });
-  const found = valueIfAnswered(look)?.shards ?? [];
+  const result = await ask(ports, observation, { ...primary, act: 'raise', mark, until, count: true });
+  const found = valueIfAnswered(result)?.shards ?? [];
   const fence: Fence = { ...primary, mark, raisedAt, until, ...startOf(found) };
-  const refused = obstacleIn(look) ?? (fence.shards.length < found.length ? unidentified : undefined);
+  const refused = obstacleIn(result) ?? (fence.shards.length < found.length ? unidentified : undefined);
   const { lag, obstacle } = refused ? { obstacle: refused } : await lagOf(ports, observation, { ...copy, mark });
   const isHere = typeof lag === 'number';
   const isShort = fence.until - ports.clock.now().getTime() < enoughMs;
@@ -174,8 +174,8 @@ const startOf = (found: readonly FencedShard[]): Pick<Fence, 'shards' | 'changes
 export const renewFence = async (ports: FencePorts, subject: Subject, fence: Fence): Promise<Fence> => {
   const { region, at, mark, changes } = fence;
   const until = leaseEnd(ports);
-  const look = await ask(ports, subject, { region, at, mark, act: 'renew', until, ...(changes && { count: true }) });
-  return afterRenewal(fence, look, { now: ports.clock.now(), until });
+  const result = await ask(ports, subject, { region, at, mark, act: 'renew', until, ...(changes && { count: true }) });
+  return afterRenewal(fence, result, { now: ports.clock.now(), until });
 };
 
 /** Lets writes through again. If no node answers, the fence ends by itself. */

@@ -98,25 +98,23 @@ export const tendFence = async (
   // Clients are about to be led here, and should not wait for a renewal as well.
   if (stage === 'moved' && (fence.demotedAt !== undefined || fence.until - now > enoughMs)) return fence;
   const heldMs = now - Date.parse(fence.raisedAt);
-  const shards = valueIfAnswered(look.touch)?.local?.shards ?? [];
-  const isUnmoved = shards.length > 0 && shards.every(({ role }) => role === 'slave');
   const isOver = stage === 'in vain' || heldMs > subject.datastore.policy.freeze * 1000;
-  if (!isOver || !isUnmoved) return renewFence(ports, subject, fence);
+  if (!isOver || !isReplica(look.touch)) return renewFence(ports, subject, fence);
   await lowerFence(ports, subject, fence);
   const loweredAt = ports.clock.now().toISOString();
   return { ...fence, loweredAt, broken: `writes were let through again after ${Math.round(heldMs / 1000)} s` };
 };
 
 /** How long one step of the workflow keeps reading. The fence is renewed after each step. */
-const pageAfterMs = 2000;
+const maxPollMs = 2000;
 /**
- * The time between two readings of the cache, and between two readings of ElastiCache's API. The API may show the new
+ * The time between two reads of the cache, and between two reads of ElastiCache's API. The API may show the new
  * primary later, and is not called as often.
  */
 const touchEveryMs = 200;
-const lookEveryMs = 500;
+const observeEveryMs = 500;
 
-interface Looks {
+interface Sources {
   readonly look: () => Promise<PromotionObservation>;
   /** Reads only this Region's cache. */
   readonly touch: (last: PromotionObservation) => Promise<CallResult<TouchAnswer>>;
@@ -128,24 +126,25 @@ interface Looks {
  */
 export const untilMoved = async (
   { clock }: Pick<Ports, 'clock'>,
-  { look, touch }: Looks,
+  { look, touch }: Sources,
 ): Promise<PromotionObservation> => {
-  const end = clock.now().getTime() + pageAfterMs;
+  const end = clock.now().getTime() + maxPollMs;
   const isInTime = (): boolean => clock.now().getTime() < end;
   for (;;) {
     const found = await look();
     if (promotionProgress(found).state !== 'pending' || !isInTime()) return found;
     let seen = found.touch;
-    if (!isCopy(seen)) await clock.sleep(lookEveryMs);
-    while (isCopy(seen) && isInTime()) {
+    if (!isReplica(seen)) await clock.sleep(observeEveryMs);
+    while (isReplica(seen) && isInTime()) {
       await clock.sleep(touchEveryMs);
       seen = await touch(found);
     }
-    if (isCopy(seen)) return found;
+    if (isReplica(seen)) return found;
   }
 };
 
-const isCopy = (touch: CallResult<TouchAnswer>): boolean => {
+/** Whether every shard here is a replica. */
+const isReplica = (touch: CallResult<TouchAnswer>): boolean => {
   const shards = valueIfAnswered(touch)?.local?.shards ?? [];
   return shards.length > 0 && shards.every(({ role }) => role === 'slave');
 };
