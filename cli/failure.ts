@@ -102,7 +102,7 @@ export const explain = (said: string, place: Place): string => {
 /** Explains the denials among these looks, each once. */
 export const denialsAmong = (looks: readonly (CallResult<unknown> | undefined)[], place: Place): readonly string[] => [
   ...new Set(
-    looks.flatMap((look) => (look?.outcome === 'refused' && isDenial(look.detail) ? explain(look.detail, place) : [])),
+    looks.flatMap((look) => (look?.outcome === 'refused' && isDenial(look.code) ? explain(look.detail, place) : [])),
   ),
 ];
 

@@ -99,7 +99,8 @@ const row = (reading: RegionReading): readonly Piece[] => {
 };
 
 /** A denial is too long for a cell. It is explained below the table. */
-const inShort = ({ detail }: { readonly detail: string }): string => (isDenial(detail) ? 'access denied' : detail);
+const inShort = ({ code, detail }: { readonly code?: string; readonly detail: string }): string =>
+  isDenial(code) ? 'access denied' : detail;
 
 /** The replication lag by AWS's metric. If that is missing, the delay of the last heartbeat, as an upper limit. */
 const lagOf = ({ lag, probe }: RegionReading): Piece => {

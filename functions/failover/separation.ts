@@ -5,8 +5,7 @@ import type { Intent } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
 import type { RunState } from '../contract/run-state.ts';
 import type { CallResult, GroupView } from '../ports.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
-import { isDenial } from '../shared/errors.ts';
+import { isDenial, valueIfAnswered } from '../shared/call-result.ts';
 import { compareEpochs, formatEpoch } from '../state/epoch.ts';
 import type { Observation } from '../state/observation.ts';
 import { isStandalone, memberIn, onlyPrimary } from '../state/roles.ts';
@@ -28,7 +27,7 @@ export const mayAskForSeparation = ({ failure, state, intent, datastore, group }
   if (datastore.policy.separation !== 'approve' || intent.kind !== 'promote') return false;
   if (intent.separateCalledAt || state.separation || state.separationError) return false;
   // Only our role lacks a permission. People can still promote the Region, which keeps the Global Datastore whole.
-  if (isDenial(state.promotionError)) return false;
+  if (isDenial(state.promotionError?.Error)) return false;
   const isStuck =
     failure instanceof PromotionTimedOut || (failure instanceof PromotionRefused && primaryWasDark(state));
   return isStuck && canLeave(valueIfAnswered(group), { here: intent.to, datastore });

@@ -60,9 +60,6 @@ const refusals: readonly string[] = [
 /** Throttling errors. The call had no effect, and the same call may be accepted some seconds later. */
 const throttlings: readonly string[] = ['Throttling', 'ThrottlingException', 'RequestLimitExceeded'];
 
-/** Whether IAM denied the call. It says nothing about ElastiCache: the same call of a person may work. */
-export const isDenial = (error: CaughtError | undefined): boolean => error?.Error.startsWith('AccessDenied') === true;
-
 export const isThrottling = (name: string): boolean => throttlings.includes(name);
 
 /**

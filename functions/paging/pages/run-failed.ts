@@ -7,8 +7,8 @@ import type { CaughtError, RunState } from '../../contract/run-state.ts';
 import type { Availability } from '../../health/availability.ts';
 import { availabilityFromEvidence } from '../../health/availability.ts';
 import { availabilityAtClose } from '../../health/availability-at-close.ts';
-import { isThrottled } from '../../shared/call-result.ts';
-import { errorMessage, isDenial } from '../../shared/errors.ts';
+import { isDenial, isThrottled } from '../../shared/call-result.ts';
+import { errorMessage } from '../../shared/errors.ts';
 import { anotherError, runbookSection } from '../../shared/runbook-link.ts';
 import { formatEpoch } from '../../state/epoch.ts';
 import { clientsLine } from './lines.ts';
@@ -100,7 +100,7 @@ const whatToDo = (facts: Facts, isPlanned: boolean): string => {
 
 /** Whether IAM denied the promotion call. */
 const wasDenied = ({ error, state }: Facts): boolean =>
-  error.Error === 'PromotionRefused' && isDenial(state.promotionError);
+  error.Error === 'PromotionRefused' && isDenial(state.promotionError?.Error);
 
 /** Whether the promotion itself worked, and the new primary failed afterwards. */
 const hasMoved = ({ Error: name }: CaughtError): boolean =>

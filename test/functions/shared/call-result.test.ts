@@ -1,7 +1,8 @@
 import { expect, test } from '@jest/globals';
 import type { FailureKind } from '../../../functions/shared/call-result.ts';
-import { attempt, attemptOrUnknown, failureKindOf } from '../../../functions/shared/call-result.ts';
+import { attempt, attemptOrUnknown, failureKindOf, isDenial } from '../../../functions/shared/call-result.ts';
 import { errorMessage, isRefusal } from '../../../functions/shared/errors.ts';
+import { refusalOrThrow } from '../../../functions/shared/redis-errors.ts';
 
 const coded = (code: string) => Object.assign(new Error('any'), { code });
 const status = (httpStatusCode: unknown, name = 'AnyFault') => ({ name, $metadata: { httpStatusCode } });
@@ -80,4 +81,14 @@ test.each([
   [false, 'States.Timeout'],
 ])('ElastiCache refused the call: %s for %s', (expected, name) => {
   expect(isRefusal({ Error: name })).toBe(expected);
+});
+
+test('only the code of a policy that refuses is a denial', () => {
+  const codes = ['AccessDeniedException', 'AuthorizationError', 'Throttling', undefined];
+  expect(codes.map(isDenial)).toEqual([true, true, false, false]);
+});
+
+test('a reply of the cache is a refusal, and a broken connection is none', () => {
+  expect(refusalOrThrow({ name: 'ReplyError', message: 'OOM command not allowed' })).toBe('OOM');
+  expect(() => refusalOrThrow(coded('ECONNRESET'))).toThrow('any');
 });
