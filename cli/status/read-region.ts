@@ -3,26 +3,19 @@ import { parameters } from '../../functions/aws/parameters.ts';
 import { topologyAskedOnce } from '../../functions/aws/topology.ts';
 import type { Datastore } from '../../functions/contract/config.ts';
 import { groupIdIn } from '../../functions/contract/config-regions.ts';
-import type { Incident, ProbeMemory } from '../../functions/contract/journal.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import type { CallResult, GroupView } from '../../functions/ports.ts';
+import type { RegionReport } from '../../functions/health/availability-from-probes.ts';
+import type { CallResult } from '../../functions/ports.ts';
 import { attempt, valueIfAnswered } from '../../functions/shared/call-result.ts';
-import type { InForce } from '../../functions/state/automation-switch.ts';
-import { automationInForce } from '../../functions/state/automation-switch.ts';
+import { automationInForce, type InForce } from '../../functions/state/automation-switch.ts';
 import { readPublishedIn } from '../../functions/state/io/read-published.ts';
-import type { PublishedResult } from '../../functions/state/observation.ts';
 import { journalIn } from '../aws/journal-in.ts';
 import type { Session } from '../session.ts';
 
 /** The state of a datastore as one Region reports it. Each part can fail separately. */
-export interface RegionReading {
-  readonly region: Region;
-  readonly group: CallResult<GroupView>;
-  readonly published: PublishedResult;
+export interface RegionReading extends RegionReport {
   readonly automation: InForce;
-  readonly probe: CallResult<ProbeMemory | undefined>;
-  readonly incident: CallResult<Incident>;
   /** AWS's metric GlobalDatastoreReplicationLag, in seconds. */
   readonly lag: CallResult<number | undefined>;
 }

@@ -3,13 +3,13 @@ import type { Datastore } from '../../functions/contract/config.ts';
 import type { Intent } from '../../functions/contract/journal.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { Availability } from '../../functions/health/availability.ts';
+import { availabilityFromProbes } from '../../functions/health/availability-from-probes.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import { attempt, valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { compareEpochs } from '../../functions/state/epoch.ts';
 import { highestOf, hostsOf } from '../../functions/state/published-record.ts';
 import type { Session } from '../session.ts';
 import { type RegionReading, readRegion } from './read-region.ts';
-import { serviceSeen } from './service-seen.ts';
 
 /** The state of a datastore as all its Regions report it. */
 export interface Status {
@@ -38,7 +38,7 @@ export const readStatus = async (session: Session, name: string, datastore: Data
     datastore,
     readAt,
     regions,
-    service: serviceSeen(regions, { datastore, now: readAt }),
+    service: availabilityFromProbes(regions, { datastore, now: readAt }),
     ...(record && { record }),
     lastChange: lastChangeIn(regions),
   };

@@ -34,7 +34,7 @@ export type FaultCode = z.infer<typeof FaultCode>;
 export const Trigger = z.enum(['automatic', 'manual', 'planned']);
 export type Trigger = z.infer<typeof Trigger>;
 
-/** What a switchover weighs in addition. */
+/** What a switchover assesses in addition. */
 const Move = z.strictObject({
   /** Member Regions that do not answer. */
   dark: z.array(Region),
@@ -49,13 +49,13 @@ const Move = z.strictObject({
 export type Move = z.infer<typeof Move>;
 
 /**
- * Everything that a decision weighs, as verdicts. Times are Unix times in milliseconds by this Region's clock. A source
- * that could not be read is `unknown` or absent, never `down`.
+ * Everything that a decision assesses, as verdicts. Times are Unix times in milliseconds by this Region's clock. A
+ * source that could not be read is `unknown` or absent, never `down`.
  */
 export const Evidence = z.strictObject({
-  /** When the first reading began. The age of the evidence counts from here. */
+  /** When the first read began. The age of the evidence counts from here. */
   readFrom: z.number(),
-  /** When the last reading ended. */
+  /** When the last read ended. */
   readAt: z.number(),
   here: Region,
   trigger: Trigger,
@@ -69,7 +69,7 @@ export const Evidence = z.strictObject({
     here: z.enum(['PRIMARY', 'SECONDARY', 'unknown']),
     /** Why the primary is not clear: for example, another Region answers but sees another primary, none or two. */
     disagree: z.array(z.string()),
-    /** The primary that the request expects. Without such a request: the primary of the published record. */
+    /** The primary that the request expects. Without such a request: the primary in the parameter. */
     expected: Region.optional(),
     /** The primary that the request itself expects. */
     requested: Region.optional(),
@@ -81,7 +81,7 @@ export const Evidence = z.strictObject({
     detail: z.string(),
   }),
   /**
-   * When the current, uninterrupted series of bad readings began. In a bad reading nothing moved, and the primary was
+   * When the current, uninterrupted series of bad checks began. In a bad check nothing moved, and the primary was
    * not reached.
    */
   badSince: z.number().optional(),
@@ -104,7 +104,7 @@ export const Evidence = z.strictObject({
      * primary held at that time is here. The time is by the clock of the primary's Region.
      */
     recoveryPoint: z.number().optional(),
-    /** When the API of the primary's Region last answered, if that was after the first bad reading. */
+    /** When the API of the primary's Region last answered, if that was after the first bad check. */
     primaryApiSeenAt: z.number().optional(),
   }),
   /** A change of the Global Datastore that the API reports, and since when this run sees the change. */
@@ -123,7 +123,7 @@ export const Evidence = z.strictObject({
    * was lost or restored.
    */
   unjournaled: Epoch.optional(),
-  /** The Region that is separated from its Global Datastore, according to the published record of the highest epoch. */
+  /** The Region that is separated from its Global Datastore, according to the parameter of the highest epoch. */
   separated: Region.optional(),
   /** The newest published `promotedAt`. */
   lastPromotedAt: z.number().optional(),

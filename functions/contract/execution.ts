@@ -91,7 +91,7 @@ export const Promotion = z.strictObject({
   epoch: Epoch,
   from: Region,
   calledAt: Instant,
-  /** When the last reading of evidence ended. A benchmark measures from here how long our own code takes. */
+  /** When the evidence had been read. A benchmark measures from here how long our own code takes. */
   evidenceReadAt: Instant,
   fence: Fence.optional(),
 });
@@ -175,7 +175,7 @@ export const Outcome = z.strictObject({
    * cluster here left its Global Datastore. Writes that the old primary still acknowledges are missing here as well.
    *
    * `lossless`: a switchover whose fence is proven to have held (`Fence`). Without a fence, nothing stops the writers
-   * of the old primary, so no reading is known to come after their last write.
+   * of the old primary, so no check is known to come after their last write.
    */
   outcome: z.enum(['lossless', 'lossy', 'separated', 'adopted', 'held', 'planned']),
   degraded: z.array(z.string()),
@@ -183,8 +183,8 @@ export const Outcome = z.strictObject({
   region: Region,
   epoch: Epoch.optional(),
   /**
-   * Milliseconds until writes were verified. The time begins with the last reading at which data still arrived, if that
-   * reading is known. In a switchover, the time begins when writes were held back.
+   * Milliseconds until writes were verified. The time begins with the last check at which data still arrived, if that
+   * check is known. In a switchover, the time begins when writes were held back.
    */
   rtoMs: z.number().optional(),
   /**
@@ -193,7 +193,7 @@ export const Outcome = z.strictObject({
    */
   recoveryPoint: Instant.optional(),
   /**
-   * How long after `recoveryPoint` the old primary may have taken writes, in milliseconds: until the first reading that
+   * How long after `recoveryPoint` the old primary may have taken writes, in milliseconds: until the first check that
    * found it gone, or longer if it was seen to serve. Writes that nobody observed are not included. Absent means
    * unknown, never zero.
    */

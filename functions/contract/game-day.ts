@@ -73,7 +73,7 @@ export type Move = z.infer<typeof Move>;
 export const Soak = z.strictObject({
   isOver: z.boolean(),
   until: Instant,
-  /** Seconds until the next reading. The history of an execution has room for about 2,700 readings. */
+  /** Seconds until the next check. The history of an execution has room for about 2,700 checks. */
   pause: z.number().int(),
   /** Our own test writes through the published endpoint: how many were tried, and how many failed. */
   writes: z.number().int(),

@@ -1,9 +1,8 @@
-import type { ApprovalRequest, ApprovedAction, Asked } from '../contract/approval.ts';
-import { Approval } from '../contract/approval.ts';
+import { Approval, type ApprovalRequest, type ApprovedAction, type Asked } from '../contract/approval.ts';
 import type { Epoch } from '../contract/epoch.ts';
 import { InvalidRequest, PlanChanged } from '../contract/errors.ts';
 import type { Decision, Evidence, Objection } from '../contract/evidence.ts';
-import type { Run } from '../contract/execution.ts';
+import type { Assessment, Run } from '../contract/execution.ts';
 import type { Policy } from '../contract/policy.ts';
 import { problems } from '../contract/problems.ts';
 import { guards } from '../contract/request.ts';
@@ -22,8 +21,10 @@ export const askedAbout = (decision: Decision): readonly Objection[] => [
 /**
  * The promotion of this Region as one assessment proposes it: the next epoch, the guards to waive, and the loss bound.
  */
-export const promotionProposed = (datastore: string, look: { decision: Decision; evidence: Evidence }): Asked => {
-  const { decision, evidence } = look;
+export const promotionProposed = (
+  datastore: string,
+  { decision, evidence }: Pick<Assessment, 'decision' | 'evidence'>,
+): Asked => {
   const against = new Set(askedAbout(decision).map(({ guard }) => guard));
   return {
     action: 'promote',
@@ -72,8 +73,9 @@ export const requestOf = (
 
 /**
  * Whether somebody other than the run's requester must approve it. A manual run asks only about possible data loss, so
- * two people must agree. Anybody with the permission to answer can approve an automatic run. A manual run that waives no
- * such loss needs no name, and may ask about a separation all the same. Then anybody who gives a name can approve that.
+ * two people must agree. Anybody with the permission to answer can approve an automatic run. A manual run that waives
+ * no such loss needs no name, and may ask about a separation all the same. Then anybody who gives a name can approve
+ * that.
  */
 export const needsSecondPerson = (
   { trigger, requestedBy }: Pick<Run, 'trigger' | 'requestedBy'>,

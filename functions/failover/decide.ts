@@ -1,6 +1,5 @@
 import type { Decision, Evidence, Objection } from '../contract/evidence.ts';
-import type { Assessment, Run } from '../contract/execution.ts';
-import { isDryRun } from '../contract/execution.ts';
+import { type Assessment, isDryRun, type Run } from '../contract/execution.ts';
 import type { Policy } from '../contract/policy.ts';
 import type { Guard } from '../contract/request.ts';
 import { situations } from '../health/situation.ts';

@@ -7,7 +7,7 @@ import { nextEpoch } from '../state/epoch.ts';
 import { highestReadEpoch } from '../state/journal-behind.ts';
 import type { Observation } from '../state/observation.ts';
 import { canonical, isEncrypted, recordOf, rivals } from '../state/published-record.ts';
-import { onlyPrimary } from '../state/roles.ts';
+import { primaryIn } from './promotion-status.ts';
 
 /** The DNS record in Route 53: where it points, and what would prevent a failover from changing it. */
 export type PlannedDns = CallResult<{ readonly target: string | undefined; readonly obstacle: string | undefined }>;
@@ -26,9 +26,9 @@ export const planCalls = (
 ];
 
 /** People must know in advance that clients will wait. AWS promises no duration; 20 to 120 s have been reported. */
-const holdingBack = ({ here, groups, name, datastore }: Observation, isFenced: boolean): PlannedCall[] => {
-  const view = valueIfAnswered(groups.get(here));
-  const primary = (view && onlyPrimary(view)) ?? 'the primary Region';
+const holdingBack = (observation: Observation, isFenced: boolean): PlannedCall[] => {
+  const { here, name, datastore } = observation;
+  const primary = primaryIn(observation.groups.get(here)) ?? 'the primary Region';
   return [
     {
       call: `lambda:Invoke ${names.fenceCache(name)} in ${primary}`,
@@ -41,8 +41,7 @@ const holdingBack = ({ here, groups, name, datastore }: Observation, isFenced: b
 };
 
 const promotion = ({ here, groups, datastore }: Observation): PlannedCall[] => {
-  const view = valueIfAnswered(groups.get(here));
-  const primary = view && onlyPrimary(view);
+  const primary = primaryIn(groups.get(here));
   if (primary === here) return [];
   return [
     {
@@ -59,8 +58,7 @@ const promotion = ({ here, groups, datastore }: Observation): PlannedCall[] => {
  */
 const lastResort = ({ here, groups, datastore }: Observation): PlannedCall[] => {
   const { policy, globalReplicationGroupId, replicationGroups } = datastore;
-  const view = valueIfAnswered(groups.get(here));
-  if (policy.separation !== 'approve' || (view && onlyPrimary(view) === here)) return [];
+  if (policy.separation !== 'approve' || primaryIn(groups.get(here)) === here) return [];
   return [
     {
       call: `elasticache:DisassociateGlobalReplicationGroup ${globalReplicationGroupId} in ${here}`,
@@ -71,7 +69,7 @@ const lastResort = ({ here, groups, datastore }: Observation): PlannedCall[] => 
 };
 
 /**
- * The record that a failover would publish now, without the time of the call. Throws if a failover could not publish
+ * The parameter that a failover would publish now, without the time of the call. Throws if a failover could not publish
  * one.
  */
 export const plannedRecord = (observation: Observation, member: MemberView): PublishedEndpoint => {

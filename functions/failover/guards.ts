@@ -8,7 +8,7 @@ import { durationOf, minuteMs } from '../shared/time.ts';
 import { preferredTurnMs } from '../state/claim.ts';
 import { journalBehindBy } from '../state/journal-behind.ts';
 
-/** Returns why a guard speaks against the promotion, or undefined if it does not. */
+/** Returns why a guard objects to the promotion, or undefined if it does not. */
 type Check = (evidence: Evidence, policy: Policy, now: number) => string | undefined;
 
 const seconds = (ms: number): string => `${Math.round(ms / 100) / 10} s`;
@@ -20,7 +20,7 @@ const automationOff: Check = (evidence) => {
   return automation === 'off' || automation === 'observe' ? `the switch is at ${automation}${because}` : undefined;
 };
 
-/** A guard that speaks whenever a row of the situation table applies, for every policy and every trigger. */
+/** A guard that objects whenever a row of the situation table applies, for every policy and every trigger. */
 const whileSo =
   (name: 'separated' | 'moving' | 'contested'): Check =>
   (evidence) =>
@@ -76,9 +76,9 @@ const notPreferred: Check = (evidence, policy, now) => {
   if (preferred === here) return undefined;
   if (preferred === undefined) return 'no Region of the preference is a SECONDARY';
   if (preferredUnable) return `${preferred} is to take over first, and cannot: ${preferredUnable}`;
-  const pass = preferredTurnMs(policy);
-  return badSince !== undefined && now - badSince >= pass
-    ? `${preferred} was to take over first, and has not within ${seconds(pass)}: it may be asking people`
+  const turnMs = preferredTurnMs(policy);
+  return badSince !== undefined && now - badSince >= turnMs
+    ? `${preferred} was to take over first, and has not within ${seconds(turnMs)}: it may be asking people`
     : `${preferred} is to take over first`;
 };
 
@@ -99,7 +99,7 @@ const alreadyPrimary: Check = ({ roles, here }) =>
 
 /**
  * A switchover is for a primary that takes writes; otherwise a failover is needed. If the trial mark of the fence
- * arrived here, the primary works, whatever `Probe` remembers: its last reading may be older than the last change of
+ * arrived here, the primary works, whatever `Probe` remembers: its last check may be older than the last change of
  * the primary.
  */
 const outageInProgress: Check = ({ badSince, dataArriving, move, roles }) => {
@@ -160,7 +160,7 @@ interface GuardRow {
   readonly losesData?: true;
 }
 
-/** The latest reading was bad. The outage only has to last long enough. */
+/** The latest check was bad. The outage only has to last long enough. */
 const isBad: GuardRow['waitWhile'] = ({ badSince }) => badSince !== undefined;
 
 /** How long after the persistence data may still count as arriving: two intervals of `Probe` in the slower profile. */

@@ -1,7 +1,6 @@
 import { Approval } from '../contract/approval.ts';
 import type { Evidence } from '../contract/evidence.ts';
-import type { Outcome } from '../contract/execution.ts';
-import { HoldName, isDryRun } from '../contract/execution.ts';
+import { HoldName, isDryRun, type Outcome } from '../contract/execution.ts';
 import type { Fence } from '../contract/fence.ts';
 import type { ExpectedLoss } from '../contract/journal.ts';
 import type { RunState } from '../contract/run-state.ts';
@@ -79,12 +78,12 @@ const switchedOver = ({ run, promotion, verification }: RunState, base: Base): O
   };
 };
 
-/** The longest time between two readings of `Probe` in normal operation. */
+/** The longest time between two checks of `Probe` in normal operation. */
 const apartMs = 120_000;
 
 /**
- * When the outage began: at the last reading at which data moved. If replication had stopped well before the outage,
- * the first bad reading is closer to the truth.
+ * When the outage began: at the last check at which data moved. If replication had stopped well before the outage,
+ * the first bad check is closer to the truth.
  */
 const lastServedAt = ({ badSince, dataArriving: { lastMovedAt } }: Evidence): number | undefined =>
   lastMovedAt === undefined || (badSince !== undefined && badSince - lastMovedAt > apartMs) ? badSince : lastMovedAt;
@@ -104,7 +103,7 @@ const promoted = (state: RunState, base: Base): Outcome => {
   if (run.mode === 'switchover') return switchedOver(state, base);
   const evidence = assessment?.evidence;
   const firstSign = evidence && lastServedAt(evidence);
-  // If the answer to the call was lost, the published record still has its time.
+  // If the answer to the call was lost, the parameter still has its time.
   const calledAt = promotion?.calledAt ?? base.promotedAt;
   // After a late promotion the loss is unknown: an old primary that came back meanwhile took writes until it was
   // demoted.
@@ -114,8 +113,8 @@ const promoted = (state: RunState, base: Base): Outcome => {
     Date.parse(verification.verifiedAt) - Date.parse(calledAt) > maxUnseenMs;
   const { boundMs, recoveryPoint: point } = lossAtCall(state);
   const bound = isLate ? undefined : boundMs;
-  // If data was seen to arrive only long after it was written, this Region made no readings in between. Then nobody knows
-  // since when clients could not write. If no arrival is remembered, the first bad reading takes its place.
+  // If data was seen to arrive only long after it was written, this Region made no checks in between. Then nobody knows
+  // since when clients could not write. If no arrival is remembered, the first bad check takes its place.
   const movedAt = evidence?.dataArriving.lastMovedAt ?? firstSign;
   const isUnseen = movedAt !== undefined && point !== undefined && movedAt - point > maxUnseenMs;
   // While people were asked about separation, `Reconcile` may already have directed clients to this Region.

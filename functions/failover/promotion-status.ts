@@ -9,8 +9,7 @@ import {
   SeparationRefused,
   SeparationTimedOut,
 } from '../contract/errors.ts';
-import type { Intent } from '../contract/journal.ts';
-import { isPromotion } from '../contract/journal.ts';
+import { type Intent, isPromotion } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
 import type { CaughtError, RunState } from '../contract/run-state.ts';
 import type { TouchAnswer } from '../contract/touch.ts';
@@ -133,7 +132,8 @@ const separationOver = ({ state, intent, progress, group, now, limitMs }: Waitin
 const isQuiet = (group: CallResult<GroupView>, { from }: Intent): boolean =>
   valueIfAnswered(group)?.status === 'available' && primaryIn(group) === from;
 
-const primaryIn = (group: CallResult<GroupView>): Region | undefined => {
+/** The only PRIMARY of a group. Undefined if it has none or two, or cannot be read. */
+export const primaryIn = (group: CallResult<GroupView> | undefined): Region | undefined => {
   const view = valueIfAnswered(group);
   return view && onlyPrimary(view);
 };

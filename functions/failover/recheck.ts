@@ -43,10 +43,12 @@ export const freshNow = ({ readFrom }: Pick<Evidence, 'readFrom'>, now: Date): D
   return now;
 };
 
-/** What one Region reports about the group, and what it publishes, both read at the same moment. */
+/** What a rival Region reports about the group, and what it publishes. `from` is the primary to be replaced. */
 export interface RivalReport {
-  readonly group: CallResult<GroupView> | undefined;
-  readonly published: PublishedResult | undefined;
+  readonly rival: Region;
+  readonly from: Region;
+  readonly group: CallResult<GroupView>;
+  readonly published: PublishedResult;
 }
 
 /**
@@ -58,20 +60,20 @@ export const rivalsOf = ({ here, datastore }: Pick<Observation, 'here' | 'datast
 /**
  * Why this Region must not be promoted after all: since the evidence was read, the rival Region sees another primary or
  * a change in progress, or publishes a higher epoch. What the evidence already showed does not count again: it was
- * weighed, or waived by a person. A Region that does not answer proves nothing.
+ * assessed, or waived by a person. A Region that does not answer proves nothing.
  */
 export const overtakenBy = (
   observation: Observation,
-  { rival, from, word }: { rival: Region; from: Region; word: RivalReport },
+  { rival, from, group, published }: RivalReport,
 ): string | undefined => {
-  const view = word.group && valueIfAnswered(word.group);
+  const view = valueIfAnswered(group);
   const before = valueIfAnswered(observation.groups.get(rival));
   const primary = view && onlyPrimary(view);
   if (view && primary !== from && !(before && onlyPrimary(before) === primary))
     return `${rival} sees ${primary ?? 'no single Region'} as PRIMARY by now`;
   if (view && view.status !== 'available' && before?.status !== view.status)
     return `${rival} sees the datastore ${view.status} by now`;
-  const epoch = word.published && valueIfAnswered(word.published)?.epoch;
+  const epoch = valueIfAnswered(published)?.epoch;
   return epoch && isAbove(epoch, highestReadEpoch(observation))
     ? `${rival} publishes epoch ${formatEpoch(epoch)} by now`
     : undefined;

@@ -2,8 +2,8 @@ import type { Datastore } from '../contract/config.ts';
 import { PromotionRefused, PromotionTimedOut } from '../contract/errors.ts';
 import type { Evidence } from '../contract/evidence.ts';
 import type { Intent } from '../contract/journal.ts';
-import type { Region } from '../contract/region.ts';
 import type { RunState } from '../contract/run-state.ts';
+import { verdictOf } from '../health/confirmations.ts';
 import type { CallResult, GroupView } from '../ports.ts';
 import { isDenial, valueIfAnswered } from '../shared/call-result.ts';
 import { compareEpochs, formatEpoch } from '../state/epoch.ts';
@@ -34,7 +34,7 @@ export const mayAskForSeparation = ({ failure, state, intent, datastore, group }
 };
 
 const primaryWasDark = ({ assessment }: RunState): boolean =>
-  assessment?.evidence.confirmations.some(({ by, verdict }) => by === 'primaryApi' && verdict === 'down') ?? false;
+  assessment !== undefined && verdictOf(assessment.evidence, 'primaryApi') === 'down';
 
 const canLeave = (view: GroupView | undefined, at: Pick<Observation, 'here' | 'datastore'>): boolean => {
   const own = memberIn(view, at);
@@ -42,30 +42,25 @@ const canLeave = (view: GroupView | undefined, at: Pick<Observation, 'here' | 'd
 };
 
 /**
- * Another secondary that is leaving the Global Datastore, or has left it. It may take writes on its own before it is
- * published, and a second separated cluster would take its clients away.
+ * Why no second cluster may be separated: another secondary is leaving the Global Datastore, or has left it. It may
+ * take writes on its own before it is published, and a second separated cluster would take its clients away.
  */
-const leftBefore = (
+export const secondSeparationDoubt = (
   view: GroupView | undefined,
   { here, datastore }: Pick<Observation, 'here' | 'datastore'>,
-): Region | undefined =>
-  Object.keys(datastore.replicationGroups).find((region) => {
+): string | undefined => {
+  const left = Object.keys(datastore.replicationGroups).find((region) => {
     const member = view?.members.find((each) => each.region === region);
     // A secondary that is just being added takes no writes.
     const isWhole = member?.role === 'PRIMARY' || /^associat(ed|ing)$/.test(member?.status ?? '');
     return region !== here && !isWhole;
   });
-
-/** Why no second cluster may be separated. Undefined if none has left the Global Datastore. */
-export const secondSeparationDoubt = (
-  view: GroupView | undefined,
-  at: Pick<Observation, 'here' | 'datastore'>,
-): string | undefined => {
-  const left = leftBefore(view, at);
   return left && `${left} is leaving the Global Datastore, or has left it: it may take writes by now`;
 };
 
-/** The client alarms are not read again before a separation. The loss is measured with what they said in the question. */
+/**
+ * The client alarms are not read again before a separation. The loss is measured with what they said in the question.
+ */
 export const withClientView = (now: Evidence, before: Evidence | undefined): Evidence => ({
   ...now,
   confirmations: now.confirmations.map(

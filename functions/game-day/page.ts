@@ -44,13 +44,15 @@ export const gameDayPage = ({ report, state, region }: Facts): Page => {
 };
 
 /**
- * Whether the first move may still take the primary away from home. Either its end was not seen, or `MoveAway` failed and
- * does not know whether it started a run.
+ * Whether the first move may still take the primary away from home. Either its end was not seen, or `MoveAway` failed
+ * and does not know whether it started a run.
  */
 const mayLeave = ({ alarm, movedAway, error }: GameDayState): boolean =>
   movedAway ? !movedAway.isOver : alarm?.isOver === true && error !== undefined;
 
-/** Why a move did not succeed. Its run may have failed after the promotion, so the primary may be there nevertheless. */
+/**
+ * Why a move did not succeed. Its run may have failed after the promotion, so the primary may be there nevertheless.
+ */
 const whyNotMoved = ({ day, movedAway, movedHome }: GameDayState): readonly string[] =>
   [
     { to: day.away, move: movedAway },

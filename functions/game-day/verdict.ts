@@ -1,17 +1,13 @@
 import type { Datastore } from '../contract/config.ts';
-import type { Objection } from '../contract/evidence.ts';
-import { type Outcome, switchUnreadable } from '../contract/execution.ts';
 import { isBlocking } from '../contract/findings.ts';
 import type { Criterion, GameDayReport, GameDayState, Move, UnopenedGameDay } from '../contract/game-day.ts';
 import type { Incident, Obstacle } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
-import type { Guard } from '../contract/request.ts';
 import type { CallResult, GroupView } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { errorMessage } from '../shared/errors.ts';
-import { minuteMs } from '../shared/time.ts';
-import type { InForce } from '../state/automation-switch.ts';
-import { describeSwitch, mayAct } from '../state/automation-switch.ts';
+import { inSeconds, minuteMs } from '../shared/time.ts';
+import { describeSwitch, type InForce, mayAct } from '../state/automation-switch.ts';
 import { onlyPrimary } from '../state/roles.ts';
 
 interface GameDayFacts {
@@ -26,14 +22,8 @@ interface GameDayFacts {
 }
 
 /** Why a game day must not begin now. Undefined if it may begin. */
-export const whyNoGameDay = ({
-  home,
-  group,
-  atHome,
-  incident,
-  inForce,
-  obstacles,
-}: GameDayFacts): string | undefined => {
+export const whyNoGameDay = (facts: GameDayFacts): string | undefined => {
+  const { home, group, atHome, incident, inForce, obstacles } = facts;
   const view = valueIfAnswered(group);
   const primary = view && onlyPrimary(view);
   if (!view || primary !== home) return `the primary is ${primary ?? 'unclear'}, and belongs to ${home}`;
@@ -47,66 +37,6 @@ export const whyNoGameDay = ({
   // Whoever does not want to wait for `Reconcile` can start a dry run of the failover, which checks again at once.
   return obstacle && `${obstacle.reason}: ${obstacle.detail}. Reconcile looks again within five minutes`;
 };
-
-/**
- * Reasons for a hold that end the move: somebody else has acted, or there is a real outage, which comes before a game
- * day.
- */
-const final: readonly Guard[] = [
-  'OutageInProgress',
-  'UnexpectedPrimary',
-  'AlreadyPrimary',
-  'Separated',
-  'AutomationOff',
-];
-
-/** Whether a run held because something could not be read. AWS may throttle calls for minutes. */
-const isUnread = (cause: Objection | undefined): boolean =>
-  cause?.guard === 'RolesUnclear' || (cause?.guard === 'AutomationOff' && cause.reason.startsWith(switchUnreadable));
-
-const isFinal = (cause: Objection | undefined): boolean => final.some((guard) => guard === cause?.guard);
-
-/** After a promotion the Global Datastore stays `modifying` for minutes, and ElastiCache refuses another one. */
-const longestChangeMs = 15 * minuteMs;
-
-/**
- * Whether a run that held for a temporary reason is started again. Runs that held because something could not be read,
- * or for a change, do not count for the other reasons: after either, the Regions need some time to agree.
- */
-const isPassing = (cause: Objection | undefined, { attempt, unread: blind = 0, changing }: Move): boolean => {
-  const others = attempt - (changing?.attempts ?? 0);
-  if (isUnread(cause)) return others < 40;
-  return !isFinal(cause) && others - blind < 5;
-};
-
-/** What the result of a run means for the move that the run was started for. */
-export const moveOf = (output: Partial<Outcome> | undefined, before: Move): Move => {
-  const { execution, attempt } = before;
-  const { outcome, rtoMs, closedAt = '', objections = [], reason = 'the run failed: see its execution' } = output ?? {};
-  // A switchover is held by its first objection.
-  const [cause] = objections;
-  const isMoved = outcome === 'lossless' || outcome === 'lossy';
-  const isChanging = !isFinal(cause) && objections.some(({ guard }) => guard === 'ChangeInProgress');
-  const { attempts, since } = before.changing ?? { attempts: 0, since: closedAt };
-  const changing = isChanging ? { attempts: attempts + 1, since } : before.changing;
-  const mayPass = isChanging ? Date.parse(closedAt) - Date.parse(since) < longestChangeMs : isPassing(cause, before);
-  const isTriedAgain = outcome === 'held' && mayPass;
-  const blind = (before.unread ?? 0) + (!isChanging && isUnread(cause) ? 1 : 0);
-  return {
-    isOver: !isTriedAgain,
-    execution,
-    attempt,
-    isMoved,
-    detail: reason,
-    ...(blind > 0 && { unread: blind }),
-    ...(changing && { changing }),
-    ...(isMoved && { isLossless: outcome === 'lossless' }),
-    ...(isMoved && rtoMs !== undefined && { outageMs: rtoMs }),
-  };
-};
-
-const inSeconds = (ms: number | undefined): string | undefined =>
-  ms === undefined ? undefined : `${(ms / 1000).toFixed(1)} s`;
 
 /** How long forced alarms may take to reach `ReceiveAlarm`. CloudWatch evaluates alarms every minute. */
 export const alarmPathMs = 5 * minuteMs;
@@ -129,13 +59,15 @@ export const shownBy = ({ verdict }: GameDayReport, { alarm }: GameDayState): re
 
 type Criteria = NonNullable<Datastore['gameDays']>['criteria'];
 
+const measured = (ms: number | undefined): string | undefined => (ms === undefined ? undefined : inSeconds(ms));
+
 const moved = (name: string, move: Move | undefined, { outage }: Criteria): readonly Criterion[] => {
   const loss = { true: 'none', false: 'possible' }[String(move?.isLossless)];
   return [
     {
       criterion: `clients wait while the primary moves ${name}`,
       limit: `${outage} s`,
-      value: inSeconds(move?.outageMs),
+      value: measured(move?.outageMs),
       passed: move?.outageMs !== undefined && move.outageMs <= outage * 1000,
     },
     { criterion: `writes lost on the way ${name}`, limit: 'none', value: loss, passed: move?.isLossless === true },
@@ -150,7 +82,7 @@ export const judge = (
   {
     criterion: 'an alarm reaches ReceiveAlarm',
     limit: `${alarmPathMs / 1000} s`,
-    value: inSeconds(alarm?.passedMs),
+    value: measured(alarm?.passedMs),
     passed: alarm?.passedMs !== undefined,
   },
   ...moved('away', movedAway, criteria),

@@ -3,7 +3,6 @@ import { bus } from '../aws/bus.ts';
 import { journal } from '../aws/journal.ts';
 import { pager } from '../aws/pager.ts';
 import { GivenExecution } from '../contract/execution.ts';
-import type { Incident } from '../contract/journal.ts';
 import { CaughtError, RunState } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
 import { isRecent, servedSinceAssessment } from '../health/availability-at-close.ts';
@@ -44,7 +43,8 @@ export const askForHelp =
     const { bus, clock, journal, log, pager } = ports;
     const datastore = knownName(state, Object.keys(config.datastores));
     const owner = state.run?.execution.id ?? ownerOf(execution);
-    const incident = await readIncident(journal, datastore);
+    const incident =
+      datastore === undefined ? undefined : await journal.readIncident(datastore).catch(() => 'unreadable' as const);
     const noted = incident === 'unreadable' ? undefined : incident?.intent;
     const intent = incident === 'unreadable' ? incident : noted?.owner === owner ? noted : undefined;
     const over = incident === 'unreadable' ? undefined : incident?.outage?.servedSince;
@@ -102,18 +102,6 @@ const knownName = (
   { run, datastore }: z.infer<typeof AskForHelpInput>['state'],
   known: readonly string[],
 ): string | undefined => known.find((name) => name === (run?.datastore ?? datastore));
-
-const readIncident = async (
-  journal: Ports['journal'],
-  datastore: string | undefined,
-): Promise<Incident | undefined | 'unreadable'> => {
-  if (datastore === undefined) return undefined;
-  try {
-    return await journal.readIncident(datastore);
-  } catch {
-    return 'unreadable';
-  }
-};
 
 export const askForHelpStep = step(AskForHelpInput, { bus, clock, journal, log, pager }, askForHelp);
 export const handler = deployed(askForHelpStep);

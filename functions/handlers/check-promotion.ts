@@ -16,8 +16,7 @@ import { type CaughtError, type RunState, StepInput } from '../contract/run-stat
 import type { Settings } from '../contract/settings.ts';
 import { wasSeparationDeclined } from '../failover/approval.ts';
 import { observePromotion } from '../failover/io/promote.ts';
-import type { PromotionObservation } from '../failover/promotion-status.ts';
-import { promotionProgress, whyOver } from '../failover/promotion-status.ts';
+import { type PromotionObservation, promotionProgress, whyOver } from '../failover/promotion-status.ts';
 import { mayAskForSeparation, secondSeparationDoubt } from '../failover/separation.ts';
 import { lostKeys } from '../health/candidate.ts';
 import { deployed } from '../middleware/deployed.ts';
@@ -50,26 +49,26 @@ export const checkPromotion =
     const incident = await ports.journal.readIncident(run.datastore);
     const intent = ownIntent(incident, run.execution.id, promotionError);
     const subject = { here: settings.region, name: run.datastore, datastore };
-    const look = await (intent.kind === 'switchover'
+    const observed = await (intent.kind === 'switchover'
       ? untilMoved(ports, {
           look: () => observePromotion(ports, { subject, intent }),
           touch: ({ member }) => touchCaches(ports, { ...subject, member: valueIfAnswered(member) }),
         })
       : observePromotion(ports, { subject, intent }));
-    const progress = promotionProgress(look);
+    const { group } = observed;
+    const progress = promotionProgress(observed);
     const now = ports.clock.now();
     const limitMs = datastore.policy.promotion * 1000;
-    const failure =
-      progress.state === 'done' ? undefined : whyOver({ state, intent, progress, group: look.group, now, limitMs });
+    const failure = progress.state === 'done' ? undefined : whyOver({ state, intent, progress, group, now, limitMs });
     const fence = await tendFence(ports, {
       state,
-      look,
+      look: observed,
       subject,
       stage: failure ? 'in vain' : progress.state === 'done' ? 'moved' : 'moving',
     });
 
     if (progress.state === 'done') {
-      const lost = whyEmpty(look, state, now);
+      const lost = whyEmpty(observed, state, now);
       if (lost !== undefined) throw new PrimaryCameBackEmpty(lost);
       if (state.separationError) await holdAgain(ports, state);
       await ports.journal.noteProgress(run.datastore, intent.epoch, { verifiedAt: now.toISOString() });
@@ -87,12 +86,10 @@ export const checkPromotion =
       await ports.journal.noteDecline(run.datastore, run.execution.id, now.toISOString());
     const wasDeclined = wasSeparationDeclined(incident.approval, { seconds: datastore.policy.approval, now });
     const lastResort =
-      failure !== undefined &&
-      !wasDeclined &&
-      mayAskForSeparation({ failure, state, intent, datastore, group: look.group });
+      failure !== undefined && !wasDeclined && mayAskForSeparation({ failure, state, intent, datastore, group });
     if (failure && !lastResort) throw failure;
     // `SeparateRegion` would refuse the call, so people are not asked.
-    const second = lastResort ? secondSeparationDoubt(valueIfAnswered(look.group), subject) : undefined;
+    const second = lastResort ? secondSeparationDoubt(valueIfAnswered(group), subject) : undefined;
     if (second !== undefined)
       throw new SeparationNotCalled(withCode('SecondSeparation', `PlanChanged: ${second}; ${progress.detail}`));
     const detail = failure ? describeError(failure) : progress.detail;
@@ -107,7 +104,7 @@ export const checkPromotion =
   };
 
 /**
- * Why the new primary counts as empty: keys that it held at the last reading before the call are gone. Undefined
+ * Why the new primary counts as empty: keys that it held at the last check before the call are gone. Undefined
  * otherwise.
  */
 const whyEmpty = ({ touch, intent }: PromotionObservation, { assessment }: RunState, now: Date): string | undefined => {
@@ -126,8 +123,7 @@ const whyEmpty = ({ touch, intent }: PromotionObservation, { assessment }: RunSt
 const holdAgain = async ({ journal, clock }: Used, { run }: RunState): Promise<void> => {
   const owner = run.execution.id;
   if (await journal.setYielding(run.datastore, owner, false)) return;
-  const claim = newClaim(owner, clock.now());
-  if (!(await journal.claim(run.datastore, { claim, from: undefined })))
+  if (!(await journal.claim(run.datastore, { claim: newClaim(owner, clock.now()), from: undefined })))
     throw new ClaimLost(`another run took ${run.datastore} over while people were asked`);
 };
 

@@ -38,7 +38,7 @@ export const closeIncident =
     const { policy, replicationGroups } = datastoreOf(config, run.datastore);
     const others = Object.keys(replicationGroups).filter((other) => other !== region);
     const { told, failed } = await notifyAll(log, {
-      ...(shouldPage(state, outcome, policy) && { people: () => tellOutcome(ports, { state, outcome, others }) }),
+      ...(shouldPage(state, outcome, policy) && { people: () => pageOutcome(ports, { state, outcome, others }) }),
       machines: () => bus.emit({ type: 'Failover Closed', detail: { ...outcome, execution: run.execution.id } }),
       journal: async () => {
         if (isDeclined(state)) await journal.noteDecline(run.datastore, run.execution.id, closedAt);
@@ -88,7 +88,7 @@ const noteEnd = (journal: Ports['journal'], state: RunState, outcome: Outcome): 
 const isDeclined = ({ unapproved }: RunState): boolean => unapproved?.Error === 'ApprovalDeclined';
 
 /** The same reasons for a hold are told again every hour. What was done, and answers to people, are told at once. */
-const tellOutcome = async (
+const pageOutcome = async (
   ports: Used,
   { state, outcome, others }: { state: RunState; outcome: Outcome; others: readonly Region[] },
 ): Promise<void> => {
@@ -112,9 +112,8 @@ const tellOutcome = async (
     since: isDryRun(run) || wasServed ? undefined : evidence?.badSince,
     replaced: isHeld || wasServed || outcome.outcome === 'adopted' ? undefined : replaced,
     page: (outage, servedSince) => {
-      const over = servedSinceAssessment(servedSince, assessment);
       const service = availabilityAtClose(assessment, {
-        servedSince: over,
+        servedSince: servedSinceAssessment(servedSince, assessment),
         now: ports.clock.now(),
         heldBy: outcome.heldBy,
       });

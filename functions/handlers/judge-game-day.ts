@@ -31,10 +31,10 @@ export const judgeGameDay =
     const state =
       'execution' in input ? unopened(input, { home: gameDays?.home ?? region, away: region }) : input.state;
     const { day } = state;
-    const look = await ports.topology.readGroup(region, globalReplicationGroupId);
-    const view = valueIfAnswered(look);
+    const group = await ports.topology.readGroup(region, globalReplicationGroupId);
+    const view = valueIfAnswered(group);
     // If AWS throttles this call, the run counts that moved the primary home some seconds ago and wrote there.
-    const movedTo = look.outcome === 'refused' && state.movedHome?.isMoved ? day.home : undefined;
+    const movedTo = group.outcome === 'refused' && state.movedHome?.isMoved ? day.home : undefined;
     const report = reportOf(state, {
       criteria: gameDays?.criteria ?? { outage: 0 },
       primary: view ? onlyPrimary(view) : movedTo,

@@ -20,7 +20,7 @@ import { datastoreOf } from '../state/observation.ts';
  * How long a game day may last in addition to the soak. This is enough for two moves with several attempts, and for the
  * test of the alarm path.
  */
-const longestMs = 2 * hourMs;
+const maxExtraMs = 2 * hourMs;
 
 /**
  * Task state `OpenGameDay`: checks the request, and whether a game day may begin now. Changes nothing; may be retried.
@@ -59,7 +59,7 @@ export const openGameDay =
       away,
       execution,
       openedAt: now.toISOString(),
-      endsAt: new Date(now.getTime() + soak * minuteMs + longestMs).toISOString(),
+      endsAt: new Date(now.getTime() + soak * minuteMs + maxExtraMs).toISOString(),
       ...(held !== undefined && { held }),
     };
   };

@@ -10,7 +10,6 @@ import type { Datastore } from '../contract/config.ts';
 import type { Decision, Evidence } from '../contract/evidence.ts';
 import type { Promotion, Run } from '../contract/execution.ts';
 import type { Intent } from '../contract/journal.ts';
-import type { Region } from '../contract/region.ts';
 import { StepInput } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
 import { coveredBy, parseApproval, promotionProposed } from '../failover/approval.ts';
@@ -18,8 +17,7 @@ import { afterApproval, decide } from '../failover/decide.ts';
 import { promoteOnce, promotionOf } from '../failover/io/promote.ts';
 import { planChanged } from '../failover/recheck.ts';
 import { assess } from '../health/assess.ts';
-import type { EvidencePorts } from '../health/io/gather.ts';
-import { observeOutage } from '../health/io/gather.ts';
+import { type EvidencePorts, observeOutage } from '../health/io/gather.ts';
 import { maxMissingMs, missingMs } from '../health/replication.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
@@ -28,8 +26,7 @@ import { pageOnce } from '../paging/io/notify.ts';
 import { beganPage } from '../paging/pages/outage.ts';
 import type { Ports } from '../ports.ts';
 import { stopIfRedriven } from '../state/claim.ts';
-import type { Observation } from '../state/observation.ts';
-import { datastoreOf } from '../state/observation.ts';
+import { datastoreOf, type Observation } from '../state/observation.ts';
 
 type Used = EvidencePorts & Pick<Ports, 'log' | 'pager'>;
 
@@ -58,19 +55,18 @@ export const promoteRegion =
     const { changeSince, evidence: before } = state.assessment ?? {};
     const evidence = assess(observation, { ...run, changeSince, badSince: before?.badSince });
     const decision = decide(evidence, datastore.policy, ports.clock.now().getTime());
-    const look = { run, observation, evidence, decision, now: ports.clock.now() };
+    const recheck = { run, observation, evidence, decision, now: ports.clock.now() };
     const answer = state.approval === undefined ? undefined : parseApproval(state.approval);
-    const { kind, approval } = confirmed(look, answer, isOwn ? noted : undefined);
+    const { kind, approval } = confirmed(recheck, answer, isOwn ? noted : undefined);
     const intent = await promoteOnce(ports, { kind, approval, owner: run.execution.id, observation, evidence });
     const { calledAt } = intent;
+    const promotionSeconds = datastore.policy.promotion;
     if (kind === 'promote' && answer === undefined && run.trigger === 'automatic')
-      await tellThatItBegan(ports, { datastore, region, name: run.datastore, evidence, calledAt });
+      await pageBegan(ports, { datastore: run.datastore, region, evidence, calledAt, promotionSeconds });
     return promotionOf(intent, evidence.readAt);
   };
 
-/**
- * If only some seconds of the outage's duration are missing, this waits for them. Everything is read again afterwards.
- */
+/** Waits for the last seconds of the policy's `persistence`. Everything is read again afterwards. */
 const waitForTheRest = async (
   { clock }: Used,
   { state, datastore }: { state: StepInput['state']; datastore: Datastore },
@@ -80,31 +76,17 @@ const waitForTheRest = async (
   await clock.sleep(Math.min(missingMs(evidence, datastore, clock.now().getTime()), maxMissingMs));
 };
 
-/**
- * Tells people that the promotion began. Nobody waits for this page, because the promotion is under way. If the page
- * fails, `Reconcile` tells people.
- */
-const tellThatItBegan = async (
-  ports: Used,
-  facts: { datastore: Datastore; region: Region; name: string; evidence: Evidence; calledAt: string },
-): Promise<void> => {
-  const { datastore, region, name, evidence, calledAt } = facts;
+/** Nobody waits for this page, because the promotion is under way. If the page fails, `Reconcile` pages people. */
+const pageBegan = async (ports: Used, facts: Omit<Parameters<typeof beganPage>[0], 'outage'>): Promise<void> => {
+  const { datastore, evidence } = facts;
   const since = evidence.badSince ?? evidence.readAt;
-  const page = (outage = new Date(since).toISOString()) =>
-    beganPage({
-      datastore: name,
-      region,
-      outage,
-      evidence,
-      calledAt,
-      promotionSeconds: datastore.policy.promotion,
-    });
-  await pageOnce(ports, { datastore: name, topic: 'began', isAnswer: false, since, page }).catch((error: unknown) =>
+  const page = (outage = new Date(since).toISOString()) => beganPage({ ...facts, outage });
+  await pageOnce(ports, { datastore, topic: 'began', isAnswer: false, since, page }).catch((error: unknown) =>
     ports.log.warn('could not tell', { way: 'people', reason: String(error) }),
   );
 };
 
-interface SecondLook {
+interface Recheck {
   readonly run: Run;
   readonly observation: Observation;
   readonly evidence: Evidence;
@@ -118,9 +100,9 @@ interface Confirmed {
   readonly approval?: ApprovalRequest;
 }
 
-/** Whether the second reading still leads to what the first one decided, or to what people approved. */
+/** Whether the second check still leads to what the first one decided, or to what people approved. */
 const confirmed = (
-  { run, observation, evidence, decision, now }: SecondLook,
+  { run, observation, evidence, decision, now }: Recheck,
   answer: Approval | undefined,
   refused: Intent | undefined,
 ): Confirmed => {

@@ -22,7 +22,7 @@ type Used = Pick<Ports, 'clock' | 'functions' | 'journal' | 'parameters' | 'topo
 
 /**
  * Task state `PublishParameters`: publishes this Region under the run's epoch in its own Parameter Store. Then asks the
- * `Reconcile` of the other Regions to copy the record. May be retried.
+ * `Reconcile` of the other Regions to copy the parameter. May be retried.
  */
 export const publishParameters =
   (ports: Used, { config, region: here }: Settings) =>

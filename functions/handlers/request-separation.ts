@@ -1,20 +1,13 @@
-import * as z from 'zod';
+import type * as z from 'zod';
 import { journal } from '../aws/journal.ts';
 import { pager } from '../aws/pager.ts';
 import { InvalidRequest } from '../contract/errors.ts';
-import { Redrive, RunState, withRedrive } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
-import { requestApproval } from './request-approval.ts';
-
-/** The workflow's state, and the task token for the answer. */
-export const RequestSeparationInput = z.preprocess(
-  withRedrive,
-  z.object({ state: RunState, redrive: Redrive, token: z.string().min(1) }),
-);
+import { RequestApprovalInput, requestApproval } from './request-approval.ts';
 
 type Used = Pick<Ports, 'clock' | 'journal' | 'log' | 'pager'>;
 
@@ -26,11 +19,11 @@ type Used = Pick<Ports, 'clock' | 'journal' | 'log' | 'pager'>;
  */
 export const requestSeparation =
   (ports: Used, settings: Settings) =>
-  async ({ state, redrive, token }: z.infer<typeof RequestSeparationInput>): Promise<{ askedPeople: true }> => {
+  async ({ state, redrive, token }: z.infer<typeof RequestApprovalInput>): Promise<{ askedPeople: true }> => {
     if (!state.check?.lastResort)
       throw new InvalidRequest('state.check: no promotion came to an end that separation could follow');
     return requestApproval(ports, settings)({ state, redrive, action: 'separate', token });
   };
 
-export const requestSeparationStep = step(RequestSeparationInput, { clock, journal, log, pager }, requestSeparation);
+export const requestSeparationStep = step(RequestApprovalInput, { clock, journal, log, pager }, requestSeparation);
 export const handler = deployed(requestSeparationStep);

@@ -15,8 +15,7 @@ import { coveredBy, parseApproval, separationProposed } from '../failover/approv
 import { freshNow } from '../failover/recheck.ts';
 import { separationDoubt, withClientView } from '../failover/separation.ts';
 import { assess } from '../health/assess.ts';
-import type { EvidencePorts } from '../health/io/gather.ts';
-import { observeDatastore } from '../health/io/gather.ts';
+import { type EvidencePorts, observeDatastore } from '../health/io/gather.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';

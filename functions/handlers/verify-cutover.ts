@@ -16,8 +16,7 @@ import { valueIfAnswered } from '../shared/call-result.ts';
 import { errorMessage } from '../shared/errors.ts';
 import { stopIfRedriven } from '../state/claim.ts';
 import { touchCaches } from '../state/io/touch-caches.ts';
-import type { Subject } from '../state/observation.ts';
-import { datastoreOf } from '../state/observation.ts';
+import { datastoreOf, type Subject } from '../state/observation.ts';
 import { readRecord, sameRecord } from '../state/published-record.ts';
 import { asReported } from '../state/targets.ts';
 import { proveFence, renewFence } from '../switchover/io/fence.ts';
@@ -63,11 +62,11 @@ const writeThrough = async (
   { here, name, datastore }: Subject,
   published: PublishedEndpoint,
 ): Promise<void> => {
-  // The parameter holds exactly the record that this run built from ElastiCache's answer.
+  // The parameter holds exactly what this run built from ElastiCache's answer.
   const record = asReported(published);
-  const look = await touchCaches(ports, { here, name, datastore, record, ownRecord: record, beat: true });
-  const remote = valueIfAnswered(look)?.remote;
-  const why = look.outcome === 'answered' ? (remote?.refusal ?? remote?.detail ?? 'no answer') : look.detail;
+  const touched = await touchCaches(ports, { here, name, datastore, record, ownRecord: record, beat: true });
+  const remote = valueIfAnswered(touched)?.remote;
+  const why = touched.outcome === 'answered' ? (remote?.refusal ?? remote?.detail ?? 'no answer') : touched.detail;
   if (!remote?.wrote) throw new VerificationFailed(`a write through the published endpoint failed: ${why}`);
 };
 
@@ -75,7 +74,7 @@ const writeThrough = async (
  * How long to wait until the old primary has learned that it is a replica, which may be some seconds after the
  * promotion. Clients no longer wait at this point.
  */
-const mostWaitMs = 15_000;
+const maxWaitMs = 15_000;
 
 /**
  * Ends a switchover, after clients were led here. The old primary keeps its fence until it is a replica, because that
@@ -87,7 +86,7 @@ const endFence = async (
   { state: { check }, record }: { state: RunState; record: PublishedEndpoint },
 ): Promise<Fence | undefined> => {
   if (!check?.fence) return undefined;
-  const end = ports.clock.now().getTime() + mostWaitMs;
+  const end = ports.clock.now().getTime() + maxWaitMs;
   let fence = await renewFence(ports, subject, check.fence);
   while (fence.demotedAt === undefined && fence.broken === undefined && ports.clock.now().getTime() < end) {
     await ports.clock.sleep(1000);

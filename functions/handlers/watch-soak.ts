@@ -35,15 +35,15 @@ export const watchSoak =
     const until = soak?.until ?? new Date(now + minutes * minuteMs).toISOString();
     const published = valueIfAnswered(await readPublishedIn(ports, { region: here, name }));
     const record = published && (await checkPublished(ports, { name, datastore, record: published }));
-    const look = valueIfAnswered(await touchCaches(ports, { here, name, datastore, record }));
-    // Clients had to wait for the move, so their alarms count from the second reading on.
+    const touched = valueIfAnswered(await touchCaches(ports, { here, name, datastore, record }));
+    // Clients had to wait for the move, so their alarms count from the second check on.
     const alarm = soak && (await alarmOf(ports, datastore));
     return {
       isOver: alarm !== undefined || now >= Date.parse(until),
       until,
       pause: Math.max(60, Math.ceil((minutes * 60) / 1000)),
       writes: (soak?.writes ?? 0) + 1,
-      failed: (soak?.failed ?? 0) + (look?.remote?.wrote ? 0 : 1),
+      failed: (soak?.failed ?? 0) + (touched?.remote?.wrote ? 0 : 1),
       ...(alarm !== undefined && { alarm }),
     };
   };

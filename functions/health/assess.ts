@@ -15,8 +15,7 @@ import { assessClientAlarms } from './client-alarms.ts';
 import { assessPrimaryApi, assessTestWrite } from './confirmations.ts';
 import { badSinceOf } from './failing-since.ts';
 import { assessReplication, besideOwnWrites, copyArriving, hasWritableNode } from './replication.ts';
-import type { Situation } from './situation.ts';
-import { situationOf } from './situation.ts';
+import { type Situation, situationOf } from './situation.ts';
 
 /** The context of an assessment: the trigger, the waived guards, and the expected primary. */
 export type AssessmentContext = Pick<Run, 'trigger' | 'override' | 'expectedPrimary'> & {
@@ -24,17 +23,17 @@ export type AssessmentContext = Pick<Run, 'trigger' | 'override' | 'expectedPrim
   readonly trial?: Pick<Move, 'lag' | 'obstacle'> | undefined;
   /** The first instant at which this run saw the datastore changing. */
   readonly changeSince?: number | undefined;
-  /** When this run's series of bad readings began, according to its previous assessment. */
+  /** When this run's series of bad checks began, according to its previous assessment. */
   readonly badSince?: number | undefined;
 };
 
-/** Turns readings into the evidence for a decision. Pure and total. */
-export const assess = (observation: Observation, occasion: AssessmentContext): Evidence => {
+/** Turns an observation into the evidence for a decision. Pure and total. */
+export const assess = (observation: Observation, context: AssessmentContext): Evidence => {
   const { here, readAt, published } = observation;
   const record = valueIfAnswered(published.get(here));
-  const roles = assessRoles(observation, occasion.expectedPrimary ?? record?.primaryRegion);
+  const roles = assessRoles(observation, context.expectedPrimary ?? record?.primaryRegion);
   const change = changeInProgress(observation, roles.primary);
-  const badSince = badSinceOf(observation, occasion.badSince);
+  const badSince = badSinceOf(observation, context.badSince);
   const preferred = preferredTarget(observation);
   const lastPromotedAt = newestPromotion(observation);
   const preferredUnable = preferred && preferred !== here ? whyUnable(observation, preferred) : undefined;
@@ -53,11 +52,11 @@ export const assess = (observation: Observation, occasion: AssessmentContext): E
     readFrom: observation.readFrom,
     readAt,
     here,
-    trigger: occasion.trigger,
-    override: [...occasion.override],
+    trigger: context.trigger,
+    override: [...context.override],
     automation: observation.automation,
     ...(observation.switchNote !== undefined && { switchNote: observation.switchNote }),
-    roles: { ...roles, ...(occasion.expectedPrimary && { requested: occasion.expectedPrimary }) },
+    roles: { ...roles, ...(context.expectedPrimary && { requested: context.expectedPrimary }) },
     dataArriving: dataArriving(observation, roles),
     ...(badSince !== undefined && { badSince }),
     confirmations: [
@@ -66,25 +65,25 @@ export const assess = (observation: Observation, occasion: AssessmentContext): E
       assessClientAlarms(observation),
     ],
     target: assessCandidate(observation),
-    ...(change !== undefined && { change: { status: change, since: occasion.changeSince ?? readAt } }),
+    ...(change !== undefined && { change: { status: change, since: context.changeSince ?? readAt } }),
     ...(preferred && { preferred }),
     ...(preferredUnable && { preferredUnable }),
     ...(unjournaled && { unjournaled }),
     ...(separated && { separated }),
     ...(lastPromotedAt !== undefined && { lastPromotedAt }),
     ...(acknowledgement && { acknowledgement }),
-    ...(occasion.trigger === 'planned' && { move: { dark: darkMembers(observation), ...occasion.trial } }),
+    ...(context.trigger === 'planned' && { move: { dark: darkMembers(observation), ...context.trial } }),
     ...(highest && { highestEpoch: highest }),
     ...(proposed && { proposedEpoch: proposed }),
   };
 };
 
 /**
- * Member Regions whose API does not answer. A Region that was taken out of the Global Datastore, and that nobody sees as
- * a member any more, does not count: its API will never show the group again.
+ * Member Regions whose API does not answer. A Region that was taken out of the Global Datastore, and that nobody sees
+ * as a member any more, does not count: its API will never show the group again.
  */
 export const darkMembers = ({ groups }: Observation): Region[] => {
-  const views = [...groups.values()].flatMap((look) => valueIfAnswered(look) ?? []);
+  const views = [...groups.values()].flatMap((result) => valueIfAnswered(result) ?? []);
   const isMember = (region: Region): boolean =>
     views.length === 0 || views.some(({ members }) => members.some((member) => member.region === region));
   return [...groups].flatMap(([region, { outcome }]) => (outcome !== 'answered' && isMember(region) ? [region] : []));
@@ -114,25 +113,25 @@ const changeInProgress = ({ here, groups, witness }: Observation, primary: Regio
   const seenByWitness = primary === undefined ? undefined : valueIfAnswered(witness.get(primary))?.status;
   return [
     valueIfAnswered(groups.get(here))?.status,
-    ...[...groups.values()].map((look) => valueIfAnswered(look)?.status),
+    ...[...groups.values()].map((result) => valueIfAnswered(result)?.status),
     seenByWitness === 'snapshotting' ? undefined : seenByWitness,
   ].find((status) => status !== undefined && status !== 'available');
 };
 
 const newestPromotion = ({ published }: Observation): number | undefined => {
   const times = [...published.values()]
-    .flatMap((look) => valueIfAnswered(look)?.promotedAt ?? [])
+    .flatMap((result) => valueIfAnswered(result)?.promotedAt ?? [])
     .map((text) => Date.parse(text));
   return times.length > 0 ? Math.max(...times) : undefined;
 };
 
-/** What one turn of `Reconcile` found, assessed as for an automatic failover run. */
+/** What one pass of `Reconcile` found, assessed as for an automatic failover run. */
 export interface Assessed {
   readonly evidence: Evidence;
   readonly situation: Situation;
 }
 
-/** Assesses readings outside a failover run. `memory` is what `Reconcile` remembers. Pure and total. */
+/** Assesses an observation outside a failover run. `memory` is what `Reconcile` remembers. Pure and total. */
 export const assessObservation = (observation: Observation, memory: ReconcileMemory | undefined): Assessed => {
   const evidence = assess(
     { ...observation, memory },

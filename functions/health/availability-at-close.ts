@@ -1,7 +1,8 @@
+import type { Evidence } from '../contract/evidence.ts';
 import type { Assessment, Outcome } from '../contract/execution.ts';
 import { minuteMs, timeOf } from '../shared/time.ts';
-import type { Availability } from './availability.ts';
-import { availabilityFromEvidence } from './availability.ts';
+import { type Availability, availabilityFromEvidence } from './availability.ts';
+import { verdictOf } from './confirmations.ts';
 
 /**
  * The greatest age of an assessment that can say whether clients are served. An older one proves nothing, because the
@@ -43,19 +44,18 @@ export const availabilityAtClose = (
   if (assessment === undefined) return { state: 'unknown', detail: 'this run did not look' };
   // Whoever took the claim may have published another primary since the assessment.
   return heldBy !== 'ClaimLost' && ageMs(assessment, now) < freshMs
-    ? unlessUnpublished(unlessCutOff(availabilityFromEvidence(assessment.evidence), assessment), assessment)
+    ? availabilityOf(assessment.evidence)
     : { state: 'unknown', detail: `this run last looked at ${timeOf(Date.parse(assessment.assessedAt))}` };
 };
 
-/** If this Region publishes no record, clients that read only its parameter find no primary. */
-const unlessUnpublished = (service: Availability, { evidence: { roles, here } }: Assessment): Availability =>
-  service.state === 'served' && roles.expected === undefined ? { ...service, misled: [here] } : service;
-
-/** A test write that just failed is stronger evidence than data that arrived before it. */
-const unlessCutOff = (
-  service: Availability,
-  { evidence: { confirmations, dataArriving, here } }: Assessment,
-): Availability =>
-  service.state === 'served' && confirmations.some(({ by, verdict }) => by === 'ownReach' && verdict === 'down')
-    ? { state: 'unknown', detail: `a write from ${here} just failed, and ${dataArriving.detail}` }
-    : service;
+/** What the evidence shows, with two reservations if it shows that clients are served. */
+const availabilityOf = (evidence: Evidence): Availability => {
+  const { roles, dataArriving, here } = evidence;
+  const found = availabilityFromEvidence(evidence);
+  if (found.state !== 'served') return found;
+  // A test write that just failed is stronger evidence than data that arrived before it.
+  if (verdictOf(evidence, 'ownReach') === 'down')
+    return { state: 'unknown', detail: `a write from ${here} just failed, and ${dataArriving.detail}` };
+  // If this Region has no parameter, clients that read only this Region find no primary.
+  return roles.expected === undefined ? { ...found, misled: [here] } : found;
+};

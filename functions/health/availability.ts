@@ -5,6 +5,7 @@ import { isLoginRefusal } from '../shared/redis-errors.ts';
 import type { Observation } from '../state/observation.ts';
 import { noWrites, takesWrites, untriedWrites } from '../state/own-region.ts';
 import { highestRecord, hostsOf, isGarbled } from '../state/published-record.ts';
+import { verdictOf } from './confirmations.ts';
 import { hasWritableNode } from './replication.ts';
 
 /**
@@ -25,7 +26,7 @@ export interface Availability {
   readonly isDoubtful?: boolean;
 }
 
-/** The evidence of one assessment, and the Region to which the record with the highest epoch directs clients. */
+/** The evidence of one assessment, and the Region to which the parameter with the highest epoch directs clients. */
 interface Seen {
   readonly evidence: Evidence;
   readonly published: Region | undefined;
@@ -40,87 +41,101 @@ const unknown = (detail: string): Availability => ({ state: 'unknown', detail })
  * data that arrives from the published Region.
  */
 export const availabilityFromObservation = (observation: Observation, facts: Seen): Availability => {
-  const service = seenBy(observation, facts);
-  const misled = service.state === 'served' ? misledBy(observation, facts.published) : [];
-  return misled.length > 0 ? { ...service, misled } : service;
+  const found = ofPublished(observation, facts);
+  const misled = found.state === 'served' ? misledBy(observation, facts.published) : [];
+  return misled.length > 0 ? { ...found, misled } : found;
 };
 
 /**
- * Regions that lead their clients elsewhere, and this Region if it publishes no record. Another Region without a record
- * may not be deployed yet.
+ * Regions that lead their clients elsewhere, and this Region if it publishes no parameter. Another Region without a
+ * parameter may not be deployed yet.
  */
-const misledBy = ({ published: records, here }: Observation, published: Region | undefined): readonly Region[] =>
-  [...records].flatMap(([region, look]) => {
-    const lead = valueIfAnswered(look)?.primaryRegion;
-    const isLost = region === here && published !== undefined && (look.outcome === 'answered' || isGarbled(look));
+const misledBy = ({ published: parameters, here }: Observation, published: Region | undefined): readonly Region[] =>
+  [...parameters].flatMap(([region, result]) => {
+    const lead = valueIfAnswered(result)?.primaryRegion;
+    const isLost = region === here && published !== undefined && (result.outcome === 'answered' || isGarbled(result));
     return lead === published || (lead === undefined && !isLost) ? [] : [region];
   });
 
 /**
- * The primary's Region, if its own record is missing or unreadable and the other records name another Region. Clients
- * may have got the right endpoint from that record before.
+ * The primary's Region, if its own parameter is missing or unreadable and the other parameters name another Region.
+ * Clients may have got the right endpoint from that parameter before.
  */
 const unreadPrimary = (
-  { published: records, here }: Observation,
+  { published: parameters, here }: Observation,
   { evidence, published }: Seen,
 ): Region | undefined => {
   const { primary } = evidence.roles;
   // After a separation, clients do not belong to the primary of what remains.
   if (primary === undefined || primary === published || evidence.separated !== undefined) return undefined;
   // While nothing is published yet, nobody is led elsewhere. The primary's own Region tells people what is missing.
-  if (published === undefined && primary !== here && records.get(primary)?.outcome === 'answered') return undefined;
-  return valueIfAnswered(records.get(primary)) === undefined ? primary : undefined;
+  if (published === undefined && primary !== here && parameters.get(primary)?.outcome === 'answered') return undefined;
+  return valueIfAnswered(parameters.get(primary)) === undefined ? primary : undefined;
 };
 
-const seenBy = (observation: Observation, { evidence, published }: Seen): Availability => {
-  const { here, touch, groups, lead } = observation;
-  const remote = valueIfAnswered(touch)?.remote;
-  const unread = unreadPrimary(observation, { evidence, published });
+const ofPublished = (observation: Observation, facts: Seen): Availability => {
+  const { here, lead } = observation;
+  const { evidence, published } = facts;
+  const unread = unreadPrimary(observation, facts);
   // This Region's view of the roles may be stale. A write to the published primary is newer evidence.
   if (unread !== undefined && !lead?.wrote)
     return unknown(`ElastiCache here shows ${unread} as the primary, and its parameter is missing or cannot be read`);
-  if (published === here) {
-    if (takesWrites(observation)) return served(`every shard of ${here} takes writes`);
-    if (remote?.wrote) return served(`${here} takes writes where clients are led`);
-    if (remote === undefined && evidence.roles.here === 'SECONDARY' && hasWritableNode(observation))
-      return unknown(`ElastiCache shows ${here} as a secondary, its nodes are not demoted yet, and no write was tried`);
-    if (evidence.roles.here === 'SECONDARY')
-      return unlessRecord(observation, `they are led to ${here}, which is a secondary now`);
-    if (untriedWrites(observation) !== undefined) return unknown(noWrites(observation));
-    return { ...unserved(noWrites(observation)), ...(evidence.roles.disagree.length > 0 && { where: here }) };
-  }
-  // The test write used the endpoint in this Region's own record. The record with the highest epoch names another
-  // Region, so the write proves nothing about the clients there.
+  if (published === here) return ofOwnCache(observation, evidence);
+  const isBehind =
+    published !== undefined && published !== valueIfAnswered(observation.published.get(here))?.primaryRegion;
+  return isBehind ? ofNewerParameter(observation, { evidence, published }) : ofOtherRegion(observation, facts);
+};
+
+/** Clients are led to this Region. */
+const ofOwnCache = (observation: Observation, { here, roles }: Evidence): Availability => {
+  const remote = valueIfAnswered(observation.touch)?.remote;
+  if (takesWrites(observation)) return served(`every shard of ${here} takes writes`);
+  if (remote?.wrote) return served(`${here} takes writes where clients are led`);
+  if (remote === undefined && roles.here === 'SECONDARY' && hasWritableNode(observation))
+    return unknown(`ElastiCache shows ${here} as a secondary, its nodes are not demoted yet, and no write was tried`);
+  if (roles.here === 'SECONDARY') return unlessRecord(observation, `they are led to ${here}, which is a secondary now`);
+  if (untriedWrites(observation) !== undefined) return unknown(noWrites(observation));
+  return { ...unserved(noWrites(observation)), ...(roles.disagree.length > 0 && { where: here }) };
+};
+
+/**
+ * The parameter with the highest epoch names another primary than this Region's own. The usual test write used the own
+ * parameter, so it proves nothing about the clients of that primary.
+ */
+const ofNewerParameter = (observation: Observation, facts: Seen & { readonly published: Region }): Availability => {
+  const { here, groups, lead } = observation;
+  const { published } = facts;
+  const { roles, badSince, dataArriving } = facts.evidence;
+  if (lead?.wrote) return served(`${published} takes writes from ${here}`);
+  if (refusesClients(lead)) return unlessRecord(observation, `${published} answers ${lead?.refusal} to a write`);
+  if (roles.primary !== undefined && roles.primary !== published)
+    return unknown(`clients are led to ${published}, and the primary is ${roles.primary}`);
   const ownLead = valueIfAnswered(observation.published.get(here))?.primaryRegion;
-  if (published !== undefined && ownLead !== published) {
-    if (lead?.wrote) return served(`${published} takes writes from ${here}`);
-    if (refusesClients(lead)) return unlessRecord(observation, `${published} answers ${lead?.refusal} to a write`);
-    const { primary } = evidence.roles;
-    if (primary !== undefined && primary !== published)
-      return unknown(`clients are led to ${published}, and the primary is ${primary}`);
-    const behind = ownLead === undefined ? '' : `, though ${here} still leads its own clients to ${ownLead}`;
-    if (evidence.badSince !== undefined || evidence.dataArriving.verdict !== 'arriving')
-      return unknown(`${published} is published, and ${evidence.dataArriving.detail}${behind}`);
-    const isDoubtful = groups.get(published)?.outcome === 'dark';
-    return isDoubtful
-      ? { ...served(`${evidence.dataArriving.detail}, and the API of ${published} does not answer`), isDoubtful }
-      : served(`data arrives from ${published}`);
-  }
+  const behind = ownLead === undefined ? '' : `, though ${here} still leads its own clients to ${ownLead}`;
+  if (badSince !== undefined || dataArriving.verdict !== 'arriving')
+    return unknown(`${published} is published, and ${dataArriving.detail}${behind}`);
+  return groups.get(published)?.outcome === 'dark'
+    ? { ...served(`${dataArriving.detail}, and the API of ${published} does not answer`), isDoubtful: true }
+    : served(`data arrives from ${published}`);
+};
+
+/** This Region's own parameter leads clients to another Region, or nothing is published. */
+const ofOtherRegion = (observation: Observation, { evidence, published }: Seen): Availability => {
+  const { here, touch, groups } = observation;
+  const { roles, dataArriving } = evidence;
+  const remote = valueIfAnswered(touch)?.remote;
   if (remote?.wrote) return served(`${published} takes writes from ${here}`);
   if (refusesClients(remote)) return unlessRecord(observation, `${published} answers ${remote?.refusal} to a write`);
   // During a promotion, the role that ElastiCache shows and the role of the nodes change at different times.
-  if (evidence.roles.here !== 'PRIMARY' && hasWritableNode(observation))
+  if (roles.here !== 'PRIMARY' && hasWritableNode(observation))
     return unknown(`${here} is becoming the primary, and ElastiCache does not show it yet`);
-  const seen = availabilityFromEvidence(evidence);
-  const primary = published ?? evidence.roles.primary ?? here;
-  const isOwnData = evidence.roles.here === 'PRIMARY';
-  // No other Region was asked whether the primary answers there. This Region's own API may fail beside a healthy cache.
-  return seen.state !== 'served' && primary !== here && groups.get(primary)?.outcome === 'dark'
-    ? {
-        ...unserved(`${primary} does not answer${isOwnData ? '' : `, and ${evidence.dataArriving.detail}`}`),
-        where: here,
-      }
-    : seen;
+  const found = availabilityFromEvidence(evidence);
+  const primary = published ?? roles.primary ?? here;
+  // This Region's own API may fail beside a healthy cache.
+  if (found.state === 'served' || primary === here || groups.get(primary)?.outcome !== 'dark') return found;
+  // No other Region was asked whether the primary answers there.
+  const data = roles.here === 'PRIMARY' ? '' : `, and ${dataArriving.detail}`;
+  return { ...unserved(`${primary} does not answer${data}`), where: here };
 };
 
 /**
@@ -141,25 +156,20 @@ const unlessRecord = (observation: Observation, detail: string): Availability =>
  * Whether the primary refuses the writes of clients. A refused login of ours does not count, because clients may use
  * another one.
  */
-const refusesClients = (look: { readonly refusal?: string | undefined } | undefined): boolean =>
-  look?.refusal !== undefined && !isLoginRefusal(look.refusal);
+const refusesClients = (write: { readonly refusal?: string | undefined } | undefined): boolean =>
+  write?.refusal !== undefined && !isLoginRefusal(write.refusal);
 
 /** Like `availabilityFromObservation`, but based on the evidence alone, which is all that later steps of a run have. */
-export const availabilityFromEvidence = ({
-  roles,
-  here,
-  dataArriving,
-  badSince,
-  confirmations,
-}: Pick<Evidence, 'roles' | 'here' | 'dataArriving' | 'badSince' | 'confirmations'>): Availability => {
+export const availabilityFromEvidence = (
+  evidence: Pick<Evidence, 'roles' | 'here' | 'dataArriving' | 'badSince' | 'confirmations'>,
+): Availability => {
+  const { roles, here, dataArriving, badSince, confirmations } = evidence;
   const primary = roles.primary ?? 'the primary';
   // Other Regions may direct their clients correctly. If the request names an expected primary, `expected` is that
   // Region, and the published one is unknown here.
   const published = roles.requested === undefined ? roles.expected : undefined;
   if (roles.primary !== undefined && published !== undefined && published !== roles.primary)
     return unknown(`${here} leads them to ${published}, and the primary is ${primary}`);
-  const says = (who: Confirmation['by'], what: Confirmation['verdict']): boolean =>
-    confirmations.some(({ by, verdict }) => by === who && verdict === what);
   const coded = (wanted: Confirmation['code']) => confirmations.find(({ code }) => code === wanted);
   const refused = coded('WritesRefused');
   if (refused && roles.requested !== undefined && dataArriving.verdict === 'arriving')
@@ -167,7 +177,7 @@ export const availabilityFromEvidence = ({
   if (refused && roles.primary === undefined)
     return unknown(`${refused.detail}, and ${here} cannot see whether another Region has taken over`);
   if (refused) return unserved(refused.detail);
-  const isReached = says('ownReach', 'up') && !coded('LoginRefused');
+  const isReached = verdictOf(evidence, 'ownReach') === 'up' && !coded('LoginRefused');
   if (roles.here === 'PRIMARY')
     return isReached ? served(`${here} takes writes`) : unknown(`${here} is the primary, and no write was tried`);
   if (badSince === undefined && isReached) return served(`${primary} answers ${here}`);
@@ -175,7 +185,7 @@ export const availabilityFromEvidence = ({
   if (badSince === undefined && dataArriving.verdict !== 'stopped') return unknown(dataArriving.detail);
   const isUp = confirmations.some(({ verdict }) => verdict === 'up');
   // Replication alone may be broken, or replication and an API. If no test write was tried, the client alarms count.
-  const isOnlyApi = says('clientView', 'up') && !says('ownReach', 'down');
+  const isOnlyApi = verdictOf(evidence, 'clientView') === 'up' && verdictOf(evidence, 'ownReach') !== 'down';
   if (isUp && (isOnlyApi || !confirmations.some(({ verdict }) => verdict === 'down')))
     return unknown(`${dataArriving.detail}, and no write to ${primary} was tried from ${here}`);
   const silent = coded('LoginRefused')?.detail ?? `${primary} does not answer ${here}`;

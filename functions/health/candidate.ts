@@ -77,7 +77,7 @@ const holdsNoData = ({ keys, lacksTimestamp }: ShardReading): boolean =>
   keys !== undefined && keys <= (lacksTimestamp ? 1 : 2);
 
 /** The shortest time between two heartbeats of `Probe`. */
-const leastBeatMs = 5000;
+const minBeatMs = 5000;
 
 /**
  * Evidence that a new primary has lost its keys since its promotion was called. Undefined if it has not. A new primary
@@ -89,7 +89,7 @@ export const lostKeys = (
   shards: readonly ShardReading[],
   { calledAt, now }: { readonly calledAt: string; readonly now: number },
 ): string | undefined => {
-  const newBeats = 2 + (now - Date.parse(calledAt)) / leastBeatMs;
+  const newBeats = 2 + (now - Date.parse(calledAt)) / minBeatMs;
   const isKept = shards.length > 0 && shards.every(({ heartbeat }) => (heartbeat?.count ?? 0) > newBeats);
   return isKept ? undefined : keyFaults(shards).find(({ code }) => code === 'NoKeys')?.detail;
 };
@@ -117,7 +117,7 @@ export const preferredTarget = ({
   groups,
   datastore,
 }: Pick<Observation, 'groups' | 'datastore'>): Region | undefined => {
-  const views = [...groups.values()].map((look) => valueIfAnswered(look));
+  const views = [...groups.values()].map((result) => valueIfAnswered(result));
   return datastore.preference.find((region) => views.some((view) => memberOf(view, region)?.role === 'SECONDARY'));
 };
 
@@ -127,10 +127,10 @@ export const preferredTarget = ({
  * behind it.
  */
 export const whyUnable = ({ here, groups, witness }: Observation, preferred: Region): string | undefined => {
-  const look = groups.get(preferred);
-  const views = [valueIfAnswered(groups.get(here)), look && valueIfAnswered(look)];
-  const status = views.map((view) => memberOf(view, preferred)?.status).find((word) => word && word !== 'associated');
+  const result = groups.get(preferred);
+  const views = [valueIfAnswered(groups.get(here)), result && valueIfAnswered(result)];
+  const status = views.map((view) => memberOf(view, preferred)?.status).find((each) => each && each !== 'associated');
   if (status) return `it is unfit: its membership is ${status}`;
-  const isDark = look?.outcome === 'dark' && valueIfAnswered(witness.get(preferred))?.api === 'dark';
+  const isDark = result?.outcome === 'dark' && valueIfAnswered(witness.get(preferred))?.api === 'dark';
   return isDark ? 'it is dark from here and from the witness' : undefined;
 };

@@ -1,4 +1,4 @@
-import type { Confirmation } from '../contract/evidence.ts';
+import type { Confirmation, Evidence, Verdict } from '../contract/evidence.ts';
 import type { Region } from '../contract/region.ts';
 import type { TouchAnswer } from '../contract/touch.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
@@ -6,13 +6,11 @@ import { isLoginRefusal } from '../shared/redis-errors.ts';
 import type { Observation } from '../state/observation.ts';
 import { isWithinDay } from './failing-since.ts';
 
-const ownReach = (verdict: Confirmation['verdict'], detail: string, code?: Confirmation['code']): Confirmation => ({
-  by: 'ownReach',
-  verdict,
-  outside: false,
-  ...(code && { code }),
-  detail,
-});
+/** The verdict of one source. Undefined if that source was not asked. */
+export const verdictOf = (
+  { confirmations }: Pick<Evidence, 'confirmations'>,
+  source: Confirmation['by'],
+): Verdict | undefined => confirmations.find(({ by }) => by === source)?.verdict;
 
 /**
  * Whether test writes from this network still reach the published primary. The verdict is `unknown` if there is no
@@ -41,28 +39,9 @@ export const assessTestWrite = (
   return ownReach('unknown', remote?.detail ?? 'no primary is published here', remote?.code);
 };
 
-/** The published primary answers, and yet not every shard took the write. */
-const unwritten = ({ refusal, cutShort, detail }: NonNullable<TouchAnswer['remote']>): Confirmation => {
-  if (isLoginRefusal(refusal))
-    return ownReach('up', `the published primary refuses the login of TouchCache: ${refusal}`, 'LoginRefused');
-  if (cutShort && !refusal)
-    return ownReach('up', `some shards of the published primary took a write before the time ended: ${detail}`);
-  const why = refusal ?? (detail && `in part: ${detail}`);
-  return why
-    ? ownReach('up', `the published primary answers ${why}`, 'WritesRefused')
-    : ownReach('up', 'the published primary answers');
-};
-
-const primaryApi = (verdict: Confirmation['verdict'], detail: string): Confirmation => ({
-  by: 'primaryApi',
-  verdict,
-  outside: true,
-  detail,
-});
-
 /**
  * Whether the ElastiCache API of the primary Region is dark from here and from the witness Region. Each observer must
- * get an answer from the same API in its own Region, or its word does not count.
+ * get an answer from the same API in its own Region, or its report does not count.
  */
 export const assessPrimaryApi = ({ groups, witness, here }: Observation, primary: Region | undefined): Confirmation => {
   const fromHere = primary === undefined || primary === here ? undefined : groups.get(primary);
@@ -77,3 +56,30 @@ export const assessPrimaryApi = ({ groups, witness, here }: Observation, primary
     return primaryApi('unknown', `dark from here, the witness says ${fromWitness?.detail ?? 'nothing'}`);
   return primaryApi('down', 'dark from here and from the witness');
 };
+
+const ownReach = (verdict: Verdict, detail: string, code?: Confirmation['code']): Confirmation => ({
+  by: 'ownReach',
+  verdict,
+  outside: false,
+  ...(code && { code }),
+  detail,
+});
+
+/** The published primary answers, and yet not every shard took the write. */
+const unwritten = ({ refusal, cutShort, detail }: NonNullable<TouchAnswer['remote']>): Confirmation => {
+  if (isLoginRefusal(refusal))
+    return ownReach('up', `the published primary refuses the login of TouchCache: ${refusal}`, 'LoginRefused');
+  if (cutShort && !refusal)
+    return ownReach('up', `some shards of the published primary took a write before the time ended: ${detail}`);
+  const why = refusal ?? (detail && `in part: ${detail}`);
+  return why
+    ? ownReach('up', `the published primary answers ${why}`, 'WritesRefused')
+    : ownReach('up', 'the published primary answers');
+};
+
+const primaryApi = (verdict: Verdict, detail: string): Confirmation => ({
+  by: 'primaryApi',
+  verdict,
+  outside: true,
+  detail,
+});

@@ -1,8 +1,7 @@
-import { probeIntervalSeconds } from '../contract/policy.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import type { Observation } from '../state/observation.ts';
 import { failedFrom, servedAfter } from './client-alarms.ts';
-import { lostRunMs } from './heartbeat.ts';
+import { lostRunMs, probeIntervalMs } from './heartbeat.ts';
 import { quietWindowMs } from './replication.ts';
 
 /**
@@ -44,7 +43,7 @@ export const lossBound = (observation: Observation): Loss | undefined => {
   const beats = probe?.shards.map(({ heartbeatMovedAt }) => heartbeatMovedAt) ?? [];
   const known = beats.filter((at) => at !== undefined);
   if (probe?.lastDelayMs === undefined || beats.length === 0 || known.length < beats.length) return undefined;
-  const oneRunMs = lostRunMs(probeIntervalSeconds[observation.datastore.profile] * 1000);
+  const oneRunMs = lostRunMs(probeIntervalMs(observation.datastore));
   // The `Probe` in the primary's Region writes the heartbeats, and may lose one run. A moving offset then shows that
   // data still arrived. After more than one lost run, nobody knows how late the data arrived.
   const movedAt = Math.min(
@@ -54,7 +53,7 @@ export const lossBound = (observation: Observation): Loss | undefined => {
   );
   const reachedAt = valueIfAnswered(touch)?.remote?.wrote ? readAt : (probe.primaryReachedAt ?? movedAt);
   const reachedMs = beyond(stallWindowMs(observation), reachedAt - movedAt);
-  // If this Region took no readings for a while, for example because it was down itself, the primary may have served
+  // If this Region made no checks for a while, for example because it was down itself, the primary may have served
   // clients until they failed or until it was found gone.
   const pauseMs = Math.max(stallWindowMs(observation), oneRunMs);
   const goneAt = Math.min(probe.badSince ?? movedAt, failedFrom(observation, movedAt) ?? Number.POSITIVE_INFINITY);

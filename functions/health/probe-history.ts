@@ -2,34 +2,34 @@ import type { ProbeMemory } from '../contract/journal.ts';
 import type { ShardReading, TouchAnswer } from '../contract/touch.ts';
 import type { CallResult } from '../ports.ts';
 import { isSameStreak, wasOpen } from './failing-since.ts';
-import { cameSince, hasMoved, heartbeatDelay, rememberNode } from './heartbeat.ts';
+import { cameSince, hasMoved, heartbeatDelay, memoryOf, rememberNode } from './heartbeat.ts';
 
 /**
- * What `Probe` remembers after a reading. Pure.
+ * What `Probe` remembers after a check. Pure.
  *
- * A reading is bad if this Region's cache was readable, nothing moved on any shard, and no test write reached the
- * primary. `badSince` is when the current, uninterrupted series of readings without any sign of the primary began. A
- * sign of the primary ends the series, and so does a long time without readings. A reading that could not read this
- * Region's cache does not end it: the next complete reading shows what arrived meanwhile, and only a bad reading counts
+ * A check is bad if this Region's cache was readable, nothing moved on any shard, and no test write reached the
+ * primary. `badSince` is when the current, uninterrupted series of checks without any sign of the primary began. A
+ * sign of the primary ends the series, and so does a long time without checks. A check that could not read this
+ * Region's cache does not end it: the next complete check shows what arrived meanwhile, and only a bad check counts
  * for a promotion.
  */
 export const rememberCheck = (
   before: ProbeMemory | undefined,
-  look: {
+  check: {
     readonly datastore: string;
     readonly role: ProbeMemory['role'];
     readonly answer: TouchAnswer | undefined;
     readonly at: number;
-    /** The time between two readings, according to the profile. */
+    /** The time between two checks, according to the profile. */
     readonly intervalMs: number;
   },
 ): ProbeMemory => {
-  const { datastore, role, answer, at, intervalMs } = look;
+  const { datastore, role, answer, at, intervalMs } = check;
   const shards = answer?.local?.shards ?? [];
-  const delays = shards.flatMap((shard) => heartbeatDelay(before, shard, look) ?? []);
+  const delays = shards.flatMap((shard) => heartbeatDelay(before, shard, check) ?? []);
   const lastDelayMs = delays.length > 0 ? Math.max(...delays) : before?.lastDelayMs;
   const primaryReachedAt = answer?.remote?.wrote ? at : before?.primaryReachedAt;
-  const verdict = role === 'SECONDARY' ? verdictOf(before, look) : role === 'PRIMARY' ? 'good' : 'unknown';
+  const verdict = role === 'SECONDARY' ? verdictOf(before, check) : role === 'PRIMARY' ? 'good' : 'unknown';
   const isUnbroken = before !== undefined && isSameStreak(at - before.lookedAt, intervalMs);
   const row = isUnbroken ? before.badSince : undefined;
   const isCutOff = answer?.remote?.reach === 'unreachable' && before !== undefined && wasOpen(before, intervalMs);
@@ -52,9 +52,6 @@ export const rememberCheck = (
   };
 };
 
-const memoryOf = (before: ProbeMemory | undefined, { shard }: ShardReading) =>
-  before?.shards.find((memory) => memory.shard === shard);
-
 const verdictOf = (
   before: ProbeMemory | undefined,
   { answer, at }: { readonly answer: TouchAnswer | undefined; readonly at: number },
@@ -71,10 +68,10 @@ const verdictOf = (
 };
 
 /**
- * Why a reading of `Probe` was blind, in words. Undefined if the reading was complete. While this Region is SECONDARY,
- * every shard must show a heartbeat, its replication offset and the number of its keys. While it is PRIMARY, every shard
- * must accept a heartbeat. With less, `Probe` could not detect an outage, or no run could end it, and nothing else would
- * report that.
+ * Why a check of `Probe` was blind, in words. Undefined if the check was complete. While this Region is SECONDARY,
+ * every shard must show a heartbeat, its replication offset and the number of its keys. While it is PRIMARY, every
+ * shard must accept a heartbeat. With less, `Probe` could not detect an outage, or no run could end it, and nothing
+ * else would report that.
  *
  * A cache that cannot be reached at all is a finding and no blindness. `Reconcile` pages it, and pages its end too.
  */
@@ -87,9 +84,9 @@ export const blindness = (role: ProbeMemory['role'], touch: CallResult<TouchAnsw
   if (local.reach !== 'alive' || local.shards.length === 0)
     return `this Region's cache does not answer: ${local.detail ?? local.reach}`;
 
-  for (const look of local.shards) {
-    const flaw = role === 'PRIMARY' ? notTaken(look) : notShown(look);
-    if (flaw) return `shard ${look.shard} ${flaw}: ${look.refusal ?? local.detail ?? 'without a reason'}`;
+  for (const shard of local.shards) {
+    const flaw = role === 'PRIMARY' ? notTaken(shard) : notShown(shard);
+    if (flaw) return `shard ${shard.shard} ${flaw}: ${shard.refusal ?? local.detail ?? 'without a reason'}`;
   }
   return undefined;
 };

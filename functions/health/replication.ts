@@ -1,14 +1,13 @@
 import type { Datastore } from '../contract/config.ts';
 import type { Evidence } from '../contract/evidence.ts';
-import type { ProbeMemory, ShardMemory } from '../contract/journal.ts';
-import { probeIntervalSeconds } from '../contract/policy.ts';
+import type { ProbeMemory } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
 import type { ShardReading } from '../contract/touch.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { durationOf } from '../shared/time.ts';
 import type { Observation } from '../state/observation.ts';
 import { isWithinDay } from './failing-since.ts';
-import { hasMoved, isWritable } from './heartbeat.ts';
+import { hasMoved, isWritable, memoryOf, probeIntervalMs } from './heartbeat.ts';
 
 /** A replication lag below this value shows that data arrives, if no better evidence exists. */
 const lowLagSeconds = 5;
@@ -17,10 +16,9 @@ type DataArriving = Evidence['dataArriving'];
 
 /**
  * How long nothing may move before data counts as stopped, in milliseconds. On an idle cache, only heartbeats move. The
- * policy's `persistence` is checked separately, from the first bad reading on.
+ * policy's `persistence` is checked separately, from the first bad check on.
  */
-export const quietWindowMs = ({ profile }: Pick<Datastore, 'profile'>): number =>
-  2 * probeIntervalSeconds[profile] * 1000;
+export const quietWindowMs = (datastore: Pick<Datastore, 'profile'>): number => 2 * probeIntervalMs(datastore);
 
 /**
  * Whether data still arrives from the primary. `stopped` needs proof on every shard: the shard can be read now, its
@@ -35,10 +33,8 @@ export const assessReplication = (
   if (shards.length === 0) return unknown("this Region's cache could not be read");
   if (!probe) return unknown('what Probe saw here is not known');
 
-  const judged = shards.map((shard) => ({ shard, lastMovedAt: lastMoved(shard, probe.shards, readAt) }));
-  const times = judged.flatMap(({ lastMovedAt }) => lastMovedAt ?? []);
   // If nothing was ever seen to move, this is `-Infinity`: longer ago than anything.
-  const lastMovedAt = Math.max(...times);
+  const lastMovedAt = Math.max(...shards.flatMap((shard) => movesOf(shard, probe, readAt)));
   if (readAt - lastMovedAt <= quietWindowMs(observation.datastore))
     return {
       verdict: 'arriving',
@@ -46,18 +42,14 @@ export const assessReplication = (
       detail: `data arrived ${Math.round((readAt - lastMovedAt) / 1000)} s ago`,
     };
 
-  const doubt = judged
-    .map(({ shard }) => doubtAbout(shard, { ...observation, probe }))
+  const doubt = shards
+    .map((shard) => doubtAbout(shard, { ...observation, probe }))
     .find((reason) => reason !== undefined);
   const lag = valueIfAnswered(observation.replicationLag);
   if (doubt !== undefined && lag !== undefined && lag < lowLagSeconds)
     return { verdict: 'arriving', detail: `GlobalDatastoreReplicationLag is ${lag} s` };
   if (doubt !== undefined) return unknown(doubt);
-  return {
-    verdict: 'stopped',
-    lastMovedAt,
-    detail: `nothing arrived for ${durationOf(readAt - lastMovedAt)}`,
-  };
+  return { verdict: 'stopped', lastMovedAt, detail: `nothing arrived for ${durationOf(readAt - lastMovedAt)}` };
 };
 
 const unknown = (detail: string): DataArriving => ({ verdict: 'unknown', detail });
@@ -73,55 +65,44 @@ export const copyArriving = ({ touch }: Pick<Observation, 'touch'>): DataArrivin
 
 /** Whether a node of this Region takes writes itself, whatever role ElastiCache shows. */
 export const hasWritableNode = ({ touch, probe }: Pick<Observation, 'touch' | 'probe'>): boolean =>
-  (valueIfAnswered(touch)?.local?.shards ?? []).some((shard) =>
-    isWritable(memoryOf(shard, probe?.shards ?? []), shard),
-  );
+  (valueIfAnswered(touch)?.local?.shards ?? []).some((shard) => isWritable(memoryOf(probe, shard), shard));
 
 /**
- * The verdict for a Region that has a writable node and is not shown as PRIMARY, as during its promotion. Its own writes
- * move its offsets, so what moves there is no sign of a primary elsewhere.
+ * The verdict for a Region that has a writable node and is not shown as PRIMARY, as during its promotion. Its own
+ * writes move its offsets, so what moves there is no sign of a primary elsewhere.
  */
 export const besideOwnWrites = (data: DataArriving, here: Region): DataArriving =>
   data.verdict === 'arriving'
     ? unknown(`a node in ${here} acts as a primary, so what moves there may be its own writes`)
     : data;
 
-const memoryOf = (shard: ShardReading, memories: readonly ShardMemory[]): ShardMemory | undefined =>
-  memories.find((memory) => memory.shard === shard.shard);
-
-/** The last instant at which the shard's heartbeat or offset moved, this reading included. */
-const lastMoved = (shard: ShardReading, memories: readonly ShardMemory[], readAt: number): number | undefined => {
-  const memory = memoryOf(shard, memories);
-  if (!memory) return undefined;
-  if (hasMoved(memory, shard, readAt)) return readAt;
-  const times = [memory.heartbeatMovedAt, memory.offsetMovedAt].flatMap((time) => time ?? []);
-  return times.length > 0 ? Math.max(...times) : undefined;
+/** When the shard's heartbeat and offset last moved, this check included. */
+const movesOf = (shard: ShardReading, probe: ProbeMemory, readAt: number): number[] => {
+  const memory = memoryOf(probe, shard);
+  if (!memory) return [];
+  if (hasMoved(memory, shard, readAt)) return [readAt];
+  return [memory.heartbeatMovedAt, memory.offsetMovedAt].flatMap((time) => time ?? []);
 };
 
 const doubtAbout = (
   shard: ShardReading,
   facts: Pick<Observation, 'datastore' | 'readAt'> & { readonly probe: ProbeMemory },
 ): string | undefined => {
-  const { shards } = facts.probe;
-  const memory = memoryOf(shard, shards);
+  const memory = memoryOf(facts.probe, shard);
   if (!shard.heartbeat || !memory) return `no heartbeat can be read on shard ${shard.shard}`;
   if (!isWithinDay(memory.heartbeatMovedAt, facts))
     return `the heartbeat on shard ${shard.shard} has not moved within a day`;
-  return isOffsetKnown(shard, shards) ? undefined : `the offset on shard ${shard.shard} was never seen to move`;
+  return isOffsetKnown(shard, facts.probe) ? undefined : `the offset on shard ${shard.shard} was never seen to move`;
 };
 
-/**
- * Whether a shard's replication offset can be read now, and was ever seen to move. Otherwise the offset proves nothing.
- */
-export const isOffsetKnown = (shard: ShardReading, memories: readonly ShardMemory[]): boolean =>
-  shard.offset !== undefined && memoryOf(shard, memories)?.offsetMovedAt !== undefined;
+/** Whether a shard's replication offset can be read now, and was ever seen to move. Otherwise it proves nothing. */
+export const isOffsetKnown = (shard: ShardReading, probe: ProbeMemory | undefined): boolean =>
+  shard.offset !== undefined && memoryOf(probe, shard)?.offsetMovedAt !== undefined;
 
 /** The most that `PromoteRegion` itself waits for an outage to last long enough. */
 export const maxMissingMs = 10_000;
 
-/**
- * How much longer the outage must last before it counts, in milliseconds. Infinite if the latest reading was not bad.
- */
+/** How much longer the outage must last before it counts, in milliseconds. Infinite if the latest check was not bad. */
 export const missingMs = (
   { badSince, dataArriving }: Evidence,
   datastore: Pick<Datastore, 'policy' | 'profile'>,

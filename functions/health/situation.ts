@@ -30,7 +30,7 @@ interface Row {
 
 /**
  * The first row that applies is the situation. The first three rows depend on the evidence alone, and each of them is
- * also a guard against a promotion. So a run and `Reconcile` never judge the same readings differently.
+ * also a guard against a promotion. So a run and `Reconcile` never judge the same checks differently.
  */
 export const situations = {
   separated: {
@@ -74,14 +74,16 @@ export const situationOf = (facts: Facts): Situation => {
 
 /**
  * The situation for the last steps of a run, which have only its evidence. That names the published Region only if this
- * Region's record was read, and the request named no expected primary. Otherwise `unpublished` cannot be told.
+ * Region's parameter was read, and the request named no expected primary. Otherwise `unpublished` cannot be told.
  */
 export const situationIn = (evidence: Evidence, service: Availability): Situation => {
   const { primary, expected, requested } = evidence.roles;
   return situationOf({ evidence, service, published: requested === undefined ? (expected ?? primary) : primary });
 };
 
-/** The situation and what ends it, for a page. A run that could not tell whether clients are served claims no outage. */
+/**
+ * The situation and what ends it, for a page. A run that could not tell whether clients are served claims no outage.
+ */
 export const situationLines = ({ name, detail, service }: Situation): string[] => {
   if (name === 'unserved' && service.state === 'unknown') return [];
   const { endsBy }: Row = situations[name];

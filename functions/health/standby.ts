@@ -21,6 +21,6 @@ export const standbyDown = ({ here, touch }: Pick<Observation, 'here' | 'touch'>
   const local = valueIfAnswered(touch)?.local;
   if (local === undefined) return undefined;
   if (local.reach === 'unreachable') return `the cache in ${here} does not answer: ${local.detail ?? local.reach}`;
-  const refusal = [local, ...local.shards].find((look) => isLoginRefusal(look.refusal))?.refusal;
+  const refusal = [local, ...local.shards].find((part) => isLoginRefusal(part.refusal))?.refusal;
   return refusal && `the cache in ${here} refuses the login of TouchCache: ${refusal}`;
 };

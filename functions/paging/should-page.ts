@@ -3,6 +3,7 @@ import type { Policy } from '../contract/policy.ts';
 import { gameDayRequester } from '../contract/request.ts';
 import type { RunState } from '../contract/run-state.ts';
 import { availabilityFromEvidence } from '../health/availability.ts';
+import { verdictOf } from '../health/confirmations.ts';
 
 /**
  * Whether people are paged about a finished run. They are if the run changed something, or if a person started or
@@ -20,21 +21,21 @@ export const shouldPage = (
   if (unapproved) return unapproved.Error === 'ApprovalDeclined';
   if (stopped || run.claim !== 'held' || !assessment) return false;
   const { evidence } = assessment;
-  const { badSince, confirmations, lastPromotedAt, roles } = evidence;
-  // Another Region took over during this outage, and clients are about to follow it. `Reconcile` tells people if they
+  const { badSince, lastPromotedAt, roles } = evidence;
+  // Another Region took over during this outage, and clients are about to follow it. `Reconcile` pages people if they
   // cannot.
   if (badSince !== undefined && lastPromotedAt !== undefined && lastPromotedAt >= badSince) return false;
-  // Another Region is the primary already, and clients must follow it. `Reconcile` tells people that, and where to
+  // Another Region is the primary already, and clients must follow it. `Reconcile` pages people about that, and where to
   // start a run.
   const isMoved = assessment.decision.objections.some(({ guard }) => guard === 'UnexpectedPrimary');
-  if (isMoved && confirmations.some(({ by, verdict }) => by === 'primaryApi' && verdict === 'up')) return false;
-  // If no reading was bad yet, `Reconcile` tells people once the problem has lasted.
+  if (isMoved && verdictOf(evidence, 'primaryApi') === 'up') return false;
+  // If no check was bad yet, `Reconcile` pages people once the problem has lasted.
   const isLong = badSince !== undefined && Date.parse(closedAt) - badSince >= persistence * 1000;
-  // If this run could not tell whether clients are served, `Reconcile` checks again and tells people.
+  // If this run could not tell whether clients are served, `Reconcile` checks again and pages people.
   const { state } = availabilityFromEvidence(evidence);
   // If the primary's API is dark too, only this run knows which confirmations are missing.
   const isOurs =
     assessment.decision.objections.some(({ guard }) => guard === 'TooFewConfirmations') &&
-    confirmations.some(({ by, verdict }) => by === 'primaryApi' && verdict === 'down');
+    verdictOf(evidence, 'primaryApi') === 'down';
   return isLong && roles.here !== 'PRIMARY' && (state === 'unserved' || (state === 'unknown' && isOurs));
 };

@@ -3,8 +3,7 @@ import { obstacleTo, readDnsRecord } from '../../publication/io/dns-record.ts';
 import { attempt, valueIfAnswered } from '../../shared/call-result.ts';
 import type { Observation } from '../../state/observation.ts';
 import { publishedHosts } from '../../state/published-record.ts';
-import type { PlannedDns } from '../dry-run.ts';
-import { plannedRecord } from '../dry-run.ts';
+import { type PlannedDns, plannedRecord } from '../dry-run.ts';
 
 /**
  * What a failover would find at Route 53. Only a dry run asks, because the control plane may be in the Region that is

@@ -5,8 +5,7 @@ import { ClaimLost, PlanChanged, PromotionThrottled } from '../../contract/error
 import type { Evidence } from '../../contract/evidence.ts';
 import type { Promotion } from '../../contract/execution.ts';
 import type { Fence } from '../../contract/fence.ts';
-import type { Intent } from '../../contract/journal.ts';
-import { isPromotion } from '../../contract/journal.ts';
+import { type Intent, isPromotion } from '../../contract/journal.ts';
 import type { Region } from '../../contract/region.ts';
 import { expectedLoss } from '../../health/data-loss.ts';
 import type { Ports } from '../../ports.ts';
@@ -87,8 +86,8 @@ const holdAlone = ({ journal, clock }: Used, { observation, owner, approval }: D
 
 /**
  * No run may promote this Region while it is being separated, whatever the run waives. The note of the promotion would
- * replace the note of the separation, and then nobody would publish the separated cluster. After an hour, people decide.
- * The member's status proves nothing: ElastiCache may show `associated` until the cluster has left.
+ * replace the note of the separation, and then nobody would publish the separated cluster. After an hour, people
+ * decide. The member's status proves nothing: ElastiCache may show `associated` until the cluster has left.
  */
 const stopWhileSeparating = ({ observation: { here, incident }, evidence: { change } }: Decided, now: Date): void => {
   const { to, separateCalledAt, separateRefusedAt, publishedAt } = incident.intent ?? {};
@@ -102,7 +101,7 @@ const stopWhileSeparating = ({ observation: { here, incident }, evidence: { chan
 
 /**
  * A call that ElastiCache throttles had no effect, and is noted as refused. The workflow tries again, after another
- * reading and under a new epoch. After any other failure, `CheckPromotion` reads the result.
+ * check and under a new epoch. After any other failure, `CheckPromotion` reads the result.
  */
 const callOnce = async (
   { topology, journal, clock }: Used,
@@ -118,7 +117,7 @@ const callOnce = async (
   }
 };
 
-/** What the workflow is told about a noted call. */
+/** The output of the workflow's state for a noted call. */
 export const promotionOf = (intent: Intent, readAt: number): Promotion => {
   const { kind, epoch, from, calledAt } = intent;
   const fence = fenceOf(intent);
@@ -144,13 +143,13 @@ export const observePromotion = async (
   const [group, own, touch] = await Promise.all([
     ports.topology.readGroup(here, datastore.globalReplicationGroupId),
     member,
-    member.then((look) => touchCaches(ports, { ...subject, member: valueIfAnswered(look), canary: true })),
+    member.then((read) => touchCaches(ports, { ...subject, member: valueIfAnswered(read), canary: true })),
   ]);
   return { intent, group, member: own, touch };
 };
 
 /**
- * The last reading of the other Regions that could take over, right before the epoch is accepted. While people answer
+ * The last check of the other Regions that could take over, right before the epoch is accepted. While people answer
  * in this Region, a person may promote another one, or the preferred Region may promote itself. Throws `PlanChanged` if
  * another Region was faster. A dark Region costs its own short deadline. With two members, there is no Region to ask.
  */
@@ -165,7 +164,7 @@ const stopIfOvertaken = async (
         ports.topology.readGroup(rival, datastore.globalReplicationGroupId),
         readPublishedIn(ports, { region: rival, name }),
       ]);
-      const overtaken = overtakenBy(observation, { rival, from, word: { group, published } });
+      const overtaken = overtakenBy(observation, { rival, from, group, published });
       if (overtaken) throw new PlanChanged(`another Region was faster: ${overtaken}`);
     }),
   );

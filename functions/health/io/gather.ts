@@ -12,8 +12,7 @@ import { checkPublished } from '../../state/io/check-published.ts';
 import { readPublished, readPublishedIn, readSeparated } from '../../state/io/read-published.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
 import { unjournaledEpoch } from '../../state/journal-behind.ts';
-import type { ClientAlarm, Observation } from '../../state/observation.ts';
-import { datastoreOf } from '../../state/observation.ts';
+import { type ClientAlarm, datastoreOf, type Observation, type Subject } from '../../state/observation.ts';
 import { isStandalone, onlyPrimary } from '../../state/roles.ts';
 import type { CheckedRecord } from '../../state/targets.ts';
 import { isOffsetKnown } from '../replication.ts';
@@ -24,14 +23,11 @@ export type EvidencePorts = Pick<
   'clock' | 'functions' | 'journal' | 'monitoring' | 'parameters' | 'secrets' | 'topology'
 >;
 
-export interface Subject {
-  readonly here: Region;
-  readonly name: string;
-  readonly datastore: Datastore;
+export interface Scope extends Subject {
   /** Whether a witness Region is configured. */
   readonly hasWitness: boolean;
   /**
-   * `outage`: reads everything that a decision weighs. `publication`: reads only what is needed to agree on the
+   * `outage`: reads everything that a decision assesses. `publication`: reads only what is needed to agree on the
    * endpoints, and writes a canary to every shard if this Region is PRIMARY. This happens every minute, so it asks
    * neither the witness nor the client alarms, and makes only the writes that it needs.
    */
@@ -42,16 +38,16 @@ export interface Subject {
  * Reads every source at once, each with its own deadline, and returns the result of each. Throws only if this Region's
  * journal cannot be read, because no decision is possible without it.
  */
-export const observeDatastore = async (ports: EvidencePorts, subject: Subject): Promise<Observation> => {
+export const observeDatastore = async (ports: EvidencePorts, scope: Scope): Promise<Observation> => {
   const { topology, parameters, journal, monitoring, clock } = ports;
-  const { here, name, datastore, purpose } = subject;
+  const { here, name, datastore, purpose } = scope;
   const readFrom = clock.now().getTime();
   const members = Object.keys(datastore.replicationGroups);
   const member = topology.readMember(here, groupIdIn(datastore, here));
   const ownGroup = topology.readGroup(here, datastore.globalReplicationGroupId);
   const ownRecord = readPublishedIn(ports, { region: here, name });
-  const checked = ownRecord.then((look) => {
-    const record = valueIfAnswered(look);
+  const checked = ownRecord.then((result) => {
+    const record = valueIfAnswered(result);
     const named = record?.primaryRegion === here ? member : undefined;
     return record && checkPublished(ports, { name, datastore, record, member: named });
   });
@@ -62,9 +58,9 @@ export const observeDatastore = async (ports: EvidencePorts, subject: Subject): 
         region === here ? ownGroup : topology.readGroup(region, datastore.globalReplicationGroupId),
       ),
       member,
-      askWitness(ports, subject),
-      readPublished(ports, subject, ownRecord),
-      touch(ports, subject, { member, ownGroup, record: checked }),
+      askWitness(ports, scope),
+      readPublished(ports, scope, ownRecord),
+      touch(ports, scope, { member, ownGroup, record: checked }),
       journal.readProbe(name),
       purpose === 'outage' ? journal.readReconcile(name) : undefined,
       journal.readIncident(name),
@@ -72,16 +68,15 @@ export const observeDatastore = async (ports: EvidencePorts, subject: Subject): 
       parameters.read(here, names.acknowledgedParameter(name)),
       purpose === 'outage' ? readClientAlarms(ports, datastore) : [],
     ]);
-  const offsetsKnown =
-    valueIfAnswered(touched)?.local?.shards.every((shard) => isOffsetKnown(shard, probe?.shards ?? [])) ?? false;
+  const offsetsKnown = valueIfAnswered(touched)?.local?.shards.every((shard) => isOffsetKnown(shard, probe)) ?? false;
   const nodes = valueIfAnswered(own)?.nodes ?? [];
   const replicationLag = offsetsKnown || nodes.length === 0 ? undefined : await monitoring.readReplicationLag(nodes);
   const separatedMembers =
     purpose === 'publication' && (await readSeparated(ports, { here, datastore, published: records }));
-  const looks = { here, published: records, recordEpoch: epochOf(touched, datastore) };
-  // The journal and the records are read at the same time. In between, an epoch may have been accepted and published.
+  const epochs = { here, published: records, recordEpoch: epochOf(touched, datastore) };
+  // The journal and the parameters are read at the same time. In between, an epoch may have been accepted and published.
   // Only a later reading of the journal can tell.
-  const isBehind = unjournaledEpoch({ ...looks, incident }) !== undefined;
+  const isBehind = unjournaledEpoch({ ...epochs, incident }) !== undefined;
   const journaled = isBehind ? await journal.readIncident(name) : incident;
   const readAt = clock.now();
   const inForce = automationInForce(datastore.policy.automation, { read: flag, now: readAt });
@@ -100,7 +95,7 @@ export const observeDatastore = async (ports: EvidencePorts, subject: Subject): 
     memory,
     published: records,
     ownRecord: await checked,
-    recordEpoch: looks.recordEpoch,
+    recordEpoch: epochs.recordEpoch,
     incident: journaled,
     automation: inForce.automation,
     switchNote: inForce.note,
@@ -113,7 +108,7 @@ export const observeDatastore = async (ports: EvidencePorts, subject: Subject): 
 const each = async <T>(regions: readonly Region[], read: (region: Region) => Promise<T>): Promise<Map<Region, T>> =>
   new Map(await Promise.all(regions.map(async (region) => [region, await read(region)] as const)));
 
-const askWitness = ({ functions }: EvidencePorts, { here, datastore, hasWitness, purpose }: Subject) => {
+const askWitness = ({ functions }: EvidencePorts, { here, datastore, hasWitness, purpose }: Scope) => {
   const others =
     hasWitness && purpose === 'outage'
       ? Object.keys(datastore.replicationGroups).filter((region) => region !== here)
@@ -132,7 +127,7 @@ interface Own {
 /** Reads this Region's cache, and writes through the primary that is published here, as clients do. */
 const touch = async (
   ports: EvidencePorts,
-  { here, name, datastore, purpose }: Subject,
+  { here, name, datastore, purpose }: Scope,
   own: Own,
 ): Promise<CallResult<TouchAnswer>> => {
   const { dns } = datastore;
@@ -160,7 +155,7 @@ const epochOf = (touch: CallResult<TouchAnswer>, { dns }: Datastore): Observatio
   return { outcome: 'answered', value: found.txt.flatMap((text) => parseEpoch(text) ?? [])[0] };
 };
 
-/** Reads everything that a decision to promote this Region weighs. */
+/** Reads everything that a decision to promote this Region assesses. */
 export const observeOutage = (ports: EvidencePorts, { config, region }: Settings, name: string): Promise<Observation> =>
   observeDatastore(ports, {
     here: region,
@@ -180,9 +175,10 @@ export const readClientAlarms = (
 ): Promise<ClientAlarm[]> =>
   Promise.all(
     clientAlarms.map(async ({ region, name }): Promise<ClientAlarm> => {
-      const look = await monitoring.readAlarms(region, [name]);
-      const found = valueIfAnswered(look)?.find((alarm) => alarm.name === name);
-      const alarm: ClientAlarm['alarm'] = look.outcome === 'answered' ? { outcome: 'answered', value: found } : look;
+      const result = await monitoring.readAlarms(region, [name]);
+      const found = valueIfAnswered(result)?.find((alarm) => alarm.name === name);
+      const alarm: ClientAlarm['alarm'] =
+        result.outcome === 'answered' ? { outcome: 'answered', value: found } : result;
       if (found?.kind !== 'composite') return { region, alarm };
       return { region, alarm, children: await monitoring.readAlarms(region, found.children) };
     }),

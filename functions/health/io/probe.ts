@@ -1,47 +1,40 @@
-import type { Datastore } from '../../contract/config.ts';
 import { groupIdIn } from '../../contract/config-regions.ts';
 import type { Verdict } from '../../contract/evidence.ts';
 import type { ProbeMemory } from '../../contract/journal.ts';
 import { metrics } from '../../contract/names.ts';
-import { probeIntervalSeconds } from '../../contract/policy.ts';
-import type { Region } from '../../contract/region.ts';
 import type { TouchAnswer } from '../../contract/touch.ts';
 import type { CallResult, MemberView, Ports } from '../../ports.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
 import { checkPublished, rememberAddress } from '../../state/io/check-published.ts';
 import { readPublishedIn } from '../../state/io/read-published.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
+import type { Subject } from '../../state/observation.ts';
 import { isStandalone, memberIn } from '../../state/roles.ts';
 import { assessTestWrite } from '../confirmations.ts';
+import { probeIntervalMs } from '../heartbeat.ts';
 import { blindness, rememberCheck } from '../probe-history.ts';
 import { assessReplication } from '../replication.ts';
 
-type LookPorts = Pick<
+type CheckPorts = Pick<
   Ports,
   'clock' | 'meter' | 'functions' | 'journal' | 'log' | 'parameters' | 'secrets' | 'topology'
 >;
 
-interface Subject {
-  readonly here: Region;
-  readonly name: string;
-  readonly datastore: Datastore;
-}
-
-/** The result of a reading, for a caller that may have to start a run. */
+/** The result of a check, for a caller that may have to start a run. */
 export interface CheckResult {
-  /** When the current, uninterrupted series of bad readings began. Undefined if there is none. */
+  /** When the current, uninterrupted series of bad checks began. Undefined if there is none. */
   readonly badSince: number | undefined;
-  /** The published primary took no write from here, although it took one in the reading before. */
+  /** The published primary took no write from here, although it took one in the check before. */
   readonly isCutOff: boolean;
 }
 
 /**
- * One reading of `Probe`. While this Region is PRIMARY, the reading writes the heartbeat. While this Region is
- * SECONDARY, the reading checks whether data arrives and whether the primary is reachable. The result is stored in the
- * journal and published as metrics. `ProbeRan` is counted last, and only if the reading saw something, because a blind
+ * One check of `Probe`. While this Region is PRIMARY, the check writes the heartbeat. While this Region is
+ * SECONDARY, it reads whether data arrives and whether the primary is reachable. The result is stored in the
+ * journal and published as metrics. `ProbeRan` is counted last, and only if the check saw something, because a blind
  * observer is as good as none.
  */
-export const checkOnce = async (ports: LookPorts, subject: Subject): Promise<CheckResult> => {
+export const checkOnce = async (ports: CheckPorts, subject: Subject): Promise<CheckResult> => {
   const { topology, journal, meter, clock } = ports;
   const { here, name, datastore } = subject;
   // The heartbeat is written even if the journal fails. Without a heartbeat, the other Regions would assume that writes
@@ -62,7 +55,7 @@ export const checkOnce = async (ports: LookPorts, subject: Subject): Promise<Che
   const readAt = clock.now().getTime();
   const memoryBefore = await remembered;
   if (memoryBefore.outcome !== 'answered') throw new Error(`the journal cannot be read: ${memoryBefore.detail}`);
-  const intervalMs = probeIntervalSeconds[datastore.profile] * 1000;
+  const intervalMs = probeIntervalMs(datastore);
   const memory = rememberCheck(memoryBefore.value, {
     datastore: name,
     role,
@@ -76,10 +69,10 @@ export const checkOnce = async (ports: LookPorts, subject: Subject): Promise<Che
   const dimensions = { [metrics.dimension]: name };
   const reach = assessTestWrite(facts).verdict;
   if (role === 'SECONDARY') {
-    const highResolution = probeIntervalSeconds[datastore.profile] < 60;
-    const data = arriving(facts);
+    const highResolution = intervalMs < 60_000;
+    const data = verdicts[assessReplication(facts).verdict];
     // After an outage, `replication-broken` would page if the alarm on the primary recovered before the alarm on the
-    // data. Data may be seen one reading later, and an alarm without datapoints recovers with its first good one.
+    // data. Data may be seen one check later, and an alarm without datapoints recovers with its first good one.
     const isRecovering = memoryBefore.value?.badSince !== undefined && reach === 'up';
     const values = [
       ...metricOf(metrics.dataArriving, data),
@@ -101,17 +94,14 @@ const roleOf = (role: string | undefined, own: MemberView | undefined): ProbeMem
   return own && isStandalone(own) ? 'PRIMARY' : 'unknown';
 };
 
-const arriving = (facts: Parameters<typeof assessReplication>[0]): Verdict => {
-  const { verdict } = assessReplication(facts);
-  return verdict === 'arriving' ? 'up' : verdict === 'stopped' ? 'down' : 'unknown';
-};
+const verdicts = { arriving: 'up', stopped: 'down', unknown: 'unknown' } as const;
 
 /** An unknown value publishes no datapoint, because a zero would look like a measurement. */
 const metricOf = (name: string, verdict: Verdict) =>
   verdict === 'unknown' ? [] : [{ name, value: verdict === 'up' ? 1 : 0 }];
 
 const touch = async (
-  ports: LookPorts,
+  ports: CheckPorts,
   { here, name, datastore }: Subject,
   { role, own }: { role: ProbeMemory['role']; own: MemberView | undefined },
 ): Promise<CallResult<TouchAnswer>> => {
@@ -132,9 +122,9 @@ const touch = async (
  * its API minutes before its cache. Without heartbeats those minutes would count as lost writes, and `LossAboveLimit`
  * would stop the automatic failover.
  *
- * The record may be stale: a replica refuses the write. For the same reason, the answer is not used as evidence.
+ * The parameter may be stale: a replica refuses the write. For the same reason, the answer is not used as evidence.
  */
-const beatIfPublished = async (ports: LookPorts, subject: Subject, member: CallResult<MemberView>): Promise<void> => {
+const beatIfPublished = async (ports: CheckPorts, subject: Subject, member: CallResult<MemberView>): Promise<void> => {
   const { here, name } = subject;
   const record = valueIfAnswered(await readPublishedIn(ports, { region: here, name }));
   if (record?.primaryRegion !== here) return;

@@ -3,7 +3,7 @@ import type { Assessment, Run } from '../../contract/execution.ts';
 import { askedAbout, needsSecondPerson } from '../../failover/approval.ts';
 import { availabilityFromEvidence } from '../../health/availability.ts';
 import { rebuilding } from '../../shared/runbook-link.ts';
-import { minuteOf } from '../../shared/time.ts';
+import { inSeconds, minuteOf } from '../../shared/time.ts';
 import { unnamed } from '../../state/principal.ts';
 import { clientsLine, deferToPreferred, evidenceLines, riskLines, separationQuestion } from './lines.ts';
 import type { Page } from './page.ts';
@@ -115,4 +115,4 @@ const room = ({ lossBoundMs }: Asked): string[] =>
     : ['That is the loss to expect, and as much more as the policy accepts without asking.'];
 
 const loss = ({ lossBoundMs }: Asked): string =>
-  lossBoundMs === 'unknown' ? 'unknown size' : `at most ${(lossBoundMs / 1000).toFixed(1)} s of writes`;
+  lossBoundMs === 'unknown' ? 'unknown size' : `at most ${inSeconds(lossBoundMs)} of writes`;

@@ -1,9 +1,12 @@
+import type { Datastore } from '../../contract/config.ts';
 import { groupIdIn } from '../../contract/config-regions.ts';
-import type { Confirmation, Evidence } from '../../contract/evidence.ts';
+import type { Evidence } from '../../contract/evidence.ts';
 import type { Region } from '../../contract/region.ts';
 import { overrideLosesData } from '../../failover/override.ts';
 import type { Availability } from '../../health/availability.ts';
+import { verdictOf } from '../../health/confirmations.ts';
 import { isOverestimate, keysGone, reportedLoss } from '../../health/data-loss.ts';
+import { inSeconds } from '../../shared/time.ts';
 import type { PageRequest } from './page.ts';
 
 /** The first line of a page: whether clients can write to the endpoint that is published for them. */
@@ -22,8 +25,8 @@ const lossOf = (evidence: Evidence): string => {
   const { lossBoundMs, recoveryPoint } = evidence.target;
   const gone = keysGone(evidence.target);
   if (gone !== undefined) return `all that is missing here, not only the newest writes: ${gone}`;
-  const told = reportedLoss(evidence);
-  const bound = told === undefined ? unknownLoss(lossBoundMs) : `about ${(told / 1000).toFixed(1)} s of writes`;
+  const reported = reportedLoss(evidence);
+  const bound = reported === undefined ? unknownLoss(lossBoundMs) : `about ${inSeconds(reported)} of writes`;
   if (recoveryPoint === undefined) return bound;
   return `${bound}; what the primary held at ${new Date(recoveryPoint).toISOString()}, by its Region's clock, is here`;
 };
@@ -32,8 +35,8 @@ const unknownLoss = (lossBoundMs: number | undefined): string =>
   lossBoundMs === undefined ? 'unknown' : 'unknown, for the old primary may take writes until it is demoted';
 
 /**
- * The evidence as text for people, with one line for each kind. What is weighed for a promotion is false for a Region
- * that is the primary already.
+ * The evidence as text for people, with one line for each kind. A Region that is the primary already gets only the
+ * roles, because the other lines are about its promotion.
  */
 export const evidenceLines = (evidence: Evidence): string[] => [
   ...roleLines(evidence),
@@ -80,12 +83,12 @@ export const deferToPreferred = ({ here, roles, preferred = here, preferredUnabl
  * What people risk if data has stopped although the primary's Region answers. Either the link to it is broken, and a
  * failover does harm. Or its nodes are lost, and waiting does harm.
  */
-export const riskLines = ({ here, roles, dataArriving, confirmations, target }: Evidence): string[] => {
-  const verdictOf = (who: Confirmation['by']) => confirmations.find(({ by }) => by === who)?.verdict;
-  if (dataArriving.verdict !== 'stopped' || verdictOf('primaryApi') !== 'up') return [];
+export const riskLines = (evidence: Evidence): string[] => {
+  const { here, roles, dataArriving, target } = evidence;
+  if (dataArriving.verdict !== 'stopped' || verdictOf(evidence, 'primaryApi') !== 'up') return [];
   const { primary = 'the primary' } = roles;
-  const mayServe = verdictOf('clientView') !== 'down';
-  const mayHoldLastCopy = verdictOf('ownReach') !== 'up' && target.faults.length === 0;
+  const mayServe = verdictOf(evidence, 'clientView') !== 'down';
+  const mayHoldLastCopy = verdictOf(evidence, 'ownReach') !== 'up' && target.faults.length === 0;
   return [
     ...(mayServe
       ? [
@@ -136,13 +139,7 @@ export const rebuildLines = ({ datastore, region }: { datastore: string; region:
 ];
 
 /** The AWS CLI command that separates a Region's member without the orchestrator. */
-export const separationCommand = (
-  {
-    globalReplicationGroupId,
-    replicationGroups,
-  }: { globalReplicationGroupId: string; replicationGroups: Readonly<Record<string, string>> },
-  region: string,
-): string =>
+export const separationCommand = ({ globalReplicationGroupId, replicationGroups }: Datastore, region: Region): string =>
   `aws elasticache disassociate-global-replication-group --region ${region} --global-replication-group-id ${globalReplicationGroupId} --replication-group-region ${region} --replication-group-id ${groupIdIn({ replicationGroups }, region)}`;
 
 /**

@@ -1,8 +1,7 @@
 import type { ApprovalRequest } from '../../contract/approval.ts';
 import type { Evidence } from '../../contract/evidence.ts';
 import type { Region } from '../../contract/region.ts';
-import type { Availability } from '../../health/availability.ts';
-import { availabilityFromEvidence } from '../../health/availability.ts';
+import { type Availability, availabilityFromEvidence } from '../../health/availability.ts';
 import { rebuilding } from '../../shared/runbook-link.ts';
 import { durationOf, minuteOf, timeOf } from '../../shared/time.ts';
 import { clientsLine, evidenceLines, rebuildLines } from './lines.ts';

@@ -105,7 +105,9 @@ export const renderPage = (page: Page): Message => {
   };
 };
 
-/** A line on the policy that denied a call, if the facts show one. It comes before advice that cannot work meanwhile. */
+/**
+ * A line on the policy that denied a call, if the facts show one. It comes before advice that cannot work meanwhile.
+ */
 export const onDenial = (facts: readonly string[]): readonly string[] =>
   facts
     .flatMap((fact) => policyInTheWay(fact) ?? [])

@@ -86,7 +86,9 @@ export const requestsOf = (outcome: Ended, run: Asked, service: Availability): r
 const isNeedless = ({ trigger }: Asked, { state }: Availability): boolean =>
   trigger === 'automatic' && state === 'served';
 
-/** Whether a request for approval expired or was declined, and nobody waits for it. The primary may have moved since. */
+/**
+ * Whether a request for approval expired or was declined, and nobody waits for it. The primary may have moved since.
+ */
 const isUnapprovedMove = ({ heldBy }: Ended, { state }: Availability): boolean =>
   state === 'served' && (heldBy === 'Unanswered' || heldBy === 'ApprovalDeclined');
 
@@ -111,8 +113,8 @@ const isChanging = ({ objections, stoppedBy }: Ended): boolean =>
   stoppedBy === 'ChangeInProgress' || objections.some(({ guard }) => guard === 'ChangeInProgress');
 
 /**
- * Whether the last look before the promotion saw data arrive from the primary, or saw that somebody else had promoted
- * this Region. That look is newer than the assessment by which the page tells whether clients are served.
+ * Whether the last check before the promotion saw data arrive from the primary, or saw that somebody else had promoted
+ * this Region. That check is newer than the assessment by which the page tells whether clients are served.
  */
 const isOvertaken = ({ stoppedBy }: Ended): boolean => stoppedBy === 'NoLongerNeeded';
 

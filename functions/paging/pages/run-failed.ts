@@ -4,8 +4,7 @@ import { parseCause } from '../../contract/error-code.ts';
 import { type Intent, isPromotion } from '../../contract/journal.ts';
 import type { Region } from '../../contract/region.ts';
 import type { CaughtError, RunState } from '../../contract/run-state.ts';
-import type { Availability } from '../../health/availability.ts';
-import { availabilityFromEvidence } from '../../health/availability.ts';
+import { type Availability, availabilityFromEvidence } from '../../health/availability.ts';
 import { availabilityAtClose } from '../../health/availability-at-close.ts';
 import { isDenial, isThrottled } from '../../shared/call-result.ts';
 import { errorMessage } from '../../shared/errors.ts';
@@ -47,7 +46,7 @@ export const helpPage = (facts: Facts): Page => {
     region,
     outage,
     headline: isOver ? `a run ended with ${error.Error}` : error.Error,
-    clients: clientsLine(serviceAfter(facts)),
+    clients: clientsLine(availabilityAfter(facts)),
     todo: isOver ? 'Nothing to do: the outage was over before this run ended.' : whatToDo(facts, isPlanned),
     facts: [
       `The ${isPlanned ? 'switchover' : isAdoption(facts.intent) ? 'run' : 'failover'} failed: ${error.Error}: ${errorMessage(error)}`,
@@ -63,24 +62,29 @@ export const helpPage = (facts: Facts): Page => {
               ? { why: 'To try again', region, input: { datastore, mode: 'switchover' } }
               : { why: `To publish ${region} if it is the primary, or to try again`, region, input: { datastore } },
           ],
-    commands: [
-      {
-        why: 'To read the state',
-        command: `aws elasticache describe-global-replication-groups --show-member-info --region ${region}`,
-      },
-      ...(facts.byHand && !isOver && !isPlanned && !wasNoteLost(facts) && !hasMoved(error) && !isVerified(facts.intent)
-        ? [
-            {
-              why: `${wasDenied(facts) ? `To promote ${region} with your own credentials` : `Only if ${region} must take over and nothing of ours works`} (${runbookSection('Break glass')})`,
-              command: facts.byHand,
-            },
-          ]
-        : []),
-      ...(isOver || isPlanned || wasDenied(facts) ? [] : lastResort(facts)),
-    ],
+    commands: commandsOf(facts, { isNeeded: !isOver && !isPlanned }),
     execution,
     about: [remedy === undefined ? anotherError : error.Error],
   };
+};
+
+/** `isNeeded`: this Region may still have to take over. */
+const commandsOf = (facts: Facts, { isNeeded }: { readonly isNeeded: boolean }): Page['commands'] => {
+  const { region, error, state, intent, byHand, lastResort } = facts;
+  const read = `aws elasticache describe-global-replication-groups --show-member-info --region ${region}`;
+  const commands = [{ why: 'To read the state', command: read }];
+  if (!isNeeded) return commands;
+  if (byHand && !wasNoteLost(facts) && !hasMoved(error) && !isVerified(intent)) {
+    const why = wasDenied(facts)
+      ? `To promote ${region} with your own credentials`
+      : `Only if ${region} must take over and nothing of ours works`;
+    commands.push({ why: `${why} (${runbookSection('Break glass')})`, command: byHand });
+  }
+  if (lastResort && !wasDenied(facts) && mayNeedSeparation(error, state)) {
+    const why = `The last resort, if ${region} must take writes at any price (${runbookSection('Last resort: separate')}). It breaks the Global Datastore and cannot be undone; the old primary, if it lives, goes on taking writes`;
+    commands.push({ why, command: lastResort });
+  }
+  return commands;
 };
 
 const whatToDo = (facts: Facts, isPlanned: boolean): string => {
@@ -124,7 +128,7 @@ export const wasOverBefore = ({ servedSince, intent }: Pick<Facts, 'servedSince'
  * Whether clients are served after the failed run. Before a promotion the run's last assessment can tell. After a
  * promotion nothing shows that the new primary serves clients.
  */
-const serviceAfter = (facts: Facts): Availability => {
+const availabilityAfter = (facts: Facts): Availability => {
   const { region, intent, state, error, servedSince, now } = facts;
   const over = wasOverBefore(facts) ? servedSince : undefined;
   const noted = over !== undefined || intent === 'unreadable' ? undefined : intent;
@@ -136,8 +140,8 @@ const serviceAfter = (facts: Facts): Availability => {
         : `${region} takes writes, and may not be published yet`,
     };
   if (noted === undefined || !hasMoved(error)) {
-    const service = availabilityAtClose(state.assessment, { servedSince: over, now });
-    return over === undefined ? unlessCalled(service, facts) : service;
+    const found = availabilityAtClose(state.assessment, { servedSince: over, now });
+    return over === undefined ? unlessCalled(found, facts) : found;
   }
   const detail = `${region} is the primary, and ${error.Error === 'PrimaryTakesNoWrites' ? 'takes no writes' : 'not published, for its keys are gone'}`;
   // A primary that this run did not promote may only be out of the reach of our functions.
@@ -148,16 +152,16 @@ const serviceAfter = (facts: Facts): Availability => {
     : { state: 'unknown', detail: `${detail}; ${noted.from} may still take writes` };
 };
 
-/** Clients cannot write while the primary moves. So a reading from before the promotion call tells nothing of now. */
-const unlessCalled = (service: Availability, facts: Facts): Availability => {
+/** Clients cannot write while the primary moves. So evidence from before the promotion call is out of date. */
+const unlessCalled = (found: Availability, facts: Facts): Availability => {
   const { intent } = facts;
   const mayMove =
     intent === 'unreadable' ||
     wasNoteLost(facts) ||
     (intent !== undefined && isPromotion(intent) && becameOf(facts) !== 'had no effect');
-  return service.state === 'served' && mayMove
-    ? { state: 'unknown', detail: `by the last look ${service.detail}, but a promotion may have been called since` }
-    : service;
+  return found.state === 'served' && mayMove
+    ? { state: 'unknown', detail: `by the last look ${found.detail}, but a promotion may have been called since` }
+    : found;
 };
 
 /** Replaced nodes come back empty, and a secondary copies its primary even if the primary is empty. */
@@ -188,16 +192,6 @@ const mayNeedSeparation = (error: CaughtError, { promotionError, separationError
   if (error.Error !== 'SeparationNotCalled' && error.Error !== 'SeparationRefused') return false;
   return separationError?.Error !== 'PlanChanged' && !isThrottled({ name: separationError?.Error });
 };
-
-const lastResort = ({ error, state, region, lastResort: command }: Facts): NonNullable<Page['commands']> =>
-  command === undefined || !mayNeedSeparation(error, state)
-    ? []
-    : [
-        {
-          why: `The last resort, if ${region} must take writes at any price (${runbookSection('Last resort: separate')}). It breaks the Global Datastore and cannot be undone; the old primary, if it lives, goes on taking writes`,
-          command,
-        },
-      ];
 
 /**
  * The AWS CLI command with which a person promotes a Region's member without the orchestrator. `Reconcile` publishes

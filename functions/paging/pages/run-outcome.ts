@@ -38,17 +38,8 @@ interface Facts {
  * The page about a finished run: what happened, what is left to do, and what to paste to override a hold or to end the
  * cooldown in the other Regions.
  */
-export const outcomePage = ({
-  outcome,
-  run,
-  state,
-  service,
-  before,
-  evidence,
-  others = [],
-  outage,
-  isOverestimate,
-}: Facts): Page => {
+export const outcomePage = (facts: Facts): Page => {
+  const { outcome, run, state, service, before, evidence, others = [], outage, isOverestimate } = facts;
   const { datastore, region, degraded } = outcome;
   const ended = { ...outcome, stoppedBy: parseCause(state?.stopped).code };
   const isDone = outcome.outcome !== 'held' && outcome.outcome !== 'planned';
@@ -147,9 +138,9 @@ const figures = (
 ): string[] => {
   if (outcome !== 'lossy' && outcome !== 'separated') return [];
   // An old primary that still served clients takes writes until it is demoted, so the measured time is an upper limit.
-  const [who, word] = before?.state === 'served' ? ['Clients', 'at most'] : [`As ${region} saw it, clients`, 'about'];
+  const [who, bound] = before?.state === 'served' ? ['Clients', 'at most'] : [`As ${region} saw it, clients`, 'about'];
   return [
-    `${who} could not write for ${rtoMs === undefined ? 'an unknown time' : `${word} ${inSeconds(rtoMs)}`}.`,
+    `${who} could not write for ${rtoMs === undefined ? 'an unknown time' : `${bound} ${inSeconds(rtoMs)}`}.`,
     rpoBoundMs === undefined
       ? 'Acknowledged writes may be lost; how many is unknown.'
       : `Acknowledged writes may be lost: those that the old primary took in about its last ${inSeconds(rpoBoundMs)}, as ${region} estimates.`,
@@ -178,13 +169,13 @@ const aftermath = (at: { datastore: string; region: string }): string[] => [
 /** What people waived, approved and switched, as lines of the page. */
 const byPeople = ({ waived = [], approvedBy, switchNote, objections }: Outcome): string[] => [
   ...waived.map(({ guard, reason }) => `Waived ${guard}: ${reason}`),
-  ...(approvedBy === undefined ? [] : [approvedWord(approvedBy)]),
+  ...(approvedBy === undefined ? [] : [approvalLine(approvedBy)]),
   ...(switchNote === undefined || objections.some(({ guard }) => guard === 'AutomationOff')
     ? []
     : [`The switch: ${switchNote}.`]),
 ];
 
-const approvedWord = (name: string): string =>
+const approvalLine = (name: string): string =>
   name === unnamed ? 'Approved by somebody who gave no name.' : `Approved by ${name}, by their own word.`;
 
 const acknowledgement = (

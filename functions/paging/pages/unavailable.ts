@@ -10,23 +10,23 @@ import type { OutageFacts } from './outage.ts';
 import type { Page } from './page.ts';
 import { promotionCommand } from './run-failed.ts';
 
+interface UnservedFacts extends OutageFacts {
+  readonly service: Availability;
+  readonly decision: Decision;
+  readonly evidence: Evidence;
+  /** When people declined the last request for approval. */
+  readonly declinedAt?: string | undefined;
+  /** No other Region answers here. Either they are away, or this one is cut off and another may take over. */
+  readonly isAlone?: boolean;
+  /** Why the cache of this secondary could not be read, for example because it refuses our login. */
+  readonly unread?: string | undefined;
+}
+
 /** Nothing shows that clients are served, and no Region is promoted without people. */
-export const unservedPage = (
-  facts: OutageFacts & {
-    readonly service: Availability;
-    readonly decision: Decision;
-    readonly evidence: Evidence;
-    /** When people declined the last request for approval. */
-    readonly declinedAt?: string | undefined;
-    /** No other Region answers here. Either they are away, or this one is cut off and another may take over. */
-    readonly isAlone?: boolean;
-    /** Why the cache of this secondary could not be read, for example because it refuses our login. */
-    readonly unread?: string | undefined;
-  },
-): Page => {
+export const unservedPage = (facts: UnservedFacts): Page => {
   const { datastore, region, outage, service, decision, evidence, declinedAt, isAlone = false, unread } = facts;
   // `Reconcile` reads neither the witness nor the client alarms. Only a run can report them.
-  // A Region that cannot see its own role may be the primary itself, so nothing is weighed for its promotion.
+  // A Region that cannot see its own role may be the primary itself, so its promotion is not assessed.
   const objections = decision.objections.filter(({ guard }) =>
     isRoleUnknown(evidence) ? guard === 'RolesUnclear' : guard !== 'TooFewConfirmations',
   );
@@ -39,7 +39,7 @@ export const unservedPage = (
     clients: clientsLine(service),
     todo:
       objections.length > 0 || evidence.roles.here === 'PRIMARY'
-        ? whatToDecide(region, evidence, { service, isAlone, unread })
+        ? whatToDecide(facts)
         : 'Decide whether to fail over: the last run promoted nothing.',
     facts: [
       ...(unread === undefined ? [] : [`The cache in ${region} could not be read: ${unread}`]),
@@ -95,15 +95,7 @@ const whyNothing = (outage: string, declinedAt: string | undefined): string =>
 /** A change that lasts longer may never end while the primary is lost. */
 const usualChangeMs = 10 * minuteMs;
 
-const whatToDecide = (
-  region: Region,
-  evidence: Evidence,
-  {
-    service,
-    isAlone,
-    unread,
-  }: { readonly service: Availability; readonly isAlone: boolean; readonly unread: string | undefined },
-): string => {
+const whatToDecide = ({ region, evidence, service, isAlone, unread }: UnservedFacts): string => {
   const { roles, change } = evidence;
   const { here, disagree } = roles;
   if (evidence.separated === region)

@@ -1,8 +1,9 @@
 import { expect, test } from '@jest/globals';
 import type { GameDayState } from '../../../functions/contract/game-day.ts';
 import type { Guard } from '../../../functions/contract/request.ts';
+import { moveOf } from '../../../functions/game-day/move.ts';
 import { gameDayPage } from '../../../functions/game-day/page.ts';
-import { moveOf, reportOf } from '../../../functions/game-day/verdict.ts';
+import { reportOf } from '../../../functions/game-day/verdict.ts';
 import { ago, east, instant, now, west } from '../../support/sessions.ts';
 
 const run = 'arn:aws:states:us-west-2:111122223333:execution:failover:a-run';

@@ -138,7 +138,7 @@ test('if Regions see different members, only one Region may promote itself', () 
 const view = (of: string, status = 'available') => answered(threeView(of, { status }));
 const publishes = (counter: number, region: string) => ({ published: answered(recordOf(region, counter)) });
 test.each<
-  [stopped: string | undefined, what: string, word: Partial<RivalReport>, before?: CallResult<GroupView> | 'none']
+  [stopped: string | undefined, what: string, report: Partial<RivalReport>, before?: CallResult<GroupView> | 'none']
 >([
   [undefined, 'nothing was heard', {}],
   [undefined, 'it is dark, and its record too', { group: failed('dark'), published: failed('dark') }],
@@ -151,12 +151,14 @@ test.each<
   ['modifying', 'a change is under way, and it was not heard before', { group: view(east, 'modifying') }, 'none'],
   [undefined, 'the change was weighed', { group: view(east, 'modifying') }, view(east, 'modifying')],
   ['2 us-west-2', 'it published a higher epoch', { group: failed('dark'), ...publishes(2, west) }],
-])('right before a promotion, the other Region stops it with "%s": %s', (stopped, _, word, before = view(east)) => {
+])('right before a promotion, the other Region stops it with "%s": %s', (stopped, _, report, before = view(east)) => {
   const known = before === 'none' ? { groups: new Map() } : groups(west, before);
   const found = overtakenBy(lostForThird(known), {
     rival: west,
     from: east,
-    word: { group: undefined, published: undefined, ...word },
+    group: failed('unknown'),
+    published: failed('unknown'),
+    ...report,
   });
   expect(found).toEqual(stopped === undefined ? undefined : expect.stringContaining(stopped));
   expect(rivalsOf(lostForThird(), east)).toEqual([west]);

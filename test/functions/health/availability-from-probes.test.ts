@@ -1,0 +1,81 @@
+import { expect, test } from '@jest/globals';
+import type { Incident, Intent } from '../../../functions/contract/journal.ts';
+import { availabilityFromProbes } from '../../../functions/health/availability-from-probes.ts';
+import {
+  answered,
+  dark,
+  datastore,
+  east,
+  now,
+  recordOf,
+  reportOf,
+  separated,
+  takingOver,
+  west,
+} from '../../support/region-reports.ts';
+
+const lost = { ...reportOf(east), group: dark, published: dark, probe: dark, incident: dark };
+const stopped = { shards: [{ shard: '0', heartbeatMovedAt: now - 60_000 }], badSince: now - 50_000 };
+
+/** A full cache: its offset still moves with every ping of a replica, but its heartbeat does not. */
+const full = {
+  shards: [{ shard: '0', readAt: now - 5000, heartbeatMovedAt: now - 1_800_000, offsetMovedAt: now - 5000 }],
+};
+
+/** Clients are led to us-west-2. */
+const ledWest = {
+  ...reportOf(west),
+  published: answered(recordOf(west)),
+};
+
+const instant = new Date(now).toISOString();
+const intent = takingOver.intent as Intent;
+const noting = (region: string, parts: Partial<Incident>) => ({
+  ...reportOf(region),
+  incident: answered({ ...takingOver, ...parts }),
+});
+
+test.each([
+  ['served', 'us-east-1 takes writes', [reportOf(west), reportOf(east)]],
+  ['unknown', 'not every shard has taken a write for 1800 s', [reportOf(west), reportOf(east, full)]],
+  ['served', 'data arrives from us-east-1', [reportOf(west), { ...lost, group: reportOf(east).group }]],
+  ['unserved', 'nothing arrived for 60 s', [lost, reportOf(west, stopped)]],
+  // What a secondary saw some seconds ago proves nothing if the primary's Region does not answer.
+  ['unknown', 'us-east-1 does not answer from here', [lost, reportOf(west)]],
+  ['unknown', 'no Region that answers has looked lately', [reportOf(east, { lookedAt: now - 90_000 })]],
+  [
+    'unknown',
+    'us-west-2 is taking over from us-east-1',
+    [reportOf(east), { ...reportOf(west), incident: answered(takingOver) }],
+  ],
+  // People promoted us-west-2, and ElastiCache does not show it yet.
+  [
+    'unknown',
+    'what moves there may be its own writes',
+    [
+      { ...lost, group: reportOf(east).group },
+      reportOf(west, { shards: [{ shard: '0', offsetMovedAt: now - 5000, isWritable: true }] }),
+    ],
+  ],
+  ['unknown', 'no answer', [{ ...reportOf(east), probe: dark }]],
+  ['unknown', 'us-east-1 sees us-east-1 as the primary', [reportOf(east), { ...ledWest, probe: dark }]],
+  ['unknown', 'nothing that is published can be read', [lost]],
+  ['unknown', 'nothing is published yet', [{ ...reportOf(east), published: answered(undefined) }]],
+  ['served', 'us-west-2 takes writes on its own', [reportOf(east), separated]],
+  ['unknown', 'no write of ours passed there', [{ ...separated, probe: reportOf(west).probe }]],
+  ['unknown', 'no data was seen to arrive yet', [reportOf(west, { shards: [{ shard: '0' }] })]],
+  ['unknown', 'nothing arrived for 60 s', [reportOf(west, { ...stopped, badSince: undefined })]],
+  ['unserved', 'is taking over', [noting(west, { outage: { since: instant, told: [], revision: 1 } })]],
+  ['served', 'data arrives', [noting(west, { intent: { ...intent, refusedAt: instant } })]],
+  // The heartbeat of a new primary has not moved yet.
+  [
+    'served',
+    'takes writes',
+    [{ ...noting(east, { intent: { ...intent, publishedAt: instant } }), probe: reportOf(east, full).probe }],
+  ],
+])('clients are %s: %s', (state, detail, reports) => {
+  expect(availabilityFromProbes(reports, { datastore, now })).toMatchObject({
+    state,
+    detail: expect.stringContaining(detail),
+  });
+});
