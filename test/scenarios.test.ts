@@ -10,8 +10,44 @@ import type { Played, Share } from './support/scenario-worker.ts';
 
 const scenarios = await loadScenarios();
 
-/** `marathon` is left out, because it takes as long as ten other scenarios. `npm run simulate` plays it. */
-const names = [...scenarios.keys()].filter((name) => name !== 'marathon');
+/**
+ * Of each family, only the members that differ most are played here. `npm run simulate -- --all --plain` plays every
+ * scenario.
+ */
+const families: readonly { readonly members: RegExp; readonly played: readonly string[] }[] = [
+  // Each interruption once, and each step once.
+  {
+    members: /^switchover-(stopped|switched-off|loses-the-(old|new)-primary)-after-/,
+    played: [
+      'switchover-loses-the-old-primary-after-assess-health',
+      'switchover-stopped-after-switch-over',
+      'switchover-loses-the-new-primary-after-check-promotion',
+      'switchover-switched-off-after-publish-parameters',
+    ],
+  },
+  // The last step before the promotion call, and the step that makes it.
+  ...['promoted-elsewhere-by-hand', 'stopped-by-a-human', 'switch-off'].map((what) => ({
+    members: new RegExp(`^${what}-after-`),
+    played: [`${what}-after-assess-health`, `${what}-after-promote-region`],
+  })),
+  // Two that lose the primary, in both directions and in one, and two that only look like it.
+  {
+    members: /^partition-/,
+    played: [
+      'partition-primary-alone-with-its-clients',
+      'partition-primary-mute',
+      'partition-members-lossy-30',
+      'partition-vpc-peering-only',
+    ],
+  },
+  // It takes as long as ten other scenarios.
+  { members: /^marathon$/, played: [] },
+];
+
+const names = [
+  ...[...scenarios.keys()].filter((name) => !families.some(({ members }) => members.test(name))),
+  ...families.flatMap(({ played }) => played),
+];
 
 /** The scenarios run in separate processes, because Jest's modules are slower and keep the memory of each run. */
 const jobs = Math.min(availableParallelism(), 4);

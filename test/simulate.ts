@@ -11,10 +11,11 @@ import type { Result, Share } from './simulation/campaign/worker.ts';
 import { play } from './simulation/run.ts';
 import { swarmFor } from './simulation/swarm.ts';
 
-const help = `npm run simulate -- [--runs N | --failovers N] [--seed S] [--scenario NAME] [--jobs J] [--profile P] [--plain] [--quiet-ticks] [--history FILE] [--list]
+const help = `npm run simulate -- [--runs N | --failovers N | --all] [--seed S] [--scenario NAME] [--jobs J] [--profile P] [--plain] [--quiet-ticks] [--history FILE] [--list]
 
   --runs N         how many runs                                    (1)
   --failovers N    as many runs as it takes until the functions made N promotions
+  --all            one run of every scenario
   --seed S         the first one's seed; the next runs count up     (a fresh one, printed)
   --scenario NAME  one scenario only                                (all of them in turn)
   --jobs J         processes                                        (one per core)
@@ -36,6 +37,7 @@ const RUNS_PER_FAILOVER = 20;
 const options = {
   runs: { type: 'string' },
   failovers: { type: 'string' },
+  all: { type: 'boolean', default: false },
   seed: { type: 'string' },
   scenario: { type: 'string' },
   jobs: { type: 'string' },
@@ -56,13 +58,15 @@ await runProgram('simulate', async () => {
   const failovers = wholeNumber('--failovers', values.failovers, { least: 1, most: 10_000_000 });
   if (failovers !== undefined && values.runs !== undefined)
     throw new UsageError('--runs and --failovers cannot both be kept: give one of them');
+  if (values.all && (values.runs ?? values.failovers ?? values.scenario) !== undefined)
+    throw new UsageError('--all plays every scenario once: leave out --runs, --failovers and --scenario');
   const runs =
-    wholeNumber('--runs', values.runs, { least: 1, most: 10_000_000 }) ??
+    (values.all ? all.size : wholeNumber('--runs', values.runs, { least: 1, most: 10_000_000 })) ??
     (failovers === undefined ? 1 : failovers * RUNS_PER_FAILOVER);
   const seed = wholeNumber('--seed', values.seed, { least: 0, most: 2 ** 31 }) ?? Math.floor(Math.random() * 1e9);
   const jobs = wholeNumber('--jobs', values.jobs, { least: 1, most: 256 }) ?? availableParallelism();
-  // A scenario with many datastores takes as long as ten others, so it runs only if it is selected by name.
-  const usual = [...all.values()].filter(({ shape }) => shape !== 'many').map(({ name }) => name);
+  // A scenario with many datastores takes as long as ten others, so it runs only by name, or with `--all`.
+  const usual = [...all.values()].filter(({ shape }) => values.all || shape !== 'many').map(({ name }) => name);
   const scenarios = values.scenario === undefined ? usual : scenariosCalled(values.scenario, { all, usual });
   const swarm = !values.plain;
   const profile = profileOf(values.profile);

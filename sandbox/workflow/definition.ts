@@ -48,7 +48,7 @@ export class InvalidDefinition extends Error {
   override readonly name = 'InvalidDefinition';
 }
 
-/** Parsed definitions by their text, because checking a definition against the schema of ASL is slow. */
+/** Parsed definitions by their text. */
 const read = new Map<string, Definition>();
 
 /** Reads an ASL definition (JSONPath). Throws `InvalidDefinition`. */
@@ -62,14 +62,25 @@ const readDefinition = (text: string): Definition => {
   const json = readJson(text);
   if (hasJsonata(text)) throw new InvalidDefinition('the sandbox runs JSONPath definitions, and this one uses JSONata');
 
-  const { isValid, errorsText } = aslValidator(structuredClone(json), { checkPaths: true, checkArn: false });
-  if (!isValid) throw new InvalidDefinition(errorsText('; '));
+  validate(text);
 
   const parsed = Definition.safeParse(json);
   if (parsed.success) return parsed.data;
   throw new InvalidDefinition(
     parsed.error.issues.map(({ path, message }) => `${path.join('.')}: ${message}`).join('; '),
   );
+};
+
+/** The texts of valid definitions, without their ARNs: Regions differ only in those, and they are not checked. */
+const valid = new Set<string>();
+
+/** Checks a definition against the schema of ASL. That is slow, because the validator compiles the schema each time. */
+const validate = (text: string): void => {
+  const withoutArns = text.replace(/("(?:Resource|FunctionName|TopicArn)":\s*"arn:)[\w:.-]+"/g, '$1"');
+  if (valid.has(withoutArns)) return;
+  const { isValid, errorsText } = aslValidator(JSON.parse(text), { checkPaths: true, checkArn: false });
+  if (!isValid) throw new InvalidDefinition(errorsText('; '));
+  valid.add(withoutArns);
 };
 
 const hasJsonata = (text: string): boolean => /"QueryLanguage"\s*:\s*"JSONata"/.test(text);

@@ -2,8 +2,7 @@ import { expect, test } from '@jest/globals';
 import { blackout } from '../scenarios/blackout.ts';
 import { simulateRun } from '../simulation.ts';
 import type { Stage } from '../stage/stage.ts';
-import { problemsOf, promotionsOf } from '../stage/verdict.ts';
-import { loadScenarios } from './campaign/scenarios.ts';
+import { promotionsOf } from '../stage/verdict.ts';
 import { tallyOf } from './campaign/tally.ts';
 
 /** Several kinds of faults, each so rare that the failover still happens. */
@@ -20,17 +19,6 @@ test('a seed repeats a run exactly, with or without the wire protocols', async (
   expect(JSON.stringify(again.history)).toBe(JSON.stringify(run.history));
   expect(JSON.stringify(other.history)).not.toBe(JSON.stringify(run.history));
   expect(inBytes.history).toEqual(run.history);
-});
-
-test.each([
-  'default-policy-heartbeat-as-old-as-it-can-be',
-  'secret-in-a-loss',
-  'shards-one-of-the-heir-down',
-  'several-datastores-and-one-is-lost',
-])('the scenario %s ends as expected, and breaks no promise', async (name) => {
-  const scenario = (await loadScenarios()).get(name);
-  if (!scenario) throw new Error(`there is no scenario called ${name}`);
-  expect(problemsOf(await simulateRun({ seed: 1, scenario }), scenario)).toEqual([]);
 });
 
 test('the checkers know the true state: a promotion of a healthy primary is false, and lost writes are counted', async () => {
