@@ -1,0 +1,19 @@
+import { expect, test } from '@jest/globals';
+import { failedAgain, lastPagedAt, withFailure } from '../../../functions/reconcile/memory.ts';
+import type { Failing } from '../../../functions/reconcile/pass.ts';
+import { instant, now } from '../../support/sessions.ts';
+import { memory } from '../../support/standing.ts';
+
+test.each([
+  [[0, 60], undefined],
+  [[0, 120], 120],
+  [[0, 55, 110], 110],
+])('passes that failed at %j s count as paged once the alarm has fired: at %s s', (seconds, pagedAfter) => {
+  const failing = seconds.reduce<Failing | undefined>(
+    (before, second) => failedAgain(before, { error: new RangeError('why'), now: now + second * 1000 }),
+    undefined,
+  );
+  expect(lastPagedAt(withFailure(memory(1), failing), 'RangeError')).toBe(
+    pagedAfter && instant(now + pagedAfter * 1000),
+  );
+});

@@ -1,0 +1,45 @@
+import { expect, test } from '@jest/globals';
+import { ClaimLost, SwitchedOff } from '../../../functions/contract/errors.ts';
+import { failedDifference, forbiddenDifference, transientMs } from '../../../functions/reconcile/unsettled.ts';
+import { sessions, west } from '../../support/sessions.ts';
+import { observation } from '../../support/standing.ts';
+
+const named = (name: string, cause?: Error): Error => Object.assign(new Error('why', { cause }), { name });
+
+test.each([
+  ['a lost claim is no difference', new ClaimLost('why'), undefined],
+  ['a switch that was just turned off may be on again soon', new SwitchedOff('why'), transientMs],
+  ['an unknown error is paged at once', named('AccessDenied'), 0],
+  ['a DNS change that timed out may pass', named('RecordNotChanged', named('TimeoutError')), transientMs],
+  ['resolvers get ten minutes', named('RecordUnresolved'), 600_000],
+])('%s', (_, error, pageAfterMs) => {
+  expect(failedDifference(observation(), error)?.pageAfterMs).toBe(pageAfterMs);
+});
+
+test('while deployments differ, people get the request that publishes this Region', () => {
+  expect(failedDifference(observation(), named('DeploymentsDiffer'))?.requests).toMatchObject([
+    { region: west, input: { datastore: 'sessions' } },
+  ]);
+});
+
+test('a new datastore that is configured as off only gets a reminder, without a command', () => {
+  const datastore = { ...sessions, policy: { ...sessions.policy, automation: 'off' as const } };
+  const seen = observation({ rest: { datastore, automation: 'off' } });
+  expect(forbiddenDifference(seen, { kind: 'copy', undone: 'x' })).toEqual({
+    reason: 'AutomationOff',
+    detail: 'x, but failover.config.ts says off',
+    isReminder: true,
+    pageAfterMs: 0,
+    commands: [],
+    requests: [],
+  });
+});
+
+test('a repair that the switch forbids is paged only if it stays undone', () => {
+  const seen = observation({ rest: { automation: 'off' } });
+  expect(forbiddenDifference(seen, { kind: 'settled', undone: 'x' })).toMatchObject({
+    detail: 'x, but the switch is off',
+    pageAfterMs: transientMs,
+    commands: [{ command: expect.stringContaining('delete-parameter') }],
+  });
+});
