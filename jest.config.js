@@ -25,7 +25,7 @@ export default {
   // Long, because a slow test on a shared machine is no failure.
   testTimeout: 300_000,
   testSequencer: '<rootDir>/test/slowest-first.js',
-  // `npm run coverage`: the tests take every branch of the pure decisions.
+  // `npm run coverage` demands every branch of the pure decisions.
   collectCoverageFrom: [
     'functions/{shared,state,publication,health,failover,switchover,paging,game-day,readiness,reconcile,backups}/**/*.ts',
     '!**/io/**',
