@@ -159,7 +159,7 @@ test('a stack that is full without the policy for readers goes without it', () =
     const app = new App({ analyticsReporting: false, builtinCloudFormationValidation: false });
     for (const others of [499, 500]) {
       const stack = new Stack(app, 'With' + others);
-      new People(stack, 'People', { place: { config: demo, region: '${region}' }, journal: new Journal(stack, 'Journal') });
+      new People(stack, 'People', { context: { config: demo, region: '${region}' }, journal: new Journal(stack, 'Journal') });
       for (let count = 3; count < others; count++)
         new CfnResource(stack, 'Other' + count, { type: 'AWS::CloudFormation::WaitConditionHandle' });
     }
