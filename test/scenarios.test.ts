@@ -25,12 +25,12 @@ const families: readonly { readonly members: RegExp; readonly played: readonly s
       'switchover-switched-off-after-publish-parameters',
     ],
   },
-  // The last step before the promotion call, and the step that makes it.
+  // One step before the promotion call, and the step that makes it.
   ...['promoted-elsewhere-by-hand', 'stopped-by-a-human', 'switch-off'].map((what) => ({
     members: new RegExp(`^${what}-after-`),
     played: [`${what}-after-assess-health`, `${what}-after-promote-region`],
   })),
-  // Two that lose the primary, in both directions and in one, and two that only look like it.
+  // The primary cut off in both directions, and in one. Then two that promote nothing: lost packets, and one cut path.
   {
     members: /^partition-/,
     played: [
