@@ -31,18 +31,20 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(app, { recursive: true }));
 
-const program = `
-const app = new App({ analyticsReporting: false });
+const program = (props: object) => `
+const app = new App(${JSON.stringify({ analyticsReporting: false, ...props })});
 const config = defineConfig(${JSON.stringify(config)});
 addFailoverStacks(app, config);
 app.synth();
 `;
-const imported = (line: (names: string, from: string) => string) =>
-  `${line('App', 'aws-cdk-lib')}\n${line('addFailoverStacks, defineConfig', 'global-datastore-failover')}\n${program}`;
+const imported = (line: (names: string, from: string) => string, props = {}) =>
+  `${line('App', 'aws-cdk-lib')}\n${line('addFailoverStacks, defineConfig', 'global-datastore-failover')}\n${program(props)}`;
+/** The CDK takes seconds to validate templates. Both apps must write the same ones, so only the first validates. */
+const unvalidated = { builtinCloudFormationValidation: false };
 
 test.each([
   ['TypeScript', 'app.mts', imported((names, from) => `import { ${names} } from '${from}';`)],
-  ['JavaScript', 'app.cjs', imported((names, from) => `const { ${names} } = require('${from}');`)],
+  ['JavaScript', 'app.cjs', imported((names, from) => `const { ${names} } = require('${from}');`, unvalidated)],
 ])('an app in %s that installed the package gets the same templates as this repository', async (_, file, text) => {
   write(file, text);
   const outdir = path.join(app, `${file}.out`);
