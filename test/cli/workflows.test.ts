@@ -37,7 +37,8 @@ test('the dry run of a failover says what would be lost', async () => {
 
 test('while automation is off, no page promises that Reconcile corrects the DNS record', async () => {
   const evidence = { ...state.assessment.evidence, automation: 'off' };
-  const paused = { ...state, assessment: { ...state.assessment, evidence } };
+  const verification = { ...state.verification, differenceCodes: ['RecordNotChanged'] };
+  const paused = { ...state, assessment: { ...state.assessment, evidence }, verification };
   const output = { ...outcome, degraded: ['the DNS record leads to us-east-1'] };
   const { facts } = await failoverWorkflow.pageOf(session, {
     arn,
