@@ -97,7 +97,7 @@ export const checkPromotionTried: ReadinessCheck = async ({ journal }, input) =>
   const { intent } = incident;
   if (!isStandby(input) || (intent && isPromotion(intent) && intent.verifiedAt)) return [];
   if ((await journal.readNote(name, rehearsed.promotion)) !== undefined) return [];
-  return finding('PromotionUntried', `${here} has never promoted itself, so its permission to do so is unproven`);
+  return finding('PromotionUntried', `the journal of ${here} shows no promotion, so its permission is unproven`);
 };
 
 /** A failover that was not rehearsed for so long may not work. The journal keeps the notes for 90 days, too. */

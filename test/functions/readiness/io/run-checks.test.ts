@@ -137,7 +137,7 @@ test.each<[reason: keyof typeof readiness, detail: string, spoil: (it: Stage) =>
   ],
   ['SwitchForgotten', 'the switch is off', switchedOff('off', 2 * day)],
   ['ChangeInProgress', 'the datastore is modifying since', changingFor(6 * 3600)],
-  ['PromotionUntried', 'never promoted itself', ({ ports }) => ports.journal.notes.delete('rehearsed promotion')],
+  ['PromotionUntried', 'shows no promotion', ({ ports }) => ports.journal.notes.delete('rehearsed promotion')],
   ['RehearsalOverdue', 'no alarm was tried', ({ ports }) => ports.journal.notes.delete('rehearsed alarm')],
   [
     'MetricsMissing',
