@@ -3,7 +3,7 @@ import { GetParametersCommand, SSMClient } from '@aws-sdk/client-ssm';
 /** Every member Region: the one that is lost does not answer, and one that has just returned may still name itself. */
 const regions = ['us-east-1', 'us-west-2'];
 const name = '/failover/sessions/endpoint';
-// People can write a record, so it must not be able to lead the login to any host.
+// People can write the parameter, so it must not decide which host gets the login.
 const hosts = (process.env.CACHE_HOSTS ?? '.cache.amazonaws.com').split(',');
 const isOurs = (host) => hosts.some((each) => (each.startsWith('.') ? host.endsWith(each) : host === each));
 
@@ -15,11 +15,11 @@ const stores = regions.map((region) => new SSMClient({ region, maxAttempts: 1, r
 const isNewer = ({ epoch: a }, { epoch: b }) =>
   a.counter > b.counter || (a.counter === b.counter && a.region > b.region);
 
-/** Text that is no record, such as somebody's mistake by hand, must not hide what the other Regions publish. */
-const recordIn = ({ Value }) => {
+/** Text that is no endpoint, such as somebody's mistake by hand, must not hide what the other Regions publish. */
+const endpointIn = ({ Value }) => {
   try {
-    const record = JSON.parse(Value);
-    return record.epoch && isOurs(record.primary) ? [record] : [];
+    const endpoint = JSON.parse(Value);
+    return endpoint.epoch && isOurs(endpoint.primary) ? [endpoint] : [];
   } catch {
     return [];
   }
@@ -33,8 +33,8 @@ export const newestEndpoint = async (known, hasFailed) => {
   const answers = await Promise.allSettled(
     stores.map((store) => store.send(new GetParametersCommand({ Names: [name] }))),
   );
-  const records = answers.flatMap(({ value }) => value?.Parameters ?? []).flatMap(recordIn);
-  const newest = records.reduce((high, record) => (!high || isNewer(record, high) ? record : high), undefined);
+  const endpoints = answers.flatMap(({ value }) => value?.Parameters ?? []).flatMap(endpointIn);
+  const newest = endpoints.reduce((high, endpoint) => (!high || isNewer(endpoint, high) ? endpoint : high), undefined);
   if (!newest || !known) return newest ?? known;
   return isNewer(newest, known) || (hasFailed && !isNewer(known, newest)) ? newest : known;
 };

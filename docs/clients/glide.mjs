@@ -1,9 +1,9 @@
 import { GlideClient } from '@valkey/valkey-glide';
 import { endpoint } from 'global-datastore-failover/endpoint';
 
-// The login. It travels only over TLS, whatever a record says.
+// The login. It travels only over TLS, whatever the parameter says.
 const { CACHE_USER: username, CACHE_PASSWORD: password } = process.env;
-// People can write a record, so it must not be able to lead the login to any host.
+// People can write the parameter, so it must not decide which host gets the login.
 const hosts = (process.env.CACHE_HOSTS ?? '.cache.amazonaws.com').split(',');
 
 const sessions = endpoint({ datastore: 'sessions', regions: ['us-east-1', 'us-west-2'], hosts });
@@ -40,9 +40,9 @@ export const send = async (...command) => {
   } catch (error) {
     // GLIDE keeps a connection that is silent or answers READONLY, and never repeats a first connect that failed.
     if (current === connecting && (error.name !== 'RequestError' || /read.?only/i.test(error.message))) drop();
-    const looked = sessions.failed(error);
+    const reading = sessions.failed(error);
     // Lambda stops what is not awaited.
-    if (process.env.AWS_LAMBDA_FUNCTION_NAME) await looked;
+    if (process.env.AWS_LAMBDA_FUNCTION_NAME) await reading;
     throw error;
   }
 };

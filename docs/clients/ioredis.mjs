@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { Redis } from 'ioredis';
 import { newestEndpoint } from './endpoint.mjs';
 
-// The login. It travels only over TLS, whatever a record says.
+// The login. It travels only over TLS, whatever the parameter says.
 const { CACHE_USER: username, CACHE_PASSWORD: password } = process.env;
 
 const connect = ({ primary: host, port, tls }) =>
@@ -11,7 +11,7 @@ const connect = ({ primary: host, port, tls }) =>
     // A command fails after a second, is not kept, and is not sent again.
     ...{ connectTimeout: 1000, commandTimeout: 1000, socketTimeout: 1000 },
     ...{ enableOfflineQueue: false, maxRetriesPerRequest: 0 },
-    // After a failover within the Region the same name leads to another node.
+    // After a failover within the Region the same name points to another node.
     reconnectOnError: ({ message }) => message.includes('READONLY'),
   })
     .setMaxListeners(0)
@@ -19,34 +19,34 @@ const connect = ({ primary: host, port, tls }) =>
 
 let endpoint;
 let redis;
-let nextLook = 0;
+let nextRead = 0;
 
-/** Moves to the newest endpoint. Looks about once a second at most, and not in step with other clients. */
+/** Moves to the newest endpoint. Reads about once a second at most, and not in step with other clients. */
 const follow = async (hasFailed) => {
-  if (Date.now() < nextLook) return;
-  nextLook = Date.now() + 750 + 500 * Math.random();
+  if (Date.now() < nextRead) return;
+  nextRead = Date.now() + 750 + 500 * Math.random();
   const newest = await newestEndpoint(endpoint, hasFailed);
   if (!newest || (newest.primary === endpoint?.primary && newest.port === endpoint.port)) return;
   redis?.disconnect();
   [endpoint, redis] = [newest, connect(newest)];
 };
 
-/** If no Region answers now, a later command looks again. Lambda stops what is not awaited. */
-const lookAgain = async (hasFailed) => {
+/** If no Region answers now, a later command reads again. Lambda stops what is not awaited. */
+const readAgain = async (hasFailed) => {
   const followed = follow(hasFailed).catch(() => {});
   if (process.env.AWS_LAMBDA_FUNCTION_NAME) await followed;
 };
 
 /** Any failure may mean that the primary moved: a timeout, a lost connection, READONLY. The caller decides about its write. */
 export const send = async (command, ...args) => {
-  // After a separation or a restore the old cluster may still take writes: then no failure tells of the new one.
-  if (Date.now() > nextLook + 60_000) await lookAgain();
+  // After a separation or a restore the old cluster may still take writes: then no failure reveals the new one.
+  if (Date.now() > nextRead + 60_000) await readAgain();
   const current = redis;
   try {
     if (current.status !== 'ready') await once(current, 'ready', { signal: AbortSignal.timeout(1000) });
     return await current.call(command, ...args);
   } catch (error) {
-    await lookAgain(true);
+    await readAgain(true);
     throw error;
   }
 };

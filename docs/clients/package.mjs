@@ -2,9 +2,9 @@ import { once } from 'node:events';
 import { endpoint } from 'global-datastore-failover/endpoint';
 import { Cluster, Redis } from 'ioredis';
 
-// The login. It travels only over TLS, whatever a record says.
+// The login. It travels only over TLS, whatever the parameter says.
 const { CACHE_USER: username, CACHE_PASSWORD: password } = process.env;
-// People can write a record, so it must not be able to lead the login to any host.
+// People can write the parameter, so it must not decide which host gets the login.
 const hosts = (process.env.CACHE_HOSTS ?? '.cache.amazonaws.com').split(',');
 
 const sessions = endpoint({ datastore: 'sessions', regions: ['us-east-1', 'us-west-2'], hosts });
@@ -20,7 +20,7 @@ const connect = ({ primary: host, configuration, port, tls }) => {
         // The certificates of ElastiCache have the names of its nodes, not their addresses.
         dnsLookup: (address, callback) => callback(null, address),
       })
-    : // After a failover within the Region the same name leads to another node.
+    : // After a failover within the Region the same name points to another node.
       new Redis({ host, port, ...redisOptions, enableOfflineQueue: false, reconnectOnError: isReadOnly });
   return redis.setMaxListeners(0).on('error', () => {});
 };
@@ -52,9 +52,9 @@ export const send = async (command, ...args) => {
     if (current.status !== 'ready') await once(current, 'ready', { signal: AbortSignal.timeout(1000) });
     return await current.call(command, ...args);
   } catch (error) {
-    const looked = sessions.failed(error);
+    const reading = sessions.failed(error);
     // Lambda stops what is not awaited.
-    if (process.env.AWS_LAMBDA_FUNCTION_NAME) await looked;
+    if (process.env.AWS_LAMBDA_FUNCTION_NAME) await reading;
     throw error;
   }
 };

@@ -12,9 +12,9 @@ from redis.retry import Retry
 # Every member Region: the one that is lost does not answer, and one that has just returned may still name itself.
 REGIONS = ["us-east-1", "us-west-2"]
 NAME = "/failover/sessions/endpoint"
-# The login. It travels only over TLS, whatever a record says.
+# The login. It travels only over TLS, whatever the parameter says.
 USER, PASSWORD = os.environ.get("CACHE_USER"), os.environ.get("CACHE_PASSWORD")
-# People can write a record, so it must not be able to lead the login to any host.
+# People can write the parameter, so it must not decide which host gets the login.
 HOSTS = os.environ.get("CACHE_HOSTS", ".cache.amazonaws.com").split(",")
 QUICK = Config(connect_timeout=1, read_timeout=1, retries={"total_max_attempts": 1})
 stores = [boto3.client("ssm", region_name=region, config=QUICK) for region in REGIONS]
@@ -26,38 +26,38 @@ def is_ours(host):
 
 def published(store):
     try:
-        records = [json.loads(found["Value"]) for found in store.get_parameters(Names=[NAME])["Parameters"]]
-        return [record for record in records if record["epoch"] and is_ours(record["primary"])]
+        values = [json.loads(found["Value"]) for found in store.get_parameters(Names=[NAME])["Parameters"]]
+        return [value for value in values if value["epoch"] and is_ours(value["primary"])]
     except Exception:  # This Region is lost, or what it publishes is no endpoint: the others count.
         return []
 
 
-def epoch(record):
+def epoch(value):
     """An epoch is a pair: the counter decides, then the name of the Region."""
-    return record["epoch"]["counter"], record["epoch"]["region"]
+    return value["epoch"]["counter"], value["epoch"]["region"]
 
 
-def connect(record):
+def connect(value):
     # A command fails after a second, and is not sent again.
     return redis.Redis(
-        host=record["primary"], port=record["port"],
-        username=USER, password=PASSWORD, ssl=bool(record["tls"] or PASSWORD), ssl_check_hostname=True,
+        host=value["primary"], port=value["port"],
+        username=USER, password=PASSWORD, ssl=bool(value["tls"] or PASSWORD), ssl_check_hostname=True,
         socket_connect_timeout=1, socket_timeout=1, retry=Retry(NoBackoff(), 0),
     )
 
 
 endpoint = client = None
-next_look = 0.0
+next_read = 0.0
 
 
 def follow():
-    """Moves to the newest endpoint. Looks about once a second at most, and not in step with other clients."""
-    global endpoint, client, next_look
-    if time.monotonic() < next_look:
+    """Moves to the newest endpoint. Reads about once a second at most, and not in step with other clients."""
+    global endpoint, client, next_read
+    if time.monotonic() < next_read:
         return
-    next_look = time.monotonic() + random.uniform(0.75, 1.25)
-    records = [record for store in stores for record in published(store)] + ([endpoint] if endpoint else [])
-    newest = max(records, key=epoch)
+    next_read = time.monotonic() + random.uniform(0.75, 1.25)
+    values = [value for store in stores for value in published(store)] + ([endpoint] if endpoint else [])
+    newest = max(values, key=epoch)
     if endpoint is None or (newest["primary"], newest["port"]) != (endpoint["primary"], endpoint["port"]):
         if client:
             client.close()
@@ -66,14 +66,14 @@ def follow():
 
 def send(*command):
     """Any failure may mean that the primary moved: a timeout, a lost connection, READONLY. The caller decides about its write."""
-    # After a separation or a restore the old cluster may still take writes: then no failure tells of the new one.
-    if time.monotonic() > next_look + 60:
+    # After a separation or a restore the old cluster may still take writes: then no failure reveals the new one.
+    if time.monotonic() > next_read + 60:
         follow()
     try:
         return client.execute_command(*command)
     except redis.RedisError as error:
         if isinstance(error, redis.ReadOnlyError):
-            # After a failover within the Region the same name leads to another node.
+            # After a failover within the Region the same name points to another node.
             client.connection_pool.disconnect(inuse_connections=False)
         follow()
         raise

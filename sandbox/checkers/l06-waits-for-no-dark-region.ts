@@ -54,6 +54,6 @@ const steps = (record: RunRecord): readonly Violation[] =>
 export const l06: Checker = {
   id: 'L6',
   promise:
-    'While the primary Region is dark, no call on the critical path waits for it longer than the short deadline of that call.',
+    'While the primary Region does not answer, no call on the critical path waits for it longer than the short deadline of that call.',
   check: (record) => [...waits(record), ...steps(record)],
 };

@@ -4,6 +4,7 @@ import { expect, test } from '@jest/globals';
 import { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import { FailoverRequest } from '../../functions/contract/request.ts';
 import { checkers } from '../../sandbox/checkers.ts';
+import { parseOnly } from '../cli/parse-only.ts';
 import { pageOf, pages } from './markdown.ts';
 
 test('docs/safety.md lists the promise of each checker', () => {
@@ -16,7 +17,7 @@ const examples = pages.flatMap(({ file, text }) =>
   [...text.matchAll(/\{"datastore": ?"(?!<)[^{}]*(?:\{[^{}]*\}[^{}]*)*\}/g)].map(([json]) => ({ file, json })),
 );
 
-test('each example of a request or of a published record is valid', () => {
+test('each example of a request or of the parameter is valid', () => {
   expect(examples.length).toBeGreaterThan(5);
   for (const { file, json } of examples) {
     // In the runbook's commands, the shell fills these in.
@@ -28,6 +29,21 @@ test('each example of a request or of a published record is valid', () => {
     const schema = 'epoch' in example ? PublishedEndpoint : FailoverRequest;
     expect({ file, json, problems: schema.safeParse(example).error?.issues }).toMatchObject({ problems: undefined });
   }
+});
+
+/** The reference is generated from the commands, and the changelog names options without their values. */
+const manual = pages.filter(({ file }) => !['docs/cli.md', 'CHANGELOG.md'].includes(file));
+
+/** Whole commands: lines of code, and inline code with an argument. Prose also names a command without its arguments. */
+const commandLines = manual.flatMap(({ text }) =>
+  [...text.replace(/\\\n/g, '').matchAll(/^ {4,}(?:npx )?(gdf .+?)(?: +#.*)?$|`(?:npx )?(gdf [\w-]+ [^`\n]+)`/gm)].map(
+    ([, line, inline]) => line ?? inline ?? '',
+  ),
+);
+
+test.each([...new Set(commandLines)])('gdf accepts: %s', async (line) => {
+  const { override } = await parseOnly(line);
+  expect(FailoverRequest.shape.override.safeParse(override).error).toBeUndefined();
 });
 
 interface State {

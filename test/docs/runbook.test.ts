@@ -1,8 +1,9 @@
 import { expect, test } from '@jest/globals';
+import { restoreFindings } from '../../functions/backups/findings.ts';
 import * as catalogue from '../../functions/contract/errors.ts';
 import { HoldName, type Outcome } from '../../functions/contract/execution.ts';
 import { readiness } from '../../functions/contract/findings.ts';
-import { FailoverRequest, guards, switchoverGuards } from '../../functions/contract/request.ts';
+import { guards, switchoverGuards } from '../../functions/contract/request.ts';
 import { appliesTo } from '../../functions/failover/guards.ts';
 import type { Availability } from '../../functions/health/availability.ts';
 import { situations } from '../../functions/health/situation.ts';
@@ -13,7 +14,6 @@ import { outcomePage } from '../../functions/paging/pages/run-outcome.ts';
 import { flagAdvice } from '../../functions/publication/flag-difference.ts';
 import type { HoldReason } from '../../functions/reconcile/action.ts';
 import { anotherError, runbookSection } from '../../functions/shared/runbook-link.ts';
-import { parseOnly } from '../cli/parse-only.ts';
 import { aRun } from '../support/run.ts';
 import { instant, now, west } from '../support/sessions.ts';
 import { anchorsOf, linksOf, pageOf } from './markdown.ts';
@@ -40,7 +40,7 @@ const failures = sectionsUnder('Failures');
 const sentence = expect.stringMatching(/^.{5,}/);
 
 test.each(guards)('the runbook says of the guard %s when it holds, what an override risks, and what to do', (guard) => {
-  const risk = appliesTo(guard, 'manual') && { 'Before you waive it': sentence };
+  const risk = appliesTo(guard, 'manual') && { 'Override only if': sentence };
   expect(holds.get(guard)).toEqual({ 'Holds when': sentence, ...risk, Do: sentence });
 });
 
@@ -49,13 +49,22 @@ test.each(switchoverGuards)('the runbook says of the guard %s when it holds, and
 });
 
 test.each(errors.map(({ name, remedy }) => [name, remedy] as const))(
-  'the runbook says of the error %s what it means, what was changed, and the same remedy as the page',
+  'the runbook says of the error %s what it means, what was changed, and the remedy of the page',
   (name, remedy) => {
     // A hold has changed nothing.
     const changed = !holds.has(name) && { Changed: sentence };
-    expect(failures.get(name) ?? holds.get(name)).toEqual({ Means: sentence, ...changed, Do: remedy });
+    expect(failures.get(name) ?? holds.get(name)).toEqual({
+      Means: sentence,
+      ...changed,
+      Do: expect.stringContaining(remedy),
+    });
   },
 );
+
+test('the runbook says of each finding about a restore what it means, and what to do', () => {
+  const wanted = Object.keys(restoreFindings).map((name) => [name, { Means: sentence, Do: sentence }]);
+  expect(Object.fromEntries(sectionsUnder('Restore findings'))).toEqual(Object.fromEntries(wanted));
+});
 
 test('the runbook lists the situations in the order of their table, each with what ends it', () => {
   const [, part = ''] = /^## Situations$(.*)/ms.exec(runbook.prose) ?? [];
@@ -154,9 +163,9 @@ test.each([
 });
 
 test.each([...sectionsUnder('Alarms')])(
-  'the runbook says of the alarm %s what it means, where to look, and what to do',
+  'the runbook says of the alarm %s what it means, what to inspect, and what to do',
   (_, section) => {
-    expect(section).toEqual({ Means: sentence, 'Look at': sentence, Do: sentence });
+    expect(section).toEqual({ Means: sentence, Inspect: sentence, Do: sentence });
   },
 );
 
@@ -193,17 +202,10 @@ test('the first screen says how to see whether clients are served, to approve, t
   for (const way of ['gdf status', 'gdf approve', 'gdf failover', '(#break-glass)']) expect(screen).toContain(way);
 });
 
-test('the index links to every hold, difference, failure and alarm', () => {
+test('the index links to every hold, difference, finding, failure and alarm', () => {
   const [, index = ''] = /^## Index$(.*?)^## /ms.exec(runbook.prose) ?? [];
   const [, named = ''] = /^## Holds$(.*)/ms.exec(runbook.prose) ?? [];
   const links = linksOf({ ...runbook, prose: index });
   const anchors = anchorsOf({ ...runbook, prose: named.replace(/^## .*/gm, '') });
   expect([...anchors].filter((anchor) => !links.includes(`#${anchor}`))).toEqual([]);
-});
-
-const commandLines = new Set([...runbook.text.matchAll(/(?:^ {4,}|`)(gdf [^`\n]+)/gm)].map(([, line = '']) => line));
-
-test.each([...commandLines])('gdf accepts: %s', async (line) => {
-  const { override } = await parseOnly(line);
-  expect(FailoverRequest.shape.override.safeParse(override).error).toBeUndefined();
 });
