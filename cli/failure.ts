@@ -1,7 +1,7 @@
 import type { CallResult } from '../functions/ports.ts';
 import { failureKindOf } from '../functions/shared/call-result.ts';
 import { deniedIn, policyInTheWay } from '../functions/shared/denial.ts';
-import { inPlainWords } from '../functions/shared/errors.ts';
+import { plainMessage } from '../functions/shared/errors.ts';
 import { interruptible } from './interruptible.ts';
 import { shellWord } from './text.ts';
 import { OutcomeUnknown, UsageError } from './usage-error.ts';
@@ -117,7 +117,7 @@ export const explain = (said: string, place: Place): string => {
   }
   if (said.startsWith(place.region)) return said;
   const [, code, message = said] = /^(\w+): (.*)$/.exec(said) ?? [];
-  return `a call to ${place.region} failed: ${inPlainWords(message)}${code && code !== 'Error' ? ` (${code})` : ''}`;
+  return `a call to ${place.region} failed: ${plainMessage(message)}${code && code !== 'Error' ? ` (${code})` : ''}`;
 };
 
 /** Explains the calls that AWS refused, each cause once. */

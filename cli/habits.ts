@@ -46,12 +46,12 @@ export const onSynonym = (word: string): string | undefined => {
   return meant && `unknown command '${word}'. Did you mean ${gdf} ${meant}?`;
 };
 
-const longestEcho = 200;
+const maxEchoLength = 200;
 
 /** Shortens every long argument that a message repeats. Pure. */
 export const withShortEchoes = (message: string, args: readonly string[]): string =>
   args
     .map((word) => word.replace(/^--[a-z-]+=/, ''))
-    .filter((word) => word.length > longestEcho)
+    .filter((word) => word.length > maxEchoLength)
     .toSorted((a, b) => b.length - a.length)
     .reduce((text, word) => text.replaceAll(word, () => `${word.slice(0, 40)}… (${word.length} characters)`), message);

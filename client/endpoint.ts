@@ -44,14 +44,14 @@ const jittered = (ms: number): number => ms * (0.75 + 0.5 * Math.random());
 export const endpoint = (options: EndpointOptions): Endpoint => {
   const read = readPublished(options);
   let known: PublishedEndpoint | undefined;
-  let looking: Promise<void> | undefined;
-  let nextLook = 0;
+  let polling: Promise<void> | undefined;
+  let nextPollAt = 0;
   let nextCheck = 0;
   let hasFailed = false;
 
-  const look = async (): Promise<void> => {
-    await wait(Math.max(0, nextLook - performance.now()));
-    nextLook = performance.now() + jittered(1000);
+  const poll = async (): Promise<void> => {
+    await wait(Math.max(0, nextPollAt - performance.now()));
+    nextPollAt = performance.now() + jittered(1000);
     nextCheck = performance.now() + jittered(60_000);
     const found = await read();
     // A Region that has just returned may publish an older endpoint than the known one.
@@ -61,21 +61,21 @@ export const endpoint = (options: EndpointOptions): Endpoint => {
     hasFailed = false;
   };
   /** Callers that ask while a read is in progress share its result. */
-  const lookSoon = (): Promise<void> => {
-    looking ??= look().finally(() => {
-      looking = undefined;
+  const pollSoon = (): Promise<void> => {
+    polling ??= poll().finally(() => {
+      polling = undefined;
     });
-    return looking;
+    return polling;
   };
 
   return {
     current: async () => {
-      if (known === undefined) await lookSoon();
+      if (known === undefined) await pollSoon();
       // After a separation, the old primary may still take writes. Then only a regular check notices the change.
       else if (performance.now() > nextCheck) {
-        const looked = lookSoon().catch(() => {});
+        const polled = pollSoon().catch(() => {});
         // Lambda stops what is not awaited.
-        if (process.env.AWS_LAMBDA_FUNCTION_NAME) await looked;
+        if (process.env.AWS_LAMBDA_FUNCTION_NAME) await polled;
       }
       if (known === undefined) throw new Error(`${options.datastore}: no endpoint is known`);
       return known;
@@ -83,7 +83,7 @@ export const endpoint = (options: EndpointOptions): Endpoint => {
     failed: async (error) => {
       if (isOfPrimary(error)) return;
       hasFailed = true;
-      await lookSoon().catch(() => {});
+      await pollSoon().catch(() => {});
     },
   };
 };

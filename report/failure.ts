@@ -1,13 +1,13 @@
 import type { CaughtError } from '../functions/contract/run-state.ts';
 import { failureKindOf, isDenial, isThrottled } from '../functions/shared/call-result.ts';
 import { deniedIn } from '../functions/shared/denial.ts';
-import { errorMessage, inPlainWords, isRefusal, messageOf, remedyOf } from '../functions/shared/errors.ts';
+import { errorMessage, isRefusal, messageOf, plainMessage, remedyOf } from '../functions/shared/errors.ts';
 
 /** Why a step or a run failed. Our own errors have a message for people. Those of AWS and its SDK do not. */
 export const whyFailed = (error: CaughtError): string => {
   const message = errorMessage(error);
   const isOurs = remedyOf(error.Error) !== undefined && Boolean(error.Cause);
-  return denial(message) ?? (isOurs ? inPlainWords(message) : byName(error.Error));
+  return denial(message) ?? (isOurs ? plainMessage(message) : byName(error.Error));
 };
 
 /** Why a call of the report itself failed. */

@@ -59,7 +59,7 @@ export const othersOf = async (
 };
 
 /** The most other runs to show. More add nothing, because a run that holds is started again every minute. */
-const mostBesides = 10;
+const maxBesides = 10;
 
 const besides = ({ name, region, startedAt, endedAt, state }: RunRecord, past: readonly PastRun[]): PastRun[] => {
   const { badSince } = Object(Object(Object(state).assessment).evidence);
@@ -67,7 +67,7 @@ const besides = ({ name, region, startedAt, endedAt, state }: RunRecord, past: r
   return past
     .filter((other) => other.region === region && other.run !== name)
     .filter((other) => other.endedAt >= since && other.endedAt <= (endedAt ?? Number.POSITIVE_INFINITY))
-    .slice(0, mostBesides);
+    .slice(0, maxBesides);
 };
 
 /** Builds the record of a run from its note in the journal, after Step Functions has deleted the execution. */

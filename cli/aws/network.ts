@@ -21,15 +21,15 @@ export const readNetwork = async (): Promise<Network> => ({
   secureContext: await trustedCertificates(),
 });
 
-/** The layer under gdf's SDK clients. It extends every deadline that is shorter than `leastMs`. */
-export const transportOver = ({ proxy, secureContext }: Network, leastMs: number): Transport => {
+/** The layer under gdf's SDK clients. It extends every deadline that is shorter than `minMs`. */
+export const transportOver = ({ proxy, secureContext }: Network, minMs: number): Transport => {
   // By default, Node gives each address of a name 250 ms, which is too short for a distant Region.
-  const autoSelectFamilyAttemptTimeout = Math.max(500, Math.round(leastMs / 4));
+  const autoSelectFamilyAttemptTimeout = Math.max(500, Math.round(minMs / 4));
   const options = { keepAlive: true, maxSockets: 50, autoSelectFamilyAttemptTimeout, secureContext };
   return ({ connectionTimeout, requestTimeout }) => ({
-    connectionTimeout: Math.max(connectionTimeout, leastMs),
-    requestTimeout: Math.max(requestTimeout, leastMs),
-    socketTimeout: Math.max(requestTimeout, leastMs),
+    connectionTimeout: Math.max(connectionTimeout, minMs),
+    requestTimeout: Math.max(requestTimeout, minMs),
+    socketTimeout: Math.max(requestTimeout, minMs),
     throwOnRequestTimeout: true,
     // Each client has its own agent, because a client that is destroyed closes all connections of its agent.
     httpsAgent: proxy ? new Tunnel(proxy, options) : new Direct(options),

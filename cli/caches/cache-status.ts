@@ -5,7 +5,7 @@ import type { Availability } from '../../functions/health/availability.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { dateOf } from '../../functions/shared/time.ts';
-import { highestOf } from '../../functions/state/published-record.ts';
+import { highestOf } from '../../functions/state/published-parameter.ts';
 import { gdf } from '../programs.ts';
 import { columns, type Line, type Piece } from '../text.ts';
 import { cacheReadiness } from './cache-readiness.ts';

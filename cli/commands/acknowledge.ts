@@ -13,6 +13,6 @@ export const acknowledge = command('acknowledge', {
   .action(async (name, { by, reason, ...options }) => {
     const { acknowledgePromotion } = await import('../operator/acknowledge-promotion.ts');
     const { personNamed } = await import('../operator/person.ts');
-    const words = { by: personNamed(by), ...(reason !== undefined && { reason }) };
-    process.exitCode = await acknowledgePromotion(options, { name, ...words });
+    const statement = { by: personNamed(by), ...(reason !== undefined && { reason }) };
+    process.exitCode = await acknowledgePromotion(options, { name, ...statement });
   });

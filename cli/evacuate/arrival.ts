@@ -4,7 +4,7 @@ import { paced, pause } from '../in-turns.ts';
 import type { Session } from '../session.ts';
 import { type Clients, clientsOf, ofRecord } from '../status/clients.ts';
 import { readStatus, type Status } from '../status/read-status.ts';
-import { hasLeft, primariesIn } from './standing.ts';
+import { hasLeft, primariesIn } from './datastore-state.ts';
 
 /** Where a datastore is after an evacuation, whoever moved it. */
 export interface Arrival {

@@ -5,15 +5,15 @@ import { refuseBadCredentials } from '../refuse-bad-credentials.ts';
 import type { Dialogue } from '../runs/dialogue.ts';
 import type { Session } from '../session.ts';
 import { hasArrived, readArrivals } from './arrival.ts';
+import { chosenOf, losingTheirStandby } from './datastore-state.ts';
 import type { Ending } from './ending.ts';
 import { evacuationData } from './evacuation-data.ts';
-import { moveAll, type News } from './move-all.ts';
+import { moveAll, type Progress } from './move-all.ts';
 import { checkOrder, type Order } from './order.ts';
 import { type LeftBehind, leftBehindLines, planLines, remedyLines } from './plan-lines.ts';
-import { readCachesIn, readStanding } from './read-standing.ts';
+import { readCachesIn, readDatastoreState } from './read-state.ts';
 import { objects, type Plan, rehearse } from './rehearse.ts';
-import { newsText, resultLines } from './result-lines.ts';
-import { chosenOf, losingTheirStandby } from './standing.ts';
+import { progressText, resultLines } from './result-lines.ts';
 import { atOnce } from './switchovers.ts';
 
 /**
@@ -53,18 +53,18 @@ export const evacuate = async (session: Session, order: Order, dialogue: Dialogu
 const planAll = async (session: Session, order: Order, { say }: Dialogue) => {
   const { from } = order;
   const members = Object.entries(session.config.datastores).filter(([, each]) => from in each.replicationGroups);
-  const [standings, caches] = await Promise.all([
-    paced(session, { items: members, ms: 100 }, (named) => readStanding(session, named)),
+  const [states, caches] = await Promise.all([
+    paced(session, { items: members, ms: 100 }, (named) => readDatastoreState(session, named)),
     readCachesIn(session, from),
   ]);
   refuseBadCredentials(
     session,
-    standings.flatMap(({ groups }) => [...groups]),
+    states.flatMap(({ groups }) => [...groups]),
   );
-  const chosen = chosenOf(standings, order);
+  const chosen = chosenOf(states, order);
   if (chosen.length > 0) say(`Dry runs of ${order.failover ? 'failovers' : 'switchovers'}, which change nothing:`);
-  const plans = await atMost(atOnce, chosen, (standing) => rehearse(session, order, standing));
-  const others = standings.filter((standing) => !chosen.includes(standing));
+  const plans = await atMost(atOnce, chosen, (current) => rehearse(session, order, current));
+  const others = states.filter((current) => !chosen.includes(current));
   const left: LeftBehind = { withoutStandby: losingTheirStandby(others, from), caches };
   return { plans, left };
 };
@@ -81,10 +81,11 @@ const carryOut = (
 ) => {
   const names = plans.map(({ name }) => name);
   const width = Math.max(...names.map(({ length }) => length));
-  const tell = (news: News): void => say([news.name.padEnd(width + 2), newsText(news, order, session.flags)]);
+  const onProgress = (progress: Progress): void =>
+    say([progress.name.padEnd(width + 2), progressText(progress, order, session.flags)]);
   const warning = `No more runs start. Those at work go on: see ${gdf} status${session.flags}. The same command continues.`;
   return interruptible(warning, async () => {
-    const endings: ReadonlyMap<string, Ending> = await moveAll({ session, order, tell }, plans);
+    const endings: ReadonlyMap<string, Ending> = await moveAll({ session, order, onProgress }, plans);
     const wanted = { from: order.from, names, moved: [...endings.keys()] };
     const arrivals = await readArrivals(session, wanted, () => say('Waiting for the next health check.'));
     return { arrivals, endings };

@@ -4,16 +4,16 @@ import { paced, pause } from '../in-turns.ts';
 import type { EndedRun } from '../runs/run-workflow.ts';
 import type { Session } from '../session.ts';
 import { OutcomeUnknown, UsageError } from '../usage-error.ts';
+import { hasLeft, primariesIn, runInTheWay } from './datastore-state.ts';
 import { type Ending, endingOf } from './ending.ts';
 import { type Order, requestOf } from './order.ts';
-import { readOpenRun, readStanding } from './read-standing.ts';
+import { readDatastoreState, readOpenRun } from './read-state.ts';
 import type { Plan } from './rehearse.ts';
 import { followToEnd, runToEnd } from './run-to-end.ts';
-import { hasLeft, primariesIn, runInTheWay } from './standing.ts';
 import { switchOverInTurn } from './switchovers.ts';
 
 /** What happens to a datastore while people watch. */
-export type News = { readonly name: string } & (
+export type Progress = { readonly name: string } & (
   | { readonly kind: 'starts' | 'follows' | 'asks'; readonly to: Region }
   | { readonly kind: 'ends'; readonly ending: Ending }
 );
@@ -21,7 +21,7 @@ export type News = { readonly name: string } & (
 interface Evacuation {
   readonly session: Session;
   readonly order: Order;
-  readonly tell: (news: News) => void;
+  readonly onProgress: (progress: Progress) => void;
 }
 
 /** Step Functions answers 20 reads of histories a second, for the whole account. Each run that is followed gets this much. */
@@ -29,13 +29,13 @@ const msPerRun = 100;
 
 /** Starts the runs that the plans call for, and waits for their ends. Returns what became of each datastore, by name. */
 export const moveAll = async (evacuation: Evacuation, plans: readonly Plan[]): Promise<ReadonlyMap<string, Ending>> => {
-  const { session, order, tell } = evacuation;
+  const { session, order, onProgress } = evacuation;
   const atWork = plans.filter((plan) => plan.step === 'skip');
   const waiting = plans.flatMap(({ name, step, to }) => (step === 'start' ? [{ name, to }] : []));
   const pollMs = Math.max(1000, order.failover ? plans.length * msPerRun : 0);
   const move = async (one: Move): Promise<Ending> => {
     const ending = await (order.failover ? failOver : switchOver)(evacuation, { ...one, pollMs });
-    tell({ name: one.name, kind: 'ends', ending });
+    onProgress({ name: one.name, kind: 'ends', ending });
     return ending;
   };
   if (!order.failover) {
@@ -62,17 +62,17 @@ type Followed = Move & { readonly pollMs: number };
 const switchOver = (evacuation: Evacuation, move: Followed): Promise<Ending> => {
   const { name, to, run, pollMs } = move;
   if (!run) return start(evacuation, move);
-  evacuation.tell({ name, kind: 'follows', to });
+  evacuation.onProgress({ name, kind: 'follows', to });
   return ended(followToEnd(evacuation.session, run.execution, { pollMs }));
 };
 
 /** An automatic run may be faster at any moment. Then its end is waited for, so that the last table can count it. */
 const failOver = async (evacuation: Evacuation, move: Followed): Promise<Ending> => {
-  const { session, tell } = evacuation;
+  const { session, onProgress } = evacuation;
   const { name, to, pollMs } = move;
   const ending = !move.run && (await isStillNeeded(evacuation, move)) ? await start(evacuation, move) : undefined;
   let other = await readOpenRun(session, { name, region: to });
-  if (other && other.state !== 'asks') tell({ name, kind: 'follows', to });
+  if (other && other.state !== 'asks') onProgress({ name, kind: 'follows', to });
   while (other && other.state !== 'asks') {
     await pause(session, pollMs);
     other = await readOpenRun(session, { name, region: to });
@@ -82,13 +82,13 @@ const failOver = async (evacuation: Evacuation, move: Followed): Promise<Ending>
 
 /** Asks only the Region that takes over: the lost one would cost its timeout. */
 const isStillNeeded = async ({ session, order }: Evacuation, { name, to }: Move): Promise<boolean> => {
-  const { groups, runs } = await readStanding(session, theDatastore(session.config, name), [to]);
+  const { groups, runs } = await readDatastoreState(session, theDatastore(session.config, name), [to]);
   return !hasLeft(order.from, primariesIn(groups.values())) && !runInTheWay(runs, { ...order, to });
 };
 
-const start = ({ session, order, tell }: Evacuation, { name, to, pollMs }: Followed): Promise<Ending> => {
-  tell({ name, kind: 'starts', to });
-  const onAsking = () => tell({ name, kind: 'asks', to });
+const start = ({ session, order, onProgress }: Evacuation, { name, to, pollMs }: Followed): Promise<Ending> => {
+  onProgress({ name, kind: 'starts', to });
+  const onAsking = () => onProgress({ name, kind: 'asks', to });
   return ended(runToEnd(session, { region: to, request: requestOf(order, name) }, { pollMs, onAsking }));
 };
 

@@ -3,10 +3,10 @@ import { durationOf } from '../../functions/shared/time.ts';
 import { gdf } from '../programs.ts';
 import { table } from '../table.ts';
 import type { Line, Piece } from '../text.ts';
+import type { OpenRun } from './datastore-state.ts';
 import { commandOf, type Order } from './order.ts';
-import type { LeftCache } from './read-standing.ts';
+import type { LeftCache } from './read-state.ts';
 import { objects, type Plan } from './rehearse.ts';
-import type { OpenRun } from './standing.ts';
 
 /** What an evacuation would do: one row for each datastore, and the reason of each guard once. Pure. */
 export const planLines = (plans: readonly Plan[], { failover }: Order): readonly Line[] => {

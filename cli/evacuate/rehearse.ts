@@ -9,9 +9,9 @@ import { knownParts } from '../known-parts.ts';
 import { reachableTarget } from '../runs/target.ts';
 import type { Session } from '../session.ts';
 import { UsageError } from '../usage-error.ts';
+import { type DatastoreState, hasLeft, type OpenRun, primariesIn, runInTheWay } from './datastore-state.ts';
 import { type Order, requestOf } from './order.ts';
 import { failureOf, runToEnd } from './run-to-end.ts';
-import { hasLeft, type OpenRun, primariesIn, runInTheWay, type Standing } from './standing.ts';
 
 /** What an evacuation would do with one datastore. */
 export type Plan = { readonly name: string } & (
@@ -34,15 +34,15 @@ interface Rehearsed {
 }
 
 /** Makes the dry run of a datastore, if a run is needed. Changes nothing. */
-export const rehearse = async (session: Session, order: Order, standing: Standing): Promise<Plan> => {
-  const { name, groups, runs } = standing;
+export const rehearse = async (session: Session, order: Order, current: DatastoreState): Promise<Plan> => {
+  const { name, groups, runs } = current;
   const primaries = primariesIn(groups.values());
-  const to = targetOf(standing, order);
+  const to = targetOf(current, order);
   const run = runInTheWay(runs, { ...order, to });
   const isGone = hasLeft(order.from, primaries);
   if (run && (!isGone || run.movesFrom === order.from)) return { name, step: 'skip', to: run.region, run };
   if (isGone) return { name, step: 'none', to: primaries.join(' or ') };
-  if (to === undefined) return { name, step: 'fail', to, failure: whyNoTarget(session, standing) };
+  if (to === undefined) return { name, step: 'fail', to, failure: whyNoTarget(session, current) };
   try {
     const ended = await runToEnd(session, { region: to, request: { ...requestOf(order, name), dryRun: true } });
     const { assessment } = knownParts(RunState.partial(), ended.state) ?? {};
@@ -61,13 +61,13 @@ export const rehearse = async (session: Session, order: Order, standing: Standin
 };
 
 /** Never the Region to leave, though one Region may see it as a SECONDARY already. */
-const targetOf = ({ datastore, groups }: Standing, { from, region }: Order): Region | undefined => {
+const targetOf = ({ datastore, groups }: DatastoreState, { from, region }: Order): Region | undefined => {
   if (region !== undefined) return region in datastore.replicationGroups ? region : undefined;
   const preference = datastore.preference.filter((each) => each !== from);
   return reachableTarget({ groups, datastore: { ...datastore, preference } });
 };
 
-const whyNoTarget = (session: Session, { datastore, groups }: Standing): string => {
+const whyNoTarget = (session: Session, { datastore, groups }: DatastoreState): string => {
   const unread = [...groups].flatMap(([region, group]) =>
     group.outcome === 'answered' ? [] : explain(group.detail, session.place(region)),
   );

@@ -5,20 +5,20 @@ import { canWrite, table } from '../table.ts';
 import type { Line, Piece } from '../text.ts';
 import { type Arrival, hasArrived } from './arrival.ts';
 import { type Ending, isFlawless } from './ending.ts';
-import type { News } from './move-all.ts';
+import type { Progress } from './move-all.ts';
 import { commandOf, type Order } from './order.ts';
 
 /** What happens to a datastore now, without its name. Pure. */
-export const newsText = (news: News, order: Order, flags: string): Piece => {
-  switch (news.kind) {
+export const progressText = (progress: Progress, order: Order, flags: string): Piece => {
+  switch (progress.kind) {
     case 'starts':
-      return { text: `starts in ${news.to}`, style: 'dim' };
+      return { text: `starts in ${progress.to}`, style: 'dim' };
     case 'follows':
-      return { text: `another run is at work in ${news.to}; waiting for it`, style: 'dim' };
+      return { text: `another run is at work in ${progress.to}; waiting for it`, style: 'dim' };
     case 'asks':
       return { text: `waits for approval, in another terminal: ${gdf} approve --all${flags}`, style: 'strong' };
     case 'ends':
-      return { text: endingText(news.ending, order), style: isFlawless(news.ending) ? 'good' : 'warn' };
+      return { text: endingText(progress.ending, order), style: isFlawless(progress.ending) ? 'good' : 'warn' };
   }
 };
 

@@ -88,7 +88,7 @@ const itemsOf = async (session: Session, workflow: Workflow, maxResults: number)
   return (listed.executions ?? []).map((item) => ({ item, machine: workflow.machine }));
 };
 
-interface Told extends Workflow {
+interface Described extends Workflow {
   readonly input: unknown;
   readonly output: unknown;
   readonly error: string | undefined;
@@ -96,7 +96,7 @@ interface Told extends Workflow {
 
 const kinds: Readonly<Record<string, string>> = { [names.gameDay]: 'game day', [names.restore]: 'restore' };
 
-const runOf = (item: ExecutionListItem, { region, machine, input, output, error }: Told): Run => {
+const runOf = (item: ExecutionListItem, { region, machine, input, output, error }: Described): Run => {
   const { datastore, cache, mode = 'failover', dryRun, test } = Object(input);
   const outcome = knownParts(Outcome, output);
   const day = knownParts(GameDayReport, output);

@@ -30,7 +30,7 @@ interface Findings {
 type Ask = <T>(call: (client: Route53Client) => Promise<T>) => Promise<CallResult<T>>;
 
 /** The most pages of 300 records that are read from each zone. */
-const mostPages = 10;
+const maxPages = 10;
 
 /** Finds the CNAME records of the account's hosted zones. Changes nothing, and never rejects. */
 export const findRecords = async ({ connect, inTime }: Aws, region: string): Promise<Findings> => {
@@ -62,7 +62,7 @@ const readZone = async (ask: Ask, zone: string): Promise<Findings> => {
     const rest = next.StartRecordName === undefined ? '' : ` from ${next.StartRecordName} on`;
     return { records, unread: [{ what: `the zone ${zone}${rest}`, detail }] };
   };
-  for (let pages = 0; pages < mostPages; pages++) {
+  for (let pages = 0; pages < maxPages; pages++) {
     const page = await ask((client) => client.send(new ListResourceRecordSetsCommand(next)));
     if (page.outcome !== 'answered') return stopped(page.detail);
     records.push(...cnamesIn(zone, page.value));
@@ -75,7 +75,7 @@ const readZone = async (ask: Ask, zone: string): Promise<Findings> => {
       StartRecordIdentifier: NextRecordIdentifier,
     };
   }
-  return stopped(`only the first ${mostPages} pages of a zone are read`);
+  return stopped(`only the first ${maxPages} pages of a zone are read`);
 };
 
 const cnamesIn = (zone: string, { ResourceRecordSets = [] }: ListResourceRecordSetsCommandOutput): FoundRecord[] =>

@@ -28,7 +28,7 @@ interface Wanted extends Access {
 }
 
 /** Longer than for other commands, because a large account has many pages and `init` is not urgent. */
-const leastSeconds = 15;
+const minSeconds = 15;
 
 /**
  * Writes a configuration for the account's Global Datastores, whatever else could not be read. Returns the exit status:
@@ -38,7 +38,7 @@ export const writeConfig = async ({ to, region, dryRun, output, ...access }: Wan
   if (!dryRun) refuseUnwritable(to);
   const regions = awsRegions[partitionOf(region) ?? ''];
   if (!regions) throw new UsageError(`--region: '${region}' is not an AWS Region that this version knows`);
-  const aws = { ...(await reachAws(access, [region])), inTime: within(Math.max(leastSeconds, access.timeout ?? 0)) };
+  const aws = { ...(await reachAws(access, [region])), inTime: within(Math.max(minSeconds, access.timeout ?? 0)) };
   const place = { region, account: 'unknown', profile: access.profile, isBeforeDeployment: true };
   const signedIn = await readAccount(aws, [region]);
   if (signedIn.outcome !== 'answered' && concernsAllCalls(signedIn.detail))
@@ -71,7 +71,7 @@ export const writeConfig = async ({ to, region, dryRun, output, ...access }: Wan
   deliver(config, { to, dryRun, output }, found);
   terminal.say('Chosen for you:', ...choicesIn(config, { found, records }).map(indented));
   terminal.say('Worth adding:', ...worthAdding.map(indented));
-  return tellWhatIsLeft([
+  return printWhatIsLeft([
     ...problemsOf(config),
     ...openChoicesIn(config, { found, records, isAllDnsRead: unread.length === 0 }),
   ]);
@@ -134,7 +134,7 @@ const problemsOf = (config: ConfigInput): readonly string[] => {
   }
 };
 
-const tellWhatIsLeft = (problems: readonly string[]): number => {
+const printWhatIsLeft = (problems: readonly string[]): number => {
   if (problems.length > 0) terminal.say('To correct before you deploy:', ...problems.map(indented));
   else terminal.say('Read the configuration, add your addresses to pageTo, and deploy: npx cdk deploy --all');
   return problems.length > 0 ? 1 : 0;

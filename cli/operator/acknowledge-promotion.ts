@@ -3,7 +3,7 @@ import { names } from '../../functions/contract/names.ts';
 import type { Acknowledgement } from '../../functions/contract/operator-parameters.ts';
 import { attempt, valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { readPublishedIn } from '../../functions/state/io/read-published.ts';
-import { highestOf } from '../../functions/state/published-record.ts';
+import { highestOf } from '../../functions/state/published-parameter.ts';
 import { theDatastore } from '../datastores.ts';
 import { explain, refusalsAmong } from '../failure.ts';
 import { interruptible } from '../interruptible.ts';
@@ -20,7 +20,7 @@ import { UsageError } from '../usage-error.ts';
  */
 export const acknowledgePromotion = async (
   connection: Connection & { readonly dryRun?: true | undefined },
-  { name, ...words }: Pick<Acknowledgement, 'by' | 'reason'> & { readonly name: string },
+  { name, ...statement }: Pick<Acknowledgement, 'by' | 'reason'> & { readonly name: string },
 ): Promise<number> => {
   const session = await openSession(connection);
   const [datastore, { replicationGroups }] = theDatastore(session.config, name);
@@ -45,7 +45,7 @@ export const acknowledgePromotion = async (
   const { epoch, promotedAt, primaryRegion } = lead;
   if (promotedAt === undefined)
     throw new UsageError(`the primary of ${datastore} does not come from a failover: there is nothing to acknowledge`);
-  const value = JSON.stringify({ epoch: epoch.counter, region: epoch.region, promotedAt, ...words });
+  const value = JSON.stringify({ epoch: epoch.counter, region: epoch.region, promotedAt, ...statement });
   const others = regions.filter((region) => region !== primaryRegion);
   const failover = `the failover to ${primaryRegion} at ${timeText(promotedAt, Date.now())}`;
   if (connection.dryRun) {
@@ -67,7 +67,7 @@ export const acknowledgePromotion = async (
     terminal.printData(written.map(({ region, result }) => ({ region, acknowledged: result.outcome === 'answered' })));
     return isDone ? 0 : 1;
   }
-  terminal.print(`${words.by} acknowledges ${failover}.`);
+  terminal.print(`${statement.by} acknowledges ${failover}.`);
   terminal.print(
     ...columns(
       written.map(({ region, result }) => [

@@ -26,7 +26,7 @@ export const failoverPage = async (session: Session, { arn, end, state }: EndedR
   const outcome = knownParts(Outcome, end.output);
   const whole = knownParts(RunState, state);
   if (outcome && whole) {
-    const service = whoCanWrite(
+    const availability = whoCanWrite(
       signsAtClose(whole.assessment, { servedSince: undefined, now, heldBy: outcome.heldBy }),
     );
     const evidence = whole.assessment?.evidence;
@@ -35,7 +35,7 @@ export const failoverPage = async (session: Session, { arn, end, state }: EndedR
       outcome: { ...outcome, plan: [] },
       run: whole.run,
       state: whole,
-      service,
+      availability,
       before,
       evidence,
     });

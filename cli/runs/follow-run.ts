@@ -30,7 +30,7 @@ const usualPollMs = 700;
 export const followRun = async (
   session: Session,
   { executionArn, pollMs = usualPollMs }: { readonly executionArn: string; readonly pollMs?: number | undefined },
-  tell: (step: Step) => void,
+  onStep: (step: Step) => void,
 ): Promise<End> => {
   const region = executionArn.split(':')[3] ?? '';
   const client = statesIn(session, region);
@@ -39,7 +39,7 @@ export const followRun = async (
     const events = await patiently(session, region, () => eventsAfter(client, { executionArn, last }));
     for (const event of events) {
       const step = stepOf(event);
-      if (step) tell(step);
+      if (step) onStep(step);
       const end = endOf(event);
       if (end) return end;
     }

@@ -6,8 +6,8 @@ import { terminal } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
 import { type End, followRun, type Step } from './follow-run.ts';
 import { reaching } from './page-lines.ts';
+import { stepPrinter } from './print-steps.ts';
 import { startRun } from './start-run.ts';
-import { stepTeller } from './tell-steps.ts';
 
 /** The input of a workflow, as docs/operations.md shows it. */
 export type Request = Readonly<Record<string, unknown>>;
@@ -45,7 +45,7 @@ export const runWorkflow = async (
   { workflow, region, request }: { readonly workflow: Workflow; readonly region: string; readonly request: Request },
 ): Promise<Ended> => {
   const arn = await startRun(session, { region, machine: workflow.machine }, request);
-  const tell = stepTeller(terminal.say, (step) => {
+  const printStep = stepPrinter(terminal.say, (step) => {
     const detail = workflow.detailOf(step, session.flags);
     return detail && reaching(detail, session);
   });
@@ -58,7 +58,7 @@ export const runWorkflow = async (
   let state: unknown;
   const end = await followRun(session, { executionArn: arn }, (step) => {
     if (step.kind === 'entered') state = step.payload;
-    tell(step);
+    printStep(step);
   });
   process.off('SIGINT', leave);
   refuseWrongRequest(end);

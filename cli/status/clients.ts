@@ -1,7 +1,7 @@
 import type { Region } from '../../functions/contract/region.ts';
 import { clientsLine } from '../../functions/paging/pages/lines.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { highestOf, hostsOf, isGarbled } from '../../functions/state/published-record.ts';
+import { highestOf, hostsOf, isGarbled } from '../../functions/state/published-parameter.ts';
 import { ofTakeover } from '../takeover/flag-status.ts';
 import { type RegionReading, roleOf } from './read-region.ts';
 import { regionBehind, type Status } from './read-status.ts';
@@ -15,14 +15,15 @@ export interface Clients {
 
 /** Pure. */
 export const clientsOf = (status: Status): Clients => {
-  const { service, regions } = status;
-  const lead = leadOf(regions)?.primaryRegion;
-  if (service.state !== 'served' || lead === undefined) return { state: service.state, line: clientsLine(service) };
+  const { availability, regions } = status;
+  const lead = highestPublishedIn(regions)?.primaryRegion;
+  if (availability.state !== 'served' || lead === undefined)
+    return { state: availability.state, line: clientsLine(availability) };
   const ofParameters = regions.flatMap((reading) => ofParameter(reading, lead) ?? []);
   const record = ofRecord(status);
   const others = [...ofParameters, record ?? [], ofTakeover(status.flag, { lead, record }) ?? []].flat();
-  if (others.length === 0) return { state: 'served', line: clientsLine(service) };
-  const served = `Clients ${ofParameters.length > 0 ? `that reach ${lead}` : 'of the parameter'} can write: ${service.detail}.`;
+  if (others.length === 0) return { state: 'served', line: clientsLine(availability) };
+  const served = `Clients ${ofParameters.length > 0 ? `that reach ${lead}` : 'of the parameter'} can write: ${availability.detail}.`;
   return {
     state: others.some(({ state }) => state === 'unserved') ? 'unserved' : 'unknown',
     line: [served, ...others.map(({ line }) => line)].join(' '),
@@ -30,7 +31,7 @@ export const clientsOf = (status: Status): Clients => {
 };
 
 /** The published endpoint with the highest epoch. */
-export const leadOf = (regions: readonly RegionReading[]) =>
+export const highestPublishedIn = (regions: readonly RegionReading[]) =>
   highestOf(regions.map(({ published }) => valueIfAnswered(published)));
 
 /** The Regions that call themselves PRIMARY. */
@@ -52,7 +53,7 @@ const ofParameter = ({ region, published }: RegionReading, lead: Region): Client
 
 /** What is wrong for the clients of the DNS record, or not known. Undefined if it points to the published primary. */
 export const ofRecord = ({ datastore: { dns }, record, regions }: Status): Clients | undefined => {
-  const lead = leadOf(regions);
+  const lead = highestPublishedIn(regions);
   if (dns === 'none' || record === undefined || lead === undefined) return undefined;
   if (record.outcome !== 'answered')
     return {

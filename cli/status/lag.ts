@@ -5,13 +5,13 @@ import { durationOf } from '../../functions/shared/time.ts';
 import type { RegionReading } from './read-region.ts';
 import type { Status } from './read-status.ts';
 
-type Context = Pick<Status, 'service' | 'datastore' | 'readAt'>;
+type Context = Pick<Status, 'availability' | 'datastore' | 'readAt'>;
 
 /** Both measures of the lag keep their last value when data stops. So they count only while data arrives. Pure. */
-export const isLagCurrent = ({ probe }: RegionReading, { service, datastore, readAt }: Context): boolean => {
+export const isLagCurrent = ({ probe }: RegionReading, { availability, datastore, readAt }: Context): boolean => {
   const check = valueIfAnswered(probe);
   return (
-    service.state === 'served' &&
+    availability.state === 'served' &&
     check !== undefined &&
     check.badSince === undefined &&
     readAt - check.lookedAt <= lostRunMs(probeIntervalMs(datastore)) &&

@@ -8,7 +8,7 @@ import { signsOfProbes } from '../../functions/health/signs-of-probes.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import { attempt, valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { compareEpochs } from '../../functions/state/epoch.ts';
-import { highestOf, hostsOf } from '../../functions/state/published-record.ts';
+import { highestOf, hostsOf } from '../../functions/state/published-parameter.ts';
 import type { Session } from '../session.ts';
 import { type FlagReading, readFlag } from '../takeover/flag-status.ts';
 import { type RegionReading, readRegion } from './read-region.ts';
@@ -18,7 +18,7 @@ export interface Status {
   readonly name: string;
   readonly datastore: Datastore;
   readonly readAt: number;
-  readonly service: Availability;
+  readonly availability: Availability;
   readonly regions: readonly RegionReading[];
   /** The host to which the DNS record points. Absent if no record is configured. */
   readonly record?: CallResult<string | undefined>;
@@ -33,7 +33,7 @@ export const readStatus = async (session: Session, name: string, inFile: Datasto
   const members = Object.keys(replicationGroups);
   const [regions, record, flag] = await Promise.all([
     Promise.all(members.map((region) => readRegion(session, { region, name, datastore: inFile }))),
-    dns === 'none' ? undefined : readRecord(session, dns),
+    dns === 'none' ? undefined : parsePublished(session, dns),
     readFlag(session, name, inFile),
   ]);
   const readAt = Date.now();
@@ -45,7 +45,7 @@ export const readStatus = async (session: Session, name: string, inFile: Datasto
     datastore,
     readAt,
     regions,
-    service: whoCanWrite(signsOfProbes(regions, { datastore, now: readAt })),
+    availability: whoCanWrite(signsOfProbes(regions, { datastore, now: readAt })),
     ...(record && { record }),
     flag,
     lastChange: lastChangeIn(regions),
@@ -64,7 +64,7 @@ const lastChangeIn = (regions: readonly RegionReading[]): Status['lastChange'] =
   return isUnread ? { unreadIn: published.region } : noted;
 };
 
-const readRecord = (
+const parsePublished = (
   session: Session,
   { zone, record }: { readonly zone: string; readonly record: string },
 ): Promise<CallResult<string | undefined>> => {

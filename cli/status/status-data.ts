@@ -6,11 +6,11 @@ import type { Status } from './read-status.ts';
 
 /** The state of a datastore for programs. */
 export const statusData = (status: Status) => {
-  const { name, service, regions, record, lastChange, readAt } = status;
+  const { name, availability, regions, record, lastChange, readAt } = status;
   return {
     datastore: name,
     readAt: new Date(readAt).toISOString(),
-    clients: service,
+    clients: availability,
     canAllWrite: canAllWrite(status),
     regions: regions.map((reading) => regionData(reading, status)),
     record: record && (record.outcome === 'answered' ? record : { outcome: record.outcome, detail: record.detail }),

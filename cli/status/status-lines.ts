@@ -2,7 +2,7 @@ import { type Incident, type Intent, isPromotion } from '../../functions/contrac
 import type { CallResult } from '../../functions/ports.ts';
 import { isDenial, valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { mayAct } from '../../functions/state/automation-switch.ts';
-import { isGarbled } from '../../functions/state/published-record.ts';
+import { isGarbled } from '../../functions/state/published-parameter.ts';
 import { onOtherConfiguration } from '../deployed.ts';
 import { switchText } from '../operator/switch-text.ts';
 import { flagText } from '../takeover/flag-status.ts';
@@ -153,10 +153,10 @@ const changeText = ({ lastChange, regions, readAt }: Pick<Status, 'lastChange' |
 /** Outages, runs and requests for approval that are in progress. */
 const openRows = (status: Status): readonly Row[] =>
   status.regions.flatMap(({ region, incident }) => {
-    const { service, readAt } = status;
+    const { availability, readAt } = status;
     const { claim, approval, outage } = valueIfAnswered(incident) ?? {};
     // The journal also notes an outage after a late check, and before the first one.
-    const isOutage = outage !== undefined && (outage.told.length > 0 || service.state === 'unserved');
+    const isOutage = outage !== undefined && (outage.told.length > 0 || availability.state === 'unserved');
     const isOpen = approval !== undefined && isAsking(valueIfAnswered(incident), readAt);
     return [
       ...(isOutage ? [['outage', outageText(outage, { ...status, region })]] : []),
@@ -170,11 +170,11 @@ const openRows = (status: Status): readonly Row[] =>
 /** `Reconcile` runs once a minute, so it notes the end of an outage some time after clients are served. */
 const outageText = (
   { since, servedSince }: NonNullable<Incident['outage']>,
-  { region, service, readAt }: Pick<Status, 'service' | 'readAt'> & { readonly region: string },
+  { region, availability, readAt }: Pick<Status, 'availability' | 'readAt'> & { readonly region: string },
 ): string => {
   const begin = timeText(since, readAt);
   if (servedSince !== undefined) return `from ${begin} to ${timeText(servedSince, readAt)}, seen in ${region}`;
-  return service.state === 'served'
+  return availability.state === 'served'
     ? `began ${begin}; ${region} has not noted its end yet`
     : `since ${begin}, seen in ${region}`;
 };

@@ -3,21 +3,21 @@ import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { rebuilding, runbookSection } from '../../functions/shared/runbook-link.ts';
 import { mayAct } from '../../functions/state/automation-switch.ts';
 import { gdf } from '../programs.ts';
-import { clientsOf, leadOf, primariesIn } from './clients.ts';
+import { clientsOf, highestPublishedIn, primariesIn } from './clients.ts';
 import type { Status } from './read-status.ts';
 
 export const nothingToDo = 'Nothing to do.';
 
 /** The one thing to do now. A run that waits for people comes first. Pure. */
 export const todoOf = (status: Status, flags: string): string => {
-  const { name, service, regions, readAt } = status;
+  const { name, availability, regions, readAt } = status;
   const watch = `${gdf} status ${name} --watch${flags}`;
   const asks = regions.find(({ incident }) => isAsking(valueIfAnswered(incident), readAt));
   if (asks) return `A run in ${asks.region} waits for approval. To answer it: ${gdf} approve ${name}${flags}`;
   const clients = clientsOf(status).state;
   const atWork = regions.find(({ incident }) => valueIfAnswered(incident)?.claim);
   if (atWork && clients !== 'served') return `A run is at work in ${atWork.region}. To follow it: ${watch}`;
-  const lead = leadOf(regions);
+  const lead = highestPublishedIn(regions);
   if (lead?.separated)
     return `${lead.primaryRegion} left its Global Datastore. Keep writers away from the old primary, and rebuild: ${runbookSection(rebuilding)}`;
   if (primariesIn(regions).length > 1)
@@ -28,14 +28,14 @@ export const todoOf = (status: Status, flags: string): string => {
     return `Deploy ${name}: npx cdk deploy --all`;
   if (!lead && regions.every(({ published }) => published.outcome === 'answered'))
     return `After a first deployment, wait for Reconcile, which runs every minute: ${watch}`;
-  if (service.state !== 'served') return `To see what a failover would do: ${gdf} plan ${name}${flags}`;
+  if (availability.state !== 'served') return `To see what a failover would do: ${gdf} plan ${name}${flags}`;
   if (clients === 'unserved') return onMisled(status, flags);
   return clients === 'served' ? nothingToDo : 'Check in your application that all its clients can write.';
 };
 
 /** `Reconcile` corrects the parameter of its own Region, and the DNS record in the primary's Region. */
 const onMisled = ({ name, regions }: Status, flags: string): string => {
-  const lead = leadOf(regions)?.primaryRegion;
+  const lead = highestPublishedIn(regions)?.primaryRegion;
   const isBehind = regions.some(
     ({ published }) => published.outcome === 'answered' && published.value?.primaryRegion !== lead,
   );

@@ -2,7 +2,7 @@ import type { Datastore } from './config.ts';
 import { listed, type Problem, shown } from './config-problem.ts';
 import { possibleConfirmations } from './confirmations.ts';
 import { names } from './names.ts';
-import { leastLossLimitSeconds } from './policy.ts';
+import { minLossLimitSeconds } from './policy.ts';
 import type { Region } from './region.ts';
 
 /**
@@ -96,9 +96,9 @@ const encryption = ({ access: { auth, tls } }: Accessed): readonly Problem[] =>
       ]
     : [];
 
-/** Below `leastLossLimitSeconds`, a single lost reading would be enough to ask people. */
+/** Below `minLossLimitSeconds`, a single lost reading would be enough to ask people. */
 const lossLimit: Check = ({ policy, profile }) => {
-  const least = leastLossLimitSeconds[profile];
+  const least = minLossLimitSeconds[profile];
   if (policy.lossLimit >= least) return [];
   return [
     {

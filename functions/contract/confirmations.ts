@@ -43,7 +43,7 @@ const sourcesOf = (
   { network, clientAlarms }: Datastore,
   { target, primary, hasWitness }: Takeover,
 ): readonly Source[] => {
-  const telling = clientAlarms.filter(({ region }) => region !== primary);
+  const surviving = clientAlarms.filter(({ region }) => region !== primary);
   return [
     {
       by: 'ownReach',
@@ -59,8 +59,8 @@ const sourcesOf = (
     },
     {
       by: 'clientView',
-      here: telling.length > 0,
-      outside: telling.some(({ region }) => region !== target),
+      here: surviving.length > 0,
+      outside: surviving.some(({ region }) => region !== target),
       remedy: `clientAlarms: an alarm on client errors kept in a Region other than ${primary} and ${target}`,
     },
   ];

@@ -62,13 +62,13 @@ const contradictions = (input: unknown): readonly Problem[] => {
 };
 
 /** A stack has at most 500 resources. Each datastore takes ten, so more than these never fit. */
-const mostDatastores = 40;
+const maxDatastores = 40;
 
 const checkCount = (whole: readonly Named[]): readonly Problem[] => {
   const members = whole.flatMap(([, { replicationGroups }]) => Object.keys(replicationGroups));
   return [...new Set(members)]
     .map((region) => ({ region, count: members.filter((each) => each === region).length }))
-    .filter(({ count }) => count > mostDatastores)
+    .filter(({ count }) => count > maxDatastores)
     .map(({ region, count }) => ({
       path: ['datastores'],
       expected: `no more with a member in ${region} than fit into its stack (about 39, with game days about 35)`,

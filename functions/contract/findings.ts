@@ -13,7 +13,7 @@ interface Kind {
   /** An alarm pages it first. `Reconcile` pages only the daily reminder, and the end. */
   readonly isAlarmed?: true;
   /** The problem may disappear by itself, and is paged only after this time. */
-  readonly patienceMinutes?: number;
+  readonly pageAfterMinutes?: number;
 }
 
 /**
@@ -34,23 +34,23 @@ export const readiness = {
     todo: 'Check the Global Datastore in the ElastiCache console. A failover would lose all new writes.',
     isQuiet: true,
     isAlarmed: true,
-    patienceMinutes: 5,
+    pageAfterMinutes: 5,
   },
   ShardNotReplicated: {
     level: 'blocks',
     todo: 'Check the Global Datastore in the ElastiCache console. A failover would lose the new writes of that shard.',
-    patienceMinutes: 5,
+    pageAfterMinutes: 5,
   },
   StandbyUnfit: {
     level: 'blocks',
     todo: 'Check the standby cluster in the ElastiCache console. Until it is repaired, it cannot take over by itself.',
-    patienceMinutes: 30,
+    pageAfterMinutes: 30,
   },
   CacheTooLarge: {
     level: 'blocks',
     todo: `Set functionMemory of the datastore to ${wholeCore}, and deploy. If it has that already, see the runbook. A run promotes only a cache that it has read.`,
     // One slow invocation proves nothing.
-    patienceMinutes: 10,
+    pageAfterMinutes: 10,
   },
   ManyShards: {
     level: 'warns',
@@ -64,25 +64,25 @@ export const readiness = {
     level: 'warns',
     todo: 'Read the log of Witness in its Region, or deploy it.',
     // One answer may be lost. And its stack is deployed last.
-    patienceMinutes: 10,
+    pageAfterMinutes: 10,
   },
   PrimaryOutOfReach: {
     level: 'warns',
     todo: 'Repair the network path, the login or the permission of the test write. If the Regions have no path, set reachesOthers to false.',
-    patienceMinutes: 30,
+    pageAfterMinutes: 30,
   },
   TriggerDisabled: { level: 'warns', todo: 'Enable the actions of that alarm, or deploy it.' },
   MetricsMissing: {
     level: 'warns',
     todo: 'Read the log of Probe. Without data the alarm starts no failover: Reconcile does, up to a minute later.',
     // After a Region was dark, its first data comes some minutes late.
-    patienceMinutes: 10,
+    pageAfterMinutes: 10,
   },
   QueueSilent: {
     level: 'warns',
     todo: 'Enable the SQS trigger of the function Probe, or read in its log why it queues no checks. Until then the checks go on, but cost more.',
     // A Region that returns from an outage needs two minutes until its first message.
-    patienceMinutes: 10,
+    pageAfterMinutes: 10,
   },
   NoStandby: {
     level: 'warns',
@@ -99,17 +99,17 @@ export const readiness = {
   StandbySilent: {
     level: 'warns',
     todo: 'Run `gdf ready`, and repair what it finds in the standby Region. Until then its pages may not reach you.',
-    patienceMinutes: 10,
+    pageAfterMinutes: 10,
   },
   AddressNotStored: {
     level: 'warns',
     todo: 'Find out why Probe cannot write to the journal. Without the address, no test write is made while that Region is down.',
-    patienceMinutes: 10,
+    pageAfterMinutes: 10,
   },
   CheckFailed: {
     level: 'warns',
     todo: 'Remove the cause. Until then that part of the next failover is not checked.',
-    patienceMinutes: 30,
+    pageAfterMinutes: 30,
   },
   SecondarySaysMaster: {
     level: 'warns',
@@ -124,12 +124,12 @@ export const readiness = {
     level: 'warns',
     todo: 'Deploy the stack failover-takeover-<Region>, or remove the policy that denies the call. Until then no flag can be raised.',
     // Its stack is deployed last.
-    patienceMinutes: 10,
+    pageAfterMinutes: 10,
   },
   FlagUnseen: {
     level: 'warns',
     todo: 'After a first deployment, wait ten minutes. Otherwise read the status of the health check in Route 53. Until it gets the flag, a flag moves no client.',
-    patienceMinutes: 10,
+    pageAfterMinutes: 10,
   },
   NotRedundant: {
     level: 'warns',
@@ -138,7 +138,7 @@ export const readiness = {
   DeploymentsDiffer: {
     level: 'warns',
     todo: 'Deploy to all Regions from the same commit: `npx cdk deploy --all`.',
-    patienceMinutes: 30,
+    pageAfterMinutes: 30,
   },
   LittleConcurrency: {
     level: 'warns',
@@ -179,7 +179,8 @@ export const isPaged = ({ reason }: Obstacle): boolean => kinds.get(reason)?.isQ
 export const isAlarmed = ({ reason }: Obstacle): boolean => kinds.get(reason)?.isAlarmed === true;
 
 /** How long an obstacle must last before people are paged, in milliseconds. */
-export const obstaclePatience = ({ reason }: Obstacle): number => (kinds.get(reason)?.patienceMinutes ?? 0) * 60_000;
+export const obstaclePageAfterMs = ({ reason }: Obstacle): number =>
+  (kinds.get(reason)?.pageAfterMinutes ?? 0) * 60_000;
 
 /** The obstacle as a dry run reports it. */
 export const describeFinding = (obstacle: Obstacle): string => {

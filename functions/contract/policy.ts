@@ -22,7 +22,7 @@ export const probeIntervalSeconds: Readonly<Record<Profile, number>> = { fast: 1
  * read, or two if the check in between is lost. A slow call or a dark primary adds to that. With a smaller limit, one
  * such fault would be enough to ask people.
  */
-export const leastLossLimitSeconds: Readonly<Record<Profile, number>> = {
+export const minLossLimitSeconds: Readonly<Record<Profile, number>> = {
   fast: 3 * probeIntervalSeconds.fast,
   economy: 3 * probeIntervalSeconds.economy,
 };
@@ -34,7 +34,7 @@ export const Policy = z.strictObject({
   automation: Automation.default('approve'),
   persistence: seconds(1, 3600).default(120),
   grace: seconds(0, 3600).default(180),
-  lossLimit: seconds(1, 3600).default(leastLossLimitSeconds.economy),
+  lossLimit: seconds(1, 3600).default(minLossLimitSeconds.economy),
   cooldown: seconds(0, 7 * 86_400).default(3600),
   approval: seconds(60, 86_400).default(900),
   promotion: seconds(10, 3600).default(300),

@@ -51,13 +51,13 @@ export const checkTakeovers = (datastores: Caches, backups: Caches): readonly Pr
 ];
 
 /** A DNS name has at most 253 characters, and the canary's name is longer than this one. RFC 1035 §2.3.4 */
-const longestName = 253 - names.canaryRecord('').length;
+const maxNameLength = 253 - names.canaryRecord('').length;
 
 const expectedName = (
   { name }: Takeover,
   { datastore: { dns }, others }: { readonly datastore: Cache; readonly others: Caches },
 ): string | undefined => {
-  if (name.length > longestName) return `at most ${longestName} characters`;
+  if (name.length > maxNameLength) return `at most ${maxNameLength} characters`;
   const record = dns === 'none' ? '' : dns.record;
   if (name === record) return 'another name than dns.record, because this name leads to that record';
   if (name.split('.').at(-1) !== record.split('.').at(-1)) return `a name in the hosted zone of ${record}`;

@@ -7,7 +7,7 @@ import { valueIfAnswered } from '../shared/call-result.ts';
 import { nextEpoch } from '../state/epoch.ts';
 import { highestReadEpoch } from '../state/journal-behind.ts';
 import type { Observation } from '../state/observation.ts';
-import { canonical, isEncrypted, recordOf, rivals } from '../state/published-record.ts';
+import { canonical, isEncrypted, publishedOf, rivals } from '../state/published-parameter.ts';
 import { primaryIn } from './promotion-status.ts';
 
 /** The DNS record in Route 53: where it points, and what would prevent a failover from changing it. */
@@ -16,14 +16,14 @@ export type PlannedDns = CallResult<{ readonly target: string | undefined; reado
 /** Each call that a run would make now to promote this Region, with the value before and after. */
 export const planCalls = (
   observation: Observation,
-  record: PlannedDns,
+  parameter: PlannedDns,
   { mode, fence = true }: Pick<Run, 'mode' | 'fence'> = { mode: 'dry-run' },
 ): PlannedCall[] => [
   ...(mode === 'switchover' ? holdingBack(observation, fence) : []),
   ...promotion(observation),
   ...(mode === 'switchover' ? [] : lastResort(observation)),
   ...publication(observation, mode),
-  ...dnsRecord(observation, record),
+  ...dnsRecord(observation, parameter),
   ...plannedFlag(observation),
 ];
 
@@ -74,11 +74,11 @@ const lastResort = ({ here, groups, datastore }: Observation): PlannedCall[] => 
  * The parameter that a failover would publish now, without the time of the call. Throws if a failover could not publish
  * one.
  */
-export const plannedRecord = (observation: Observation, member: MemberView): PublishedEndpoint => {
+export const plannedParameter = (observation: Observation, member: MemberView): PublishedEndpoint => {
   const { here, name, datastore } = observation;
   const epoch = nextEpoch(highestReadEpoch(observation), here, rivals(observation));
   const { tls } = datastore.access;
-  return recordOf(member, { datastore: name, region: here, epoch, tls, promotedAt: undefined });
+  return publishedOf(member, { datastore: name, region: here, epoch, tls, promotedAt: undefined });
 };
 
 const publication = (observation: Observation, mode: Run['mode']): PlannedCall[] => {
@@ -93,14 +93,14 @@ const publication = (observation: Observation, mode: Run['mode']): PlannedCall[]
       after: isEncrypted(before)
         ? 'nothing: delete the parameter, and it is written again as a String'
         : planned(() => {
-            const record = canonical(plannedRecord(observation, member));
-            return mode === 'switchover' ? record : `${record} with promotedAt set to the time of the call`;
+            const parameter = canonical(plannedParameter(observation, member));
+            return mode === 'switchover' ? parameter : `${parameter} with promotedAt set to the time of the call`;
           }),
     },
   ];
 };
 
-const shown = (record: PublishedEndpoint | undefined): string => (record ? canonical(record) : 'absent');
+const shown = (parameter: PublishedEndpoint | undefined): string => (parameter ? canonical(parameter) : 'absent');
 
 /** An error that would prevent the call becomes part of the plan. */
 const planned = (value: () => string): string => {
@@ -111,15 +111,19 @@ const planned = (value: () => string): string => {
   }
 };
 
-const dnsRecord = ({ datastore: { dns }, member }: Observation, record: PlannedDns): PlannedCall[] => {
+const dnsRecord = ({ datastore: { dns }, member }: Observation, parameter: PlannedDns): PlannedCall[] => {
   const own = valueIfAnswered(member);
   if (dns === 'none' || !own) return [];
   const target = (own.cluster ? own.configuration : own.primary) ?? 'no endpoint is known';
   return [
     {
       call: `route53:ChangeResourceRecordSets ${dns.record} in ${dns.zone}`,
-      before: record.outcome === 'answered' ? (record.value.target ?? 'absent') : `could not be read: ${record.detail}`,
-      after: record.outcome === 'answered' && record.value.obstacle ? `nothing: ${record.value.obstacle}` : target,
+      before:
+        parameter.outcome === 'answered'
+          ? (parameter.value.target ?? 'absent')
+          : `could not be read: ${parameter.detail}`,
+      after:
+        parameter.outcome === 'answered' && parameter.value.obstacle ? `nothing: ${parameter.value.obstacle}` : target,
     },
   ];
 };

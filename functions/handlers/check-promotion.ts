@@ -29,7 +29,7 @@ import { newClaim, stopIfRedriven } from '../state/claim.ts';
 import { touchCaches } from '../state/io/touch-caches.ts';
 import { datastoreOf } from '../state/observation.ts';
 import { localShards } from '../state/own-region.ts';
-import { tendFence, untilMoved } from '../switchover/io/hold-fence.ts';
+import { maintainFence, untilMoved } from '../switchover/io/hold-fence.ts';
 
 type Used = Pick<Ports, 'clock' | 'functions' | 'journal' | 'secrets' | 'topology'>;
 
@@ -61,7 +61,7 @@ export const checkPromotion =
     const now = ports.clock.now();
     const limitMs = datastore.policy.promotion * 1000;
     const failure = progress.state === 'done' ? undefined : whyOver({ state, intent, progress, group, now, limitMs });
-    const fence = await tendFence(ports, {
+    const fence = await maintainFence(ports, {
       state,
       look: observed,
       subject,

@@ -118,7 +118,7 @@ const pageOutcome = async (
     since: isDryRun(run) || wasServed ? undefined : evidence?.badSince,
     replaced: isHeld || wasServed || outcome.outcome === 'adopted' ? undefined : replaced,
     page: (outage, servedSince) => {
-      const service = whoCanWrite(
+      const availability = whoCanWrite(
         signsAtClose(assessment, {
           servedSince: servedSinceAssessment(servedSince, assessment),
           now: ports.clock.now(),
@@ -131,7 +131,7 @@ const pageOutcome = async (
         outcome,
         run,
         state,
-        service,
+        availability,
         before,
         evidence,
         others,

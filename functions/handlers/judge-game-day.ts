@@ -7,7 +7,7 @@ import { isGdfDryRun } from '../contract/execution-name.ts';
 import { type GameDayReport, JudgeGameDayInput } from '../contract/game-day.ts';
 import type { Settings } from '../contract/settings.ts';
 import { gameDayPage } from '../game-day/page.ts';
-import { reportOf, shownBy, unopened } from '../game-day/verdict.ts';
+import { rehearsalsPassed, reportOf, unopened } from '../game-day/verdict.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
@@ -49,7 +49,8 @@ export const judgeGameDay =
       machines: () => ports.bus.emit({ type: 'Game Day Closed', detail: report }),
       journal: async () => {
         await ports.journal.note(day.datastore, `game-day ${day.execution.name}`, JSON.stringify(report));
-        for (const key of shownBy(report, state)) await ports.journal.note(day.datastore, key, report.closedAt);
+        for (const key of rehearsalsPassed(report, state))
+          await ports.journal.note(day.datastore, key, report.closedAt);
       },
     });
     if (!told.includes('people') && !told.includes('machines'))

@@ -5,7 +5,7 @@ import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
 import { isCurrent, makerOf } from '../backups/backup-source.ts';
 import { backupName, cacheOf } from '../backups/catalog.ts';
-import { judgeRecords } from '../backups/io/confirm-published.ts';
+import { judgeParameters } from '../backups/io/confirm-published.ts';
 import { touchCluster } from '../backups/io/touch-cluster.ts';
 import type { Judged } from '../backups/trust.ts';
 import { believedOf, doubtOf, misleadingOf } from '../backups/trust.ts';
@@ -25,7 +25,7 @@ import type { Ports } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { minuteMs } from '../shared/time.ts';
 import { readPublished } from '../state/io/read-published.ts';
-import { highestRecord, isGarbled } from '../state/published-record.ts';
+import { highestPublished, isGarbled } from '../state/published-parameter.ts';
 
 type Used = Pick<Ports, 'clock' | 'functions' | 'parameters' | 'secrets' | 'topology'>;
 
@@ -115,13 +115,13 @@ const readParameters = async (ports: Used, subject: Parameters<typeof readPublis
 const placeOfCache = async (ports: Used, { here, name, cache }: Subject) => {
   const published = await readParameters(ports, { here, name, datastore: cache });
   if (isGarbled(published.get(here))) throw new BackupFailed(`the parameter of ${name} in ${here} cannot be parsed`);
-  const primary = regionOfClients(await judgeRecords(ports, { name, cache, published }), cache);
+  const primary = regionOfClients(await judgeParameters(ports, { name, cache, published }), cache);
   return { maker: primary, primary };
 };
 
 const placeOfDatastore = async (ports: Used, { here, name, cache, datastore }: Subject & { datastore: Datastore }) => {
   const published = await readParameters(ports, { here, name, datastore });
-  const primary = highestRecord({ published })?.primaryRegion ?? cache.home;
+  const primary = highestPublished({ published })?.primaryRegion ?? cache.home;
   const dark = [...published].flatMap(([region, { outcome }]) => (outcome === 'dark' ? [region] : []));
   return { maker: makerOf({ cache, datastore, primary, dark }), primary };
 };
@@ -130,7 +130,7 @@ const placeOfDatastore = async (ports: Used, { here, name, cache, datastore }: S
 const regionOfClients = (judged: readonly Judged[], { home }: BackedUpCache): Region => {
   const [believed, misleading] = [believedOf(judged), misleadingOf(judged)];
   if (!believed && misleading) throw new BackupFailed(`where clients write is not known: ${doubtOf(misleading)}`);
-  return believed?.record.primaryRegion ?? home;
+  return believed?.parameter.primaryRegion ?? home;
 };
 
 /** What all shards hold together. Empty if any shard could not be counted. */

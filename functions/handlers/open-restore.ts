@@ -12,7 +12,7 @@ import { cacheOf, clusterOfRun } from '../backups/catalog.ts';
 import { clusterOrder } from '../backups/create-cluster-request.ts';
 import { blocksRestore, describe, describePass, testFindings } from '../backups/findings.ts';
 import { cacheAvailability } from '../backups/io/availability.ts';
-import { judgeRecords } from '../backups/io/confirm-published.ts';
+import { judgeParameters } from '../backups/io/confirm-published.ts';
 import { readLastTests, settingsHash } from '../backups/io/notes.ts';
 import { readBackups } from '../backups/io/read-backups.ts';
 import { findObstacles } from '../backups/io/read-prerequisites.ts';
@@ -94,11 +94,11 @@ export const openRestore =
 const readClients = async (ports: Used, subject: { here: string; name: string; cache: BackedUpCache }) => {
   const { here, name, cache } = subject;
   const published = await readPublished(ports, { here, name, datastore: cache });
-  const judged = await judgeRecords(ports, { name, cache, published });
-  const record = believedOf(judged)?.record;
-  const { state, dns } = (record && (await cacheAvailability(ports, { ...subject, record }))) ?? {};
+  const judged = await judgeParameters(ports, { name, cache, published });
+  const parameter = believedOf(judged)?.parameter;
+  const { state, dns } = (parameter && (await cacheAvailability(ports, { ...subject, parameter }))) ?? {};
   return {
-    servedBy: state === 'served' ? record?.primaryRegion : undefined,
+    servedBy: state === 'served' ? parameter?.primaryRegion : undefined,
     dns,
     misleading: misleadingOf(judged),
     isOutage: state !== 'served',

@@ -43,7 +43,7 @@ type Used = Pick<
 const secondCheckMs = 5_000;
 
 /** Data needs some time to move, also after a check that was slow. */
-const leastPauseMs = 1_000;
+const minPauseMs = 1_000;
 
 /**
  * Reads and writes the caches, and publishes the evidence metrics. The schedule starts it every minute. It checks
@@ -152,7 +152,7 @@ const checkAndConfirm = async (ports: Used, subject: Subject, { timer, mayRepeat
   const endedAt = ports.clock.now().getTime();
   const isNew = first.badSince === undefined || endedAt - first.badSince < minuteMs;
   if (!mayRepeat || !isNew || (first.badSince === undefined && !first.isCutOff)) return;
-  await ports.clock.sleep(Math.max(leastPauseMs, startedAt + secondCheckMs - endedAt));
+  await ports.clock.sleep(Math.max(minPauseMs, startedAt + secondCheckMs - endedAt));
   const { badSince } = await checkOnce(ports, subject, timer.by === 'queue' ? { by: 'probe' } : timer);
   if (badSince !== undefined) await startWatching(ports, subject, new Date(badSince));
 };

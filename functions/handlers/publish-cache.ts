@@ -7,8 +7,8 @@ import { topology } from '../aws/topology.ts';
 import { cacheOf } from '../backups/catalog.ts';
 import type { Published } from '../backups/io/availability.ts';
 import { cacheAvailability } from '../backups/io/availability.ts';
-import { judgeRecords } from '../backups/io/confirm-published.ts';
-import { publishCache, readOwnMember, readRecordEpoch, readRecords, recordHere } from '../backups/io/publish.ts';
+import { judgeParameters } from '../backups/io/confirm-published.ts';
+import { parameterHere, publishCache, readOwnMember, readParameters, readRecordEpoch } from '../backups/io/publish.ts';
 import { believedOf, doubtOf, misleadingOf } from '../backups/trust.ts';
 import { datastoreBehind } from '../contract/backup-clusters.ts';
 import { PublicationFailed, VerificationFailed } from '../contract/errors.ts';
@@ -40,26 +40,26 @@ export const publishCacheHere =
     const datastore = datastoreBehind(config, cache);
     if (!existing && datastore !== undefined)
       return { held: `they follow the datastore ${datastore}, whatever is published for ${name}`, degraded: [] };
-    const published = await readRecords(ports, { here, name, cache });
+    const published = await readParameters(ports, { here, name, cache });
     const subject = { here, name, cache, published };
-    const judged = await judgeRecords(ports, subject);
-    const [before, misleading] = [believedOf(judged)?.record, misleadingOf(judged)];
+    const judged = await judgeParameters(ports, subject);
+    const [before, misleading] = [believedOf(judged)?.parameter, misleadingOf(judged)];
     const unknown = misleading && doubtOf(misleading);
-    const held = existing ? undefined : before ? await whyToStay(ports, { ...subject, record: before }) : unknown;
+    const held = existing ? undefined : before ? await whyToStay(ports, { ...subject, parameter: before }) : unknown;
     if (held !== undefined) return { held, degraded: [] };
 
     const [member, recordEpoch] = await Promise.all([readOwnMember(ports, subject), readRecordEpoch(ports, subject)]);
-    const record = recordHere(subject, { member, recordEpoch, now: ports.clock.now() });
+    const parameter = parameterHere(subject, { member, recordEpoch, now: ports.clock.now() });
     // People lead clients away from a cluster that serves them. So this cluster has to take writes first.
     const isServed = existing && before !== undefined && before.primaryRegion === servedBy;
-    const refusal = isServed ? await whyNotWritten(ports, { ...subject, record }) : undefined;
+    const refusal = isServed ? await whyNotWritten(ports, { ...subject, parameter }) : undefined;
     if (refusal !== undefined)
       throw new PublicationFailed(`${servedBy} serves clients, and a write to ${here} failed: ${refusal}`);
-    const degraded = await publishCache(ports, subject, record);
-    const failure = await whyNotWritten(ports, { ...subject, record });
+    const degraded = await publishCache(ports, subject, parameter);
+    const failure = await whyNotWritten(ports, { ...subject, parameter });
     if (failure !== undefined)
       throw new VerificationFailed(`a write through the published endpoint failed: ${failure}`);
-    return { record, degraded };
+    return { record: parameter, degraded };
   };
 
 /** Why clients stay in the Region to which the parameter leads them. Undefined if nobody is served there. */
@@ -67,7 +67,7 @@ const whyToStay = async (
   ports: Used,
   { published, ...led }: Published & { readonly published: ReadonlyMap<Region, PublishedResult> },
 ): Promise<string | undefined> => {
-  const there = led.record.primaryRegion;
+  const there = led.parameter.primaryRegion;
   if (there === led.here) return undefined;
   const { state, detail, isRegionDark } = await cacheAvailability(ports, led);
   if (state !== 'unserved' && !isRegionDark) return detail;
@@ -76,9 +76,9 @@ const whyToStay = async (
 };
 
 /** Writes through a published endpoint. Returns why that failed, or undefined. */
-const whyNotWritten = async (ports: Used, { here, name, cache, record }: Published): Promise<string | undefined> => {
+const whyNotWritten = async (ports: Used, { here, name, cache, parameter }: Published): Promise<string | undefined> => {
   const remote = valueIfAnswered(
-    await touchCaches(ports, { here, name, datastore: cache, record: asReported(record) }),
+    await touchCaches(ports, { here, name, datastore: cache, parameter: asReported(parameter) }),
   )?.remote;
   return remote?.wrote ? undefined : (remote?.refusal ?? remote?.detail ?? 'no answer');
 };

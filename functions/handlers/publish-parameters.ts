@@ -10,8 +10,8 @@ import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
 import { nudge, regionsToNudge } from '../publication/io/nudge.ts';
-import { ownRecord } from '../publication/io/own-record.ts';
-import { publishRecord } from '../publication/io/parameter.ts';
+import { ownParameter } from '../publication/io/own-parameter.ts';
+import { publishParameter } from '../publication/io/parameter.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { stopIfRedriven } from '../state/claim.ts';
 import { heldIntent, stopIfSwitchedOff } from '../state/io/preconditions.ts';
@@ -35,11 +35,11 @@ export const publishParameters =
       stopIfSwitchedOff(ports, { here, run, datastore }),
     ]);
     const previous = valueIfAnswered(own);
-    const record = await ownRecord(ports, { here, name: run.datastore, datastore, intent, previous });
-    const version = await publishRecord(ports, { here, datastore, record });
+    const parameter = await ownParameter(ports, { here, name: run.datastore, datastore, intent, previous });
+    const version = await publishParameter(ports, { here, datastore, parameter });
     await ports.journal.noteProgress(run.datastore, intent.epoch, { publishedAt: ports.clock.now().toISOString() });
     return {
-      record,
+      record: parameter,
       version,
       nudged: await nudge(ports, {
         regions: regionsToNudge({ here, datastore, evidence: assessment?.evidence }),

@@ -13,7 +13,7 @@ import type { Ports } from '../ports.ts';
 import { automationInForce, describeSwitch } from '../state/automation-switch.ts';
 import { executionName } from '../state/claim.ts';
 import { datastoreOf } from '../state/observation.ts';
-import { canonical } from '../state/published-record.ts';
+import { canonical } from '../state/published-parameter.ts';
 
 type Used = Pick<Ports, 'clock' | 'meter' | 'executions' | 'log' | 'monitoring' | 'parameters'>;
 type Answer = { readonly started: string } | { readonly ignored: IgnoredBecause };

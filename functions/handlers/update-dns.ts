@@ -12,7 +12,7 @@ import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
 import { changeDnsRecord } from '../publication/io/dns-record.ts';
 import { raiseFlagInstead } from '../publication/io/flag.ts';
-import { ownRecord } from '../publication/io/own-record.ts';
+import { ownParameter } from '../publication/io/own-parameter.ts';
 import { stopIfRedriven } from '../state/claim.ts';
 import { heldIntent, stopIfSwitchedOff } from '../state/io/preconditions.ts';
 import { datastoreOf } from '../state/observation.ts';
@@ -36,10 +36,10 @@ export const updateDns =
       ports.journal.readReconcile(run.datastore),
       mayChange(),
     ]);
-    const record = await ownRecord(ports, { here, name: run.datastore, datastore, intent, previous: undefined });
+    const parameter = await ownParameter(ports, { here, name: run.datastore, datastore, intent, previous: undefined });
     const known = [...intent.replaces, ...(memory?.knownHosts ?? [])];
-    return changeDnsRecord(ports, { datastore, record, known }).catch(async (error: unknown) => {
-      throw await raiseFlagInstead(ports, { here, name: run.datastore, datastore, error, record, mayChange });
+    return changeDnsRecord(ports, { datastore, parameter, known }).catch(async (error: unknown) => {
+      throw await raiseFlagInstead(ports, { here, name: run.datastore, datastore, error, parameter, mayChange });
     });
   };
 

@@ -17,7 +17,7 @@ import { describeCaught, errorMessage } from '../shared/errors.ts';
 import { stopIfRedriven } from '../state/claim.ts';
 import { touchCaches } from '../state/io/touch-caches.ts';
 import { datastoreOf, type Subject } from '../state/observation.ts';
-import { readRecord, sameRecord } from '../state/published-record.ts';
+import { parsePublished, samePublished } from '../state/published-parameter.ts';
 import { asReported } from '../state/targets.ts';
 import { proveFence, renewFence } from '../switchover/io/fence.ts';
 
@@ -36,16 +36,19 @@ export const verifyCutover =
     stopIfRedriven({ run, redrive });
     const datastore = datastoreOf(config, run.datastore);
     const wanted = publishedByRun(state);
-    const read = readRecord(await ports.parameters.read(here, names.endpointParameter(run.datastore)), run.datastore);
+    const read = parsePublished(
+      await ports.parameters.read(here, names.endpointParameter(run.datastore)),
+      run.datastore,
+    );
     if (read.outcome !== 'answered')
       throw new VerificationFailed(`the parameter could not be read back: ${read.detail}`);
-    if (!read.value || !sameRecord(read.value, wanted))
+    if (!read.value || !samePublished(read.value, wanted))
       throw new VerificationFailed('the parameter does not hold what was published');
 
     const subject = { here, name: run.datastore, datastore };
     await writeThrough(ports, subject, read.value);
     const verifiedAt = ports.clock.now().toISOString();
-    const fence = await endFence(ports, subject, { state, record: read.value });
+    const fence = await endFence(ports, subject, { state, parameter: read.value });
     // Some seconds have passed. The fence may be broken because the new primary has failed since.
     if (fence?.broken !== undefined) await writeThrough(ports, subject, read.value);
     return { verifiedAt, ...differencesOf(state), ...(fence && { fence }) };
@@ -63,8 +66,8 @@ const writeThrough = async (
   published: PublishedEndpoint,
 ): Promise<void> => {
   // The parameter holds exactly what this run built from ElastiCache's answer.
-  const record = asReported(published);
-  const touched = await touchCaches(ports, { here, name, datastore, record, ownRecord: record, beat: true });
+  const parameter = asReported(published);
+  const touched = await touchCaches(ports, { here, name, datastore, parameter, ownParameter: parameter, beat: true });
   const remote = valueIfAnswered(touched)?.remote;
   const why = touched.outcome === 'answered' ? (remote?.refusal ?? remote?.detail ?? 'no answer') : touched.detail;
   if (!remote?.wrote) throw new VerificationFailed(`a write through the published endpoint failed: ${why}`);
@@ -83,7 +86,7 @@ const maxWaitMs = 15_000;
 const endFence = async (
   ports: Used,
   subject: Subject,
-  { state: { check }, record }: { state: RunState; record: PublishedEndpoint },
+  { state: { check }, parameter }: { state: RunState; parameter: PublishedEndpoint },
 ): Promise<Fence | undefined> => {
   if (!check?.fence) return undefined;
   const end = ports.clock.now().getTime() + maxWaitMs;
@@ -92,7 +95,7 @@ const endFence = async (
     await ports.clock.sleep(1000);
     fence = await renewFence(ports, subject, fence);
   }
-  return proveFence(ports, subject, { fence, record, end });
+  return proveFence(ports, subject, { fence, parameter, end });
 };
 
 const publishedByRun = ({ publication }: RunState): PublishedEndpoint => {

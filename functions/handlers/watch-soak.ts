@@ -38,8 +38,8 @@ export const watchSoak =
     const minutes = day.soak ?? 0;
     const until = soak?.until ?? new Date(now + minutes * minuteMs).toISOString();
     const published = valueIfAnswered(await readPublishedIn(ports, { region: here, name }));
-    const record = published && (await checkPublished(ports, { name, datastore, record: published }));
-    const touched = valueIfAnswered(await touchCaches(ports, { here, name, datastore, record }));
+    const parameter = published && (await checkPublished(ports, { name, datastore, parameter: published }));
+    const touched = valueIfAnswered(await touchCaches(ports, { here, name, datastore, parameter }));
     const ttlMs = datastore.dns === 'none' ? 0 : datastore.dns.ttl * 1000;
     const followedAt = Date.parse(until) - minutes * minuteMs + ttlMs + reconnectMs;
     const raised = alarmAfterMove(await readClientAlarms(ports, datastore), { followedAt, now });

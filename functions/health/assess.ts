@@ -8,7 +8,7 @@ import { assessAcknowledgement } from '../state/acknowledgement.ts';
 import { epochAbove, highestEpoch } from '../state/epoch.ts';
 import { highestReadEpoch, publishedEpochs, unjournaledEpoch } from '../state/journal-behind.ts';
 import type { Observation } from '../state/observation.ts';
-import { highestRecord, rivals } from '../state/published-record.ts';
+import { highestPublished, rivals } from '../state/published-parameter.ts';
 import { assessRoles, separatedRegion, standsAlone } from '../state/roles.ts';
 import { whoCanWrite } from './availability.ts';
 import { assessCandidate, preferredTarget, whyUnable } from './candidate.ts';
@@ -33,8 +33,8 @@ export type AssessmentContext = Pick<Run, 'trigger' | 'override' | 'expectedPrim
 /** Turns an observation into the evidence for a decision. Pure and total. */
 export const assess = (observation: Observation, context: AssessmentContext): Evidence => {
   const { here, readAt, published } = observation;
-  const record = valueIfAnswered(published.get(here));
-  const roles = assessRoles(observation, context.expectedPrimary ?? record?.primaryRegion);
+  const parameter = valueIfAnswered(published.get(here));
+  const roles = assessRoles(observation, context.expectedPrimary ?? parameter?.primaryRegion);
   const change = changeInProgress(observation, roles.primary);
   const preferred = preferredTarget(observation);
   const lastPromotedAt = newestPromotion(observation);
@@ -174,7 +174,7 @@ export const assessObservation = (observation: Observation, memory: ReconcileMem
     { ...observation, memory },
     { trigger: 'automatic', override: [], changeSince: memory?.changingSince },
   );
-  const published = highestRecord(observation)?.primaryRegion;
-  const service = whoCanWrite(signsSeen(observation, evidence));
-  return { evidence, situation: situationOf({ evidence, published, service }) };
+  const published = highestPublished(observation)?.primaryRegion;
+  const availability = whoCanWrite(signsSeen(observation, evidence));
+  return { evidence, situation: situationOf({ evidence, published, availability }) };
 };

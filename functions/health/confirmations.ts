@@ -3,7 +3,7 @@ import type { Confirmation, Evidence, Verdict } from '../contract/evidence.ts';
 import type { Region } from '../contract/region.ts';
 import type { TestWrite } from '../contract/touch.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
-import { isLoginRefusal, refusalInWords } from '../shared/redis-errors.ts';
+import { describeRefusal, isLoginRefusal } from '../shared/redis-errors.ts';
 import type { Observation } from '../state/observation.ts';
 import { isWithinDay } from './failing-since.ts';
 
@@ -93,7 +93,7 @@ const unwritten = ({ refusal, cutShort, detail }: TestWrite): Confirmation => {
   if (cutShort && !refusal)
     return ownReach('up', `some shards of the published primary took a write before the time ended: ${detail}`);
   if (refusal)
-    return { ...ownReach('up', `the published primary answers ${refusalInWords(refusal)}`, 'WritesRefused'), refusal };
+    return { ...ownReach('up', `the published primary answers ${describeRefusal(refusal)}`, 'WritesRefused'), refusal };
   return detail
     ? ownReach('up', `the published primary answers in part: ${detail}`, 'WritesRefused')
     : ownReach('up', 'the published primary answers');

@@ -31,7 +31,7 @@ export const lastMovedAt = ({ shards }: ProbeMemory): number =>
  * checks per run, one lost run is a pause of many intervals. If heartbeats arrived until the pause began, the delay
  * that was measured then still applies. After a longer pause nobody knows whether data kept arriving, so the full age
  * counts. With one check per run the full age always counts: a lost run adds only one interval, and every loss limit
- * has room for that (`leastLossLimitSeconds`).
+ * has room for that (`minLossLimitSeconds`).
  */
 export const heartbeatDelay = (
   before: ProbeMemory | undefined,

@@ -5,7 +5,7 @@ import type { Region } from '../contract/region.ts';
 import type { CallResult, GroupView } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import type { PublishedResult } from '../state/observation.ts';
-import { highestOf } from '../state/published-record.ts';
+import { highestOf } from '../state/published-parameter.ts';
 import { onlyPrimary } from '../state/roles.ts';
 import type { Signs } from './availability.ts';
 import { wasOpen } from './failing-since.ts';

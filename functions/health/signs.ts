@@ -2,10 +2,10 @@ import type { Confirmation, Evidence } from '../contract/evidence.ts';
 import type { Region } from '../contract/region.ts';
 import type { TestWrite } from '../contract/touch.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
-import { isLoginRefusal, refusalInWords } from '../shared/redis-errors.ts';
+import { describeRefusal, isLoginRefusal } from '../shared/redis-errors.ts';
 import type { Observation } from '../state/observation.ts';
 import { noWrites, ownRefusal, takesWrites, untriedWrites } from '../state/own-region.ts';
-import { highestRecord, hostsOf, isGarbled } from '../state/published-record.ts';
+import { highestPublished, hostsOf, isGarbled } from '../state/published-parameter.ts';
 import type { Signs, Write } from './availability.ts';
 import { hasWritableNode } from './replication.ts';
 
@@ -85,7 +85,7 @@ const mayBeElsewhere = ({ here, roles, dataArriving }: Evidence): string | undef
 
 /** The signs in a whole observation, about the cluster to which the parameter with the highest epoch leads clients. */
 export const signsSeen = (observation: Observation, evidence: Evidence): Signs => {
-  const published = highestRecord(observation)?.primaryRegion;
+  const published = highestPublished(observation)?.primaryRegion;
   const signs = ofPublished(observation, { evidence, published });
   return { ...signs, misled: misledBy(observation, published), dns: evidence.dns };
 };
@@ -212,7 +212,7 @@ export const answerTo = (write: TestWrite | undefined, primary: Region): Write |
   const { wrote, refusal, delegatedTo } = write ?? {};
   if (wrote) return { outcome: delegatedTo ? 'passedThere' : 'passed', detail: `${primary} takes writes` };
   if (isLoginRefusal(refusal) || refusal === undefined) return undefined;
-  return { outcome: 'refused', detail: `${primary} answers ${refusalInWords(refusal)}`, refusal };
+  return { outcome: 'refused', detail: `${primary} answers ${describeRefusal(refusal)}`, refusal };
 };
 
 /** Says where the DNS record leads, if that is not where the parameters lead. Its clients may be served there. */
@@ -221,7 +221,7 @@ const whereRecordLeads = (observation: Observation): string | undefined => {
   const found =
     dns === 'none' ? undefined : valueIfAnswered(observation.touch)?.names?.find(({ name }) => name === dns.record);
   const host = found?.cname?.replace(/\.$/, '');
-  return host === undefined || hostsOf(highestRecord(observation)).includes(host)
+  return host === undefined || hostsOf(highestPublished(observation)).includes(host)
     ? undefined
     : `${found?.name} points to ${host}`;
 };

@@ -11,7 +11,7 @@ export interface Situation {
   readonly name: SituationName;
   /** The reason for the situation, in words. */
   readonly detail: string;
-  readonly service: Availability;
+  readonly availability: Availability;
 }
 
 /** The facts of one assessment on which the situation depends. */
@@ -19,7 +19,7 @@ interface Facts {
   readonly evidence: Evidence;
   /** The Region to which clients are led. */
   readonly published: Region | undefined;
-  readonly service: Availability;
+  readonly availability: Availability;
 }
 
 interface Row {
@@ -59,10 +59,11 @@ export const situations = {
     endsBy: 'Reconcile, or a run that people start in the primary Region',
   },
   served: {
-    why: ({ service }: Facts): string | undefined => (service.state === 'served' ? service.detail : undefined),
+    why: ({ availability }: Facts): string | undefined =>
+      availability.state === 'served' ? availability.detail : undefined,
   },
   unserved: {
-    why: ({ service }: Facts): string => service.detail,
+    why: ({ availability }: Facts): string => availability.detail,
     endsBy: 'the return of the primary, or a failover',
   },
 } as const satisfies Record<SituationName, Row>;
@@ -72,25 +73,25 @@ export const situationOf = (facts: Facts): Situation => {
   const { unserved, ...earlier } = situations;
   for (const name of Object.keys(earlier) as SituationName[]) {
     const detail = situations[name].why(facts);
-    if (detail !== undefined) return { name, detail, service: facts.service };
+    if (detail !== undefined) return { name, detail, availability: facts.availability };
   }
-  return { name: 'unserved', detail: unserved.why(facts), service: facts.service };
+  return { name: 'unserved', detail: unserved.why(facts), availability: facts.availability };
 };
 
 /**
  * The situation for the last steps of a run, which have only its evidence. That names the published Region only if this
  * Region's parameter was read, and the request named no expected primary. Otherwise `unpublished` cannot be told.
  */
-export const situationIn = (evidence: Evidence, service: Availability): Situation => {
+export const situationIn = (evidence: Evidence, availability: Availability): Situation => {
   const { primary, expected, requested } = evidence.roles;
-  return situationOf({ evidence, service, published: requested === undefined ? (expected ?? primary) : primary });
+  return situationOf({ evidence, availability, published: requested === undefined ? (expected ?? primary) : primary });
 };
 
 /**
  * The situation and what ends it, for a page. A run that could not tell whether clients are served claims no outage.
  */
-export const situationLines = ({ name, detail, service }: Situation): string[] => {
-  if (name === 'unserved' && service.state === 'unknown') return [];
+export const situationLines = ({ name, detail, availability }: Situation): string[] => {
+  if (name === 'unserved' && availability.state === 'unknown') return [];
   const { endsBy }: Row = situations[name];
   return [`Situation: ${name} (${detail}).${endsBy === undefined ? '' : ` What ends it: ${endsBy}.`}`];
 };

@@ -3,7 +3,7 @@ import { valueIfAnswered } from '../shared/call-result.ts';
 import { isLoginRefusal } from '../shared/redis-errors.ts';
 import { dayMs } from '../shared/time.ts';
 import type { Observation } from '../state/observation.ts';
-import { highestRecord } from '../state/published-record.ts';
+import { highestPublished } from '../state/published-parameter.ts';
 
 /**
  * The Regions that do not answer this published primary. A Region that was replaced does not count for a day: people
@@ -11,7 +11,7 @@ import { highestRecord } from '../state/published-record.ts';
  */
 export const standbysAway = (observation: Observation): Region[] => {
   const { here, groups, incident, readAt } = observation;
-  if (highestRecord(observation)?.primaryRegion !== here) return [];
+  if (highestPublished(observation)?.primaryRegion !== here) return [];
   const { replaced, since = '' } = incident.outage ?? {};
   const known = readAt - Date.parse(since) < dayMs ? replaced : undefined;
   return [...groups].flatMap(([region, { outcome }]) =>

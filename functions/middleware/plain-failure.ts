@@ -1,5 +1,5 @@
 import { shortLine } from '../contract/plain-line.ts';
-import { inPlainWords } from '../shared/errors.ts';
+import { plainMessage } from '../shared/errors.ts';
 
 /** Step Functions keeps 32768 characters of a cause. What people need is at its beginning. */
 const maxLength = 4_000;
@@ -20,7 +20,7 @@ export const failingPlainly = async <T>(work: () => Promise<T>): Promise<T> => {
 const makePlain = (error: Error): void => {
   if (error instanceof AggregateError) for (const part of error.errors) if (part instanceof Error) makePlain(part);
   const message = error.message;
-  const plain = shortLine(inPlainWords(message), maxLength);
+  const plain = shortLine(plainMessage(message), maxLength);
   if (plain === message) return;
   // The stack begins with the message, and Lambda reports the stack too.
   const stack = message === '' ? error.stack : error.stack?.split(message).join(plain);

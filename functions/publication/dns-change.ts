@@ -5,7 +5,7 @@ import { valueIfAnswered } from '../shared/call-result.ts';
 import { compareEpochs, formatEpoch, parseEpoch, sameEpoch } from '../state/epoch.ts';
 import type { Observation } from '../state/observation.ts';
 import { isConfirmed } from '../state/own-region.ts';
-import { hostsOf } from '../state/published-record.ts';
+import { hostsOf } from '../state/published-parameter.ts';
 
 /** The change that the DNS record, and the epoch record beside it, need. */
 export type DnsChange =

@@ -6,7 +6,7 @@ import type { RunState } from '../contract/run-state.ts';
 import type { Resolved } from '../contract/touch.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import type { Observation } from '../state/observation.ts';
-import { highestRecord, targetOf } from '../state/published-record.ts';
+import { highestPublished, targetOf } from '../state/published-parameter.ts';
 
 type Configured = Pick<Datastore, 'dns'>;
 
@@ -18,7 +18,7 @@ export const namesToResolve = ({ dns }: Configured): readonly string[] | undefin
 
 /** Where DNS leads its clients, as it resolves here. Undefined while the record leads them all to the published primary. */
 export const dnsClientsIn = (observation: Observation): DnsClients | undefined => {
-  const published = highestRecord(observation);
+  const published = highestPublished(observation);
   const resolved = valueIfAnswered(observation.touch)?.names ?? [];
   return published && dnsClientsOf(observation.datastore, { resolved, endpoint: targetOf(published) });
 };

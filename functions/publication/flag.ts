@@ -6,7 +6,7 @@ import { minuteMs } from '../shared/time.ts';
 import { compareEpochs, sameEpoch } from '../state/epoch.ts';
 import type { Observation } from '../state/observation.ts';
 import { isConfirmed, takesWrites } from '../state/own-region.ts';
-import { hostsOf, publishedHere } from '../state/published-record.ts';
+import { hostsOf, publishedHere } from '../state/published-parameter.ts';
 import { dnsDiffers } from './dns-change.ts';
 
 /*

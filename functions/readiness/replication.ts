@@ -4,7 +4,7 @@ import { standbyDown } from '../health/standby.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { dateOf, minuteMs } from '../shared/time.ts';
 import type { Observation } from '../state/observation.ts';
-import { highestRecord } from '../state/published-record.ts';
+import { highestPublished } from '../state/published-parameter.ts';
 
 /** Two heartbeats may be late before replication counts as stopped. */
 const lateMs = 2 * minuteMs;
@@ -15,7 +15,7 @@ const lateMs = 2 * minuteMs;
  */
 export const replicationFindings = (observation: Observation): readonly Finding[] | undefined => {
   const { here, probe, readAt, touch } = observation;
-  const primary = highestRecord(observation)?.primaryRegion ?? 'the primary';
+  const primary = highestPublished(observation)?.primaryRegion ?? 'the primary';
   if (primary === here) return [];
   if (!probe || !valueIfAnswered(touch)?.local?.shards.length || standbyDown(observation)) return undefined;
   const nothing = `${here} has received nothing from ${primary}`;

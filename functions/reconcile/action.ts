@@ -10,10 +10,10 @@ import { noWrites } from '../state/own-region.ts';
 
 /** What `Reconcile` does about the publication of one datastore in this Region. */
 export type ReconcileAction =
-  /** The parameter is right. The DNS record must agree with `record`. People are reminded of the `notice`. */
+  /** The parameter is right. The DNS record must agree with `parameter`. People are reminded of the `notice`. */
   | {
       readonly kind: 'settled';
-      readonly record: PublishedEndpoint | undefined;
+      readonly parameter: PublishedEndpoint | undefined;
       readonly notice?: { readonly reason: 'Separated'; readonly detail: string };
     }
   /** Publish this Region under the epoch in its journal: its run died between promotion and publication. */
@@ -23,7 +23,7 @@ export type ReconcileAction =
   /** Publish this Region for the first time. */
   | { readonly kind: 'first' }
   /** Copy another Region's parameter of a higher epoch, confirmed by that Region's own API. */
-  | { readonly kind: 'copy'; readonly record: PublishedEndpoint }
+  | { readonly kind: 'copy'; readonly parameter: PublishedEndpoint }
   /** Nothing may be written. People are paged, unless the reason is a run at work. */
   | Hold;
 

@@ -8,7 +8,7 @@ import { valueIfAnswered } from '../shared/call-result.ts';
 import { dateOf, minuteMs } from '../shared/time.ts';
 import { isOverdue } from '../state/claim.ts';
 import { compareEpochs, formatEpoch } from '../state/epoch.ts';
-import { highestRecord } from '../state/published-record.ts';
+import { highestPublished } from '../state/published-parameter.ts';
 import type { Applied, Difference, Planned } from './pass.ts';
 import { remindersOf } from './reminders.ts';
 import { readByRuns } from './retrigger.ts';
@@ -45,7 +45,7 @@ const suppressDuplicate = (difference: Difference, { observation, assessed }: Pl
   // During an outage, its own pages say what stands in the way.
   const isAside =
     evidence.roles.here !== 'PRIMARY' || (situation.name === 'unserved' && chores.includes(difference.reason));
-  if (situation.service.state !== 'served' && isAside && difference.pageAfterMs > 0)
+  if (situation.availability.state !== 'served' && isAside && difference.pageAfterMs > 0)
     return { ...difference, pageAfterMs: never };
   // The page about a failover has said that the DNS record did not follow.
   const last = observation.incident.outage?.told.at(-1);
@@ -101,11 +101,11 @@ const ignoredOutage = ({ observation, assessed, isClaimed }: Planned, now: Date)
 /** Another Region answers, but leads its clients elsewhere. Its `Reconcile` does not run, or may not act. */
 const notFollowing = ({ observation }: Planned): Difference | undefined => {
   const { here, published, groups } = observation;
-  const record = highestRecord(observation);
-  if (record?.primaryRegion !== here) return undefined;
+  const parameter = highestPublished(observation);
+  if (parameter?.primaryRegion !== here) return undefined;
   const behind = [...published].flatMap(([region, result]) => {
     const theirs = valueIfAnswered(result);
-    const isBehind = theirs && theirs.primaryRegion !== here && compareEpochs(theirs.epoch, record.epoch) < 0;
+    const isBehind = theirs && theirs.primaryRegion !== here && compareEpochs(theirs.epoch, parameter.epoch) < 0;
     return isBehind && groups.get(region)?.outcome === 'answered'
       ? [`the parameter in ${region} still points to ${theirs.primaryRegion} (epoch ${formatEpoch(theirs.epoch)})`]
       : [];

@@ -4,7 +4,7 @@ import { valueIfAnswered } from '../shared/call-result.ts';
 import { minuteMs } from '../shared/time.ts';
 import { highestReadEpoch } from '../state/journal-behind.ts';
 import type { Observation } from '../state/observation.ts';
-import { rememberHosts } from '../state/published-record.ts';
+import { rememberHosts } from '../state/published-parameter.ts';
 import type { Failing, Paged } from './pass.ts';
 
 /** What the next pass must know of this one, except for the differences. */

@@ -12,10 +12,10 @@ import { isPageDue, wasFailurePaged } from '../paging/repeat.ts';
 import { minuteMs } from '../shared/time.ts';
 import type { Observation } from '../state/observation.ts';
 import { untriedWrites } from '../state/own-region.ts';
-import { highestRecord } from '../state/published-record.ts';
+import { highestPublished } from '../state/published-parameter.ts';
 import { agreedElsewhere } from '../state/roles.ts';
 import { lastPagedAt } from './memory.ts';
-import type { Applied, News } from './pass.ts';
+import type { Applied, DuePage } from './pass.ts';
 import { isFreshStart, readByRuns } from './retrigger.ts';
 
 /** After the persistence, runs have this long to page first: for the Region that takes over, and for the others. */
@@ -23,7 +23,7 @@ const preferredRegionPagesMs = 2 * minuteMs;
 export const otherRegionPagesMs = 4 * minuteMs;
 
 /** The page about an outage that lasts, if nobody else has paged what this pass sees. */
-export const whileDown = (applied: Applied, { outage, now }: { outage: Outage; now: number }): News | undefined => {
+export const whileDown = (applied: Applied, { outage, now }: { outage: Outage; now: number }): DuePage | undefined => {
   const { observation, assessed, memory, retrigger, hasPublished } = applied;
   const { name: datastore, here: region, incident } = observation;
   const { evidence, situation } = assessed;
@@ -37,23 +37,23 @@ export const whileDown = (applied: Applied, { outage, now }: { outage: Outage; n
   const question = isQuestionMoot(incident) ? undefined : openQuestion(incident, now);
   if (question) {
     if (!isPageDue(outage, 'question', now)) return undefined;
-    return { topic: 'question', page: reminderPage({ ...facts, service: situation.service, question }) };
+    return { topic: 'question', page: reminderPage({ ...facts, availability: situation.availability, question }) };
   }
   const { primary } = evidence.roles;
   // This pass publishes the primary, or reports a difference that says why it does not.
   if (situation.name === 'unpublished' && primary === region) return undefined;
   const detail = primary && primary !== region ? whyUnpublished(applied, primary) : undefined;
-  if (!primary || detail === undefined) return holdNews(applied, { outage, now });
+  if (!primary || detail === undefined) return dueHoldPage(applied, { outage, now });
   const topic = 'held:PrimaryUnpublished';
   if (!isPageDue(outage, topic, now)) return undefined;
   return { topic, page: unpublishedPage({ ...facts, situation: { ...situation, detail }, primary }) };
 };
 
 /** The page that says what keeps a run here from ending the outage. */
-const holdNews = (
+const dueHoldPage = (
   { observation, assessed }: Applied,
   { outage, now }: { outage: Outage; now: number },
-): News | undefined => {
+): DuePage | undefined => {
   const { evidence, situation } = assessed;
   const decision = decide(evidence, observation.datastore.policy, now);
   const guards = decision.objections.map(({ guard }) => guard);
@@ -72,7 +72,7 @@ const holdNews = (
     datastore: observation.name,
     region: observation.here,
     outage: outage.since,
-    service: situation.service,
+    availability: situation.availability,
     decision,
     evidence: { ...evidence, target, ...unable(observation, evidence) },
     declinedAt: observation.incident.approval?.declinedAt,
@@ -97,7 +97,7 @@ const isCoveredByDifference = ({ difference, observation, assessed, memory }: Ap
 /** Says that another Region is the primary and is not published. Undefined if a run there is not the remedy. */
 const whyUnpublished = ({ observation, assessed }: Applied, primary: Region): string | undefined => {
   // Nobody can start a run in a dark Region, and no other Region has a copy of its parameter.
-  if (observation.groups.get(primary)?.outcome === 'dark' && !highestRecord(observation)) return undefined;
+  if (observation.groups.get(primary)?.outcome === 'dark' && !highestPublished(observation)) return undefined;
   if (assessed.situation.name === 'unpublished') return assessed.situation.detail;
   return assessed.evidence.separated ? undefined : agreedElsewhere(observation, primary);
 };

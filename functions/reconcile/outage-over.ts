@@ -8,9 +8,9 @@ import { followsPage, overPage } from '../paging/pages/outage.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import type { Observation } from '../state/observation.ts';
 import { localShards } from '../state/own-region.ts';
-import { highestRecord } from '../state/published-record.ts';
+import { highestPublished } from '../state/published-parameter.ts';
 import { lastPagedAt } from './memory.ts';
-import type { Applied, News } from './pass.ts';
+import type { Applied, DuePage } from './pass.ts';
 
 /** How long clients must have been served before the end is paged. The next check may fail again. */
 const lastingMs = 30_000;
@@ -19,16 +19,16 @@ const lastingMs = 30_000;
 export const onceServed = (
   applied: Applied,
   { outage, until, now }: { outage: Outage; until: string; now: number },
-): News | undefined => {
-  if (wasEndPaged(outage)) return followsNews(applied, outage);
+): DuePage | undefined => {
+  if (wasEndPaged(outage)) return dueFollowsPage(applied, outage);
   const { observation, assessed, action, difference } = applied;
   const { name: datastore, here: region } = observation;
-  const { name: situation, service } = assessed.situation;
+  const { name: situation, availability } = assessed.situation;
   // After a separation, the published Region may not answer here.
-  if (now - Date.parse(until) < lastingMs || service.state === 'unserved') return undefined;
+  if (now - Date.parse(until) < lastingMs || availability.state === 'unserved') return undefined;
   const remains = remainingReason(applied);
   // A difference that keeps this Region's own parameter from being corrected may last for long. People know of it.
-  if (service.misled?.some((each) => each !== region || remains === undefined)) return undefined;
+  if (availability.misled?.some((each) => each !== region || remains === undefined)) return undefined;
   // The promotion that a failed run called for may still take effect, and clients cannot write then.
   const failure = failureAlone(outage);
   const isSettled = action.kind === 'settled' && (!difference || difference.isReminder) && situation !== 'moving';
@@ -39,14 +39,15 @@ export const onceServed = (
     return {
       topic: 'over',
       replaced: failover.from,
-      page: { ...finishedPage({ ...observation, dns: service.dns }, failover), outage: outage.since },
+      page: { ...finishedPage({ ...observation, dns: availability.dns }, failover), outage: outage.since },
     };
-  if (failure !== undefined) return { topic: 'over', page: runFailedPage({ datastore, region, service, failure }) };
+  if (failure !== undefined)
+    return { topic: 'over', page: runFailedPage({ datastore, region, availability, failure }) };
   const [moved, isEmptied] = [movedDuring(observation, outage), wasEmptied(observation, outage)];
   return {
     topic: 'over',
     isEmptied,
-    page: overPage({ datastore, region, outage: outage.since, service, until, remains, moved, isEmptied }),
+    page: overPage({ datastore, region, outage: outage.since, availability, until, remains, moved, isEmptied }),
   };
 };
 
@@ -57,13 +58,13 @@ export const emptiedSince = ({ touch, readAt: now }: Observation, { calledAt }: 
   return isCounted ? lostKeys(shards, { calledAt, now }) : undefined;
 };
 
-const followsNews = ({ observation, assessed }: Applied, { replaced, since, told }: Outage): News | undefined => {
+const dueFollowsPage = ({ observation, assessed }: Applied, { replaced, since, told }: Outage): DuePage | undefined => {
   if (replaced === undefined || told.at(-1)?.topic !== 'over' || !isFollowing(observation, replaced)) return undefined;
   // A page that is older than this outage was kept, because the Region had been replaced in an earlier one.
   const outage = told.some(({ at }) => at < since) ? undefined : since;
   const { name: datastore, here: region } = observation;
-  const { service } = assessed.situation;
-  return { topic: 'follows', page: followsPage({ datastore, region, outage, service, old: replaced }) };
+  const { availability } = assessed.situation;
+  return { topic: 'follows', page: followsPage({ datastore, region, outage, availability, old: replaced }) };
 };
 
 /** The paged difference that people still have to resolve. A separation comes first: another difference may hide it. */
@@ -89,7 +90,7 @@ const wasEmptied = ({ touch, probe, readAt }: Observation, { since }: Outage): b
  * Region, while the journal may have lost the promotion.
  */
 const movedDuring = (observation: Observation, { since, told }: Outage): { to: Region; at: string } | undefined => {
-  const { primaryRegion: to, promotedAt: at } = highestRecord(observation) ?? {};
+  const { primaryRegion: to, promotedAt: at } = highestPublished(observation) ?? {};
   if (to === undefined || at === undefined || at < since) return undefined;
   return told.some((page) => page.topic === 'over' && page.at >= at) ? undefined : { to, at };
 };

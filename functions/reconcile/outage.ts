@@ -2,11 +2,11 @@ import type { Outage } from '../contract/journal.ts';
 import { duringMove, followOutage, noteDifference, wasEndPaged } from '../paging/outage-log.ts';
 import { minuteMs } from '../shared/time.ts';
 import type { Observation } from '../state/observation.ts';
-import { publishedHere } from '../state/published-record.ts';
+import { publishedHere } from '../state/published-parameter.ts';
 import { doAllAnswer } from '../state/roles.ts';
 import { otherRegionPagesMs, whileDown } from './outage-ongoing.ts';
 import { onceServed } from './outage-over.ts';
-import type { Applied, News, Observed } from './pass.ts';
+import type { Applied, DuePage, Observed } from './pass.ts';
 
 /** For this long, the page about the end of an outage also covers the differences that the outage caused. */
 const endCoversMs = 15 * minuteMs;
@@ -16,7 +16,7 @@ export const nextOutage = (observed: Observed, now: number): Outage | undefined 
   const { observation, assessed, memory } = observed;
   const { situation, evidence } = assessed;
   const { here, incident } = observation;
-  const { state } = situation.service;
+  const { state } = situation.availability;
   // Only the separated Region itself can check whether its cluster serves clients.
   const isLostAlone = evidence.separated === here && state === 'unserved';
   const isServed = state === 'served' || (situation.name === 'separated' && !isLostAlone);
@@ -49,7 +49,7 @@ const plannedMove = (observed: Observed, now: number): { since: number; isOverdu
 };
 
 /** The page about the outage that this pass should send, if any. */
-export const outageNews = (applied: Applied, at: { outage: Outage; now: number }): News | undefined => {
+export const dueOutagePage = (applied: Applied, at: { outage: Outage; now: number }): DuePage | undefined => {
   if (runWillPage(applied, at.now)) return undefined;
   const until = at.outage.servedSince;
   return until === undefined ? whileDown(applied, at) : onceServed(applied, { ...at, until });

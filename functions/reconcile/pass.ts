@@ -77,7 +77,7 @@ export interface Difference extends Pick<Page, 'requests' | 'commands'> {
 }
 
 /** A page about an outage that people need now. */
-export interface News {
+export interface DuePage {
   readonly topic: Topic;
   readonly page: Page;
   readonly replaced?: Region;

@@ -4,7 +4,13 @@ import { compareEpochs, highestEpoch, sameEpoch } from '../state/epoch.ts';
 import { publishedEpochs } from '../state/journal-behind.ts';
 import type { Observation } from '../state/observation.ts';
 import { isConfirmed, ownIntent, takesWrites } from '../state/own-region.ts';
-import { highestRecord, isGarbled, namesEndpointsOf, publishedHere, sameRecord } from '../state/published-record.ts';
+import {
+  highestPublished,
+  isGarbled,
+  namesEndpointsOf,
+  publishedHere,
+  samePublished,
+} from '../state/published-parameter.ts';
 import { primaryIn } from '../state/roles.ts';
 import type { PlanInput, ReconcileAction } from './action.ts';
 import { hold, holdForWrites } from './action.ts';
@@ -17,23 +23,23 @@ import { outranksEpochs } from './plan-primary.ts';
 export const planCopy = (input: PlanInput): ReconcileAction | undefined => {
   const { observation } = input;
   const { here, groups, published } = observation;
-  const [record, mine] = [highestRecord(observation), publishedHere(observation)];
-  if (mine && sameEpoch(record?.epoch, mine.epoch)) return editedCopy(observation, mine);
+  const [parameter, mine] = [highestPublished(observation), publishedHere(observation)];
+  if (mine && sameEpoch(parameter?.epoch, mine.epoch)) return editedCopy(observation, mine);
   // A parameter that was replaced meanwhile is ignored, even if its Region still sees itself as the primary.
-  if (!record || isReplaced(observation, record)) return undefined;
-  const { primaryRegion: named } = record;
+  if (!parameter || isReplaced(observation, parameter)) return undefined;
+  const { primaryRegion: named } = parameter;
   const isPrimary = primaryIn(groups.get(here)) === here;
   const isGarbledPrimary = isPrimary && isGarbled(published.get(here));
   // This Region's own intent is newer than any copy of what it published before.
   if (isGarbledPrimary && ownIntent(observation)) return undefined;
-  const confirmed = isConfirmed(observation, record);
+  const confirmed = isConfirmed(observation, parameter);
   const original = valueIfAnswered(published.get(named));
-  if (confirmed && original && sameEpoch(original.epoch, record.epoch)) return { kind: 'copy', record: original };
-  if (confirmed && named === here) return restoreOwn(observation, record);
+  if (confirmed && original && sameEpoch(original.epoch, parameter.epoch)) return { kind: 'copy', parameter: original };
+  if (confirmed && named === here) return restoreOwn(observation, parameter);
   if (isGarbledPrimary) return undefined;
   if (outranksEpochs(input)) return { kind: 'adopt' };
   // The views prove nothing about a cluster that has left the Global Datastore.
-  if (!record.separated && isPrimary && primaryIn(groups.get(named)) === here) {
+  if (!parameter.separated && isPrimary && primaryIn(groups.get(named)) === here) {
     const detail = `${here} is PRIMARY, but ${named} is published at a higher epoch`;
     return hold('PrimaryUnpublished', detail, { region: here, override: [] });
   }
@@ -42,18 +48,18 @@ export const planCopy = (input: PlanInput): ReconcileAction | undefined => {
 };
 
 /** Restores this Region's lost parameter from another Region's copy, unless somebody edited that copy. */
-const restoreOwn = (observation: Observation, record: PublishedEndpoint): ReconcileAction | undefined => {
+const restoreOwn = (observation: Observation, parameter: PublishedEndpoint): ReconcileAction | undefined => {
   const member = valueIfAnswered(observation.member);
-  if (member && !namesEndpointsOf(record, member, observation.datastore.access.tls)) return undefined;
-  return takesWrites(observation) ? { kind: 'copy', record } : holdForWrites(observation);
+  if (member && !namesEndpointsOf(parameter, member, observation.datastore.access.tls)) return undefined;
+  return takesWrites(observation) ? { kind: 'copy', parameter } : holdForWrites(observation);
 };
 
 /** Replaces a copy that somebody edited: it differs from the original of the same epoch. */
 const editedCopy = (observation: Observation, mine: PublishedEndpoint): ReconcileAction | undefined => {
   const original = valueIfAnswered(observation.published.get(mine.primaryRegion));
-  if (!original || !sameEpoch(original.epoch, mine.epoch) || sameRecord(original, mine)) return undefined;
+  if (!original || !sameEpoch(original.epoch, mine.epoch) || samePublished(original, mine)) return undefined;
   return isConfirmed(observation, original) && !isReplaced(observation, original)
-    ? { kind: 'copy', record: original }
+    ? { kind: 'copy', parameter: original }
     : undefined;
 };
 

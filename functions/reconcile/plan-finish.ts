@@ -4,7 +4,7 @@ import { valueIfAnswered } from '../shared/call-result.ts';
 import { hourMs } from '../shared/time.ts';
 import { isRunOver, maxExecutionMs } from '../state/claim.ts';
 import { localShards, ownIntent, takesWrites } from '../state/own-region.ts';
-import { highestRecord, isGarbled, publishedHere } from '../state/published-record.ts';
+import { highestPublished, isGarbled, publishedHere } from '../state/published-parameter.ts';
 import { memberIn, primaryIn, standsAlone } from '../state/roles.ts';
 import type { PlanInput, ReconcileAction } from './action.ts';
 import { hold, holdForWrites } from './action.ts';
@@ -38,7 +38,7 @@ const isPromotionOpen = (input: PlanInput, intent: Intent): boolean => {
   const { observation } = input;
   const group = observation.groups.get(observation.here);
   if (primaryIn(group) !== observation.here || !memberIn(valueIfAnswered(group), observation)) return false;
-  if (highestRecord(observation)?.separated || isPublishedRight(observation)) return false;
+  if (highestPublished(observation)?.separated || isPublishedRight(observation)) return false;
   return intent.publishedAt ? !publishedHere(observation) : !neverTookEffect(input, intent);
 };
 

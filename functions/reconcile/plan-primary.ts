@@ -6,7 +6,7 @@ import { sameEpoch } from '../state/epoch.ts';
 import { highestReadEpoch, isNewName } from '../state/journal-behind.ts';
 import type { Observation } from '../state/observation.ts';
 import { takesWrites } from '../state/own-region.ts';
-import { highestRecord, namesEndpointsOf, publishedHere } from '../state/published-record.ts';
+import { highestPublished, namesEndpointsOf, publishedHere } from '../state/published-parameter.ts';
 import { doAllAnswer } from '../state/roles.ts';
 import type { PlanInput, ReconcileAction } from './action.ts';
 import { hold, holdForWrites } from './action.ts';
@@ -19,8 +19,8 @@ export const planPrimary = (input: PlanInput): ReconcileAction => {
   if (isPublishedRight(observation)) {
     // The DNS record follows only endpoints that ElastiCache confirmed, and only while test writes succeed: a stale view
     // still says PRIMARY after another Region was promoted.
-    const record = valueIfAnswered(observation.member) && latestPublished(observation);
-    return dnsDiffers(observation, record) && !writes ? holdForWrites(observation) : { kind: 'settled', record };
+    const parameter = valueIfAnswered(observation.member) && latestPublished(observation);
+    return dnsDiffers(observation, parameter) && !writes ? holdForWrites(observation) : { kind: 'settled', parameter };
   }
   const disagreement = situations.contested.why(assessed);
   if (disagreement !== undefined) {
@@ -39,10 +39,10 @@ export const planPrimary = (input: PlanInput): ReconcileAction => {
 
 /** Whether this Region is published under the highest epoch, by this project, and with its real endpoints. */
 export const isPublishedRight = (observation: Observation): boolean => {
-  const record = latestPublished(observation);
-  if (!record || !hasHighestEpoch(observation) || highestRecord(observation)?.byHand) return false;
+  const parameter = latestPublished(observation);
+  if (!parameter || !hasHighestEpoch(observation) || highestPublished(observation)?.byHand) return false;
   const member = valueIfAnswered(observation.member);
-  const isReal = member === undefined || namesEndpointsOf(record, member, observation.datastore.access.tls);
+  const isReal = member === undefined || namesEndpointsOf(parameter, member, observation.datastore.access.tls);
   return isReal && publishedHere(observation) !== undefined;
 };
 
@@ -75,13 +75,13 @@ export const outranksEpochs = (input: PlanInput): boolean =>
 
 /** Whether a parameter names this Region as the primary, under the highest epoch that can be read. */
 const hasHighestEpoch = (observation: Observation): boolean => {
-  const record = highestRecord(observation);
-  return record?.primaryRegion === observation.here && sameEpoch(record.epoch, highestReadEpoch(observation));
+  const parameter = highestPublished(observation);
+  return parameter?.primaryRegion === observation.here && sameEpoch(parameter.epoch, highestReadEpoch(observation));
 };
 
 /** Parameters of the same epoch differ if somebody edited one of them. Then this Region's own counts. */
 const latestPublished = (observation: Observation): PublishedEndpoint | undefined => {
-  const [own, highest] = [publishedHere(observation), highestRecord(observation)];
+  const [own, highest] = [publishedHere(observation), highestPublished(observation)];
   return sameEpoch(own?.epoch, highest?.epoch) ? own : highest;
 };
 

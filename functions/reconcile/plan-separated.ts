@@ -1,5 +1,5 @@
 import { takesWrites } from '../state/own-region.ts';
-import { highestRecord } from '../state/published-record.ts';
+import { highestPublished } from '../state/published-parameter.ts';
 import { primaryIn, standsAlone } from '../state/roles.ts';
 import type { PlanInput, ReconcileAction } from './action.ts';
 import { holdForWrites } from './action.ts';
@@ -9,15 +9,15 @@ import { holdForWrites } from './action.ts';
  * separation, whatever roles the rest of the old Global Datastore takes. It reminds people until they start a run.
  */
 export const planSeparated = ({ observation }: PlanInput): ReconcileAction | undefined => {
-  const record = highestRecord(observation);
-  if (!record?.separated) return undefined;
+  const parameter = highestPublished(observation);
+  if (!parameter?.separated) return undefined;
   const { here, groups, datastore } = observation;
-  const { primaryRegion: separated } = record;
+  const { primaryRegion: separated } = parameter;
   const group = datastore.globalReplicationGroupId;
   const isPrimary = primaryIn(groups.get(here)) === here;
   const remind = (detail: string): ReconcileAction => ({
     kind: 'settled',
-    record,
+    parameter,
     notice: { reason: 'Separated', detail },
   });
 
@@ -29,6 +29,6 @@ export const planSeparated = ({ observation }: PlanInput): ReconcileAction | und
   }
   if (!standsAlone(observation))
     return isPrimary ? remind(`${here} is still published as separated, and is PRIMARY of ${group} by now`) : undefined;
-  if (!record.byHand) return remind(`${here} left ${group} and takes writes on its own`);
+  if (!parameter.byHand) return remind(`${here} left ${group} and takes writes on its own`);
   return takesWrites(observation) ? { kind: 'adopt' } : holdForWrites(observation);
 };

@@ -2,7 +2,7 @@ import type { Epoch } from '../contract/epoch.ts';
 import { journalBehindBy, unjournaledEpoch } from '../state/journal-behind.ts';
 import type { Observation } from '../state/observation.ts';
 import { takesWrites } from '../state/own-region.ts';
-import { highestRecord, isGarbled } from '../state/published-record.ts';
+import { highestPublished, isGarbled } from '../state/published-parameter.ts';
 import { doAllAnswer, memberIn, onlyPrimary, standsAlone } from '../state/roles.ts';
 import type { PlanInput, ReconcileAction } from './action.ts';
 import { hold, holdForWrites } from './action.ts';
@@ -38,7 +38,7 @@ const planByEpochs = (input: PlanInput): ReconcileAction | undefined => {
     return hold('Unreadable', `the parameter of ${here}: ${mine?.detail ?? 'not read'}`);
   const copy = planCopy(input);
   // Another Region's new epoch is above all that a lost journal contained, so the copy brings the journal up to date.
-  if (copy?.kind === 'copy' && copy.record.primaryRegion !== here) return copy;
+  if (copy?.kind === 'copy' && copy.parameter.primaryRegion !== here) return copy;
   const unjournaled = unjournaledEpoch(input.observation);
   return unjournaled ? planLostJournal(input, unjournaled) : copy;
 };
@@ -67,9 +67,9 @@ const planByRole = (input: PlanInput): ReconcileAction => {
   const primary = onlyPrimary(group.value);
   if (primary === undefined) return hold('RolesUnclear', `${here} does not see exactly one PRIMARY`);
   if (primary === here) return planPrimary(input);
-  const record = highestRecord(observation);
-  if (!record || record.primaryRegion === primary) return { kind: 'settled', record };
-  const detail = `${here} sees ${primary} as PRIMARY, but ${record.primaryRegion} is published`;
+  const parameter = highestPublished(observation);
+  if (!parameter || parameter.primaryRegion === primary) return { kind: 'settled', parameter };
+  const detail = `${here} sees ${primary} as PRIMARY, but ${parameter.primaryRegion} is published`;
   return hold('PrimaryUnpublished', detail, { region: primary, override: [] });
 };
 

@@ -1,4 +1,4 @@
-import { isAlarmed, isBlocking, isPaged, obstaclePatience } from '../contract/findings.ts';
+import { isAlarmed, isBlocking, isPaged, obstaclePageAfterMs } from '../contract/findings.ts';
 import { names } from '../contract/names.ts';
 import { noStandby, standbyDown, standbysAway } from '../health/standby.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
@@ -28,7 +28,7 @@ export const remindersOf = (planned: Planned): readonly Difference[] => {
 
 /** While clients are not served, the pages about the outage report the state of this Region's cache. */
 const lostStandby = ({ observation, assessed: { evidence, situation } }: Planned): Difference[] =>
-  evidence.roles.here === 'SECONDARY' && situation.service.state === 'served'
+  evidence.roles.here === 'SECONDARY' && situation.availability.state === 'served'
     ? reminder('StandbyDown', standbyDown(observation), standbyDownMs)
     : [];
 
@@ -39,7 +39,7 @@ const lostStandby = ({ observation, assessed: { evidence, situation } }: Planned
 const absentRegions = ({ observation, assessed: { evidence, situation } }: Planned): Difference[] => {
   if (evidence.roles.here !== 'PRIMARY') return [];
   const { here, groups } = observation;
-  const pageAfterMs = situation.service.state === 'served' ? awayMs : never;
+  const pageAfterMs = situation.availability.state === 'served' ? awayMs : never;
   const alone = reminder('NoStandby', noStandby(observation), pageAfterMs);
   // `NoStandby` says it all. What was paged of a single Region is not over, though.
   const singleMs = alone.length > 0 ? never : pageAfterMs;
@@ -54,7 +54,7 @@ const absentRegions = ({ observation, assessed: { evidence, situation } }: Plann
 
 /** What the checks of readiness found. Several findings of one kind are one difference. */
 const obstructed = ({ readiness: { obstacles }, assessed }: Planned): Difference[] => {
-  if (assessed.situation.service.state !== 'served') return [];
+  if (assessed.situation.availability.state !== 'served') return [];
   return obstacles
     .filter((obstacle) => isPaged(obstacle) || isAlarmed(obstacle))
     .filter(({ reason }, index, all) => all.findIndex((each) => each.reason === reason) === index)
@@ -62,7 +62,7 @@ const obstructed = ({ readiness: { obstacles }, assessed }: Planned): Difference
     .map((obstacle) => ({
       reason: obstacle.reason,
       detail: obstacles.flatMap(({ reason, detail }) => (reason === obstacle.reason ? detail : [])).join('; '),
-      pageAfterMs: obstaclePatience(obstacle),
+      pageAfterMs: obstaclePageAfterMs(obstacle),
       isReminder: true,
       isAlarmed: isAlarmed(obstacle),
     }));

@@ -107,14 +107,14 @@ export const outageIn = (
   { policy, downSince, now }: { policy: Policy; downSince: string | undefined; now: Date },
 ): { readonly seen: OutageSeen; readonly isReady: boolean } => {
   const isTarget = evidence.roles.here === 'SECONDARY';
-  const isOver = situation.name === 'separated' || situation.service.state === 'served';
+  const isOver = situation.name === 'separated' || situation.availability.state === 'served';
   if (isOver || evidence.roles.here === 'PRIMARY') return { seen: 'not', isReady: false };
   const at = now.getTime();
   const against = objections(evidence, policy, at).filter(
     ({ guard }) => !readByRuns.includes(guard) && !guardTable[guard].waitWhile?.(evidence, policy, at),
   );
   const downMs = downSince === undefined ? 0 : at - Date.parse(downSince);
-  const isShown = evidence.badSince !== undefined && situation.service.state === 'unserved';
+  const isShown = evidence.badSince !== undefined && situation.availability.state === 'unserved';
   const isSeen = isTarget && (isShown || downMs >= policy.persistence * 1000);
   return { seen: isSeen ? 'seen' : 'unknown', isReady: isTarget && against.length === 0 };
 };

@@ -1,6 +1,6 @@
 import { plainLine } from '../contract/plain-line.ts';
 import type { CallResult } from '../ports.ts';
-import { inPlainWords, inWords, isNetworkFailure, messageOf } from './errors.ts';
+import { describeFailure, isNetworkFailure, messageOf, plainMessage } from './errors.ts';
 
 /**
  * What a failed call proves about the other side: `dark` (no sign of life), `refused` (alive), or `unknown` (nothing).
@@ -72,7 +72,7 @@ const oneSentence = (error: unknown): string => {
   const first = String(error.message).split('\n', 1).join();
   const { name = 'Error' } = shapeOf(error);
   // A denial has up to three ARNs, and names the policy that denied the call only at its end.
-  return plainLine(inWords({ name, message: first || 'no message' }).slice(0, isDenial(name) ? 1000 : 300));
+  return plainLine(describeFailure({ name, message: first || 'no message' }).slice(0, isDenial(name) ? 1000 : 300));
 };
 
 /**
@@ -83,7 +83,7 @@ export const attemptOrUnknown = async <T>(ask: () => Promise<T>): Promise<CallRe
   try {
     return { outcome: 'answered', value: await ask() };
   } catch (error) {
-    return { outcome: 'unknown', detail: inPlainWords(messageOf(error)), ...codeOf(error) };
+    return { outcome: 'unknown', detail: plainMessage(messageOf(error)), ...codeOf(error) };
   }
 };
 

@@ -38,11 +38,11 @@ export const isNetworkFailure = (code: string): boolean => codes.has(code) || fa
 const unanswered = /(socket did not establish a connection|request has exceeded the configured)/;
 
 /** If a request gets no answer, the SDK's message describes the SDK's own settings. People read this text instead. */
-export const inPlainWords = (message: string): string => (unanswered.test(message) ? noAnswer : message);
+export const plainMessage = (message: string): string => (unanswered.test(message) ? noAnswer : message);
 
 const noAnswer = 'no answer in time';
 
-const networkWords: Readonly<Record<string, string>> = {
+const networkTexts: Readonly<Record<string, string>> = {
   EAI_AGAIN: 'DNS does not answer',
   ECONNREFUSED: 'the connection was refused',
   ECONNRESET: 'the connection was reset',
@@ -60,11 +60,11 @@ const systemFailure = /^[a-z]+ (E[A-Z_]+)(?: (\S+))?$/;
  * An error for people. A timeout or a network failure is put into words. The answer of a service stays as it is, with
  * its name, because people search for it.
  */
-export const inWords = ({ name, message }: { readonly name: string; readonly message: string }): string => {
+export const describeFailure = ({ name, message }: { readonly name: string; readonly message: string }): string => {
   const [, code = '', address] = systemFailure.exec(message) ?? [];
-  const words = networkWords[code];
+  const words = networkTexts[code];
   if (words !== undefined) return address === undefined ? words : `${words} (${address})`;
-  const plain = inPlainWords(message);
+  const plain = plainMessage(message);
   return name === 'TimeoutError' || name === 'Error' ? plain : `${name}: ${plain}`;
 };
 
@@ -72,7 +72,7 @@ export const inWords = ({ name, message }: { readonly name: string; readonly mes
 export const describeCaught = (error: CaughtError): string =>
   error.Error === 'States.Timeout'
     ? `${noAnswer} (States.Timeout)`
-    : inWords({ name: error.Error, message: errorMessage(error) });
+    : describeFailure({ name: error.Error, message: errorMessage(error) });
 
 /**
  * Errors with which ElastiCache refuses a promotion or a separation, by the SDK's names.
@@ -106,4 +106,5 @@ export const isRefusal = ({ Error: name }: CaughtError): boolean => refusals.inc
 export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 /** Whatever was thrown, for people. */
-export const describeError = (error: unknown): string => (error instanceof Error ? inWords(error) : String(error));
+export const describeError = (error: unknown): string =>
+  error instanceof Error ? describeFailure(error) : String(error);

@@ -1,6 +1,6 @@
 import { plainLine } from '../contract/plain-line.ts';
 import type { Reach } from '../contract/touch.ts';
-import { inWords, isNetworkFailure } from './errors.ts';
+import { describeFailure, isNetworkFailure } from './errors.ts';
 
 /** What a failed command or connection proves about a cache. */
 export interface CacheFailure {
@@ -29,7 +29,7 @@ export const stopsWrites = ({ reach, refusal = '' }: CacheFailure): boolean =>
 export const isFull = (refusal: string | undefined): boolean => refusal === 'OOM';
 
 /** A refused write in words, to follow "answers". */
-export const refusalInWords = (refusal: string): string =>
+export const describeRefusal = (refusal: string): string =>
   `${refusal} to a write${isFull(refusal) ? ', because its memory is full' : ''}`;
 
 /** The messages of ioredis for a connection that ended during a command. */
@@ -42,8 +42,8 @@ const closed = /^(Connection is closed|Stream isn't writeable)/;
  */
 export const cacheFailureOf = (error: unknown): CacheFailure => {
   const { name, message, code } = textsOf(error);
-  const detail = plainLine((name === 'ReplyError' ? message : inWords({ name, message })).slice(0, 200));
-  if (name === 'ReplyError') return { reach: 'alive', refusal: wordOf(message), detail };
+  const detail = plainLine((name === 'ReplyError' ? message : describeFailure({ name, message })).slice(0, 200));
+  if (name === 'ReplyError') return { reach: 'alive', refusal: errorCodeOf(message), detail };
   if (code === 'ENOTFOUND') return { reach: 'unreachable', code: 'NoSuchHost', detail };
   return { reach: isUnreachable(error) ? 'unreachable' : 'unknown', detail };
 };
@@ -73,7 +73,7 @@ const textsOf = (error: unknown) => {
 };
 
 /** The error code: the first word of an error reply. Older servers send some errors as a sentence after ERR. */
-const wordOf = (message: string): string => {
+const errorCodeOf = (message: string): string => {
   if (/max number of clients/i.test(message)) return 'MAXCLIENTS';
   // The error of a script has the code somewhere in its text.
   if (/\bREADONLY\b|read only (replica|slave)/i.test(message)) return 'READONLY';

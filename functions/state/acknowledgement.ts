@@ -6,7 +6,7 @@ import { valueIfAnswered } from '../shared/call-result.ts';
 import { compareEpochs, formatEpoch } from './epoch.ts';
 import type { Observation } from './observation.ts';
 import { principalOf } from './principal.ts';
-import { highestRecord } from './published-record.ts';
+import { highestPublished } from './published-parameter.ts';
 
 interface Known {
   readonly published: Observation['published'];
@@ -32,18 +32,18 @@ export const assessAcknowledgement = (
   if ('problem' in given) return given;
 
   const epoch = { counter: given.epoch, region: given.region };
-  const record = highestRecord({ published });
-  if (highest === undefined || record === undefined || compareEpochs(record.epoch, highest) !== 0)
+  const parameter = highestPublished({ published });
+  if (highest === undefined || parameter === undefined || compareEpochs(parameter.epoch, highest) !== 0)
     return { problem: `names epoch ${formatEpoch(epoch)}, and the newest epoch is not published yet` };
-  if (compareEpochs(epoch, record.epoch) !== 0)
-    return { problem: `names epoch ${formatEpoch(epoch)}, and ${formatEpoch(record.epoch)} is published` };
+  if (compareEpochs(epoch, parameter.epoch) !== 0)
+    return { problem: `names epoch ${formatEpoch(epoch)}, and ${formatEpoch(parameter.epoch)} is published` };
   if (
-    !record.promotedAt ||
-    !isSameTime(given.promotedAt, record.promotedAt) ||
-    Date.parse(record.promotedAt) !== lastPromotedAt
+    !parameter.promotedAt ||
+    !isSameTime(given.promotedAt, parameter.promotedAt) ||
+    Date.parse(parameter.promotedAt) !== lastPromotedAt
   )
     return {
-      problem: `names a promotion at ${given.promotedAt}, and the last was at ${record.promotedAt ?? 'no known time'}`,
+      problem: `names a promotion at ${given.promotedAt}, and the last was at ${parameter.promotedAt ?? 'no known time'}`,
     };
   return { by: given.by };
 };
@@ -57,12 +57,12 @@ export const mistakenAcknowledgement = (
   assessed: Evidence['acknowledgement'],
 ): string | undefined => {
   const read = valueIfAnswered(acknowledged);
-  const record = highestRecord({ published });
-  if (!read || !record || !assessed || 'by' in assessed) return undefined;
+  const parameter = highestPublished({ published });
+  if (!read || !parameter || !assessed || 'by' in assessed) return undefined;
   const given = acknowledgementOf(read.value);
-  if ('epoch' in given && compareEpochs({ counter: given.epoch, region: given.region }, record.epoch) < 0)
+  if ('epoch' in given && compareEpochs({ counter: given.epoch, region: given.region }, parameter.epoch) < 0)
     return undefined;
-  const { epoch, promotedAt } = record;
+  const { epoch, promotedAt } = parameter;
   const right = { epoch: epoch.counter, region: epoch.region, promotedAt, by: 'YOUR NAME' };
   const remedy = promotedAt ? `expected ${JSON.stringify(right)}` : 'there is no promotion to acknowledge: delete it';
   return `${assessed.problem}; ${remedy}`;

@@ -35,8 +35,8 @@ export const unjournaledEpoch = (
 ): Epoch | undefined => {
   const { here, incident } = observation;
   const byHand = [...observation.published.values()].flatMap((result) => {
-    const record = valueIfAnswered(result);
-    return record?.byHand ? [formatEpoch(record.epoch)] : [];
+    const parameter = valueIfAnswered(result);
+    return parameter?.byHand ? [formatEpoch(parameter.epoch)] : [];
   });
   const own = highestEpoch(
     publishedEpochs(observation).filter((epoch) => epoch?.region === here && !byHand.includes(formatEpoch(epoch))),

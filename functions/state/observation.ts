@@ -8,7 +8,7 @@ import type { Region } from '../contract/region.ts';
 import type { TouchAnswer } from '../contract/touch.ts';
 import type { WitnessAnswer } from '../contract/witness.ts';
 import type { AlarmView, CallResult, GroupView, MemberView, Parameter } from '../ports.ts';
-import type { CheckedRecord } from './targets.ts';
+import type { CheckedParameter } from './targets.ts';
 
 /** A parameter as it was read. `garbled`: it was read, and holds text that cannot be parsed. */
 export type PublishedResult =
@@ -43,7 +43,7 @@ export interface Observation {
   /** The parameter of each member Region. If `answered` without a value, there is none. */
   readonly published: ReadonlyMap<Region, PublishedResult>;
   /** This Region's parameter, checked against ElastiCache. Only this one may be connected to. */
-  readonly ownRecord?: CheckedRecord | undefined;
+  readonly ownParameter?: CheckedParameter | undefined;
   /** The epoch beside the DNS record, as it resolves here. If `answered` without a value, there is none. */
   readonly recordEpoch: CallResult<Epoch | undefined>;
   /** What `Reconcile` remembers: this Region's role, and obstacles to the next failover. Read only for a decision. */

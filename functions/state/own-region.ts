@@ -3,7 +3,7 @@ import { isPromotion } from '../contract/journal.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { ShardReading } from '../contract/touch.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
-import { isLoginRefusal, refusalInWords } from '../shared/redis-errors.ts';
+import { describeRefusal, isLoginRefusal } from '../shared/redis-errors.ts';
 import { minuteMs } from '../shared/time.ts';
 import { isReconcile } from './claim.ts';
 import { compareEpochs } from './epoch.ts';
@@ -69,7 +69,7 @@ export const noWrites = (observation: Observation): string => {
   const untried = untriedWrites(observation);
   if (untried !== undefined) return `${here} is ${what}, and no write was tried: ${untried}`;
   const refusal = ownRefusal(observation);
-  return `${here} is ${what} but ${refusal ? `answers ${refusalInWords(refusal)}` : 'not every shard takes writes'}`;
+  return `${here} is ${what} but ${refusal ? `answers ${describeRefusal(refusal)}` : 'not every shard takes writes'}`;
 };
 
 /** The error code with which a shard of this Region refused a command. */

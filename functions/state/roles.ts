@@ -7,7 +7,7 @@ import { valueIfAnswered } from '../shared/call-result.ts';
 import { compareEpochs, formatEpoch, highestEpoch } from './epoch.ts';
 import { publishedEpochs } from './journal-behind.ts';
 import type { Observation } from './observation.ts';
-import { highestRecord } from './published-record.ts';
+import { highestPublished } from './published-parameter.ts';
 
 /** The PRIMARY members of a view. AWS lists members in any order, so only their role counts. */
 const primaries = ({ members }: GroupView): Region[] =>
@@ -99,8 +99,8 @@ export const standsAlone = ({ member }: Pick<Observation, 'member'>): boolean =>
 
 /** The Region that the highest epoch publishes as separated from its Global Datastore. */
 export const separatedRegion = ({ published }: Pick<Observation, 'published'>): Region | undefined => {
-  const record = highestRecord({ published });
-  return record?.separated ? record.primaryRegion : undefined;
+  const parameter = highestPublished({ published });
+  return parameter?.separated ? parameter.primaryRegion : undefined;
 };
 
 /** Says that clients are led to a Region that is not the primary. Undefined if they are led to the primary. */
@@ -116,7 +116,7 @@ export const leadsElsewhere = (primary: Region | undefined, published: Region | 
  */
 export const agreedElsewhere = (observation: Observation, primary: Region): string | undefined => {
   const { groups } = observation;
-  const published = highestRecord(observation)?.primaryRegion;
+  const published = highestPublished(observation)?.primaryRegion;
   if (published === undefined || valueIfAnswered(groups.get(published)) === undefined) return undefined;
   const views = [...groups.values()].flatMap((result) => valueIfAnswered(result) ?? []);
   return views.every((view) => onlyPrimary(view) === primary) ? leadsElsewhere(primary, published) : undefined;

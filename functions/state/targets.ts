@@ -12,18 +12,18 @@ interface Login {
 type Endpoints = Pick<PublishedEndpoint, 'configuration' | 'primary' | 'port'>;
 
 /** A parameter with the reason not to connect to its endpoint. Without a doubt, ElastiCache reported it. */
-export type CheckedRecord = PublishedEndpoint & { readonly doubt: string | undefined };
+export type CheckedParameter = PublishedEndpoint & { readonly doubt: string | undefined };
 
 /** A parameter that the caller built from ElastiCache's answer, or has compared with it. */
-export const asReported = (record: PublishedEndpoint): CheckedRecord => ({ ...record, doubt: undefined });
+export const asReported = (parameter: PublishedEndpoint): CheckedParameter => ({ ...parameter, doubt: undefined });
 
 /** Compares a parameter with what ElastiCache reports of the cluster that it names. */
-export const checkedAgainst = (record: PublishedEndpoint, member: CallResult<MemberView>): CheckedRecord => {
-  const named = `the parameter names ${addressOf(record)}`;
+export const checkedAgainst = (parameter: PublishedEndpoint, member: CallResult<MemberView>): CheckedParameter => {
+  const named = `the parameter names ${addressOf(parameter)}`;
   if (member.outcome !== 'answered')
-    return { ...record, doubt: `${named}, and ElastiCache in ${record.primaryRegion} could not confirm that` };
-  if (addressOf(member.value) === addressOf(record)) return asReported(record);
-  return { ...record, doubt: `${named}, which is not the cluster of ${record.primaryRegion}` };
+    return { ...parameter, doubt: `${named}, and ElastiCache in ${parameter.primaryRegion} could not confirm that` };
+  if (addressOf(member.value) === addressOf(parameter)) return asReported(parameter);
+  return { ...parameter, doubt: `${named}, which is not the cluster of ${parameter.primaryRegion}` };
 };
 
 /** The host and port that clients write to. Undefined while ElastiCache reports no endpoint. */
@@ -39,10 +39,10 @@ export const localTarget = (member: MemberView, login: Login): Target | undefine
 };
 
 /** How to connect to the published primary, through the endpoint that its clients use. Undefined if it is in doubt. */
-export const publishedTarget = (record: CheckedRecord, login: Login): Target | undefined => {
-  const host = record.configuration ?? record.primary;
-  if (host === undefined || record.doubt !== undefined) return undefined;
-  return { host, port: record.port, cluster: record.configuration !== undefined, ...withLogin(login) };
+export const publishedTarget = (parameter: CheckedParameter, login: Login): Target | undefined => {
+  const host = parameter.configuration ?? parameter.primary;
+  if (host === undefined || parameter.doubt !== undefined) return undefined;
+  return { host, port: parameter.port, cluster: parameter.configuration !== undefined, ...withLogin(login) };
 };
 
 /** TLS comes from the configuration: a parameter that says `tls: false` must not send the password in the clear. */

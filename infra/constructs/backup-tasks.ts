@@ -54,7 +54,7 @@ export const backupTasks = (scope: Construct, given: Given): Tasks => {
       may.writeManifests,
     ]),
     PruneBackups: task('PruneBackups', [may.readClusters, may.readTests, may.readBackups, may.removeBackups]),
-    CloseBackup: task('CloseBackup', [may.pagePeople, may.tellMachines, may.removeSnapshots]),
+    CloseBackup: task('CloseBackup', [may.pagePeople, may.emitEvents, may.removeSnapshots]),
   };
 };
 
@@ -98,7 +98,7 @@ export const restoreTasks = (scope: Construct, given: Given): Tasks => {
     ]),
     CloseRestore: task('CloseRestore', [
       may.pagePeople,
-      may.tellMachines,
+      may.emitEvents,
       may.noteInJournal,
       may.readJournal,
       may.changeJournal,

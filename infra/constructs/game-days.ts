@@ -75,7 +75,7 @@ const tasksOf = (scope: Construct, { context, allow }: GameDaysProps): Readonly<
       allow.readMembers,
     ]),
     MoveHome: task('MoveHome', [allow.startMoves(...homesOf(context))]),
-    JudgeGameDay: task('JudgeGameDay', [allow.readRoles, allow.pagePeople, allow.tellMachines, allow.noteInJournal]),
+    JudgeGameDay: task('JudgeGameDay', [allow.readRoles, allow.pagePeople, allow.emitEvents, allow.noteInJournal]),
   };
 };
 

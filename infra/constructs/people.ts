@@ -34,19 +34,25 @@ export class People extends Construct {
   ) {
     super(scope, id);
     const arn = arns(context);
-    const words = [arn.parameter(names.switchParameter('*')), arn.parameter(names.acknowledgedParameter('*'))];
+    const operatorParameters = [
+      arn.parameter(names.switchParameter('*')),
+      arn.parameter(names.acknowledgedParameter('*')),
+    ];
     // IAM cannot update a description. A new text would make a new policy, which nobody has, and delete this one.
     this.operatorPolicy = this.policy('Operator', 'Start failovers by hand, turn the switch, acknowledge a promotion', [
       { sid: 'StartRuns', actions: ['states:StartExecution'], resources: workflowsAt(context).map(arn.workflow) },
       {
         sid: 'SwitchAndAcknowledge',
         actions: ['ssm:GetParameter', 'ssm:PutParameter', 'ssm:DeleteParameter'],
-        resources: words,
+        resources: operatorParameters,
       },
       { sid: 'SendTestPage', actions: ['lambda:InvokeFunction'], resources: [arn.function(names.reconcile)] },
       { sid: 'RaiseTestAlarm', actions: ['cloudwatch:SetAlarmState'], resources: [arn.alarm(testAlarm)] },
     ]);
-    acknowledgeWildcard(this, { resources: words, because: 'One pattern stands for the words of every datastore.' });
+    acknowledgeWildcard(this, {
+      resources: operatorParameters,
+      because: 'One pattern stands for the words of every datastore.',
+    });
     // Step Functions checks an answer against the ARN of the state machine that waits for it.
     this.approverPolicy = this.policy('Approver', 'Answer requests for approval', [
       {

@@ -14,7 +14,7 @@ export const taskFunctions = (
   scope: Construct,
   { context, allow }: { readonly context: RegionContext; readonly allow: Grants },
 ): Readonly<Record<string, TaskFunction>> => {
-  const closing = [allow.pagePeople, allow.tellMachines, allow.noteInJournal];
+  const closing = [allow.pagePeople, allow.emitEvents, allow.noteInJournal];
   const task = (state: string, may: readonly Grant[], timeout = 30) =>
     new TaskFunction(scope, state, { config: context.config, may, timeout: Duration.seconds(timeout) });
 

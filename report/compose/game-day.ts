@@ -6,7 +6,7 @@ import { gameDayOf } from './known.ts';
 import { lossLine } from './loss.ts';
 import { starter } from './people.ts';
 import { unendedVerdict } from './unended.ts';
-import type { Told } from './verdict.ts';
+import type { Effects } from './verdict.ts';
 import { waitLine } from './waits.ts';
 
 const headlines: Readonly<Record<GameDayReport['verdict'], string>> = {
@@ -18,7 +18,7 @@ const headlines: Readonly<Record<GameDayReport['verdict'], string>> = {
 const marks = { passed: 'good', failed: 'bad', held: 'quiet', planned: 'quiet' } as const;
 
 /** The result of a game day. */
-export const gameDayVerdict = (record: RunRecord, { waits, loss }: Told): Report['verdict'] => {
+export const gameDayVerdict = (record: RunRecord, { waits, loss }: Effects): Report['verdict'] => {
   const { state, report } = gameDayOf(record);
   if (!report) return unendedVerdict(record, { subject: 'The game day', error: state?.error });
   const moved = [state?.movedAway, state?.movedHome].every((move) => move?.isMoved);

@@ -8,7 +8,7 @@ import { unendedVerdict } from './unended.ts';
 import { waitLine } from './waits.ts';
 
 /** The effects of a run on clients. */
-export interface Told {
+export interface Effects {
   readonly loss: Loss;
   readonly waits: readonly Wait[];
 }
@@ -16,10 +16,10 @@ export interface Told {
 type Verdict = Report['verdict'];
 
 /** The result of a run, which people read first. */
-export const verdictOf = (known: Known, told: Told): Verdict => {
+export const verdictOf = (known: Known, effects: Effects): Verdict => {
   const { outcome, record, error } = known;
   const moved = movedBy(known);
-  if (moved) return ofMove(known, moved, told);
+  if (moved) return ofMove(known, moved, effects);
   if (outcome?.outcome === 'adopted') {
     const left = leftToDo(known);
     const headline = `${record.region} was the primary already, and is published`;
@@ -35,7 +35,7 @@ export const verdictOf = (known: Known, told: Told): Verdict => {
   return { ...verdict, sentences: [...sentences, ...(record.status === 'RUNNING' ? [] : doneBefore(known))] };
 };
 
-const ofMove = (known: Known, { from, to }: Moved, told: Told): Verdict => {
+const ofMove = (known: Known, { from, to }: Moved, effects: Effects): Verdict => {
   const { outcome, run } = known;
   const isPlanned = run?.mode === 'switchover' || outcome?.outcome === 'lossless';
   const origin = from === undefined ? '' : ` from ${from}`;
@@ -46,8 +46,8 @@ const ofMove = (known: Known, { from, to }: Moved, told: Told): Verdict => {
     headline: isPlanned ? `The primary moved${origin} to ${to}` : `${to} took over${origin}`,
     sentences: [
       ...(outcome?.outcome === 'separated' ? [`${to} left its Global Datastore. People must rebuild it.`] : []),
-      waitLine(told.waits),
-      lossLine(told.loss),
+      waitLine(effects.waits),
+      lossLine(effects.loss),
       ...(doubt === undefined ? [] : [sentenceOf(`The run could not prove that all writes arrived: ${doubt}`)]),
       ...left,
     ],
@@ -58,8 +58,8 @@ const ofMove = (known: Known, { from, to }: Moved, told: Told): Verdict => {
 const leftToDo = (known: Known): string[] => {
   const { outcome, verification } = known;
   const failure = dnsFailureOf(known);
-  const told = verification?.differences.filter((_, index) => verification.differenceCodes?.[index]) ?? [];
-  const rest = (outcome?.degraded ?? []).filter((text) => !failure || !told.includes(text));
+  const dnsFailures = verification?.differences.filter((_, index) => verification.differenceCodes?.[index]) ?? [];
+  const rest = (outcome?.degraded ?? []).filter((text) => !failure || !dnsFailures.includes(text));
   return [
     ...(failure ? [parseCause(failure).code === 'FlagRaised' ? flagRaised : recordUnchanged] : []),
     ...rest.map((text) => sentenceOf(`Still open when the run ended: ${text}`)),

@@ -28,16 +28,16 @@ const units = [
 ].flatMap(({ steps, ...unit }) => steps.map((step) => ({ ...unit, step })));
 
 /** So many labels fit side by side on a phone. */
-const mostTicks = 6;
+const maxTicks = 6;
 
 /** The ticks of the axis: round times after the origin in one unit, such as every 15 s or every 5 min. */
 const ticksIn = (span: Span): readonly { readonly place: number; readonly label: string }[] => {
   const { from, to, origin } = span;
-  const unit = units.find(({ ms, step }) => to - from < mostTicks * ms * step);
+  const unit = units.find(({ ms, step }) => to - from < maxTicks * ms * step);
   if (!unit) return [];
   const { name, ms, step } = unit;
   const first = Math.ceil((from - origin) / (ms * step));
-  return Array.from({ length: mostTicks }, (_, index) => (first + index) * step)
+  return Array.from({ length: maxTicks }, (_, index) => (first + index) * step)
     .filter((count) => origin + count * ms <= to)
     .map((count) => ({
       place: placeOf(origin + count * ms, span),

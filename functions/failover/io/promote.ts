@@ -17,7 +17,7 @@ import { fenceOf, toNote } from '../../state/fence-note.ts';
 import { readPublishedIn } from '../../state/io/read-published.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
 import type { Observation, Subject } from '../../state/observation.ts';
-import { publishedHosts } from '../../state/published-record.ts';
+import { publishedHosts } from '../../state/published-parameter.ts';
 import { proposedEpoch } from '../approval.ts';
 import type { PromotionObservation } from '../promotion-status.ts';
 import { freshNow, overtakenBy, rivalsOf } from '../recheck.ts';

@@ -1,6 +1,6 @@
 import type { Ports } from '../../ports.ts';
 import { executionName } from '../../state/claim.ts';
-import { canonical } from '../../state/published-record.ts';
+import { canonical } from '../../state/published-parameter.ts';
 
 /**
  * Starts the run that watches an outage. The name of the run contains the time at which the outage began, so that

@@ -15,7 +15,7 @@ import { touchCaches } from '../../state/io/touch-caches.ts';
 import { unjournaledEpoch } from '../../state/journal-behind.ts';
 import { type ClientAlarm, datastoreOf, type Observation, type Subject } from '../../state/observation.ts';
 import { isStandalone, memberIn, onlyPrimary } from '../../state/roles.ts';
-import type { CheckedRecord } from '../../state/targets.ts';
+import type { CheckedParameter } from '../../state/targets.ts';
 import { badSinceOf } from '../failing-since.ts';
 import { assessReplication, isOffsetKnown } from '../replication.ts';
 
@@ -47,11 +47,11 @@ export const observeDatastore = async (ports: EvidencePorts, scope: Scope): Prom
   const members = Object.keys(datastore.replicationGroups);
   const member = topology.readMember(here, groupIdIn(datastore, here));
   const ownGroup = topology.readGroup(here, datastore.globalReplicationGroupId);
-  const ownRecord = readPublishedIn(ports, { region: here, name });
-  const checked = ownRecord.then((result) => {
-    const record = valueIfAnswered(result);
-    const named = record?.primaryRegion === here ? member : undefined;
-    return record && checkPublished(ports, { name, datastore, record, member: named });
+  const ownParameter = readPublishedIn(ports, { region: here, name });
+  const checked = ownParameter.then((result) => {
+    const parameter = valueIfAnswered(result);
+    const named = parameter?.primaryRegion === here ? member : undefined;
+    return parameter && checkPublished(ports, { name, datastore, parameter, member: named });
   });
 
   const [groups, own, outside, records, touched, probe, memory, incident, flag, acknowledged] = await Promise.all([
@@ -60,8 +60,8 @@ export const observeDatastore = async (ports: EvidencePorts, scope: Scope): Prom
     ),
     member,
     purpose === 'outage' ? askOutside(ports, scope) : undefined,
-    readPublished(ports, scope, ownRecord),
-    touch(ports, scope, { member, ownGroup, record: checked }),
+    readPublished(ports, scope, ownParameter),
+    touch(ports, scope, { member, ownGroup, parameter: checked }),
     journal.readProbe(name),
     purpose === 'outage' ? journal.readReconcile(name) : undefined,
     journal.readIncident(name),
@@ -97,7 +97,7 @@ export const observeDatastore = async (ports: EvidencePorts, scope: Scope): Prom
     probe,
     memory,
     published: records,
-    ownRecord: await checked,
+    ownParameter: await checked,
     recordEpoch: epochs.recordEpoch,
     incident: journaled,
     automation: inForce.automation,
@@ -129,7 +129,7 @@ const askOutside = async (ports: EvidencePorts, { here, datastore, witnessRegion
 interface Own {
   readonly member: Promise<CallResult<MemberView>>;
   readonly ownGroup: Promise<CallResult<GroupView>>;
-  readonly record: Promise<CheckedRecord | undefined>;
+  readonly parameter: Promise<CheckedParameter | undefined>;
 }
 
 /** Reads this Region's cache, and writes through the primary that is published here, as clients do. */
@@ -138,7 +138,7 @@ const touch = async (
   { here, name, datastore, purpose }: Scope,
   own: Own,
 ): Promise<CallResult<TouchAnswer>> => {
-  const [member, group, record] = await Promise.all([own.member, own.ownGroup, own.record]);
+  const [member, group, parameter] = await Promise.all([own.member, own.ownGroup, own.parameter]);
   const view = valueIfAnswered(group);
   const mine = valueIfAnswered(member);
   const takesWrites = (view !== undefined && onlyPrimary(view) === here) || (mine !== undefined && isStandalone(mine));
@@ -150,7 +150,7 @@ const touch = async (
     member: valueIfAnswered(member),
     canary,
     // The canary goes to the same primary, so a second write is not needed.
-    record: canary && record?.primaryRegion === here ? undefined : record,
+    parameter: canary && parameter?.primaryRegion === here ? undefined : parameter,
     resolve: namesToResolve(datastore),
   });
 };

@@ -112,7 +112,7 @@ const touch = async (
   { here, name, datastore }: Subject,
   { role, own }: { role: ProbeMemory['role']; own: MemberView | undefined },
 ): Promise<CallResult<TouchAnswer>> => {
-  const record =
+  const parameter =
     role === 'SECONDARY' ? valueIfAnswered(await readPublishedIn(ports, { region: here, name })) : undefined;
   return touchCaches(ports, {
     here,
@@ -120,7 +120,7 @@ const touch = async (
     datastore,
     member: own,
     beat: role === 'PRIMARY',
-    record: record && (await checkPublished(ports, { name, datastore, record, remember: true })),
+    parameter: parameter && (await checkPublished(ports, { name, datastore, parameter, remember: true })),
   });
 };
 
@@ -133,8 +133,8 @@ const touch = async (
  */
 const beatIfPublished = async (ports: CheckPorts, subject: Subject, member: CallResult<MemberView>): Promise<void> => {
   const { here, name } = subject;
-  const record = valueIfAnswered(await readPublishedIn(ports, { region: here, name }));
-  if (record?.primaryRegion !== here) return;
-  const ownRecord = await checkPublished(ports, { ...subject, record, member: Promise.resolve(member) });
-  await touchCaches(ports, { ...subject, ownRecord, beat: true });
+  const parameter = valueIfAnswered(await readPublishedIn(ports, { region: here, name }));
+  if (parameter?.primaryRegion !== here) return;
+  const ownParameter = await checkPublished(ports, { ...subject, parameter, member: Promise.resolve(member) });
+  await touchCaches(ports, { ...subject, ownParameter, beat: true });
 };

@@ -4,7 +4,7 @@ import { PublicationFailed } from '../../contract/errors.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Ports } from '../../ports.ts';
 import { dateOf } from '../../shared/time.ts';
-import { namesEndpointsOf, targetOf } from '../../state/published-record.ts';
+import { namesEndpointsOf, targetOf } from '../../state/published-parameter.ts';
 
 /** The clocks of two Regions differ by less than this. */
 const skewMs = 300_000;
@@ -16,9 +16,9 @@ const skewMs = 300_000;
  */
 export const confirmEndpoints = async (
   { clock, topology }: Pick<Ports, 'clock' | 'topology'>,
-  { datastore, record }: { readonly datastore: Datastore; readonly record: PublishedEndpoint },
+  { datastore, parameter }: { readonly datastore: Datastore; readonly parameter: PublishedEndpoint },
 ): Promise<void> => {
-  const { primaryRegion, promotedAt } = record;
+  const { primaryRegion, promotedAt } = parameter;
   // Such a time would keep the automation of every Region in its cooldown until then.
   if (promotedAt !== undefined && Date.parse(promotedAt) > clock.now().getTime() + skewMs)
     throw new PublicationFailed(
@@ -31,11 +31,11 @@ export const confirmEndpoints = async (
     );
   // When TLS is turned on, the Regions are deployed one after the other. So a parameter with TLS may be right before this
   // Region is deployed.
-  if (namesEndpointsOf(record, result.value, datastore.access.tls || record.tls)) return;
-  const isPlain = datastore.access.tls && !record.tls;
+  if (namesEndpointsOf(parameter, result.value, datastore.access.tls || parameter.tls)) return;
+  const isPlain = datastore.access.tls && !parameter.tls;
   throw new PublicationFailed(
     isPlain
-      ? `the parameter of ${primaryRegion} names ${targetOf(record)} without TLS, which failover.config.ts asks for: deploy all Regions, or find out who wrote it`
-      : `the parameter of ${primaryRegion} names ${targetOf(record)}, but ElastiCache there does not. Either the Regions are deployed with different ids, or somebody wrote it by hand`,
+      ? `the parameter of ${primaryRegion} names ${targetOf(parameter)} without TLS, which failover.config.ts asks for: deploy all Regions, or find out who wrote it`
+      : `the parameter of ${primaryRegion} names ${targetOf(parameter)}, but ElastiCache there does not. Either the Regions are deployed with different ids, or somebody wrote it by hand`,
   );
 };

@@ -7,19 +7,19 @@ import type { Region } from '../../contract/region.ts';
 import type { Ports } from '../../ports.ts';
 import { attempt, valueIfAnswered } from '../../shared/call-result.ts';
 import { describeError } from '../../shared/errors.ts';
-import { hostsOf, readRecord, targetOf } from '../../state/published-record.ts';
+import { hostsOf, parsePublished, targetOf } from '../../state/published-parameter.ts';
 import type { DnsChange } from '../dns-change.ts';
 import { dnsChange, isTooLong } from '../dns-change.ts';
 
 interface Wanted {
   readonly datastore: Pick<Datastore, 'dns'>;
-  readonly record: PublishedEndpoint;
-  /** Endpoints of members, besides those in `record`. A DNS record that names one of them is recognised as ours. */
+  readonly parameter: PublishedEndpoint;
+  /** Endpoints of members, besides those in `parameter`. A DNS record that names one of them is recognised as ours. */
   readonly known: readonly string[];
 }
 
 /**
- * Changes the DNS record and the epoch beside it to what `record` says, in one batch. Repeating it is harmless, because
+ * Changes the DNS record and the epoch beside it to what `parameter` says, in one batch. Repeating it is harmless, because
  * a record that is right already is left alone. If Route 53 refuses the batch, the record is read and judged once more:
  * our own earlier attempt may have changed it, while its answer was lost.
  */
@@ -36,8 +36,8 @@ export const changeDnsRecord = async (ports: Pick<Ports, 'records'>, wanted: Wan
 };
 
 /** Names the right target, for people who correct the DNS record by hand. */
-const shouldLead = ({ datastore: { dns }, record }: Omit<Wanted, 'known'>): string =>
-  `${dns === 'none' ? 'the record' : dns.record} should point to ${targetOf(record)}`;
+const shouldLead = ({ datastore: { dns }, parameter }: Omit<Wanted, 'known'>): string =>
+  `${dns === 'none' ? 'the record' : dns.record} should point to ${targetOf(parameter)}`;
 
 const readAndChange = async ({ records }: Pick<Ports, 'records'>, wanted: Wanted): Promise<DnsUpdated> => {
   const { dns } = wanted.datastore;
@@ -68,18 +68,18 @@ export interface DnsRecordState {
 /** Reads the DNS record and the epoch beside it from Route 53. Undefined if no record is configured. */
 export const readDnsRecord = async (
   { records }: Pick<Ports, 'records'>,
-  { datastore: { dns }, record, known }: Wanted,
+  { datastore: { dns }, parameter, known }: Wanted,
 ): Promise<DnsRecordState | undefined> => {
   if (dns === 'none') return undefined;
   const [sets, epochSets] = await Promise.all([
     records.read(dns.zone, dns.record),
     records.read(dns.zone, names.epochRecord(dns.record)),
   ]);
-  const endpoints = [...hostsOf(record), ...known];
+  const endpoints = [...hostsOf(parameter), ...known];
   return {
     target: sets.flatMap(({ values }) => values).join(', ') || undefined,
     isTtlTooLong: sets.some((set) => !set.routed && isTooLong(set)),
-    change: dnsChange(record, { record: dns.record, ttl: dns.ttl, sets, epochSets, endpoints }),
+    change: dnsChange(parameter, { record: dns.record, ttl: dns.ttl, sets, epochSets, endpoints }),
   };
 };
 
@@ -110,10 +110,10 @@ export const earlierHosts = async (
   { parameters }: Pick<Ports, 'parameters'>,
   here: Region,
   datastore: string,
-): Promise<string[]> => (await earlierRecords({ parameters }, here, datastore)).flatMap(hostsOf);
+): Promise<string[]> => (await earlierParameters({ parameters }, here, datastore)).flatMap(hostsOf);
 
 /** The values that a Region's parameter held before its present one, as far as they can be read. */
-export const earlierRecords = async (
+export const earlierParameters = async (
   { parameters }: Pick<Ports, 'parameters'>,
   region: Region,
   datastore: string,
@@ -122,7 +122,7 @@ export const earlierRecords = async (
   const last = valueIfAnswered(await parameters.read(region, name))?.version ?? 0;
   const versions = Array.from({ length: maxVersions }, (_, index) => last - 1 - index).filter((version) => version > 0);
   const results = await Promise.all(versions.map((version) => parameters.read(region, `${name}:${version}`)));
-  return results.flatMap((result) => valueIfAnswered(readRecord(result, datastore)) ?? []);
+  return results.flatMap((result) => valueIfAnswered(parsePublished(result, datastore)) ?? []);
 };
 
 /** The endpoint was published, but the DNS record did not follow. Only clients that read Parameter Store move. */

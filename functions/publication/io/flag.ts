@@ -4,7 +4,7 @@ import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import { takeoverIn } from '../../contract/takeover.ts';
 import type { Ports } from '../../ports.ts';
 import { attempt, valueIfAnswered } from '../../shared/call-result.ts';
-import { inPlainWords } from '../../shared/errors.ts';
+import { plainMessage } from '../../shared/errors.ts';
 import { mayAct } from '../../state/automation-switch.ts';
 import { stopWhileOff } from '../../state/io/preconditions.ts';
 import type { Subject } from '../../state/observation.ts';
@@ -14,7 +14,7 @@ import type { FlagOutcome } from '../flag-difference.ts';
 interface FailedChange extends Subject {
   readonly error: unknown;
   /** What the run publishes, with the endpoints that ElastiCache just reported. */
-  readonly record: PublishedEndpoint;
+  readonly parameter: PublishedEndpoint;
   /** Throws if the run may change nothing any more. */
   readonly mayChange: () => Promise<void>;
 }
@@ -25,12 +25,12 @@ interface FailedChange extends Subject {
  */
 export const raiseFlagInstead = async (
   { flags }: Pick<Ports, 'flags'>,
-  { here, name, datastore, error, record, mayChange }: FailedChange,
+  { here, name, datastore, error, parameter, mayChange }: FailedChange,
 ): Promise<unknown> => {
   const takeover = takeoverIn(datastore, here);
   if (!takeover || !(error instanceof Error) || error instanceof Superseded) return error;
-  const why = wrongEndpoint(takeover, record) ?? (await failureOf(() => mayChange().then(() => flags.raise(name))));
-  const failure = inPlainWords(error.message).replace(/\.$/, '');
+  const why = wrongEndpoint(takeover, parameter) ?? (await failureOf(() => mayChange().then(() => flags.raise(name))));
+  const failure = plainMessage(error.message).replace(/\.$/, '');
   const message =
     why === undefined
       ? withCode('FlagRaised', `${failure}. The flag of ${takeover.name} is raised`)
@@ -44,7 +44,7 @@ export const raiseFlagInstead = async (
  * This takes no claim, because a run would wait for that claim while S3 hangs. Each pass corrects what an earlier one
  * did on an observation that was out of date.
  */
-export const tendFlag = async (
+export const reconcileFlag = async (
   ports: Pick<Ports, 'clock' | 'flags' | 'parameters'>,
   input: FlagInput,
 ): Promise<FlagOutcome> => {

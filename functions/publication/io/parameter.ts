@@ -8,12 +8,19 @@ import { valueIfAnswered } from '../../shared/call-result.ts';
 import { describeError } from '../../shared/errors.ts';
 import { compareEpochs, formatEpoch } from '../../state/epoch.ts';
 import type { Observation } from '../../state/observation.ts';
-import { canonical, highestOf, publishedHere, readRecord, sameRecord, targetOf } from '../../state/published-record.ts';
+import {
+  canonical,
+  highestOf,
+  parsePublished,
+  publishedHere,
+  samePublished,
+  targetOf,
+} from '../../state/published-parameter.ts';
 
 interface Publication {
   readonly here: Region;
   readonly datastore: Pick<Datastore, 'plainParameters'>;
-  readonly record: PublishedEndpoint;
+  readonly parameter: PublishedEndpoint;
 }
 
 /** How often the parameter is read and written, if another writer interferes each time. */
@@ -29,36 +36,36 @@ const maxUnseen = 10;
  * that was read. Otherwise there was another writer. The versions of that writer are read, and one of a higher
  * epoch is written again. So a higher epoch is never overwritten, or is restored at once.
  */
-export const publishRecord = async (ports: Pick<Ports, 'parameters'>, publication: Publication): Promise<number> => {
+export const publishParameter = async (ports: Pick<Ports, 'parameters'>, publication: Publication): Promise<number> => {
   try {
     return await readAndWrite(ports, publication);
   } catch (error) {
     const Failure = [PublicationFailed, ParameterEncrypted].find((each) => error instanceof each);
     if (!Failure || !(error instanceof Error)) throw error;
     // The page contains this message, and people who point clients there by hand need the endpoint.
-    throw new Failure(`${error.message}; the endpoint is ${targetOf(publication.record)}`, { cause: error });
+    throw new Failure(`${error.message}; the endpoint is ${targetOf(publication.parameter)}`, { cause: error });
   }
 };
 
 const readAndWrite = async (
   { parameters }: Pick<Ports, 'parameters'>,
-  { here, datastore, record }: Publication,
+  { here, datastore, parameter }: Publication,
 ): Promise<number> => {
-  const name = names.endpointParameter(record.datastore);
+  const name = names.endpointParameter(parameter.datastore);
   for (let attempt = 0; attempt < maxAttempts; attempt++) {
     const read = await parameters.read(here, name);
-    const current = currentVersion(read, record);
-    if (current && sameRecord(current.record, record)) {
-      await writePlainCopies(parameters, { datastore, record });
+    const current = currentVersion(read, parameter);
+    if (current && samePublished(current.parameter, parameter)) {
+      await writePlainCopies(parameters, { datastore, parameter });
       return current.version;
     }
-    const version = await writeParameter(parameters, name, canonical(record));
+    const version = await writeParameter(parameters, name, canonical(parameter));
     const before = read.outcome === 'answered' ? (read.value?.version ?? 0) : 0;
     if (version === before + 1) {
-      await writePlainCopies(parameters, { datastore, record });
+      await writePlainCopies(parameters, { datastore, parameter });
       return version;
     }
-    await restoreHigher(parameters, { here, datastore, record, unseen: { from: before + 1, to: version - 1 } });
+    await restoreHigher(parameters, { here, datastore, parameter, unseen: { from: before + 1, to: version - 1 } });
   }
   throw new PublicationFailed(`${name} was written by others ${maxAttempts} times in a row`);
 };
@@ -66,32 +73,32 @@ const readAndWrite = async (
 /** If our write replaced an unseen version of a higher epoch, that version is written again. */
 const restoreHigher = async (
   parameters: Ports['parameters'],
-  { here, record, unseen }: Publication & { unseen: { from: number; to: number } },
+  { here, parameter, unseen }: Publication & { unseen: { from: number; to: number } },
 ): Promise<void> => {
-  const name = names.endpointParameter(record.datastore);
+  const name = names.endpointParameter(parameter.datastore);
   const first = Math.max(unseen.from, unseen.to - maxUnseen + 1);
   const versions = Array.from({ length: Math.max(0, unseen.to - first + 1) }, (_, index) => first + index);
   const replaced = await Promise.all(versions.map((version) => parameters.read(here, `${name}:${version}`)));
-  const highest = highestOf(replaced.map((result) => valueIfAnswered(readRecord(result, record.datastore))));
-  if (!highest || compareEpochs(highest.epoch, record.epoch) <= 0) return;
+  const highest = highestOf(replaced.map((result) => valueIfAnswered(parsePublished(result, parameter.datastore))));
+  if (!highest || compareEpochs(highest.epoch, parameter.epoch) <= 0) return;
   await writeParameter(parameters, name, canonical(highest));
-  throw superseded(highest, record);
+  throw superseded(highest, parameter);
 };
 
-const superseded = (published: PublishedEndpoint, record: PublishedEndpoint): Superseded =>
-  new Superseded(`epoch ${formatEpoch(published.epoch)} is published, this one is ${formatEpoch(record.epoch)}`);
+const superseded = (published: PublishedEndpoint, parameter: PublishedEndpoint): Superseded =>
+  new Superseded(`epoch ${formatEpoch(published.epoch)} is published, this one is ${formatEpoch(parameter.epoch)}`);
 
 /** What is published, if anything. Throws if it cannot be read, or has a higher epoch. */
 const currentVersion = (
   read: CallResult<Parameter | undefined>,
-  record: PublishedEndpoint,
-): { record: PublishedEndpoint; version: number } | undefined => {
-  const parsed = readRecord(read, record.datastore);
+  parameter: PublishedEndpoint,
+): { parameter: PublishedEndpoint; version: number } | undefined => {
+  const parsed = parsePublished(read, parameter.datastore);
   if (read.outcome !== 'answered') throw new PublicationFailed(`the parameter could not be read: ${read.detail}`);
   // Garbled text, such as a person's edit, has no epoch to respect, and is replaced.
   if (parsed.outcome !== 'answered' || !parsed.value || !read.value) return undefined;
-  if (compareEpochs(parsed.value.epoch, record.epoch) > 0) throw superseded(parsed.value, record);
-  return { record: parsed.value, version: read.value.version };
+  if (compareEpochs(parsed.value.epoch, parameter.epoch) > 0) throw superseded(parsed.value, parameter);
+  return { parameter: parsed.value, version: read.value.version };
 };
 
 /**
@@ -115,12 +122,12 @@ const writeParameter = async (
 type Copied = Omit<Publication, 'here'>;
 
 /** The plain parameters, for clients that cannot parse JSON. Empty if the datastore has none. */
-const copiesOf = ({ datastore, record }: Copied): { name: string; value: string }[] =>
+const copiesOf = ({ datastore, parameter }: Copied): { name: string; value: string }[] =>
   (datastore.plainParameters ? plainMembers : [])
-    .filter((member) => record[member] !== undefined)
-    .map((member) => ({ name: names.plainParameter(record.datastore, member), value: String(record[member]) }));
+    .filter((member) => parameter[member] !== undefined)
+    .map((member) => ({ name: names.plainParameter(parameter.datastore, member), value: String(parameter[member]) }));
 
-/** Call this after `publishRecord`: the copies may lag, but never run ahead. Repeating it is harmless. */
+/** Call this after `publishParameter`: the copies may lag, but never run ahead. Repeating it is harmless. */
 export const writePlainCopies = async (parameters: Ports['parameters'], copied: Copied): Promise<void> => {
   for (const { name, value } of copiesOf(copied)) await writeParameter(parameters, name, value);
 };
@@ -129,15 +136,15 @@ export const writePlainCopies = async (parameters: Ports['parameters'], copied: 
  * What this Region publishes, if a plain parameter differs from it: a publication stopped between the two, or the plain
  * parameters were configured only recently. One that cannot be read is no difference. Changes nothing.
  */
-export const recordAheadOfCopies = async (
+export const parameterAheadOfCopies = async (
   { parameters }: Pick<Ports, 'parameters'>,
   observation: Observation,
 ): Promise<PublishedEndpoint | undefined> => {
-  const record = publishedHere(observation);
-  if (!record) return undefined;
-  const differs = copiesOf({ datastore: observation.datastore, record }).map(async ({ name, value }) => {
+  const parameter = publishedHere(observation);
+  if (!parameter) return undefined;
+  const differs = copiesOf({ datastore: observation.datastore, parameter }).map(async ({ name, value }) => {
     const read = await parameters.read(observation.here, name);
     return read.outcome === 'answered' && read.value?.value !== value;
   });
-  return (await Promise.all(differs)).includes(true) ? record : undefined;
+  return (await Promise.all(differs)).includes(true) ? parameter : undefined;
 };

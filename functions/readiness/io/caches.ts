@@ -4,7 +4,7 @@ import { noStandby, standbysAway } from '../../health/standby.ts';
 import { obstacleTo, readDnsRecord } from '../../publication/io/dns-record.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
 import { hourMs } from '../../shared/time.ts';
-import { highestRecord, publishedHosts } from '../../state/published-record.ts';
+import { highestPublished, publishedHosts } from '../../state/published-parameter.ts';
 import { primaryIn } from '../../state/roles.ts';
 import { addressOf } from '../../state/targets.ts';
 import { lacksMemory, memoryInForce, wasTooSlow } from '../function-memory.ts';
@@ -88,10 +88,10 @@ const fitness = (input: ReadinessInput): readonly Finding[] => {
 
 /** While the primary's Region is dark, only the journal can confirm the address to which a test write goes. */
 export const checkAddress: ReadinessCheck = async ({ journal }, input) => {
-  const { here, name, ownRecord } = input.observation;
-  if (!ownRecord || ownRecord.doubt !== undefined || ownRecord.primaryRegion === here) return [];
-  const { primaryRegion: primary } = ownRecord;
-  if ((await journal.readAddress(name, primary)) === addressOf(ownRecord)) return [];
+  const { here, name, ownParameter } = input.observation;
+  if (!ownParameter || ownParameter.doubt !== undefined || ownParameter.primaryRegion === here) return [];
+  const { primaryRegion: primary } = ownParameter;
+  if ((await journal.readAddress(name, primary)) === addressOf(ownParameter)) return [];
   return finding('AddressNotStored', `the journal of ${here} lacks the address of the cluster in ${primary}`);
 };
 
@@ -107,10 +107,10 @@ export const checkDnsRecord = async (
   { observation, memory }: ReadinessInput,
 ): Promise<RecordReadiness> => {
   const { here, datastore } = observation;
-  const record = highestRecord(observation);
-  if (record?.primaryRegion !== here) return { isTtlTooLong: false, findings: [] };
+  const parameter = highestPublished(observation);
+  if (parameter?.primaryRegion !== here) return { isTtlTooLong: false, findings: [] };
   const known = [...(memory?.knownHosts ?? []), ...publishedHosts(observation)];
-  const found = await readDnsRecord(ports, { datastore, record, known });
+  const found = await readDnsRecord(ports, { datastore, parameter, known });
   const obstacle = found && (await obstacleTo(ports, { datastore }, found));
   return {
     isTtlTooLong: found?.isTtlTooLong ?? false,

@@ -3,7 +3,7 @@ import type { ReconcileMemory } from '../../contract/journal.ts';
 import type { Settings } from '../../contract/settings.ts';
 import type { Ports } from '../../ports.ts';
 import type { Observation } from '../../state/observation.ts';
-import { highestRecord } from '../../state/published-record.ts';
+import { highestPublished } from '../../state/published-parameter.ts';
 
 export type ReadinessPorts = Pick<
   Ports,
@@ -21,7 +21,7 @@ export type ReadinessCheck = (ports: ReadinessPorts, input: ReadinessInput) => P
 
 /** Whether this Region may have to take over, and so needs the evidence of an outage. */
 export const isStandby = ({ observation }: ReadinessInput): boolean =>
-  highestRecord(observation)?.primaryRegion !== observation.here;
+  highestPublished(observation)?.primaryRegion !== observation.here;
 
 /** The result of a check that has one finding. */
 export const finding = (reason: Finding['reason'], detail: string): readonly Finding[] => [{ reason, detail }];

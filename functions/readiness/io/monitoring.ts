@@ -6,7 +6,7 @@ import { readClientAlarms } from '../../health/io/gather.ts';
 import { standbyDown } from '../../health/standby.ts';
 import { attemptOrUnknown, isDenial, valueIfAnswered } from '../../shared/call-result.ts';
 import { dateOf, minuteMs } from '../../shared/time.ts';
-import { highestRecord } from '../../state/published-record.ts';
+import { highestPublished } from '../../state/published-parameter.ts';
 import type { ReadinessCheck } from './check.ts';
 import { finding, isStandby } from './check.ts';
 
@@ -35,7 +35,7 @@ export const checkClientAlarms: ReadinessCheck = async (ports, input) => {
 export const checkWitness: ReadinessCheck = async ({ functions }, input) => {
   const { config } = input.settings;
   const { datastore } = input.observation;
-  const primary = highestRecord(input.observation)?.primaryRegion;
+  const primary = highestPublished(input.observation)?.primaryRegion;
   if (config.witness === undefined || primary === undefined || !isStandby(input)) return [];
   const replicationGroupId = groupIdIn(datastore, primary);
   const result = await attemptOrUnknown(() => functions.witness({ region: primary, replicationGroupId }));
@@ -48,7 +48,7 @@ export const checkWitness: ReadinessCheck = async ({ functions }, input) => {
 export const checkReach: ReadinessCheck = async (_, input) => {
   const { here, touch, published } = input.observation;
   const remote = valueIfAnswered(touch)?.remote;
-  const primary = highestRecord(input.observation)?.primaryRegion;
+  const primary = highestPublished(input.observation)?.primaryRegion;
   // The test write went to the primary that is published here. After a failover, that may still be the old one.
   const isCurrent = valueIfAnswered(published.get(here))?.primaryRegion === primary;
   if (!isStandby(input) || !isCurrent) return [];

@@ -6,8 +6,8 @@ import { dnsDiffers } from '../../publication/dns-change.ts';
 import { confirmEndpoints } from '../../publication/io/confirm-endpoints.ts';
 import { changeDnsRecord, RecordNotChanged } from '../../publication/io/dns-record.ts';
 import { nudge } from '../../publication/io/nudge.ts';
-import { ownRecord } from '../../publication/io/own-record.ts';
-import { publishRecord, recordAheadOfCopies, writePlainCopies } from '../../publication/io/parameter.ts';
+import { ownParameter } from '../../publication/io/own-parameter.ts';
+import { parameterAheadOfCopies, publishParameter, writePlainCopies } from '../../publication/io/parameter.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
 import { mayAct } from '../../state/automation-switch.ts';
 import { newClaim, reconcileOwner } from '../../state/claim.ts';
@@ -16,14 +16,14 @@ import { stopWhileOff } from '../../state/io/preconditions.ts';
 import { highestReadEpoch } from '../../state/journal-behind.ts';
 import type { Observation } from '../../state/observation.ts';
 import {
-  highestRecord,
+  highestPublished,
   hostsOf,
   publishedHere,
   publishedHosts,
   rememberHosts,
   rivals,
-  unreadRecords,
-} from '../../state/published-record.ts';
+  unreadParameters,
+} from '../../state/published-parameter.ts';
 import type { Hold, ReconcileAction } from '../action.ts';
 import type { Pass, Planned, ReconcilePorts } from '../pass.ts';
 import { stopIfConfiguredOtherwise } from './deployment-guard.ts';
@@ -40,16 +40,16 @@ interface Work extends Planned {
  */
 export const applyAction = async (ports: ReconcilePorts, work: Work): Promise<string | undefined> => {
   const { action, observation, pass } = work;
-  const ahead = action.kind === 'settled' ? await recordAheadOfCopies(ports, observation) : undefined;
-  if (action.kind === 'settled' && !ahead && !needsDnsChange(work, action.record)) return undefined;
+  const ahead = action.kind === 'settled' ? await parameterAheadOfCopies(ports, observation) : undefined;
+  if (action.kind === 'settled' && !ahead && !needsDnsChange(work, action.parameter)) return undefined;
   if (!mayAct(observation.automation)) return describeAction(work, ahead);
 
   const claim = newClaim(reconcileOwner(pass.requestId), ports.clock.now());
   const found = observation.incident.claim;
   if (!(await ports.journal.claim(pass.name, { claim, from: found }))) throw new ClaimLost('another run was faster');
   try {
-    if (action.kind === 'settled') await repair(ports, work, { record: action.record, ahead });
-    else if (action.kind === 'copy') await copy(ports, observation, action.record);
+    if (action.kind === 'settled') await repair(ports, work, { parameter: action.parameter, ahead });
+    else if (action.kind === 'copy') await copy(ports, observation, action.parameter);
     else
       await publish(
         ports,
@@ -66,42 +66,46 @@ export const applyAction = async (ports: ReconcilePorts, work: Work): Promise<st
 
 const keepsEpoch = ({ action, observation }: Work): boolean =>
   action.kind === 'settled' ||
-  (action.kind === 'copy' && sameEpoch(publishedHere(observation)?.epoch, action.record.epoch));
+  (action.kind === 'copy' && sameEpoch(publishedHere(observation)?.epoch, action.parameter.epoch));
 
-const needsDnsChange = ({ observation, readiness }: Work, record: PublishedEndpoint | undefined): boolean =>
-  record !== undefined && (readiness.isTtlTooLong || dnsDiffers(observation, record));
+const needsDnsChange = ({ observation, readiness }: Work, parameter: PublishedEndpoint | undefined): boolean =>
+  parameter !== undefined && (readiness.isTtlTooLong || dnsDiffers(observation, parameter));
 
 const describeAction = ({ action, observation }: Work, ahead: PublishedEndpoint | undefined): string => {
-  if (action.kind === 'copy') return `${action.record.primaryRegion} is to be published here`;
+  if (action.kind === 'copy') return `${action.parameter.primaryRegion} is to be published here`;
   if (action.kind !== 'settled') return `${observation.here} is to be published`;
   return ahead ? 'the plain parameters are to be written' : 'the DNS record is to be changed';
 };
 
-/** Makes the plain parameters agree with `ahead`, and the DNS record with `record`. */
+/** Makes the plain parameters agree with `ahead`, and the DNS record with `parameter`. */
 const repair = async (
   ports: ReconcilePorts,
   work: Work,
-  { record, ahead }: Record<'record' | 'ahead', PublishedEndpoint | undefined>,
+  { parameter, ahead }: Record<'parameter' | 'ahead', PublishedEndpoint | undefined>,
 ): Promise<void> => {
   const { observation, readiness } = work;
   const { datastore } = observation;
   if (ahead) {
     await stopWhileOff(ports, observation);
-    await writePlainCopies(ports.parameters, { datastore, record: ahead });
+    await writePlainCopies(ports.parameters, { datastore, parameter: ahead });
   }
-  if (!record || !needsDnsChange(work, record)) return;
+  if (!parameter || !needsDnsChange(work, parameter)) return;
   await stopWhileOff(ports, observation);
-  const { outcome } = await repairDnsRecord(ports, work, record);
+  const { outcome } = await repairDnsRecord(ports, work, parameter);
   const { dns } = datastore;
   if (outcome === 'already-so' && !readiness.isTtlTooLong && dns !== 'none')
     throw new RecordUnresolved(`${dns.record} is right in ${dns.zone}, and does not resolve so in this network`);
 };
 
 /** An error about the DNS record itself keeps its own name. Any other failed call becomes `RecordNotChanged`. */
-const repairDnsRecord = async (ports: ReconcilePorts, work: Work, record: PublishedEndpoint): Promise<DnsUpdated> => {
+const repairDnsRecord = async (
+  ports: ReconcilePorts,
+  work: Work,
+  parameter: PublishedEndpoint,
+): Promise<DnsUpdated> => {
   const { datastore } = work.observation;
   const change = (more: readonly string[]) =>
-    changeDnsRecord(ports, { datastore, record, known: [...knownHosts(work), ...more] });
+    changeDnsRecord(ports, { datastore, parameter, known: [...knownHosts(work), ...more] });
   try {
     return await change([]).catch(async (error: unknown) => {
       if (!(error instanceof RecordConflict)) throw error;
@@ -110,24 +114,24 @@ const repairDnsRecord = async (ports: ReconcilePorts, work: Work, record: Publis
     });
   } catch (cause) {
     const isNamed = cause instanceof RecordConflict || cause instanceof RecordBusy || cause instanceof Superseded;
-    throw isNamed ? cause : new RecordNotChanged({ datastore, record, cause });
+    throw isNamed ? cause : new RecordNotChanged({ datastore, parameter, cause });
   }
 };
 
 /** Copies another Region's parameter. Throws if ElastiCache does not confirm its endpoints. */
-const copy = async (ports: ReconcilePorts, observation: Observation, record: PublishedEndpoint): Promise<void> => {
+const copy = async (ports: ReconcilePorts, observation: Observation, parameter: PublishedEndpoint): Promise<void> => {
   const { here, name, datastore } = observation;
   try {
-    await confirmEndpoints(ports, { datastore, record });
+    await confirmEndpoints(ports, { datastore, parameter });
   } catch (error) {
     const mine = publishedHere(observation);
-    if (!mine || !sameEpoch(mine.epoch, record.epoch)) throw error;
+    if (!mine || !sameEpoch(mine.epoch, parameter.epoch)) throw error;
     // If the copy here is right, somebody edited the original, and only its Region has something to correct.
-    return confirmEndpoints(ports, { datastore, record: mine });
+    return confirmEndpoints(ports, { datastore, parameter: mine });
   }
   await stopWhileOff(ports, observation);
-  await publishRecord(ports, { here, datastore, record });
-  await ports.journal.rememberEpoch(name, record.epoch);
+  await publishParameter(ports, { here, datastore, parameter });
+  await ports.journal.rememberEpoch(name, parameter.epoch);
 };
 
 /** Takes a new epoch for this Region, and notes it in the journal. */
@@ -140,7 +144,7 @@ const acceptIntent = async (
   const { here } = observation;
   const highest = highestEpoch([highestReadEpoch(observation), memory?.secondaryAtEpoch]);
   const intent = {
-    epoch: nextEpoch(highest, here, unreadRecords(observation)),
+    epoch: nextEpoch(highest, here, unreadParameters(observation)),
     owner: reconcileOwner(pass.requestId),
     from: here,
     to: here,
@@ -157,17 +161,23 @@ const publish = async (ports: ReconcilePorts, work: Work, intent: Intent | undef
   if (!intent) return;
   const { observation } = work;
   const { here, name, datastore, published } = observation;
-  const record = await ownRecord(ports, { here, name, datastore, intent, previous: highestRecord(observation) });
+  const parameter = await ownParameter(ports, {
+    here,
+    name,
+    datastore,
+    intent,
+    previous: highestPublished(observation),
+  });
   await stopWhileOff(ports, observation);
-  await publishRecord(ports, { here, datastore, record });
+  await publishParameter(ports, { here, datastore, parameter });
   await ports.journal.noteProgress(name, intent.epoch, { publishedAt: ports.clock.now().toISOString() });
   // A Region that was dark a moment ago is not waited for again.
   const regions = rivals(observation).filter((region) => published.get(region)?.outcome === 'answered');
   await nudge(ports, { regions, datastore: name });
   if (datastore.dns === 'none') return;
   await stopWhileOff(ports, observation);
-  await changeDnsRecord(ports, { datastore, record, known: knownHosts(work) }).catch((cause: unknown) => {
-    throw new RecordNotChanged({ datastore, record, cause });
+  await changeDnsRecord(ports, { datastore, parameter, known: knownHosts(work) }).catch((cause: unknown) => {
+    throw new RecordNotChanged({ datastore, parameter, cause });
   });
 };
 

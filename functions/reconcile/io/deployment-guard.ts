@@ -1,7 +1,7 @@
 import { groupIdIn } from '../../contract/config-regions.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
 import type { Observation } from '../../state/observation.ts';
-import { highestRecord, namesEndpointsOf, targetOf } from '../../state/published-record.ts';
+import { highestPublished, namesEndpointsOf, targetOf } from '../../state/published-parameter.ts';
 import type { Pass, ReconcilePorts } from '../pass.ts';
 
 /** Another Region publishes a cluster that the configuration of this Region does not name. */
@@ -19,17 +19,17 @@ export const stopIfConfiguredOtherwise = async (
   { settings: { deployment }, datastore }: Pass,
   observation: Observation,
 ): Promise<void> => {
-  const record = highestRecord(observation);
-  if (deployment === undefined || record === undefined || record.primaryRegion === observation.here) return;
-  const { primaryRegion: region } = record;
+  const parameter = highestPublished(observation);
+  if (deployment === undefined || parameter === undefined || parameter.primaryRegion === observation.here) return;
+  const { primaryRegion: region } = parameter;
   // A Region that does not answer is not waited for, and leads nobody back.
   if (observation.groups.get(region)?.outcome !== 'answered') return;
   const configured = valueIfAnswered(await topology.readMember(region, groupIdIn(datastore, region)));
-  if (configured === undefined || namesEndpointsOf(record, configured, record.tls)) return;
+  if (configured === undefined || namesEndpointsOf(parameter, configured, parameter.tls)) return;
   const theirs = await attemptOrUnknown(() => functions.deploymentIn(region));
   if (theirs.outcome !== 'answered' || configurationOf(theirs.value) === configurationOf(deployment)) return;
   throw new DeploymentsDiffer(
-    `${region} publishes ${targetOf(record)}, which is not its cluster in the configuration of ${observation.here}: clients stay there until both Regions are deployed with the same one`,
+    `${region} publishes ${targetOf(parameter)}, which is not its cluster in the configuration of ${observation.here}: clients stay there until both Regions are deployed with the same one`,
   );
 };
 

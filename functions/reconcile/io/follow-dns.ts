@@ -2,7 +2,7 @@ import { dnsDiffers } from '../../publication/dns-change.ts';
 import { dnsClientsFollowing } from '../../publication/dns-clients.ts';
 import type { FlagInput } from '../../publication/flag.ts';
 import { flagDifference } from '../../publication/flag-difference.ts';
-import { tendFlag } from '../../publication/io/flag.ts';
+import { reconcileFlag } from '../../publication/io/flag.ts';
 import type { Difference, Pass, Planned, ReconcilePorts } from '../pass.ts';
 
 interface Settled extends Planned {
@@ -22,25 +22,25 @@ export const followDns = async (ports: ReconcilePorts, pass: Pass, settled: Sett
   if (action.kind === 'hold' && action.reason === 'RunAtWork') return settled;
   const hasChangeFailed = failedChanges.includes(unsettled?.reason);
   const input = { observation, accepted: acceptedBy(settled), hasChangeFailed };
-  const flag = await tendFlag(ports, input);
+  const flag = await reconcileFlag(ports, input);
   if (flag.kind !== 'untouched') ports.log.info('flag', { datastore: pass.name, ...flag });
 
   const { situation, evidence } = assessed;
   const isRecordChanged =
     action.kind === 'settled' &&
     (!unsettled || unsettled.isReminder === true) &&
-    dnsDiffers(observation, action.record);
+    dnsDiffers(observation, action.parameter);
   const changed = flag.kind === 'raised' || flag.kind === 'removed' ? flag.kind : undefined;
   const dns = evidence.dns && dnsClientsFollowing(evidence.dns, { isRecordChanged, flag: changed });
-  const service = { ...situation.service, ...(situation.service.dns && { dns }) };
+  const availability = { ...situation.availability, ...(situation.availability.dns && { dns }) };
   return {
     ...settled,
-    assessed: { evidence, situation: { ...situation, service } },
+    assessed: { evidence, situation: { ...situation, availability } },
     unsettled: flagDifference(input, { account: pass.settings.config.account, dns, flag }) ?? unsettled,
   };
 };
 
 const acceptedBy = ({ action }: Settled): FlagInput['accepted'] => {
-  if (action.kind === 'settled' || action.kind === 'copy') return action.record;
+  if (action.kind === 'settled' || action.kind === 'copy') return action.parameter;
   return action.kind === 'hold' ? undefined : 'published';
 };

@@ -5,7 +5,7 @@ import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
 import { ownerSeen } from '../../state/io/claim-owner.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
 import type { Observation } from '../../state/observation.ts';
-import { highestRecord } from '../../state/published-record.ts';
+import { highestPublished } from '../../state/published-parameter.ts';
 import { asReported } from '../../state/targets.ts';
 import { withFailure } from '../memory.ts';
 import type { Observed, Pass, ReconcilePorts } from '../pass.ts';
@@ -29,7 +29,7 @@ export const observe = async (
   ]);
   const memory = withFailure(stored, failing);
   const assessed = assessObservation(observation, memory);
-  const isServed = assessed.situation.service.state === 'served';
+  const isServed = assessed.situation.availability.state === 'served';
   const readiness = await refreshReadiness(ports, { settings, observation, memory, isServed });
   const isClaimed = claim !== undefined && owner !== 'dead';
   return { observation, assessed, owner, intentOwner, stored, memory, isClaimed, readiness };
@@ -41,15 +41,18 @@ export const observe = async (
  */
 const withWriteToLatest = async (ports: ReconcilePorts, observation: Observation): Promise<Observation> => {
   const { here, name, datastore, published } = observation;
-  const record = highestRecord(observation);
+  const parameter = highestPublished(observation);
   const own = published.get(here);
   // If nothing is published here yet, this pass copies the parameter.
   const isNew = own?.outcome === 'answered' && own.value === undefined;
-  const isLedThere = record?.primaryRegion === here || record?.primaryRegion === valueIfAnswered(own)?.primaryRegion;
-  if (record === undefined || isNew || isLedThere) return observation;
+  const isLedThere =
+    parameter?.primaryRegion === here || parameter?.primaryRegion === valueIfAnswered(own)?.primaryRegion;
+  if (parameter === undefined || isNew || isLedThere) return observation;
   // The published endpoint will get our password, so the endpoint is confirmed first.
-  const confirmed = await attemptOrUnknown(() => confirmEndpoints(ports, { datastore, record }));
+  const confirmed = await attemptOrUnknown(() => confirmEndpoints(ports, { datastore, parameter }));
   if (confirmed.outcome !== 'answered') return observation;
-  const touched = valueIfAnswered(await touchCaches(ports, { here, name, datastore, record: asReported(record) }));
+  const touched = valueIfAnswered(
+    await touchCaches(ports, { here, name, datastore, parameter: asReported(parameter) }),
+  );
   return touched?.remote ? { ...observation, lead: touched.remote } : observation;
 };

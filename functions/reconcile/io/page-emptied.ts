@@ -19,8 +19,10 @@ export const pageEmptied = async (
   if (isEmptiedPaged || (emptied && evidence.roles.here === 'SECONDARY')) return readAt;
   // An old primary that came back empty is about to copy the new one, and clients have lost nothing by that.
   const isInUse = evidence.roles.here === 'PRIMARY' && ['served', 'moving'].includes(situation.name);
-  const { service } = situation;
-  if (!emptied || !isInUse || service.state !== 'served' || isEndPending) return applied.memory?.emptiedNotedAt;
-  await pager.page(renderPage(emptiedPage({ datastore, region, service, ...emptied, of: probe?.shards.length ?? 1 })));
+  const { availability } = situation;
+  if (!emptied || !isInUse || availability.state !== 'served' || isEndPending) return applied.memory?.emptiedNotedAt;
+  await pager.page(
+    renderPage(emptiedPage({ datastore, region, availability, ...emptied, of: probe?.shards.length ?? 1 })),
+  );
   return readAt;
 };

@@ -4,7 +4,7 @@ import { failureAlone, isEndPending, wasEndPaged } from '../../paging/outage-log
 import { finishedPage } from '../../paging/pages/difference.ts';
 import { renderPage } from '../../paging/pages/page.ts';
 import type { Observation } from '../../state/observation.ts';
-import { nextOutage, outageNews, recentEndPagedAt } from '../outage.ts';
+import { dueOutagePage, nextOutage, recentEndPagedAt } from '../outage.ts';
 import { emptiedSince } from '../outage-over.ts';
 import type { Applied, ReconcilePorts } from '../pass.ts';
 
@@ -32,7 +32,7 @@ export const pageOutage = async (ports: ReconcilePorts, applied: Applied): Promi
   if (outage !== before && !(await ports.journal.changeOutage(datastore, { from: before, to: outage })))
     return { ...status, since: before?.since };
   if (!outage) return status;
-  const news = outageNews(applied, { outage, now });
+  const news = dueOutagePage(applied, { outage, now });
   const since = Date.parse(outage.since);
   const isSent = news && (await pageOnce(ports, { ...news, datastore, isAnswer: false, since, page: () => news.page }));
   return {

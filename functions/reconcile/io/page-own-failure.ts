@@ -22,7 +22,7 @@ export const pageOwnFailure = async (ports: ReconcilePorts, pass: Pass, failing:
     { here: region, name, datastore, purpose: 'publication' },
   );
   const { situation, evidence } = assessObservation(observation, undefined);
-  if (situation.service.state === 'served') return failing;
+  if (situation.availability.state === 'served') return failing;
   const { since, reason, detail } = failing;
   const failure = { since: new Date(since).toISOString(), reason, detail };
   await ports.pager.page(

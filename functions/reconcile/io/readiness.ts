@@ -5,7 +5,7 @@ import type { ReadinessInput } from '../../readiness/io/run-checks.ts';
 import { checkReadiness } from '../../readiness/io/run-checks.ts';
 import { withReplication } from '../../readiness/replication.ts';
 import { hourMs, minuteMs } from '../../shared/time.ts';
-import { publishedHere } from '../../state/published-record.ts';
+import { publishedHere } from '../../state/published-parameter.ts';
 import type { Readiness, ReconcilePorts } from '../pass.ts';
 
 /** Route 53's control plane accepts only five calls per second for the whole account, so the check is rare. */

@@ -76,5 +76,5 @@ const closeDeadRun = async (
   if (!(await ports.journal.claim(pass.name, { claim, from: dead }))) return;
   await ports.journal.release(pass.name, claim.owner);
   if (intent?.owner === dead.owner && intent.publishedAt && assessed.evidence.roles.here === 'PRIMARY')
-    await pageFinished(ports, observation, assessed.situation.service.dns);
+    await pageFinished(ports, observation, assessed.situation.availability.dns);
 };

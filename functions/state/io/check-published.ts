@@ -3,13 +3,13 @@ import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
 import type { CallResult, MemberView, Ports } from '../../ports.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
-import type { CheckedRecord } from '../targets.ts';
+import type { CheckedParameter } from '../targets.ts';
 import { addressOf, checkedAgainst } from '../targets.ts';
 
 interface Published {
   readonly name: string;
   readonly datastore: Pick<Datastore, 'replicationGroups'>;
-  readonly record: PublishedEndpoint;
+  readonly parameter: PublishedEndpoint;
   /** The cluster that the parameter names, if the caller reads it anyway. */
   readonly member?: Promise<CallResult<MemberView>> | undefined;
   /** Store what ElastiCache reports, for the time when its Region is dark. */
@@ -23,17 +23,18 @@ interface Published {
  */
 export const checkPublished = async (
   ports: Pick<Ports, 'journal' | 'topology'>,
-  { name, datastore, record, member, remember }: Published,
-): Promise<CheckedRecord> => {
-  const region = record.primaryRegion;
+  { name, datastore, parameter, member, remember }: Published,
+): Promise<CheckedParameter> => {
+  const region = parameter.primaryRegion;
   const id = datastore.replicationGroups[region];
   // The name of a Region from a parameter becomes part of a host name, to which the SDK sends a signed request.
-  if (id === undefined) return { ...record, doubt: `the parameter names ${region}, which has no cluster of ${name}` };
+  if (id === undefined)
+    return { ...parameter, doubt: `the parameter names ${region}, which has no cluster of ${name}` };
   const stored = await attemptOrUnknown(() => ports.journal.readAddress(name, region));
-  if (valueIfAnswered(stored) === addressOf(record)) return { ...record, doubt: undefined };
+  if (valueIfAnswered(stored) === addressOf(parameter)) return { ...parameter, doubt: undefined };
   const result = await (member ?? ports.topology.readMember(region, id));
   if (remember) await storeAddress(ports, { name, region, member: valueIfAnswered(result), stored });
-  return checkedAgainst(record, result);
+  return checkedAgainst(parameter, result);
 };
 
 interface Reported {

@@ -5,13 +5,13 @@ import type { Region } from '../../contract/region.ts';
 import type { Ports } from '../../ports.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
 import type { Observation, PublishedResult } from '../observation.ts';
-import { readRecord } from '../published-record.ts';
+import { parsePublished } from '../published-parameter.ts';
 
 /** Reads what one Region publishes. */
 export const readPublishedIn = async (
   { parameters }: Pick<Ports, 'parameters'>,
   { region, name }: { region: Region; name: string },
-): Promise<PublishedResult> => readRecord(await parameters.read(region, names.endpointParameter(name)), name);
+): Promise<PublishedResult> => parsePublished(await parameters.read(region, names.endpointParameter(name)), name);
 
 /**
  * Reads the parameter in every member Region at once. A dark Region costs no more than its own deadline. `own`
@@ -36,9 +36,9 @@ export const readSeparated = async (
   { topology }: Pick<Ports, 'topology'>,
   { here, datastore: { replicationGroups }, published }: Pick<Observation, 'here' | 'datastore' | 'published'>,
 ): Promise<Observation['separatedMembers']> => {
-  const named = [...published.values()].map(valueIfAnswered).filter((record) => record?.separated);
+  const named = [...published.values()].map(valueIfAnswered).filter((parameter) => parameter?.separated);
   const regions = Object.keys(replicationGroups).filter(
-    (region) => region !== here && named.some((record) => record?.primaryRegion === region),
+    (region) => region !== here && named.some((parameter) => parameter?.primaryRegion === region),
   );
   const read = (region: Region) => topology.readMember(region, groupIdIn({ replicationGroups }, region));
   return new Map(await Promise.all(regions.map(async (region) => [region, await read(region)] as const)));

@@ -3,7 +3,7 @@ import type { Region } from '../../contract/region.ts';
 import type { Target, TestWrite, TouchAnswer } from '../../contract/touch.ts';
 import type { CallResult, MemberView, Ports } from '../../ports.ts';
 import { attempt, attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
-import type { CheckedRecord } from '../targets.ts';
+import type { CheckedParameter } from '../targets.ts';
 import { localTarget, publishedTarget } from '../targets.ts';
 
 /** What to touch. A part that is left out is not touched, and is not in the answer. */
@@ -14,7 +14,7 @@ export interface TouchOrder {
   /** This Region's own member: every shard of it is read. */
   readonly member?: MemberView | undefined;
   /** A parameter that names this Region as the primary. Its endpoint takes the place of a missing `member`. */
-  readonly ownRecord?: CheckedRecord;
+  readonly ownParameter?: CheckedParameter;
   /** Write this Region's heartbeat. */
   readonly beat?: boolean;
   /** Write and read back a key that expires, on every shard of this Region's own cache. */
@@ -22,7 +22,7 @@ export interface TouchOrder {
   /** Count the keys that expire, too. */
   readonly count?: boolean;
   /** What is published. A key that expires is written through its primary, as clients would do. */
-  readonly record?: CheckedRecord | undefined;
+  readonly parameter?: CheckedParameter | undefined;
   readonly resolve?: readonly string[];
 }
 
@@ -33,23 +33,24 @@ export interface TouchOrder {
  */
 export const touchCaches = (
   { functions, secrets }: Pick<Ports, 'functions' | 'secrets'>,
-  { here, name, datastore, member, ownRecord, beat = false, canary = false, count, record, resolve }: TouchOrder,
+  { here, name, datastore, member, ownParameter, beat = false, canary = false, count, parameter, resolve }: TouchOrder,
 ): Promise<CallResult<TouchAnswer>> =>
   attemptOrUnknown(async () => {
     const { access } = datastore;
     const own = { access, credentials: await secrets.credentials(name, here) };
-    const local = member ? localTarget(member, own) : ownRecord && publishedTarget(ownRecord, own);
+    const local = member ? localTarget(member, own) : ownParameter && publishedTarget(ownParameter, own);
     // An IAM token is valid for one cache only. Any other login is the same for all caches, and is read only once.
     const isSigned = access.auth !== 'none' && 'iam' in access.auth;
     const remote =
-      record &&
-      record.doubt === undefined &&
+      parameter &&
+      parameter.doubt === undefined &&
       publishedTarget(
-        record,
-        isSigned ? { access, credentials: await secrets.credentials(name, record.primaryRegion) } : own,
+        parameter,
+        isSigned ? { access, credentials: await secrets.credentials(name, parameter.primaryRegion) } : own,
       );
     const control = datastore.network[here]?.control;
-    const there = record && !hasPath(datastore, { from: here, to: record.primaryRegion }) && record.primaryRegion;
+    const there =
+      parameter && !hasPath(datastore, { from: here, to: parameter.primaryRegion }) && parameter.primaryRegion;
     const [answer, delegated] = await Promise.all([
       functions.touch(name, {
         datastore: name,
@@ -61,8 +62,8 @@ export const touchCaches = (
       remote && there && writeThere(functions, { name, there, target: remote }),
     ]);
     if (delegated) return { ...answer, remote: delegated };
-    if (record?.doubt === undefined) return answer;
-    return { ...answer, remote: { reach: 'unknown', wrote: false, detail: `no write was tried: ${record.doubt}` } };
+    if (parameter?.doubt === undefined) return answer;
+    return { ...answer, remote: { reach: 'unknown', wrote: false, detail: `no write was tried: ${parameter.doubt}` } };
   });
 
 const hasPath = ({ network }: TouchOrder['datastore'], { from, to }: { from: Region; to: Region }): boolean =>

@@ -96,14 +96,14 @@ const lagOf = async (ports: FencePorts, subject: Subject, sought: Sought): Promi
 };
 
 /** The address of the primary for its clients, and this Region's own cluster. Undefined if either is unknown. */
-const endsOf = ({ member, ownRecord: record, datastore }: Observation) => {
+const endsOf = ({ member, ownParameter: parameter, datastore }: Observation) => {
   const login = { access: datastore.access, credentials: undefined };
   const own = valueIfAnswered(member);
-  const target = record && publishedTarget(record, login);
+  const target = parameter && publishedTarget(parameter, login);
   const local = own && localTarget(own, login);
-  if (!record || !target || !own || !local) return undefined;
+  if (!parameter || !target || !own || !local) return undefined;
   return {
-    primary: { region: record.primaryRegion, at: whereOf(target) },
+    primary: { region: parameter.primaryRegion, at: whereOf(target) },
     copy: { at: whereOf(local), shards: own.shards.length },
   };
 };
@@ -113,7 +113,7 @@ export const tryFence = async (
   ports: FencePorts,
   { observation, execution }: { observation: Observation; execution: string },
 ): Promise<Trial> => {
-  const doubt = observation.ownRecord?.doubt;
+  const doubt = observation.ownParameter?.doubt;
   if (doubt !== undefined) return { obstacle: { guard: 'FenceUnavailable', reason: doubt } };
   const ends = endsOf(observation);
   if (!ends) return {};
@@ -191,10 +191,10 @@ export const lowerFence = async (ports: FencePorts, subject: Subject, fence: Fen
 export const proveFence = async (
   ports: FencePorts,
   subject: Subject,
-  { fence, record, end }: { fence: Fence; record: PublishedEndpoint; end: number },
+  { fence, parameter, end }: { fence: Fence; parameter: PublishedEndpoint; end: number },
 ): Promise<Fence> => {
   if (fence.broken !== undefined) return fence;
-  const target = publishedTarget(asReported(record), { access: subject.datastore.access, credentials: undefined });
+  const target = publishedTarget(asReported(parameter), { access: subject.datastore.access, credentials: undefined });
   if (!target) return { ...fence, broken: 'it is not known where the new primary is reached' };
   const sought = { at: whereOf(target), shards: fence.shards.length, mark: fence.mark };
   let isHere = valueIfAnswered(await findMark(ports, subject, sought));

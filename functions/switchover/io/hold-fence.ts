@@ -88,7 +88,7 @@ interface Tended {
  * The fence is lowered after the policy's time (`freeze`), or if the promotion failed, but only while all shards here
  * are replicas. Once a shard here is a primary, writes that the old primary takes would be lost.
  */
-export const tendFence = async (
+export const maintainFence = async (
   ports: FencePorts,
   { state, look, stage, subject }: Tended,
 ): Promise<Fence | undefined> => {

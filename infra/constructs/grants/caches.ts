@@ -81,7 +81,7 @@ export const cacheGrants = (context: RegionContext) => {
 };
 
 /** Above this, the ARNs of other Regions might not fit into the policies. Then one pattern stands for each Region. */
-const mostNamed = 20;
+const maxNamed = 20;
 
 /** Invoke `TouchCache` in this Region, and in the Regions that its network does not reach. */
 export const touchCaches = (
@@ -99,7 +99,7 @@ export const touchCaches = (
     const regions = cache.network[context.region]?.reachesOthers ? [context.region] : regionsOf(cache, context);
     return regions.map((region) => ({ name, region }));
   });
-  const isMany = touched.length > Math.max(caches.length, mostNamed);
+  const isMany = touched.length > Math.max(caches.length, maxNamed);
   const resources = touched.map(({ name, region }) => arn.function(names.touchCache(isMany ? '*' : name), region));
   return grant({
     sid,

@@ -73,7 +73,7 @@ export const noticeGrants = (context: RegionContext, { plain, pager, chat }: Top
     },
     /** Read how many people get the pages. */
     readSubscriptions: grant({ sid: 'ReadSubscriptions', actions: ['sns:GetTopicAttributes'], resources }, environment),
-    tellMachines: grant({ sid: 'TellMachines', actions: ['events:PutEvents'], resources: [arns(context).defaultBus] }),
+    emitEvents: grant({ sid: 'TellMachines', actions: ['events:PutEvents'], resources: [arns(context).defaultBus] }),
   };
 };
 

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { publishParameters } from '../../../functions/handlers/publish-parameters.ts';
-import { canonical } from '../../../functions/state/published-record.ts';
+import { canonical } from '../../../functions/state/published-parameter.ts';
 import { assessmentOf } from '../../support/evidence.ts';
 import type { Stage } from '../../support/ports.ts';
 import { endpointParameter, stage, switchParameter } from '../../support/ports.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { ProbeMemory } from '../../../functions/contract/journal.ts';
-import { leastLossLimitSeconds, Policy, Profile, probeIntervalSeconds } from '../../../functions/contract/policy.ts';
+import { minLossLimitSeconds, Policy, Profile, probeIntervalSeconds } from '../../../functions/contract/policy.ts';
 import type { TouchAnswer } from '../../../functions/contract/touch.ts';
 import { blindness, rememberCheck } from '../../../functions/health/probe-history.ts';
 import { answered, probeMemory, shardLook, touchAnswer } from '../../support/readings.ts';
@@ -147,7 +147,7 @@ const afterLoss = (intervalMs: number, looks: readonly Seen[], lastLagMs = 0): P
 
 const profiles = Profile.options.map((profile) => [profile, probeIntervalSeconds[profile]] as const);
 test.each(profiles)('%s: the lowest loss limit allows for one lost look or run of Probe', (profile, seconds) => {
-  const leastMs = leastLossLimitSeconds[profile] * 1000;
+  const leastMs = minLossLimitSeconds[profile] * 1000;
   expect(Policy.parse({}).lossLimit * 1000).toBeGreaterThanOrEqual(leastMs);
   for (const lost of [0, 1, 60 / seconds])
     for (const slow of [[5 + lost], [4, 5 + lost]]) {

@@ -56,7 +56,7 @@ test.each<[state: Availability['state'], record: string]>([
     published: new Map([east, west].map((each) => [each, outdated])),
     touch: answered(touchAnswer({ names: [{ name, outcome: 'found', cname: endpointOf(region), txt: [] }] })),
   });
-  expect(assessObservation(observation, undefined).situation.service.state).toBe(state);
+  expect(assessObservation(observation, undefined).situation.availability.state).toBe(state);
 });
 
 /** us-east-1 is the primary, and data arrives. The Regions that `publish` something publish us-east-1. */
@@ -73,8 +73,8 @@ const healthy = (...publish: readonly string[]) =>
   });
 
 test('a datastore that was never published counts as served while data arrives', () => {
-  expect(assessObservation(healthy(), undefined).situation.service).toMatchObject({ state: 'served' });
-  expect(assessObservation(healthy(), undefined).situation.service).not.toHaveProperty('misled');
+  expect(assessObservation(healthy(), undefined).situation.availability).toMatchObject({ state: 'served' });
+  expect(assessObservation(healthy(), undefined).situation.availability).not.toHaveProperty('misled');
 });
 
 test.each([
@@ -87,16 +87,16 @@ test.each([
     const shards = [{ ...shard, shard: '0', heartbeatMovedAt: ago(2), offsetMovedAt: ago(2) }];
     const probe = probeMemory({ lookedAt: ago(2), badSince: undefined, primaryReachedAt: ago(seconds), shards });
     const observation = { ...healthy(east, west), touch: answered(touchAnswer()), probe };
-    expect(assessObservation(observation, undefined).situation.service.state).toBe(state);
+    expect(assessObservation(observation, undefined).situation.availability.state).toBe(state);
   },
 );
 
 test('clients that read only this Region are misled if its parameter is lost', () => {
-  expect(assessObservation(healthy(east), undefined).situation.service).toMatchObject({
+  expect(assessObservation(healthy(east), undefined).situation.availability).toMatchObject({
     state: 'served',
     misled: [west],
   });
-  expect(assessObservation(healthy(west), undefined).situation.service).not.toHaveProperty('misled');
+  expect(assessObservation(healthy(west), undefined).situation.availability).not.toHaveProperty('misled');
 });
 
 test.each<[isDoubtful: boolean, ...Parameters<typeof confirmation>]>([
@@ -106,8 +106,8 @@ test.each<[isDoubtful: boolean, ...Parameters<typeof confirmation>]>([
   [true, 'ownReach', 'unknown'],
   [false, 'ownReach', 'up'],
 ])('data that arrived is doubted as a proof of service: %s, if %s is %s', (isDoubtful, ...seen) => {
-  const service = whoCanWrite(signsOf({ ...justPromotable, ...arriving, confirmations: [confirmation(...seen)] }));
-  expect([service.state, service.isDoubtful === true]).toEqual(['served', isDoubtful]);
+  const availability = whoCanWrite(signsOf({ ...justPromotable, ...arriving, confirmations: [confirmation(...seen)] }));
+  expect([availability.state, availability.isDoubtful === true]).toEqual(['served', isDoubtful]);
 });
 
 test('at the end of a run, data that arrived before a failed write proves nothing', () => {
@@ -121,8 +121,8 @@ test('a write to the published primary proves service, although this Region stil
   const lost = primaryLost();
   const published = new Map([...lost.published, [third, answered(recordOf(third, 2))]]);
   const lead = { reach: 'alive', wrote: true } as const;
-  expect(assessObservation({ ...lost, published }, undefined).situation.service.state).toBe('unknown');
-  expect(assessObservation({ ...lost, published, lead }, undefined).situation.service.state).toBe('served');
+  expect(assessObservation({ ...lost, published }, undefined).situation.availability.state).toBe('unknown');
+  expect(assessObservation({ ...lost, published, lead }, undefined).situation.availability.state).toBe('served');
 });
 
 test.each<[outcome: string, parts: Partial<Confirmation>]>([

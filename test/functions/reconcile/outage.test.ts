@@ -6,9 +6,9 @@ import type { Topic } from '../../../functions/paging/outage-log.ts';
 import { isPageDue, repeatMs } from '../../../functions/paging/repeat.ts';
 import { differencesOf } from '../../../functions/reconcile/differences.ts';
 import { rememberPass } from '../../../functions/reconcile/memory.ts';
-import { nextOutage, outageNews } from '../../../functions/reconcile/outage.ts';
+import { dueOutagePage, nextOutage } from '../../../functions/reconcile/outage.ts';
 import { emptiedSince } from '../../../functions/reconcile/outage-over.ts';
-import type { Applied, Difference, News } from '../../../functions/reconcile/pass.ts';
+import type { Applied, Difference, DuePage } from '../../../functions/reconcile/pass.ts';
 import { remindersOf } from '../../../functions/reconcile/reminders.ts';
 import { timeOf } from '../../../functions/shared/time.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
@@ -33,7 +33,7 @@ const passOver = (look: Observation, parts: Partial<Applied> = {}): Applied => (
   assessed: assessObservation(look, parts.memory),
   ...{ owner: 'unknown', intentOwner: 'unknown', memory: undefined, stored: undefined, isClaimed: false },
   readiness: { isTtlTooLong: false, obstacles: [], checkedAt: undefined },
-  action: { kind: 'settled', record: undefined },
+  action: { kind: 'settled', parameter: undefined },
   ...{ hasPublished: false, difference: undefined, reminders: [], retrigger: { attempts: 0 } },
   ...parts,
 });
@@ -80,7 +80,7 @@ test.each<[topic: string | undefined, what: string, Applied, outage?: Outage]>([
   [undefined, 'the unpublished primary was paged', lost(elsewhere), down(paged(unpublished, 500))],
   ['held', 'the Regions disagree about the primary', lost(disputed)],
 ])('during an outage, a pass pages %s if %s', (...[topic, , applied, outage = down()]) => {
-  const found = outageNews(applied, { outage, now })?.topic;
+  const found = dueOutagePage(applied, { outage, now })?.topic;
   expect(found === unpublished ? found : found?.split(':')[0]).toBe(topic);
 });
 
@@ -99,7 +99,7 @@ const leadsEast = {
 } as const;
 const ended = { ...over(began, paged('over', 50)), replaced: east };
 
-test.each<[what: string, Applied, Outage, news: Partial<News> | undefined]>([
+test.each<[what: string, Applied, Outage, news: Partial<DuePage> | undefined]>([
   ['its end is paged', served(), over(began), { topic: 'over', isEmptied: false }],
   ['a promotion that nobody paged is named', served(byRun), over(began), { topic: 'over', replaced: east }],
   ['a promotion is named once', served(byRun), over(paged('over', 150), paged('began', 100)), { isEmptied: false }],
@@ -113,7 +113,7 @@ test.each<[what: string, Applied, Outage, news: Partial<News> | undefined]>([
   ['so is its return after an earlier outage', served(), { ...ended, since: at(40) }, { topic: 'follows' }],
   ['a replaced Region that does not follow is awaited', served({ theirs: recordOf(east, 1) }), ended, undefined],
 ])('after an outage, %s', (_, applied, outage, news) => {
-  expect(outageNews(applied, { outage, now })).toEqual(news && expect.objectContaining(news));
+  expect(dueOutagePage(applied, { outage, now })).toEqual(news && expect.objectContaining(news));
 });
 
 test.each([
@@ -121,7 +121,7 @@ test.each([
   [false, [paged('over', 150), paged('began', 100)]],
 ])('the end of an outage names the time of a promotion that only the parameter shows: %s', (isNamed, told) => {
   const mine = recordOf(west, 2, { promotedAt: at(283) });
-  const news = outageNews(served({ mine, theirs: mine }), { outage: over(...told), now });
+  const news = dueOutagePage(served({ mine, theirs: mine }), { outage: over(...told), now });
   expect(JSON.stringify(news?.page).includes(timeOf(at(283)))).toBe(isNamed);
 });
 

@@ -7,7 +7,7 @@ import { held, intent, memory, noted, seen, step, writing } from '../../support/
 
 const separated = recordOf(west, 2, { separated: true });
 const east3 = recordOf(east, 3);
-const copy = { kind: 'copy', record: east3 };
+const copy = { kind: 'copy', parameter: east3 };
 const called = intent(2, { separateCalledAt: instant(now) });
 const done = noted({ ...called, publishedAt: instant(now) });
 const garbled = { outcome: 'unknown', detail: 'no record', garbled: true } as const;
@@ -15,7 +15,7 @@ const finish = { kind: 'finish', epoch: called.epoch };
 /** Nothing is written, and people are reminded that they must rebuild the Global Datastore. */
 const reminded = (...facts: string[]) => ({
   kind: 'settled',
-  record: separated,
+  parameter: separated,
   notice: { reason: 'Separated', detail: expect.stringContaining(facts.join()) },
 });
 /** The old Global Datastore without the separated member. */
@@ -67,7 +67,7 @@ const ownCall = noted(intent(1, { to: east, epoch: { counter: 1, region: east } 
  * again.
  */
 test.each<Row>([
-  ['it copies the separated record, against its own view', { kind: 'copy', record: separated }, {}],
+  ['it copies the separated record, against its own view', { kind: 'copy', parameter: separated }, {}],
   ['the other cluster is still a member', held('Unconfirmed'), { rest: known(memberView(west, 'SECONDARY')) }],
   ['the other Region is dark', held('Unconfirmed'), { rest: { separatedMembers: new Map([[west, failed('dark')]]) } }],
   [

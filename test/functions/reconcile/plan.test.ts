@@ -26,7 +26,7 @@ import { held, intent, memory, noted, observation, promoted, seen, step, writing
 const wordOf = (it: ReconcileAction): string => {
   if (it.kind === 'hold') return it.reason;
   if (it.kind === 'finish') return `finish ${formatEpoch(it.epoch)}`;
-  return it.kind === 'copy' ? `copy ${formatEpoch(it.record.epoch)}` : it.kind;
+  return it.kind === 'copy' ? `copy ${formatEpoch(it.parameter.epoch)}` : it.kind;
 };
 type Row = readonly [step: string, what: string, facts: Facts, standing?: Partial<PlanInput>];
 
@@ -292,7 +292,7 @@ test.each<Row>(mended)('Reconcile comes to %s for an overwritten parameter: %s',
 test('Reconcile copies a record only from the Region that publishes itself, or says what is missing', () => {
   const odd = recordOf(west, 2, { primary: 'somewhere.else.example.com' });
   const all = published([outside, answered(odd)], [west, answered(west2)], [east, answered(east1)]);
-  expect(step({ ...moved, ...all })).toEqual({ kind: 'copy', record: west2 });
+  expect(step({ ...moved, ...all })).toEqual({ kind: 'copy', parameter: west2 });
   expect(step(third(failed('dark')))).toMatchObject({ detail: expect.stringContaining('publish that itself') });
   expect(step({ ...moved, other: failed('dark') })).toMatchObject({ detail: expect.stringContaining('its own API') });
 });
@@ -311,8 +311,8 @@ test.each([
 
 test('the DNS record is not changed while the cluster of the primary cannot be read', () => {
   const right = { ...agreed, mine: west2, theirs: west2 };
-  expect(step(right)).toEqual({ kind: 'settled', record: west2 });
-  expect(step({ ...right, rest: { member: failed('dark') } })).toEqual({ kind: 'settled', record: undefined });
+  expect(step(right)).toEqual({ kind: 'settled', parameter: west2 });
+  expect(step({ ...right, rest: { member: failed('dark') } })).toEqual({ kind: 'settled', parameter: undefined });
 });
 
 test.each([
@@ -341,7 +341,7 @@ test('a SECONDARY Region remembers the highest epoch that it has read', () => {
 test('the DNS record follows the record of the primary, and not the edited copy of another Region', () => {
   const edited = { ...west2, primary: 'typo.example.com' };
   const { rest } = published([east, answered(edited)], [west, answered(west2)]);
-  expect(step({ ...agreed, rest: { ...rest, ...noted(done) } })).toEqual({ kind: 'settled', record: west2 });
+  expect(step({ ...agreed, rest: { ...rest, ...noted(done) } })).toEqual({ kind: 'settled', parameter: west2 });
 });
 
 test('a Region that was promoted after the highest epoch is published while the status is still modifying', () => {

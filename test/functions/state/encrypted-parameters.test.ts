@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { assessAcknowledgement } from '../../../functions/state/acknowledgement.ts';
 import { automationInForce } from '../../../functions/state/automation-switch.ts';
-import { readRecord } from '../../../functions/state/published-record.ts';
+import { parsePublished } from '../../../functions/state/published-parameter.ts';
 import { answered, recordOf } from '../../support/readings.ts';
 import { east, now } from '../../support/sessions.ts';
 
@@ -11,5 +11,5 @@ test('a SecureString is never read as a switch, an acknowledgement or an endpoin
   const known = { published: new Map(), highest: undefined, lastPromotedAt: undefined };
   expect(automationInForce('auto', { read: encrypted('auto'), now: new Date(now) }).automation).toBe('unreadable');
   expect(assessAcknowledgement(encrypted('{}'), known)).toEqual({ problem: expect.stringContaining('SecureString') });
-  expect(readRecord(encrypted(JSON.stringify(recordOf(east, 1))), 'sessions')).toMatchObject({ isEncrypted: true });
+  expect(parsePublished(encrypted(JSON.stringify(recordOf(east, 1))), 'sessions')).toMatchObject({ isEncrypted: true });
 });

@@ -1,13 +1,14 @@
 import { expect, test } from '@jest/globals';
-import { publishRecord } from '../../../../functions/publication/io/parameter.ts';
-import { canonical } from '../../../../functions/state/published-record.ts';
+import { publishParameter } from '../../../../functions/publication/io/parameter.ts';
+import { canonical } from '../../../../functions/state/published-parameter.ts';
 import type { Stage } from '../../../support/ports.ts';
 import { endpointParameter, stage } from '../../../support/ports.ts';
 import { recordOf } from '../../../support/readings.ts';
 import { configWith, east, endpointOf, sessions, west } from '../../../support/sessions.ts';
 
-const record = recordOf(west, 5);
-const publish = ({ ports }: Stage, datastore = sessions) => publishRecord(ports, { here: west, datastore, record });
+const parameter = recordOf(west, 5);
+const publish = ({ ports }: Stage, datastore = sessions) =>
+  publishParameter(ports, { here: west, datastore, parameter });
 const valueIn = ({ ports }: Stage) => ports.parameters.current(west, endpointParameter)?.value;
 const write = (it: Stage, value: string) => it.ports.parameters.set(west, endpointParameter, value);
 
@@ -21,7 +22,7 @@ test.each<[version: number | string, what: string, before: string | undefined]>(
   it.ports.parameters.remove(west, endpointParameter);
   if (before) write(it, before);
   expect(await publish(it).catch((error: Error) => error.name)).toBe(end);
-  expect(valueIn(it)).toBe(end === 'Superseded' ? before : canonical(record));
+  expect(valueIn(it)).toBe(end === 'Superseded' ? before : canonical(parameter));
 });
 
 test('a record that is already published is not written again', async () => {
@@ -33,7 +34,7 @@ test('a record that is already published is not written again', async () => {
 
 test.each([
   ['ours', 'an older record', [canonical(recordOf(east, 4))]],
-  ['ours', 'our own record, whose answer was lost', [canonical(record)]],
+  ['ours', 'our own record, whose answer was lost', [canonical(parameter)]],
   ['the highest', 'records of higher epochs', [7, 6].map((counter) => canonical(recordOf(east, counter)))],
 ])('after a publication, the record that remains is %s if others meanwhile wrote %s', async (winner, _, values) => {
   const it = stage();
@@ -43,7 +44,7 @@ test.each([
   });
   const end = await publish(it).catch((error: Error) => error.name);
   expect(end === 'Superseded').toBe(winner !== 'ours');
-  expect(valueIn(it)).toBe(winner === 'ours' ? canonical(record) : values[0]);
+  expect(valueIn(it)).toBe(winner === 'ours' ? canonical(parameter) : values[0]);
 });
 
 test('a publication gives up if others keep writing, or if it may not read or write the parameter', async () => {

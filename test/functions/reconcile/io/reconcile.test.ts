@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { canonical } from '../../../../functions/state/published-record.ts';
+import { canonical } from '../../../../functions/state/published-parameter.ts';
 import type { Stage } from '../../../support/ports.ts';
 import { endpointParameter, epochRecord, record, stage, switchParameter } from '../../../support/ports.ts';
 import { probeMemory, recordOf } from '../../../support/readings.ts';

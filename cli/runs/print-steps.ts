@@ -4,7 +4,7 @@ import type { Step } from './follow-run.ts';
 /**
  * Prints the steps of a run, with the seconds since its start. A repeated state is printed only if its result differs.
  */
-export const stepTeller = (
+export const stepPrinter = (
   say: (line: Line) => void,
   detailOf: (step: Step) => string | undefined,
 ): ((step: Step) => void) => {

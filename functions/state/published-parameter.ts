@@ -10,7 +10,7 @@ import { compareEpochs } from './epoch.ts';
 import type { Observation, PublishedResult } from './observation.ts';
 
 /** The parameter with the highest epoch among all Regions. */
-export const highestRecord = ({ published }: Pick<Observation, 'published'>): PublishedEndpoint | undefined =>
+export const highestPublished = ({ published }: Pick<Observation, 'published'>): PublishedEndpoint | undefined =>
   highestOf([...published.values()].map(valueIfAnswered));
 
 /** What this Region publishes. Undefined if its parameter is missing, garbled or could not be read. */
@@ -28,7 +28,7 @@ export const isEncrypted = (result: PublishedResult | undefined): boolean =>
  * Parses the parameter of a datastore. Invalid text is `unknown`, never "nothing is published". A value that names
  * another datastore is `unknown` too, because a copy of it would be written to the parameter of that other datastore.
  */
-export const readRecord = (result: CallResult<Parameter | undefined>, datastore: string): PublishedResult => {
+export const parsePublished = (result: CallResult<Parameter | undefined>, datastore: string): PublishedResult => {
   if (result.outcome !== 'answered') return result;
   if (result.value === undefined) return { outcome: 'answered', value: undefined };
   if (result.value.isEncrypted)
@@ -43,7 +43,7 @@ export const readRecord = (result: CallResult<Parameter | undefined>, datastore:
  * Builds what is published for this Region's member. The endpoints come only from ElastiCache. Throws `PublicationFailed` if
  * ElastiCache names no valid ones.
  */
-export const recordOf = (
+export const publishedOf = (
   member: MemberView,
   facts: {
     datastore: string;
@@ -103,7 +103,7 @@ export const rivals = ({ here, published }: Pick<Observation, 'here' | 'publishe
   [...published.keys()].filter((region) => region !== here);
 
 /** The Regions whose parameter could not be read. */
-export const unreadRecords = ({ published }: Pick<Observation, 'published'>): Region[] =>
+export const unreadParameters = ({ published }: Pick<Observation, 'published'>): Region[] =>
   [...published].flatMap(([region, { outcome }]) => (outcome === 'answered' ? [] : [region]));
 
 /** How many published endpoints are remembered. */
@@ -123,38 +123,38 @@ export const rememberHosts = (
 };
 
 /** The endpoints to which a parameter leads its clients. */
-export const hostsOf = (record: Pick<PublishedEndpoint, 'primary' | 'configuration'> | undefined): string[] =>
-  [record?.primary, record?.configuration].flatMap((host) => host ?? []);
+export const hostsOf = (parameter: Pick<PublishedEndpoint, 'primary' | 'configuration'> | undefined): string[] =>
+  [parameter?.primary, parameter?.configuration].flatMap((host) => host ?? []);
 
 /** The endpoint to which a parameter leads its clients, as text for people. */
-export const targetOf = (record: PublishedEndpoint): string => hostsOf(record).at(-1) ?? 'no known endpoint';
+export const targetOf = (parameter: PublishedEndpoint): string => hostsOf(parameter).at(-1) ?? 'no known endpoint';
 
 /**
  * Whether a parameter has the endpoints that ElastiCache reports for its cluster now. The reader endpoint may be missing,
  * because a person who writes the parameter need not give one.
  */
-export const namesEndpointsOf = (record: PublishedEndpoint, member: MemberView, tls: boolean): boolean => {
+export const namesEndpointsOf = (parameter: PublishedEndpoint, member: MemberView, tls: boolean): boolean => {
   const same = (host: string | undefined, real: string | undefined): boolean =>
     host?.toLowerCase() === real?.toLowerCase();
   // Without the encryption that is configured, clients would send their passwords in the clear.
-  if (record.port !== member.port || record.tls !== tls) return false;
-  if (member.cluster) return record.primary === undefined && same(record.configuration, member.configuration);
+  if (parameter.port !== member.port || parameter.tls !== tls) return false;
+  if (member.cluster) return parameter.primary === undefined && same(parameter.configuration, member.configuration);
   return (
-    record.configuration === undefined &&
-    same(record.primary, member.primary) &&
-    (record.reader === undefined || same(record.reader, member.reader))
+    parameter.configuration === undefined &&
+    same(parameter.primary, member.primary) &&
+    (parameter.reader === undefined || same(parameter.reader, member.reader))
   );
 };
 
 /** The value with the highest epoch among those that could be read. */
 export const highestOf = (records: readonly (PublishedEndpoint | undefined)[]): PublishedEndpoint | undefined =>
   records.reduce<PublishedEndpoint | undefined>(
-    (high, record) => (record && (!high || compareEpochs(record.epoch, high.epoch) > 0) ? record : high),
+    (high, parameter) => (parameter && (!high || compareEpochs(parameter.epoch, high.epoch) > 0) ? parameter : high),
     undefined,
   );
 
 /** Whether two published values are equal, whatever the order of their members. */
-export const sameRecord = (a: PublishedEndpoint, b: PublishedEndpoint): boolean => canonical(a) === canonical(b);
+export const samePublished = (a: PublishedEndpoint, b: PublishedEndpoint): boolean => canonical(a) === canonical(b);
 
 /** JSON with sorted members, so that equal values are equal text. */
 export const canonical = (value: unknown): string =>

@@ -5,19 +5,19 @@ import type { Region } from '../../functions/contract/region.ts';
 import { attempt, valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { executionArnOf, isReconcile } from '../../functions/state/claim.ts';
 import { readPublishedIn } from '../../functions/state/io/read-published.ts';
-import { highestOf } from '../../functions/state/published-record.ts';
+import { highestOf } from '../../functions/state/published-parameter.ts';
 import { journalIn } from '../aws/journal-in.ts';
 import type { Named } from '../datastores.ts';
 import { isOpenQuestion } from '../operator/open-questions.ts';
 import type { Session } from '../session.ts';
-import type { OpenRun, Standing } from './standing.ts';
+import type { DatastoreState, OpenRun } from './datastore-state.ts';
 
 /** Reads a datastore in these Regions, by default in all its members. Changes nothing, and never rejects. */
-export const readStanding = async (
+export const readDatastoreState = async (
   session: Session,
   [name, datastore]: Named,
   regions: readonly Region[] = Object.keys(datastore.replicationGroups),
-): Promise<Standing> => {
+): Promise<DatastoreState> => {
   const readGroup = async (region: Region) => {
     const read = topology(session.world(region)).readGroup(region, datastore.globalReplicationGroupId);
     return [region, await session.inTime(region, read)] as const;

@@ -15,7 +15,7 @@ export interface OpenRun {
 }
 
 /** Where a datastore is, and who works on it. */
-export interface Standing {
+export interface DatastoreState {
   readonly name: string;
   readonly datastore: Datastore;
   /** The Global Datastore as each Region that was asked sees it. */
@@ -33,10 +33,10 @@ export const hasLeft = (from: Region, primaries: readonly Region[]): boolean =>
   primaries.length > 0 && !primaries.includes(from);
 
 /** The named datastores in their order. Otherwise all that may be in `from`, or are on their way out of it. Pure. */
-export const chosenOf = (standings: readonly Standing[], { from, names }: Order): readonly Standing[] =>
+export const chosenOf = (states: readonly DatastoreState[], { from, names }: Order): readonly DatastoreState[] =>
   names.length > 0
-    ? [...new Set(names)].flatMap((named) => standings.filter(({ name }) => name === named))
-    : standings.filter(
+    ? [...new Set(names)].flatMap((named) => states.filter(({ name }) => name === named))
+    : states.filter(
         ({ groups, runs }) =>
           !hasLeft(from, primariesIn(groups.values())) || runs.some(({ movesFrom }) => movesFrom === from),
       );
@@ -54,8 +54,8 @@ export const runInTheWay = (
   runs.find(({ region }) => region === to && override === undefined);
 
 /** The datastores that stay where they are, and whose only standby is in `from`. Pure. */
-export const losingTheirStandby = (standings: readonly Standing[], from: Region): readonly string[] =>
-  standings
+export const losingTheirStandby = (states: readonly DatastoreState[], from: Region): readonly string[] =>
+  states
     .filter(({ groups }) => hasLeft(from, primariesIn(groups.values())))
     .filter(({ datastore }) => Object.keys(datastore.replicationGroups).length === 2)
     .map(({ name }) => name);

@@ -3,15 +3,15 @@ import {
   canonical,
   isGarbled,
   namesEndpointsOf,
+  parsePublished,
   promotionTime,
   publishedHosts,
-  readRecord,
-  recordOf as recordFor,
+  publishedOf,
   rememberHosts,
-  sameRecord,
+  samePublished,
   targetOf,
-  unreadRecords,
-} from '../../../functions/state/published-record.ts';
+  unreadParameters,
+} from '../../../functions/state/published-parameter.ts';
 import { answered, failed, recordOf as published, recordOf } from '../../support/readings.ts';
 import { promotedIntent } from '../../support/run.ts';
 import { ago, east, endpointOf, instant, memberView, now, outside, west } from '../../support/sessions.ts';
@@ -21,12 +21,12 @@ const record = recordOf(west, 2);
 const { primary, reader, ...bare } = record;
 const member = memberView(west, 'PRIMARY');
 const cluster = { ...member, cluster: true, configuration: 'cfg.example' };
-const read = (value: string) => readRecord(answered({ value, version: 3 }), 'sessions');
+const read = (value: string) => parsePublished(answered({ value, version: 3 }), 'sessions');
 
 test('a published record is read back as it was written, and a missing parameter is a valid answer', () => {
   expect(read(canonical(record))).toEqual(answered(record));
-  expect(readRecord(answered(undefined), 'sessions')).toEqual(answered(undefined));
-  expect(readRecord(failed('dark'), 'sessions')).toEqual(failed('dark'));
+  expect(parsePublished(answered(undefined), 'sessions')).toEqual(answered(undefined));
+  expect(parsePublished(failed('dark'), 'sessions')).toEqual(failed('dark'));
   expect([isGarbled(failed('dark')), isGarbled(undefined)]).toEqual([false, false]);
 });
 
@@ -45,9 +45,9 @@ test.each([
 
 test('a record has the endpoints that ElastiCache names, and without them there is no record', () => {
   const facts = { datastore: 'sessions', region: west, epoch: record.epoch, tls: true, promotedAt: undefined };
-  expect(recordFor(member, facts)).toEqual({ ...record, tls: true });
+  expect(publishedOf(member, facts)).toEqual({ ...record, tls: true });
   const { reader: _, primary: __, ...rest } = record;
-  expect(recordFor(cluster, { ...facts, promotedAt: instant(now), separated: true })).toEqual({
+  expect(publishedOf(cluster, { ...facts, promotedAt: instant(now), separated: true })).toEqual({
     ...rest,
     tls: true,
     configuration: 'cfg.example',
@@ -58,7 +58,7 @@ test('a record has the endpoints that ElastiCache names, and without them there 
     { ...member, primary: undefined },
     { ...member, port: 0 },
   ])
-    expect(() => recordFor(odd, facts)).toThrow(expect.objectContaining({ name: 'PublicationFailed' }));
+    expect(() => publishedOf(odd, facts)).toThrow(expect.objectContaining({ name: 'PublicationFailed' }));
 });
 
 test.each([
@@ -91,11 +91,11 @@ test.each([
 });
 
 test('records are equal whatever the order of their members', () => {
-  expect(sameRecord(record, { ...Object.fromEntries(Object.entries(record).reverse()), ...record })).toBe(true);
+  expect(samePublished(record, { ...Object.fromEntries(Object.entries(record).reverse()), ...record })).toBe(true);
   expect(canonical({ b: { d: 1, c: [2, { f: 3, e: 4 }] }, a: null })).toBe(
     '{"a":null,"b":{"c":[2,{"e":4,"f":3}],"d":1}}',
   );
-  expect(sameRecord(record, recordOf(west, 3))).toBe(false);
+  expect(samePublished(record, recordOf(west, 3))).toBe(false);
 });
 
 test('published endpoints are collected from every readable Region, and the last six are remembered', () => {
@@ -105,7 +105,7 @@ test('published endpoints are collected from every readable Region, and the last
     [outside, failed('dark')],
   ]);
   expect(publishedHosts({ published })).toEqual([endpointOf(east)]);
-  expect(unreadRecords({ published })).toEqual([outside]);
+  expect(unreadParameters({ published })).toEqual([outside]);
   expect(rememberHosts(undefined, { published })).toEqual([endpointOf(east)]);
   const known = ['a', 'b', endpointOf(east), 'c', 'd', 'e', 'f'];
   expect(rememberHosts(known, { published })).toEqual(['b', 'c', 'd', 'e', 'f', endpointOf(east)]);

@@ -5,7 +5,7 @@ import type { Intent } from '../../contract/journal.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
 import type { CallResult, GroupView, Ports } from '../../ports.ts';
-import { promotionTime, recordOf } from '../../state/published-record.ts';
+import { promotionTime, publishedOf } from '../../state/published-parameter.ts';
 import { isStandalone, onlyPrimary } from '../../state/roles.ts';
 
 interface Publication {
@@ -23,7 +23,7 @@ interface Publication {
  * left its Global Datastore is published as separated, but only if the separation was called under this intent, or is
  * published already.
  */
-export const ownRecord = async (
+export const ownParameter = async (
   { topology }: Pick<Ports, 'topology'>,
   { here, name, datastore, intent, previous }: Publication,
 ): Promise<PublishedEndpoint> => {
@@ -37,7 +37,7 @@ export const ownRecord = async (
   const separated = isStandalone(member.value) && wasSeparated === true;
   if (!separated) refuseUnlessPrimary(here, group, intent);
   const promotedAt = promotionTime(intent, previous);
-  return recordOf(member.value, {
+  return publishedOf(member.value, {
     datastore: name,
     region: here,
     epoch: intent.epoch,
