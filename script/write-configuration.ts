@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
 import { Config } from '../functions/contract/config.ts';
-import { leastLossLimitSeconds } from '../functions/contract/policy.ts';
+import { minLossLimitSeconds } from '../functions/contract/policy.ts';
 import { Region } from '../functions/contract/region.ts';
 
 /*
@@ -117,7 +117,7 @@ const defaultOf = ({ schema, isRequired, statedDefault }: Setting): string => {
 
 const rangeOf = ({ name, schema }: Setting): string => {
   // The minimum of `lossLimit` depends on the profile, so its schema alone does not have it.
-  const { economy, fast } = leastLossLimitSeconds;
+  const { economy, fast } = minLossLimitSeconds;
   if (name === 'lossLimit') return `${economy} to ${schema.maximum}; from ${fast} with \`'fast'\``;
   if (isRegion(schema) || isRegion(schema.propertyNames)) return '';
   return [

@@ -127,7 +127,7 @@ export const cacheUnconfirmedPage = ({ name, cache, here, doubted, believed, ava
     clients: `Clients that read the parameter in ${doubted.region} get an endpoint that ${isWrong ? 'is' : 'may be'} wrong.${others}`,
     todo: isForPeople
       ? 'Move all clients to the cluster that has the current data.'
-      : `Find out why ${doubted.record.primaryRegion} does not confirm it.`,
+      : `Find out why ${doubted.parameter.primaryRegion} does not confirm it.`,
     facts: [
       `Not confirmed: ${doubtOf(doubted)}.`,
       isForPeople

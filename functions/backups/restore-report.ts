@@ -1,6 +1,6 @@
 import type { Restoration, RestoreReport, RestoreState } from '../contract/restore.ts';
 import { describeCaught } from '../shared/errors.ts';
-import { targetOf } from '../state/published-record.ts';
+import { targetOf } from '../state/published-parameter.ts';
 import { spanOf } from './wording.ts';
 
 /** The report on a finished restore. Pure. */

@@ -5,12 +5,12 @@ import type { CallResult, MemberView } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { compareEpochs, formatEpoch } from '../state/epoch.ts';
 import type { PublishedResult } from '../state/observation.ts';
-import { namesEndpointsOf, sameRecord, targetOf } from '../state/published-record.ts';
+import { namesEndpointsOf, samePublished, targetOf } from '../state/published-parameter.ts';
 
 /** The value of one Region's parameter. People can write it, so it counts only as far as other sources agree. */
 export interface Found {
   readonly region: Region;
-  readonly record: PublishedEndpoint;
+  readonly parameter: PublishedEndpoint;
 }
 
 /** `why` continues a sentence about the parameter. */
@@ -42,33 +42,35 @@ interface Sources {
  * A parameter is confirmed if the Region that it names published it, and ElastiCache there reports its endpoints (N15,
  * N23). A Region whose parameter was deleted or garbled cannot deny a copy. Pure.
  */
-export const judgeRecord = (record: PublishedEndpoint, sources: Sources): Verdict => {
+export const judgeParameter = (parameter: PublishedEndpoint, sources: Sources): Verdict => {
   const { cache, published, earlier } = sources;
-  const there = record.primaryRegion;
+  const there = parameter.primaryRegion;
   if (cache.replicationGroups[there] === undefined) return refuted(`the configuration has no cluster in ${there}`);
   const theirs = published.get(there);
   const original = valueIfAnswered(theirs);
-  const verdict = judgeEndpoints(record, sources);
-  const isDisowned = original !== undefined && ![original, ...earlier].some((each) => sameRecord(each, record));
+  const verdict = judgeEndpoints(parameter, sources);
+  const isDisowned = original !== undefined && ![original, ...earlier].some((each) => samePublished(each, parameter));
   if (isDisowned && verdict.verdict !== 'refuted') return { verdict: 'disowned', why: `${there} did not publish that` };
   if (verdict.verdict !== 'confirmed' || !theirs || theirs.outcome === 'answered' || 'garbled' in theirs)
     return verdict;
   return unknown(`the parameter of ${there} cannot be read: ${theirs.detail}`);
 };
 
-const judgeEndpoints = (record: PublishedEndpoint, { cache, published, member }: Sources): Verdict => {
-  const there = record.primaryRegion;
+const judgeEndpoints = (parameter: PublishedEndpoint, { cache, published, member }: Sources): Verdict => {
+  const there = parameter.primaryRegion;
   const id = cache.replicationGroups[there];
   if (!member) return unknown(`${there} does not answer`);
   if (isAbsent(member)) {
     // If every Region agrees, clients were led there before the cluster was deleted. People decide what follows.
-    const isShared = [...published.values()].map(valueIfAnswered).every((each) => !each || sameRecord(each, record));
+    const isShared = [...published.values()]
+      .map(valueIfAnswered)
+      .every((each) => !each || samePublished(each, parameter));
     return (isShared ? unknown : refuted)(`there is no cluster ${id} in ${there}`);
   }
   if (member.outcome !== 'answered') return unknown(`${id} in ${there} cannot be read: ${member.detail}`);
-  if (cache.access.tls && !record.tls) return refuted('it says no TLS, which the configuration asks for');
+  if (cache.access.tls && !parameter.tls) return refuted('it says no TLS, which the configuration asks for');
   // When TLS is turned on, the Regions are deployed one after the other. So a parameter may have it first.
-  return namesEndpointsOf(record, member.value, record.tls)
+  return namesEndpointsOf(parameter, member.value, parameter.tls)
     ? { verdict: 'confirmed' }
     : refuted(`ElastiCache reports other endpoints for ${id}`);
 };
@@ -81,11 +83,11 @@ const refuted = (why: string): Verdict => ({ verdict: 'refuted', why });
 const unknown = (why: string): Verdict => ({ verdict: 'unknown', why });
 
 /** Whether a parameter lies in the Region that it names. Otherwise it is a copy. */
-export const isOriginal = ({ region, record }: Found): boolean => region === record.primaryRegion;
+export const isOriginal = ({ region, parameter }: Found): boolean => region === parameter.primaryRegion;
 
 /** The highest epoch first. Within one epoch, the original comes before its copy. */
 export const highestFirst = (a: Found, b: Found): number =>
-  compareEpochs(b.record.epoch, a.record.epoch) || Number(isOriginal(b)) - Number(isOriginal(a));
+  compareEpochs(b.parameter.epoch, a.parameter.epoch) || Number(isOriginal(b)) - Number(isOriginal(a));
 
 /** Whether a source that answered speaks against a parameter. */
 export const isContradicted = (judged: Judged): judged is Contradicted =>
@@ -100,9 +102,9 @@ export const misleadingOf = (judged: readonly Judged[]): Doubted | undefined => 
   const believed = believedOf(judged);
   return judged
     .filter(isContradicted)
-    .find(({ record }) => !believed || compareEpochs(record.epoch, believed.record.epoch) >= 0);
+    .find(({ parameter }) => !believed || compareEpochs(parameter.epoch, believed.parameter.epoch) >= 0);
 };
 
 /** One sentence for people, without a capital and a full stop. */
-export const doubtOf = ({ region, record, why }: Doubted): string =>
-  `the parameter in ${region} points to ${targetOf(record)} (epoch ${formatEpoch(record.epoch)}), but ${why}`;
+export const doubtOf = ({ region, parameter, why }: Doubted): string =>
+  `the parameter in ${region} points to ${targetOf(parameter)} (epoch ${formatEpoch(parameter.epoch)}), but ${why}`;

@@ -18,7 +18,7 @@ export const rehearsed = {
 } as const;
 
 /** The keys of the rehearsals in which a game day succeeded. */
-export const shownBy = ({ verdict }: GameDayReport, { alarm }: GameDayState): readonly string[] => [
+export const rehearsalsPassed = ({ verdict }: GameDayReport, { alarm }: GameDayState): readonly string[] => [
   ...(verdict === 'passed' ? [rehearsed.gameDay] : []),
   ...(alarm?.passedMs !== undefined ? [rehearsed.alarm] : []),
 ];

@@ -34,7 +34,7 @@ const lost = { cluster: dark, published: dark, notes: dark };
 const outage = { since: ago(hourMs), told: [], revision: 1 };
 
 const reading = (there: Partial<CacheRegion> = {}, here: Partial<CacheRegion> = {}): CacheReading => {
-  const both = { published: answered(aDoubt.record), ...notes() };
+  const both = { published: answered(aDoubt.parameter), ...notes() };
   const regions = [
     { region: home, cluster: answered({ status: 'available' }), ...both, ...here },
     { region: away, cluster: answered(undefined), backup: answered(manifest), ...both, ...there },

@@ -44,7 +44,7 @@ test('a failover goes to the first Region that answers, also if another one stil
 
 const statusOf = (changes: Partial<Status>): Status => ({
   ...{ name: 'sessions', datastore, readAt: now, regions: [reportOf(east), reportOf(west)], lastChange: undefined },
-  service: { state: 'served', detail: 'us-east-1 takes writes' },
+  availability: { state: 'served', detail: 'us-east-1 takes writes' },
   ...changes,
 });
 
@@ -61,7 +61,9 @@ const deployedAs = (automation: 'auto' | 'approve' | 'off') =>
 test('gdf status says what is left to do, and does not promise what automation may not do', () => {
   expect(shown({ regions: [reportOf(east), separated] })).toContain('Keep writers away from the old primary');
   const atWork = { ...separated, incident: answered({ ...takingOver, intent: undefined }) } as RegionReading;
-  expect(shown({ regions: [reportOf(east), atWork], service: unknown })).toContain('A run is at work in us-west-2');
+  expect(shown({ regions: [reportOf(east), atWork], availability: unknown })).toContain(
+    'A run is at work in us-west-2',
+  );
   const paused = { ...reportOf(east), automation: { automation: 'off' } as const };
   const stale = { datastore: withRecord, record: answered('elsewhere.example.com') };
   expect(shown({ ...stale, regions: [{ ...paused, deployed: deployedAs('auto') }] })).toContain('gdf resume sessions');
@@ -88,7 +90,7 @@ test('gdf status shows a lag only while data arrives', () => {
   const lagging = (probe: Partial<ProbeMemory>) => [{ ...reportOf(west, probe), lag: answered(3) }];
   expect(shown({ regions: lagging({}) })).toMatch(/SECONDARY +3 s/);
   expect(shown({ regions: lagging({ badSince: now }) })).toMatch(/SECONDARY +data last seen 5 s ago/);
-  expect(shown({ regions: lagging({}), service: unknown })).toMatch(/SECONDARY +data last seen 5 s ago/);
+  expect(shown({ regions: lagging({}), availability: unknown })).toMatch(/SECONDARY +data last seen 5 s ago/);
 });
 
 test('gdf status takes the automation from the deployment, and never from a file that differs', () => {
@@ -106,7 +108,7 @@ test('gdf status takes the automation from the deployment, and never from a file
 test('gdf status shows no outage before the first check', () => {
   const outage = { since: new Date(now).toISOString(), told: [], revision: 1 };
   const regions = [{ ...reportOf(east), incident: answered({ datastore: 'sessions', outage }) }];
-  expect(shown({ regions, service: unknown })).not.toContain('outage');
+  expect(shown({ regions, availability: unknown })).not.toContain('outage');
 });
 
 test('gdf status does not say that a refused promotion moved the primary', () => {

@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals';
+import { chosenOf, type DatastoreState, type OpenRun, runInTheWay } from '../../cli/evacuate/datastore-state.ts';
 import type { Ending } from '../../cli/evacuate/ending.ts';
 import { checkOrder, type Order, requestOf } from '../../cli/evacuate/order.ts';
 import { leftBehindLines, remedyLines } from '../../cli/evacuate/plan-lines.ts';
 import type { Plan } from '../../cli/evacuate/rehearse.ts';
-import { chosenOf, type OpenRun, runInTheWay, type Standing } from '../../cli/evacuate/standing.ts';
 import { switchOverInTurn } from '../../cli/evacuate/switchovers.ts';
 import type { Question } from '../../cli/operator/open-questions.ts';
 import { listOf } from '../../cli/operator/question-list.ts';
@@ -47,7 +47,11 @@ test.each<[what: string, endings: Record<string, Ending>, atWork: string, rounds
 
 const standing = (name: string, primaries: readonly string[], runs: readonly Partial<OpenRun>[] = []) => {
   const seeing = (region: string) => ({ outcome: 'answered', value: { members: [{ region, role: 'PRIMARY' }] } });
-  return { name, runs, groups: new Map(primaries.map((primary) => [primary, seeing(primary)])) } as unknown as Standing;
+  return {
+    name,
+    runs,
+    groups: new Map(primaries.map((primary) => [primary, seeing(primary)])),
+  } as unknown as DatastoreState;
 };
 
 test('an evacuation takes what may be in the Region or is on its way out, or the named datastores in their order', () => {

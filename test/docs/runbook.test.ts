@@ -112,7 +112,7 @@ test('the runbook explains only names that exist', () => {
   expect(explained.filter((name) => !names.includes(name))).toEqual([anotherError]);
 });
 
-const service: Availability = { state: 'unknown', detail: 'd' };
+const availability: Availability = { state: 'unknown', detail: 'd' };
 
 const held = (parts: Partial<Outcome>): string =>
   renderPage(
@@ -128,7 +128,7 @@ const held = (parts: Partial<Outcome>): string =>
         ...parts,
       },
       run: aRun(),
-      service,
+      availability,
     }),
   ).body;
 
@@ -147,7 +147,7 @@ const failed = (name: string, remedy: string | undefined): string =>
   ).body;
 
 const differs = (reason: string): string =>
-  renderPage(differencePage({ datastore: 'sessions', region: west, reason, detail: 'd', service })).body;
+  renderPage(differencePage({ datastore: 'sessions', region: west, reason, detail: 'd', availability })).body;
 
 test.each([
   ...[...guards, ...switchoverGuards].map((guard) => [guard, held({ objections: [{ guard, reason: 'r' }] })]),

@@ -9,7 +9,7 @@ import { dnsClientsOf } from '../../publication/dns-clients.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
 import { checkPublished } from '../../state/io/check-published.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
-import { targetOf } from '../../state/published-record.ts';
+import { targetOf } from '../../state/published-parameter.ts';
 import { signsOfCache } from '../signs.ts';
 
 /** Whether the published cluster of a cache serves its clients. */
@@ -24,7 +24,7 @@ export interface Published {
   readonly here: Region;
   readonly name: string;
   readonly cache: BackedUpCache;
-  readonly record: PublishedEndpoint;
+  readonly parameter: PublishedEndpoint;
   /** Store the cluster's address, for the time when its Region is dark. */
   readonly remember?: boolean;
 }
@@ -32,19 +32,19 @@ export interface Published {
 /** Writes through the published endpoint, resolves the DNS record, and asks ElastiCache in that Region. */
 export const cacheAvailability = async (
   ports: Pick<Ports, 'functions' | 'journal' | 'secrets' | 'topology'>,
-  { here, name, cache, record, remember = false }: Published,
+  { here, name, cache, parameter, remember = false }: Published,
 ): Promise<CacheAvailability> => {
-  const there = record.primaryRegion;
+  const there = parameter.primaryRegion;
   const resolve = cache.dns === 'none' ? undefined : [cache.dns.record];
   const cluster = ports.topology.readMember(there, groupIdIn(cache, there));
-  const checked = await checkPublished(ports, { name, datastore: cache, record, member: cluster, remember });
+  const checked = await checkPublished(ports, { name, datastore: cache, parameter, member: cluster, remember });
   const [touched, member] = await Promise.all([
-    touchCaches(ports, { here, name, datastore: cache, record: checked, ...(resolve && { resolve }) }),
+    touchCaches(ports, { here, name, datastore: cache, parameter: checked, ...(resolve && { resolve }) }),
     cluster,
   ]);
   const answer = valueIfAnswered(touched);
   const signs = signsOfCache({ here, there, write: answer?.remote, member });
-  const dns = dnsClientsOf(cache, { resolved: answer?.names ?? [], endpoint: targetOf(record) });
+  const dns = dnsClientsOf(cache, { resolved: answer?.names ?? [], endpoint: targetOf(parameter) });
   return {
     ...whoCanWrite({ ...signs, dns }),
     isRegionDark: member.outcome === 'dark' && answer?.remote?.reach !== 'alive',

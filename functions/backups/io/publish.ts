@@ -7,14 +7,20 @@ import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
 import type { MemberView, Ports } from '../../ports.ts';
 import { changeDnsRecord, earlierHosts } from '../../publication/io/dns-record.ts';
-import { publishRecord } from '../../publication/io/parameter.ts';
+import { publishParameter } from '../../publication/io/parameter.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
 import { describeError } from '../../shared/errors.ts';
 import { highestEpoch, nextEpoch, parseEpoch, sameEpoch } from '../../state/epoch.ts';
 import { readPublished } from '../../state/io/read-published.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
 import type { PublishedResult } from '../../state/observation.ts';
-import { highestRecord, isGarbled, namesEndpointsOf, recordOf, unreadRecords } from '../../state/published-record.ts';
+import {
+  highestPublished,
+  isGarbled,
+  namesEndpointsOf,
+  publishedOf,
+  unreadParameters,
+} from '../../state/published-parameter.ts';
 import { isHostOf } from '../own-hosts.ts';
 
 interface Subject {
@@ -29,7 +35,7 @@ interface Subject {
  * What every Region publishes for a cache. Throws if this Region's own parameter cannot be read: it may lead clients to
  * another Region, and then nothing may replace it.
  */
-export const readRecords = async (
+export const readParameters = async (
   ports: Pick<Ports, 'parameters'>,
   { here, name, cache }: Pick<Subject, 'here' | 'name' | 'cache'>,
 ): Promise<Subject['published']> => {
@@ -57,7 +63,7 @@ export const readRecordEpoch = async (
  * The value that leads clients to this Region's cluster. If the published one already does so, and DNS has no higher
  * epoch, it is kept with its epoch. Pure.
  */
-export const recordHere = (
+export const parameterHere = (
   { here, name, cache, published }: Subject,
   {
     member,
@@ -65,13 +71,13 @@ export const recordHere = (
     recordEpoch,
   }: { readonly member: MemberView; readonly now: Date; readonly recordEpoch?: Epoch | undefined },
 ): PublishedEndpoint => {
-  const highest = highestRecord({ published });
+  const highest = highestPublished({ published });
   const { tls } = cache.access;
   const seen = highestEpoch([highest?.epoch, recordEpoch]);
   if (highest?.primaryRegion === here && sameEpoch(highest.epoch, seen) && namesEndpointsOf(highest, member, tls))
     return highest;
-  const epoch = nextEpoch(seen, here, unreadRecords({ published }));
-  return recordOf(member, { datastore: name, region: here, epoch, tls, promotedAt: now.toISOString() });
+  const epoch = nextEpoch(seen, here, unreadParameters({ published }));
+  return publishedOf(member, { datastore: name, region: here, epoch, tls, promotedAt: now.toISOString() });
 };
 
 /**
@@ -81,11 +87,11 @@ export const recordHere = (
 export const publishCache = async (
   ports: Pick<Ports, 'parameters' | 'records'>,
   { here, name, cache }: Pick<Subject, 'here' | 'name' | 'cache'>,
-  record: PublishedEndpoint,
+  parameter: PublishedEndpoint,
 ): Promise<string[]> => {
-  await publishRecord(ports, { here, datastore: cache, record });
+  await publishParameter(ports, { here, datastore: cache, parameter });
   try {
-    await changeOwnRecord(ports, { here, name, cache }, record);
+    await changeOwnRecord(ports, { here, name, cache }, parameter);
     return [];
   } catch (error) {
     return [`the DNS record was not changed: ${describeError(error)}`];
@@ -99,15 +105,15 @@ export const publishCache = async (
 export const changeOwnRecord = async (
   ports: Pick<Ports, 'parameters' | 'records'>,
   { here, name, cache }: Pick<Subject, 'here' | 'name' | 'cache'>,
-  record: PublishedEndpoint,
+  parameter: PublishedEndpoint,
 ): Promise<void> => {
   const known = await earlierHosts(ports, here, name);
-  await changeDnsRecord(ports, { datastore: cache, record, known }).catch(async (error: unknown) => {
+  await changeDnsRecord(ports, { datastore: cache, parameter, known }).catch(async (error: unknown) => {
     if (!(error instanceof RecordConflict) || cache.dns === 'none') throw error;
     const sets = await ports.records.read(cache.dns.zone, cache.dns.record);
     const own = sets.flatMap(({ values }) => values).filter((host) => isHostOf(cache, host));
     if (own.length === 0) throw error;
-    await changeDnsRecord(ports, { datastore: cache, record, known: own });
+    await changeDnsRecord(ports, { datastore: cache, parameter, known: own });
   });
 };
 

@@ -13,12 +13,12 @@ import { valueIfAnswered } from '../../shared/call-result.ts';
 import { formatEpoch } from '../../state/epoch.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
 import type { PublishedResult } from '../../state/observation.ts';
-import { canonical } from '../../state/published-record.ts';
+import { canonical } from '../../state/published-parameter.ts';
 import type { WatchedCache, WatchPorts } from './watch.ts';
 
 interface InUse extends WatchedCache {
-  readonly record: PublishedEndpoint;
-  readonly service: Availability;
+  readonly parameter: PublishedEndpoint;
+  readonly availability: Availability;
   readonly published: ReadonlyMap<Region, PublishedResult>;
   readonly member: MemberView | undefined;
 }
@@ -31,7 +31,7 @@ export const watchProtection = async (ports: WatchPorts, seen: InUse): Promise<v
 
 /** A Region that could restore the cache is away, and cannot say so itself. Paged daily, and once when it is over. */
 const pageAbsent = async ({ clock, journal, pager }: WatchPorts, seen: InUse): Promise<void> => {
-  const { here: region, name: datastore, cache, published, service } = seen;
+  const { here: region, name: datastore, cache, published, availability } = seen;
   const found = Object.keys(cache.restore)
     .filter((of) => of !== region && published.get(of)?.outcome === 'dark')
     .map((of) => {
@@ -40,9 +40,11 @@ const pageAbsent = async ({ clock, journal, pager }: WatchPorts, seen: InUse): P
     });
   const [before, now] = [await journal.readReconcile(datastore), clock.now()];
   const { due, afterPage } = differenceDue(before, { found, now });
-  if (due) await pager.page(renderPage({ ...differencePage({ datastore, region, service, ...due }), commands: [] }));
+  if (due)
+    await pager.page(renderPage({ ...differencePage({ datastore, region, availability, ...due }), commands: [] }));
   const { news: reasons, remaining, memory } = endedDifferences(afterPage, { now, endPagedAt: undefined });
-  if (reasons.length > 0) await pager.page(renderPage(settledPage({ datastore, region, service, reasons, remaining })));
+  if (reasons.length > 0)
+    await pager.page(renderPage(settledPage({ datastore, region, availability, reasons, remaining })));
   if (canonical(before?.standing ?? []) !== canonical(memory.standing ?? []))
     await journal.writeReconcile({ datastore, sawItselfSecondary: false, attempts: 0, ...memory });
 };
@@ -55,7 +57,10 @@ const Held = z.object({
 const heldNote = 'shards held';
 
 /** Such a cache has no heartbeat. A node that came back empty has another replication stream, and far fewer keys. */
-const pageEmptied = async (ports: WatchPorts, { here, name, cache, record, service, member }: InUse): Promise<void> => {
+const pageEmptied = async (
+  ports: WatchPorts,
+  { here, name, cache, parameter, availability, member }: InUse,
+): Promise<void> => {
   const touched = member && valueIfAnswered(await touchCaches(ports, { here, name, datastore: cache, member }));
   const read = touched?.local?.shards ?? [];
   const shards = read.flatMap(({ shard, offset, keys }) =>
@@ -63,14 +68,14 @@ const pageEmptied = async (ports: WatchPorts, { here, name, cache, record, servi
   );
   if (shards.length === 0 || shards.length < read.length) return;
   const noted = await ports.journal.readNote(name, heldNote);
-  const epoch = formatEpoch(record.epoch);
+  const epoch = formatEpoch(parameter.epoch);
   const before = Held.safeParse(parseJson(noted ?? '')).data;
   const emptied = (before?.epoch === epoch ? before.shards : []).flatMap((then) =>
     shards.some(({ shard, stream, keys }) => shard === then.shard && stream !== then.stream && keys < then.keys / 2)
       ? then.shard
       : [],
   );
-  const facts = { datastore: name, region: here, service, at: ports.clock.now().getTime(), isBackedUp: true };
+  const facts = { datastore: name, region: here, availability, at: ports.clock.now().getTime(), isBackedUp: true };
   if (emptied.length > 0)
     await ports.pager.page(renderPage(emptiedPage({ ...facts, shards: emptied, of: shards.length })));
   const held = canonical({ epoch, shards });

@@ -4,19 +4,19 @@ import { groupIdIn } from '../../contract/config-regions.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
 import type { MemberView } from '../../ports.ts';
-import { publishRecord } from '../../publication/io/parameter.ts';
+import { publishParameter } from '../../publication/io/parameter.ts';
 import { failureKindOf, valueIfAnswered } from '../../shared/call-result.ts';
 import { compareEpochs } from '../../state/epoch.ts';
 import type { PublishedResult } from '../../state/observation.ts';
-import { sameRecord, targetOf } from '../../state/published-record.ts';
+import { samePublished, targetOf } from '../../state/published-parameter.ts';
 import { isUsable } from '../catalog.ts';
 import type { Doubted, Judged } from '../trust.ts';
 import { believedOf, isAbsent, isContradicted, isOriginal } from '../trust.ts';
 import type { CacheAvailability } from './availability.ts';
 import { cacheAvailability } from './availability.ts';
-import { judgeRecords } from './confirm-published.ts';
+import { judgeParameters } from './confirm-published.ts';
 import { noteMove, pageAvailability, pageMove, pageUnconfirmed } from './notify.ts';
-import { changeOwnRecord, readRecords, recordHere } from './publish.ts';
+import { changeOwnRecord, parameterHere, readParameters } from './publish.ts';
 import { watchProtection } from './watch-protection.ts';
 
 export type WatchPorts = Pick<
@@ -37,30 +37,30 @@ export interface WatchedCache {
 export const watchCache = async (ports: WatchPorts, watched: WatchedCache): Promise<string> => {
   const { here, cache } = watched;
   const [published, cluster] = await Promise.all([
-    readRecords(ports, watched),
+    readParameters(ports, watched),
     ports.topology.readMember(here, groupIdIn(cache, here)),
   ]);
   const subject = { ...watched, published };
-  const judged = await judgeRecords(ports, subject, new Map([[here, cluster]]));
+  const judged = await judgeParameters(ports, subject, new Map([[here, cluster]]));
   const own = valueIfAnswered(published.get(here));
-  const confirmed = recordToPublish(subject, { judged, member: valueIfAnswered(cluster), now: ports.clock.now() });
-  if (confirmed && !(own && sameRecord(own, confirmed))) {
+  const confirmed = parameterToPublish(subject, { judged, member: valueIfAnswered(cluster), now: ports.clock.now() });
+  if (confirmed && !(own && samePublished(own, confirmed))) {
     const isLeft = own?.primaryRegion === here && confirmed.primaryRegion !== here && !isAbsent(cluster);
-    await publish(ports, watched, { record: confirmed, isLeft });
+    await publish(ports, watched, { parameter: confirmed, isLeft });
   }
 
-  const record = confirmed ?? own;
+  const parameter = confirmed ?? own;
   const doubted = doubtedOf(judged, { here, confirmed });
-  const availability = record && (await cacheAvailability(ports, { ...watched, record, remember: true }));
-  const believed = believedOf(judged)?.record.primaryRegion;
+  const availability = parameter && (await cacheAvailability(ports, { ...watched, parameter, remember: true }));
+  const believed = believedOf(judged)?.parameter.primaryRegion;
   if (doubted) await pageUnconfirmed(ports, { ...watched, doubted, believed, availability });
-  if (!record || !availability) return 'nothing to publish';
+  if (!parameter || !availability) return 'nothing to publish';
   // What a wrong parameter leads to says nothing about the cache, and is no reason to restore it.
   if (doubted?.region === here) return 'unconfirmed';
-  await pageAvailability(ports, watched, { availability, published: record.primaryRegion });
-  if (confirmed && !doubted) await followRecord(ports, watched, { record, availability });
-  if (!doubted && record.primaryRegion === here && availability.state === 'served')
-    await watchProtection(ports, { ...subject, record, service: availability, member: valueIfAnswered(cluster) });
+  await pageAvailability(ports, watched, { availability, published: parameter.primaryRegion });
+  if (confirmed && !doubted) await followRecord(ports, watched, { parameter, availability });
+  if (!doubted && parameter.primaryRegion === here && availability.state === 'served')
+    await watchProtection(ports, { ...subject, parameter, availability, member: valueIfAnswered(cluster) });
   // The output of `WatchCaches` has its own word for this state, and people search the logs for it.
   return availability.state === 'unserved' ? 'not-served' : availability.state;
 };
@@ -70,7 +70,7 @@ export const watchCache = async (ports: WatchPorts, watched: WatchedCache): Prom
  * cluster, it gets the cluster's current endpoints, under an epoch above every edited one. If nothing is
  * published anywhere, the home Region publishes first. Undefined if nothing may be published. Pure.
  */
-const recordToPublish = (
+const parameterToPublish = (
   subject: WatchedCache & { readonly published: ReadonlyMap<Region, PublishedResult> },
   { judged, member, now }: { judged: readonly Judged[]; member: MemberView | undefined; now: Date },
 ): PublishedEndpoint | undefined => {
@@ -80,13 +80,15 @@ const recordToPublish = (
   const led = believed ?? own;
   // The other Region may have restored the cache. So only a copy with endpoints that do not exist is overruled.
   const isContested = judged
-    .filter((each) => each.record.primaryRegion !== here && isAbove(each, led?.record))
+    .filter((each) => each.parameter.primaryRegion !== here && isAbove(each, led?.parameter))
     .some((each) => isOriginal(each) || each.verdict !== 'refuted');
-  const isOwn = !isContested && (led?.record.primaryRegion ?? (judged.length === 0 && cache.home)) === here;
+  const isOwn = !isContested && (led?.parameter.primaryRegion ?? (judged.length === 0 && cache.home)) === here;
   // A member of a Global Datastore is published as part of that datastore. Here, only its backups matter.
   if (isOwn && member && isUsable(member.status) && member.globalReplicationGroupId === undefined)
-    return recordHere(subject, { member, now });
-  return believed?.verdict === 'confirmed' && !(own && isAbove(own, believed.record)) ? believed.record : undefined;
+    return parameterHere(subject, { member, now });
+  return believed?.verdict === 'confirmed' && !(own && isAbove(own, believed.parameter))
+    ? believed.parameter
+    : undefined;
 };
 
 /** A parameter that people must know of: a wrong one that stays here, or a higher one that was not copied. Pure. */
@@ -97,22 +99,22 @@ const doubtedOf = (
   const own = judged.find(({ region }) => region === here);
   return judged
     .filter((each): each is Doubted => each.verdict !== 'confirmed')
-    .find((each) => (each === own ? isContradicted(each) && !confirmed : isAbove(each, confirmed ?? own?.record)));
+    .find((each) => (each === own ? isContradicted(each) && !confirmed : isAbove(each, confirmed ?? own?.parameter)));
 };
 
-const isAbove = ({ record }: Judged, other: PublishedEndpoint | undefined): boolean =>
-  other === undefined || compareEpochs(record.epoch, other.epoch) > 0;
+const isAbove = ({ parameter }: Judged, other: PublishedEndpoint | undefined): boolean =>
+  other === undefined || compareEpochs(parameter.epoch, other.epoch) > 0;
 
 /** Writes this Region's parameter. `isLeft`: clients leave this Region's cluster, so people are paged. */
 const publish = async (
   ports: WatchPorts,
   watched: WatchedCache,
-  { record, isLeft }: { readonly record: PublishedEndpoint; readonly isLeft: boolean },
+  { parameter, isLeft }: { readonly parameter: PublishedEndpoint; readonly isLeft: boolean },
 ): Promise<void> => {
   const { here, cache } = watched;
   const isNoted = isLeft && (await noteMove(ports, watched));
-  await publishRecord(ports, { here, datastore: cache, record });
-  if (isLeft && !isNoted) await pageMove(ports, watched, record.primaryRegion);
+  await publishParameter(ports, { here, datastore: cache, parameter });
+  if (isLeft && !isNoted) await pageMove(ports, watched, parameter.primaryRegion);
 };
 
 /**
@@ -123,12 +125,15 @@ const publish = async (
 const followRecord = async (
   ports: WatchPorts,
   { here, name: datastore, cache }: WatchedCache,
-  { record, availability: { name } }: { readonly record: PublishedEndpoint; readonly availability: CacheAvailability },
+  {
+    parameter,
+    availability: { name },
+  }: { readonly parameter: PublishedEndpoint; readonly availability: CacheAvailability },
 ): Promise<void> => {
-  const isRight = name === undefined || name.outcome === 'unknown' || name.cname === targetOf(record);
-  if (record.primaryRegion !== here || isRight) return;
+  const isRight = name === undefined || name.outcome === 'unknown' || name.cname === targetOf(parameter);
+  if (parameter.primaryRegion !== here || isRight) return;
   try {
-    await changeOwnRecord(ports, { here, name: datastore, cache }, record);
+    await changeOwnRecord(ports, { here, name: datastore, cache }, parameter);
   } catch (error) {
     if (failureKindOf(error) !== 'dark') throw error;
     ports.log.warn('the DNS record could not be changed', { name: datastore, reason: String(error) });

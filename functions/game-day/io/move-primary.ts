@@ -4,7 +4,7 @@ import type { Region } from '../../contract/region.ts';
 import { gameDayRequester } from '../../contract/request.ts';
 import type { Ports } from '../../ports.ts';
 import { timeOf } from '../../shared/time.ts';
-import { canonical } from '../../state/published-record.ts';
+import { canonical } from '../../state/published-parameter.ts';
 import { moveOf } from '../move.ts';
 
 interface Wanted {

@@ -22,7 +22,7 @@ interface Facts extends Pick<Page, 'details' | 'requests' | 'commands' | 'outage
   readonly reason: string;
   readonly detail: string;
   readonly facts?: readonly string[];
-  readonly service: Availability;
+  readonly availability: Availability;
   /** The difference does not affect clients now. */
   readonly isReminder?: boolean;
   /** The Region that it is about, if the same reason may apply to several. */
@@ -30,15 +30,15 @@ interface Facts extends Pick<Page, 'details' | 'requests' | 'commands' | 'outage
 }
 
 /** A difference between reality and what is published that only people can resolve. */
-export const differencePage = ({ service, reason, detail, ...facts }: Facts): Page => {
+export const differencePage = ({ availability, reason, detail, ...facts }: Facts): Page => {
   const { todo, changed } = advice.get(reason) ?? { todo: tryAgain, changed: unknown };
   const isSeparated = reason === 'Separated';
   return {
     kind: 'difference',
     ...facts,
     headline: reason,
-    clients: clientsLine(service),
-    todo: (reason === 'RecordNotChanged' && dnsTodo(service.dns)) || todo,
+    clients: clientsLine(availability),
+    todo: (reason === 'RecordNotChanged' && dnsTodo(availability.dns)) || todo,
     facts: [ended(`${reason}: ${detail}`), ...(changed === undefined ? [] : [changed]), ...(facts.facts ?? [])],
     ...(isSeparated && { details: rebuildLines({ ...facts, region: 'the separated Region' }) }),
     commands: [
@@ -60,7 +60,7 @@ export const differencePage = ({ service, reason, detail, ...facts }: Facts): Pa
  * the primary.
  */
 export const unpublishedPage = ({
-  situation: { service, detail },
+  situation: { availability, detail },
   primary,
   ...facts
 }: Pick<Facts, 'datastore' | 'region' | 'outage'> & {
@@ -71,7 +71,7 @@ export const unpublishedPage = ({
     ...facts,
     reason: 'PrimaryUnpublished',
     detail,
-    service,
+    availability,
     requests: [
       {
         why: `If ${primary} is the primary that clients should use`,
@@ -128,13 +128,13 @@ export const finishedPage = (
 /** A run failed although clients were served, and no change is under way any more. The work of that run is not done. */
 export const runFailedPage = ({
   failure,
-  service,
+  availability,
   ...facts
-}: Pick<Facts, 'datastore' | 'region' | 'service'> & { readonly failure: string }): Page => ({
+}: Pick<Facts, 'datastore' | 'region' | 'availability'> & { readonly failure: string }): Page => ({
   kind: 'over',
   ...facts,
   headline: `clients are served after ${failure}`,
-  clients: clientsLine(service),
+  clients: clientsLine(availability),
   todo: 'Nothing to do, unless you still want to move the primary. Then start that run again.',
   facts: [`A run had failed with ${failure}. No change is under way any more.`],
   about: ['Failures'],
@@ -142,18 +142,18 @@ export const runFailedPage = ({
 
 /** Differences that were paged are over. `remaining`: those that go on. */
 export const settledPage = ({
-  service,
+  availability,
   reasons,
   remaining = [],
   ...facts
-}: Pick<Facts, 'datastore' | 'region' | 'service'> & {
+}: Pick<Facts, 'datastore' | 'region' | 'availability'> & {
   readonly reasons: readonly string[];
   readonly remaining?: readonly string[];
 }): Page => ({
   kind: 'over',
   ...facts,
   headline: `${reasons.join(', ')} is over`,
-  clients: clientsLine(service),
+  clients: clientsLine(availability),
   todo:
     remaining.length === 0
       ? 'Nothing to do: the problem is over.'

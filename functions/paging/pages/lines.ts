@@ -13,16 +13,16 @@ import { inSeconds, timeOf } from '../../shared/time.ts';
 import type { PageRequest } from './page.ts';
 
 /** The first line of a page: who can write to the endpoint that is published for them, and who cannot. */
-export const clientsLine = (service: Availability): string => {
-  const { state, where, isDoubtful, misled, dns } = service;
-  const detail = service.detail.replace(/\.+$/, '');
+export const clientsLine = (availability: Availability): string => {
+  const { state, where, isDoubtful, misled, dns } = availability;
+  const detail = availability.detail.replace(/\.+$/, '');
   if (state === 'unknown') return `Whether clients can write is not known: ${detail}.`;
   if (state === 'unserved')
     return where === undefined
       ? `Clients cannot write: ${detail}.`
       : `Clients in ${where} cannot write: ${detail}. Clients in other Regions may still write.`;
-  if (areAnyStranded(dns)) return strandedLine({ ...service, detail }, dns);
-  if (service.isDnsUnknown) return `Clients of the parameter can write: ${detail}.`;
+  if (areAnyStranded(dns)) return strandedLine({ ...availability, detail }, dns);
+  if (availability.isDnsUnknown) return `Clients of the parameter can write: ${detail}.`;
   const why = `${detail}.${followingSentence(dns)}`;
   if (misled)
     return `Clients that read only the parameter of ${misled.join(' or ')} do not reach the primary. The others ${isDoubtful ? 'could write at the last check' : 'can write'}: ${why}`;
@@ -111,11 +111,11 @@ export const comeBackEmpty = (region: Region, copier = 'the other Regions'): str
  * What to do if a failover to this Region cannot help: it is under way already, the cache is full, or this Region's copy
  * does not answer. Such a page offers no promotion. Undefined if a failover may help.
  */
-export const insteadOfFailover = (evidence: Evidence, service?: Availability): string | undefined => {
+export const insteadOfFailover = (evidence: Evidence, availability?: Availability): string | undefined => {
   const { here, roles, target, confirmations, change } = evidence;
   if (change?.calledAt !== undefined)
     return `Wait: the promotion of ${here} was called at ${timeOf(change.calledAt)}, and ElastiCache has not finished it. If it takes over 10 min, call AWS Support.`;
-  if (isFull(service?.refusal) || confirmations.some(({ refusal }) => isFull(refusal)))
+  if (isFull(availability?.refusal) || confirmations.some(({ refusal }) => isFull(refusal)))
     return 'Free memory in the cache: delete keys, let it evict keys (maxmemory-policy), or use larger nodes. A failover does not help.';
   return roles.here === 'SECONDARY' && target.faultCodes?.includes('CacheDown')
     ? `Repair the cache in ${here}. It does not answer, so it cannot take over.`

@@ -40,16 +40,16 @@ export const beganPage = (
 
 /** Reminds people of a request for approval that is still open. */
 export const reminderPage = (
-  facts: OutageFacts & { readonly service: Availability; readonly question: ApprovalRequest },
+  facts: OutageFacts & { readonly availability: Availability; readonly question: ApprovalRequest },
 ): Page => {
-  const { datastore, region, outage, service, question } = facts;
+  const { datastore, region, outage, availability, question } = facts;
   return {
     kind: 'question',
     datastore,
     region,
     outage,
     headline: 'still open',
-    clients: clientsLine(service),
+    clients: clientsLine(availability),
     todo: whatToAnswer(question),
     facts: [`The page of ${timeOf(question.askedAt)} has the evidence, and the commands for those without gdf.`],
     commands: [{ why: 'To read the request and answer it', command: gdfCommand('approve', datastore, { region }) }],
@@ -64,7 +64,7 @@ export const reminderPage = (
  */
 export const overPage = (
   facts: OutageFacts & {
-    readonly service: Availability;
+    readonly availability: Availability;
     readonly until: string;
     /** A difference that was paged, and that the end of the outage does not resolve. */
     readonly remains?: string | undefined;
@@ -73,16 +73,16 @@ export const overPage = (
     readonly isEmptied?: boolean;
   },
 ): Page => {
-  const { datastore, region, outage, service, until, remains, moved, isEmptied = false } = facts;
+  const { datastore, region, outage, availability, until, remains, moved, isEmptied = false } = facts;
   // Another difference may hide the reminder of a separation, so this page has the steps itself.
   const isSeparated = remains === 'Separated';
-  const next = remains === undefined ? dnsTodo(service.dns) : whatRemains(remains);
+  const next = remains === undefined ? dnsTodo(availability.dns) : whatRemains(remains);
   return {
     kind: 'over',
     datastore,
     region,
     outage,
-    clients: clientsLine(service),
+    clients: clientsLine(availability),
     todo: isEmptied ? fillAgain : (next ?? 'Nothing to do: the outage is over.'),
     facts: [
       ...(isEmptied && next !== undefined ? [next] : []),
@@ -103,7 +103,7 @@ export const overPage = (
 /** A cache takes writes, but has lost its keys. `shards` of `of` did, as a check saw `at`. */
 export const emptiedPage = (
   facts: Omit<OutageFacts, 'outage'> & {
-    readonly service: Availability;
+    readonly availability: Availability;
     readonly at: number;
     readonly shards: readonly string[];
     readonly of: number;
@@ -111,14 +111,14 @@ export const emptiedPage = (
     readonly isBackedUp?: boolean;
   },
 ): Page => {
-  const { datastore, region, service, at, shards, of, isBackedUp } = facts;
+  const { datastore, region, availability, at, shards, of, isBackedUp } = facts;
   const what = shards.length < of ? `${shards.length} of ${of} shards` : 'the cache';
   return {
     kind: 'over',
     datastore,
     region,
     headline: `${what} came back empty`,
-    clients: clientsLine(service),
+    clients: clientsLine(availability),
     todo: 'Fill the cache again, unless somebody emptied it on purpose.',
     facts: [
       `The check at ${timeOf(at)} found that ${shards.length < of ? `shard ${shards.join(', ')}` : 'the cache'} had lost its keys.`,
@@ -141,19 +141,19 @@ export const followsPage = (
   facts: Omit<OutageFacts, 'outage'> & {
     /** Undefined if that Region was replaced in an earlier outage than the noted one. */
     readonly outage: string | undefined;
-    readonly service: Availability;
+    readonly availability: Availability;
     readonly old: Region;
   },
 ): Page => {
-  const { datastore, region, outage, service, old } = facts;
+  const { datastore, region, outage, availability, old } = facts;
   return {
     kind: 'failedOver',
     datastore,
     region,
     outage,
     headline: `${old} follows`,
-    clients: clientsLine(service),
-    todo: dnsTodo(service.dns) ?? `Nothing to do: ${old} is now a secondary of ${region}.`,
+    clients: clientsLine(availability),
+    todo: dnsTodo(availability.dns) ?? `Nothing to do: ${old} is now a secondary of ${region}.`,
     facts: [
       `The parameter in ${old} points to ${region}.`,
       `Writes that only ${old} had are lost.`,

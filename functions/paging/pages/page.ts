@@ -12,7 +12,7 @@ import { commandOf, type RunRequest } from './gdf-command.ts';
 export type { Message };
 
 /** The words with which the subject of each kind of page begins. People's mail rules match them. */
-export const words = {
+export const subjectPrefixes = {
   /** An outage has begun. */
   began: 'ALARM',
   question: 'APPROVE?',
@@ -43,7 +43,7 @@ export const words = {
   /** Somebody tests whether pages arrive. */
   test: 'TEST',
 } as const;
-export type PageKind = keyof typeof words;
+export type PageKind = keyof typeof subjectPrefixes;
 
 /** The content of a page, as data. `renderPage` turns it into text. */
 export interface Page {
@@ -94,7 +94,7 @@ export interface PageCommand {
 export const renderPage = (page: Page): Message => {
   const { kind, datastore = 'a datastore', region, outage, headline } = page;
   const name = outage === undefined ? '' : `, outage of ${minuteOf(outage)}`;
-  const word = kind === 'question' ? words[kind] : `${words[kind]}:`;
+  const word = kind === 'question' ? subjectPrefixes[kind] : `${subjectPrefixes[kind]}:`;
   const subject = `${word} ${datastore} in ${region}${name}${headline === undefined ? '' : `: ${headline}`}`;
   const commands = page.commands ?? [];
   return {

@@ -11,30 +11,30 @@ type Ended = Outcome & { readonly stoppedBy: ErrorCode | undefined };
 type Asked = Pick<Run, 'mode' | 'trigger'>;
 
 interface Known {
-  readonly service: Availability;
+  readonly availability: Availability;
   readonly evidence: Evidence | undefined;
 }
 
 /** What to do after a run, in one sentence. */
-export const todoOf = (outcome: Ended, run: Asked, { service, evidence }: Known): string => {
+export const todoOf = (outcome: Ended, run: Asked, { availability, evidence }: Known): string => {
   const { region, degraded, overrideWith } = outcome;
   if (outcome.outcome === 'separated') return rebuild;
   if (outcome.outcome === 'planned') return 'Nothing was changed. This dry run shows what a real run would do.';
   if (isAlreadyPrimary(outcome))
-    return service.state === 'served'
+    return availability.state === 'served'
       ? `Nothing was changed: ${region} is the primary already. To move it, start the switchover in the Region that should take over.`
       : `Check again in a minute. If ${region} is still the primary, point clients to it with the command below.`;
   if (outcome.outcome !== 'held')
     return degraded.length > 0 ? 'Nothing to do now. What is still open is named below.' : 'Nothing to do now.';
-  const instead = evidence && insteadOfFailover(evidence, service);
-  if (isSwitchoverInOutage(outcome, service))
+  const instead = evidence && insteadOfFailover(evidence, availability);
+  if (isSwitchoverInOutage(outcome, availability))
     return instead ?? `${decideOn(region)} A switchover cannot move a lost primary.`;
   if (run.mode === 'switchover')
     return isChanging(outcome)
       ? 'The primary was not moved. Start the switchover again in some minutes, when the Global Datastore is available.'
       : 'The primary was not moved. Remove the cause below, and start the switchover again.';
-  if (isNeedless(run, service)) return 'Nothing to do: this run changed nothing.';
-  if (isUnapprovedMove(outcome, service)) return 'Nothing to do: this run was not approved, and changed nothing.';
+  if (isNeedless(run, availability)) return 'Nothing to do: this run changed nothing.';
+  if (isUnapprovedMove(outcome, availability)) return 'Nothing to do: this run was not approved, and changed nothing.';
   if (outcome.heldBy === 'ClaimRefused')
     return 'Wait for the other run, which is named below. If it asks for approval, answer it.';
   if (outcome.heldBy === 'ClaimLost') return 'Follow the other pages about this datastore: this run no longer counts.';
@@ -43,8 +43,8 @@ export const todoOf = (outcome: Ended, run: Asked, { service, evidence }: Known)
   if (isOvertaken(outcome))
     return 'Nothing to do now: the situation changed before the promotion. The next page says who can write.';
   if (instead) return instead;
-  if (needsFailover(outcome, run, service)) return whatToDecide(outcome, run, evidence);
-  return isMovable(outcome, service)
+  if (needsFailover(outcome, run, availability)) return whatToDecide(outcome, run, evidence);
+  return isMovable(outcome, availability)
     ? 'No failover was made, because data still arrives from the primary. If you want to move the primary, start the switchover below.'
     : 'This run changed nothing. Override the guards below only if you know that they are wrong.';
 };
@@ -60,24 +60,25 @@ const whatToDecide = (outcome: Ended, { trigger }: Asked, evidence: Evidence | u
 };
 
 /** What people may start after a run. */
-export const requestsOf = (outcome: Ended, run: Asked, { service, evidence }: Known): readonly PageRequest[] => {
+export const requestsOf = (outcome: Ended, run: Asked, { availability, evidence }: Known): readonly PageRequest[] => {
   const { datastore, region, overrideWith } = outcome;
-  if (evidence?.roles.here === 'SECONDARY' && insteadOfFailover(evidence, service)) return [];
-  if (outcome.outcome === 'held' && (isNeedless(run, service) || isUnapprovedMove(outcome, service))) return [];
+  if (evidence?.roles.here === 'SECONDARY' && insteadOfFailover(evidence, availability)) return [];
+  if (outcome.outcome === 'held' && (isNeedless(run, availability) || isUnapprovedMove(outcome, availability)))
+    return [];
   // The request would belong to the situation before that change. The next run or page has one that fits.
   if (run.trigger === 'automatic' && isOvertaken(outcome)) return [];
-  if (isSwitchoverInOutage(outcome, service))
+  if (isSwitchoverInOutage(outcome, availability))
     return [{ why: `To fail over to ${region}`, region, input: { datastore } }];
   if (overrideWith) {
-    const isOutage = run.mode !== 'switchover' && needsFailover(outcome, run, service);
+    const isOutage = run.mode !== 'switchover' && needsFailover(outcome, run, availability);
     return [
-      ...(isMovable(outcome, service)
+      ...(isMovable(outcome, availability)
         ? [{ why: `To move the primary to ${region}`, region, input: { datastore, mode: 'switchover' } }]
         : []),
       overrideRequest(region, overrideWith, { isOutage }),
     ];
   }
-  return isAlreadyPrimary(outcome) && service.state !== 'served'
+  return isAlreadyPrimary(outcome) && availability.state !== 'served'
     ? [{ why: `To point clients to ${region}`, region, input: { datastore } }]
     : [];
 };

@@ -34,7 +34,7 @@ interface Facts {
   /** The codes behind the sentences of the outcome, which has none of its own. */
   readonly state?: Pick<RunState, 'stopped' | 'verification'>;
   /** Whether clients are served, according to what is known after the run. Shown if the run changed nothing. */
-  readonly service: Availability;
+  readonly availability: Availability;
   /** Whether clients were served at the run's last assessment, before it changed anything. */
   readonly before?: Availability | undefined;
   /** Where DNS leads its clients after the run has published. */
@@ -53,7 +53,7 @@ interface Facts {
  * cooldown in the other Regions.
  */
 export const outcomePage = (facts: Facts): Page => {
-  const { outcome, run, state, service, evidence, others = [], outage, dns } = facts;
+  const { outcome, run, state, availability, evidence, others = [], outage, dns } = facts;
   const { datastore, region } = outcome;
   const result = { ...outcome, stoppedBy: parseCause(state?.stopped).code };
   const isDone = outcome.outcome !== 'held' && outcome.outcome !== 'planned';
@@ -63,11 +63,11 @@ export const outcomePage = (facts: Facts): Page => {
     region,
     outage,
     clients: clientsLine(
-      isDone ? { state: 'served', detail: `${region} is the primary, and takes writes`, dns } : service,
+      isDone ? { state: 'served', detail: `${region} is the primary, and takes writes`, dns } : availability,
     ),
-    todo: (outcome.outcome !== 'separated' && dnsTodo(dns)) || todoOf(result, run, { service, evidence }),
+    todo: (outcome.outcome !== 'separated' && dnsTodo(dns)) || todoOf(result, run, { availability, evidence }),
     ...(isDone ? whatWasDone(facts) : whyNot(facts)),
-    requests: requestsOf(result, run, { service, evidence }),
+    requests: requestsOf(result, run, { availability, evidence }),
     commands: acknowledgement(outcome, { others, mode: run.mode }),
     execution: run.execution.id,
     about: about(outcome),
@@ -101,7 +101,7 @@ const whatWasDone = ({
 });
 
 /** The facts of a hold or a dry run. */
-const whyNot = ({ outcome, run, service, before, evidence }: Facts): Pick<Page, 'facts' | 'details'> => {
+const whyNot = ({ outcome, run, availability, before, evidence }: Facts): Pick<Page, 'facts' | 'details'> => {
   // People may have to decide about a failover, and need to know what it would lose.
   const isOpen = evidence && isHeldByEvidence(outcome) && run.mode !== 'switchover' && mayFailOver(evidence, before);
   const isUnconfirmed = outcome.objections.some(({ guard }) => guard === 'TooFewConfirmations');
@@ -110,7 +110,7 @@ const whyNot = ({ outcome, run, service, before, evidence }: Facts): Pick<Page, 
       ...verdictOf(outcome),
       ...(isOpen ? [...riskLines(evidence), ...lossLines(evidence)] : []),
       ...byPeople(outcome),
-      ...(evidence && outcome.outcome === 'planned' ? situationLines(situationIn(evidence, service)) : []),
+      ...(evidence && outcome.outcome === 'planned' ? situationLines(situationIn(evidence, availability)) : []),
       ...(outcome.readiness ?? []).map(describeFinding),
     ],
     details: [

@@ -27,7 +27,7 @@ import type { Page } from './page.ts';
 import { promotionCommand } from './run-failed.ts';
 
 interface UnservedFacts extends OutageFacts {
-  readonly service: Availability;
+  readonly availability: Availability;
   readonly decision: Decision;
   readonly evidence: Evidence;
   /** When people declined the last request for approval. */
@@ -40,16 +40,16 @@ interface UnservedFacts extends OutageFacts {
 
 /** Nothing shows that clients are served, and no Region is promoted without people. */
 export const unservedPage = (facts: UnservedFacts): Page => {
-  const { datastore, region, outage, service, decision, evidence, declinedAt, isAlone = false, unread } = facts;
+  const { datastore, region, outage, availability, decision, evidence, declinedAt, isAlone = false, unread } = facts;
   const isPrimary = evidence.roles.here === 'PRIMARY';
-  const instead = insteadOfFailover(evidence, service);
+  const instead = insteadOfFailover(evidence, availability);
   const objections = decision.objections.filter(({ guard }) => isAssessed(guard, evidence));
   // People may be asked in spite of missing confirmations, so these alone do not explain why nothing happens.
   const isHeld = isPrimary || objections.some(({ guard }) => guard !== 'TooFewConfirmations');
   const [first = 'Holds', ...others] = objections.map(({ guard }) => guard);
   const override = overrideOf({ datastore, decision: { ...decision, objections }, evidence });
-  const page = { kind: 'held', datastore, region, outage, clients: clientsLine(service) } as const;
-  if (isFull(service.refusal) && instead)
+  const page = { kind: 'held', datastore, region, outage, clients: clientsLine(availability) } as const;
+  if (isFull(availability.refusal) && instead)
     return { ...page, todo: instead, facts: roleLines(evidence), about: ['CacheFull'] };
   return {
     ...page,
@@ -110,7 +110,7 @@ const whyNothing = (outage: string, declinedAt: string | undefined): string =>
 /** A change that lasts longer may never end while the primary is lost. */
 const usualChangeMs = 10 * minuteMs;
 
-const whatToDecide = ({ region, evidence, service, isAlone, unread }: UnservedFacts): string => {
+const whatToDecide = ({ region, evidence, availability, isAlone, unread }: UnservedFacts): string => {
   const { roles, change } = evidence;
   const { here, disagree } = roles;
   if (evidence.separated === region)
@@ -120,14 +120,14 @@ const whatToDecide = ({ region, evidence, service, isAlone, unread }: UnservedFa
   const deferral = deferToPreferred(evidence);
   if (deferral !== undefined) return deferral;
   if (here !== 'PRIMARY' && change && evidence.readAt - change.since < usualChangeMs) return waitForChange;
-  if (here !== 'PRIMARY' && unread !== undefined && service.state === 'unknown') return askClients(region);
+  if (here !== 'PRIMARY' && unread !== undefined && availability.state === 'unknown') return askClients(region);
   if (here !== 'PRIMARY') return decideOn(region);
   if (hasNoOther(evidence))
     return `Repair the cluster in ${region}: there is no other Region that could take over. New nodes start empty.`;
   if (change)
     return `Wait: the Global Datastore is changing.${isAlone ? '' : ' If clients cannot wait, start a failover in another Region.'}`;
   if (disagree.length > 0) return 'Find out first which Region is the primary. Another Region may serve clients.';
-  if (service.state === 'unknown') return askClients(region);
+  if (availability.state === 'unknown') return askClients(region);
   return isAlone
     ? `Check first for a page from another Region: ${region} may be cut off, and another may take over. If not, repair the cluster in ${region}.`
     : `Repair the cluster in ${region}, or fail over to another Region. If that Region asks for approval, answer it; if not, start a run there.`;
@@ -149,13 +149,13 @@ interface Facts extends Assessed {
 export const blindPage = (facts: Facts): Page => {
   const { datastore, region, situation, evidence, failure, settings } = facts;
   const isSecondary = evidence.roles.here === 'SECONDARY';
-  const instead = insteadOfFailover(evidence, situation.service);
+  const instead = insteadOfFailover(evidence, situation.availability);
   return {
     kind: 'failed',
     datastore,
     region,
     headline: 'nothing here can fail over',
-    clients: clientsLine(situation.service),
+    clients: clientsLine(situation.availability),
     todo: isSecondary ? (instead ?? byHand(facts)) : `Check the cluster in ${region}, and repair the failure below.`,
     facts: [
       `Reconcile has failed since ${timeOf(failure.since)}. Until it works, ${region} promotes and publishes nothing.`,
@@ -179,8 +179,8 @@ export const blindPage = (facts: Facts): Page => {
 };
 
 /** The advice of a secondary that cannot act. It may not even know whether the primary is lost. */
-const byHand = ({ evidence, situation: { name, service } }: Assessed): string => {
-  if (service.state === 'unknown')
+const byHand = ({ evidence, situation: { name, availability } }: Assessed): string => {
+  if (availability.state === 'unknown')
     return 'Find out first whether clients can write. Fail over by hand only if the primary is lost.';
   if (name === 'unpublished')
     return `Point clients to ${evidence.roles.primary} by hand if they cannot wait: it has taken over.`;

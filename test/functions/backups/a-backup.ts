@@ -28,7 +28,7 @@ export const aRestoration = (more: Partial<Restoration> = {}): Restoration => ({
 /** The parameter at home, which ElastiCache contradicts. */
 export const aDoubt = {
   region: home,
-  record: {
+  parameter: {
     datastore: 'catalog',
     epoch: { counter: 1, region: home },
     primaryRegion: home,

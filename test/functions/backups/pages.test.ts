@@ -24,7 +24,7 @@ const ending = (restore: Partial<Restoration>, state: Omit<RestoreState, 'restor
     config: { ...config, backups: { catalog: cache } },
   });
 };
-const published = (...degraded: string[]) => ({ published: { record: aDoubt.record, degraded } });
+const published = (...degraded: string[]) => ({ published: { record: aDoubt.parameter, degraded } });
 const failing = (name: string, Cause = 'why') => ({ error: { Error: name, Cause } });
 const checked = (more: object) => ({ cluster: { isOver: true, detail: 'd', keys: 10, ...more } });
 const measured = { rtoSeconds: 600, rpoSeconds: 7200, isDataProven: true };

@@ -1,12 +1,12 @@
 import { expect, test } from '@jest/globals';
-import { judgeRecord, misleadingOf } from '../../../functions/backups/trust.ts';
+import { judgeParameter, misleadingOf } from '../../../functions/backups/trust.ts';
 import { aDoubt, answered, away, catalog, denied, home } from './a-backup.ts';
 
-const { record } = aDoubt;
+const { parameter } = aDoubt;
 const cluster = answered({ status: 'available', cluster: false, primary: 'host', port: 6379, shards: [], nodes: [] });
 const absent = { ...denied, code: 'ReplicationGroupNotFoundFault' };
-const other = answered({ ...record, primary: 'other' });
-const published = (own: unknown, copy: unknown = answered(record)) => ({
+const other = answered({ ...parameter, primary: 'other' });
+const published = (own: unknown, copy: unknown = answered(parameter)) => ({
   published: new Map([
     [home, own],
     [away, copy],
@@ -16,25 +16,25 @@ const published = (own: unknown, copy: unknown = answered(record)) => ({
 test.each([
   ['confirmed', {}],
   ['confirmed', published({ ...denied, garbled: true })],
-  ['confirmed', { ...published(other), earlier: [record] }],
+  ['confirmed', { ...published(other), earlier: [parameter] }],
   ['disowned', published(other)],
   ['unknown', published(denied)],
   ['unknown', { member: undefined }],
   ['unknown', { member: denied }],
-  ['unknown', { member: absent, ...published(answered(record), answered(undefined)) }],
-  ['refuted', { member: absent, ...published(answered(record), other) }],
+  ['unknown', { member: absent, ...published(answered(parameter), answered(undefined)) }],
+  ['refuted', { member: absent, ...published(answered(parameter), other) }],
   ['refuted', { cache: { ...catalog, replicationGroups: {} } }],
   ['refuted', { cache: { ...catalog, access: { tls: true } } }],
   ['refuted', { member: answered({ ...cluster.value, primary: 'other' }) }],
 ])('a parameter is %s (%#)', (verdict, sources) => {
-  const usual = { cache: catalog, earlier: [], member: cluster, ...published(answered(record)) };
-  expect(judgeRecord(record, { ...usual, ...sources } as never).verdict).toBe(verdict);
+  const usual = { cache: catalog, earlier: [], member: cluster, ...published(answered(parameter)) };
+  expect(judgeParameter(parameter, { ...usual, ...sources } as never).verdict).toBe(verdict);
 });
 
 test('a wrong parameter misleads clients until a higher one replaces it', () => {
   const higher = {
     region: away,
-    record: { ...record, epoch: { counter: 2, region: home } },
+    parameter: { ...parameter, epoch: { counter: 2, region: home } },
     verdict: 'confirmed',
   } as const;
   expect([misleadingOf([aDoubt]), misleadingOf([aDoubt, higher])]).toEqual([aDoubt, undefined]);

@@ -3,7 +3,7 @@ import type { GameDayState } from '../../../functions/contract/game-day.ts';
 import type { Guard } from '../../../functions/contract/request.ts';
 import { moveOf } from '../../../functions/game-day/move.ts';
 import { gameDayPage } from '../../../functions/game-day/page.ts';
-import { rehearsed, reportOf, shownBy } from '../../../functions/game-day/verdict.ts';
+import { rehearsalsPassed, rehearsed, reportOf } from '../../../functions/game-day/verdict.ts';
 import { ago, east, instant, now, west } from '../../support/sessions.ts';
 
 const run = 'arn:aws:states:us-west-2:111122223333:execution:failover:a-run';
@@ -147,5 +147,5 @@ test.each<[verdict: string, what: string, state: Partial<GameDayState>, shown: s
 ])('a game day is %s if it %s, and counts only for what it showed', (verdict, _, state, shown) => {
   const report = reported(state);
   expect([report.verdict, report.requestedBy]).toEqual([verdict, state.day?.requestedBy]);
-  expect(shownBy(report, { ...passed, ...state })).toEqual(shown);
+  expect(rehearsalsPassed(report, { ...passed, ...state })).toEqual(shown);
 });

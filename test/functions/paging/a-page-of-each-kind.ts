@@ -46,7 +46,7 @@ const ended = (
       ...{ ...at, outcome: 'lossy', reason: 'every shard takes writes' },
       ...{ degraded: [], objections: [], closedAt: instant(now), ...parts },
     },
-    ...{ run: aRun(run), service: served, others: [east] },
+    ...{ run: aRun(run), availability: served, others: [east] },
     outage: run.trigger === undefined ? inOutage.outage : undefined,
   });
 const promoted = { epoch: { counter: 2, region: west }, promotedAt: instant(now), rtoMs: 31_000, rpoBoundMs: 800 };
@@ -108,13 +108,13 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
     ),
     'a question that is still open': noted(
       'question',
-      reminderPage({ ...inOutage, service: unserved, question: request }),
+      reminderPage({ ...inOutage, availability: unserved, question: request }),
     ),
   },
   failedOver: {
     'a failover': noted('over', ended(promoted)),
     'a failover that Reconcile finished': finishedPage({ name: datastore, here: west }, intent(2)),
-    'the old primary that follows': followsPage({ ...inOutage, service: served, old: east }),
+    'the old primary that follows': followsPage({ ...inOutage, availability: served, old: east }),
   },
   degraded: {
     'a failover that left something': noted(
@@ -140,12 +140,12 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
   held: {
     'an outage that people must decide on': noted(
       'held:DataUnknown',
-      unservedPage({ ...inOutage, ...unclear, service: unserved }),
+      unservedPage({ ...inOutage, ...unclear, availability: unserved }),
     ),
     'a promotion that is under way': noted(
       'held:ChangeInProgress',
       unservedPage({
-        ...{ ...inOutage, service: unserved },
+        ...{ ...inOutage, availability: unserved },
         ...assessmentOf({ change: { status: 'modifying', since: ago(90), calledAt: ago(100) } }),
       }),
     ),
@@ -184,26 +184,26 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
       ...at,
       reason: 'RecordConflict',
       detail: 'it names another host',
-      service: served,
+      availability: served,
     }),
     'a parameter that does not follow': differencePage({
       ...{ ...at, reason: 'NotFollowing', detail: 'the parameter in us-east-1 still points to us-east-1' },
-      service: { ...served, misled: [east] },
+      availability: { ...served, misled: [east] },
     }),
     'a warning': differencePage({
       ...at,
       reason: 'NotRedundant',
       detail: 'it has one node',
-      service: served,
+      availability: served,
       isReminder: true,
     }),
   },
   over: {
-    'an outage that is over': noted('over', overPage({ ...inOutage, service: served, until: instant(now) })),
+    'an outage that is over': noted('over', overPage({ ...inOutage, availability: served, until: instant(now) })),
     'an outage that ended under another primary, and left a difference': noted(
       'over',
       overPage({
-        ...{ ...inOutage, service: served, until: instant(now), remains: 'NotAMember' },
+        ...{ ...inOutage, availability: served, until: instant(now), remains: 'NotAMember' },
         moved: { to: west, at: instant(ago(60)) },
       }),
     ),
@@ -211,8 +211,8 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
       'over',
       helpPage({ ...failure, servedSince: instant(ago(60)) }),
     ),
-    'an emptied cache': emptiedPage({ ...at, service: served, at: now, shards: ['0'], of: 1 }),
-    'a difference that is over': settledPage({ ...at, service: served, reasons: ['RecordConflict'] }),
+    'an emptied cache': emptiedPage({ ...at, availability: served, at: now, shards: ['0'], of: 1 }),
+    'a difference that is over': settledPage({ ...at, availability: served, reasons: ['RecordConflict'] }),
   },
   test: { 'a test': testPage({ region: west, by: 'ada', now: new Date(now) }) },
 };

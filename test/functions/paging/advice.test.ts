@@ -118,23 +118,23 @@ const holds: [what: string, Ended, Pick<Run, 'mode' | 'trigger'>, Availability['
   ['another run took the claim', heldBy('DataUnknown', { heldBy: 'ClaimLost' }), manual, 'unserved', []],
 ];
 test.each(holds)('the page of a hold offers only what helps if %s', (...[, outcome, run, state, modes]) => {
-  expect(modesOf(requestsOf(outcome, run, { service: clients(state), evidence: undefined }))).toEqual(modes);
+  expect(modesOf(requestsOf(outcome, run, { availability: clients(state), evidence: undefined }))).toEqual(modes);
 });
 
 test('each of these holds has its own advice', () => {
   expectDistinct(
-    holds.map(([, outcome, run, state]) => todoOf(outcome, run, { service: clients(state), evidence: undefined })),
+    holds.map(([, outcome, run, state]) => todoOf(outcome, run, { availability: clients(state), evidence: undefined })),
   );
 });
 
 test('a primary that serves nobody gets its own advice for each cause, and no request to fail over to itself', () => {
   const roles: Evidence['roles'] = { primary: west, here: 'PRIMARY', disagree: [] };
-  const unserved = (parts: Partial<Evidence>, { isAlone = false, service = clients('unserved') } = {}): Page =>
+  const unserved = (parts: Partial<Evidence>, { isAlone = false, availability = clients('unserved') } = {}): Page =>
     unservedPage({
       datastore: 'sessions',
       region: west,
       outage: instant(ago(120)),
-      service,
+      availability,
       isAlone,
       ...assessmentOf({ roles, ...parts }),
     });
@@ -142,7 +142,7 @@ test('a primary that serves nobody gets its own advice for each cause, and no re
   const pages = [
     unserved({}),
     unserved({}, { isAlone: true }),
-    unserved({}, { service: clients('unknown') }),
+    unserved({}, { availability: clients('unknown') }),
     unserved({ change }),
     unserved({ change }, { isAlone: true }),
     unserved({ change: { ...change, status: 'primary-only' } }),

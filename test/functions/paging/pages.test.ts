@@ -40,7 +40,7 @@ const outcomeWith = (parts: Partial<Outcome>): Outcome => ({
   ...parts,
 });
 const ended = (parts: Partial<Outcome>, others?: string[], state?: Partial<RunState>): Message =>
-  renderPage(outcomePage({ outcome: outcomeWith(parts), run: aRun(), state, service: unserved, others, outage }));
+  renderPage(outcomePage({ outcome: outcomeWith(parts), run: aRun(), state, availability: unserved, others, outage }));
 const caught = ({ name, message }: Error) => ({ Error: name, Cause: JSON.stringify({ errorMessage: message }) });
 const help = (parts: Partial<Parameters<typeof helpPage>[0]> = {}): Message =>
   renderPage(
@@ -57,7 +57,7 @@ const help = (parts: Partial<Parameters<typeof helpPage>[0]> = {}): Message =>
     }),
   );
 const difference = (reason: string, detail = 'd'): Message =>
-  renderPage(differencePage({ datastore, region: west, reason, detail, service: served }));
+  renderPage(differencePage({ datastore, region: west, reason, detail, availability: served }));
 const ask = (
   facts: Partial<Evidence>,
   { action = 'promote' as 'promote' | 'separate', detail = undefined as string | undefined, run = aRun() } = {},
@@ -113,7 +113,7 @@ test.each<[what: string, page: ReturnType<typeof ask>, facts: string[]]>([
 /** The two pages on which people decide about a failover: the question, and the hold of a run. */
 const decisions = (facts: Partial<Evidence>, run = aRun()): string[] => {
   const outcome = outcomeWith({ outcome: 'held', overrideWith: { datastore } });
-  const held = outcomePage({ outcome, run, service: unserved, evidence: assessmentOf(facts).evidence });
+  const held = outcomePage({ outcome, run, availability: unserved, evidence: assessmentOf(facts).evidence });
   return [ask(facts, { run }).body, renderPage(held).body];
 };
 
@@ -319,7 +319,7 @@ test('the page of a separated datastore leads to the rebuild steps, and offers n
 
 test('during an outage, people are told to wait for a change, and a primary does not read what it would lose', () => {
   const page = (parts: Partial<Evidence>): string =>
-    renderPage(unservedPage({ ...facts, ...assessmentOf(parts), service: unserved })).body;
+    renderPage(unservedPage({ ...facts, ...assessmentOf(parts), availability: unserved })).body;
   expect(page({ change: { status: 'modifying', since: now } })).toMatch(/Wait some minutes.*Expected loss/s);
   expect(page({ change: { status: 'modifying', since: now - 3_600_000 } })).toContain('Decide whether to fail over');
   const roles: Evidence['roles'] = { here: 'PRIMARY', primary: west, disagree: [] };
@@ -331,7 +331,7 @@ test('during an outage, people are told to wait for a change, and a primary does
 
 test('a Region that cannot read its own role weighs no promotion of itself', () => {
   const seen = assessmentOf({ roles: { here: 'unknown', disagree: [] }, preferred: east });
-  const { body } = renderPage(unservedPage({ ...facts, ...seen, service: unserved }));
+  const { body } = renderPage(unservedPage({ ...facts, ...seen, availability: unserved }));
   expect(body).toContain('us-west-2 cannot read its own role');
   expect(body).not.toMatch(/Fail over to|NotPreferred|Expected loss/);
 });
@@ -345,7 +345,7 @@ test.each<[advice: string, state: Availability['state'], preferred: string, publ
   'a Region in which Reconcile fails says "%s" (%s, %s preferred, %s published)',
   (advice, ...[state, preferred, published]) => {
     const { evidence } = assessmentOf({ preferred });
-    const situation = situationOf({ evidence, published, service: { state, detail: 'd' } });
+    const situation = situationOf({ evidence, published, availability: { state, detail: 'd' } });
     const failure = { since: outage, reason: 'InternalServerError', detail: 'd' };
     expect(blindPage({ ...facts, evidence, situation, failure, settings: sessions }).todo).toContain(advice);
   },
@@ -353,14 +353,15 @@ test.each<[advice: string, state: Availability['state'], preferred: string, publ
 
 test('a request that nobody approved is not offered again while clients are served', () => {
   const outcome = outcomeWith({ outcome: 'held', heldBy: 'Unanswered', overrideWith: { datastore } });
-  const page = (service: Availability) => outcomePage({ outcome, run: byHand, service });
+  const page = (availability: Availability) => outcomePage({ outcome, run: byHand, availability });
   expect(page(served)).toMatchObject({ todo: expect.stringMatching(/^Nothing to do/), requests: [] });
   expect(page(unserved).requests).toHaveLength(1);
 });
 
 test('a switchover that an outage holds offers the failover', () => {
   const outcome = outcomeWith({ outcome: 'held', objections: [{ guard: 'OutageInProgress', reason: 'r' }] });
-  const page = (service: Availability) => outcomePage({ outcome, run: aRun({ mode: 'switchover' }), service });
+  const page = (availability: Availability) =>
+    outcomePage({ outcome, run: aRun({ mode: 'switchover' }), availability });
   expect(page(unserved)).toMatchObject({
     todo: expect.stringMatching(/^Decide/),
     requests: [{ input: { datastore } }],
@@ -369,14 +370,14 @@ test('a switchover that an outage holds offers the failover', () => {
   // Clients cannot write during a colleague's promotion either.
   const objections = [...outcome.objections, { guard: 'ChangeInProgress', reason: 'r' } as const];
   const run = aRun({ mode: 'switchover' });
-  expect(outcomePage({ outcome: { ...outcome, objections }, run, service: unserved }).requests).toEqual([]);
+  expect(outcomePage({ outcome: { ...outcome, objections }, run, availability: unserved }).requests).toEqual([]);
 });
 
 test('without a confirmation, a page names no limit of the loss, and the risks of both choices', () => {
   const { decision, evidence } = assessmentOf();
-  const service = { state: 'unknown', detail: 'd' } as const;
+  const availability = { state: 'unknown', detail: 'd' } as const;
   const { body } = renderPage(
-    unservedPage({ ...facts, decision, evidence: { ...evidence, confirmations: [] }, service }),
+    unservedPage({ ...facts, decision, evidence: { ...evidence, confirmations: [] }, availability }),
   );
   expect(body).toMatch(/Risk of a failover.*\nRisk of waiting.*\nExpected loss: unknown/);
 });
@@ -386,7 +387,10 @@ test.each([
   ['Free memory', { faults: [] }, { refusal: 'OOM' }],
 ])('if a failover cannot help, a page says "%s" and offers none', (advice, target, cause) => {
   const { decision, evidence } = assessmentOf();
-  const known = { evidence: { ...evidence, target }, service: { state: 'unserved', detail: 'd', ...cause } as const };
+  const known = {
+    evidence: { ...evidence, target },
+    availability: { state: 'unserved', detail: 'd', ...cause } as const,
+  };
   const held = outcomeWith({ outcome: 'held', overrideWith: { datastore } });
   for (const { todo, requests = [] } of [
     unservedPage({ ...facts, decision, ...known }),

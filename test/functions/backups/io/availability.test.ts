@@ -5,14 +5,14 @@ import type { CallResult, MemberView } from '../../../../functions/ports.ts';
 
 const { catalog } = config.backups ?? {};
 if (!catalog) throw new Error('the demo names its cache catalog');
-const record = {
+const parameter = {
   ...{ datastore: 'catalog', epoch: { counter: 1, region: 'us-east-1' }, primaryRegion: 'us-east-1' },
   ...{ primary: 'catalog.example.com', port: 6379, tls: false },
 };
 const member: MemberView = {
   status: 'available',
   cluster: false,
-  primary: record.primary,
+  primary: parameter.primary,
   port: 6379,
   shards: [],
   nodes: [],
@@ -25,7 +25,7 @@ const seenFrom = async (
     wrote,
     refusal,
     api,
-    primary = record.primary,
+    primary = parameter.primary,
     cache = catalog,
   }: { wrote?: boolean; refusal?: string; api: CallResult<MemberView>; primary?: string; cache?: typeof catalog },
 ) => {
@@ -47,8 +47,9 @@ const seenFrom = async (
     journal: { readAddress: async () => 'catalog.example.com:6379' },
     topology: { readMember: async () => api },
   };
-  return (await cacheAvailability(ports as never, { here, name: 'catalog', cache, record: { ...record, primary } }))
-    .state;
+  return (
+    await cacheAvailability(ports as never, { here, name: 'catalog', cache, parameter: { ...parameter, primary } })
+  ).state;
 };
 const answers: CallResult<MemberView> = { outcome: 'answered', value: member };
 const dark: CallResult<MemberView> = { outcome: 'dark', detail: 'no answer' };
