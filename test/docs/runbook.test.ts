@@ -35,7 +35,7 @@ const sectionsUnder = (heading: string): ReadonlyMap<string, Readonly<Record<str
   );
 };
 const holds = sectionsUnder('Holds');
-const differences = sectionsUnder('Differences');
+const differences = new Map([...sectionsUnder('Differences'), ...sectionsUnder('Findings')]);
 const failures = sectionsUnder('Failures');
 const sentence = expect.stringMatching(/^.{5,}/);
 
