@@ -112,7 +112,8 @@ const isRegion = (part: unknown): boolean => schemaOf(part).pattern === z.toJSON
 
 const defaultOf = ({ schema, isRequired, statedDefault }: Setting): string => {
   if (isRequired) return 'required';
-  return schema.default === undefined ? (statedDefault ?? 'none') : `\`${statedDefault}\``;
+  const isLiteral = schema.default !== undefined || schema.type === 'boolean';
+  return isLiteral ? `\`${statedDefault}\`` : (statedDefault ?? 'none');
 };
 
 const rangeOf = ({ name, schema }: Setting): string => {

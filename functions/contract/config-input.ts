@@ -75,7 +75,7 @@ type DatastoreInput = {
   dns: 'none' | DnsInput;
   /**
    * Alarms of your application that go off when its clients fail. They are one confirmation of an outage, so they must
-   * never go off while the clients of any Region are served. Keep them in a Region without members.
+   * never go off while the clients of any Region can write. Keep them in a Region without members.
    * @default []
    */
   clientAlarms?: ClientAlarmInput[] | undefined;
@@ -128,14 +128,14 @@ type PolicyInput = {
   grace?: number | undefined;
   /**
    * The largest loss of writes that is accepted without asking people, in seconds. It covers the delay of replicated
-   * data, and the time for which the primary was seen to serve without replication. Choose what your application can
-   * afford to lose. The minimum is three checks of the `profile`, so that one failed check does not exceed it.
+   * data, and the time for which the primary was seen to take writes without replication. Choose what your application
+   * can afford to lose. The minimum is three checks of the `profile`, so that one failed check does not exceed it.
    * @default 180
    */
   lossLimit?: number | undefined;
   /**
    * How long after a failover no Region promotes automatically, in seconds. It keeps the primary from moving back and
-   * forth. Choose the time that people need to look at a failover: `gdf acknowledge` ends it early.
+   * forth. Choose the time that people need to review a failover: `gdf acknowledge` ends it early.
    * @default 3600
    */
   cooldown?: number | undefined;
@@ -262,9 +262,9 @@ type DnsInput = {
 
 /** A static name in front of the DNS record. docs/takeover.md explains it. */
 type TakeoverInput = {
-  /** The name for clients, in the same hosted zone. It must not exist yet. It usually leads to `record`. */
+  /** The name for clients, in the same hosted zone. It must not exist yet. It usually points to `record`. */
   name: string;
-  /** The refuge: the member Region that can turn `name` to itself. Choose the first of `preference`, never us-east-1. */
+  /** The refuge: the member Region that can point `name` to itself. Choose the first of `preference`, never us-east-1. */
   region: string;
   /** The primary endpoint of the refuge's cluster, or with cluster mode its configuration endpoint. Without the port. */
   endpoint: string;
@@ -365,7 +365,7 @@ type RestoreInput = {
   userGroups?: string[] | undefined;
   /** The ARN of your own KMS key in this Region, for encryption at rest. */
   kmsKey?: string | undefined;
-  /** The ARN of your own Lambda function in this Region, which fills the restored cache before clients are led to it. */
+  /** The ARN of your own Lambda function in this Region, which fills the restored cache before it is published. */
   warmUp?: string | undefined;
   /**
    * When restore tests start by themselves, in UTC, as a cron expression of EventBridge Scheduler. For example,
