@@ -103,6 +103,23 @@ export const cacheFollowsPage = ({
   ends: ['ALARM'],
 });
 
+/** `WatchCaches` has changed the DNS record of a cache that takes writes. A restore could not, or somebody edited it. */
+export const recordFollowsPage = ({
+  name,
+  here,
+  record,
+  endpoint,
+}: Pick<Seen, 'name' | 'here'> & { readonly record: string; readonly endpoint: string }): Page => ({
+  kind: 'over',
+  datastore: name,
+  region: here,
+  headline: 'the DNS record follows',
+  about: ['Restore a cache'],
+  clients: `Clients that read Parameter Store can write in ${here}. Clients of ${record} follow in about a minute.`,
+  todo: `If you pointed clients to the cluster by hand, point them to ${record} again.`,
+  facts: [`${record} now points to ${endpoint}.`],
+});
+
 /** A parameter that `WatchCaches` can neither confirm nor repair. */
 export interface Unconfirmed extends Pick<Seen, 'name' | 'cache' | 'here'> {
   readonly doubted: Doubted;
@@ -190,7 +207,8 @@ export const findingsPage = ({ name, region, reason, findings }: Found): Page =>
   const check = { why: 'To check again', region, machine: names.restore, input: { cache: name, dryRun: true } };
   return {
     ...page,
-    ...(isAboutRestore && { clients: `${page.clients} But a restore in ${region} would fail.`, requests: [check] }),
+    clients: `${page.clients} But ${isAboutRestore ? `a restore in ${region} would fail` : 'a cluster blocks the next restore test'}.`,
+    requests: isAboutRestore ? [check] : [],
     kind: 'difference',
     opens: trouble,
     headline: reason,

@@ -120,7 +120,7 @@ const clientsOf = (result: Result): string => {
   const { outcome, region, servedBy, reason, obstacles, degraded, error, follows, dns } = result;
   if (outcome === 'restored' || outcome === 'published')
     return degraded.length > 0
-      ? `Clients of the parameter can write in ${region}. Clients of the DNS record still use the old cluster.`
+      ? `Clients that read Parameter Store can write in ${region}. Clients of the DNS record still use the old cluster.`
       : `Clients are served by ${region}.`;
   if (outcome === 'held' && obstacles.length === 0) return `Clients were not moved: ${reason}.`;
   if (error?.Error === 'VerificationFailed')
@@ -128,7 +128,7 @@ const clientsOf = (result: Result): string => {
   if (follows !== undefined) return `Clients use the datastore ${follows}. A restore does not move them.`;
   if (areAnyStranded(dns))
     return outcome === 'failed'
-      ? `When the run began, clients of the parameter could write in ${servedBy}. Clients of the DNS record could not.`
+      ? `When the run began, clients that read Parameter Store could write in ${servedBy}. Clients of the DNS record could not.`
       : strandedLine({ detail: `${servedBy} takes writes` }, dns);
   if (outcome === 'failed')
     return servedBy === undefined
@@ -170,7 +170,7 @@ const factsOf = (result: Result): readonly string[] => {
     ...(keys === undefined ? [] : [`${id} holds ${keys} keys.`]),
     ...(endpoint === undefined ? [] : [`The parameter points to ${endpoint}.`]),
     ...degraded.map(
-      (each) => `Not done: ${ended(each)} It is tried again every minute. No page says when it has worked.`,
+      (each) => `Not done: ${ended(each)} It is tried again every minute. A page says when it has worked.`,
     ),
     ...notes,
   ];

@@ -1,29 +1,39 @@
-import type { Objection } from '../contract/evidence.ts';
-import { type Outcome, switchUnreadable } from '../contract/execution.ts';
+import type { Outcome } from '../contract/execution.ts';
 import type { Move } from '../contract/game-day.ts';
 import type { Guard } from '../contract/request.ts';
 import { minuteMs } from '../shared/time.ts';
+import type { InForce } from '../state/automation-switch.ts';
+
+interface Facts {
+  /** The move until this switchover ended. */
+  readonly before: Move;
+  /** The switch in the Region of the switchover, read after its end. */
+  readonly automation: InForce['automation'];
+}
 
 /** Whether a move of the primary is over after this switchover, or another one is started. */
-export const moveOf = (output: Partial<Outcome> | undefined, before: Move): Move => {
+export const moveOf = (output: Partial<Outcome> | undefined, { before, automation }: Facts): Move => {
   const { execution, attempt } = before;
   const { outcome, rtoMs, closedAt = '', objections = [], reason = 'the run failed: see its execution' } = output ?? {};
   // A switchover is held by its first objection.
-  const [cause] = objections;
+  const cause = objections[0]?.guard;
+  const isUnread = cause === 'RolesUnclear' || (cause === 'AutomationOff' && !isSwitchedOff(automation));
   const isMoved = outcome === 'lossless' || outcome === 'lossy';
   const isChanging = !isFinal(cause) && objections.some(({ guard }) => guard === 'ChangeInProgress');
   const { attempts, since } = before.changing ?? { attempts: 0, since: closedAt };
   const changing = isChanging ? { attempts: attempts + 1, since } : before.changing;
-  const mayPass = isChanging ? Date.parse(closedAt) - Date.parse(since) < maxChangeMs : isPassing(cause, before);
+  const mayPass = isChanging
+    ? Date.parse(closedAt) - Date.parse(since) < maxChangeMs
+    : isTemporary({ cause, isUnread }, before);
   const isTriedAgain = outcome === 'held' && mayPass;
-  const blind = (before.unread ?? 0) + (!isChanging && isUnread(cause) ? 1 : 0);
+  const unread = (before.unread ?? 0) + (!isChanging && isUnread ? 1 : 0);
   return {
     isOver: !isTriedAgain,
     execution,
     attempt,
     isMoved,
     detail: reason,
-    ...(blind > 0 && { unread: blind }),
+    ...(unread > 0 && { unread }),
     ...(changing && { changing }),
     ...(isMoved && { isLossless: outcome === 'lossless' }),
     ...(isMoved && output?.degraded?.length && { degraded: output.degraded }),
@@ -43,21 +53,26 @@ const final: readonly Guard[] = [
   'AutomationOff',
 ];
 
-/** Whether a run held because something could not be read. AWS may throttle calls for minutes. */
-const isUnread = (cause: Objection | undefined): boolean =>
-  cause?.guard === 'RolesUnclear' || (cause?.guard === 'AutomationOff' && cause.reason.startsWith(switchUnreadable));
+const isFinal = (cause: Guard | undefined): boolean => final.some((guard) => guard === cause);
 
-const isFinal = (cause: Objection | undefined): boolean => final.some((guard) => guard === cause?.guard);
+/** A run also holds as `AutomationOff` if it cannot read the switch. Only the switch itself tells the two apart. */
+const isSwitchedOff = (automation: Facts['automation']): boolean => automation === 'off' || automation === 'observe';
 
 /** After a promotion the Global Datastore stays `modifying` for minutes, and ElastiCache refuses another one. */
 const maxChangeMs = 15 * minuteMs;
 
+/** AWS may throttle reads for minutes. */
+const maxUnreadAttempts = 40;
+const maxOtherAttempts = 5;
+
 /**
- * Whether a run that held for a temporary reason is started again. Runs that held because something could not be read,
- * or for a change, do not count for the other reasons: after either, the Regions need some time to agree.
+ * Whether a run that held is started again. Attempts that met a change or a failed read do not count against the other
+ * causes, because the Regions need some time to agree after either.
  */
-const isPassing = (cause: Objection | undefined, { attempt, unread: blind = 0, changing }: Move): boolean => {
+const isTemporary = (
+  { cause, isUnread }: { readonly cause: Guard | undefined; readonly isUnread: boolean },
+  { attempt, unread = 0, changing }: Move,
+): boolean => {
   const others = attempt - (changing?.attempts ?? 0);
-  if (isUnread(cause)) return others < 40;
-  return !isFinal(cause) && others - blind < 5;
+  return isUnread ? others < maxUnreadAttempts : !isFinal(cause) && others - unread < maxOtherAttempts;
 };

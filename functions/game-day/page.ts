@@ -21,7 +21,7 @@ export const gameDayPage = ({ report, state, region }: Facts): Page => {
     region,
     headline: verdict,
     clients: clientsOf(state, report),
-    todo: todoOf(report, { isHome, isDegraded: state.movedHome?.degraded !== undefined }),
+    todo: todoOf(report, isHome),
     facts: [sentenceOf(reason), ...whatWentWrong(state)],
     details: criteria.map(
       ({ criterion, value = 'not measured', limit, passed }) =>
@@ -49,9 +49,7 @@ export const gameDayPage = ({ report, state, region }: Facts): Page => {
 const mayLeave = ({ alarm, movedAway, error }: GameDayState): boolean =>
   movedAway ? !movedAway.isOver : alarm?.isOver === true && error !== undefined;
 
-/**
- * What a move left undone, or why it did not succeed. Its run may have failed after the promotion, so the primary may be there nevertheless.
- */
+/** What a move left undone, or why it did not succeed. A run that failed may still have moved the primary. */
 const whatWentWrong = ({ day, movedAway, movedHome }: GameDayState): readonly string[] =>
   [
     { to: day.away, move: movedAway },
@@ -91,20 +89,16 @@ const clientsOf = (state: GameDayState, { primary, closedAt }: Pick<GameDayRepor
     : 'Whether clients can write was not checked: the primary was not moved, and nothing was changed.';
 };
 
-/** A game day writes only through the parameter. It knows of DNS what the move reported. */
+/** A game day writes only through the parameter. About DNS it knows only what the move reported. */
 const servedAfter = (move: Move | undefined, detail: string): string =>
   move?.degraded
-    ? `Clients of the parameter can write: ${detail}. Whether clients of DNS can is not known.`
+    ? `Clients that read Parameter Store can write: ${detail}. Whether clients of the DNS record can write is not known.`
     : `Clients are served: ${detail}.`;
 
-const todoOf = (
-  { verdict }: GameDayReport,
-  { isHome, isDegraded }: { isHome: boolean; isDegraded: boolean },
-): string => {
+const todoOf = ({ verdict }: GameDayReport, isHome: boolean): string => {
   if (verdict === 'held') return 'The game day did not start. Remove the cause below, and start it again.';
   if (!isHome)
     return 'Find out why the primary is not back in its home Region. Then move it there with the command below.';
-  if (isDegraded) return 'Check what the move home left undone, as listed below.';
   return verdict === 'failed'
     ? 'Repair what failed, as listed below. A real failover may have the same problem.'
     : 'Nothing to do.';

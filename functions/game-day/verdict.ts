@@ -28,15 +28,32 @@ type Criteria = NonNullable<Datastore['gameDays']>['criteria'];
 const measured = (ms: number | undefined): string | undefined => (ms === undefined ? undefined : inSeconds(ms));
 
 const moved = (name: string, move: Move | undefined, { outage }: Criteria): readonly Criterion[] => {
-  const loss = { true: 'none', false: 'possible' }[String(move?.isLossless)];
+  const { outageMs, isLossless, degraded } = { ...move };
+  const loss = isLossless ? 'none' : 'possible';
   return [
     {
       criterion: `clients wait while the primary moves ${name}`,
       limit: `${outage} s`,
-      value: measured(move?.outageMs),
-      passed: move?.outageMs !== undefined && move.outageMs <= outage * 1000,
+      value: measured(outageMs),
+      passed: outageMs !== undefined && outageMs <= outage * 1000,
     },
-    { criterion: `writes lost on the way ${name}`, limit: 'none', value: loss, passed: move?.isLossless === true },
+    {
+      criterion: `writes lost on the way ${name}`,
+      limit: 'none',
+      value: isLossless === undefined ? undefined : loss,
+      passed: isLossless === true,
+    },
+    // A real failover would leave the same undone, such as the change of the DNS record.
+    ...(degraded
+      ? [
+          {
+            criterion: `steps left undone on the way ${name}`,
+            limit: 'none',
+            value: `${degraded.length}`,
+            passed: false,
+          },
+        ]
+      : []),
   ];
 };
 
@@ -98,9 +115,9 @@ export const reportOf = (
     ...rest,
     ...(value !== undefined && { value }),
   }));
-  const failed = criteria.filter(({ passed }) => !passed);
-  const why = error ? describeCaught(error) : (failed[0]?.criterion ?? '');
-  return failed.length === 0 && !error
-    ? { ...base, verdict: 'passed', reason: 'every criterion was met', criteria }
-    : { ...base, verdict: 'failed', reason: error ? why : `not met: ${why}`, criteria };
+  if (error) return { ...base, verdict: 'failed', reason: describeCaught(error), criteria };
+  const failed = criteria.find(({ passed }) => !passed);
+  return failed
+    ? { ...base, verdict: 'failed', reason: `not met: ${failed.criterion}`, criteria }
+    : { ...base, verdict: 'passed', reason: 'every criterion was met', criteria };
 };

@@ -15,7 +15,17 @@ export type Trouble = (typeof outageTroubles)[number] | 'SEPARATE' | `DIFFERENCE
 export const outageTroubles = ['ALARM', 'APPROVE', 'HELD', 'HELP'] as const;
 
 /** The kinds of pages that need a person, even if no later page reports an end. */
-const waking: readonly PageKind[] = ['began', 'question', 'degraded', 'separated', 'failed', 'backup', 'difference'];
+const waking: readonly PageKind[] = [
+  'began',
+  'question',
+  'degraded',
+  'separated',
+  'failed',
+  'backup',
+  'difference',
+  'emptied',
+  'test',
+];
 
 /** The incidents that a page opens and resolves. Pure. */
 export const incidentsOf = (page: Page): Incidents => {

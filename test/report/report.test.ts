@@ -91,7 +91,7 @@ test('a failed change of the DNS record is a failed step, and its clients are to
   expect(json.happenings.filter(({ what }) => what.includes('DNS'))).toMatchObject([
     { what: 'The run cannot change the DNS record', detail: 'No answer came in time.', isFailed: true },
   ]);
-  expect(json.verdict.sentences[0]).toBe('Clients of the parameter could not write for about 46 s.');
+  expect(json.verdict.sentences[0]).toBe('Clients that read Parameter Store could not write for about 46 s.');
   expect(json.verdict.sentences.at(-1)).toContain('Its clients still had the old address');
   expect(html).not.toContain('smithy');
 });

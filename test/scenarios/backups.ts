@@ -1,6 +1,5 @@
 import type { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import { endpointNames } from '../../sandbox/aws/services/elasticache.ts';
-import type { Entry } from '../../sandbox/history.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
 import { minute, untilPaged } from './moves.ts';
 
@@ -54,7 +53,7 @@ export const backups: readonly Scenario[] = [
   {
     name: 'restore-in-the-other-region',
     about:
-      'The Region of a cache without a standby is lost: people restore its last backup in the other one, and clients follow. When that Region returns, SNS refuses its first pages, and Route 53 cannot be changed yet.',
+      'The Region of a cache without a standby is lost: people restore its last backup in the other one, and clients follow. When that Region returns, SNS refuses its first pages, and Route 53 cannot be changed yet. A page says when the DNS record follows.',
     shape: 'backups',
     play: async (stage) => {
       await backUp(stage);
@@ -70,11 +69,7 @@ export const backups: readonly Scenario[] = [
       mend();
       await untilPaged(stage, 'clients use us-west-2');
       stage.network.route53('up');
-      const leadsAway = ({ kind, name, detail }: Entry): boolean =>
-        kind === 'effect' &&
-        name === 'route53:ChangeResourceRecordSets' &&
-        JSON.stringify(detail).includes('catalog-usw2');
-      await stage.next('the DNS record to follow', leadsAway, { within: 5 * minute });
+      await untilPaged(stage, 'OK: catalog in us-west-2: the DNS record follows', 5 * minute);
       await stage.advance(5 * minute);
     },
     expect: { pages: ['RESTORED: catalog in us-west-2', 'clients use us-west-2'] },

@@ -23,7 +23,7 @@ export const news: readonly Scenario[] = [
       stage.caches.restart(stage.primary);
       await pagedOnce(stage, 'the cache came back empty', 5 * minute);
     },
-    expect: { promotions: 0 },
+    expect: { promotions: 0, pages: ['DATA LOST: sessions in us-east-1'] },
   },
   {
     name: 'one-of-two-standbys-away',

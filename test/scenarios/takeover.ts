@@ -105,9 +105,9 @@ const rows: readonly Scenario[] = [
       promotions: 1,
       primary: refuge,
       pages: [
-        `Clients of the parameter can write: ${refuge} is the primary, and takes writes. Clients of ${name} follow in about a minute. Clients of ${record} cannot write to the primary`,
+        `Clients that read Parameter Store can write: ${refuge} is the primary, and takes writes. Clients of ${name} follow in about a minute. Clients of ${record} cannot write to the primary`,
         `If any client still uses ${record}, point it to ${name}.`,
-        `Clients of the parameter and of ${name} can write`,
+        `Clients that read Parameter Store or use ${name} can write`,
       ],
     },
   },
@@ -122,7 +122,7 @@ const rows: readonly Scenario[] = [
       await untilNameLeadsTo(stage, home, minute);
       await holds(stage, calm(home), minute);
     },
-    expect: { promotions: 2, primary: home, pages: [`Clients of the parameter and of ${record} can write`] },
+    expect: { promotions: 2, primary: home, pages: [`Clients that read Parameter Store or use ${record} can write`] },
   },
   {
     name: 'takeover-by-no-stale-refuge',

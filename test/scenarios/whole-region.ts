@@ -26,7 +26,8 @@ export const wholeRegion: readonly Scenario[] = [
       await stage.people.putParameter(west, '/failover/carts/switch', undefined);
 
       const session = killedWhen(stage.session, () => promotionsOf(stage) > 0);
-      await evacuate(session, { from: east, names: [] }, recordedDialogue()).catch(() => {});
+      const end = await evacuate(session, { from: east, names: [] }, recordedDialogue()).catch((error) => error);
+      if (end !== killed) throw new Error(`gdf was to be killed, and ended with ${end}`, { cause: end });
       await expectEvacuation(stage, {
         status: 0,
         says: [
@@ -119,11 +120,13 @@ const compare = (status: number, text: string, expected: Expected): void => {
     throw new Error(`gdf ended with ${status}, and was to say ${missing.join(' and ') || 'no more'}:\n${text}`);
 };
 
+const killed = new Error('killed');
+
 /** A gdf that ends at its next wait once the condition holds. */
 const killedWhen = (session: Session, isKilled: () => boolean): Session => ({
   ...session,
   world: (...given) => {
-    if (isKilled()) throw new Error('killed');
+    if (isKilled()) throw killed;
     return session.world(...given);
   },
 });

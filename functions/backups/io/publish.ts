@@ -2,6 +2,7 @@ import type { BackedUpCache } from '../../contract/backups.ts';
 import { groupIdIn } from '../../contract/config-regions.ts';
 import type { Epoch } from '../../contract/epoch.ts';
 import { PublicationFailed, RecordConflict } from '../../contract/errors.ts';
+import type { DnsUpdated } from '../../contract/execution.ts';
 import { names } from '../../contract/names.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
@@ -106,14 +107,14 @@ export const changeOwnRecord = async (
   ports: Pick<Ports, 'parameters' | 'records'>,
   { here, name, cache }: Pick<Subject, 'here' | 'name' | 'cache'>,
   parameter: PublishedEndpoint,
-): Promise<void> => {
+): Promise<DnsUpdated> => {
   const known = await earlierHosts(ports, here, name);
-  await changeDnsRecord(ports, { datastore: cache, parameter, known }).catch(async (error: unknown) => {
+  return changeDnsRecord(ports, { datastore: cache, parameter, known }).catch(async (error: unknown) => {
     if (!(error instanceof RecordConflict) || cache.dns === 'none') throw error;
     const sets = await ports.records.read(cache.dns.zone, cache.dns.record);
     const own = sets.flatMap(({ values }) => values).filter((host) => isHostOf(cache, host));
     if (own.length === 0) throw error;
-    await changeDnsRecord(ports, { datastore: cache, parameter, known: own });
+    return changeDnsRecord(ports, { datastore: cache, parameter, known: own });
   });
 };
 

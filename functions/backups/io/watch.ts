@@ -3,12 +3,14 @@ import type { BackedUpCache } from '../../contract/backups.ts';
 import { groupIdIn } from '../../contract/config-regions.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
+import { renderPage } from '../../paging/pages/page.ts';
 import type { MemberView } from '../../ports.ts';
 import { publishParameter } from '../../publication/io/parameter.ts';
 import { failureKindOf, valueIfAnswered } from '../../shared/call-result.ts';
 import { compareEpochs } from '../../state/epoch.ts';
 import type { PublishedResult } from '../../state/observation.ts';
 import { samePublished, targetOf } from '../../state/published-parameter.ts';
+import { recordFollowsPage } from '../cache-pages.ts';
 import { isUsable } from '../catalog.ts';
 import type { Doubted, Judged } from '../trust.ts';
 import { believedOf, isAbsent, isContradicted, isOriginal } from '../trust.ts';
@@ -118,24 +120,24 @@ const publish = async (
 };
 
 /**
- * Corrects the DNS record if this network sees that the record leads elsewhere. Only the Region to which the record
- * should lead does so. Route 53's control plane may be dark for as long as a Region is. Then this pass does not
- * fail, and the next one tries again.
+ * Corrects the DNS record if it resolves to another host here, and pages that it did. Only the Region of the published
+ * cluster does so. Route 53's control plane may be down for as long as a Region is: then the next pass tries again.
  */
 const followRecord = async (
   ports: WatchPorts,
-  { here, name: datastore, cache }: WatchedCache,
-  {
-    parameter,
-    availability: { name },
-  }: { readonly parameter: PublishedEndpoint; readonly availability: CacheAvailability },
+  watched: WatchedCache,
+  { parameter, availability }: { readonly parameter: PublishedEndpoint; readonly availability: CacheAvailability },
 ): Promise<void> => {
-  const isRight = name === undefined || name.outcome === 'unknown' || name.cname === targetOf(parameter);
-  if (parameter.primaryRegion !== here || isRight) return;
-  try {
-    await changeOwnRecord(ports, { here, name: datastore, cache }, parameter);
-  } catch (error) {
+  const { name: resolved } = availability;
+  const endpoint = targetOf(parameter);
+  if (parameter.primaryRegion !== watched.here || !resolved) return;
+  if (resolved.outcome === 'unknown' || resolved.cname === endpoint) return;
+  const change = await changeOwnRecord(ports, watched, parameter).catch((error: unknown) => {
     if (failureKindOf(error) !== 'dark') throw error;
-    ports.log.warn('the DNS record could not be changed', { name: datastore, reason: String(error) });
-  }
+    ports.log.warn('the DNS record could not be changed', { name: watched.name, reason: String(error) });
+  });
+  // The first deployment creates the record, and nobody waits for that.
+  const isFirst = resolved.cname === undefined && parameter.epoch.counter === 1;
+  if (change?.outcome !== 'changed' || isFirst || availability.state !== 'served') return;
+  await ports.pager.page(renderPage(recordFollowsPage({ ...watched, record: resolved.name, endpoint })));
 };

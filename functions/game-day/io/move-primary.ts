@@ -1,13 +1,21 @@
+import type { Config } from '../../contract/config.ts';
 import { Outcome } from '../../contract/execution.ts';
 import type { GameDay, Move } from '../../contract/game-day.ts';
+import { names } from '../../contract/names.ts';
+import { parseJson } from '../../contract/parse-json.ts';
 import type { Region } from '../../contract/region.ts';
 import { gameDayRequester } from '../../contract/request.ts';
 import type { Ports } from '../../ports.ts';
 import { timeOf } from '../../shared/time.ts';
+import { automationInForce } from '../../state/automation-switch.ts';
+import { datastoreOf } from '../../state/observation.ts';
 import { canonical } from '../../state/published-parameter.ts';
 import { moveOf } from '../move.ts';
 
+export type MovePorts = Pick<Ports, 'clock' | 'parameters' | 'rehearsal'>;
+
 interface Wanted {
+  readonly config: Config;
   readonly day: GameDay;
   readonly from: Region;
   readonly to: Region;
@@ -19,10 +27,9 @@ interface Wanted {
  * Starts a switchover in the Region that takes over, or reads its result. If the switchover held for a reason that may
  * pass, it is started again under a new name. May be retried, because an execution's name starts only one execution.
  */
-export const movePrimary = async (
-  { clock, rehearsal }: Pick<Ports, 'clock' | 'rehearsal'>,
-  { day, from, to, before }: Wanted,
-): Promise<Move> => {
+export const movePrimary = async (ports: MovePorts, wanted: Wanted): Promise<Move> => {
+  const { clock, rehearsal } = ports;
+  const { day, from, to, before } = wanted;
   if (clock.now().getTime() > Date.parse(day.endsAt))
     return {
       ...(before ?? { execution: '', attempt: 0 }),
@@ -32,7 +39,7 @@ export const movePrimary = async (
   const end = before?.execution ? await rehearsal.endOf(before.execution) : undefined;
   if (before?.execution && !end) return before;
   const attempt = (before?.attempt ?? 0) + 1;
-  const move = before && end && moveOf(outcomeIn(end.output), before);
+  const move = before && end && moveOf(outcomeIn(end.output), { before, automation: await readSwitch(ports, wanted) });
   if (move?.isOver) return move;
   const input = {
     datastore: day.datastore,
@@ -46,12 +53,10 @@ export const movePrimary = async (
   return { isOver: false, execution, attempt, ...(unread && { unread }), ...(changing && { changing }) };
 };
 
-const outcomeIn = (output: string | undefined): Partial<Outcome> | undefined => {
-  try {
-    return Outcome.partial()
-      .loose()
-      .safeParse(JSON.parse(output ?? '')).data;
-  } catch {
-    return undefined;
-  }
+const outcomeIn = (output: string | undefined): Partial<Outcome> | undefined =>
+  Outcome.partial().loose().safeParse(parseJson(output)).data;
+
+const readSwitch = async ({ clock, parameters }: MovePorts, { config, day: { datastore }, to }: Wanted) => {
+  const read = await parameters.read(to, names.switchParameter(datastore));
+  return automationInForce(datastoreOf(config, datastore).policy.automation, { read, now: clock.now() }).automation;
 };

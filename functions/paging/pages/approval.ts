@@ -144,8 +144,8 @@ const secondPerson = ({ run, request }: Facts): string[] =>
 
 /** An approval allows the expected loss, and what the policy accepts without asking. */
 const allowedLoss = ({ request: { asked }, assessment }: Facts): string => {
-  if (asked.lossBoundMs === 'unknown') return 'Your approval allows a loss of any size.';
-  const expectedMs = reportedLoss(assessment.evidence) ?? 0;
+  const expectedMs = reportedLoss(assessment.evidence);
+  if (asked.lossBoundMs === 'unknown' || expectedMs === undefined) return 'Your approval allows a loss of any size.';
   const [expected, limit] = [Math.ceil(expectedMs / 1000), Math.round((asked.lossBoundMs - expectedMs) / 1000)];
   return `Your approval allows a loss of at most ${inSeconds(asked.lossBoundMs)}: ${expected} s expected + ${limit} s lossLimit.`;
 };

@@ -15,6 +15,7 @@ import { nameOf, reasonIn } from '../repeat.ts';
 import { gdfCommand } from './gdf-command.ts';
 import { clientsLine, fillAgain, ignoreQuestion, rebuild, rebuildLines } from './lines.ts';
 import type { Page } from './page.ts';
+import { isKnown, type KnownReason, problems } from './problems.ts';
 
 interface Facts extends Pick<Page, 'details' | 'requests' | 'commands' | 'outage'> {
   readonly datastore: string;
@@ -31,15 +32,25 @@ interface Facts extends Pick<Page, 'details' | 'requests' | 'commands' | 'outage
 
 /** A difference between reality and what is published that only people can resolve. */
 export const differencePage = ({ availability, reason, detail, ...facts }: Facts): Page => {
-  const { todo, changed } = advice.get(reason) ?? { todo: tryAgain, changed: unknown };
+  const { problem, todo, changed } = isKnown(reason)
+    ? { problem: problems[reason], ...advice[reason] }
+    : { problem: `Reconcile failed with ${reason}`, todo: tryAgain, changed: writesStay };
   const isSeparated = reason === 'Separated';
+  const forDns = dnsTodo(availability.dns);
+  // Clients that cannot write come before a reminder, unless the reminder names the cause.
+  const isSecond = forDns !== undefined && facts.isReminder && !dnsCauses.includes(reason);
   return {
     kind: 'difference',
     ...facts,
     headline: reason,
-    clients: clientsLine(availability),
-    todo: (reason === 'RecordNotChanged' && dnsTodo(availability.dns)) || todo,
-    facts: [ended(`${reason}: ${detail}`), ...(changed === undefined ? [] : [changed]), ...(facts.facts ?? [])],
+    clients: `${clientsLine(availability)} ${isSecond ? 'Another' : 'The'} problem: ${problem}.`,
+    todo: ((isSecond || reason === 'RecordNotChanged') && forDns) || todo,
+    facts: [
+      ended(`${reason}: ${detail}`),
+      ...(isSecond ? [`To correct that: ${todo}`] : []),
+      ...(changed === undefined ? [] : [changed]),
+      ...(facts.facts ?? []),
+    ],
     ...(isSeparated && { details: rebuildLines({ ...facts, region: 'the separated Region' }) }),
     commands: [
       ...(facts.commands ?? []),
@@ -49,7 +60,7 @@ export const differencePage = ({ availability, reason, detail, ...facts }: Facts
         command: `aws elasticache describe-global-replication-groups --show-member-info --region ${facts.region}`,
       },
     ],
-    about: [advice.has(reason) ? reason : anotherError, ...(isSeparated ? [rebuilding] : [])],
+    about: [isKnown(reason) ? reason : anotherError, ...(isSeparated ? [rebuilding] : [])],
     opens: `DIFFERENCE/${nameOf({ ...facts, reason })}`,
     wakes: !(facts.isReminder && isWarning({ reason })),
   };
@@ -135,7 +146,8 @@ export const runFailedPage = ({
   ...facts,
   headline: `clients are served after ${failure}`,
   clients: clientsLine(availability),
-  todo: 'Nothing to do, unless you still want to move the primary. Then start that run again.',
+  todo:
+    dnsTodo(availability.dns) ?? 'Nothing to do, unless you still want to move the primary. Then start that run again.',
   facts: [`A run had failed with ${failure}. No change is under way any more.`],
   about: ['Failures'],
 });
@@ -156,86 +168,93 @@ export const settledPage = ({
   clients: clientsLine(availability),
   todo:
     remaining.length === 0
-      ? 'Nothing to do: the problem is over.'
-      : `Still open: ${remaining.join(', ')}. Do what its page says.`,
+      ? (dnsTodo(availability.dns) ?? 'Nothing to do: the problem is over.')
+      : `Still open: ${remaining.join(', ')}. Do what ${remaining.length > 1 ? 'their pages say' : 'its page says'}.`,
   facts: reasons
-    .filter((reason) => !advice.has(reasonIn(reason)))
+    .filter((reason) => !isKnown(reasonIn(reason)))
     .map((reason) => `Reconcile had failed with ${reason}. It works again.`),
   about: ['Differences'],
-  // Another reason is an error with which `Reconcile` had failed. Then it may have paged `HELP`.
+  // After an error of its own, `Reconcile` may have paged `HELP` too.
   ends: [
     ...reasons.map((reason) => `DIFFERENCE/${reason}` as const),
-    ...(reasons.every((reason) => advice.has(reasonIn(reason))) ? [] : (['HELP'] as const)),
+    ...(reasons.every((reason) => isKnown(reasonIn(reason))) ? [] : (['HELP'] as const)),
   ],
 });
 
-const unknown = 'What Reconcile wrote before the failure stays.';
+/** Reminders that may be the reason why DNS does not point to the primary. */
+const dnsCauses: readonly string[] = [
+  'RecordConflict',
+  'AutomationOff',
+  'FlagUnwritable',
+  'FlagUnseen',
+  'TakeoverEndpointWrong',
+];
+
+const writesStay = 'What Reconcile wrote before the failure stays.';
 const tryAgain = 'Nothing to do now: Reconcile tries again every minute.';
 const recordStays = 'The DNS record was not changed.';
 
 /** What people must do for each reason, and what was changed. Each reason has its section in the runbook. */
-const advice: ReadonlyMap<string, { readonly todo: string; readonly changed?: string }> = new Map(
-  Object.entries({
-    RecordNotChanged: {
-      todo: 'Change the DNS record by hand if its clients cannot wait. Reconcile tries again every minute.',
-      changed: `The parameter is published. ${recordStays}`,
-    },
-    ...readiness,
-    ...flagAdvice,
-    RecordConflict: { ...readiness.RecordConflict, changed: recordStays },
-    RecordUnresolved: {
-      todo: 'Associate the hosted zone with the networks of your clients, or correct its id. Until then DNS does not give them the primary.',
-    },
-    RecordBusy: { todo: tryAgain, changed: recordStays },
-    PublicationFailed: { todo: tryAgain, changed: 'The parameter of this Region may be out of date.' },
-    ParameterEncrypted: {
-      todo: 'Delete the parameter named below. Reconcile writes it again within a minute.',
-      changed: 'Until then its clients read an old address, or none.',
-    },
-    NotFollowing: {
-      todo: 'Find out why Reconcile does not update the parameter named below. If its clients cannot wait, point them to the primary by hand.',
-    },
-    RunAtWork: {
-      todo: 'Open the execution named below, and stop it if it does nothing.',
-      changed: 'It blocks other runs until a minute after its end.',
-    },
-    OutageIgnored: { todo: 'Decide whether to fail over. Automation is off, so no run starts by itself.' },
-    AutomationOff: {
-      todo: 'Turn automation on again, by the switch or in failover.config.ts. Until then this Region changes nothing.',
-    },
-    SwitchUnreadable: { todo: 'Correct or delete the switch. Until it can be read, automation is off.' },
-    StandbyDown: {
-      todo: 'Repair the standby cache named below, or the access to it. Until then it cannot take over by itself.',
-    },
-    UnknownMember: {
-      todo: 'Add the Region named below to failover.config.ts, or destroy its old stack.',
-      changed: 'An old stack may still promote and publish its Region.',
-    },
-    AcknowledgementIgnored: { todo: 'Correct or delete the acknowledgement. Until then the cooldown goes on.' },
-    Separated: { todo: rebuild, changed: 'This page comes once a day until you have rebuilt it.' },
-    NotAMember: {
-      todo: 'Correct the ids in failover.config.ts. If the cluster left its Global Datastore and clients should use it, publish it as separated.',
-    },
-    Unreadable: { todo: tryAgain },
-    RolesUnclear: { todo: 'Find out which Region is the primary. If a command for that Region is below, run it.' },
-    PrimaryUnpublished: {
-      todo: 'Wait some minutes for the new primary to publish itself. If clients cannot wait, start a run in its Region.',
-    },
-    Unconfirmed: { todo: 'Wait until the Region named below answers, or find out who wrote the parameter.' },
-    JournalBehind: {
-      todo: 'Find out which Region is the primary, and start a run there.',
-      changed: 'Until then this Region does not promote or publish itself.',
-    },
-    TakesNoWrites: {
-      todo: 'Repair the cluster named below, but save its data first. Clients move there once every shard takes writes.',
-      changed: 'Warning: new nodes start empty, and the other Regions will copy the empty cache.',
-    },
-    CameBackEmpty: {
-      todo: 'Decide whether clients should use the empty cache.',
-      changed: 'If you do nothing, it is published after the time for an approval.',
-    },
-    Superseded: { todo: tryAgain, changed: unknown },
-    AnotherRegionPromoted: { todo: tryAgain, changed: unknown },
-    SettingMissing: { todo: 'Deploy again with `npx cdk deploy --all`.', changed: unknown },
-  }),
-);
+const advice: Readonly<Record<KnownReason, { readonly todo: string; readonly changed?: string }>> = {
+  RecordNotChanged: {
+    todo: 'Change the DNS record by hand if its clients cannot wait. Reconcile tries again every minute.',
+    changed: `The parameter is published. ${recordStays}`,
+  },
+  ...readiness,
+  ...flagAdvice,
+  RecordConflict: { ...readiness.RecordConflict, changed: recordStays },
+  RecordUnresolved: {
+    todo: 'Associate the hosted zone with the networks of your clients, or correct its id. Until then DNS does not give them the primary.',
+  },
+  RecordBusy: { todo: tryAgain, changed: recordStays },
+  PublicationFailed: { todo: tryAgain, changed: 'The parameter of this Region may be out of date.' },
+  ParameterEncrypted: {
+    todo: 'Delete the parameter named below. Reconcile writes it again within a minute.',
+    changed: 'Until then its clients read an old address, or none.',
+  },
+  NotFollowing: {
+    todo: 'Find out why Reconcile does not update the parameter named below. If its clients cannot wait, point them to the primary by hand.',
+  },
+  RunAtWork: {
+    todo: 'Open the execution named below, and stop it if it does nothing.',
+    changed: 'It blocks other runs until a minute after its end.',
+  },
+  OutageIgnored: { todo: 'Decide whether to fail over. Automation is off, so no run starts by itself.' },
+  AutomationOff: {
+    todo: 'Turn automation on again, by the switch or in failover.config.ts. Until then this Region changes nothing.',
+  },
+  SwitchUnreadable: { todo: 'Correct or delete the switch. Until it can be read, automation is off.' },
+  StandbyDown: {
+    todo: 'Repair the standby cache named below, or the access to it. Until then it cannot take over by itself.',
+  },
+  UnknownMember: {
+    todo: 'Add the Region named below to failover.config.ts, or destroy its old stack.',
+    changed: 'An old stack may still promote and publish its Region.',
+  },
+  AcknowledgementIgnored: { todo: 'Correct or delete the acknowledgement. Until then the cooldown goes on.' },
+  Separated: { todo: rebuild, changed: 'This page comes once a day until you have rebuilt it.' },
+  NotAMember: {
+    todo: 'Correct the ids in failover.config.ts. If the cluster left its Global Datastore and clients should use it, publish it as separated.',
+  },
+  Unreadable: { todo: tryAgain },
+  RolesUnclear: { todo: 'Find out which Region is the primary. If a command for that Region is below, run it.' },
+  PrimaryUnpublished: {
+    todo: 'Wait some minutes for the new primary to publish itself. If clients cannot wait, start a run in its Region.',
+  },
+  Unconfirmed: { todo: 'Wait until the Region named below answers, or find out who wrote the parameter.' },
+  JournalBehind: {
+    todo: 'Find out which Region is the primary, and start a run there.',
+    changed: 'Until then this Region does not promote or publish itself.',
+  },
+  TakesNoWrites: {
+    todo: 'Repair the cluster named below, but save its data first. Clients move there once every shard takes writes.',
+    changed: 'Warning: new nodes start empty, and the other Regions will copy the empty cache.',
+  },
+  CameBackEmpty: {
+    todo: 'Decide whether clients should use the empty cache.',
+    changed: 'If you do nothing, it is published after the time for an approval.',
+  },
+  Superseded: { todo: tryAgain, changed: writesStay },
+  AnotherRegionPromoted: { todo: tryAgain, changed: writesStay },
+  SettingMissing: { todo: 'Deploy again with `npx cdk deploy --all`.', changed: writesStay },
+};

@@ -9,7 +9,7 @@ import { isOverestimate, keysGone, reportedLoss } from '../../health/data-loss.t
 import { areAnyStranded, followingSentence, strandedLine } from '../../publication/dns-lines.ts';
 import { isFull } from '../../shared/redis-errors.ts';
 import { ended, sentenceOf } from '../../shared/sentence.ts';
-import { inSeconds, timeOf } from '../../shared/time.ts';
+import { inSeconds, minuteMs, timeOf } from '../../shared/time.ts';
 import type { PageRequest } from './page.ts';
 
 /** The first line of a page: who can write to the endpoint that is published for them, and who cannot. */
@@ -22,7 +22,7 @@ export const clientsLine = (availability: Availability): string => {
       ? `Clients cannot write: ${detail}.`
       : `Clients in ${where} cannot write: ${detail}. Clients in other Regions may still write.`;
   if (areAnyStranded(dns)) return strandedLine({ ...availability, detail }, dns);
-  if (availability.isDnsUnknown) return `Clients of the parameter can write: ${detail}.`;
+  if (availability.isDnsUnknown) return `Clients that read Parameter Store can write: ${detail}.`;
   const why = `${detail}.${followingSentence(dns)}`;
   if (misled)
     return `Clients that read only the parameter of ${misled.join(' or ')} do not reach the primary. The others ${isDoubtful ? 'could write at the last check' : 'can write'}: ${why}`;
@@ -96,6 +96,15 @@ export const deferToPreferred = ({ here, roles, preferred = here, preferredUnabl
 /** The advice if nothing happens without people. */
 export const decideOn = (region: Region): string => `Decide whether to fail over to ${region}. The command is below.`;
 
+/** A change that lasts longer may never end while the primary is lost. */
+export const usualChangeMs = 10 * minuteMs;
+
+/** The end of a hold's subject while ElastiCache is at work. Without it, "nothing changed" reads as "nothing happens". */
+export const changeHeadline = ({ change }: Evidence): string | undefined => {
+  if (change?.calledAt !== undefined) return 'promotion under way';
+  return change?.status === 'modifying' ? 'a change is under way' : undefined;
+};
+
 export const waitForChange =
   'Wait some minutes: the Global Datastore is changing. If clients cannot write then, decide whether to fail over.';
 
@@ -112,9 +121,13 @@ export const comeBackEmpty = (region: Region, copier = 'the other Regions'): str
  * does not answer. Such a page offers no promotion. Undefined if a failover may help.
  */
 export const insteadOfFailover = (evidence: Evidence, availability?: Availability): string | undefined => {
-  const { here, roles, target, confirmations, change } = evidence;
-  if (change?.calledAt !== undefined)
-    return `Wait: the promotion of ${here} was called at ${timeOf(change.calledAt)}, and ElastiCache has not finished it. If it takes over 10 min, call AWS Support.`;
+  const { here, roles, target, confirmations, change, readAt } = evidence;
+  if (change?.calledAt !== undefined) {
+    const unfinished = `the promotion of ${here} was called at ${timeOf(change.calledAt)}, and ElastiCache has not finished it`;
+    return readAt - change.calledAt < usualChangeMs
+      ? `Wait: ${unfinished}. After ${timeOf(change.calledAt + usualChangeMs)}, call AWS Support.`
+      : `Call AWS Support: ${unfinished}.`;
+  }
   if (isFull(availability?.refusal) || confirmations.some(({ refusal }) => isFull(refusal)))
     return 'Free memory in the cache: delete keys, let it evict keys (maxmemory-policy), or use larger nodes. A failover does not help.';
   return roles.here === 'SECONDARY' && target.faultCodes?.includes('CacheDown')
@@ -123,13 +136,13 @@ export const insteadOfFailover = (evidence: Evidence, availability?: Availabilit
 };
 
 /**
- * What people risk if data has stopped, and the primary's Region is not known to be dark. Either the link to it is broken, and a
- * failover does harm. Or its nodes are lost, and waiting does harm.
+ * What people risk if data has stopped, but the primary's Region may still answer. If only the link is broken, a failover
+ * does harm. If the primary's nodes are lost, waiting does harm.
  */
 export const riskLines = (evidence: Evidence): string[] => {
   const { here, roles, dataArriving, target } = evidence;
   if (dataArriving.verdict !== 'stopped' || verdictOf(evidence, 'primaryApi') === 'down') return [];
-  const { primary = 'the primary' } = roles;
+  const { primary = 'the primary Region' } = roles;
   const mayServe = verdictOf(evidence, 'clientView') !== 'down';
   const mayHoldLastCopy = verdictOf(evidence, 'ownReach') !== 'up' && target.faults.length === 0;
   return [

@@ -82,6 +82,7 @@ export const overPage = (
     datastore,
     region,
     outage,
+    headline: isEmptied ? 'but the cache is empty' : undefined,
     clients: clientsLine(availability),
     todo: isEmptied ? fillAgain : (next ?? 'Nothing to do: the outage is over.'),
     facts: [
@@ -100,12 +101,15 @@ export const overPage = (
   };
 };
 
-/** A cache takes writes, but has lost its keys. `shards` of `of` did, as a check saw `at`. */
+/** A cache takes writes, but has lost its keys. */
 export const emptiedPage = (
   facts: Omit<OutageFacts, 'outage'> & {
     readonly availability: Availability;
+    /** When a check saw the loss. */
     readonly at: number;
+    /** The shards that lost their keys. */
     readonly shards: readonly string[];
+    /** How many shards the cache has. */
     readonly of: number;
     /** The cache has backups instead of a standby. */
     readonly isBackedUp?: boolean;
@@ -114,22 +118,21 @@ export const emptiedPage = (
   const { datastore, region, availability, at, shards, of, isBackedUp } = facts;
   const what = shards.length < of ? `${shards.length} of ${of} shards` : 'the cache';
   return {
-    kind: 'over',
+    kind: 'emptied',
     datastore,
     region,
     headline: `${what} came back empty`,
     clients: clientsLine(availability),
     todo: 'Fill the cache again, unless somebody emptied it on purpose.',
     facts: [
-      `The check at ${timeOf(at)} found that ${shards.length < of ? `shard ${shards.join(', ')}` : 'the cache'} had lost its keys.`,
+      `The check at ${timeOf(at)} found that ${shards.length < of ? `the keys of shard ${shards.join(', ')}` : 'the keys of the cache'} were gone.`,
       'Nodes that restart or are replaced come back empty.',
       isBackedUp
         ? 'The backups from before that time still have the keys.'
         : 'The other Regions copy the loss, so a failover does not bring the keys back.',
     ],
     about: ['An emptied cache'],
-    wakes: true,
-    occasion: `emptied/${new Date(at).toISOString()}`,
+    occasion: new Date(at).toISOString(),
   };
 };
 

@@ -38,6 +38,8 @@ export const subjectPrefixes = {
   /** A backup failed, or is in doubt. */
   backup: 'BACKUP',
   difference: 'DIFFERENCE',
+  /** A cache takes writes, but has lost its keys. */
+  emptied: 'DATA LOST',
   /** An outage or another problem is over. */
   over: 'OK',
   /** Somebody tests whether pages arrive. */

@@ -2,6 +2,7 @@ import type { ErrorCode } from '../../contract/error-code.ts';
 import type { Evidence } from '../../contract/evidence.ts';
 import type { Outcome, Run } from '../../contract/execution.ts';
 import type { Availability } from '../../health/availability.ts';
+import { dnsTodo } from '../../publication/dns-lines.ts';
 import { decideOn, deferToPreferred, insteadOfFailover, overrideRequest, rebuild, waitForChange } from './lines.ts';
 import type { PageRequest } from './page.ts';
 
@@ -25,7 +26,7 @@ export const todoOf = (outcome: Ended, run: Asked, { availability, evidence }: K
       ? `Nothing was changed: ${region} is the primary already. To move it, start the switchover in the Region that should take over.`
       : `Check again in a minute. If ${region} is still the primary, point clients to it with the command below.`;
   if (outcome.outcome !== 'held')
-    return degraded.length > 0 ? 'Nothing to do now. What is still open is named below.' : 'Nothing to do now.';
+    return degraded.length > 0 ? 'Check what this run left undone. It is named below.' : 'Nothing to do now.';
   const instead = evidence && insteadOfFailover(evidence, availability);
   if (isSwitchoverInOutage(outcome, availability))
     return instead ?? `${decideOn(region)} A switchover cannot move a lost primary.`;
@@ -33,8 +34,9 @@ export const todoOf = (outcome: Ended, run: Asked, { availability, evidence }: K
     return isChanging(outcome)
       ? 'The primary was not moved. Start the switchover again in some minutes, when the Global Datastore is available.'
       : 'The primary was not moved. Remove the cause below, and start the switchover again.';
-  if (isNeedless(run, availability)) return 'Nothing to do: this run changed nothing.';
-  if (isUnapprovedMove(outcome, availability)) return 'Nothing to do: this run was not approved, and changed nothing.';
+  if (isNeedless(run, availability)) return dnsTodo(availability.dns) ?? 'Nothing to do: this run changed nothing.';
+  if (isUnapprovedMove(outcome, availability))
+    return dnsTodo(availability.dns) ?? 'Nothing to do: this run was not approved, and changed nothing.';
   if (outcome.heldBy === 'ClaimRefused')
     return 'Wait for the other run, which is named below. If it asks for approval, answer it.';
   if (outcome.heldBy === 'ClaimLost') return 'Follow the other pages about this datastore: this run no longer counts.';
@@ -114,8 +116,8 @@ const isChanging = ({ objections, stoppedBy }: Ended): boolean =>
   stoppedBy === 'ChangeInProgress' || objections.some(({ guard }) => guard === 'ChangeInProgress');
 
 /**
- * Whether the last check before the promotion saw data arrive from the primary, or saw that somebody else had promoted
- * this Region. That check is newer than the assessment by which the page tells whether clients are served.
+ * Whether the last check before the promotion found the primary back, or this Region promoted already. Line 1 of the
+ * page is older than that check.
  */
 const isOvertaken = ({ stoppedBy }: Ended): boolean => stoppedBy === 'NoLongerNeeded';
 

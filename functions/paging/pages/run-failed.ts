@@ -114,6 +114,10 @@ const whatToDo = (facts: Facts, isPlanned: boolean): string => {
 const wasDenied = ({ error, state }: Facts): boolean =>
   error.Error === 'PromotionRefused' && isDenial(state.promotionError?.Error);
 
+/** Whether ElastiCache did not take the promotion call. */
+const wasRefused = ({ Error: name }: CaughtError): boolean =>
+  name === 'PromotionRefused' || name === 'PromotionThrottled';
+
 /** Whether the promotion itself worked, and the new primary failed afterwards. */
 const hasMoved = ({ Error: name }: CaughtError): boolean =>
   name === 'PrimaryTakesNoWrites' || name === 'PrimaryCameBackEmpty';
@@ -166,7 +170,7 @@ const unlessCalled = (found: Availability, facts: Facts): Availability => {
   const mayMove =
     intent === 'unreadable' ||
     wasNoteLost(facts) ||
-    (intent !== undefined && isPromotion(intent) && becameOf(facts) !== 'had no effect');
+    (intent !== undefined && isPromotion(intent) && !wasRefused(facts.error));
   return found.state === 'served' && mayMove
     ? {
         state: 'unknown',
@@ -209,7 +213,7 @@ export const promotionCommand = ({ globalReplicationGroupId, replicationGroups }
 
 const becameOf = ({ error, intent, state }: Facts): string => {
   if (hasMoved(error) || isVerified(intent)) return 'worked';
-  if (error.Error === 'PromotionRefused' || error.Error === 'PromotionThrottled') return 'had no effect';
+  if (wasRefused(error)) return 'had no effect';
   return state.promotion ? 'was accepted' : 'may or may not have been sent';
 };
 
@@ -218,7 +222,7 @@ const done = (facts: Facts): string[] => {
   if (intent === 'unreadable') return ['The journal cannot be read, so a promotion may have been called.'];
   if (state.promotion && wasNoteLost(facts))
     return [
-      `ElastiCache accepted the promotion of ${region}${state.promotion.calledAt ? ` at ${timeOf(state.promotion.calledAt)}` : ''}.`,
+      `ElastiCache accepted the promotion of ${region} at ${timeOf(state.promotion.calledAt)}.`,
       'The journal has lost its note of that call, so this run does not know the result.',
     ];
   if (!intent) return ['This run promoted nothing and published nothing.'];

@@ -1,5 +1,5 @@
 import { parseCause } from '../../contract/error-code.ts';
-import type { Evidence } from '../../contract/evidence.ts';
+import type { Decision, Evidence } from '../../contract/evidence.ts';
 import type { Outcome, Run } from '../../contract/execution.ts';
 import { describeFinding } from '../../contract/findings.ts';
 import { names } from '../../contract/names.ts';
@@ -17,6 +17,7 @@ import { unnamed } from '../../state/principal.ts';
 import { gdfCommand } from './gdf-command.ts';
 import {
   arrivedLines,
+  changeHeadline,
   clientsLine,
   evidenceLines,
   guardLine,
@@ -32,7 +33,7 @@ interface Facts {
   readonly outcome: Outcome;
   readonly run: Run;
   /** The codes behind the sentences of the outcome, which has none of its own. */
-  readonly state?: Pick<RunState, 'stopped' | 'verification'>;
+  readonly state?: Pick<RunState, 'assessment' | 'stopped' | 'verification'>;
   /** Whether clients are served, according to what is known after the run. Shown if the run changed nothing. */
   readonly availability: Availability;
   /** Whether clients were served at the run's last assessment, before it changed anything. */
@@ -62,6 +63,7 @@ export const outcomePage = (facts: Facts): Page => {
     datastore,
     region,
     outage,
+    headline: outcome.outcome === 'held' ? headlineOfHold(outcome, evidence) : undefined,
     clients: clientsLine(
       isDone ? { state: 'served', detail: `${region} is the primary, and takes writes`, dns } : availability,
     ),
@@ -76,6 +78,10 @@ export const outcomePage = (facts: Facts): Page => {
   };
 };
 
+/** "Nothing changed" is true of this run only. So the subject says what else is at work. */
+const headlineOfHold = ({ heldBy }: Outcome, evidence: Evidence | undefined): string | undefined =>
+  heldBy === 'ClaimRefused' || heldBy === 'ClaimLost' ? 'another run is at work' : evidence && changeHeadline(evidence);
+
 /** The facts of a run that changed something: first what it cost, then what is left. */
 const whatWasDone = ({
   outcome,
@@ -86,13 +92,14 @@ const whatWasDone = ({
   isOverestimate,
 }: Facts): Pick<Page, 'facts' | 'details'> => ({
   facts: [
-    ...(run.mode === 'switchover' ? figuresOfSwitchover(outcome, run) : figures(outcome, before)),
+    ...(kindOf(outcome, run) === 'switchedOver' ? figuresOfSwitchover(outcome, run) : figures(outcome, before)),
     ...(outcome.rpoBoundMs !== undefined ? overestimateLines(isOverestimate) : []),
     ...outcome.degraded.map(
       (text, index) => `${sentenceOf(text)} ${followUpOn(state?.verification?.differenceCodes?.[index], evidence)}`,
     ),
     ...byPeople(outcome),
-    ...verdictOf(outcome),
+    sentenceOf(outcome.reason),
+    ...outcome.objections.map((each) => `${outcome.approvedBy === undefined ? '' : overridden}${guardLine(each)}`),
   ],
   details: [
     ...(outcome.epoch ? [`Published under epoch ${formatEpoch(outcome.epoch)}.`] : []),
@@ -101,13 +108,14 @@ const whatWasDone = ({
 });
 
 /** The facts of a hold or a dry run. */
-const whyNot = ({ outcome, run, availability, before, evidence }: Facts): Pick<Page, 'facts' | 'details'> => {
+const whyNot = ({ outcome, run, state, availability, before, evidence }: Facts): Pick<Page, 'facts' | 'details'> => {
   // People may have to decide about a failover, and need to know what it would lose.
   const isOpen = evidence && isHeldByEvidence(outcome) && run.mode !== 'switchover' && mayFailOver(evidence, before);
   const isUnconfirmed = outcome.objections.some(({ guard }) => guard === 'TooFewConfirmations');
   return {
     facts: [
-      ...verdictOf(outcome),
+      ...reasonLines(outcome, state?.assessment?.decision),
+      ...outcome.objections.map(guardLine),
       ...(isOpen ? [...riskLines(evidence), ...lossLines(evidence)] : []),
       ...byPeople(outcome),
       ...(evidence && outcome.outcome === 'planned' ? situationLines(situationIn(evidence, availability)) : []),
@@ -128,36 +136,26 @@ const followUpOn = (code: 'RecordNotChanged' | undefined, evidence: Evidence | u
     : 'Reconcile does not try again until automation is on.';
 };
 
-/** After a changed plan, the last check has outdated the evidence of the assessment. */
+/** After `PlanChanged`, the evidence of the assessment is out of date. */
 const isHeldByEvidence = ({ outcome, heldBy }: Outcome): boolean => outcome === 'held' && heldBy !== 'PlanChanged';
 
 const mayFailOver = ({ roles }: Evidence, before: Availability | undefined): boolean =>
   roles.here === 'SECONDARY' && before?.state !== 'served';
 
-/** The reason, and every objection. If the reason ends with the text of an objection, that text is not repeated. */
-const verdictOf = ({ outcome, reason, objections, approvedBy }: Outcome): string[] => {
-  const prefix = outcome !== 'held' && approvedBy !== undefined ? overridden : '';
-  const first = objections.map(({ guard, reason }) => `${guard}: ${reason}`).find((text) => reason.endsWith(text));
-  const own = reason.slice(0, reason.length - (first?.length ?? 0)).replace(/[: ]+$/, '');
-  return [
-    ...(own === '' ? [] : [outcome === 'planned' ? ended(`A real run ${own}`) : sentenceOf(own)]),
-    ...objections.map((each) => `${prefix}${guardLine(each)}`),
-  ];
+/** Why a run held, or what it would do. If a guard decided, the line of that guard has the reason. */
+const reasonLines = ({ outcome, reason, objections, heldBy }: Outcome, decision: Decision | undefined): string[] => {
+  const byGuard =
+    heldBy === undefined && objections.some(({ guard }) => guard === decision?.code) ? decision : undefined;
+  if (outcome === 'planned') return [ended(`A real run ${byGuard ? `would ${byGuard.action}` : reason}`)];
+  return byGuard ? [] : [sentenceOf(reason)];
 };
 
 const overridden = 'Overridden: ';
 
 const kindOf = ({ outcome, degraded }: Outcome, { mode }: Pick<Run, 'mode'>): PageKind => {
-  if (mode === 'switchover' && (outcome === 'lossless' || outcome === 'lossy')) return 'switchedOver';
-  switch (outcome) {
-    case 'lossless':
-    case 'lossy':
-      return degraded.length > 0 ? 'degraded' : 'failedOver';
-    case 'planned':
-      return 'dryRun';
-    default:
-      return outcome;
-  }
+  if (outcome !== 'lossless' && outcome !== 'lossy') return outcome === 'planned' ? 'dryRun' : outcome;
+  if (mode === 'switchover') return 'switchedOver';
+  return degraded.length > 0 ? 'degraded' : 'failedOver';
 };
 
 /** The runbook sections for the page: one for each reason of a hold, or the section on what people must do now. */
@@ -171,18 +169,13 @@ const about = ({ outcome, degraded, objections, heldBy }: Outcome): Page['about'
 
 const over = 'After it is over';
 
-const figuresOfSwitchover = ({ outcome, rtoMs }: Outcome, { requestedBy, reason }: Run): string[] => {
-  if (outcome !== 'lossless' && outcome !== 'lossy') return [];
-  return [
-    `Clients could not write for ${rtoMs === undefined ? 'an unknown time' : `at most ${inSeconds(rtoMs)}`}.`,
-    outcome === 'lossless'
-      ? 'No acknowledged write was lost.'
-      : 'Acknowledged writes may be lost. The reason is below.',
-    ended(
-      `The primary was moved on purpose${requestedBy === undefined ? '' : `, by ${requestedBy}`}${reason === undefined ? '' : `: ${reason}`}`,
-    ),
-  ];
-};
+const figuresOfSwitchover = ({ outcome, rtoMs }: Outcome, { requestedBy, reason }: Run): string[] => [
+  `Clients could not write for ${rtoMs === undefined ? 'an unknown time' : `at most ${inSeconds(rtoMs)}`}.`,
+  outcome === 'lossless' ? 'No acknowledged write was lost.' : 'Acknowledged writes may be lost. The reason is below.',
+  ended(
+    `The primary was moved on purpose${requestedBy === undefined ? '' : `, by ${requestedBy}`}${reason === undefined ? '' : `: ${reason}`}`,
+  ),
+];
 
 const figures = (
   { outcome, rtoMs, rpoBoundMs, recoveryPoint, region }: Outcome,
@@ -207,7 +200,7 @@ const figures = (
   ];
 };
 
-/** What people waived, approved and switched, as lines of the page. */
+/** The approval, the overridden guards and the switch, as lines of the page. */
 const byPeople = ({ waived = [], approvedBy, switchNote, objections }: Outcome): string[] => [
   ...(approvedBy === undefined ? [] : [approvalLine(approvedBy)]),
   ...waived.map((each) => `${overridden}${guardLine(each)}`),

@@ -15,7 +15,6 @@ export const testPage = ({ region, by, now }: { region: Region; by: string | und
     `CloudWatch sends a second test from ${region}: the alarm ${testAlarm}.`,
   ],
   about: ['Test the pages'],
-  wakes: true,
   // A test that nobody resolved must not swallow the next one.
   occasion: now.toISOString(),
 });

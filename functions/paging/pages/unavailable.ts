@@ -7,8 +7,9 @@ import type { Assessed } from '../../health/assess.ts';
 import type { Availability } from '../../health/availability.ts';
 import { isFull } from '../../shared/redis-errors.ts';
 import { ended } from '../../shared/sentence.ts';
-import { minuteMs, timeOf } from '../../shared/time.ts';
+import { timeOf } from '../../shared/time.ts';
 import {
+  changeHeadline,
   clientsLine,
   comeBackEmpty,
   decideOn,
@@ -20,6 +21,7 @@ import {
   overrideRequest,
   riskLines,
   roleLines,
+  usualChangeMs,
   waitForChange,
 } from './lines.ts';
 import type { OutageFacts } from './outage.ts';
@@ -48,7 +50,8 @@ export const unservedPage = (facts: UnservedFacts): Page => {
   const isHeld = isPrimary || objections.some(({ guard }) => guard !== 'TooFewConfirmations');
   const [first = 'Holds', ...others] = objections.map(({ guard }) => guard);
   const override = overrideOf({ datastore, decision: { ...decision, objections }, evidence });
-  const page = { kind: 'held', datastore, region, outage, clients: clientsLine(availability) } as const;
+  const headline = changeHeadline(evidence);
+  const page = { kind: 'held', datastore, region, outage, headline, clients: clientsLine(availability) } as const;
   if (isFull(availability.refusal) && instead)
     return { ...page, todo: instead, facts: roleLines(evidence), about: ['CacheFull'] };
   return {
@@ -106,9 +109,6 @@ const whyNothing = (outage: string, declinedAt: string | undefined): string =>
   declinedAt !== undefined && declinedAt >= outage
     ? `The failover was declined at ${timeOf(declinedAt)}. You will be asked again later.`
     : 'The last run did not fail over. Its page or its output says why.';
-
-/** A change that lasts longer may never end while the primary is lost. */
-const usualChangeMs = 10 * minuteMs;
 
 const whatToDecide = ({ region, evidence, availability, isAlone, unread }: UnservedFacts): string => {
   const { roles, change } = evidence;

@@ -7,6 +7,7 @@ import {
   cacheUnconfirmedPage,
   cacheUpPage,
   findingsPage,
+  recordFollowsPage,
 } from '../../../functions/backups/cache-pages.ts';
 import { restorePage, restoringPage } from '../../../functions/backups/restore-pages.ts';
 import { restoreReport } from '../../../functions/backups/restore-report.ts';
@@ -93,6 +94,10 @@ test.each<[string, Page]>([
   ['OK|||will not move clients', cacheUpPage({ ...seen, unused: 'creating' })],
   ['OK|old connection|Decide|SetTypeCmds', cacheFollowsPage({ ...seen, here: home, published: away })],
   ['OK|||no backup can be restored', cacheFollowsPage({ ...seen, cache: both, here: home, published: away })],
+  [
+    'OK.*DNS record follows|a.name follow in|point them to a.name again|now points to new.host',
+    recordFollowsPage({ ...seen, record: 'a.name', endpoint: 'new.host' }),
+  ],
   ['Unconfirmed|is wrong. Those|Move all|catalog-use1', cacheUnconfirmedPage(doubted)],
   [
     'Unconfirmed|may be wrong.$|Find out why|',
@@ -106,6 +111,10 @@ test.each<[string, Page]>([
   [
     'BACKUP.*failed||could not be deleted|b is complete',
     backupPage({ ...backup, outcome: 'failed', backup: 'b' }, 'arn'),
+  ],
+  [
+    'DIFFERENCE|blocks the next restore test|Make it|',
+    findingsPage({ name: 'catalog', region: away, reason: 'TestClusterLeft', findings: [fault] }),
   ],
   [
     'DIFFERENCE|would fail|Make it|It is gone. Make it',

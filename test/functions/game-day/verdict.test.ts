@@ -1,6 +1,5 @@
 import { expect, test } from '@jest/globals';
 import type { GameDayState } from '../../../functions/contract/game-day.ts';
-import type { Guard } from '../../../functions/contract/request.ts';
 import { moveOf } from '../../../functions/game-day/move.ts';
 import { gameDayPage } from '../../../functions/game-day/page.ts';
 import { rehearsalsPassed, rehearsed, reportOf } from '../../../functions/game-day/verdict.ts';
@@ -8,7 +7,9 @@ import { ago, east, instant, now, west } from '../../support/sessions.ts';
 
 const run = 'arn:aws:states:us-west-2:111122223333:execution:failover:a-run';
 const lossless = { outcome: 'lossless', rtoMs: 40_000, reason: 'all is here' } as const;
-const moved = moveOf(lossless, { execution: run, attempt: 1, isOver: false });
+const firstRun = { before: { execution: run, attempt: 1, isOver: false }, automation: 'auto' } as const;
+const moved = moveOf(lossless, firstRun);
+const degraded = moveOf({ ...lossless, degraded: ['the DNS record was not changed'] }, firstRun);
 const passed = {
   day: {
     datastore: 'sessions',
@@ -38,6 +39,7 @@ test.each<[string, Partial<GameDayState>, RegExp]>([
   ],
   ['a write may be lost', { movedHome: { ...moved, isLossless: false } }, /writes lost on the way home/],
   ['nothing was written', { soak: { ...passed.soak, writes: 0 } as GameDayState['soak'] }, /us-west-2 serves clients/],
+  ['a move left a step undone', { movedAway: degraded }, /steps left undone on the way away/],
   ['it never moved', { movedAway: undefined }, /moves away/],
 ])('a game day fails if %s', (_, state, why) => {
   expect(reported(state)).toMatchObject({ verdict: 'failed', reason: expect.stringMatching(why) });
@@ -45,46 +47,6 @@ test.each<[string, Partial<GameDayState>, RegExp]>([
 
 test('a game day fails if the primary did not return to its home Region', () => {
   expect(reported({}, west)).toMatchObject({ verdict: 'failed', reason: 'not met: the primary is at home again' });
-});
-
-const heldBy = (guard: Guard, reason = 'r') => ({ outcome: 'held' as const, objections: [{ guard, reason }] });
-test.each<[Guard, number, boolean, reason: string]>([
-  ['LagTooHigh', 1, false, 'r'],
-  ['LagTooHigh', 5, true, 'r'],
-  ['OutageInProgress', 1, true, 'r'],
-  ['AutomationOff', 1, true, 'r'],
-  // In the words of the releases that another Region may run.
-  ['AutomationOff', 39, false, 'the switch cannot be read, which counts as off'],
-  ['RolesUnclear', 39, false, 'r'],
-  ['RolesUnclear', 40, true, 'r'],
-])('a move that was held by %s at attempt %i is given up: %s', (guard, attempt, isOver, reason) => {
-  const before = { execution: run, attempt, isOver: false };
-  expect(moveOf(heldBy(guard, reason), before)).toMatchObject({ isOver, isMoved: false });
-});
-
-test('runs that could not read something do not count against a move that is held for another reason', () => {
-  const before = { execution: run, attempt: 12, isOver: false };
-  expect(moveOf(heldBy('LagTooHigh'), { ...before, unread: 11 })).toMatchObject({
-    isOver: false,
-  });
-  expect(moveOf(heldBy('LagTooHigh'), { ...before, unread: 7 })).toMatchObject({
-    isOver: true,
-  });
-});
-
-test.each([
-  [899, false],
-  [900, true],
-])('a move that has met a changing Global Datastore for %i s is given up: %s', (seconds, isOver) => {
-  const objections = [{ guard: 'ChangeInProgress' as const, reason: 'the datastore is modifying' }];
-  const before = {
-    execution: run,
-    attempt: 80,
-    isOver: false,
-    changing: { attempts: 79, since: instant(ago(seconds)) },
-  };
-  expect(moveOf({ outcome: 'held', objections, closedAt: instant(now) }, before)).toMatchObject({ isOver });
-  expect(moveOf(heldBy('LagTooHigh'), before)).toMatchObject({ isOver: false });
 });
 
 test('the page of a game day that ended in the other Region says what held the return, not that clients are served', () => {
@@ -99,7 +61,7 @@ test('the page of a game day that ended in the other Region says what held the r
 });
 
 test('the page of a failed game day does not deny that the primary may have moved', () => {
-  const movedAway = moveOf(undefined, { execution: run, attempt: 1, isOver: false });
+  const movedAway = moveOf(undefined, firstRun);
   const state = { ...passed, movedAway, soak: undefined, movedHome: undefined };
   const { clients, facts } = gameDayPage({ report: reported(state, west), state, region: west });
   expect(clients).toMatch(/not checked: the move to us-west-2 did not succeed\.$/);
@@ -121,24 +83,45 @@ test.each<[string, Partial<GameDayState>, string, RegExp]>([
     west,
     /not known: a run may still move the primary to us-east-1/,
   ],
-])('the page of a game day says so if %s, and how to lead the primary home', (_, parts, primary, clients) => {
+])('the page of a game day says so if %s, and how to move the primary home', (_, parts, primary, clients) => {
   const state = { ...passed, soak: undefined, movedHome: undefined, ...parts };
   const page = gameDayPage({ report: reported(state, primary), state, region: west });
   expect(page.clients).toMatch(clients);
   expect(page.requests).toHaveLength(1);
 });
 
-test('the page of a game day does not say that clients are served if the move home did not change DNS', () => {
-  const degraded = ['the DNS record was not changed'];
-  const state = { ...passed, movedHome: moveOf({ ...lossless, degraded }, moved) };
-  expect(gameDayPage({ report: reported(state), state, region: west })).toMatchObject({
-    clients: expect.stringMatching(/^Clients of the parameter can write: .* DNS can is not known/),
-    todo: expect.stringContaining('left undone'),
-    facts: expect.arrayContaining(['In the move to us-east-1, the DNS record was not changed.']),
+const soak = { isOver: true, until: instant(now), pause: 0, writes: 30, failed: 0 };
+const alarmed = { ...soak, alarm: 'errors is in ALARM' };
+const stayed = { movedHome: undefined };
+const notBegun = { day: { ...passed.day, held: 'why' }, movedAway: undefined, soak: undefined, movedHome: undefined };
+test.each<[what: string, state: Partial<GameDayState>, primary: string, clients: RegExp, todo: RegExp]>([
+  ['did not begin', notBegun, east, /nothing was changed/, /^The game day did not start/],
+  ['did not change DNS on the way home', { movedHome: degraded }, east, /DNS record can write is not known/, /^Repair/],
+  ['stayed away, and wrote there just now', { ...stayed, soak }, west, /^Clients are served: us-west-2/, /^Find out/],
+  ['stayed away, and raised an alarm', { ...stayed, soak: alarmed }, west, /not known: .*errors is in/, /^Find out/],
+  [
+    'stayed away, and lost writes',
+    { ...stayed, soak: { ...soak, failed: 2 } },
+    west,
+    /not known: 2 of 30/,
+    /^Find out/,
+  ],
+])('the page of a game day that %s says who can write, and what to do', (_, parts, primary, clients, todo) => {
+  const state = { ...passed, ...parts };
+  expect(gameDayPage({ report: reported(state, primary), state, region: west })).toMatchObject({
+    clients: expect.stringMatching(clients),
+    todo: expect.stringMatching(todo),
   });
 });
 
-const alarmed = { isOver: true, until: instant(now), pause: 0, writes: 30, failed: 0, alarm: 'errors' };
+test('the page of a game day names what a move left undone, and wakes the pager', () => {
+  const state = { ...passed, movedHome: degraded };
+  expect(gameDayPage({ report: reported(state), state, region: west })).toMatchObject({
+    facts: expect.arrayContaining(['In the move to us-east-1, the DNS record was not changed.']),
+    wakes: true,
+  });
+});
+
 test.each<[verdict: string, what: string, state: Partial<GameDayState>, shown: string[]]>([
   ['passed', 'met every criterion', {}, [rehearsed.gameDay, rehearsed.alarm]],
   ['failed', 'raised a client alarm', { soak: alarmed }, [rehearsed.alarm]],

@@ -198,6 +198,9 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
       isReminder: true,
     }),
   },
+  emptied: {
+    'an emptied cache': emptiedPage({ ...at, availability: served, at: now, shards: ['0'], of: 1 }),
+  },
   over: {
     'an outage that is over': noted('over', overPage({ ...inOutage, availability: served, until: instant(now) })),
     'an outage that ended under another primary, and left a difference': noted(
@@ -211,7 +214,6 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
       'over',
       helpPage({ ...failure, servedSince: instant(ago(60)) }),
     ),
-    'an emptied cache': emptiedPage({ ...at, availability: served, at: now, shards: ['0'], of: 1 }),
     'a difference that is over': settledPage({ ...at, availability: served, reasons: ['RecordConflict'] }),
   },
   test: { 'a test': testPage({ region: west, by: 'ada', now: new Date(now) }) },

@@ -1,11 +1,28 @@
 import { expect, test } from '@jest/globals';
-import type { Incident } from '../../../functions/contract/journal.ts';
+import type { Incident, Outage } from '../../../functions/contract/journal.ts';
 import type { Topic } from '../../../functions/paging/outage-log.ts';
-import { duringMove, followOutage, isQuestionMoot, notePaged } from '../../../functions/paging/outage-log.ts';
-import { isPageDue } from '../../../functions/paging/repeat.ts';
+import {
+  duringMove,
+  failureAlone,
+  followOutage,
+  isAfter,
+  isEndPending,
+  isQuestionMoot,
+  lastHold,
+  noteDifference,
+  notePaged,
+} from '../../../functions/paging/outage-log.ts';
+import { isPageDue, wasFailurePaged } from '../../../functions/paging/repeat.ts';
 import { ago, east, instant, now } from '../../support/sessions.ts';
 
 const minuteMs = 60_000;
+
+/** An outage with these pages, one a minute from the time 0. */
+const paged = ([first, ...others]: readonly [Topic, ...Topic[]]): Outage =>
+  others.reduce(
+    (outage, topic, index) => notePaged(outage, { topic, now: (index + 1) * minuteMs }),
+    notePaged(undefined, { topic: first, now: 0 }),
+  );
 
 test.each<[isNews: boolean, why: string, Topic, Topic, minutes: number]>([
   [false, 'the same guards within the hour', 'held:CoolingDown', 'held:CoolingDown', 59],
@@ -14,6 +31,7 @@ test.each<[isNews: boolean, why: string, Topic, Topic, minutes: number]>([
   [true, 'the same guards, noted in the future', 'held:CoolingDown', 'held:CoolingDown', -1.01],
   [false, 'other guards after less than ten minutes', 'held:CoolingDown', 'held:DataUnknown', 9],
   [true, 'other guards after ten minutes', 'held:CoolingDown', 'held:DataUnknown', 10],
+  [false, 'an end, after the replaced Region has followed', 'follows', 'over', 120],
   [true, 'another kind of page', 'held:CoolingDown', 'over', 0],
   [false, 'confirmations that Reconcile does not read', 'held:TooFewConfirmations', 'held:', 59],
   [false, 'the same, beside another guard', 'held:CoolingDown', 'held:CoolingDown,TooFewConfirmations', 59],
@@ -25,17 +43,12 @@ test.each<[isNews: boolean, why: string, Topic, Topic, minutes: number]>([
 });
 
 test('a failure and a hold that alternate are each reported once an hour, and again in the next outage', () => {
-  const told = (topics: readonly Topic[]) =>
-    topics.reduce(
-      (outage, topic, minute) => notePaged(outage, { topic, now: minute * minuteMs }),
-      notePaged(undefined, { topic: 'began', now: 0 }),
-    );
-  const storm = told(['failed:PromotionRefused', 'held:']);
+  const storm = paged(['began', 'failed:PromotionRefused', 'held:']);
   expect([isPageDue(storm, 'failed:PromotionRefused', 2 * minuteMs), isPageDue(storm, 'held:', 2 * minuteMs)]).toEqual([
     false,
     false,
   ]);
-  const over = told(['failed:PromotionRefused', 'held:', 'over']);
+  const over = paged(['began', 'failed:PromotionRefused', 'held:', 'over']);
   expect([isPageDue(over, 'failed:PromotionRefused', 3 * minuteMs), isPageDue(over, 'over', 3 * minuteMs)]).toEqual([
     true,
     false,
@@ -79,10 +92,10 @@ test('a relapse moves the end of an outage only if people heard of it', () => {
 });
 
 test('a planned move takes back what was noted of its pause, and nothing that is older or was paged', () => {
-  const untold = followOutage(undefined, down);
-  expect(duringMove(untold, 8 * minuteMs)).toBeUndefined();
+  const unpaged = followOutage(undefined, down);
+  expect(duringMove(unpaged, 8 * minuteMs)).toBeUndefined();
   expect(duringMove(relapse, 8 * minuteMs)).toEqual({ ...ended, revision: expect.any(Number) });
-  expect(duringMove(untold, 10 * minuteMs)).toBe(untold);
+  expect(duringMove(unpaged, 10 * minuteMs)).toBe(unpaged);
   for (const outage of [undefined, ended, pagedRelapse]) expect(duringMove(outage, 8 * minuteMs)).toBe(outage);
 });
 
@@ -95,4 +108,61 @@ test.each<[isMoot: boolean, what: string, parts: object]>([
   const approval = { owner: 'run-1', askedAt: instant(minuteMs), asked: { action: 'promote' }, ...parts };
   const incident = { claim: { owner: 'run-1', yielding: true }, approval, outage: ended };
   expect(isQuestionMoot(incident as Incident)).toBe(isMoot);
+});
+
+test('another failed check changes nothing in an outage that goes on', () => {
+  expect(followOutage(pagedRelapse, { ...down, now: 11 * minuteMs })).toBe(pagedRelapse);
+});
+
+test.each<[error: string | undefined, pages: [Topic, ...Topic[]]]>([
+  ['Superseded', ['failed:Superseded', 'held:']],
+  [undefined, ['began', 'failed:Superseded']],
+])('an outage is only the failure of a run (%s) after the pages %j', (error, pages) => {
+  expect(failureAlone(paged(pages))).toBe(error);
+});
+
+test.each<[guards: string[] | undefined, pages: [Topic, ...Topic[]]]>([
+  [
+    ['B', 'C'],
+    ['held:A', 'held:B,C', 'question'],
+  ],
+  [undefined, ['held:A', 'over']],
+])('the last hold that still counts is %j after the pages %j', (guards, pages) => {
+  expect(lastHold(paged(pages))).toEqual(guards);
+});
+
+test.each<[isCovered: boolean, pages: [Topic, ...Topic[]], minute: number]>([
+  [true, ['failed:X', 'held:'], 59],
+  [false, ['failed:X'], 60],
+  [false, ['failed:X', 'over'], 2],
+])('the page of a failed run still applies: %s, after %j in minute %i', (isCovered, pages, minute) => {
+  expect(wasFailurePaged(paged(pages), minute * minuteMs)).toBe(isCovered);
+});
+
+const servedAgain = { ...paged(['began']), servedSince: instant(minuteMs) };
+test.each<[isPending: boolean, what: string, outage: Outage, minute: number]>([
+  [false, 'the outage goes on', paged(['began']), 2],
+  [true, 'clients are served again', servedAgain, 5],
+  [false, 'that was five minutes ago', servedAgain, 6],
+  [false, 'its end was paged', ended, 4],
+])('the page about the end is about to come: %s, if %s', (isPending, _, outage, minute) => {
+  expect(isEndPending(outage, minute * minuteMs)).toBe(isPending);
+});
+
+test('failed checks are a new outage only if they began after clients were served again', () => {
+  expect([minuteMs, minuteMs + 1].map((since) => isAfter(servedAgain, since))).toEqual([false, true]);
+});
+
+const silent = { since: instant(0), downSince: instant(0), told: [], revision: 1 };
+test.each<[topics: Topic[], what: string, outage: Outage, reason?: string, pagedAt?: number]>([
+  [['difference'], 'it reports the outage', silent, 'OutageIgnored', 1],
+  [[], 'it is about something else', silent, 'NoStandby', 1],
+  [[], 'it was paged before the outage', silent, 'TakesNoWrites', -1],
+  [[], 'it was not paged', silent, 'TakesNoWrites'],
+  [[], 'there is none', silent],
+  [['began'], 'another page reported the outage', paged(['began']), 'OutageIgnored', 1],
+])('with a difference, an outage has the pages %j if %s', (...[topics, , outage, reason, at]) => {
+  const pagedAt = at === undefined ? undefined : instant(at);
+  const differences = reason === undefined ? undefined : [{ reason, lastSeenAt: instant(minuteMs), pagedAt }];
+  expect(noteDifference(outage, differences).told.map(({ topic }) => topic)).toEqual(topics);
 });

@@ -97,3 +97,13 @@ test.each([
   const standing = [{ reason: 'A', lastSeenAt: instant(seenAt), pagedAt }];
   expect(differenceDue({ standing }, { found: [], now: new Date(now) }).memory).toEqual(isKept ? { standing } : {});
 });
+
+test('only a difference that was paged and is still there counts as remaining', () => {
+  const time = instant(now);
+  const standing = [
+    { reason: 'Paged', firstSeenAt: time, lastSeenAt: time, pagedAt: time },
+    { reason: 'Unpaged', firstSeenAt: time, lastSeenAt: time },
+    { reason: 'Absent', lastSeenAt: time, pagedAt: time },
+  ];
+  expect(endedDifferences({ standing }, { now: at, endPagedAt: undefined }).remaining).toEqual(['Paged']);
+});

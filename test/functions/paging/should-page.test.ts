@@ -3,6 +3,7 @@ import type { Evidence } from '../../../functions/contract/evidence.ts';
 import type { Run } from '../../../functions/contract/execution.ts';
 import { gdfExecutionName } from '../../../functions/contract/execution-name.ts';
 import { gameDayRequester } from '../../../functions/contract/request.ts';
+import type { RunState } from '../../../functions/contract/run-state.ts';
 import { outcomeOf } from '../../../functions/failover/outcome.ts';
 import { shouldPage } from '../../../functions/paging/should-page.ts';
 import { assessmentOf, confirmation, justPromotable, policy } from '../../support/evidence.ts';
@@ -33,5 +34,14 @@ test.each<[isPaged: boolean, what: string, run: Partial<Run>, facts?: Partial<Ev
   [false, 'the API of the primary answers, and clients may be served', {}, { confirmations: api('up') }],
 ])('people are paged about a run that changed nothing: %s, where %s', (...[isPaged, , run, facts]) => {
   const state = { run: aRun(run), assessment: assessmentOf(facts) };
+  expect(shouldPage(state, outcomeOf(state, { region: west, closedAt: instant(now) }), policy)).toBe(isPaged);
+});
+
+test.each<[isPaged: boolean, what: string, parts: Partial<RunState>]>([
+  [true, 'people declined it', { unapproved: { Error: 'ApprovalDeclined' } }],
+  [false, 'nobody answered it', { unapproved: { Error: 'States.Timeout' } }],
+  [false, 'its last check stopped it', { stopped: { Error: 'PlanChanged' } }],
+])('people are paged about an automatic run in an outage: %s, where %s', (isPaged, _, parts) => {
+  const state = { run: aRun(), assessment: assessmentOf(), ...parts };
   expect(shouldPage(state, outcomeOf(state, { region: west, closedAt: instant(now) }), policy)).toBe(isPaged);
 });

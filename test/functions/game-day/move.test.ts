@@ -1,0 +1,37 @@
+import { expect, test } from '@jest/globals';
+import type { Move } from '../../../functions/contract/game-day.ts';
+import type { Guard } from '../../../functions/contract/request.ts';
+import { moveOf } from '../../../functions/game-day/move.ts';
+import type { InForce } from '../../../functions/state/automation-switch.ts';
+import { assessmentOf } from '../../support/evidence.ts';
+import { ago, instant, now } from '../../support/sessions.ts';
+
+const changingFor = (seconds: number) => ({ attempt: 80, changing: { attempts: 79, since: instant(ago(seconds)) } });
+
+test.each<[isOver: boolean, guard: Guard, before: Partial<Move>, switchNow: InForce['automation']]>([
+  [false, 'LagTooHigh', { attempt: 4 }, 'auto'],
+  [true, 'LagTooHigh', { attempt: 5 }, 'auto'],
+  [true, 'OutageInProgress', {}, 'auto'],
+  [true, 'AutomationOff', {}, 'off'],
+  [true, 'AutomationOff', {}, 'observe'],
+  // The run could not read the switch.
+  [false, 'AutomationOff', { attempt: 39 }, 'unreadable'],
+  [false, 'AutomationOff', { attempt: 39 }, 'approve'],
+  [false, 'RolesUnclear', { attempt: 39 }, 'auto'],
+  [true, 'RolesUnclear', { attempt: 40 }, 'auto'],
+  [false, 'ChangeInProgress', changingFor(899), 'auto'],
+  [true, 'ChangeInProgress', changingFor(900), 'auto'],
+  // Attempts that met a failed read or a change do not count against another cause.
+  [false, 'LagTooHigh', { attempt: 12, unread: 11 }, 'auto'],
+  [true, 'LagTooHigh', { attempt: 12, unread: 7 }, 'auto'],
+  [false, 'LagTooHigh', changingFor(900), 'auto'],
+])('a move is given up: %s, if %s holds it after %j and the switch is %s', (isOver, guard, parts, automation) => {
+  const held = { outcome: 'held' as const, objections: [{ guard, reason: 'any words' }], closedAt: instant(now) };
+  const before = { execution: 'arn', attempt: 1, isOver: false, ...parts };
+  expect(moveOf(held, { before, automation })).toMatchObject({ isOver, isMoved: false });
+});
+
+test('a run that cannot read the switch says so in the words that a game day of 0.1.0 matches', () => {
+  const { decision } = assessmentOf({ automation: 'unreadable' });
+  expect(decision.reason).toMatch(/^AutomationOff: the switch cannot be read/);
+});

@@ -1,0 +1,277 @@
+import { expect, test } from '@jest/globals';
+import type { Evidence } from '../../../functions/contract/evidence.ts';
+import type { Outcome, Run } from '../../../functions/contract/execution.ts';
+import type { RunState } from '../../../functions/contract/run-state.ts';
+import { promotionProposed, requestOf } from '../../../functions/failover/approval.ts';
+import { outcomeOf } from '../../../functions/failover/outcome.ts';
+import type { Availability } from '../../../functions/health/availability.ts';
+import { situationIn } from '../../../functions/health/situation.ts';
+import { questionPage } from '../../../functions/paging/pages/approval.ts';
+import {
+  differencePage,
+  finishedPage,
+  runFailedPage,
+  settledPage,
+} from '../../../functions/paging/pages/difference.ts';
+import { commandOf } from '../../../functions/paging/pages/gdf-command.ts';
+import { clientsLine, overrideRequest } from '../../../functions/paging/pages/lines.ts';
+import { emptiedPage, overPage, reminderPage } from '../../../functions/paging/pages/outage.ts';
+import { type Page, renderPage } from '../../../functions/paging/pages/page.ts';
+import { helpPage } from '../../../functions/paging/pages/run-failed.ts';
+import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
+import { testPage } from '../../../functions/paging/pages/test-page.ts';
+import { blindPage, unservedPage } from '../../../functions/paging/pages/unavailable.ts';
+import { unnamed } from '../../../functions/state/principal.ts';
+import { assessmentOf, confirmation } from '../../support/evidence.ts';
+import { aRun } from '../../support/run.ts';
+import { ago, east, instant, now, outside, sessions, west } from '../../support/sessions.ts';
+import { intent } from '../../support/standing.ts';
+
+/** A situation, its page, and words that the page must have and lack. `todo` is how line 2 begins. */
+type Row = [what: string, page: Page, says: { subject?: RegExp; todo?: string; has?: string; lacks?: string }];
+
+const expectWords = (...[, page, { subject = /./, todo = '', has = '', lacks = 'undefined' }]: Row): void => {
+  const message = renderPage(page);
+  expect(message.subject).toMatch(subject);
+  expect(page.todo.slice(0, todo.length)).toBe(todo);
+  expect(message.body).toContain(has);
+  expect(message.body).not.toContain(lacks);
+};
+
+const here = { datastore: 'sessions', region: west };
+const inOutage = { ...here, outage: instant(ago(120)) };
+const served: Availability = { state: 'served', detail: 'it takes writes' };
+const unserved: Availability = { state: 'unserved', detail: 'no answer' };
+const unknown: Availability = { state: 'unknown', detail: 'no check' };
+const stranded: Availability = {
+  ...served,
+  dns: { endpoint: 'new.host', record: { name: 'a.name', state: 'elsewhere' } },
+};
+const forDns = 'Point the clients of a.name to new.host';
+const secondary: Evidence['roles'] = { here: 'SECONDARY', primary: east, disagree: [] };
+const changing = (calledAt?: number) => ({ change: { status: 'modifying', since: now, calledAt } });
+
+test.each<[line: string, Partial<Availability>]>([
+  ['Clients could write at the last check: it takes writes.', { isDoubtful: true }],
+  ['The others could write at the last check', { isDoubtful: true, misled: [east] }],
+])('line 1 says "%s" for %j', (line, parts) => {
+  expect(clientsLine({ ...served, ...parts })).toContain(line);
+});
+
+const difference = (reason: string, availability: Availability, isReminder = false): Page =>
+  differencePage({ ...here, reason, detail: 'd', availability, isReminder });
+const settled = (reasons: string[], remaining: string[] = [], availability = served): Page =>
+  settledPage({ ...here, availability, reasons, remaining });
+
+test.each<Row>([
+  ['a reminder', difference('NoStandby', served, true), { has: 'writes. The problem: no standby Region answers.\n' }],
+  ['an error', difference('AccessDenied', served), { has: 'The problem: Reconcile failed with AccessDenied.\n' }],
+  ['an unchanged DNS record', difference('RecordNotChanged', stranded), { todo: forDns }],
+  [
+    'a reminder while DNS clients cannot write',
+    difference('StandbyAway', stranded, true),
+    { todo: forDns, has: 'To correct that: Check the AWS Health Dashboard' },
+  ],
+  [
+    'a reminder of why they cannot',
+    difference('RecordConflict', stranded, true),
+    { todo: 'Correct or delete the DNS' },
+  ],
+  ['its end, beside another', settled(['NoStandby'], ['RunAtWork']), { todo: 'Still open: RunAtWork. Do what its' }],
+  ['its end, beside two', settled(['NoStandby'], ['RunAtWork', 'ManyShards']), { has: 'their pages say' }],
+  ['its end, while DNS clients cannot write', settled(['NoStandby'], [], stranded), { todo: forDns }],
+  ['the end of an error', settled(['AccessDenied']), { has: 'It works again' }],
+  [
+    'the end of a failed run',
+    runFailedPage({ ...here, availability: served, failure: 'X' }),
+    { todo: 'Nothing to do' },
+  ],
+  ['the same, with DNS elsewhere', runFailedPage({ ...here, availability: stranded, failure: 'X' }), { todo: forDns }],
+])('the page of a difference: %s', expectWords);
+
+const over = (parts: Partial<Parameters<typeof overPage>[0]>): Page =>
+  overPage({ ...inOutage, availability: served, until: instant(now), ...parts });
+const emptied = { ...here, availability: served, at: now, shards: ['0', '2'], of: 3 };
+
+test.each<Row>([
+  [
+    'an emptied cache',
+    over({ isEmptied: true }),
+    { subject: /^OK: .* but the cache is empty$/, todo: 'Fill the cache' },
+  ],
+  [
+    'the same, with DNS elsewhere',
+    over({ isEmptied: true, availability: stranded }),
+    { todo: 'Fill the', has: forDns },
+  ],
+  ['a separation', over({ remains: 'Separated' }), { todo: 'Keep clients away', has: '2. Create a new Global' }],
+  ['emptied shards', emptiedPage(emptied), { subject: /^DATA LOST: .* 2 of 3 shards/, has: 'keys of shard 0, 2 were' }],
+  ['emptied shards with backups', emptiedPage({ ...emptied, isBackedUp: true }), { has: 'backups', lacks: 'failover' }],
+  [
+    'a switchover that Reconcile finished',
+    finishedPage({ name: 'sessions', here: west }, intent(2, { kind: 'switchover' })),
+    { subject: /^SWITCHED OVER/, has: 'the pause of writes ended', lacks: 'approval' },
+  ],
+])('the page after an outage: %s', expectWords);
+
+const down = (evidence: Partial<Evidence>, parts: Partial<Parameters<typeof unservedPage>[0]> = {}): Page =>
+  unservedPage({ ...inOutage, ...assessmentOf(evidence), availability: unserved, ...parts });
+const cooling = { lastPromotedAt: ago(60) };
+const noOutageSeen = { badSince: undefined, dataArriving: { verdict: 'unknown', detail: 'd' } } as const;
+const failsThere = { ...confirmation('ownReach', 'unknown'), code: 'FailsThere' } as const;
+const failing = (evidence: Partial<Evidence>): Page => {
+  const assessment = assessmentOf(evidence);
+  const failure = { since: inOutage.outage, reason: 'InternalServerError', detail: 'd' };
+  const situation = situationIn(assessment.evidence, unserved);
+  return blindPage({ ...here, ...assessment, situation, failure, settings: sessions });
+};
+
+test.each<Row>([
+  [
+    'a promotion is under way',
+    down(changing(ago(599))),
+    { subject: /promotion under way$/, todo: 'Wait: the promotion' },
+  ],
+  ['it has taken ten minutes', down(changing(ago(600))), { todo: 'Call AWS Support' }],
+  ['another change is under way', down(changing()), { subject: /a change is under way$/ }],
+  ['people declined', down({}, { declinedAt: instant(now) }), { has: 'The failover was declined at 12:00:00' }],
+  ['they declined in an earlier outage', down({}, { declinedAt: instant(ago(121)) }), { lacks: 'declined' }],
+  ['another Region comes first', down({ preferred: outside }), { todo: `Check first for a page from ${outside}` }],
+  [
+    'our login is refused',
+    down(cooling, { unread: 'WRONGPASS', availability: unknown }),
+    { todo: 'Find out first', has: 'could not be read: WRONGPASS' },
+  ],
+  ['nobody outside was asked', down({ ...noOutageSeen, confirmations: [] }), { lacks: 'TooFewConfirmations' }],
+  ['a test write fails in the primary Region', down({ confirmations: [failsThere] }), { has: 'not counted' }],
+  [
+    'no primary is known',
+    down({ roles: { ...secondary, primary: undefined }, preferred: undefined, confirmations: [] }),
+    { has: 'clients in the primary Region still write' },
+  ],
+  [
+    'Reconcile fails in the primary Region',
+    failing({ roles: { ...secondary, here: 'PRIMARY', primary: west } }),
+    { todo: 'Check the cluster', lacks: 'To promote' },
+  ],
+])('the page during an outage: %s', expectWords);
+
+type Closing = Partial<Parameters<typeof outcomePage>[0]>;
+/** The page of a run that ends in this state. */
+const closed = (parts: Partial<RunState>, more: Closing = {}, also: Partial<Outcome> = {}): Page => {
+  const state = { run: aRun(), ...parts };
+  const outcome = { ...outcomeOf(state, { region: west, closedAt: instant(now) }), ...also };
+  return outcomePage({
+    outcome,
+    run: state.run,
+    state,
+    availability: unserved,
+    evidence: state.assessment?.evidence,
+    ...more,
+  });
+};
+const held = (evidence: Partial<Evidence>, run: Partial<Run> = {}, more: Closing = {}): Page =>
+  closed({ run: aRun(run), assessment: assessmentOf(evidence) }, more);
+const byHand = { trigger: 'manual' } as const;
+const declined = { assessment: assessmentOf(), unapproved: { Error: 'ApprovalDeclined' } };
+
+test.each<Row>([
+  ['clients are served again', held(cooling, {}, { availability: served }), { todo: 'Nothing to do' }],
+  ['only those of DNS are not', held(cooling, {}, { availability: stranded }), { todo: forDns }],
+  [
+    'people declined, and DNS is elsewhere',
+    closed({ ...declined, run: aRun(byHand) }, { availability: stranded }),
+    { todo: forDns },
+  ],
+  ['nobody knows who can write', held(cooling, {}, { availability: unknown }), { todo: 'Decide whether to fail over' }],
+  ['the same, and a person asked', held(noOutageSeen, byHand, { availability: unknown }), { has: 'only if you know' }],
+  ['a change is under way', held(changing()), { subject: /a change is under way$/, todo: 'Wait some minutes' }],
+  ['another run is at work', closed({ run: aRun({ claim: 'refused' }) }), { subject: /another run is at work$/ }],
+  ['nothing was assessed', closed({}), { has: 'check with `gdf status`' }],
+  ['confirmations are missing', held({ confirmations: [] }, byHand, { before: served }), { has: 'Replication from' }],
+  ['it is a dry run', held(cooling, { mode: 'dry-run' }), { has: 'A real run would hold.\nCoolingDown: the last' }],
+])('the page of a run that changed nothing: %s', expectWords);
+
+test.each(['CoolingDown: any words', 'other words'])(
+  'a guard that decided has one line, if the reason is "%s"',
+  (reason) => {
+    const { facts } = closed({ assessment: assessmentOf(cooling) }, { evidence: undefined }, { reason });
+    expect(facts).toEqual([expect.stringMatching(/^CoolingDown: the last promotion/)]);
+  },
+);
+
+const switchover = (run: Partial<Run>): Page =>
+  closed({ run: aRun({ mode: 'switchover', requestedBy: undefined, ...run }) }, {}, { outcome: 'lossy' });
+const failover = (also: Partial<Outcome>, more: Closing = {}, state: Partial<RunState> = {}): Page =>
+  closed(state, more, { outcome: 'lossy', ...also });
+const withoutDns: Partial<RunState> = {
+  assessment: assessmentOf({ automation: 'off' }),
+  verification: { verifiedAt: instant(now), differences: ['d'], differenceCodes: ['RecordNotChanged'] },
+};
+
+test.each<Row>([
+  ['a switchover has no proof', switchover({}), { has: 'for an unknown time.\nAcknowledged writes may be lost' }],
+  ['it has a reason', switchover({ requestedBy: 'ada', reason: 'a test' }), { has: 'on purpose, by ada: a test.' }],
+  ['the old primary still served', failover({ rtoMs: 5000 }, { before: served }), { has: 'for at most 5 s' }],
+  ['the approver gave no name', failover({ approvedBy: unnamed }), { has: 'gave no name', lacks: unnamed }],
+  ['DNS is left, and automation is off', failover({}, {}, withoutDns), { has: 'does not try again until' }],
+])('the page of a run that moved the primary: %s', expectWords);
+
+const assessment = assessmentOf({}, 'ask');
+const asking = { owner: 'me', now: new Date(now), seconds: 900 };
+const request = requestOf(promotionProposed('sessions', assessment), asking);
+const { epoch } = intent(2);
+const promotion = {
+  outcome: 'requested',
+  epoch,
+  from: east,
+  calledAt: instant(now),
+  evidenceReadAt: instant(now),
+} as const;
+const timedOut = {
+  ...here,
+  execution: 'arn',
+  error: { Error: 'PromotionTimedOut' },
+  remedy: 'Wait.',
+  now: new Date(now),
+};
+
+test.each<Row>([
+  [
+    'a question of a requester without a name',
+    questionPage({ ...here, run: aRun({ ...byHand, requestedBy: undefined }), assessment, request, token: 't' }),
+    { has: 'Somebody started this run' },
+  ],
+  [
+    'a promotion that is late',
+    helpPage({ ...timedOut, state: { promotion }, intent: intent(2) }),
+    { has: 'was accepted' },
+  ],
+  [
+    'a test without a sender',
+    testPage({ region: west, by: undefined, now: new Date(now) }),
+    { todo: 'Tell the sender' },
+  ],
+])('the page of %s', expectWords);
+
+const separation = requestOf({ ...request.asked, action: 'separate' }, asking);
+test.each<[what: string, page: Page, troubles: Partial<Page>]>([
+  [
+    'a reminder of a separation',
+    reminderPage({ ...inOutage, availability: unserved, question: separation }),
+    { opens: 'SEPARATE' },
+  ],
+  ['a declined request', closed(declined), { ends: ['APPROVE'] }],
+  ['the end of an error of Reconcile', settled(['AccessDenied']), { ends: ['DIFFERENCE/AccessDenied', 'HELP'] }],
+])('%s opens or ends its own incident', (_, page, troubles) => {
+  expect(page).toMatchObject(troubles);
+});
+
+test('outside an outage, a request with overrides is not called a failover', () => {
+  expect(overrideRequest(west, { datastore: 'sessions' }).why).toBe('To override the guards');
+});
+
+test('a value of a request that is no text appears as JSON in its gdf command', () => {
+  const command = commandOf({ region: west, machine: 'restore', input: { cache: 'catalog', backup: 7 } });
+  expect(command).toBe('gdf restore catalog --region us-west-2 --backup 7');
+});
