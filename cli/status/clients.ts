@@ -23,7 +23,7 @@ export const clientsOf = (status: Status): Clients => {
   const record = ofRecord(status);
   const others = [...ofParameters, record ?? [], ofTakeover(status.flag, { lead, record }) ?? []].flat();
   if (others.length === 0) return { state: 'served', line: clientsLine(availability) };
-  const served = `Clients ${ofParameters.length > 0 ? `that reach ${lead}` : 'of the parameter'} can write: ${availability.detail}.`;
+  const served = `Clients ${ofParameters.length > 0 ? `that reach ${lead}` : 'that read Parameter Store'} can write: ${availability.detail}.`;
   return {
     state: others.some(({ state }) => state === 'unserved') ? 'unserved' : 'unknown',
     line: [served, ...others.map(({ line }) => line)].join(' '),

@@ -163,12 +163,6 @@ export type Verification = z.infer<typeof Verification>;
 export const HoldName = z.enum(['PlanChanged', 'ClaimLost', 'ClaimRefused', 'ApprovalDeclined', 'Unanswered']);
 export type HoldName = z.infer<typeof HoldName>;
 
-/**
- * How the reason of `AutomationOff` begins if the switch could not be read. Never reword it: a game day reads it in the
- * outcome of another Region, which may run another release, and an outcome can get no new member.
- */
-export const switchUnreadable = 'the switch cannot be read';
-
 /** The result of a run. The output of the execution, the event, the page and the report all contain it. */
 export const Outcome = z.strictObject({
   datastore: DatastoreName,

@@ -1,5 +1,4 @@
 import type { Confirmation, Evidence, Objection, Trigger } from '../contract/evidence.ts';
-import { switchUnreadable } from '../contract/execution.ts';
 import type { Policy } from '../contract/policy.ts';
 import { type Guard, guards, switchoverGuards } from '../contract/request.ts';
 import { reportedLoss } from '../health/data-loss.ts';
@@ -14,7 +13,8 @@ type Check = (evidence: Evidence, policy: Policy, now: number) => string | undef
 const automationOff: Check = (evidence) => {
   const { automation, switchNote } = evidence;
   const because = switchNote === undefined ? '' : ` (${switchNote})`;
-  if (automation === 'unreadable') return `${switchUnreadable}, which counts as off${because}`;
+  // A game day of release 0.1.0 in another Region matches the first five words.
+  if (automation === 'unreadable') return `the switch cannot be read, which counts as off${because}`;
   return automation === 'off' || automation === 'observe' ? `automation is set to ${automation}${because}` : undefined;
 };
 

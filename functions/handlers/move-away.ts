@@ -1,16 +1,17 @@
+import { parameters } from '../aws/parameters.ts';
 import { rehearsal } from '../aws/rehearsal.ts';
 import { GameDayInput, type Move } from '../contract/game-day.ts';
-import { movePrimary } from '../game-day/io/move-primary.ts';
+import type { Settings } from '../contract/settings.ts';
+import { type MovePorts, movePrimary } from '../game-day/io/move-primary.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import type { Ports } from '../ports.ts';
 
 /** Task state `MoveAway`: moves the primary away from home. The workflow polls. May be retried. */
 export const moveAway =
-  (ports: Pick<Ports, 'clock' | 'rehearsal'>) =>
+  (ports: MovePorts, { config }: Settings) =>
   ({ state: { day, movedAway } }: GameDayInput): Promise<Move> =>
-    movePrimary(ports, { day, from: day.home, to: day.away, before: movedAway });
+    movePrimary(ports, { config, day, from: day.home, to: day.away, before: movedAway });
 
-export const moveAwayStep = step(GameDayInput, { clock, rehearsal }, moveAway);
+export const moveAwayStep = step(GameDayInput, { clock, parameters, rehearsal }, moveAway);
 export const handler = deployed(moveAwayStep);

@@ -1,6 +1,7 @@
 import type { ProbeMemory, ShardMemory } from '../contract/journal.ts';
 import type { ShardReading, TouchAnswer } from '../contract/touch.ts';
 import type { CallResult } from '../ports.ts';
+import { isFull } from '../shared/redis-errors.ts';
 import { isSameStreak, wasOpen } from './failing-since.ts';
 import { cameSince, hasMoved, heartbeatDelay, memoryOf, rememberNode } from './heartbeat.ts';
 
@@ -103,7 +104,7 @@ const verdictOf = (
  * shard must accept a heartbeat. With less, `Probe` could not detect an outage, or no run could end it, and nothing
  * else would report that.
  *
- * A cache that cannot be reached at all is a finding and no blindness. `Reconcile` pages it, and pages its end too.
+ * A cache that is full, or cannot be reached at all, is a finding. `Reconcile` pages it, and pages its end too.
  */
 export const blindness = (role: ProbeMemory['role'], touch: CallResult<TouchAnswer>): string | undefined => {
   if (role === 'unknown') return "this Region's own role could not be read";
@@ -121,7 +122,8 @@ export const blindness = (role: ProbeMemory['role'], touch: CallResult<TouchAnsw
   return undefined;
 };
 
-const notTaken = ({ beat }: ShardReading): string | undefined => (beat === true ? undefined : 'took no heartbeat');
+const notTaken = ({ beat, refusal }: ShardReading): string | undefined =>
+  beat === true || isFull(refusal) ? undefined : 'took no heartbeat';
 
 const notShown = ({ heartbeat, offset, keys }: ShardReading): string | undefined => {
   if (heartbeat === undefined) return 'shows no heartbeat';

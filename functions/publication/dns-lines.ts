@@ -14,7 +14,7 @@ export const areAnyStranded = (dns: DnsClients | undefined): dns is DnsClients =
 
 /** The first line of a page if the clients of the parameter can write, and some clients of DNS cannot. */
 export const strandedLine = ({ detail, isDoubtful, misled }: Served, dns: DnsClients): string => {
-  const served = ['the parameter', ...inState(dns, 'right')].join(' and of ');
+  const served = ['read Parameter Store', ...inState(dns, 'right').map((name) => `use ${name}`)].join(' or ');
   const but = misled ? `, but not those that read only the parameter of ${misled.join(' or ')}` : '';
   const stranded = (['flagged', 'elsewhere', 'unresolved'] as const).flatMap((state) => {
     const found = inState(dns, state);
@@ -22,7 +22,7 @@ export const strandedLine = ({ detail, isDoubtful, misled }: Served, dns: DnsCli
       ? []
       : [` Clients of ${found.join(' and of ')} cannot write to the primary: ${why[state]}.`];
   });
-  return `Clients of ${served} ${isDoubtful ? 'could write at the last check' : 'can write'}${but}: ${detail}.${followingSentence(dns)}${stranded.join('')}`;
+  return `Clients that ${served} ${isDoubtful ? 'could write at the last check' : 'can write'}${but}: ${detail}.${followingSentence(dns)}${stranded.join('')}`;
 };
 
 /** The sentence on names that were just changed, with a space before it. Empty if there are none. */
@@ -38,7 +38,7 @@ export const dnsTodo = (dns: DnsClients | undefined): string | undefined => {
   if (takeover?.state === 'flagged' && !isStranded(record))
     return 'Wait three minutes: Reconcile deletes the flag. If it cannot, the next page has the command.';
   if (record && takeover && !isStranded(takeover))
-    return `If any client still uses ${record.name}, point it to ${takeover.name}. Otherwise there is nothing to do.`;
+    return `If any client still uses ${record.name}, point it to ${takeover.name}.`;
   const stranded = namesOf(dns).filter(isStranded);
   return `Point the clients of ${stranded.map(({ name }) => name).join(' and of ')} to ${endpoint}, if they cannot wait for DNS.`;
 };

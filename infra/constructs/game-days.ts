@@ -65,7 +65,7 @@ const tasksOf = (scope: Construct, { context, allow }: GameDaysProps): Readonly<
       allow.nudgeOthers,
     ]),
     TryAlarmPath: task('TryAlarmPath', [allow.forceAlarms, allow.readReplicationLag]),
-    MoveAway: task('MoveAway', [allow.startMoves(context.region)]),
+    MoveAway: task('MoveAway', [allow.startMoves(context.region), allow.readSwitch]),
     WatchSoak: task('WatchSoak', [
       allow.readOwnEndpoint,
       allow.touchCaches,
@@ -74,7 +74,7 @@ const tasksOf = (scope: Construct, { context, allow }: GameDaysProps): Readonly<
       allow.readJournal,
       allow.readMembers,
     ]),
-    MoveHome: task('MoveHome', [allow.startMoves(...homesOf(context))]),
+    MoveHome: task('MoveHome', [allow.startMoves(...homesOf(context)), allow.readSwitches]),
     JudgeGameDay: task('JudgeGameDay', [allow.readRoles, allow.pagePeople, allow.emitEvents, allow.noteInJournal]),
   };
 };

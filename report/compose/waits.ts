@@ -11,7 +11,7 @@ export const waitsOf = (runs: readonly Known[], observed: Observed | undefined):
       )
     : runs.flatMap((run) => {
         const wait = interruptionOf(run);
-        const who = dnsFailureOf(run) ? 'Clients of the parameter' : 'Clients';
+        const who = dnsFailureOf(run) ? 'Clients that read Parameter Store' : 'Clients';
         return wait ? [{ who, by: 'run', ...between(wait.from, wait.to) } as const] : [];
       });
 

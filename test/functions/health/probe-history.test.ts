@@ -212,6 +212,11 @@ test('a check that cannot count the keys of a secondary is blind', () => {
   expect(blindness('SECONDARY', answered(shards({ keys: undefined })))).toBeDefined();
 });
 
+test('a check of a primary that refuses the heartbeat is blind, unless the cache is full', () => {
+  expect(blindness('PRIMARY', answered(shards({ beat: false, refusal: 'NOPERM' })))).toBeDefined();
+  expect(blindness('PRIMARY', answered(shards({ beat: false, refusal: 'OOM' })))).toBeUndefined();
+});
+
 test('a heartbeat that began again shows a loss of keys, even if they were not counted', () => {
   const again = shards({ heartbeat: { writtenAt: now, count: 1 }, keys: undefined });
   expect(look(again).shards[0]?.emptiedAt).toBe(now);

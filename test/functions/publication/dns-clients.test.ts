@@ -89,19 +89,19 @@ test.each<[string, DnsClients | undefined, line: string, todo: string | undefine
   [
     'the record did not follow',
     after(west, failure(), { datastore: sessions }),
-    `Clients of the parameter can write: why. Clients of ${record} ${cannot}: DNS points to another host.`,
+    `Clients that read Parameter Store can write: why. Clients of ${record} ${cannot}: DNS points to another host.`,
     `Point the clients of ${record} to ${b}, if they cannot wait for DNS.`,
   ],
   [
     'the flag stands in for it',
     seen(b, a, b),
-    `Clients of the parameter and of ${name} can write: why. Clients of ${record} ${cannot}: DNS points to another host.`,
-    `If any client still uses ${record}, point it to ${name}. Otherwise there is nothing to do.`,
+    `Clients that read Parameter Store or use ${name} can write: why. Clients of ${record} ${cannot}: DNS points to another host.`,
+    `If any client still uses ${record}, point it to ${name}.`,
   ],
   [
     'the flag misleads',
     seen(a, a, b),
-    `Clients of the parameter and of ${record} can write: why. Clients of ${name} ${cannot}: the flag still points them to the refuge.`,
+    `Clients that read Parameter Store or use ${record} can write: why. Clients of ${name} ${cannot}: the flag still points them to the refuge.`,
     'Wait three minutes: Reconcile deletes the flag. If it cannot, the next page has the command.',
   ],
 ])('the first two lines of a page if %s', (_, dns, line, todo) => {
