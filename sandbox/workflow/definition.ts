@@ -1,7 +1,7 @@
-import aslValidator from 'asl-validator';
 import * as z from 'zod';
 import type { Clock } from '../clock.ts';
 import type { TaskTokens } from './tokens.ts';
+import { problemsOf } from './validate.ts';
 
 const Retrier = z.looseObject({
   ErrorEquals: z.array(z.string()),
@@ -62,25 +62,14 @@ const readDefinition = (text: string): Definition => {
   const json = readJson(text);
   if (hasJsonata(text)) throw new InvalidDefinition('the sandbox runs JSONPath definitions, and this one uses JSONata');
 
-  validate(text);
+  const problems = problemsOf(text);
+  if (problems !== undefined) throw new InvalidDefinition(problems);
 
   const parsed = Definition.safeParse(json);
   if (parsed.success) return parsed.data;
   throw new InvalidDefinition(
     parsed.error.issues.map(({ path, message }) => `${path.join('.')}: ${message}`).join('; '),
   );
-};
-
-/** The texts of valid definitions, without their ARNs: Regions differ only in those, and they are not checked. */
-const valid = new Set<string>();
-
-/** Checks a definition against the schema of ASL. That is slow, because the validator compiles the schema each time. */
-const validate = (text: string): void => {
-  const withoutArns = text.replace(/("(?:Resource|FunctionName|TopicArn)":\s*"arn:)[\w:.-]+"/g, '$1"');
-  if (valid.has(withoutArns)) return;
-  const { isValid, errorsText } = aslValidator(JSON.parse(text), { checkPaths: true, checkArn: false });
-  if (!isValid) throw new InvalidDefinition(errorsText('; '));
-  valid.add(withoutArns);
 };
 
 const hasJsonata = (text: string): boolean => /"QueryLanguage"\s*:\s*"JSONata"/.test(text);
