@@ -1,3 +1,6 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { openNetworkPort } from './network.ts';
 import type { Ending, ExecutionEnvironment, FunctionSpec, LambdaPorts, RoleCredentials } from './ports.ts';
@@ -38,7 +41,10 @@ export class FunctionWorker implements ExecutionEnvironment {
       workerData: workerStart,
       transferList: [port],
       execArgv: ['--import', PRELOAD.href],
-      env: environmentOf(spec, { credentials: ports.credentialsFor(spec.roleArn), logStream }),
+      env: {
+        ...environmentOf(spec, { credentials: ports.credentialsFor(spec.roleArn), logStream }),
+        NODE_COMPILE_CACHE: compileCache(),
+      },
       resourceLimits: { maxOldGenerationSizeMb: heapLimit(spec.memoryMb), maxYoungGenerationSizeMb: 16 },
     });
     this.#worker.on('message', (message: WorkerMessage) => {
@@ -82,6 +88,17 @@ export class FunctionWorker implements ExecutionEnvironment {
     this.#waiting = undefined;
   }
 }
+
+let cacheFolder = process.env.NODE_COMPILE_CACHE;
+
+/** Where threads share what they have compiled. Otherwise each would strip the types of the sandbox's files again. */
+const compileCache = (): string => {
+  if (cacheFolder) return cacheFolder;
+  const folder = mkdtempSync(join(tmpdir(), 'failover-compiled-'));
+  process.once('exit', () => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }));
+  cacheFolder = folder;
+  return folder;
+};
 
 /** In MB: the function's own memory size, within limits that let eight workers fit on a laptop. */
 const heapLimit = (memoryMb: number): number => Math.min(Math.max(memoryMb, 128), 512);

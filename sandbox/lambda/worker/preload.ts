@@ -26,6 +26,8 @@ const replaceDate = (lead: Float64Array): void => {
 const { network, lead }: WorkerStart = workerData;
 const ask = createAsk(network);
 
+// Node has read it, and Lambda has no such variable.
+delete process.env.NODE_COMPILE_CACHE;
 replaceDate(lead);
 replaceSockets(createRoute(network, ask));
 tagAwsRequests(network.origin.region);
