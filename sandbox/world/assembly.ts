@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, globSync, readFileSync, writeFileSync } from 'node:fs';
+import { devNull } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { SandboxError } from './options.ts';
@@ -73,13 +74,22 @@ const filesOf = (root: string) =>
     .sort()
     .map((file) => ({ file: file.slice(root.length), content: readFileSync(file) }));
 
+/** An environment in which the CDK sends no telemetry, and finds no credentials whose account it would ask AWS for. */
+const offline = (): NodeJS.ProcessEnv => ({
+  ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(AWS|AMAZON)_/.test(name))),
+  AWS_CONFIG_FILE: devNull,
+  AWS_SHARED_CREDENTIALS_FILE: devNull,
+  AWS_EC2_METADATA_DISABLED: 'true',
+  CDK_DISABLE_CLI_TELEMETRY: 'true',
+});
+
 const cdkSynth =
   (root: string): NonNullable<AssemblyOptions['synth']> =>
   (directory) =>
     new Promise((resolve, reject) => {
-      const args = ['synth', '--quiet', '--output', directory];
+      const args = ['synth', '--quiet', '--no-notices', '--output', directory];
       // cdk.json calls `node`, which must be the one that runs this: the machine's own may not read TypeScript.
-      const env = { ...process.env, PATH: `${dirname(process.execPath)}${delimiter}${process.env.PATH}` };
+      const env = { ...offline(), PATH: `${dirname(process.execPath)}${delimiter}${process.env.PATH}` };
       const cdk = spawn(join(root, 'node_modules/.bin/cdk'), args, {
         cwd: root,
         env,
