@@ -20,6 +20,7 @@ import { changesIn, writeExport } from '../../cli/export/write-export.ts';
 import config from '../../failover.config.ts';
 import { type Assembly, readAssembly } from '../../sandbox/cloudformation.ts';
 import { assemblyOf, freshAssembly } from '../../sandbox/world.ts';
+import { pathOf } from '../support/path-of.ts';
 
 const { directory } = await freshAssembly();
 const { index, files } = exportOf(directory, config);
@@ -97,7 +98,7 @@ test('the script deploys the copies first, or only the named stack, and only int
 });
 
 /** The provider where conda-forge's `terraform-provider-aws` puts it, beside `opentofu`. The test downloads nothing. */
-const tofu = spawnSync('sh', ['-c', 'command -v tofu'], { encoding: 'utf8' }).stdout.trim();
+const tofu = pathOf('tofu');
 const providers = tofu && path.join(realpathSync(tofu), '../../plugins/registry.terraform.io');
 const withTofu = existsSync(providers) ? test : test.skip;
 

@@ -22,14 +22,15 @@ test('each function is one small bundle, which loads and has the configuration',
   }`;
   const { status, stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', program, ...bundles], {
     encoding: 'utf8',
+    env: { ...process.env, NODE_DISABLE_COMPILE_CACHE: '1' },
   });
   expect([status, stderr]).toEqual([0, '']);
 });
 
 /** A copy of the app, whose configuration the tests may break. */
 const at = mkdtempSync(path.join(tmpdir(), 'failover-app-'));
-const app = (env: NodeJS.ProcessEnv = {}) =>
-  spawnSync(process.execPath, ['infra/app.ts'], { cwd: at, encoding: 'utf8', env: { ...process.env, ...env } });
+const app = (cwd: string, env: NodeJS.ProcessEnv = {}) =>
+  spawnSync(process.execPath, ['infra/app.ts'], { cwd, encoding: 'utf8', env: { ...process.env, ...env } });
 beforeAll(() => {
   for (const name of [
     'infra',
@@ -47,7 +48,10 @@ afterAll(() => rmSync(at, { recursive: true }));
 test('too many datastores for one stack stop the app with one line and status 2', () => {
   // The one datastore of the demo already exceeds a limit of 50 resources.
   const context = { '@aws-cdk/core:stackResourceLimit': 50, 'aws:cdk:bundling-stacks': [] };
-  const { status, stderr } = app({ CDK_OUTDIR: 'small.out', CDK_CONTEXT_JSON: JSON.stringify(context) });
+  const { status, stderr } = app('.', {
+    CDK_OUTDIR: path.join(at, 'small.out'),
+    CDK_CONTEXT_JSON: JSON.stringify(context),
+  });
   const why =
     /^failover\.config\.ts: datastores: expected no more than fit .*: \d+ is greater than allowed maximum of 50$/;
   expect([status, stderr.trim()]).toEqual([2, expect.stringMatching(why)]);
@@ -57,7 +61,7 @@ test('a wrong configuration stops the app with a line for each problem and statu
   const wrong = `import { defineConfig } from './functions/contract/define-config.ts';
     export default defineConfig({ account: '1', regions: ['us-east-1', 'us-west-2'], witness: 'us-east-1', datastores: {} });`;
   writeFileSync(path.join(at, 'failover.config.ts'), wrong);
-  const { status, stderr, stdout } = app();
+  const { status, stderr, stdout } = app(at);
   expect([status, stdout]).toEqual([2, '']);
   expect(stderr.trim().split('\n')).toEqual(
     ['account', 'regions', 'witness'].map((member) =>

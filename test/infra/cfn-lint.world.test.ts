@@ -3,8 +3,9 @@ import { globSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from '@jest/globals';
 import { freshAssembly } from '../../sandbox/world/assembly.ts';
+import { pathOf } from '../support/path-of.ts';
 
-const withLinter = spawnSync('cfn-lint', ['--version']).status === 0 ? test : test.skip;
+const withLinter = pathOf('cfn-lint') ? test : test.skip;
 
 withLinter('a pipeline that stops at errors of cfn-lint passes the templates (needs cfn-lint)', async () => {
   const { directory } = await freshAssembly();

@@ -2,16 +2,16 @@ import { expect, test } from '@jest/globals';
 import demo from '../../failover.config.ts';
 import { Config } from '../../functions/contract/config.ts';
 import { memoryInForce } from '../../functions/readiness/function-memory.ts';
-import { synthesise } from './synthesised.ts';
+import { memberStack } from './synthesised.ts';
 
 test('functionMemory is the memory of every function that connects to its cache, and of no other', () => {
   const datastores = { sessions: { ...demo.datastores.sessions, functionMemory: 1769 } };
   const backups = { catalog: { ...demo.backups?.catalog, functionMemory: 1769 } };
-  const functions = synthesise(Config.parse({ ...demo, datastores, backups }))
-    .get('failover-us-east-1')
-    ?.ofType('AWS::Lambda::Function');
-  const large = functions?.filter(({ Properties }) => Properties.MemorySize === 1769);
-  expect(large?.map(({ Properties }) => Properties.FunctionName).sort()).toEqual([
+  const functions = memberStack(Config.parse({ ...demo, datastores, backups }), 'us-east-1').ofType(
+    'AWS::Lambda::Function',
+  );
+  const large = functions.filter(({ Properties }) => Properties.MemorySize === 1769);
+  expect(large.map(({ Properties }) => Properties.FunctionName).sort()).toEqual([
     'failover-FenceCache-sessions',
     'failover-TouchCache-catalog',
     'failover-TouchCache-sessions',
@@ -20,11 +20,9 @@ test('functionMemory is the memory of every function that connects to its cache,
 
 test('without the setting, the functions have the memory that readiness reckons with', () => {
   const datastores = { sessions: { ...demo.datastores.sessions, access: { tls: true } } };
-  const functions = synthesise(Config.parse({ ...demo, datastores }))
-    .get('failover-us-east-1')
-    ?.ofType('AWS::Lambda::Function');
+  const functions = memberStack(Config.parse({ ...demo, datastores }), 'us-east-1').ofType('AWS::Lambda::Function');
   const memoryOf = (name: string) =>
-    functions?.find(({ Properties }) => Properties.FunctionName === `failover-TouchCache-${name}`)?.Properties
+    functions.find(({ Properties }) => Properties.FunctionName === `failover-TouchCache-${name}`)?.Properties
       .MemorySize;
   expect(['sessions', 'catalog'].map(memoryOf)).toEqual([true, false].map((tls) => memoryInForce({ access: { tls } })));
 });

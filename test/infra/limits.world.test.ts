@@ -1,9 +1,11 @@
-import { spawnSync } from 'node:child_process';
 import { expect, test } from '@jest/globals';
+import { type App, Stack } from 'aws-cdk-lib';
+import { ManagedPolicy, PolicyStatement, Role, ServicePrincipal } from 'aws-cdk-lib/aws-iam';
 import demo from '../../failover.config.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
+import { refuseLongPolicies } from '../../infra/constructs/policy-sizes.ts';
 import { manyDatastores } from '../support/many-datastores.ts';
-import { synthesise } from './synthesised.ts';
+import { synthesise, templatesOf } from './synthesised.ts';
 
 /** The number of datastores that docs/deploy.md promises. */
 const promised = 39;
@@ -48,18 +50,16 @@ test('eight caches with long names need no managed policy for restore tests, so 
 const lengthOf = (document: unknown): number => JSON.stringify(document).length;
 
 test('a policy that is too long for IAM stops the synthesis, and the error says where it is', () => {
-  const program = `
-    import { App, Stack } from 'aws-cdk-lib';
-    import { ManagedPolicy, PolicyStatement, Role, ServicePrincipal } from 'aws-cdk-lib/aws-iam';
-    import { refuseLongPolicies } from './infra/constructs/policy-sizes.ts';
-    const app = new App({ analyticsReporting: false });
+  const add = (app: App): void => {
     const stack = new Stack(app, 'Long');
     const role = new Role(stack, 'Role', { assumedBy: new ServicePrincipal('lambda.amazonaws.com') });
-    const resources = Array.from({ length: 150 }, (_, index) => 'arn:aws:lambda:us-west-2:111122223333:function:' + index);
+    const resources = Array.from(
+      { length: 150 },
+      (_, index) => `arn:aws:lambda:us-west-2:111122223333:function:${index}`,
+    );
     const statements = [new PolicyStatement({ actions: ['lambda:InvokeFunction'], resources })];
     new ManagedPolicy(role, 'Policy', { statements });
     refuseLongPolicies(stack);
-    app.synth();`;
-  const { stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', program], { encoding: 'utf8' });
-  expect(stderr).toMatch(/Long\/Role\/Policy: IAM takes 6144 characters here, and this policy has \d+/);
+  };
+  expect(() => templatesOf(add)).toThrow(/Long\/Role\/Policy: IAM takes 6144 characters here, and this policy has \d+/);
 });

@@ -1,27 +1,9 @@
 import { expect, test } from '@jest/globals';
-import demo from '../../failover.config.ts';
+import { everyOption } from './configurations.ts';
 import { synthesise } from './synthesised.ts';
 import { demoTemplates, type Granted, grantsIn, stackOf } from './templates.ts';
 
-const { sessions } = demo.datastores;
-if (!sessions) throw new Error('the demo names its datastore sessions');
-const secret = (region: string) => `arn:aws:secretsmanager:${region}:111122223333:secret:sessions-AbCdEf`;
-
-/** The demo with every option of a datastore, and without caches that are only backed up. */
-const stacks = synthesise(
-  {
-    ...demo,
-    backups: undefined,
-    datastores: {
-      sessions: {
-        ...sessions,
-        policy: { ...sessions.policy, separation: 'approve' },
-        access: { tls: true, auth: { secret: Object.fromEntries(demo.regions.map((it) => [it, secret(it)])) } },
-      },
-    },
-  },
-  { validate: true },
-);
+const stacks = synthesise(everyOption);
 const west = stackOf(stacks, 'failover-us-west-2');
 const allowed = grantsIn(west).filter(({ effect }) => effect === 'Allow');
 const everywhere = [...stacks.values()].flatMap((stack) => grantsIn(stack));

@@ -1,32 +1,20 @@
-import { spawnSync } from 'node:child_process';
 import { expect, test } from '@jest/globals';
+import { CfnResource, Stack } from 'aws-cdk-lib';
 import demo from '../../failover.config.ts';
+import { CheckQueue } from '../../infra/constructs/check-queue.ts';
+import { Journal } from '../../infra/constructs/journal.ts';
+import { People } from '../../infra/constructs/people.ts';
+import { TaskFunction } from '../../infra/constructs/task-function.ts';
 import type { ServiceId } from '../../sandbox/aws/service.ts';
 import { judge } from '../../sandbox/iam/actions.ts';
 import { type Access, createIam } from '../../sandbox/iam.ts';
-import { synthesise } from './synthesised.ts';
-import { stackOf } from './templates.ts';
+import { kmsKey, namesWithCapitals, restore } from './configurations.ts';
+import { memberStack, templatesOf } from './synthesised.ts';
 
 /** The synthesised policies, asked as AWS asks them, for a configuration with names as people write them. */
 const { account } = demo;
 const region = 'us-west-2';
-const kmsKey = `arn:aws:kms:${region}:${account}:key/0a0a`;
-const { catalog } = demo.backups ?? {};
-if (!catalog) throw new Error('the demo names its cache catalog');
-const restore = { subnetGroup: 'Caches', securityGroups: ['sg-0'], userGroups: ['Shop-Users'], kmsKey };
-const access = { tls: true, auth: { iam: { user: 'Failover' } } };
-const datastores = Object.entries(demo.datastores).map(([name, datastore]) => [name, { ...datastore, access }]);
-const stack = stackOf(
-  synthesise(
-    {
-      ...demo,
-      datastores: Object.fromEntries(datastores),
-      backups: { catalog: { ...catalog, access, restore: { [region]: restore } } },
-    },
-    { validate: true },
-  ),
-  `failover-${region}`,
-);
+const stack = memberStack(namesWithCapitals, region);
 
 /** Somebody with the policies whose logical ids contain `name`. A reference stands for the table `journal`. */
 const holderOf = (name: string) => {
@@ -145,10 +133,7 @@ test('readers may make the calls of gdf status, history and report', () => {
 });
 
 const economical = Object.entries(demo.datastores).map(([name, it]) => [name, { ...it, profile: 'economy' }]);
-const home = stackOf(
-  synthesise({ ...demo, datastores: Object.fromEntries(economical), backups: {} }),
-  'failover-us-east-1',
-);
+const home = memberStack({ ...demo, datastores: Object.fromEntries(economical), backups: {} }, 'us-east-1');
 
 test('with the economy profile, alarms evaluate whole minutes', () => {
   const periods = home.ofType('AWS::CloudWatch::Alarm').map(({ Properties }) => Properties.Period);
@@ -161,26 +146,21 @@ test('readers may ask for the runs of a state machine that the Region does not h
 });
 
 test('a stack that is full goes without the queue, and then without the policy for readers', () => {
-  const program = `
-    import { App, CfnResource, Stack } from 'aws-cdk-lib';
-    import demo from './failover.config.ts';
-    import { Journal } from './infra/constructs/journal.ts';
-    import { People } from './infra/constructs/people.ts';
-    import { CheckQueue } from './infra/constructs/check-queue.ts';
-    import { TaskFunction } from './infra/constructs/task-function.ts';
-    const context = { 'aws:cdk:bundling-stacks': [] };
-    const app = new App({ context, analyticsReporting: false, builtinCloudFormationValidation: false });
+  const stacks = templatesOf((app) => {
     for (const others of [495, 496, 499, 500]) {
-      const stack = new Stack(app, 'With' + others);
-      new People(stack, 'People', { context: { config: demo, region: '${region}' }, journal: new Journal(stack, 'Journal') });
+      const stack = new Stack(app, `With${others}`);
+      new People(stack, 'People', { context: { config: demo, region }, journal: new Journal(stack, 'Journal') });
       new CheckQueue(stack, 'Checks', { probe: new TaskFunction(stack, 'Probe', { config: demo }) });
       for (let count = 7; count < others; count++)
-        new CfnResource(stack, 'Other' + count, { type: 'AWS::CloudFormation::WaitConditionHandle' });
+        new CfnResource(stack, `Other${count}`, { type: 'AWS::CloudFormation::WaitConditionHandle' });
     }
-    const found = app.synth().stacks.map(({ template }) => [Object.keys(template.Resources).length, template.Outputs.ReaderPolicyArn.Value, /QUEUE_URL|Checks/.test(JSON.stringify(template))]);
-    console.log(JSON.stringify(found));`;
-  const { stdout } = spawnSync(process.execPath, ['--input-type=module', '-e', program], { encoding: 'utf8' });
-  expect(JSON.parse(stdout)).toEqual([
+  });
+  const found = [...stacks.values()].map(({ resources, text }) => [
+    Object.keys(resources).length,
+    JSON.parse(text).Outputs.ReaderPolicyArn.Value,
+    /QUEUE_URL|Checks/.test(text),
+  ]);
+  expect(found).toEqual([
     [500, { Ref: expect.any(String) }, true],
     [497, { Ref: expect.any(String) }, false],
     [500, { Ref: expect.any(String) }, false],

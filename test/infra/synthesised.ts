@@ -1,22 +1,39 @@
-import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { App, Stack } from 'aws-cdk-lib';
 import type { Config } from '../../functions/contract/config.ts';
-import { type Synthesised, view } from './templates.ts';
+import { addFailoverStacks, GlobalDatastoreFailover } from '../../infra/index.ts';
+import { type Synthesised, stackOf, view } from './templates.ts';
 
-/**
- * The templates by stack name, as `cdk synth` writes them but without the bundles, which take seconds. They are made in
- * a separate process, because the CDK takes five times as long to load within Jest. With `validate`, this throws at
- * everything that CloudFormation would refuse, and at every finding of cdk-nag that is not acknowledged beside its
- * grant.
- */
-export const synthesise = (config: Config, { validate = false } = {}): ReadonlyMap<string, Synthesised> => {
-  const program = path.join(import.meta.dirname, 'synthesise.ts');
-  const input = JSON.stringify({ config, validate });
-  const { stdout, stderr, status } = spawnSync(process.execPath, [program], {
-    input,
-    encoding: 'utf8',
-    maxBuffer: 2e8,
+/** The templates of an app by stack name, as `cdk synth` writes them but without the bundles, which take seconds. */
+export const templatesOf = (
+  add: (app: App) => unknown,
+  { validate = false } = {},
+): ReadonlyMap<string, Synthesised> => {
+  const outdir = mkdtempSync(path.join(tmpdir(), 'failover-synth-'));
+  const app = new App({
+    outdir,
+    context: { 'aws:cdk:bundling-stacks': [], 'aws:cdk:disable-creation-stack-traces': true },
+    analyticsReporting: false,
+    treeMetadata: false,
+    builtinCloudFormationValidation: validate,
   });
-  if (status !== 0) throw new Error(`the synthesis ended with ${status}:\n${stderr}`);
-  return new Map(Object.entries<string>(JSON.parse(stdout)).map(([name, it]) => [name, view(it)]));
+  try {
+    add(app);
+    return new Map(app.synth().stacks.map((it) => [it.stackName, view(readFileSync(it.templateFullPath, 'utf8'))]));
+  } finally {
+    rmSync(outdir, { recursive: true });
+  }
+};
+
+/** All stacks of a configuration. */
+export const synthesise = (config: Config): ReadonlyMap<string, Synthesised> =>
+  templatesOf((app) => addFailoverStacks(app, config));
+
+/** Only the stack of one member Region. */
+export const memberStack = (config: Config, region: string): Synthesised => {
+  const env = { account: config.account, region };
+  const add = (app: App) => new GlobalDatastoreFailover(new Stack(app, 'Member', { env }), 'Failover', { config });
+  return stackOf(templatesOf(add), 'Member');
 };

@@ -1,24 +1,28 @@
-import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { afterAll, expect, test } from '@jest/globals';
+import { readConfig } from '../../cli/config.ts';
 import config from '../../failover.config.ts';
 
 const folders = mkdtempSync(path.join(tmpdir(), 'failover-config-'));
-afterAll(() => rmSync(folders, { recursive: true }));
+/** Node warns of a file that it cannot load. gdf prints no warnings either. */
+const printers = process.listeners('warning');
+process.removeAllListeners('warning');
+afterAll(() => {
+  rmSync(folders, { recursive: true });
+  for (const print of printers) process.on('warning', print);
+});
 
-const program = `
-  import { readConfig } from '${pathToFileURL('cli/config.ts')}';
-  console.log(await readConfig(process.argv[1]).then(JSON.stringify, (error) => error.message));`;
-
-/** What gdf makes of a folder with these files. Node loads them, so this runs outside of Jest. */
-const read = (files: Readonly<Record<string, string | Buffer>>, ...named: string[]): string => {
+/** What gdf makes of a folder with these files. */
+const read = async (files: Readonly<Record<string, string | Buffer>>, named?: string): Promise<string> => {
   const cwd = mkdtempSync(path.join(folders, 'app-'));
   for (const [name, content] of Object.entries(files)) writeFileSync(path.join(cwd, name), content);
-  const args = ['--input-type=module', '-e', program, ...named];
-  return spawnSync(process.execPath, args, { cwd, encoding: 'utf8' }).stdout.trim();
+  const before = process.cwd();
+  process.chdir(cwd);
+  return await readConfig(named)
+    .then(JSON.stringify, (error) => error.message)
+    .finally(() => process.chdir(before));
 };
 
 const json = JSON.stringify(config, undefined, 2);
@@ -42,8 +46,8 @@ test.each([
       'failover.config.ts': `import { defineConfig } from 'global-datastore-failover';\nexport default defineConfig(${json});`,
     },
   ],
-])('gdf reads %s', (_, files) => {
-  expect(read(files)).toBe(JSON.stringify(config));
+])('gdf reads %s', async (_, files) => {
+  expect(await read(files)).toBe(JSON.stringify(config));
 });
 
 test.each([
@@ -51,6 +55,6 @@ test.each([
   ['a.mjs', '\nexport default { account };', /^.* cannot be used: account is not defined \(a\.mjs:2\)$/],
   ['a.json', '{\r\n  "account": "1"\r\n  "regions": []\r\n}', /^.* cannot be used: .*comma expected \(a\.json:3\)$/],
   ['a.yaml', 'account: 1', /^.*a\.yaml: expected a file of TypeScript, JavaScript or JSON, .*$/],
-])('a mistake in %s gets one line that names its place', (name, text, line) => {
-  expect(read({ [name]: text }, name)).toMatch(line);
+])('a mistake in %s gets one line that names its place', async (name, text, line) => {
+  expect(await read({ [name]: text }, name)).toMatch(line);
 });

@@ -5,6 +5,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { build } from 'esbuild';
@@ -23,30 +24,35 @@ const run = (command: string, args: readonly string[], { cwd = app, env = {} } =
 const write = (name: string, text: string) => writeFileSync(path.join(app, name), text);
 
 beforeAll(async () => {
-  write('package.json', '{"private": true}');
-  await run('npm', ['pack', '--silent', '--pack-destination', app], { cwd: process.cwd() });
+  // No registry is asked: what the package depends on, npm takes from this checkout.
+  const overrides = ['zod', 'aws-cdk-lib', 'constructs'].map((name) => [
+    name,
+    `file:${path.resolve('node_modules', name)}`,
+  ]);
+  write('package.json', JSON.stringify({ private: true, overrides: Object.fromEntries(overrides) }));
+  const offline = ['--offline', '--no-update-notifier', '--cache', path.join(app, '.npm')];
+  await run('npm', ['pack', ...offline, '--silent', '--pack-destination', app], { cwd: process.cwd() });
   const [tarball = ''] = readdirSync(app).filter((name) => name.endsWith('.tgz'));
-  await run('npm', ['install', '--prefer-offline', '--no-package-lock', `./${tarball}`]);
-  // Links the installed CDK into the app, so that the tests need not download 50 MB.
+  await run('npm', ['install', ...offline, '--no-audit', '--ignore-scripts', '--no-package-lock', `./${tarball}`]);
+  // The app has a CDK of its own.
   for (const peer of ['aws-cdk-lib', 'constructs', '@types'])
     symlinkSync(path.resolve('node_modules', peer), path.join(app, 'node_modules', peer));
 });
 afterAll(() => rmSync(app, { recursive: true }));
 
-const program = (props: object) => `
-const app = new App(${JSON.stringify({ analyticsReporting: false, ...props })});
+/** The CDK takes seconds to validate templates. Other tests validate those of this repository, which are the same. */
+const program = `
+const app = new App({ analyticsReporting: false, builtinCloudFormationValidation: false });
 const config = defineConfig(${JSON.stringify(config)});
 addFailoverStacks(app, config);
 app.synth();
 `;
-const imported = (line: (names: string, from: string) => string, props = {}) =>
-  `${line('App', 'aws-cdk-lib')}\n${line('addFailoverStacks, defineConfig', 'global-datastore-failover')}\n${program(props)}`;
-/** The CDK takes seconds to validate templates. Both apps must write the same ones, so only the first validates. */
-const unvalidated = { builtinCloudFormationValidation: false };
+const imported = (line: (names: string, from: string) => string) =>
+  `${line('App', 'aws-cdk-lib')}\n${line('addFailoverStacks, defineConfig', 'global-datastore-failover')}\n${program}`;
 
 test.each([
   ['TypeScript', 'app.mts', imported((names, from) => `import { ${names} } from '${from}';`)],
-  ['JavaScript', 'app.cjs', imported((names, from) => `const { ${names} } = require('${from}');`, unvalidated)],
+  ['JavaScript', 'app.cjs', imported((names, from) => `const { ${names} } = require('${from}');`)],
 ])('an app in %s that installed the package gets the same templates as this repository', async (_, file, text) => {
   write(file, text);
   const outdir = path.join(app, `${file}.out`);
@@ -142,7 +148,7 @@ test('the package lists what it bundles for scanners, without a time or a path o
   expect(text).not.toMatch(/"timestamp"|"serialNumber"|node_modules/);
 });
 
-test('the installed gdf can start a sandbox and plan a failover in it', async () => {
+test('the installed gdf starts a sandbox, which prints its addresses, and plans a failover in it', async () => {
   const gdf = path.join(app, 'node_modules/.bin/gdf');
   const port = String(await freePort());
   const sandbox = spawn(gdf, ['sandbox', 'up', '--json', '--port', port], {
@@ -150,7 +156,24 @@ test('the installed gdf can start a sandbox and plan a failover in it', async ()
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   try {
-    await once(sandbox.stdout, 'data');
+    const [line] = await once(createInterface(sandbox.stdout), 'line');
+    const card = JSON.parse(line);
+    expect(card).toMatchObject({
+      regions: ['us-east-1', 'us-west-2', 'eu-west-1'],
+      redis: {
+        sessions: { 'sessions-usw2.sbx001.ng.0001.usw2.cache.amazonaws.com': expect.stringMatching(/^127\.0\.2\.1:/) },
+      },
+      stateMachines: { 'us-west-2': expect.stringMatching(/:stateMachine:failover$/) },
+    });
+    for (const shown of [
+      'describe-global-replication-groups',
+      'ssm get-parameter',
+      'dry-run',
+      'switchover',
+      'game-day',
+    ])
+      expect(card.commands).toContainEqual(expect.stringContaining(shown));
+
     const call = 'Would call elasticache:FailoverGlobalReplicationGroup ldgnf-sessions in us-west-2';
     // On a busy machine the sandbox may not answer at first. The plan itself exits with status 1, because a healthy
     // primary holds it.

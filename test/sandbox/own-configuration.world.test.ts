@@ -1,15 +1,16 @@
-import { spawn } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { GetParameterCommand, SSMClient } from '@aws-sdk/client-ssm';
-import { afterAll, expect, test } from '@jest/globals';
+import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { Redis, type RedisOptions } from 'ioredis';
 import demo from '../../failover.config.ts';
 import type { AddressCard } from '../../sandbox/commands/address-card.ts';
-import { run } from '../script/run-script.ts';
+import { descendants, isAlive } from '../../sandbox/drill/machine.ts';
+import { run, sandbox } from '../script/run-script.ts';
 import { eventually } from '../support/eventually.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'own-configuration-'));
@@ -42,14 +43,18 @@ writeFileSync(
   JSON.stringify(plain).replaceAll('us-east-1', 'cn-north-1').replaceAll('us-west-2', 'cn-northwest-1'),
 );
 
-const up = async (): Promise<AddressCard> => {
+/** One `sandbox up` for the tests that need one, because it takes seconds. The last of them ends it. */
+let child: ChildProcess;
+let card: AddressCard;
+beforeAll(async () => {
   const args = ['sandbox/main.ts', 'up', '--json', '--port', '0', '--config', file];
-  const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
+  const started = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
+  child = started;
   const ended = once(child, 'exit');
   ending.push(() => child.kill('SIGINT') && ended);
-  const [line] = await Promise.race([once(createInterface(child.stdout), 'line'), ended]);
-  return JSON.parse(String(line));
-};
+  const [line] = await Promise.race([once(createInterface(started.stdout), 'line'), ended]);
+  card = JSON.parse(String(line));
+});
 
 const write = async (options: RedisOptions): Promise<string> => {
   const client = new Redis({ ...options, retryStrategy: null, protocol: 2 }).on('error', () => {});
@@ -60,7 +65,6 @@ const write = async (options: RedisOptions): Promise<string> => {
 };
 
 test('the sandbox plays a configuration with TLS and logins: the functions get in, and so do clients that bring both', async () => {
-  const card = await up();
   const credentials = { accessKeyId: 'sandbox', secretAccessKey: 'sandbox' };
   const store = new SSMClient({ endpoint: card.endpoint, region: 'us-east-1', credentials });
   ending.push(() => store.destroy());
@@ -79,9 +83,39 @@ test('the sandbox plays a configuration with TLS and logins: the functions get i
     expect(await write({ ...address, password })).not.toBe('OK');
 
     const client = new Redis({ ...address, tls, password });
-    ending.push(() => client.disconnect());
-    await eventually(async () => (await client.exists('failover:heartbeat:{0}')) === 1);
+    await eventually(async () => (await client.exists('failover:heartbeat:{0}')) === 1).finally(() =>
+      client.disconnect(),
+    );
   }
+});
+
+test('the sandbox accepts commands from other terminals, and ends all its processes on a signal', async () => {
+  const { port } = new URL(card.endpoint);
+  expect(await sandbox('blackout', 'us-east-1', '--port', port)).toMatchObject({
+    status: 0,
+    out: 'us-east-1 is dark\n',
+  });
+  expect((await sandbox('status', '--port', port)).out).toMatch(/^ {2}us-east-1 +dark$/m);
+  expect((await sandbox('heal', 'us-east-1', '--port', port)).status).toBe(0);
+  expect((await sandbox('cut', 'us-east-1', 'us-west-2', '--port', port)).status).toBe(0);
+  expect((await sandbox('status', '--port', port)).out).toMatch(/^ {2}us-east-1 +cut from us-west-2$/m);
+  expect((await sandbox('mend', 'us-east-1', 'us-west-2', '--port', port)).status).toBe(0);
+  expect((await sandbox('status', '--port', port)).out).toMatch(/^ {2}us-east-1 +up$/m);
+  expect(await sandbox('blackout', 'mars', '--port', port)).toEqual({
+    status: 2,
+    out: '',
+    err: "sandbox: no Region called 'mars'; there are us-east-1, us-west-2, eu-west-1\n",
+  });
+
+  const pids = descendants(child.pid).map(({ pid }) => pid);
+  expect(pids.length).toBeGreaterThanOrEqual(4);
+  child.kill('SIGINT');
+  expect(await once(child, 'exit')).toEqual([130, null]);
+  await eventually(() => !pids.some(isAlive));
+  expect(await sandbox('status', '--port', port)).toMatchObject({
+    status: 2,
+    err: expect.stringMatching(/^sandbox: no sandbox is running on port \d+: .*up\n$/),
+  });
 });
 
 test.each([

@@ -18,3 +18,7 @@ export const run = async (
   const [out, err, [status]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
   return { status, out, err };
 };
+
+/** Runs a command of `npm run sandbox`. */
+export const sandbox = (...args: readonly string[]): Promise<Ran> =>
+  run(process.execPath, ['sandbox/main.ts', ...args]);

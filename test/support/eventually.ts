@@ -7,7 +7,7 @@ const withinMs = 120_000;
  * Repeats `check` until it neither throws nor returns false, and resolves with what it returned. After `withinMs` it
  * rejects with the last reason. For real servers only: code under a manual clock has nothing to wait for.
  */
-export const eventually = async <T>(check: () => T | Promise<T>): Promise<T> => {
+export const eventually = async <T>(check: () => T | Promise<T>, { everyMs = 20 } = {}): Promise<T> => {
   const deadline = performance.now() + withinMs;
   for (;;) {
     try {
@@ -17,6 +17,6 @@ export const eventually = async <T>(check: () => T | Promise<T>): Promise<T> => 
     } catch (reason) {
       if (performance.now() > deadline) throw reason;
     }
-    await wait(20);
+    await wait(everyMs);
   }
 };

@@ -101,13 +101,16 @@ const countErrors = async (world: World): Promise<void> => {
  */
 export const failOver = async (world: World): Promise<void> => {
   world.blackout(east);
-  await eventually(async () => {
-    await countErrors(world);
-    world.evaluateAlarms(witness);
-    await look(world, [west]);
-    await reconcile(world, west);
-    return published(world, west)?.primaryRegion === west;
-  });
+  await eventually(
+    async () => {
+      await countErrors(world);
+      world.evaluateAlarms(witness);
+      await look(world, [west]);
+      await reconcile(world, west);
+      return published(world, west)?.primaryRegion === west;
+    },
+    { everyMs: 1000 },
+  );
 };
 
 /** What clients read in a Region. */

@@ -16,7 +16,7 @@ beforeAll(async () => {
   const members = plannedDatastores(config).flatMap(({ primary, secondaries }) => [primary, ...secondaries]);
   cluster = await startCluster(members, 1);
   world = await startWorld({ config, redis: cluster.redis, delays: noWorldDelays, schedules: 'never' });
-  shell = shellAt(world, { ip: cluster.nodesIn(west)[0]?.ip ?? '', ca: cluster.ca });
+  shell = await shellAt(world, { ip: cluster.nodesIn(west)[0]?.ip ?? '', ca: cluster.ca });
 });
 afterAll(async () => {
   shell.close();

@@ -1,13 +1,16 @@
-import { spawn, spawnSync } from 'node:child_process';
-import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { createInterface } from 'node:readline';
 import { test } from '@jest/globals';
 import type { World } from '../../sandbox/world.ts';
 import { pageOf } from '../docs/markdown.ts';
+import { pathOf } from '../support/path-of.ts';
 
 /** The tools that the page's commands need and that are missing here. */
-const missing = ['aws', 'redis-cli'].filter((command) => spawnSync(command, ['--version']).status !== 0);
+const missing = ['aws', 'redis-cli'].filter((command) => !pathOf(command));
 if (spawnSync('python3', ['-c', 'import boto3']).status !== 0) missing.push('boto3');
 
 /** A test that runs the page's commands. If a tool is missing, the test is skipped, and its name says which tool. */
@@ -40,24 +43,39 @@ interface Cache {
   readonly ca?: string;
 }
 
-export const shellAt = (world: World, cache: Cache = { ip: '127.0.2.1' }): Shell => {
+export const shellAt = async (world: World, cache: Cache = { ip: '127.0.2.1' }): Promise<Shell> => {
   const tools = mkdtempSync(path.join(tmpdir(), 'break-glass-'));
   putNamesInReach(tools, cache);
+  const aws = await warmAws(tools);
   return {
     paste: (commands, until) => runScript(commands, { env: environment(world, tools), until }),
-    close: () => rmSync(tools, { recursive: true, force: true }),
+    close: () => {
+      aws.kill();
+      rmSync(tools, { recursive: true, force: true });
+    },
   };
 };
 
 /** Replaces only the person's network: `redis-cli` reaches the name of an endpoint at the sandbox's address. */
 const putNamesInReach = (tools: string, { ip, ca = '' }: Cache): void => {
-  const command = path.join(tools, 'redis-cli');
-  const real = spawnSync('which', ['redis-cli']).stdout.toString().trim();
+  const real = pathOf('redis-cli');
   const address = `case "$2" in *.usw2.*) at=${ip} ;; *) exit 9 ;; esac`;
   writeFileSync(path.join(tools, 'ca.pem'), ca);
-  writeFileSync(command, `#!/bin/sh\n${address}\nshift 2\nSSL_CERT_FILE=${tools}/ca.pem exec ${real} -h "$at" "$@"\n`);
-  chmodSync(command, 0o755);
+  writeTool(tools, 'redis-cli', `${address}\nshift 2\nSSL_CERT_FILE=${tools}/ca.pem exec ${real} -h "$at" "$@"`);
 };
+
+/** Has `aws` start from a process that has imported it. Where Python cannot import it, as with version 2, `aws` stays. */
+const warmAws = async (tools: string): Promise<ChildProcess> => {
+  const program = [path.join(import.meta.dirname, 'warm-aws.py'), path.join(tools, 'aws.socket')];
+  const server = spawn('python3', program, { stdio: ['ignore', 'pipe', 'ignore'] }).on('error', () => {});
+  const lines = createInterface(server.stdout);
+  const [python] = await Promise.race([once(lines, 'line'), once(lines, 'close')]);
+  if (python) writeTool(tools, 'aws', `exec "${python}" -S "${program.join('" "')}" "$@"`);
+  return server;
+};
+
+const writeTool = (tools: string, name: string, script: string): void =>
+  writeFileSync(path.join(tools, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
 
 const environment = (world: World, tools: string): NodeJS.ProcessEnv => ({
   ...process.env,

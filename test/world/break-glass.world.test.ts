@@ -8,7 +8,7 @@ let world: World;
 let shell: Shell;
 beforeAll(async () => {
   world = await settledWorld();
-  shell = shellAt(world);
+  shell = await shellAt(world);
 });
 afterAll(async () => {
   shell.close();

@@ -1,0 +1,35 @@
+import demo from '../../failover.config.ts';
+import type { Config } from '../../functions/contract/config.ts';
+
+const { account, regions } = demo;
+const { sessions } = demo.datastores;
+const { catalog } = demo.backups ?? {};
+if (!sessions || !catalog) throw new Error('the demo names its datastore sessions, and its cache catalog');
+
+const secret = Object.fromEntries(
+  regions.map((region) => [region, `arn:aws:secretsmanager:${region}:${account}:secret:sessions-AbCdEf`]),
+);
+
+/** The demo with every option of a datastore, and without caches that are only backed up. */
+export const everyOption: Config = {
+  ...demo,
+  backups: undefined,
+  datastores: {
+    sessions: {
+      ...sessions,
+      policy: { ...sessions.policy, separation: 'approve' },
+      access: { tls: true, auth: { secret } },
+    },
+  },
+};
+
+export const kmsKey = `arn:aws:kms:us-west-2:${account}:key/0a0a`;
+export const restore = { subnetGroup: 'Caches', securityGroups: ['sg-0'], userGroups: ['Shop-Users'], kmsKey };
+const access = { tls: true, auth: { iam: { user: 'Failover' } } };
+
+/** The demo with IAM authentication and a key, and with capitals in names, as people write them. */
+export const namesWithCapitals: Config = {
+  ...demo,
+  datastores: { sessions: { ...sessions, access } },
+  backups: { catalog: { ...catalog, access, restore: { 'us-west-2': restore } } },
+};
