@@ -101,16 +101,15 @@ const countErrors = async (world: World): Promise<void> => {
  */
 export const failOver = async (world: World): Promise<void> => {
   world.blackout(east);
-  await eventually(
-    async () => {
-      await countErrors(world);
-      world.evaluateAlarms(witness);
-      await look(world, [west]);
-      await reconcile(world, west);
-      return published(world, west)?.primaryRegion === west;
-    },
-    { everyMs: 1000 },
-  );
+  const round = async (): Promise<boolean> => {
+    if (published(world, west)?.primaryRegion === west) return true;
+    await countErrors(world);
+    world.evaluateAlarms(witness);
+    await look(world, [west]);
+    await reconcile(world, west);
+    return false;
+  };
+  await eventually(round, { everyMs: 1000 });
 };
 
 /** What clients read in a Region. */

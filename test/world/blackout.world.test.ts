@@ -91,10 +91,13 @@ test('after the loss of the Region and of Route 53, one promotion follows, and c
   await eventually(() => clients.all.some(hasMoved));
 });
 
+/** A pass of `Reconcile` that goes on for up to 45 s, until the old Region returns. */
+let waitingPass: Promise<string>;
+
 test('once Route 53 answers, the record changes, and clients of the record can write again', async () => {
   world.network.setRoute53('up');
-  await reconcile(world, west);
-  expect(record()).toMatchObject([{ data: published(world, west)?.primary }]);
+  waitingPass = reconcile(world, west);
+  await eventually(() => expect(record()).toMatchObject([{ data: published(world, west)?.primary }]));
   await eventually(() => clients.all.every(hasMoved));
 });
 
@@ -102,6 +105,8 @@ test('when the old Region returns, it follows the new primary, no later write is
   const seen = watch(world);
   const healedAt = Date.now();
   world.heal(east);
+  await waitingPass;
+  await world.drained();
   await reconcile(world, east);
   await eventually(async () => milestones().demoted !== undefined && (await oldPrimaryLink(world, scene)) === 'up');
   await eventually(async () => {
