@@ -12,18 +12,18 @@ interface Members {
   /** The Region that is published as the primary. */
   readonly primary: Region;
   /** The Regions that do not answer. */
-  readonly dark: readonly Region[];
+  readonly silent: readonly Region[];
 }
 
 /**
  * The Region that makes the backup: the primary's, if it is one of the cache's two. Otherwise the first of them that
  * has a member and answers. Undefined if none can.
  */
-export const makerOf = ({ cache, datastore, primary, dark }: Members): Region | undefined => {
+export const makerOf = ({ cache, datastore, primary, silent }: Members): Region | undefined => {
   const able = [cache.home, ...Object.keys(cache.replicationGroups)].filter(
     (each) => datastore.replicationGroups[each],
   );
-  return able.includes(primary) ? primary : able.find((each) => !dark.includes(each));
+  return able.includes(primary) ? primary : able.find((each) => !silent.includes(each));
 };
 
 interface Member {
@@ -39,7 +39,7 @@ const heartbeatWithinMs = 5 * minuteMs;
 
 /**
  * Whether a member holds the present data. ElastiCache dates a backup by its own start, so the backup of any other
- * member would look fresh, and replace better ones.
+ * member would seem fresh, and replace better ones.
  */
 export const isCurrent = ({ role, isPublished, shards, now }: Member): boolean => {
   if (role !== 'SECONDARY') return isPublished;

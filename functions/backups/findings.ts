@@ -57,14 +57,14 @@ export const describePass = (pass: NonNullable<LastTests['passed']>, now: Date):
  * How long a finding may last before it is paged. A deployment may still be at work, ElastiCache deletes no busy
  * cluster, and people need time to copy from a restored one.
  */
-const patienceMs = ({ subject }: RestoreFinding): number =>
+const pageAfterMs = ({ subject }: RestoreFinding): number =>
   ({ testCluster: 2 * hourMs, cluster: dayMs })[subject] ?? 10 * minuteMs;
 
 /** Whether a remembered finding has lasted too long to pass by itself. */
 export const hasLasted = (finding: RestoreFinding, now: Date): boolean =>
-  finding.since !== undefined && now.getTime() - Date.parse(finding.since) >= patienceMs(finding);
+  finding.since !== undefined && now.getTime() - Date.parse(finding.since) >= pageAfterMs(finding);
 
-/** Subjects that are judged by the read of another one too. */
+/** For each subject, another one whose read its check needs too. */
 const dependsOn: Readonly<Record<string, string>> = {
   foreignCluster: 'testCluster',
   parameterGroup: 'versions',
@@ -90,7 +90,7 @@ export const followFindings = (
   return [...followed, ...kept];
 };
 
-/** What people must hear now, by reason: its findings when one is new and again every day, or none when it is over. */
+/** The pages that are due, one for each reason: when it is new, then daily, and without findings when it is over. */
 export const newsOf = (
   before: readonly RestoreFinding[],
   { findings, now }: { readonly findings: readonly RestoreFinding[]; readonly now: Date },

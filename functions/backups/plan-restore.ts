@@ -33,7 +33,7 @@ interface TestFacts {
   readonly id: string;
   /** The cluster `id`, if it exists. */
   readonly cluster: ClusterView | undefined;
-  /** Clients cannot write, or nobody can tell where they are. A real restore may follow. */
+  /** Clients cannot write, or nobody knows where they are. A real restore may follow. */
   readonly isOutage: boolean;
 }
 
@@ -65,7 +65,7 @@ const planOf: typeof planRestore = (facts, orderOf) => {
     return { obstacles: [`clients already use ${id} in ${region}${instead}`], notes: [] };
   }
   if (request.existing) {
-    const why = whyNotAsItStands(facts);
+    const why = whyNotUsable(facts);
     return why === undefined
       ? { obstacles: [], notes: [`Nothing is restored. Clients get the data that ${id} holds.`] }
       : { obstacles: [why], notes: [] };
@@ -118,13 +118,13 @@ const whyNotMade = (
   if (status.endsWith('failed')) return `${id} is ${status}. Delete it first: ${deletionOf(region, id)}`;
   if (status === 'deleting') return `${id} is being deleted. Wait until it is gone`;
   if (origin === backup) return undefined;
-  const whence = origin ?? 'no backup of ours';
+  const source = origin ?? 'no backup of ours';
   return status === 'creating'
-    ? `${id} is being created from ${whence}, perhaps for a colleague. Wait for it, and see whether you still need ${backup}`
-    : `${id} exists in ${region}. It was made from ${whence}, not from ${backup}. If no execution of "restore" still works on it, move clients to it with "existing": true, or delete it first: ${deletionOf(region, id)}`;
+    ? `${id} is being created from ${source}, perhaps for a colleague. Wait for it, and see whether you still need ${backup}`
+    : `${id} exists in ${region}. It was made from ${source}, not from ${backup}. If no execution of "restore" still works on it, move clients to it with "existing": true, or delete it first: ${deletionOf(region, id)}`;
 };
 
-const whyNotAsItStands = ({ cluster, replicationGroupId: id, region }: RestoreFacts): string | undefined => {
+const whyNotUsable = ({ cluster, replicationGroupId: id, region }: RestoreFacts): string | undefined => {
   if (!cluster) return `there is no cluster ${id} in ${region}`;
   return isUsable(cluster.status) ? undefined : `${id} is ${cluster.status}. Wait until it is available`;
 };

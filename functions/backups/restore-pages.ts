@@ -43,7 +43,7 @@ export interface RestoreRun {
   readonly config: Config;
 }
 
-/** A report, with the codes for which its `reason` has only words. */
+/** A report, and the facts for which it has only sentences. */
 interface Result extends RestoreReport {
   readonly error: CaughtError | undefined;
   /** Set if the run restored a copy of this datastore's cluster. Clients follow it, and no request changes that. */

@@ -61,7 +61,7 @@ const judgeEndpoints = (parameter: PublishedEndpoint, { cache, published, member
   const id = cache.replicationGroups[there];
   if (!member) return unknown(`${there} does not answer`);
   if (isAbsent(member)) {
-    // If every Region agrees, clients were led there before the cluster was deleted. People decide what follows.
+    // If every Region agrees, clients were moved there before the cluster was deleted. People decide what follows.
     const isShared = [...published.values()]
       .map(valueIfAnswered)
       .every((each) => !each || samePublished(each, parameter));

@@ -22,10 +22,10 @@ export const moveOf = (output: Partial<Outcome> | undefined, { before, automatio
   const isChanging = !isFinal(cause) && objections.some(({ guard }) => guard === 'ChangeInProgress');
   const { attempts, since } = before.changing ?? { attempts: 0, since: closedAt };
   const changing = isChanging ? { attempts: attempts + 1, since } : before.changing;
-  const mayPass = isChanging
+  const isWorthRetrying = isChanging
     ? Date.parse(closedAt) - Date.parse(since) < maxChangeMs
     : isTemporary({ cause, isUnread }, before);
-  const isTriedAgain = outcome === 'held' && mayPass;
+  const isTriedAgain = outcome === 'held' && isWorthRetrying;
   const unread = (before.unread ?? 0) + (!isChanging && isUnread ? 1 : 0);
   return {
     isOver: !isTriedAgain,
@@ -55,7 +55,7 @@ const final: readonly Guard[] = [
 
 const isFinal = (cause: Guard | undefined): boolean => final.some((guard) => guard === cause);
 
-/** A run also holds as `AutomationOff` if it cannot read the switch. Only the switch itself tells the two apart. */
+/** A run also holds as `AutomationOff` if it cannot read the switch. So the switch itself is asked. */
 const isSwitchedOff = (automation: Facts['automation']): boolean => automation === 'off' || automation === 'observe';
 
 /** After a promotion the Global Datastore stays `modifying` for minutes, and ElastiCache refuses another one. */

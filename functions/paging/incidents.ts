@@ -6,8 +6,8 @@ import { isEnd, pagesSinceEnd, wasEndPaged } from './outage-log.ts';
 import type { Page, PageKind } from './pages/page.ts';
 
 /**
- * Something whose end a later page reports. Each has an incident of its own in the pager: with one for all, a question
- * would join an incident that somebody has acknowledged, and wake nobody.
+ * Something whose end a later page reports. Each has its own incident in the pager, because a page that joins an
+ * acknowledged incident wakes nobody.
  */
 export type Trouble = (typeof outageTroubles)[number] | 'SEPARATE' | `DIFFERENCE/${string}`;
 
@@ -50,17 +50,17 @@ interface Noted {
 
 /** A page about an outage, with the troubles that it opens and ends. Pure. */
 export const withTroubles = (page: Page, { topic, before, isNoted }: Noted): Page => {
-  const told = before ? pagesSinceEnd(before).map((each) => troubleOf(each.topic)) : [];
+  const paged = before ? pagesSinceEnd(before).map((each) => troubleOf(each.topic)) : [];
   if (isEnd(topic)) {
-    const isCalm = told.length === 0 && (plannedMoves.includes(page.kind) || (before && wasEndPaged(before)));
+    const isNoneOpen = paged.length === 0 && (plannedMoves.includes(page.kind) || (before && wasEndPaged(before)));
     // The journal may have missed a page, so an end resolves every key that an outage can have.
-    const ended = isCalm ? [] : [...outageTroubles, ...(told.includes('APPROVE') ? (['SEPARATE'] as const) : [])];
+    const ended = isNoneOpen ? [] : [...outageTroubles, ...(paged.includes('APPROVE') ? (['SEPARATE'] as const) : [])];
     return { ...page, opens: undefined, ends: [...ended, ...(page.ends ?? [])] };
   }
   if (!isNoted) return { ...page, opens: undefined };
-  // A promotion answers what people were told before. What goes wrong afterwards must wake them again.
-  const answered = topic === 'began' ? outageTroubles.filter((each) => each !== 'ALARM' && told.includes(each)) : [];
-  // The question about a separation follows one that people have answered, and so acknowledged.
+  // A promotion resolves the earlier incidents of its outage. What goes wrong afterwards must wake them again.
+  const answered = topic === 'began' ? outageTroubles.filter((each) => each !== 'ALARM' && paged.includes(each)) : [];
+  // People have acknowledged the incident of the first question. So a separation needs its own to wake them.
   const opens = page.opens === 'SEPARATE' ? page.opens : troubleOf(topic);
   return { ...page, opens, ends: [...answered, ...(page.ends ?? [])] };
 };

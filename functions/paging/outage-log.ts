@@ -33,26 +33,27 @@ export const followOutage = (
   { isServed, since, now, isReplaced }: Check,
 ): Outage | undefined => {
   if (!isServed) return before?.downSince && !before.servedSince ? before : begin(before, { since, now });
-  // If nobody was paged about this outage, nobody needs to hear of its end.
+  // If nobody was paged about this outage, its end needs no page either.
   if (!before || before.told.length === 0) return undefined;
-  if (!before.servedSince) return servedFrom(before, untoldRelapse(before) ?? instant(now));
+  if (!before.servedSince) return servedFrom(before, endBeforeRelapse(before) ?? instant(now));
   return hasEnded(before, now) && wasEndPaged(before) && (isReplaced || !awaitsReplaced(before)) ? undefined : before;
 };
 
 const servedFrom = (outage: Outage, servedSince: string): Outage =>
   changed(outage, { downSince: undefined, servedBefore: undefined, servedSince });
 
-/** The end that people know, if they have heard nothing of the relapse after it. Such a relapse stretches nothing. */
-const untoldRelapse = (outage: Outage): string | undefined => (wasEndPaged(outage) ? outage.servedBefore : undefined);
+/** The paged end of an outage, if the relapse after it was never paged. Such a relapse does not move the end. */
+const endBeforeRelapse = (outage: Outage): string | undefined =>
+  wasEndPaged(outage) ? outage.servedBefore : undefined;
 
 /**
- * The journal's outage while the primary is moved on purpose. Clients wait then, and that is neither an outage nor a
- * relapse. So what was noted of it since `movingSince` is taken back, unless people were paged. An older outage goes on.
+ * The journal's outage during a switchover. Its pause is no outage and no relapse. So one that began after
+ * `movingSince` is removed, unless people were paged about it.
  */
 export const duringMove = (before: Outage | undefined, movingSince: number): Outage | undefined => {
   if (before?.downSince === undefined || Date.parse(before.downSince) < movingSince) return before;
   if (before.told.length === 0) return undefined;
-  const servedSince = untoldRelapse(before);
+  const servedSince = endBeforeRelapse(before);
   return servedSince === undefined ? before : servedFrom(before, servedSince);
 };
 
@@ -84,8 +85,8 @@ export const pagesSinceEnd = ({ told }: Outage): Outage['told'] =>
 export const wasEndPaged = ({ told }: Outage): boolean => isEnd(told.at(-1)?.topic);
 
 /**
- * Whether the claim belongs to a question that people were told to ignore, because its outage is over. Such a question
- * waits until it expires, and must keep no other run from working meanwhile.
+ * Whether the claim belongs to a question whose outage was paged as over. Such a question waits until it
+ * expires, and must not block other runs meanwhile.
  */
 export const isQuestionMoot = ({ claim, approval, outage }: Incident): boolean =>
   claim?.yielding === true &&
@@ -93,7 +94,7 @@ export const isQuestionMoot = ({ claim, approval, outage }: Incident): boolean =
   approval.asked.action === 'promote' &&
   outage?.told.some(({ topic, at }) => topic === 'over' && at > approval.askedAt) === true;
 
-/** How long other pages wait for the page about the end. A Region that does not follow may delay that page for long. */
+/** Other pages wait at most this long for the page about the end, which a Region that does not follow may delay. */
 const endDueMs = 5 * minuteMs;
 
 /** Whether clients are served again, and the page that says so is about to be sent. */
@@ -143,7 +144,7 @@ export const notePaged = (before: Outage | undefined, { topic, now, since, repla
   const outage = before && !isAfter(before, beganAt) ? before : begin(before, { since: beganAt ?? now, now });
   const told = [...outage.told, { topic, at: instant(now) }].slice(-maxPages);
   const isOver = topic === 'over';
-  // People hear once that a Region follows. A later end of the same outage does not wait for it again.
+  // That a Region follows is paged once. A later end of the same outage does not wait for it again.
   const hasFollowed = outage.told.findLast((page) => isEnd(page.topic))?.topic === 'follows';
   return changed(outage, {
     told,

@@ -5,7 +5,7 @@ import { guardsOf, isEnd, isFailure, pagesSinceEnd } from './outage-log.ts';
 
 /** A page is repeated after this time while its cause lasts: an outage, a difference, a failing `Reconcile`, a restore. */
 export const repeatMs = hourMs;
-/** A hold is paged again after this time already if other guards hold by then. */
+/** If its guards have changed, a hold is paged again after this shorter time. */
 const repeatChangedMs = 10 * minuteMs;
 /** A reminder of something that people know is repeated after this time. */
 const repeatReminderMs = dayMs;
@@ -38,7 +38,7 @@ interface Found {
   readonly pageAfterMs: number;
   /** People know it already, so it is paged only once a day. */
   readonly isReminder?: boolean;
-  /** An alarm sends the first page. The reminders and the end are still owed. */
+  /** An alarm sends the first page, so only the reminders and the end are paged here. */
   readonly isAlarmed?: boolean;
 }
 
@@ -62,12 +62,12 @@ export const differenceDue = <T extends Found>(
   const all = before?.standing ?? [];
   const isRecent = ({ lastSeenAt }: Remembered): boolean => age(lastSeenAt) < forgottenMs;
   // The end of a paged difference must be paged too, however long `Reconcile` did not run.
-  const isOwed = ({ lastSeenAt, pagedAt }: Remembered): boolean =>
+  const needsEnd = ({ lastSeenAt, pagedAt }: Remembered): boolean =>
     pagedAt !== undefined && Number.isFinite(age(lastSeenAt));
-  // One trouble may go by several names in turn. Without any, `pageAfterMs` counts anew for what is absent.
+  // One fault may show as several differences in turn. So an absent one keeps its start while another one is found.
   const isTroubled = found.some(({ isReminder }) => !isReminder);
   const absent = all
-    .filter((one) => !found.some((each) => nameOf(each) === one.reason) && (isRecent(one) || isOwed(one)))
+    .filter((one) => !found.some((each) => nameOf(each) === one.reason) && (isRecent(one) || needsEnd(one)))
     .map(({ firstSeenAt, ...rest }) => ({ ...rest, ...(isTroubled && firstSeenAt && { firstSeenAt }) }));
   const present = found.map((difference) => {
     const reason = nameOf(difference);
@@ -89,17 +89,16 @@ export const differenceDue = <T extends Found>(
 
 interface Ended {
   readonly isOver: boolean;
+  /** The differences whose end needs a page of its own. */
   readonly news: readonly string[];
+  /** Those that ended with an outage, whose last page covers them. */
   readonly covered: readonly string[];
+  /** Those that were paged, and go on. */
   readonly remaining: readonly string[];
   readonly memory: Paged;
 }
 
-/**
- * The paged differences that are over. `news` names those whose end needs a page of its own, because the page about the
- * end of an outage (`endPagedAt`) does not cover it; `covered` names the others. `remaining` names those that people
- * know of, and that go on.
- */
+/** The paged differences that are over. `endPagedAt`: when the end of an outage was paged. */
 export const endedDifferences = (
   { standing: all = [] }: Paged,
   { now, endPagedAt }: { readonly now: Date; readonly endPagedAt: string | undefined },
@@ -123,8 +122,8 @@ export const endedDifferences = (
 const remembered = (differences: Remembered[]): Paged => (differences.length > 0 ? { standing: differences } : {});
 
 /**
- * Another function may note a time a moment after `now`. Somebody else wrote a time that is later still: it counts as
- * infinitely old, so that it suppresses no page.
+ * Another function may note a time up to a minute after `now`. A later time is wrong: it counts as infinitely old, so
+ * that it suppresses no page.
  */
 const ageOf = (instant: string, now: number): number => {
   const ms = now - Date.parse(instant);

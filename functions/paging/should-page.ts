@@ -9,8 +9,8 @@ import { signsOf } from '../health/signs.ts';
 
 /**
  * Whether people are paged about a finished run. They are if the run changed something, or if a person started or
- * answered it. An automatic run that held says why only if clients are seen not to be served, or if that is unknown and
- * the API of the primary is dark.
+ * answered it. An automatic run that held pages only if clients cannot write. If that is not known, it pages only if
+ * the API of the primary does not answer.
  */
 export const shouldPage = (
   { run, assessment, approval, unapproved, stopped }: RunState,
@@ -28,17 +28,16 @@ export const shouldPage = (
   // Another Region took over during this outage, and clients are about to follow it. `Reconcile` pages people if they
   // cannot.
   if (badSince !== undefined && lastPromotedAt !== undefined && lastPromotedAt >= badSince) return false;
-  // Another Region is the primary already, and clients must follow it. `Reconcile` pages people about that, and where to
-  // start a run.
+  // Another Region is the primary already. `Reconcile` pages that, and says where to start a run.
   const isMoved = assessment.decision.objections.some(({ guard }) => guard === 'UnexpectedPrimary');
   if (isMoved && verdictOf(evidence, 'primaryApi') === 'up') return false;
   // If no check was bad yet, `Reconcile` pages people once the problem has lasted.
   const isLong = badSince !== undefined && Date.parse(closedAt) - badSince >= persistence * 1000;
-  // If this run could not tell whether clients are served, `Reconcile` checks again and pages people.
+  // If this run does not know whether clients are served, `Reconcile` checks again and pages people.
   const { state } = whoCanWrite(signsOf(evidence));
-  // If the primary's API is dark too, only this run knows which confirmations are missing.
-  const isOurs =
+  // If the primary's API does not answer either, only this run knows which confirmations are missing.
+  const isUnconfirmed =
     assessment.decision.objections.some(({ guard }) => guard === 'TooFewConfirmations') &&
     verdictOf(evidence, 'primaryApi') === 'down';
-  return isLong && roles.here !== 'PRIMARY' && (state === 'unserved' || (state === 'unknown' && isOurs));
+  return isLong && roles.here !== 'PRIMARY' && (state === 'unserved' || (state === 'unknown' && isUnconfirmed));
 };

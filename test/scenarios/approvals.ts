@@ -65,7 +65,9 @@ export const approvals: readonly Scenario[] = [
     name: 'approval-after-the-region-served-again',
     about:
       'Without a path or a client alarm, people approve a small loss after the Region has served clients again: nothing is promoted.',
-    ...{ shape: 'default', profile: 'economy', policy },
+    shape: 'default',
+    profile: 'economy',
+    policy,
     play: async (stage) => {
       await returnWhileAsked(stage);
       await stage.people.approve(stage.preferred, 'ann');
@@ -76,7 +78,9 @@ export const approvals: readonly Scenario[] = [
   {
     name: 'approval-after-the-region-served-and-was-lost-again',
     about: 'The same, but the Region is lost again: people are asked anew, and the minutes in between count as loss.',
-    ...{ shape: 'default', profile: 'economy', policy },
+    shape: 'default',
+    profile: 'economy',
+    policy,
     play: async (stage) => {
       await returnWhileAsked(stage);
       losePrimary(stage);

@@ -42,9 +42,9 @@ const edit = (stage: Stage, region: string, members: Partial<PublishedEndpoint>)
 const foreign = { primary: 'cache.example.org' };
 const naming = (region: string, counter: number) => ({ primaryRegion: region, epoch: { counter, region } });
 
-const untilLedHome = (stage: Stage): Promise<void> =>
+const untilPointedHome = (stage: Stage): Promise<void> =>
   stage.until(
-    'both Regions to lead clients home',
+    'both Regions to point home',
     () => [home, away].every((region) => recordIn(stage, region).primary?.startsWith(`${cluster.id}.`)),
     { within: 10 * minute, every: 10_000 },
   );
@@ -97,7 +97,7 @@ export const backups: readonly Scenario[] = [
   {
     name: 'record-of-a-cache-edited',
     about:
-      'Somebody edits the parameter of a backed-up cache, in one Region after the other: no Region spreads it. What the Regions cannot repair, they tell people; backups go on meanwhile, and the request of the page repairs it.',
+      'Somebody edits the parameter of a backed-up cache, in one Region after the other: no Region spreads it. What the Regions cannot repair, they page; backups go on meanwhile, and the request of the page repairs it.',
     shape: 'backups',
     play: async (stage) => {
       await backUp(stage);
@@ -110,14 +110,14 @@ export const backups: readonly Scenario[] = [
       ] as const;
       for (const [region, members] of repairable) {
         await edit(stage, region, members);
-        await untilLedHome(stage);
+        await untilPointedHome(stage);
         await stage.advance(2 * minute);
       }
       await edit(stage, away, { ...foreign, ...naming(away, 50) });
       await untilPaged(stage, 'DIFFERENCE: catalog in us-east-1: Unconfirmed');
       await backUp(stage);
       await start(stage, home, 'restore', { existing: true });
-      await untilLedHome(stage);
+      await untilPointedHome(stage);
       await stage.advance(2 * minute);
       const untrue = stage.see.pages(away).find(({ detail }) => /^(ALARM|OK): catalog/.test(String(detail?.subject)));
       if (untrue) throw new Error(`a cluster that never existed was paged: ${untrue.detail?.subject}`);
@@ -137,7 +137,7 @@ export const backups: readonly Scenario[] = [
       await edit(stage, home, { ...hosts, ...naming(away, 20) });
       await untilPaged(stage, 'To move all clients to catalog-usw2');
       await start(stage, home, 'restore', { existing: true });
-      await untilLedHome(stage);
+      await untilPointedHome(stage);
     },
     expect: { promotions: 0 },
   },

@@ -98,7 +98,7 @@ export const caches: readonly Scenario[] = [
   {
     name: 'target-out-of-memory',
     about:
-      'The secondary has no memory left for writes, which nobody sees before the promotion: people are told, and it is published once writes succeed.',
+      'The secondary has no memory left for writes, which nobody sees before the promotion: people are paged, and it is published once writes succeed.',
     play: async (stage) => {
       const cluster = { ...stage.caches.clusterIn(stage.preferred), nodes: 'all' as const };
       stage.caches.nemesis.ail(cluster, 'oom');

@@ -57,7 +57,7 @@ export const cooldowns: readonly Scenario[] = [
   {
     name: 'hold-then-bad-for-an-hour',
     about:
-      'The switch holds for more than an hour of a loss: people are told again, and the secondary is promoted once the switch allows it.',
+      'The switch holds for more than an hour of a loss: people are paged again, and the secondary is promoted once the switch allows it.',
     play: async (stage) => {
       await stage.people.turnSwitch(stage.preferred, 'observe');
       stage.network.blackout(stage.primary);

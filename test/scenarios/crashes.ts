@@ -82,7 +82,7 @@ export const crashes: readonly Scenario[] = [
   {
     name: 'crash-of-probe-in-a-loss',
     about:
-      'One of fifty calls of Probe crashes it while the primary Region is lost: promoted once; people are asked first where too few looks make the loss look too large.',
+      'One of fifty calls of Probe crashes it while the primary Region is lost: promoted once; people are asked first where too few checks make the loss seem too large.',
     play: async (stage) => {
       stage.faults.add({ function: 'Probe', chance: 0.02, callers: 'functions' }, { kind: 'crash-after' });
       losePrimary(stage);

@@ -2,7 +2,7 @@ import { type CallSite, type Fault, isNamed, plainFaults } from '../../sandbox/f
 import type { Scenario, Stage } from '../stage/stage.ts';
 import { losePrimary, minute, second, untilPaged, untilPublished } from './moves.ts';
 
-/** Two minutes of `persistence`, two more if one look is lost, and the rest for the steps of the run. */
+/** Two minutes of `persistence`, two more if one check is lost, and the rest for the steps of the run. */
 const movedWithin = 12 * minute;
 
 /** The settings of users who set neither profile nor policy, except automation `auto`. */
@@ -14,7 +14,7 @@ const byDefault = (scenario: Omit<Scenario, 'profile'>): Scenario => ({
 
 const promoted = { promotions: 1, primary: 'us-west-2', movedWithin };
 
-/** Loses the primary at a random moment between two looks of `Probe`, which are a minute apart. */
+/** Loses the primary at a random moment between two checks of `Probe`, which are a minute apart. */
 const loseAtAnyTime = async (stage: Stage): Promise<void> => {
   await stage.advance(stage.random() * minute);
   losePrimary(stage);
@@ -32,9 +32,9 @@ const addOneFault = (stage: Stage, calls: number, site: CallSite = {}): void => 
   stage.faults.add({ ...site, callers: 'functions', from: stage.preferred, nth }, fault);
 };
 
-const untilLooked = (stage: Stage) =>
+const untilChecked = (stage: Stage) =>
   stage.next(
-    'the preferred Region has looked',
+    'the preferred Region has made a check',
     ({ kind, name, region, detail }) =>
       kind === 'function' && region === stage.preferred && isNamed(name, 'Probe') && detail?.phase === 'end',
     { within: 2 * minute },
@@ -66,11 +66,11 @@ export const defaultPolicy: readonly Scenario[] = [
   byDefault({
     name: 'heartbeat-as-old-as-it-can-be',
     about:
-      'Each heartbeat is written just after the secondary looked, the last one just before its Region is lost, and then the secondary loses one look: that is one fault, so it is promoted, and the two minutes are told.',
+      'Each heartbeat is written just after the check of the secondary, the last one just before its Region is lost, and then the secondary loses one check: that is one fault, so it is promoted, and the two minutes are reported.',
     play: async (stage) => {
       stage.functions.setSchedule(stage.primary, 'Probe', false);
       for (let times = 0; times < 4; times += 1) {
-        await untilLooked(stage);
+        await untilChecked(stage);
         await stage.functions.invoke(stage.primary, 'Probe', { looks: 1 });
       }
       await stage.advance(second);
@@ -81,7 +81,7 @@ export const defaultPolicy: readonly Scenario[] = [
       stage.functions.setSchedule(stage.preferred, 'Probe', true);
       await untilPublished(stage);
       const { lastDelayMs = 0 } = stage.see.probe(stage.preferred) ?? {};
-      if (lastDelayMs < 110 * second) throw new Error(`up to 2 min may be lost, and ${lastDelayMs} ms were told`);
+      if (lastDelayMs < 110 * second) throw new Error(`up to 2 min may be lost, and ${lastDelayMs} ms were reported`);
     },
     expect: { promotions: 1, primary: 'us-west-2' },
   }),
@@ -113,7 +113,7 @@ export const defaultPolicy: readonly Scenario[] = [
   }),
   byDefault({
     name: 'alarms-lost',
-    about: 'Every alarm of the loss is lost on its way: Reconcile looks for itself each minute, and promotes.',
+    about: 'Every alarm of the loss is lost on its way: Reconcile checks by itself each minute, and promotes.',
     play: async (stage) => {
       stage.events.set({ lose: 1 });
       await loseAtAnyTime(stage);

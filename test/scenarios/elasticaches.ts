@@ -28,7 +28,7 @@ export const elasticaches: readonly Scenario[] = [
   {
     name: 'modifying-for-ever-after-the-promotion',
     about:
-      'The group stays in `modifying` after the promotion: writes succeed, so it is published, and people are told of the status.',
+      'The group stays in `modifying` after the promotion: writes succeed, so it is published, and people are paged about the status.',
     play: async (stage) => {
       stage.elasticache.behaviour.promotion = 'stays-modifying';
       stage.network.route53('up');
@@ -59,7 +59,7 @@ export const elasticaches: readonly Scenario[] = [
   {
     name: 'status-nobody-knows',
     about:
-      'ElastiCache shows an unknown status while the primary Region is dark: nothing is promoted until it shows a known one.',
+      'ElastiCache shows an unknown status while the primary Region is down: nothing is promoted until it shows a known one.',
     play: async (stage) => {
       stage.elasticache.behaviour.shownStatus = 'rebalancing';
       losePrimary(stage);
@@ -72,7 +72,7 @@ export const elasticaches: readonly Scenario[] = [
   {
     name: 'accepted-then-nothing-happens',
     about:
-      'ElastiCache accepts the promotion and does nothing: people are told, and a later run calls once more under a new epoch.',
+      'ElastiCache accepts the promotion and does nothing: people are paged, and a later run calls once more under a new epoch.',
     policy: { promotion: 120 },
     play: async (stage) => {
       stage.elasticache.behaviour.promotion = 'does-nothing';
@@ -86,7 +86,7 @@ export const elasticaches: readonly Scenario[] = [
   {
     name: 'refused-while-the-primary-is-dark',
     about:
-      'ElastiCache refuses promotions while the primary Region is dark: people are told how to go on, and nothing is promoted.',
+      'ElastiCache refuses promotions while the primary Region is down: a page says how to go on, and nothing is promoted.',
     play: async (stage) => {
       stage.elasticache.behaviour.failoverWhilePrimaryDark = 'refused';
       losePrimary(stage);
@@ -98,7 +98,7 @@ export const elasticaches: readonly Scenario[] = [
   {
     name: 'sticks-until-the-primary-returns',
     about:
-      'The promotion hangs until the dark primary Region is back: people are told, and it is published once it takes effect.',
+      'The promotion hangs until the lost primary Region is back: people are paged, and it is published once it takes effect.',
     policy: { promotion: 120 },
     play: async (stage) => {
       stage.elasticache.behaviour.failoverWhilePrimaryDark = 'sticks';
@@ -168,7 +168,7 @@ export const elasticaches: readonly Scenario[] = [
   {
     name: 'heir-forgotten-by-elasticache',
     about:
-      'ElastiCache leaves the secondary out of the members while the primary Region is dark: it is promoted once it is listed again.',
+      'ElastiCache leaves the secondary out of the members while the primary Region is down: it is promoted once it is listed again.',
     play: async (stage) => {
       stage.elasticache.behaviour.forgottenMembers = ['sessions-usw2'];
       losePrimary(stage);
@@ -180,7 +180,7 @@ export const elasticaches: readonly Scenario[] = [
   },
   {
     name: 'primary-forgotten-by-elasticache',
-    about: 'ElastiCache leaves a healthy primary out of the members: nothing is promoted, and people are told.',
+    about: 'ElastiCache leaves a healthy primary out of the members: nothing is promoted, and people are paged.',
     play: async (stage) => {
       stage.elasticache.behaviour.forgottenMembers = ['sessions-use1'];
       await staysFor(stage, 6 * minute);

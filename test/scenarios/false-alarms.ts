@@ -40,7 +40,7 @@ export const falseAlarms: readonly Scenario[] = [
   {
     name: 'forced-ok-during-real-loss',
     about:
-      'Somebody forces all alarms to OK while the primary Region is dark: Reconcile looks for itself, and promotes.',
+      'Somebody forces all alarms to OK while the primary Region is down: Reconcile checks by itself, and promotes.',
     play: async (stage) => {
       losePrimary(stage);
       for (const name of [...children, primaryDown]) await stage.alarms.force(stage.preferred, name, 'OK');

@@ -12,8 +12,13 @@ const forgeAnOutage = (stage: Stage): Promise<void> => {
   const since = now - hour;
   const shard = { shard: '0', heartbeatMovedAt: since, offsetMovedAt: since, stream: 'a', position: 9e14 };
   return stage.journals.forge(stage.preferred, 'probe', {
-    ...{ role: 'SECONDARY', lookedAt: now, lastDelayMs: 1, shards: [shard] },
-    ...{ badSince: since, stoppedSince: since, primaryReachedAt: since },
+    role: 'SECONDARY',
+    lookedAt: now,
+    lastDelayMs: 1,
+    shards: [shard],
+    badSince: since,
+    stoppedSince: since,
+    primaryReachedAt: since,
   });
 };
 

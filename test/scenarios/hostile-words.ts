@@ -60,7 +60,7 @@ export const hostileWords: readonly Scenario[] = [
   {
     name: 'hostile-approver',
     about:
-      'Somebody approves under a name with an escape sequence: the answer is refused, people are told, and the next answer counts.',
+      'Somebody approves under a name with an escape sequence: the answer is refused, people are paged, and the next answer counts.',
     hostile,
     policy: { automation: 'approve' },
     play: async (stage) => {

@@ -17,7 +17,7 @@ export const journals: readonly Scenario[] = [
   },
   {
     name: 'first-deploy-while-the-primary-is-black',
-    about: 'Nothing was ever published, and the primary Region is dark: nothing is published or promoted.',
+    about: 'Nothing was ever published, and the primary Region is down: nothing is published or promoted.',
     play: async (stage) => {
       await forgetEverything(stage);
       losePrimary(stage);
@@ -28,7 +28,7 @@ export const journals: readonly Scenario[] = [
   {
     name: 'journal-restored-from-a-backup',
     about:
-      'The journal of the new primary is restored from a backup that is older than the promotion: nothing automatic happens any more, and people are told.',
+      'The journal of the new primary is restored from a backup that is older than the promotion: nothing automatic happens any more, and people are paged.',
     play: async (stage) => {
       const restore = stage.journals.save(stage.preferred);
       await loseAndBeReplaced(stage);
@@ -111,7 +111,7 @@ export const journals: readonly Scenario[] = [
   {
     name: 'reconcile-memory-deleted',
     about:
-      'People promote the secondary, and somebody deletes what Reconcile remembers of its role: the Regions agree in the end, or people are told.',
+      'People promote the secondary, and somebody deletes what Reconcile remembers of its role: the Regions agree in the end, or people are paged.',
     play: async (stage) => {
       await stage.people.promote(stage.preferred);
       stage.journals.forget(stage.preferred, 'reconcile');

@@ -34,7 +34,7 @@ export const lastResort: readonly Scenario[] = [
   {
     name: 'separation-declined',
     about:
-      'People decline the separation: nothing is separated, and they are told what is left to do, and not asked again.',
+      'People decline the separation: nothing is separated, a page says what is left to do, and they are not asked again.',
     policy,
     play: async (stage) => {
       await untilAsked(stage);
@@ -47,7 +47,7 @@ export const lastResort: readonly Scenario[] = [
   },
   {
     name: 'separation-unanswered',
-    about: 'Nobody answers the question about separation: nothing is separated, and people are told.',
+    about: 'Nobody answers the question about separation: nothing is separated, and people are paged.',
     policy,
     play: async (stage) => {
       await untilAsked(stage);
@@ -57,7 +57,7 @@ export const lastResort: readonly Scenario[] = [
   },
   {
     name: 'separation-refused-by-elasticache',
-    about: 'People approve the separation and ElastiCache refuses it: it is called once, and people are told.',
+    about: 'People approve the separation and ElastiCache refuses it: it is called once, and people are paged.',
     policy,
     play: async (stage) => {
       stage.elasticache.behaviour.disassociateWhilePrimaryDark = 'refused';
@@ -70,7 +70,7 @@ export const lastResort: readonly Scenario[] = [
   },
   {
     name: 'separation-approved-while-switched-off',
-    about: 'The switch is turned off before people approve the separation: nothing is separated, and they are told.',
+    about: 'The switch is turned off before people approve the separation: nothing is separated, and they are paged.',
     policy,
     play: async (stage) => {
       await untilAsked(stage);
@@ -147,7 +147,7 @@ export const lastResort: readonly Scenario[] = [
   {
     name: 'separation-never-asked-by-policy',
     about:
-      'The policy does not allow separation: people are told of the refused promotion, and nobody asks them to separate.',
+      'The policy does not allow separation: people are paged about the refused promotion, and nobody asks them to separate.',
     play: async (stage) => {
       stage.elasticache.behaviour.failoverWhilePrimaryDark = 'refused';
       losePrimary(stage);

@@ -5,7 +5,7 @@ import { losePrimary, minute, second, staysFor, untilPaged, untilPublished } fro
 export const links: readonly Scenario[] = [
   {
     name: 'only-the-link-cut',
-    about: 'Only the link between the two Regions is cut: clients are fine, nothing is promoted, people are told.',
+    about: 'Only the link between the two Regions is cut: clients are fine, nothing is promoted, people are paged.',
     play: async (stage) => {
       stage.network.cut(stage.primary, stage.preferred);
       await staysFor(stage, 8 * minute);
@@ -15,7 +15,7 @@ export const links: readonly Scenario[] = [
   {
     name: 'link-cut-then-real-loss',
     about:
-      'The link has been cut for four to ten minutes, while clients wrote on, when the primary Region goes dark behind it: what they wrote is lost, so people are asked.',
+      'The link has been cut for four to ten minutes, while clients wrote on, when the primary Region goes down behind it: what they wrote is lost, so people are asked.',
     play: async (stage) => {
       stage.network.cut(stage.primary, stage.preferred);
       await staysFor(stage, (4 + 6 * stage.random()) * minute);
@@ -62,7 +62,7 @@ export const links: readonly Scenario[] = [
   {
     name: 'blips-that-add-up',
     about:
-      'Ten short outages, together longer than the persistence: each good look ends an outage, so nothing is promoted.',
+      'Ten short outages, together longer than the persistence: each good check ends an outage, so nothing is promoted.',
     play: async (stage) => {
       for (let times = 0; times < 10; times += 1) {
         losePrimary(stage);
@@ -86,7 +86,7 @@ export const links: readonly Scenario[] = [
   {
     name: 'replication-stopped-clients-fine',
     about:
-      'Only the replication is cut: the primary is reached, so people are told that it is broken, and nothing is promoted.',
+      'Only the replication is cut: the primary is reached, so people are paged that it is broken, and nothing is promoted.',
     play: async (stage) => {
       stage.network.cut(stage.primary, stage.preferred, 'replication');
       await staysFor(stage, 8 * minute);

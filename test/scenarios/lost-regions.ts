@@ -41,7 +41,7 @@ const backAfter = (step: AutomaticStep, promotions: 0 | 1): Scenario => ({
   expect: { promotions, primary: promotions === 0 ? 'us-east-1' : 'us-west-2' },
 });
 
-/** Regions that go dark or freeze, and come back. */
+/** Regions that go down or freeze, and come back. */
 export const lostRegions: readonly Scenario[] = [
   {
     name: 'api-black-data-fine',
@@ -70,7 +70,7 @@ export const lostRegions: readonly Scenario[] = [
   {
     name: 'both-members-black-the-heir-returns',
     about:
-      'Both member Regions go dark, and only the secondary comes back: it is promoted. People are asked where nothing tells how long the primary served.',
+      'Both member Regions go down, and only the secondary comes back: it is promoted. People are asked where nothing shows how long the primary served.',
     play: async (stage) => {
       for (const region of stage.regions) stage.network.blackout(region);
       await stage.advance(6 * minute);
@@ -83,7 +83,7 @@ export const lostRegions: readonly Scenario[] = [
   },
   {
     name: 'secondary-region-black',
-    about: 'The secondary Region is dark for eight minutes: nothing is promoted, and all Regions agree afterwards.',
+    about: 'The secondary Region is down for eight minutes: nothing is promoted, and all Regions agree afterwards.',
     play: async (stage) => {
       stage.network.blackout(stage.preferred);
       await staysFor(stage, 8 * minute);
@@ -93,7 +93,7 @@ export const lostRegions: readonly Scenario[] = [
   {
     name: 'heir-black-after-its-call',
     about:
-      'The secondary Region goes dark right after the call that promotes it: once it is back, the promotion is published.',
+      'The secondary Region goes down right after the call that promotes it: once it is back, the promotion is published.',
     play: async (stage) => {
       afterStep(stage, { step: 'PromoteRegion' }, () => stage.network.blackout(stage.preferred));
       losePrimary(stage);

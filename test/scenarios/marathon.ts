@@ -6,7 +6,7 @@ import type { Scenario, Stage } from '../stage/stage.ts';
 
 /** How often the primary's Region is lost in one world. */
 const LAPS = 20;
-/** The interval between two looks of `Probe`. Losses and recoveries happen at random moments within it. */
+/** The interval between two checks of `Probe`. Losses and recoveries happen at random moments within it. */
 const LOOK_MS = probeIntervalSeconds.fast * 1000;
 /** How long a lap waits for the takeover, and then again for agreement, and how often it checks, in milliseconds. */
 const patience = { within: 12 * 60_000, every: 2_000 };

@@ -22,7 +22,7 @@ export type AutomaticStep = (typeof automaticSteps)[number];
 /** `PromoteRegion` as a part of a scenario's name. */
 export const kebab = (step: string): string => step.replace(/(?<=[a-z])(?=[A-Z])/g, '-').toLowerCase();
 
-/** The primary Region goes dark. */
+/** The primary Region goes down. */
 export const losePrimary = (stage: Stage): void => stage.network.blackout(stage.primary);
 
 /** Waits until a Region publishes itself: by default the preferred one. */
@@ -37,7 +37,7 @@ export const untilSettled = ({ until, elasticache, regions }: Stage): Promise<vo
     { within: hour },
   );
 
-/** The primary Region goes dark, the preferred one is promoted and published, and a minute passes. */
+/** The primary Region goes down, the preferred one is promoted and published, and a minute passes. */
 export const loseAndBeReplaced = async (stage: Stage): Promise<void> => {
   losePrimary(stage);
   await untilPublished(stage);

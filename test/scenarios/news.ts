@@ -27,7 +27,7 @@ export const news: readonly Scenario[] = [
   },
   {
     name: 'one-of-two-standbys-away',
-    about: 'The preferred one of two standbys is dark: the primary says so within 15 minutes, and when it is back.',
+    about: 'The preferred one of two standbys is down: the primary says so within 15 minutes, and when it is back.',
     shape: 'three',
     profile: 'economy',
     play: async (stage) => {

@@ -49,7 +49,7 @@ export const parameters: readonly Scenario[] = [
   {
     name: 'parameter-deleted-in-a-loss',
     about:
-      'The parameter of the secondary is deleted when the primary Region is lost: its own reach cannot be judged without it, and the failover ends well or people are told.',
+      'The parameter of the secondary is deleted when the primary Region is lost: its own reach cannot be judged without it, and the failover ends well or people are paged.',
     play: async (stage) => {
       await stage.people.putParameter(stage.preferred, endpoint, undefined);
       losePrimary(stage);
@@ -59,7 +59,7 @@ export const parameters: readonly Scenario[] = [
   {
     name: 'parameter-forged-to-a-foreign-host',
     about:
-      'Somebody writes a record with a higher epoch and a foreign host into the secondary Region: no Region copies it, the primary publishes itself above it, and people are told.',
+      'Somebody writes a record with a higher epoch and a foreign host into the secondary Region: no Region copies it, the primary publishes itself above it, and people are paged.',
     play: async (stage) => {
       const record = stage.see.published(stage.preferred);
       const forged = { ...record, primary: foreign, epoch: { counter: 40, region: stage.primary } };
@@ -87,7 +87,7 @@ export const plainParameters: readonly Scenario[] = [
   {
     name: 'plain-parameters-refused-after-the-record',
     about:
-      'The record of the secondary is written, and nothing after it for six minutes: people are told, and Reconcile writes the rest then.',
+      'The record of the secondary is written, and nothing after it for six minutes: people are paged, and Reconcile writes the rest then.',
     shape: 'plain',
     play: async (stage) => {
       const isWritten = ({ kind, name, region }: Entry) =>

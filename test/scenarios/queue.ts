@@ -74,7 +74,7 @@ export const queue: readonly Scenario[] = [
   withQueue({
     name: 'denied',
     about:
-      'Probe may not send to its queue: it checks by itself, people are told of the obstacle and of no outage, and the queue starts checks again once it may send.',
+      'Probe may not send to its queue: it checks by itself, people are paged about the obstacle and about no outage, and the queue starts checks again once it may send.',
     pace: { writeEveryMs: minute, lookEveryMs: minute },
     play: async (stage) => {
       const giveBack = stage.withdraw({ region: standby, function: 'Probe' }, ({ sid }) => sid === 'QueueChecks');

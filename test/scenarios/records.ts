@@ -10,7 +10,7 @@ const recordLeadsTo = (stage: Stage, region: string): boolean =>
 export const records: readonly Scenario[] = [
   {
     name: 'record-edited-by-a-human',
-    about: 'Somebody changes the record to a host that is no member: it is left alone, and people are told.',
+    about: 'Somebody changes the record to a host that is no member: it is left alone, and people are paged.',
     play: async (stage) => {
       await stage.people.editRecord(foreign);
       await staysFor(stage, 6 * minute);
@@ -21,7 +21,7 @@ export const records: readonly Scenario[] = [
   {
     name: 'record-edited-by-a-human-meanwhile',
     about:
-      'Somebody changes the record between promotion and publication: the parameter is published, the record is left alone, and people are told.',
+      'Somebody changes the record between promotion and publication: the parameter is published, the record is left alone, and people are paged.',
     play: async (stage) => {
       stage.network.route53('up');
       afterStep(stage, { step: 'PromoteRegion' }, () => stage.people.editRecord(foreign));
@@ -61,7 +61,7 @@ export const records: readonly Scenario[] = [
   },
   {
     name: 'route53-up-in-a-loss',
-    about: "Route 53's control plane is up although us-east-1 is dark: the record is changed in the same run.",
+    about: "Route 53's control plane is up although us-east-1 is down: the record is changed in the same run.",
     play: async (stage) => {
       stage.network.route53('up');
       losePrimary(stage);
@@ -73,7 +73,7 @@ export const records: readonly Scenario[] = [
   {
     name: 'route53-down-after-a-loss',
     about:
-      "Route 53's control plane stays down when the Region is back: people are told, and the record follows later.",
+      "Route 53's control plane stays down when the Region is back: people are paged, and the record follows later.",
     play: async (stage) => {
       stage.network.route53('down');
       losePrimary(stage);

@@ -34,7 +34,7 @@ export const requests: readonly Scenario[] = [
   {
     name: 'started-by-hand-in-calm',
     about:
-      'A person starts a run for a healthy datastore and waives nothing: it holds, and the page has the JSON that would override it.',
+      'A person starts a run for a healthy datastore and overrides nothing: it holds, and the page has the JSON that would override it.',
     play: async (stage) => {
       await stage.people.start(stage.preferred, { requestedBy: 'ann' });
       await staysFor(stage, 5 * minute);
@@ -91,7 +91,7 @@ export const requests: readonly Scenario[] = [
   {
     name: 'started-with-mistakes',
     about:
-      'People mistype the datastore, send a field that does not exist, and waive guards without a name: each run fails in its first state, and changes nothing.',
+      'People mistype the datastore, send a field that does not exist, and override guards without a name: each run fails in its first state, and changes nothing.',
     play: async (stage) => {
       const override = ['DataStillArriving', 'TooFewConfirmations', 'NotPersistent'];
       const inputs = [{ datastore: 'sesions' }, { force: true }, { override }];

@@ -66,7 +66,11 @@ const subjects = (stage: Stage): readonly string[] =>
     .flatMap(({ detail }) => (String(detail?.subject).includes('catalog') ? [String(detail?.subject)] : []));
 
 const scenario = ({ play, ...rest }: Scenario): Scenario => ({
-  ...{ shape: 'backups', profile: 'economy', pace, expect: { promotions: 0 }, ...rest },
+  shape: 'backups',
+  profile: 'economy',
+  pace,
+  expect: { promotions: 0 },
+  ...rest,
   play: async (stage) => {
     const resume = withoutDatastore(stage);
     await play(stage);
@@ -100,7 +104,8 @@ export const restoreTests: readonly Scenario[] = [
       await run(stage);
       const orders = calls(stage, 'elasticache:CreateReplicationGroup').map((order) => ({
         ...order,
-        ...{ ReplicationGroupId: '', ReplicationGroupDescription: '' },
+        ReplicationGroupId: '',
+        ReplicationGroupDescription: '',
       }));
       deepStrictEqual(orders.at(-1), orders[0]);
     },

@@ -21,7 +21,7 @@ const dispensable = ({ name, about, site, fault }: Failing): Scenario => ({
   play: async (stage) => {
     stage.faults.add(site, fault);
     losePrimary(stage);
-    // Random faults may hit both looks that limit the possible loss. Then people are asked first.
+    // Random faults may hit both checks that limit the possible loss. Then people are asked first.
     await (site.chance === undefined ? untilPublished(stage) : untilPublishedWithApproval(stage));
   },
   expect: { promotions: 1, primary: standby },

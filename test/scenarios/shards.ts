@@ -16,14 +16,14 @@ const shardOf = ({ caches }: Stage, region: string, shard: number): Victims => (
 /**
  * Waits until people in a Region are paged that `Probe` does not see every shard there. An earlier page does not count.
  */
-const untilToldOfBlindness = async (stage: Stage, region: string): Promise<void> => {
+const untilProbeRanPages = async (stage: Stage, region: string): Promise<void> => {
   const since = stage.see.pages(region).length;
-  const isTold = (): boolean =>
+  const isPaged = (): boolean =>
     stage.see
       .pages(region)
       .slice(since)
       .some(({ detail }) => String(detail?.subject).includes(names.probeRanAlarm(stage.datastore)));
-  await stage.until(`people in ${region} are told that nobody sees every shard`, isTold, { within: 15 * minute });
+  await stage.until(`people in ${region} are paged that nobody sees every shard`, isPaged, { within: 15 * minute });
 };
 
 /**
@@ -40,12 +40,12 @@ export const shards: readonly Scenario[] = [
   {
     name: 'shards-one-down-in-the-primary',
     about:
-      'One of three shards of the primary Region is down while the others serve: people are told within minutes, and nothing is promoted.',
+      'One of three shards of the primary Region is down while the others serve: people are paged within minutes, and nothing is promoted.',
     shape,
     play: async (stage) => {
       const shard = shardOf(stage, stage.primary, 0);
       stage.caches.nemesis.kill(shard);
-      await untilToldOfBlindness(stage, stage.primary);
+      await untilProbeRanPages(stage, stage.primary);
       await staysFor(stage, 6 * minute);
       stage.caches.nemesis.restart(shard);
       await staysFor(stage, 3 * minute);
@@ -55,7 +55,7 @@ export const shards: readonly Scenario[] = [
   {
     name: 'shards-one-down-and-all-else-says-lost',
     about:
-      'One of three shards of the primary is down, its API is dark, its cache cannot be reached, and clients fail: data of the other shards arrives, so nothing is promoted.',
+      'One of three shards of the primary is down, its API is down, its cache cannot be reached, and clients fail: data of the other shards arrives, so nothing is promoted.',
     shape,
     play: async (stage) => {
       const { primary, preferred, witness, network, caches, alarms } = stage;
@@ -102,12 +102,12 @@ export const shards: readonly Scenario[] = [
   {
     name: 'shards-one-of-the-heir-down',
     about:
-      'One of three shards of the secondary is down when the primary Region is lost: nothing is promoted, people are told, and the page of a run that somebody starts says why it holds.',
+      'One of three shards of the secondary is down when the primary Region is lost: nothing is promoted, people are paged, and the page of a run that somebody starts says why it holds.',
     shape,
     play: async (stage) => {
       stage.caches.nemesis.kill(shardOf(stage, stage.preferred, 2));
       losePrimary(stage);
-      await untilToldOfBlindness(stage, stage.preferred);
+      await untilProbeRanPages(stage, stage.preferred);
       await stage.people.start(stage.preferred, { requestedBy: 'ann' });
       await staysFor(stage, 3 * minute);
     },

@@ -44,7 +44,7 @@ export const switches: readonly Scenario[] = [
   {
     name: 'switch-off-during-a-loss',
     about:
-      'The switch is off when the primary Region is lost: nothing is promoted, people are told, and the secondary is promoted once it is on.',
+      'The switch is off when the primary Region is lost: nothing is promoted, people are paged, and the secondary is promoted once it is on.',
     play: async (stage) => {
       await whileSwitch(stage, 'off');
       await stage.people.turnSwitch(stage.preferred, undefined);
@@ -68,11 +68,11 @@ export const switches: readonly Scenario[] = [
   },
   {
     name: 'switch-forgotten-during-a-loss',
-    about: 'The switch stays off for more than an hour of an outage: people are told, and told again after an hour.',
+    about: 'The switch stays off for more than an hour of an outage: people are paged, and paged again after an hour.',
     play: async (stage) => {
       await whileSwitch(stage, 'off', hour + 10 * minute);
-      const told = stage.see.pages().filter(({ detail }) => String(detail?.subject).includes('OutageIgnored'));
-      if (told.length < 2) throw new Error(`people were told ${told.length} times in an hour`);
+      const pages = stage.see.pages().filter(({ detail }) => String(detail?.subject).includes('OutageIgnored'));
+      if (pages.length < 2) throw new Error(`people were paged ${pages.length} times in an hour`);
     },
     expect: { promotions: 0, primary: 'us-east-1', pages: ['OutageIgnored'] },
   },

@@ -49,10 +49,10 @@ const interrupted = (
   what: string,
   about: string,
   interrupt: (stage: Stage, execution: string) => unknown,
-  told?: NonNullable<Scenario['expect']>,
+  expect?: NonNullable<Scenario['expect']>,
 ): readonly Scenario[] =>
   steps.map((step) => ({
-    ...(told && step !== 'AssessHealth' && { expect: told }),
+    ...(expect && step !== 'AssessHealth' && { expect }),
     name: `switchover-${what}-after-${kebab(step)}`,
     about: `People move the primary on purpose, and ${about} as soon as ${step} has ended: clients are led to the primary, and write.`,
     play: async (stage) => {
@@ -74,7 +74,8 @@ const unheard = (
   kind: 'timeout-before' | 'timeout-after' | 'crash-after',
   { about, expect }: Pick<Scenario, 'about' | 'expect'>,
 ): Scenario => ({
-  ...{ name: `switchover-${name}`, about: `People move the primary on purpose, and ${about}` },
+  name: `switchover-${name}`,
+  about: `People move the primary on purpose, and ${about}`,
   play: async (stage) => {
     const call = { service: 'elasticache', operation: 'FailoverGlobalReplicationGroup', times: 1 } as const;
     stage.faults.add({ ...call, function: 'SwitchOver', callers: 'functions' }, { kind });
@@ -94,7 +95,8 @@ const where = (
   behaviour: Partial<Stage['elasticache']['behaviour']>,
   { about, expect }: Pick<Scenario, 'about' | 'expect'>,
 ): Scenario => ({
-  ...{ name: `switchover-where-${name}`, about: `People move the primary there and back, and ${about}` },
+  name: `switchover-where-${name}`,
+  about: `People move the primary there and back, and ${about}`,
   play: async (stage) => {
     Object.assign(stage.elasticache.behaviour, behaviour);
     await switchOver(stage);
@@ -120,7 +122,8 @@ export const switchovers: readonly Scenario[] = [
       await stage.advance(minute);
     },
     expect: {
-      ...{ promotions: 1, primary: standby },
+      promotions: 1,
+      primary: standby,
       pages: ['SWITCHED OVER: sessions in us-west-2', 'No acknowledged write was lost.'],
     },
   },
@@ -283,7 +286,9 @@ export const switchovers: readonly Scenario[] = [
     },
   ),
   ...interrupted('stopped', 'somebody stops the run', ({ people }, execution) => people.stop(execution), {
-    ...{ promotions: 1, primary: standby, pages: ['SWITCHED OVER: sessions in us-west-2'] },
+    promotions: 1,
+    primary: standby,
+    pages: ['SWITCHED OVER: sessions in us-west-2'],
   }),
   ...interrupted('loses-the-old-primary', 'its Region is lost', losePrimary),
   ...interrupted('loses-the-new-primary', 'the Region that takes over is lost', ({ network }) =>

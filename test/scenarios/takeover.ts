@@ -174,8 +174,14 @@ const rows: readonly Scenario[] = [
       await stage.people.disassociate(refuge);
       await stage.until('the refuge takes writes', () => stage.see.takesWrites(refuge), { within: 10 * minute });
       const byHand = {
-        ...{ datastore: stage.datastore, epoch: { counter: 9, region: refuge }, primaryRegion: refuge },
-        ...{ primary: stage.see.host(refuge), port: 6379, tls: false, separated: true, byHand: true },
+        datastore: stage.datastore,
+        epoch: { counter: 9, region: refuge },
+        primaryRegion: refuge,
+        primary: stage.see.host(refuge),
+        port: 6379,
+        tls: false,
+        separated: true,
+        byHand: true,
       };
       await stage.people.putParameter(refuge, names.endpointParameter(stage.datastore), JSON.stringify(byHand));
       await untilNameLeadsTo(stage, refuge, 4 * minute);
@@ -225,7 +231,7 @@ const rows: readonly Scenario[] = [
   },
   {
     name: 'takeover-while-s3-hangs',
-    about: 'S3 answers no function: the failover is as fast as ever, people are told, and the flag is raised later.',
+    about: 'S3 answers no function: the failover is as fast as ever, people are paged, and the flag is raised later.',
     play: async (stage) => {
       const heal = stage.faults.add(s3, { kind: 'timeout-before' });
       losePrimary(stage);

@@ -29,7 +29,7 @@ const scenarios: readonly Scenario[] = [
   },
   {
     name: 'three-primary-and-preferred-dark',
-    about: 'The primary and the preferred Region are dark together: people are asked in the third one, and approve.',
+    about: 'The primary and the preferred Region are down together: people are asked in the third one, and approve.',
     play: async (stage) => {
       stage.network.blackout(stage.preferred);
       losePrimary(stage);
@@ -56,7 +56,7 @@ const scenarios: readonly Scenario[] = [
   },
   {
     name: 'three-third-region-dark',
-    about: 'The third Region is dark when the primary is lost: the preferred one does not need it.',
+    about: 'The third Region is down when the primary is lost: the preferred one does not need it.',
     play: async (stage) => {
       stage.network.blackout(third);
       await loseAndBeReplaced(stage);

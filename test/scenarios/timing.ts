@@ -88,7 +88,7 @@ type Who = 'primary' | 'preferred';
 
 const skewedLoss = (who: Who, word: string, ms: number): Scenario => ({
   name: `clock-of-${who}-${word}`,
-  about: `The clock of the ${who} Region is ${word.replaceAll('-', ' ')} when the primary Region is lost: promoted once; people are asked first where the loss looks too large.`,
+  about: `The clock of the ${who} Region is ${word.replaceAll('-', ' ')} when the primary Region is lost: promoted once; people are asked first where the loss seems too large.`,
   play: async (stage) => {
     stage.clocks.skew(stage[who], ms);
     await stage.advance(3 * minute);
@@ -106,7 +106,7 @@ export const clocks: readonly Scenario[] = [
   {
     name: 'clock-jumps-ahead-during-a-blip',
     about:
-      'The clock of the secondary Region jumps ten minutes ahead while the primary Region is dark for ten seconds: nothing is promoted.',
+      'The clock of the secondary Region jumps ten minutes ahead while the primary Region is down for ten seconds: nothing is promoted.',
     play: async (stage) => {
       losePrimary(stage);
       await stage.advance(5 * second);

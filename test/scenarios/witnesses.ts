@@ -6,7 +6,7 @@ export const witnesses: readonly Scenario[] = [
   {
     name: 'witness-region-black-in-a-loss',
     about:
-      'The witness Region, with the client alarm in it, is dark as well: nothing is promoted until it is back, and people are told.',
+      'The witness Region, with the client alarm in it, is down as well: nothing is promoted until it is back, and people are paged.',
     play: async (stage) => {
       stage.network.blackout(stage.witness);
       losePrimary(stage);
@@ -18,7 +18,7 @@ export const witnesses: readonly Scenario[] = [
   },
   {
     name: 'witness-region-black-people-decide',
-    about: 'The witness Region is dark as well, and a person waives the missing confirmation: promoted once.',
+    about: 'The witness Region is down as well, and a person overrides the missing confirmation: promoted once.',
     play: async (stage) => {
       stage.network.blackout(stage.witness);
       losePrimary(stage);
@@ -42,7 +42,7 @@ export const witnesses: readonly Scenario[] = [
   },
   {
     name: 'stale-answers-in-a-loss',
-    about: "Half of ElastiCache's answers are half a minute old while the primary Region is dark: it is promoted once.",
+    about: "Half of ElastiCache's answers are half a minute old while the primary Region is down: it is promoted once.",
     play: async (stage) => {
       stage.faults.add({ service: 'elasticache', chance: 0.5, callers: 'functions' }, { kind: 'stale', ms: 30_000 });
       losePrimary(stage);

@@ -15,7 +15,7 @@ import { signsOfCache } from '../signs.ts';
 /** Whether the published cluster of a cache serves its clients. */
 export interface CacheAvailability extends Availability {
   /** Neither the cluster nor ElastiCache in its Region answers here. Perhaps nothing there can page people. */
-  readonly isRegionDark: boolean;
+  readonly isRegionSilent: boolean;
   /** What the cache's DNS name resolves to, if it has one. */
   readonly name?: Resolved | undefined;
 }
@@ -25,7 +25,7 @@ export interface Published {
   readonly name: string;
   readonly cache: BackedUpCache;
   readonly parameter: PublishedEndpoint;
-  /** Store the cluster's address, for the time when its Region is dark. */
+  /** Store the cluster's address, for the time when its Region does not answer. */
   readonly remember?: boolean;
 }
 
@@ -47,7 +47,7 @@ export const cacheAvailability = async (
   const dns = dnsClientsOf(cache, { resolved: answer?.names ?? [], endpoint: targetOf(parameter) });
   return {
     ...whoCanWrite({ ...signs, dns }),
-    isRegionDark: member.outcome === 'dark' && answer?.remote?.reach !== 'alive',
+    isRegionSilent: member.outcome === 'dark' && answer?.remote?.reach !== 'alive',
     name: answer?.names?.[0],
   };
 };

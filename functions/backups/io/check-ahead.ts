@@ -40,15 +40,15 @@ interface Subject {
   readonly isAsked: boolean;
 }
 
-/** Less than an hour by more than one turn, so that each period of the alarm `backup-age` gets a value. */
+/** Passes are five minutes apart. So a check runs in every hour, and each period of `backup-age` gets a value. */
 const everyMs = 52 * minuteMs;
 
 /** The age that is published if there is no backup. All data would be lost then, so one year is above every limit. */
 const noBackupHours = 8760;
 
 /**
- * One turn for one cache: removes what a test has left, checks what a restore needs if that is due, and pages what
- * lasts. Returns the age of the newest backup in hours, if it was measured. A failed page is repeated in the next turn.
+ * One pass for one cache: removes what a test has left, checks what a restore needs if that is due, and pages what
+ * lasts. Returns the age of the newest backup in hours, if it was measured. A failed page is repeated in the next pass.
  */
 export const checkAhead = async (ports: AheadPorts, settings: Settings, subject: Subject) => {
   const { name, cache, isAsked } = subject;
@@ -60,7 +60,7 @@ export const checkAhead = async (ports: AheadPorts, settings: Settings, subject:
   const isFresh = before?.settings === hash && now.getTime() - Date.parse(before.checkedAt) < everyMs;
   const last = !isAsked && isFresh && !old.some(blocksRestore) ? before : undefined;
   const checked = last ? undefined : await check(ports, settings, subject);
-  // Without its memory, each turn would page again. The alarm `caches-unwatched` pages a journal that fails.
+  // Without its memory, each pass would page again. The alarm `caches-unwatched` pages a journal that fails.
   if (read.outcome !== 'answered') throw new Error(`${name}: ${read.detail}`);
 
   const found = [...(checked?.findings ?? old.filter(({ subject }) => !ofTests.includes(subject))), ...left];

@@ -32,7 +32,7 @@ export const judgeParameters = (
     const result = published.get(there);
     const original = valueIfAnswered(result);
     const isDenied = original !== undefined && its.some(({ parameter }) => !samePublished(parameter, original));
-    // A dark Region would cost its deadline once more.
+    // A Region that did not answer would cost a second timeout.
     const isAsked = id !== undefined && result?.outcome !== 'dark';
     const [member, earlier] = await Promise.all([
       known.get(there) ?? (isAsked ? ports.topology.readMember(there, id) : undefined),

@@ -35,7 +35,7 @@ export const readLastCheck = async (journal: Journal, cache: string): Promise<Re
 export const keepLastCheck = (journal: Journal, cache: string, check: RestoreCheck): Promise<void> =>
   journal.keep(cache, keys.check, JSON.stringify(check));
 
-/** Identifies the settings that a test has proven. It calls no `warmUp`, and its schedule changes nothing. */
+/** Identifies the settings that a test has proven. `warmUp` and `testSchedule` do not affect a test. */
 export const settingsHash = ({ restore, access, network }: BackedUpCache, region: string): string => {
   const { warmUp: _, testSchedule: __, ...settings } = { ...restore[region] };
   const text = JSON.stringify([settings, access, network[region]]);

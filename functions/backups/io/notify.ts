@@ -26,11 +26,11 @@ export const pageAvailability = async (
   const { here, name } = watched;
   const { outage: from } = await ports.journal.readIncident(name);
   if (from?.replaced === here && published !== here) return await pageMoveOnce(ports, watched, { published, from });
-  // This error raises the alarm on this function, which pages people because it cannot see its own Region's cache.
+  // This Region cannot see its own cache. The error raises the alarm `caches-unwatched`, which pages people.
   if (availability.state === 'unknown' && published === here) throw new Error(`${name}: ${availability.detail}`);
   const isServed = availability.state === 'served';
   // The Region that clients use pages about itself. Another Region pages only if that Region cannot.
-  if (!isServed && published !== here && !availability.isRegionDark) return;
+  if (!isServed && published !== here && !availability.isRegionSilent) return;
   const now = ports.clock.now().getTime();
   const to = followOutage(from, { isServed, since: now, now });
   if (to !== from && !(await ports.journal.changeOutage(name, { from, to }))) return;

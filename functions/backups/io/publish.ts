@@ -33,7 +33,7 @@ interface Subject {
 }
 
 /**
- * What every Region publishes for a cache. Throws if this Region's own parameter cannot be read: it may lead clients to
+ * What every Region publishes for a cache. Throws if this Region's own parameter cannot be read: it may point to
  * another Region, and then nothing may replace it.
  */
 export const readParameters = async (
@@ -61,7 +61,7 @@ export const readRecordEpoch = async (
 };
 
 /**
- * The value that leads clients to this Region's cluster. If the published one already does so, and DNS has no higher
+ * The value that points to this Region's cluster. If the published one already does so, and DNS has no higher
  * epoch, it is kept with its epoch. Pure.
  */
 export const parameterHere = (
@@ -82,7 +82,7 @@ export const parameterHere = (
 };
 
 /**
- * Leads clients to an endpoint: first by the parameter, which is enough for clients that read it, then by the DNS
+ * Moves clients to an endpoint: first by the parameter, which is enough for clients that read it, then by the DNS
  * record. Returns what could not be done. `WatchCaches` repeats that every minute. Repeating is harmless.
  */
 export const publishCache = async (

@@ -57,7 +57,7 @@ export const watchCache = async (ports: WatchPorts, watched: WatchedCache): Prom
   const believed = believedOf(judged)?.parameter.primaryRegion;
   if (doubted) await pageUnconfirmed(ports, { ...watched, doubted, believed, availability });
   if (!parameter || !availability) return 'nothing to publish';
-  // What a wrong parameter leads to says nothing about the cache, and is no reason to restore it.
+  // A write through a wrong parameter says nothing about the cache, and is no reason to restore it.
   if (doubted?.region === here) return 'unconfirmed';
   await pageAvailability(ports, watched, { availability, published: parameter.primaryRegion });
   if (confirmed && !doubted) await followRecord(ports, watched, { parameter, availability });
@@ -79,12 +79,12 @@ const parameterToPublish = (
   const { here, cache } = subject;
   const believed = believedOf(judged);
   const own = judged.find(({ region }) => region === here);
-  const led = believed ?? own;
+  const current = believed ?? own;
   // The other Region may have restored the cache. So only a copy with endpoints that do not exist is overruled.
   const isContested = judged
-    .filter((each) => each.parameter.primaryRegion !== here && isAbove(each, led?.parameter))
+    .filter((each) => each.parameter.primaryRegion !== here && isAbove(each, current?.parameter))
     .some((each) => isOriginal(each) || each.verdict !== 'refuted');
-  const isOwn = !isContested && (led?.parameter.primaryRegion ?? (judged.length === 0 && cache.home)) === here;
+  const isOwn = !isContested && (current?.parameter.primaryRegion ?? (judged.length === 0 && cache.home)) === here;
   // A member of a Global Datastore is published as part of that datastore. Here, only its backups matter.
   if (isOwn && member && isUsable(member.status) && member.globalReplicationGroupId === undefined)
     return parameterHere(subject, { member, now });

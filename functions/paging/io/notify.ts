@@ -81,7 +81,7 @@ const noteNews = async (
 
 /** Which ways of notifying worked, and why the others did not. */
 export interface Notified {
-  readonly told: string[];
+  readonly notified: string[];
   readonly failed: { readonly way: string; readonly reason: string }[];
 }
 
@@ -90,14 +90,14 @@ export const notifyAll = async (
   log: Ports['log'],
   ways: Readonly<Record<string, () => Promise<unknown>>>,
 ): Promise<Notified> => {
-  const outcome: Notified = { told: [], failed: [] };
+  const outcome: Notified = { notified: [], failed: [] };
   for (const [way, notify] of Object.entries(ways)) {
     try {
       await notify();
-      outcome.told.push(way);
+      outcome.notified.push(way);
     } catch (error) {
       const reason = describeError(error);
-      log.warn('could not tell', { way, reason });
+      log.warn('could not notify', { way, reason });
       outcome.failed.push({ way, reason });
     }
   }

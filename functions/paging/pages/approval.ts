@@ -76,10 +76,7 @@ export const questionPage = (facts: Facts): Page => {
   };
 };
 
-/**
- * The runbook sections on how to answer, and on the guards that an approval waives; or on the separation, which cannot
- * be undone.
- */
+/** The runbook sections on the separation, or on how to answer and on each guard that an approval overrides. */
 const about = ({ request, assessment }: Facts): Page['about'] =>
   request.asked.action === 'separate'
     ? ['Last resort: separate', rebuilding]
@@ -99,7 +96,7 @@ export const whatToAnswer = ({ asked: { action, target }, expiresAt }: ApprovalR
 const ofPromotion = (facts: Facts): Pick<Page, 'facts' | 'details'> => {
   const { decision, evidence } = facts.assessment;
   const asked = askedAbout(decision);
-  const before = decision.waived.filter((waived) => !asked.includes(waived)).map(({ guard }) => guard);
+  const before = decision.waived.filter((each) => !asked.includes(each)).map(({ guard }) => guard);
   return {
     facts: [
       ...secondPerson(facts),

@@ -139,7 +139,7 @@ export const emptiedPage = (
 const whatRemains = (difference: string): string =>
   difference === 'Separated' ? rebuild : `The outage is over, but ${difference} is not. Do what its page says.`;
 
-/** The Region of the old primary follows the new primary. Only that Region can tell whether its cache works again. */
+/** The Region of the old primary follows the new primary. Only that Region knows whether its cache works again. */
 export const followsPage = (
   facts: Omit<OutageFacts, 'outage'> & {
     /** Undefined if that Region was replaced in an earlier outage than the noted one. */

@@ -73,9 +73,9 @@ export interface Page {
   /** The trouble that begins, if a later page `ends` it. `pageOnce` sets both for the pages of an outage. */
   readonly opens?: Trouble | undefined;
   readonly ends?: readonly Trouble[];
-  /** Whether the pager wakes somebody, if neither `opens` nor the kind of the page tells that. */
+  /** Whether the pager wakes somebody. By default, `opens` and the kind of the page decide that. */
   readonly wakes?: boolean;
-  /** What tells an incident that people resolve from earlier ones of its kind. Default: the name of the execution. */
+  /** Makes the key of an incident unique, if people must resolve it. Default: the name of the execution. */
   readonly occasion?: string;
 }
 

@@ -137,8 +137,8 @@ export const wasOverBefore = ({ servedSince, intent }: Pick<Facts, 'servedSince'
   servedSince !== undefined && (intent === undefined || (intent !== 'unreadable' && !intent.verifiedAt));
 
 /**
- * Whether clients are served after the failed run. Before a promotion the run's last assessment can tell. After a
- * promotion nothing shows that the new primary serves clients.
+ * Whether clients are served after the failed run. The run's last assessment shows that only until a
+ * promotion is called.
  */
 const availabilityAfter = (facts: Facts): Availability => {
   const { region, intent, state, error, servedSince, now } = facts;
@@ -191,9 +191,8 @@ const warning = ({ error, intent, region, state }: Facts): string[] => {
 };
 
 /**
- * Whether only a separation can help. It cannot be undone, so it is not offered if a call was only throttled, if the
- * last check spoke against it, or if nobody can see the result of the promotion. A separation that was called and is
- * late is not offered either, because people can only wait for it.
+ * Whether only a separation can help. It cannot be undone, so it is not offered while something else may: after a
+ * throttled call, after a last check that objected, or while the result of a call is still open.
  */
 const mayNeedSeparation = (error: CaughtError, { promotionError, separationError }: Facts['state']): boolean => {
   const { code } = parseCause(error);
@@ -217,6 +216,8 @@ const becameOf = ({ error, intent, state }: Facts): string => {
   return state.promotion ? 'was accepted' : 'may or may not have been sent';
 };
 
+const dnsOutcomes = { changed: 'changed', 'already-so': 'was right already', 'not-configured': 'none is configured' };
+
 const done = (facts: Facts): string[] => {
   const { region, intent, state } = facts;
   if (intent === 'unreadable') return ['The journal cannot be read, so a promotion may have been called.'];
@@ -239,6 +240,6 @@ const done = (facts: Facts): string[] => {
       : []),
     `Test write in ${to}: ${verifiedAt ? `passed at ${timeOf(verifiedAt)}` : 'none has passed yet'}.`,
     `Parameter: ${publishedAt ? `published at ${timeOf(publishedAt)}` : unpublished}.`,
-    `DNS record: ${!dns ? 'not changed' : 'failed' in dns ? `failed (${dns.failed.Error})` : dns.outcome}.`,
+    `DNS record: ${!dns ? 'not changed' : 'failed' in dns ? `failed (${dns.failed.Error})` : dnsOutcomes[dns.outcome]}.`,
   ];
 };

@@ -32,13 +32,13 @@ import { requestsOf, todoOf } from './run-advice.ts';
 interface Facts {
   readonly outcome: Outcome;
   readonly run: Run;
-  /** The codes behind the sentences of the outcome, which has none of its own. */
+  /** The run's state has the codes for which the outcome has only sentences. */
   readonly state?: Pick<RunState, 'assessment' | 'stopped' | 'verification'>;
   /** Whether clients are served, according to what is known after the run. Shown if the run changed nothing. */
   readonly availability: Availability;
   /** Whether clients were served at the run's last assessment, before it changed anything. */
   readonly before?: Availability | undefined;
-  /** Where DNS leads its clients after the run has published. */
+  /** Where DNS points after the run has published. */
   readonly dns?: Availability['dns'];
   /** The evidence of the run's last assessment. */
   readonly evidence?: Evidence | undefined;

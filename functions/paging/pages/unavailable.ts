@@ -46,7 +46,7 @@ export const unservedPage = (facts: UnservedFacts): Page => {
   const isPrimary = evidence.roles.here === 'PRIMARY';
   const instead = insteadOfFailover(evidence, availability);
   const objections = decision.objections.filter(({ guard }) => isAssessed(guard, evidence));
-  // People may be asked in spite of missing confirmations, so these alone do not explain why nothing happens.
+  // A run may ask people although confirmations are missing. So that guard alone does not explain the hold.
   const isHeld = isPrimary || objections.some(({ guard }) => guard !== 'TooFewConfirmations');
   const [first = 'Holds', ...others] = objections.map(({ guard }) => guard);
   const override = overrideOf({ datastore, decision: { ...decision, objections }, evidence });
@@ -104,7 +104,7 @@ const keepData = (isAlone: boolean): string =>
     ? 'If only they have the data, save it from there before you replace nodes.'
     : 'If one of them has the data, fail over to it before you replace nodes.';
 
-/** Why nothing was promoted, if no guard that `Reconcile` knows speaks against it. */
+/** Why nothing was promoted, although `Reconcile` finds no guard that objects. */
 const whyNothing = (outage: string, declinedAt: string | undefined): string =>
   declinedAt !== undefined && declinedAt >= outage
     ? `The failover was declined at ${timeOf(declinedAt)}. You will be asked again later.`
@@ -146,7 +146,7 @@ interface Facts extends Assessed {
 /**
  * `Reconcile` keeps failing, so this Region promotes and publishes nothing, and nothing shows that clients are served.
  */
-export const blindPage = (facts: Facts): Page => {
+export const reconcileFailsPage = (facts: Facts): Page => {
   const { datastore, region, situation, evidence, failure, settings } = facts;
   const isSecondary = evidence.roles.here === 'SECONDARY';
   const instead = insteadOfFailover(evidence, situation.availability);

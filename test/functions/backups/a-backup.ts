@@ -13,15 +13,33 @@ export const denied = { outcome: 'refused', detail: 'AccessDenied: no', code: 'A
 
 /** A backup of `catalog` that is three hours old. */
 export const manifest: Manifest = {
-  ...{ version: 1, cache: 'catalog', backup: 'catalog-202612220000', region: home, dataFrom: ago(3 * 3_600_000) },
-  ...{ engine: 'valkey', engineVersion: '8.0.1', nodeType: 'cache.r7g.large', cluster: false, port: 6379, replicas: 1 },
-  ...{ shards: [{ key: 'catalog-202612220000-0001.rdb', bytes: 1, etag: '"1"' }], keys: 10, expiring: 0 },
+  version: 1,
+  cache: 'catalog',
+  backup: 'catalog-202612220000',
+  region: home,
+  dataFrom: ago(3 * 3_600_000),
+  engine: 'valkey',
+  engineVersion: '8.0.1',
+  nodeType: 'cache.r7g.large',
+  cluster: false,
+  port: 6379,
+  replicas: 1,
+  shards: [{ key: 'catalog-202612220000-0001.rdb', bytes: 1, etag: '"1"' }],
+  keys: 10,
+  expiring: 0,
 };
 
 /** A run that began ten minutes ago. */
 export const aRestoration = (more: Partial<Restoration> = {}): Restoration => ({
-  ...{ cache: 'catalog', region: away, replicationGroupId: 'catalog-usw2', next: 'create', obstacles: [], notes: [] },
-  ...{ execution: { id: 'arn:one', name: 'one', startedAt: ago(600_000) }, openedAt: ago(600_000), manifest },
+  cache: 'catalog',
+  region: away,
+  replicationGroupId: 'catalog-usw2',
+  next: 'create',
+  obstacles: [],
+  notes: [],
+  execution: { id: 'arn:one', name: 'one', startedAt: ago(600_000) },
+  openedAt: ago(600_000),
+  manifest,
   ...more,
 });
 

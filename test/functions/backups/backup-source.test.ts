@@ -16,9 +16,9 @@ test.each([
   [third, [], [home, away, third], home],
   [third, [home], [home, away, third], away],
   [third, [home], [home, third], undefined],
-])('with the primary in %s, %j dark, and members in %j, %s makes the backup', (primary, dark, members, maker) => {
+])('with the primary in %s, %j silent, and members in %j, %s makes the backup', (primary, silent, members, maker) => {
   const datastore = { replicationGroups: Object.fromEntries(members.map((region) => [region, 'member'])) };
-  expect(makerOf({ cache: catalog, datastore, primary, dark })).toBe(maker);
+  expect(makerOf({ cache: catalog, datastore, primary, silent })).toBe(maker);
 });
 
 test.each([
@@ -36,7 +36,9 @@ test.each([
 test('a secondary that gets no data is not backed up, and people are paged', async () => {
   const pages: string[] = [];
   const ports = {
-    ...{ clock: { now: () => now }, bus: { emit: async () => {} }, secrets: { credentials: async () => undefined } },
+    clock: { now: () => now },
+    bus: { emit: async () => {} },
+    secrets: { credentials: async () => undefined },
     parameters: { read: async () => answered(undefined) },
     topology: { readMember: async () => answered({ role: 'SECONDARY', primary: 'host', shards: [] }) },
     functions: { touch: async () => ({ local: { shards: [{ keys: 1, heartbeat: { writtenAt: 0 } }] } }) },

@@ -18,19 +18,28 @@ const { catalog: cache } = config.backups ?? {};
 if (!cache) throw new Error('the demo names its cache catalog');
 const hourMs = 3_600_000;
 const manifest = (backup: string, more: Partial<Manifest> = {}): Manifest => ({
-  ...{ version: 1, cache: 'catalog', backup, region: 'us-east-1', dataFrom: '2026-12-22T00:00:00.000Z' },
-  ...{ engine: 'valkey', engineVersion: '8.0.1', nodeType: 'cache.r7g.large', cluster: false, port: 6379, replicas: 1 },
-  ...{ shards: [], keys: 100, ...more },
+  version: 1,
+  cache: 'catalog',
+  backup,
+  region: 'us-east-1',
+  dataFrom: '2026-12-22T00:00:00.000Z',
+  engine: 'valkey',
+  engineVersion: '8.0.1',
+  nodeType: 'cache.r7g.large',
+  cluster: false,
+  port: 6379,
+  replicas: 1,
+  shards: [],
+  keys: 100,
+  ...more,
 });
 const found = (name: string, more: Partial<FoundBackup> = {}): FoundBackup => ({
-  ...{
-    name,
-    bucket: 'copies',
-    keys: [`${name}.json`],
-    at: Number(name.at(-1)) * hourMs,
-    manifest: manifest(name),
-    missing: [],
-  },
+  name,
+  bucket: 'copies',
+  keys: [`${name}.json`],
+  at: Number(name.at(-1)) * hourMs,
+  manifest: manifest(name),
+  missing: [],
   ...more,
 });
 const monday = found('monday-1');
@@ -96,7 +105,7 @@ test('a backup with less than a tenth of the bytes of the previous one is doubtf
   expect([whyTooSmall(sized(10), sized(100)), whyTooSmall(sized(0), undefined)]).toEqual([undefined, undefined]);
 });
 
-test('clients can be led to a cluster while ElastiCache makes a snapshot of it, but not while it is created', () => {
+test('clients can be moved to a cluster while ElastiCache makes a snapshot of it, but not while it is created', () => {
   const planFor = (status: string) => {
     const place = {
       region: 'us-west-2',

@@ -35,7 +35,7 @@ test.each([
   expect(settingsHash(changed as BackedUpCache, away) === settingsHash(catalog, away)).toBe(counts);
 });
 
-test('a pass is told with its age and its time', () => {
+test('a pass is reported with its age and its time', () => {
   expect([
     describePass(passed(3).passed, now),
     describePass({ ...passed(0.5).passed, isDataProven: false }, now),

@@ -10,7 +10,7 @@ const [real, tested] = [aRestoration(), aRestoration({ test: true })];
 const made = { status: 'available', backup: manifest.backup };
 
 /** The result in words, also if it is an error. */
-const told = (judge: () => { isOver: boolean; detail: string } | undefined): string => {
+const verdictOf = (judge: () => { isOver: boolean; detail: string } | undefined): string => {
   try {
     const { isOver, detail } = judge() ?? { detail: 'go on' };
     return `${isOver ? 'over' : 'not over'}: ${detail}`;
@@ -32,7 +32,7 @@ test.each<[string, Restoration, ClusterView | undefined, ClusterView?]>([
   ['^failed: .* from another, not from', real, { ...made, backup: 'another' }],
   ['^failed: .* from no backup', real, { status: 'available' }],
 ])('a cluster is judged: %s', (words, run, found, ...[other]) => {
-  expect(told(() => judgeCluster(run, { found, real: other }))).toMatch(new RegExp(words));
+  expect(verdictOf(() => judgeCluster(run, { found, real: other }))).toMatch(new RegExp(words));
 });
 
 const shard = (more: Partial<ShardReading>) => answered([{ shard: 'a', role: 'master' as const, ...more }]);
@@ -49,7 +49,7 @@ test.each([
   ['^over: .* data not proven', expiring, shard({ keys: 0, wrote: true })],
   ['^over: .* data not proven', expiring, shard({ keys: 1, wrote: true, heartbeat: { writtenAt: 0, count: 1 } })],
 ])('its shards are judged: %s', (words, run, shards) => {
-  expect(told(() => judgeShards(run, { shards, now }))).toMatch(new RegExp(words));
+  expect(verdictOf(() => judgeShards(run, { shards, now }))).toMatch(new RegExp(words));
 });
 
 test('a test measures from the start of its run', () => {

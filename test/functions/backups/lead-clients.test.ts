@@ -17,7 +17,7 @@ const answer = <T>(value: T): CallResult<T> => ({ outcome: 'answered', value });
 const throttled = { outcome: 'refused', detail: 'ThrottlingException: Rate exceeded' } as const;
 const dark = { outcome: 'dark', detail: 'TimeoutError' } as const;
 
-/** Both Regions lead clients to the cluster of `led`. Both clusters exist, and those of `broken` take no writes. */
+/** Both Regions point to the cluster of `led`. Both clusters exist, and those of `broken` take no writes. */
 const worldOf = (led: string, broken: readonly string[] = []) => {
   const endpoint = { primaryRegion: led, primary: `${led}.example.com`, port: 6379, tls: false };
   const value = JSON.stringify({ datastore: 'catalog', epoch: { counter: 2, region: led }, ...endpoint });
@@ -63,7 +63,7 @@ const publish = (
     state: { restore: { cache: 'catalog', ...restore } },
   } as never);
 
-test('a Region that cannot read where clients are led does not lead them home', async () => {
+test('a Region that cannot read the parameter does not move clients home', async () => {
   const { ports, written } = worldOf(away);
   const { read } = ports.parameters;
   const answers = [throttled, throttled];
@@ -72,7 +72,7 @@ test('a Region that cannot read where clients are led does not lead them home', 
   expect(written).toEqual([]);
 });
 
-test('a restore leads clients away only if neither ElastiCache nor Parameter Store answers in their Region', async () => {
+test('a restore moves clients away only if neither ElastiCache nor Parameter Store answers in their Region', async () => {
   const world = worldOf(home, [home]);
   const { parameters, topology } = world.ports;
   const { read } = parameters;
@@ -152,7 +152,7 @@ test('a backup that begins while its cluster is scaled out notes the replicas of
   expect(await open({ request: { cache: 'catalog' }, execution } as never)).toMatchObject({ source: { replicas: 1 } });
 });
 
-test('an edited record neither leads clients away from a cluster that serves them, nor starts backups of old data', async () => {
+test('an edited record neither moves clients away from a cluster that serves them, nor starts backups of old data', async () => {
   const world = worldOf(home);
   const { parameters } = world.ports;
   const { read } = parameters;

@@ -29,15 +29,18 @@ test('a backup for a time in the future is refused', async () => {
 test('a cluster gets the network and the login of the configuration, and the files of its backup', async () => {
   const file = { key: `${name}-0001.rdb`, bytes: 1, etag: '"1"', writtenAt: at };
   const manifest = {
-    ...{ version: 1, cache: 'catalog', backup: name, region: 'us-east-1', dataFrom: at, shards: [file] },
-    ...{
-      engine: 'valkey',
-      engineVersion: '8.0.1',
-      nodeType: 'cache.r7g.large',
-      cluster: false,
-      port: 6379,
-      replicas: 0,
-    },
+    version: 1,
+    cache: 'catalog',
+    backup: name,
+    region: 'us-east-1',
+    dataFrom: at,
+    shards: [file],
+    engine: 'valkey',
+    engineVersion: '8.0.1',
+    nodeType: 'cache.r7g.large',
+    cluster: false,
+    port: 6379,
+    replicas: 0,
   };
   const made: unknown[] = [];
   const ports = {

@@ -12,8 +12,14 @@ const backupOf = (more: Partial<Manifest> = {}, at = 1) => {
   return { name: own.backup, bucket: 'b', keys: [], at, manifest: own, missing: [] };
 };
 const usual: RestoreFacts = {
-  ...{ request: { cache: 'catalog' }, region: away, replicationGroupId: 'catalog-usw2', found: [backupOf()] },
-  ...{ cluster: undefined, servedBy: undefined, elsewhere: undefined, now },
+  request: { cache: 'catalog' },
+  region: away,
+  replicationGroupId: 'catalog-usw2',
+  found: [backupOf()],
+  cluster: undefined,
+  servedBy: undefined,
+  elsewhere: undefined,
+  now,
 };
 const asking = (request: object) => ({ request: { cache: 'catalog', ...request } });
 const testing = (more: object = {}) => ({ test: { id: 'test', cluster: undefined, isOutage: false, ...more } });
@@ -100,7 +106,9 @@ test.each([
     expect(
       clusterOrder(backupOf({ engineVersion: version, cluster: true }), { cache: cache as BackedUpCache, region }),
     ).toMatchObject({
-      ...{ engineVersion, parameterGroup: `default.${family}.cluster.on`, slots: ['0-16383'] },
+      engineVersion,
+      parameterGroup: `default.${family}.cluster.on`,
+      slots: ['0-16383'],
       files: [expect.stringContaining(`arn:${partition}:s3:`)],
     });
   },

@@ -16,7 +16,7 @@ import type { Page, PageKind } from '../../../functions/paging/pages/page.ts';
 import { helpPage } from '../../../functions/paging/pages/run-failed.ts';
 import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
 import { testPage } from '../../../functions/paging/pages/test-page.ts';
-import { blindPage, unservedPage } from '../../../functions/paging/pages/unavailable.ts';
+import { reconcileFailsPage, unservedPage } from '../../../functions/paging/pages/unavailable.ts';
 import { aGameDay } from '../../report/a-game-day.ts';
 import { configOf } from '../../simulation/assembly/shapes.ts';
 import { assessmentOf } from '../../support/evidence.ts';
@@ -43,10 +43,17 @@ const ended = (
   outcomePage({
     ...more,
     outcome: {
-      ...{ ...at, outcome: 'lossy', reason: 'every shard takes writes' },
-      ...{ degraded: [], objections: [], closedAt: instant(now), ...parts },
+      ...at,
+      outcome: 'lossy',
+      reason: 'every shard takes writes',
+      degraded: [],
+      objections: [],
+      closedAt: instant(now),
+      ...parts,
     },
-    ...{ run: aRun(run), availability: served, others: [east] },
+    run: aRun(run),
+    availability: served,
+    others: [east],
     outage: run.trigger === undefined ? inOutage.outage : undefined,
   });
 const promoted = { epoch: { counter: 2, region: west }, promotedAt: instant(now), rtoMs: 31_000, rpoBoundMs: 800 };
@@ -61,8 +68,13 @@ export const token = 'AQC+token/==';
 const asking = { ...inOutage, run: aRun(), assessment, request, token };
 export const question = questionPage(asking);
 const failure = {
-  ...{ ...inOutage, execution, error: { Error: 'PublicationFailed', Cause: '{"errorMessage":"throttled"}' } },
-  ...{ remedy: 'Do this.', state: {}, intent: undefined, now: new Date(now) },
+  ...inOutage,
+  execution,
+  error: { Error: 'PublicationFailed', Cause: '{"errorMessage":"throttled"}' },
+  remedy: 'Do this.',
+  state: {},
+  intent: undefined,
+  now: new Date(now),
 };
 
 const config = configOf('backups');
@@ -71,8 +83,18 @@ if (!cache) throw new Error('the shape has no cache');
 const restore = (outcome: RestoreReport['outcome'], parts: Partial<RestoreReport> = {}): Page =>
   restorePage(
     {
-      ...{ cache: 'catalog', region: west, replicationGroupId: 'catalog-usw2', keys: 1200, outcome, reason: 'done' },
-      ...{ obstacles: [], notes: [], degraded: [], openedAt: instant(ago(900)), closedAt: instant(now), ...parts },
+      cache: 'catalog',
+      region: west,
+      replicationGroupId: 'catalog-usw2',
+      keys: 1200,
+      outcome,
+      reason: 'done',
+      obstacles: [],
+      notes: [],
+      degraded: [],
+      openedAt: instant(ago(900)),
+      closedAt: instant(now),
+      ...parts,
     },
     { execution, error: undefined, config },
   );
@@ -91,8 +113,13 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
     'a cache that is down': noted(
       'began',
       cacheDownPage({
-        ...{ name: 'catalog', cache, here: west, published: east, outage: inOutage.outage },
-        ...{ detail: 'us-east-1 does not answer', unused: undefined },
+        name: 'catalog',
+        cache,
+        here: west,
+        published: east,
+        outage: inOutage.outage,
+        detail: 'us-east-1 does not answer',
+        unused: undefined,
       }),
     ),
   },
@@ -145,7 +172,8 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
     'a promotion that is under way': noted(
       'held:ChangeInProgress',
       unservedPage({
-        ...{ ...inOutage, availability: unserved },
+        ...inOutage,
+        availability: unserved,
         ...assessmentOf({ change: { status: 'modifying', since: ago(90), calledAt: ago(100) } }),
       }),
     ),
@@ -158,8 +186,11 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
   },
   failed: {
     'a run that failed': noted('failed:PublicationFailed', helpPage(failure)),
-    'a Region in which Reconcile fails': blindPage({
-      ...{ ...at, ...assessment, situation: situationIn(assessment.evidence, unserved), settings: sessions },
+    'a Region in which Reconcile fails': reconcileFailsPage({
+      ...at,
+      ...assessment,
+      situation: situationIn(assessment.evidence, unserved),
+      settings: sessions,
       failure: { since: inOutage.outage, reason: 'InternalServerError', detail: 'DynamoDB failed' },
     }),
   },
@@ -173,8 +204,13 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
   backup: {
     'a doubtful backup': backupPage(
       {
-        ...{ cache: 'catalog', region: east, outcome: 'doubtful', backup: 'catalog-202611231200' },
-        ...{ reason: 'it has 3 keys, and the last one had 1200', removed: [], closedAt: instant(now) },
+        cache: 'catalog',
+        region: east,
+        outcome: 'doubtful',
+        backup: 'catalog-202611231200',
+        reason: 'it has 3 keys, and the last one had 1200',
+        removed: [],
+        closedAt: instant(now),
       },
       execution,
     ),
@@ -187,7 +223,9 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
       availability: served,
     }),
     'a parameter that does not follow': differencePage({
-      ...{ ...at, reason: 'NotFollowing', detail: 'the parameter in us-east-1 still points to us-east-1' },
+      ...at,
+      reason: 'NotFollowing',
+      detail: 'the parameter in us-east-1 still points to us-east-1',
       availability: { ...served, misled: [east] },
     }),
     'a warning': differencePage({
@@ -206,7 +244,10 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
     'an outage that ended under another primary, and left a difference': noted(
       'over',
       overPage({
-        ...{ ...inOutage, availability: served, until: instant(now), remains: 'NotAMember' },
+        ...inOutage,
+        availability: served,
+        until: instant(now),
+        remains: 'NotAMember',
         moved: { to: west, at: instant(ago(60)) },
       }),
     ),

@@ -21,8 +21,16 @@ const modesOf = (requests: Page['requests'] = []) => requests.map(({ input }) =>
 type Failure = Partial<Parameters<typeof helpPage>[0]>;
 const help = (name: string, parts: Failure = {}): Page =>
   helpPage({
-    ...{ region: west, execution: 'arn', datastore: 'sessions', remedy: 'Do this.', state: {}, intent: intent(2) },
-    ...{ error: { Error: name }, now: new Date(now), byHand: 'promote', lastResort: 'separate' },
+    region: west,
+    execution: 'arn',
+    datastore: 'sessions',
+    remedy: 'Do this.',
+    state: {},
+    intent: intent(2),
+    error: { Error: name },
+    now: new Date(now),
+    byHand: 'promote',
+    lastResort: 'separate',
     ...parts,
   });
 const planned = { run: aRun({ trigger: 'planned' }) };
@@ -85,8 +93,14 @@ test('a failed run names the error of each step of the publication', () => {
 
 type Ended = Parameters<typeof requestsOf>[0];
 const heldBy = (guard: Guard, parts: Partial<Ended> = {}): Ended => ({
-  ...{ datastore: 'sessions', outcome: 'held', degraded: [], reason: 'r', region: west, closedAt: instant(now) },
-  ...{ objections: [{ guard, reason: 'r' }], stoppedBy: undefined },
+  datastore: 'sessions',
+  outcome: 'held',
+  degraded: [],
+  reason: 'r',
+  region: west,
+  closedAt: instant(now),
+  objections: [{ guard, reason: 'r' }],
+  stoppedBy: undefined,
   ...parts,
 });
 const switchover = { mode: 'switchover', trigger: 'planned' } as const;

@@ -102,7 +102,11 @@ test('the chat gets the gdf command that answers a question, and no task token',
 });
 
 const saying = (text: string): Page => ({
-  ...{ ...question, headline: text, clients: text, todo: text, facts: [text] },
+  ...question,
+  headline: text,
+  clients: text,
+  todo: text,
+  facts: [text],
   requests: [{ why: 'To try', region: 'us-west-2', input: { datastore: 'sessions', reason: text } }],
 });
 

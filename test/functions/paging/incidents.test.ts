@@ -6,7 +6,7 @@ import type { PageKind } from '../../../functions/paging/pages/page.ts';
 import { arnOf } from '../../support/run.ts';
 
 const since = '2026-11-23T12:00:00.000Z';
-const told = (...topics: Topic[]): Outage => ({
+const paged = (...topics: Topic[]): Outage => ({
   since,
   revision: 1,
   told: topics.map((topic) => ({ topic, at: since })),
@@ -18,19 +18,19 @@ const all = [...outageTroubles];
 
 test.each<[what: string, PageKind, Topic, before: Outage | undefined, isNoted: boolean, opens: string, ends: string[]]>(
   [
-    ['a question in an outage', 'question', 'question', told('held:'), true, 'APPROVE page', []],
+    ['a question in an outage', 'question', 'question', paged('held:'), true, 'APPROVE page', []],
     ['a question outside an outage', 'question', 'question', undefined, false, 'QUESTION/run-1 person', []],
     ['a hold in an outage', 'held', 'held:DataUnknown', undefined, true, 'HELD page', []],
     ['a run that may only observe an outage', 'dryRun', 'held:', undefined, true, 'HELD page', []],
     ['a hold that only answers a person', 'held', 'held:DataStillArriving', undefined, false, '', []],
     ['a failure', 'failed', 'failed:Superseded', undefined, true, 'HELP page', []],
-    ['a promotion', 'began', 'began', told('began', 'failed:X', 'question'), true, 'ALARM page', ['APPROVE', 'HELP']],
+    ['a promotion', 'began', 'began', paged('began', 'failed:X', 'question'), true, 'ALARM page', ['APPROVE', 'HELP']],
     ['a failover of which the journal knows nothing', 'failedOver', 'over', undefined, true, '', all],
-    ['a failover that left something', 'degraded', 'over', told('began'), true, 'DEGRADED/run-1 person', all],
-    ['the end after a question', 'over', 'over', told('question'), true, '', [...all, 'SEPARATE']],
+    ['a failover that left something', 'degraded', 'over', paged('began'), true, 'DEGRADED/run-1 person', all],
+    ['the end after a question', 'over', 'over', paged('question'), true, '', [...all, 'SEPARATE']],
     ['a switchover', 'switchedOver', 'over', undefined, false, '', []],
-    ['a switchover after one that failed', 'switchedOver', 'over', told('failed:X'), true, '', all],
-    ['a Region that follows', 'failedOver', 'follows', told('began', 'over'), true, '', []],
+    ['a switchover after one that failed', 'switchedOver', 'over', paged('failed:X'), true, '', all],
+    ['a Region that follows', 'failedOver', 'follows', paged('began', 'over'), true, '', []],
   ],
 )('the incidents of %s', (_, kind, topic, before, isNoted, opened, ended) => {
   const { opens, resolves } = incidentsOf(withTroubles({ ...page, kind }, { topic, before, isNoted }));

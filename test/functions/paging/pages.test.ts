@@ -16,7 +16,7 @@ import type { Message } from '../../../functions/paging/pages/page.ts';
 import { renderPage } from '../../../functions/paging/pages/page.ts';
 import { helpPage, promotionCommand } from '../../../functions/paging/pages/run-failed.ts';
 import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
-import { blindPage, unservedPage } from '../../../functions/paging/pages/unavailable.ts';
+import { reconcileFailsPage, unservedPage } from '../../../functions/paging/pages/unavailable.ts';
 import { assessmentOf, confirmation } from '../../support/evidence.ts';
 import { approvalIn, aRun } from '../../support/run.ts';
 import { ago, east, instant, now, outside, sessions, west } from '../../support/sessions.ts';
@@ -87,7 +87,7 @@ test.each<[string, Message]>([
 
 const point = Date.parse('2026-11-23T11:59:00Z');
 const known = { faults: ['it is empty'], lossBoundMs: 1500, recoveryPoint: point };
-const waiving: Partial<Evidence> = {
+const overriding: Partial<Evidence> = {
   trigger: 'manual',
   override: ['NotPersistent', 'LossAboveLimit'],
   badSince: undefined,
@@ -97,7 +97,11 @@ const byHand = aRun({ trigger: 'manual', requestedBy: 'ada' });
 const byNobody = aRun({ trigger: 'manual', requestedBy: undefined });
 test.each<[what: string, page: ReturnType<typeof ask>, facts: string[]]>([
   ['the evidence', ask({ roles: { ...unseen, disagree: ['x sees none'] } }), ['unclear', 'x sees none']],
-  ['what is waived', ask({ ...waiving, target: { faults: [] } }, { run: byHand }), ['unknown', 'LossAbove', 'ada']],
+  [
+    'what is overridden',
+    ask({ ...overriding, target: { faults: [] } }, { run: byHand }),
+    ['unknown', 'LossAbove', 'ada'],
+  ],
   ['the loss to expect', ask({ target: known }), ['it is empty', 'about 2 s', '11:59:00']],
   ['a loss of all keys', ask({ target: { ...known, faultCodes: ['NoKeys'] } }), ['loss: all that is']],
   ['a loss that grows', ask({ badSince: undefined }), ['may still take writes']],
@@ -118,7 +122,7 @@ const decisions = (facts: Partial<Evidence>, run = aRun()): string[] => {
 };
 
 test.each<[risks: string[], what: string, ownReach: Verdict, primaryApi: Verdict, clientView: Verdict]>([
-  [[], 'the primary Region is dark', 'down', 'down', 'down'],
+  [[], 'the primary Region is down', 'down', 'down', 'down'],
   [['waiting'], 'only its cache is down', 'down', 'up', 'down'],
   [['a failover'], 'only replication is broken', 'up', 'up', 'up'],
   [['a failover', 'waiting'], 'the link or the cache may be down', 'down', 'up', 'unknown'],
@@ -150,7 +154,7 @@ test.each([
   expect(ask(facts).body).toMatch(/LossAboveLimit: up to 400 s.*Expected loss: about 400 s \(7 min\)/s);
 });
 
-test('the page of an approved failover lists its objections as waived', () => {
+test('the page of an approved failover lists its objections as overridden', () => {
   const objections = [{ guard: 'LossAboveLimit' as const, reason: 'r' }];
   expect(ended({ objections, approvedBy: 'bob' }).body).toContain('Overridden: LossAboveLimit');
 });
@@ -259,7 +263,7 @@ test.each<[words: string, confirmations: Evidence['confirmations'] | undefined]>
   expect(body).toMatch(new RegExp(`^Whether clients can write is not known: ${words}`));
 });
 
-test('a promotion that Reconcile finished tells people if the new primary came back empty', () => {
+test('a promotion that Reconcile finished says if the new primary came back empty', () => {
   const page = (lost?: string): string => renderPage(finishedPage({ name: datastore, here: west }, called, lost)).body;
   expect(page()).toContain('Nothing to do now.');
   expect(page('it holds no keys of clients')).toMatch(/Fill the cache again.*is lost: it holds no keys of clients/s);
@@ -329,7 +333,7 @@ test('during an outage, people are told to wait for a change, and a primary does
   );
 });
 
-test('a Region that cannot read its own role weighs no promotion of itself', () => {
+test('a Region that cannot read its own role assesses no promotion of itself', () => {
   const seen = assessmentOf({ roles: { here: 'unknown', disagree: [] }, preferred: east });
   const { body } = renderPage(unservedPage({ ...facts, ...seen, availability: unserved }));
   expect(body).toContain('us-west-2 cannot read its own role');
@@ -347,7 +351,7 @@ test.each<[advice: string, state: Availability['state'], preferred: string, publ
     const { evidence } = assessmentOf({ preferred });
     const situation = situationOf({ evidence, published, availability: { state, detail: 'd' } });
     const failure = { since: outage, reason: 'InternalServerError', detail: 'd' };
-    expect(blindPage({ ...facts, evidence, situation, failure, settings: sessions }).todo).toContain(advice);
+    expect(reconcileFailsPage({ ...facts, evidence, situation, failure, settings: sessions }).todo).toContain(advice);
   },
 );
 

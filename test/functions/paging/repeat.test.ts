@@ -82,7 +82,7 @@ test.each([
   [ago(301), [], 'before'],
   [ago(299), ['A'], 'after'],
 ])(
-  'the end of a difference that was paged at %s is told: %j, if it was paged %s the end of the outage',
+  'the end of a difference that was paged at %s is paged: %j, if it was paged %s the end of the outage',
   (paged, news) => {
     const standing = [{ reason: 'A', lastSeenAt: instant(ago(300)), pagedAt: instant(paged) }];
     expect(endedDifferences({ standing }, { now: at, endPagedAt: instant(ago(300)) }).news).toEqual(news);

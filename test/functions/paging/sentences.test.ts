@@ -20,7 +20,7 @@ import { type Page, renderPage } from '../../../functions/paging/pages/page.ts';
 import { helpPage } from '../../../functions/paging/pages/run-failed.ts';
 import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
 import { testPage } from '../../../functions/paging/pages/test-page.ts';
-import { blindPage, unservedPage } from '../../../functions/paging/pages/unavailable.ts';
+import { reconcileFailsPage, unservedPage } from '../../../functions/paging/pages/unavailable.ts';
 import { unnamed } from '../../../functions/state/principal.ts';
 import { assessmentOf, confirmation } from '../../support/evidence.ts';
 import { aRun } from '../../support/run.ts';
@@ -123,7 +123,7 @@ const failing = (evidence: Partial<Evidence>): Page => {
   const assessment = assessmentOf(evidence);
   const failure = { since: inOutage.outage, reason: 'InternalServerError', detail: 'd' };
   const situation = situationIn(assessment.evidence, unserved);
-  return blindPage({ ...here, ...assessment, situation, failure, settings: sessions });
+  return reconcileFailsPage({ ...here, ...assessment, situation, failure, settings: sessions });
 };
 
 test.each<Row>([

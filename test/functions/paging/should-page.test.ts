@@ -30,7 +30,7 @@ test.each<[isPaged: boolean, what: string, run: Partial<Run>, facts?: Partial<Ev
   [false, 'gdf shows its plan', { trigger: 'manual', mode: 'dry-run', execution: dryByGdf }],
   [false, 'a game day starts it again', { trigger: 'planned', requestedBy: gameDayRequester }],
   [false, 'another Region is the primary, and answers', {}, { ...moved, confirmations: api('up') }],
-  [true, 'the API of the primary is dark, and nothing confirms that', {}, { confirmations: api('down') }],
+  [true, 'the API of the primary is silent, and nothing confirms that', {}, { confirmations: api('down') }],
   [false, 'the API of the primary answers, and clients may be served', {}, { confirmations: api('up') }],
 ])('people are paged about a run that changed nothing: %s, where %s', (...[isPaged, , run, facts]) => {
   const state = { run: aRun(run), assessment: assessmentOf(facts) };

@@ -6,8 +6,12 @@ import type { CallResult, MemberView } from '../../../../functions/ports.ts';
 const { catalog } = config.backups ?? {};
 if (!catalog) throw new Error('the demo names its cache catalog');
 const parameter = {
-  ...{ datastore: 'catalog', epoch: { counter: 1, region: 'us-east-1' }, primaryRegion: 'us-east-1' },
-  ...{ primary: 'catalog.example.com', port: 6379, tls: false },
+  datastore: 'catalog',
+  epoch: { counter: 1, region: 'us-east-1' },
+  primaryRegion: 'us-east-1',
+  primary: 'catalog.example.com',
+  port: 6379,
+  tls: false,
 };
 const member: MemberView = {
   status: 'available',
