@@ -65,7 +65,7 @@ export const askForHelp =
         lastResort: datastore === undefined ? undefined : separationCommand(datastoreOf(config, datastore), region),
         outage,
       });
-    const { told } = await notifyAll(log, {
+    const { notified } = await notifyAll(log, {
       people: async () => {
         if (isGdfDryRun(execution.name) && (!state.run || isDryRun(state.run))) return;
         await (datastore === undefined
@@ -96,9 +96,9 @@ export const askForHelp =
         await journal.release(datastore, owner);
       },
     });
-    if (!told.includes('people') && !told.includes('machines'))
+    if (!notified.includes('people') && !notified.includes('machines'))
       throw new Error('neither SNS nor EventBridge took the message');
-    return { told };
+    return { told: notified };
   };
 
 const knownName = (

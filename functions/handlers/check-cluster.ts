@@ -74,8 +74,8 @@ const waiting = async (ports: Used, { restore, cluster }: RestoreState, detail: 
   const isDue = !restore.test && now.getTime() - Date.parse(toldAt) >= repeatMs;
   const people = () => ports.pager.page(renderPage(restoringPage(restore, { detail, now })));
   // This page asks for nothing, so its failure must not end the run. The next reading tries again.
-  const { told } = await notifyAll(ports.log, isDue ? { people } : {});
-  return { isOver: false, detail, toldAt: told.length > 0 ? now.toISOString() : toldAt };
+  const { notified } = await notifyAll(ports.log, isDue ? { people } : {});
+  return { isOver: false, detail, toldAt: notified.length > 0 ? now.toISOString() : toldAt };
 };
 
 export const checkClusterStep = step(

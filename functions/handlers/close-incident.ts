@@ -42,7 +42,7 @@ export const closeIncident =
     const { policy, replicationGroups } = datastore;
     const dns = dnsClientsAfter(state, datastore);
     const others = Object.keys(replicationGroups).filter((other) => other !== region);
-    const { told, failed } = await notifyAll(log, {
+    const { notified, failed } = await notifyAll(log, {
       ...(shouldPage(state, outcome, policy) && { people: () => pageOutcome(ports, { state, outcome, others, dns }) }),
       machines: () => bus.emit({ type: 'Failover Closed', detail: { ...outcome, execution: run.execution.id } }),
       journal: async () => {
@@ -56,7 +56,7 @@ export const closeIncident =
       ...(!isRedriven({ run, redrive }) && { nextRun: () => giveBack(journal, state, outcome) }),
     });
     // If nobody needs to be paged, a failing EventBridge is no reason to ask people for help.
-    if (failed.some(({ way }) => way === 'people') && !told.includes('machines'))
+    if (failed.some(({ way }) => way === 'people') && !notified.includes('machines'))
       throw new Error('neither SNS nor EventBridge took the message');
     const untold = failed.map(({ way, reason }) => `${way} could not be notified: ${reason}`);
     return { ...outcome, degraded: [...outcome.degraded, ...untold] };

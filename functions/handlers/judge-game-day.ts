@@ -41,7 +41,7 @@ export const judgeGameDay =
       primary: view ? onlyPrimary(view) : movedTo,
       closedAt: ports.clock.now().toISOString(),
     });
-    const { told } = await notifyAll(ports.log, {
+    const { notified } = await notifyAll(ports.log, {
       people: async () => {
         if (day.dryRun && isGdfDryRun(day.execution.name)) return;
         await ports.pager.page(renderPage(gameDayPage({ report, state, region })));
@@ -53,7 +53,7 @@ export const judgeGameDay =
           await ports.journal.note(day.datastore, key, report.closedAt);
       },
     });
-    if (!told.includes('people') && !told.includes('machines'))
+    if (!notified.includes('people') && !notified.includes('machines'))
       throw new Error('neither SNS nor EventBridge took the message');
     return report;
   };

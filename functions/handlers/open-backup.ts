@@ -122,8 +122,8 @@ const placeOfCache = async (ports: Used, { here, name, cache }: Subject) => {
 const placeOfDatastore = async (ports: Used, { here, name, cache, datastore }: Subject & { datastore: Datastore }) => {
   const published = await readParameters(ports, { here, name, datastore });
   const primary = highestPublished({ published })?.primaryRegion ?? cache.home;
-  const dark = [...published].flatMap(([region, { outcome }]) => (outcome === 'dark' ? [region] : []));
-  return { maker: makerOf({ cache, datastore, primary, dark }), primary };
+  const silent = [...published].flatMap(([region, { outcome }]) => (outcome === 'dark' ? [region] : []));
+  return { maker: makerOf({ cache, datastore, primary, silent }), primary };
 };
 
 /** An edited parameter neither stops the backups of the cluster that clients use, nor starts those of another one. */

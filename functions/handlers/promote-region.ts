@@ -82,7 +82,7 @@ const pageBegan = async (ports: Used, facts: Omit<Parameters<typeof beganPage>[0
   const since = evidence.badSince ?? evidence.readAt;
   const page = (outage = new Date(since).toISOString()) => beganPage({ ...facts, outage });
   await pageOnce(ports, { datastore, topic: 'began', isAnswer: false, since, page }).catch((error: unknown) =>
-    ports.log.warn('could not tell', { way: 'people', reason: String(error) }),
+    ports.log.warn('could not notify', { way: 'people', reason: String(error) }),
   );
 };
 

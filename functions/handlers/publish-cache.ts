@@ -69,10 +69,10 @@ const whyToStay = async (
 ): Promise<string | undefined> => {
   const there = led.parameter.primaryRegion;
   if (there === led.here) return undefined;
-  const { state, detail, isRegionDark } = await cacheAvailability(ports, led);
-  if (state !== 'unserved' && !isRegionDark) return detail;
+  const { state, detail, isRegionSilent } = await cacheAvailability(ports, led);
+  if (state !== 'unserved' && !isRegionSilent) return detail;
   // Caches serve on while ElastiCache's API fails or is late. Only a Region in which nothing answers is lost.
-  return isRegionDark && published.get(there)?.outcome !== 'dark' ? `${detail}, but Parameter Store does` : undefined;
+  return isRegionSilent && published.get(there)?.outcome !== 'dark' ? `${detail}, but Parameter Store does` : undefined;
 };
 
 /** Writes through a published endpoint. Returns why that failed, or undefined. */

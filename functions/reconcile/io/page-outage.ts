@@ -74,4 +74,4 @@ export const pageFinished = async (
 export const logUnsent =
   ({ log }: Pick<ReconcilePorts, 'log'>) =>
   (error: unknown): void =>
-    log.warn('could not tell', { way: 'people', reason: String(error) });
+    log.warn('could not notify', { way: 'people', reason: String(error) });

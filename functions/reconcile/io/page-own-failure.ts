@@ -2,7 +2,7 @@ import type { Incident } from '../../contract/journal.ts';
 import { assessObservation } from '../../health/assess.ts';
 import { observeDatastore } from '../../health/io/gather.ts';
 import { renderPage } from '../../paging/pages/page.ts';
-import { blindPage } from '../../paging/pages/unavailable.ts';
+import { reconcileFailsPage } from '../../paging/pages/unavailable.ts';
 import { repeatMs } from '../../paging/repeat.ts';
 import { otherRegionPagesMs } from '../outage-ongoing.ts';
 import type { Failing, Pass, ReconcilePorts } from '../pass.ts';
@@ -26,7 +26,7 @@ export const pageOwnFailure = async (ports: ReconcilePorts, pass: Pass, failing:
   const { since, reason, detail } = failing;
   const failure = { since: new Date(since).toISOString(), reason, detail };
   await ports.pager.page(
-    renderPage(blindPage({ datastore: name, region, situation, evidence, failure, settings: datastore })),
+    renderPage(reconcileFailsPage({ datastore: name, region, situation, evidence, failure, settings: datastore })),
   );
   return { ...failing, pagedAt: now };
 };

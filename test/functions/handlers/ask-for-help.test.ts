@@ -60,7 +60,7 @@ test.each([
   const it = stage();
   for (const call of down) fails(call)(it);
   expect(await ask(it)).toEqual({ told });
-  expect(it.lines).toContainEqual(expect.objectContaining({ message: 'could not tell' }));
+  expect(it.lines).toContainEqual(expect.objectContaining({ message: 'could not notify' }));
 });
 
 test('AskForHelp writes its note, and then fails if it could neither page people nor send an event', async () => {

@@ -162,7 +162,7 @@ test('a failed page, event, note or release marks the outcome as degraded, and t
     const it = stage();
     fails(call)(it);
     expect(await close(it)).toMatchObject({ degraded: [expect.stringContaining(`${call} is down`)] });
-    expect(it.lines).toMatchObject([{ message: 'could not tell' }]);
+    expect(it.lines).toMatchObject([{ message: 'could not notify' }]);
   }
 });
 
