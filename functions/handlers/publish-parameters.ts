@@ -6,7 +6,7 @@ import type { ParametersPublished } from '../contract/execution.ts';
 import { StepInput } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
-import { clock } from '../middleware/runtime.ts';
+import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
 import { nudge, regionsToNudge } from '../publication/io/nudge.ts';
@@ -18,7 +18,7 @@ import { heldIntent, stopIfSwitchedOff } from '../state/io/preconditions.ts';
 import { readPublishedIn } from '../state/io/read-published.ts';
 import { datastoreOf } from '../state/observation.ts';
 
-type Used = Pick<Ports, 'clock' | 'functions' | 'journal' | 'parameters' | 'topology'>;
+type Used = Pick<Ports, 'clock' | 'functions' | 'journal' | 'log' | 'parameters' | 'topology'>;
 
 /**
  * Task state `PublishParameters`: publishes this Region under the run's epoch in its own Parameter Store. Then asks the
@@ -50,7 +50,7 @@ export const publishParameters =
 
 export const publishParametersStep = step(
   StepInput,
-  { clock, functions, journal, parameters, topology },
+  { clock, functions, journal, log, parameters, topology },
   publishParameters,
 );
 export const handler = deployed(publishParametersStep);

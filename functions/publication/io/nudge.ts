@@ -2,22 +2,26 @@ import type { Datastore } from '../../contract/config.ts';
 import type { Evidence } from '../../contract/evidence.ts';
 import type { Region } from '../../contract/region.ts';
 import type { Ports } from '../../ports.ts';
+import { attempt } from '../../shared/call-result.ts';
 
 /**
- * Asks the `Reconcile` of other Regions to copy what was just published, and returns the Regions that were reached. A
- * nudge that fails is not repeated, because `Reconcile` runs every minute anyway.
+ * Starts `Reconcile` in these Regions now, and returns those that were reached. A nudge that fails is only logged,
+ * because `Reconcile` runs every minute anyway.
  *
  * With `datastore`, only that one gets a pass. If a whole Region is lost, the run of each of its datastores nudges the
  * others.
  */
 export const nudge = async (
-  { functions }: Pick<Ports, 'functions'>,
-  { regions, datastore }: { readonly regions: readonly Region[]; readonly datastore?: string },
+  { functions, log }: Pick<Ports, 'functions' | 'log'>,
+  { regions, ...input }: { readonly regions: readonly Region[] } & Parameters<Ports['functions']['nudge']>[1],
 ): Promise<Region[]> => {
-  const results = await Promise.allSettled(
-    regions.map((region) => functions.nudge(region, datastore === undefined ? {} : { datastore })),
-  );
-  return regions.filter((_, index) => results[index]?.status === 'fulfilled');
+  const reach = async (region: Region): Promise<Region[]> => {
+    const result = await attempt(() => functions.nudge(region, input));
+    if (result.outcome === 'answered') return [region];
+    log.warn('nudge failed', { region, reason: result.detail });
+    return [];
+  };
+  return (await Promise.all(regions.map(reach))).flat();
 };
 
 /**

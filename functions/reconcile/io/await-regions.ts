@@ -26,9 +26,9 @@ export const awaitPromotion = async (ports: ReconcilePorts, observed: Observed):
   if (primaryIn(groups.get(here)) === here || !isLeftBehind(observed)) return;
   while (ports.clock.now().getTime() - readFrom < pollUntilMs) {
     await ports.clock.sleep(pollEveryMs);
-    // A nudge that fails is not repeated, because the next minute's pass publishes too.
-    if (primaryIn(await ports.topology.readGroup(here, datastore.globalReplicationGroupId)) === here)
-      return ports.functions.nudge(here, { follow: true, datastore: name }).catch(() => {});
+    if (primaryIn(await ports.topology.readGroup(here, datastore.globalReplicationGroupId)) !== here) continue;
+    await nudge(ports, { regions: [here], follow: true, datastore: name });
+    return;
   }
 };
 
@@ -52,7 +52,7 @@ const isLeftBehind = ({ observation, owner, intentOwner }: Observed): boolean =>
  * the new primary, its clients write to the old primary, and those writes are lost.
  */
 export const nudgeReturned = async (
-  ports: Pick<Ports, 'clock' | 'functions' | 'parameters'>,
+  ports: Pick<Ports, 'clock' | 'functions' | 'log' | 'parameters'>,
   { name, here, incident: { outage }, readFrom }: Observation,
 ): Promise<void> => {
   const region = outage?.replaced;

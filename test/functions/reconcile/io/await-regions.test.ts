@@ -44,7 +44,7 @@ test('after a day, a dark Region is checked only once a minute', async () => {
   expect(it.reality.now).toBe(now);
 });
 
-test('a failed nudge is repeated', async () => {
+test('a failed nudge is logged and repeated', async () => {
   const it = stage();
   it.reality.dark.clear();
   publishedAs(recordOf(east, 1), east)(it);
@@ -53,4 +53,5 @@ test('a failed nudge is repeated', async () => {
   Object.assign(it.ports.functions, { nudge });
   await nudgeReturned(it.ports, replaced());
   expect(sent).toBe(2);
+  expect(it.lines).toEqual([{ message: 'nudge failed', fields: { region: east, reason: 'not yet' } }]);
 });
