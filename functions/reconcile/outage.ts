@@ -6,13 +6,14 @@ import { publishedHere } from '../state/published-parameter.ts';
 import { doAllAnswer } from '../state/roles.ts';
 import { otherRegionPagesMs, whileDown } from './outage-ongoing.ts';
 import { onceServed } from './outage-over.ts';
-import type { Applied, DuePage, Observed } from './pass.ts';
+import type { Applied, DuePage, Observed, Planned } from './pass.ts';
 
 /** For this long, the page about the end of an outage also covers the differences that the outage caused. */
 const endCoversMs = 15 * minuteMs;
 
 /** The journal's outage after this pass. Undefined if there is none to keep. */
-export const nextOutage = (observed: Observed, now: number): Outage | undefined => {
+export const nextOutage = (observed: Planned, now: number): Outage | undefined => {
+  if (isBeforeFirstPublication(observed)) return undefined;
   const { observation, assessed, memory } = observed;
   const { situation, evidence } = assessed;
   const { here, incident } = observation;
@@ -27,6 +28,18 @@ export const nextOutage = (observed: Observed, now: number): Outage | undefined 
   const move = isServed ? undefined : plannedMove(observed, now);
   if (move && !move.isOverdue) return duringMove(before, move.since - fenceMs);
   return followOutage(before, { isServed, since: evidence.badSince ?? move?.since ?? now, now, isReplaced });
+};
+
+/**
+ * Whether this Region has never published, and nothing is known to be wrong. Its parameter has no clients yet, and
+ * `Probe` may never have run. So it is no outage that nothing shows clients to be served.
+ */
+const isBeforeFirstPublication = ({ action, observation, assessed: { evidence, situation } }: Planned): boolean => {
+  const { epoch, outage } = observation.incident;
+  const isNew = epoch === undefined && outage === undefined && publishedHere(observation) === undefined;
+  return (
+    isNew && action.kind !== 'hold' && evidence.badSince === undefined && situation.availability.state !== 'unserved'
+  );
 };
 
 /** A switchover holds writes back before ElastiCache is called, and a pass sees the change up to a minute later. */

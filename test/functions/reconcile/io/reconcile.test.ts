@@ -90,6 +90,15 @@ test('the first publication has no time of promotion, and creates the DNS record
   expect(await turn(it)).toBe('first');
   expect(valueIn(it)).toBe(canonical(recordOf(west, 1)));
   expect(it.hooks.changes).toEqual([`accept 1 ${west}`, wrote, `nudge ${east}`, led(1)]);
+  expect(incidentOf(it)).not.toHaveProperty('outage');
+});
+
+test('the first copy of the parameter begins no outage, although Probe has not run yet', async () => {
+  const it = calm();
+  it.ports.parameters.remove(west, endpointParameter);
+  it.ports.journal.probes.clear();
+  expect(await turn(it)).toBe('copy');
+  expect(incidentOf(it)).not.toHaveProperty('outage');
 });
 
 test('Reconcile copies a record with a higher epoch from another Region, and leaves the DNS record to that Region', async () => {
