@@ -10,8 +10,10 @@ import { deployed } from '../middleware/deployed.ts';
 import { clock, log, meter } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
+import { valueIfAnswered } from '../shared/call-result.ts';
 import { automationInForce, describeSwitch } from '../state/automation-switch.ts';
 import { executionName } from '../state/claim.ts';
+import { readPublishedIn } from '../state/io/read-published.ts';
 import { datastoreOf } from '../state/observation.ts';
 import { canonical } from '../state/published-parameter.ts';
 
@@ -34,12 +36,19 @@ export const receiveAlarm =
 
     const { datastore, since } = trigger;
     const { policy } = datastoreOf(config, datastore);
-    const read = await ports.parameters.read(region, names.switchParameter(datastore));
+    const [read, published] = await Promise.all([
+      ports.parameters.read(region, names.switchParameter(datastore)),
+      readPublishedIn(ports, { region, name: datastore }),
+    ]);
     const inForce = automationInForce(policy.automation, { read, now: ports.clock.now() });
     // If the switch is unreadable, the run starts nevertheless: an alarm comes only once, and the run reads the switch
     // again before it acts.
     if (inForce.automation === 'off')
       return ignore(ports, { because: 'SwitchedOff', detail: `the switch is ${describeSwitch(inForce)}`, datastore });
+
+    // The alarm may come minutes after `Probe` has started a failover. A primary publishes no newer data for it.
+    if (valueIfAnswered(published)?.primaryRegion === region)
+      return ignore(ports, { because: 'NotConfirmed', detail: 'this Region is published as the primary', datastore });
 
     const children = [names.dataArrivingAlarm(datastore), names.primaryReachableAlarm(datastore)];
     const alarms = await ports.monitoring.readAlarms(region, children);

@@ -28,7 +28,7 @@ export class Triggers extends Construct {
       // After an hour an event is outdated: `Reconcile` checks every minute. A dropped event raises `alarms-dropped`.
       maxEventAge: Duration.hours(1),
       retryAttempts: 2,
-      may: [allow.readAlarmsHere, allow.readSwitch, allow.startRuns],
+      may: [allow.readAlarmsHere, allow.readSwitch, allow.readOwnEndpoint, allow.startRuns],
     });
     const receive: IAlarmAction = { bind: () => ({ alarmActionArn: this.receiveAlarm.functionArn }) };
 

@@ -2,8 +2,9 @@ import { expect, test } from '@jest/globals';
 import { receiveAlarm } from '../../../functions/handlers/receive-alarm.ts';
 import type { Stage } from '../../support/ports.ts';
 import { stage } from '../../support/ports.ts';
+import { recordOf } from '../../support/readings.ts';
 import type { Change } from '../../support/run.ts';
-import { fails, turnSwitch } from '../../support/run.ts';
+import { fails, publishedAs, turnSwitch } from '../../support/run.ts';
 import { ago, metricAlarm, west } from '../../support/sessions.ts';
 
 const name = 'failover-sessions-primary-down';
@@ -51,6 +52,8 @@ test.each<[reason: string, datastore: string, given: unknown, happen: Change]>([
   ['NotConfirmed', 'sessions', event(), alarmsAre()],
   ['NotConfirmed', 'sessions', event(), alarmsAre('primary-reachable')],
   ['NotConfirmed', 'sessions', event(), ({ alarms }) => alarms.clear()],
+  // The alarm came late: this Region has taken over already.
+  ['NotConfirmed', 'sessions', event(), publishedAs(recordOf(west, 2))],
 ])('an alarm is ignored as %s, with one log line and one metric', async (reason, datastore, given, happen) => {
   const it = stage();
   happen(it);
