@@ -6,9 +6,9 @@ import {
   Route53Client,
 } from '@aws-sdk/client-route-53';
 import { allPages } from '../../functions/aws/paginate.ts';
-import { bare } from '../../functions/aws/record-sets.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import { attempt } from '../../functions/shared/call-result.ts';
+import { normalizeHost } from '../../functions/shared/host.ts';
 import type { Aws } from '../aws/reach-aws.ts';
 import { despiteThrottling, type Unread } from './unread.ts';
 
@@ -82,9 +82,9 @@ const cnamesIn = (zone: string, { ResourceRecordSets = [] }: ListResourceRecordS
   ResourceRecordSets.filter(({ Type }) => Type === 'CNAME').map(
     ({ Name = '', TTL = 60, ResourceRecords = [], SetIdentifier }) => ({
       zone,
-      record: bare(Name),
+      record: normalizeHost(Name),
       ttl: TTL,
-      host: bare(ResourceRecords[0]?.Value ?? ''),
+      host: normalizeHost(ResourceRecords[0]?.Value ?? ''),
       isRouted: SetIdentifier !== undefined,
     }),
   );

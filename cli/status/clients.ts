@@ -1,7 +1,7 @@
 import type { Region } from '../../functions/contract/region.ts';
 import { clientsLine } from '../../functions/paging/pages/lines.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { highestOf, hostsOf, isGarbled } from '../../functions/state/published-parameter.ts';
+import { highestOf, isGarbled, isHostOf } from '../../functions/state/published-parameter.ts';
 import { ofTakeover } from '../takeover/flag-status.ts';
 import { type RegionReading, roleOf } from './read-region.ts';
 import { regionBehind, type Status } from './read-status.ts';
@@ -60,7 +60,7 @@ export const ofRecord = ({ datastore: { dns }, record, regions }: Status): Clien
       state: 'unknown',
       line: `Clients of ${dns.record} may not reach the primary: Route 53 could not be read.`,
     };
-  if (hostsOf(lead).includes((record.value ?? '').replace(/\.$/, ''))) return undefined;
+  if (isHostOf(lead, record.value)) return undefined;
   const target = regionBehind(record.value, regions) ?? record.value;
   const why = target === undefined ? 'the record does not exist' : `the record points to ${target}`;
   return { state: 'unserved', line: `Clients of ${dns.record} do not reach the primary: ${why}.` };

@@ -8,7 +8,7 @@ import { signsOfProbes } from '../../functions/health/signs-of-probes.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import { attempt, valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { compareEpochs } from '../../functions/state/epoch.ts';
-import { highestOf, hostsOf } from '../../functions/state/published-parameter.ts';
+import { highestOf, isHostOf } from '../../functions/state/published-parameter.ts';
 import type { Session } from '../session.ts';
 import { type FlagReading, readFlag } from '../takeover/flag-status.ts';
 import { type RegionReading, readRegion } from './read-region.ts';
@@ -33,7 +33,7 @@ export const readStatus = async (session: Session, name: string, inFile: Datasto
   const members = Object.keys(replicationGroups);
   const [regions, record, flag] = await Promise.all([
     Promise.all(members.map((region) => readRegion(session, { region, name, datastore: inFile }))),
-    dns === 'none' ? undefined : parsePublished(session, dns),
+    dns === 'none' ? undefined : readDnsTarget(session, dns),
     readFlag(session, name, inFile),
   ]);
   const readAt = Date.now();
@@ -64,7 +64,7 @@ const lastChangeIn = (regions: readonly RegionReading[]): Status['lastChange'] =
   return isUnread ? { unreadIn: published.region } : noted;
 };
 
-const parsePublished = (
+const readDnsTarget = (
   session: Session,
   { zone, record }: { readonly zone: string; readonly record: string },
 ): Promise<CallResult<string | undefined>> => {
@@ -75,6 +75,5 @@ const parsePublished = (
 
 /** The Region whose published endpoint has this host. */
 export const regionBehind = (host: string | undefined, regions: readonly RegionReading[]): string | undefined =>
-  regions
-    .flatMap(({ published }) => valueIfAnswered(published) ?? [])
-    .find((record) => host !== undefined && hostsOf(record).includes(host.replace(/\.$/, '')))?.primaryRegion;
+  regions.flatMap(({ published }) => valueIfAnswered(published) ?? []).find((parameter) => isHostOf(parameter, host))
+    ?.primaryRegion;

@@ -4,6 +4,7 @@ import {
   type ListResourceRecordSetsCommandOutput,
   type ResourceRecordSet,
 } from '@aws-sdk/client-route-53';
+import { normalizeHost } from '../shared/host.ts';
 import { given } from './given.ts';
 
 type Send = (command: ListResourceRecordSetsCommand) => Promise<ListResourceRecordSetsCommandOutput>;
@@ -18,12 +19,13 @@ export const readRecordSets = async (
   send: Send,
   { zone, names }: { readonly zone: string; readonly names: readonly string[] },
 ): Promise<ReadonlyMap<string, readonly ResourceRecordSet[]>> => {
-  const wanted = names.map(bare).toSorted((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1));
+  const wanted = names.map(normalizeHost).toSorted((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1));
   const found = new Map<string, ResourceRecordSet[]>(wanted.map((name) => [name, []]));
   let start: StartAt | undefined = { StartRecordName: wanted[0] };
   while (start !== undefined) {
     const page = await send(new ListResourceRecordSetsCommand({ HostedZoneId: zone, ...start }));
-    for (const set of given(page.ResourceRecordSets, 'record sets')) found.get(bare(set.Name ?? ''))?.push(set);
+    for (const set of given(page.ResourceRecordSets, 'record sets'))
+      found.get(normalizeHost(set.Name ?? ''))?.push(set);
     start = page.IsTruncated === true ? nextStart(page, wanted) : undefined;
   }
   return found;
@@ -31,14 +33,12 @@ export const readRecordSets = async (
 
 /** Where to continue: at the rest of a name that the page cut off, or at the first wanted name after the page. */
 const nextStart = (page: ListResourceRecordSetsCommandOutput, wanted: readonly string[]): StartAt | undefined => {
-  const next = bare(given(page.NextRecordName, 'the next name'));
+  const next = normalizeHost(given(page.NextRecordName, 'the next name'));
   const name = wanted.find((each) => orderOf(each) >= orderOf(next));
   if (name !== next) return name === undefined ? undefined : { StartRecordName: name };
   const { NextRecordType: StartRecordType, NextRecordIdentifier: StartRecordIdentifier } = page;
   return { StartRecordName: name, StartRecordType, StartRecordIdentifier };
 };
-
-export const bare = (name: string): string => name.toLowerCase().replace(/\.$/, '');
 
 /** The sort key of a name. Route 53 lists `www.example.com` as `com.example.www.`. */
 const orderOf = (name: string): string => `${name.split('.').toReversed().join('.')}.`;

@@ -9,10 +9,11 @@ import { RecordBusy, RecordConflict } from '../contract/errors.ts';
 import type { Adapter } from '../middleware/runtime.ts';
 import type { RecordSet, Records } from '../ports.ts';
 import { messageOf } from '../shared/errors.ts';
+import { normalizeHost } from '../shared/host.ts';
 import { clientsOf } from './clients.ts';
 import { given, isNamed } from './given.ts';
 import { inBatches } from './in-batches.ts';
-import { bare, readRecordSets } from './record-sets.ts';
+import { readRecordSets } from './record-sets.ts';
 
 /** The most names that one listing of a zone looks for. */
 const maxNames = 100;
@@ -49,14 +50,16 @@ export const records: Adapter<Records> = (runtime) => {
   );
 
   return {
-    read: async (zone, name) => (await readTogether(zone, bare(name)))?.map(recordSet) ?? [],
+    read: async (zone, name) => (await readTogether(zone, normalizeHost(name)))?.map(recordSet) ?? [],
 
     // The answer starts at the given name and is in order, so the names that matter are on the first page.
     protected: async (HostedZoneId, StartRecordName) => {
       const { ResourceRecordSetProtections } = await withRetries(() =>
         client().send(new ListResourceRecordSetProtectionsCommand({ HostedZoneId, StartRecordName })),
       );
-      return given(ResourceRecordSetProtections, 'protections').map(({ RecordName }) => bare(RecordName ?? ''));
+      return given(ResourceRecordSetProtections, 'protections').map(({ RecordName }) =>
+        normalizeHost(RecordName ?? ''),
+      );
     },
 
     change: async (HostedZoneId, { remove, create }) => {
@@ -93,7 +96,7 @@ const isBusy = (error: unknown): boolean =>
   ['PriorRequestNotComplete', 'Throttling', 'ThrottlingException'].some((name) => isNamed(error, name));
 
 const recordSet = (set: ResourceRecordSet): RecordSet => ({
-  name: bare(given(set.Name, 'a name')),
+  name: normalizeHost(given(set.Name, 'a name')),
   // Any other type at the name rules out a CNAME there. Such a record is returned without values and as `routed`, so
   // that nothing touches it.
   type: set.Type === 'TXT' ? 'TXT' : 'CNAME',

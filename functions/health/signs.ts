@@ -5,7 +5,7 @@ import { valueIfAnswered } from '../shared/call-result.ts';
 import { describeRefusal, isLoginRefusal } from '../shared/redis-errors.ts';
 import type { Observation } from '../state/observation.ts';
 import { noWrites, ownRefusal, takesWrites, untriedWrites } from '../state/own-region.ts';
-import { highestPublished, hostsOf, isGarbled } from '../state/published-parameter.ts';
+import { highestPublished, isGarbled, isHostOf } from '../state/published-parameter.ts';
 import type { Signs, Write } from './availability.ts';
 import { hasWritableNode } from './replication.ts';
 
@@ -220,8 +220,8 @@ const whereRecordLeads = (observation: Observation): string | undefined => {
   const { dns } = observation.datastore;
   const found =
     dns === 'none' ? undefined : valueIfAnswered(observation.touch)?.names?.find(({ name }) => name === dns.record);
-  const host = found?.cname?.replace(/\.$/, '');
-  return host === undefined || hostsOf(highestPublished(observation)).includes(host)
+  const host = found?.cname;
+  return host === undefined || isHostOf(highestPublished(observation), host)
     ? undefined
     : `${found?.name} points to ${host}`;
 };

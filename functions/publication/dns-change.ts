@@ -2,10 +2,11 @@ import { names } from '../contract/names.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { RecordSet } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
+import { normalizeHost } from '../shared/host.ts';
 import { compareEpochs, formatEpoch, parseEpoch, sameEpoch } from '../state/epoch.ts';
 import type { Observation } from '../state/observation.ts';
 import { isConfirmed } from '../state/own-region.ts';
-import { hostsOf } from '../state/published-parameter.ts';
+import { isHostOf } from '../state/published-parameter.ts';
 
 /** The change that the DNS record, and the epoch record beside it, need. */
 export type DnsChange =
@@ -70,10 +71,8 @@ export const isTooLong = ({ ttl }: Pick<RecordSet, 'ttl'>): boolean => ttl > max
 /** The epoch that a TXT record set names, if it is one of ours. */
 export const epochOf = ({ values }: RecordSet) => parseEpoch((values[0] ?? '').replace(/^"|"$/g, ''));
 
-const bare = (host: string): string => host.toLowerCase().replace(/\.$/, '');
-
 const sameHost = (values: readonly string[], host: string): boolean =>
-  values.length === 1 && values.map(bare).includes(bare(host));
+  values.length === 1 && values.map(normalizeHost).includes(normalizeHost(host));
 
 /** Why the existing records must not be changed. Undefined if they may be. */
 const whyForeign = ({ record, sets, epochSets, endpoints }: Existing): string | undefined => {
@@ -93,11 +92,11 @@ const whyForeign = ({ record, sets, epochSets, endpoints }: Existing): string | 
  * highest epoch maintains the DNS record, and only while that Region is confirmed as the primary. If the resolver does
  * not answer, no difference is assumed.
  */
-export const dnsDiffers = (observation: Observation, record: PublishedEndpoint | undefined): boolean => {
+export const dnsDiffers = (observation: Observation, parameter: PublishedEndpoint | undefined): boolean => {
   const { dns } = observation.datastore;
-  if (dns === 'none' || record?.primaryRegion !== observation.here || !isConfirmed(observation, record)) return false;
+  if (dns === 'none' || parameter?.primaryRegion !== observation.here || !isConfirmed(observation, parameter))
+    return false;
   const found = valueIfAnswered(observation.touch)?.names?.find(({ name }) => name === dns.record);
   if (!found || found.outcome === 'unknown' || observation.recordEpoch.outcome !== 'answered') return false;
-  const leadsThere = hostsOf(record).includes((found.cname ?? '').replace(/\.$/, ''));
-  return !leadsThere || !sameEpoch(observation.recordEpoch.value, record.epoch);
+  return !isHostOf(parameter, found.cname) || !sameEpoch(observation.recordEpoch.value, parameter.epoch);
 };

@@ -5,6 +5,7 @@ import { names } from '../contract/names.ts';
 import type { RunState } from '../contract/run-state.ts';
 import type { Resolved } from '../contract/touch.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
+import { normalizeHost } from '../shared/host.ts';
 import type { Observation } from '../state/observation.ts';
 import { highestPublished, targetOf } from '../state/published-parameter.ts';
 
@@ -32,7 +33,7 @@ export const dnsClientsOf = (
   const lookUp = (name: string): DnsName | undefined => {
     const { outcome = 'unknown', cname } = resolved.find((each) => each.name === name) ?? {};
     if (cname === undefined) return outcome === 'absent' ? { name, state: 'unresolved' } : undefined;
-    const host = cname.toLowerCase().replace(/\.$/, '');
+    const host = normalizeHost(cname);
     return { name, host, state: host === endpoint.toLowerCase() ? 'right' : 'elsewhere' };
   };
   const record = lookUp(dns.record);

@@ -1,4 +1,5 @@
 import type { Resolved } from '../contract/touch.ts';
+import { normalizeHost } from '../shared/host.ts';
 import { inTime } from './connections.ts';
 import type { Surroundings } from './on-every-shard.ts';
 
@@ -26,7 +27,7 @@ export const resolveName = async (surroundings: Surroundings, name: string): Pro
   return {
     name,
     outcome: found ? 'found' : absent ? 'absent' : 'unknown',
-    ...(target && { cname: target.replace(/\.$/, '') }),
+    ...(target && { cname: normalizeHost(target) }),
     txt: txt.status === 'fulfilled' ? [...txt.value] : [],
   };
 };

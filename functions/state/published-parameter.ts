@@ -6,6 +6,7 @@ import { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import type { CallResult, MemberView, Parameter } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
+import { normalizeHost } from '../shared/host.ts';
 import { compareEpochs } from './epoch.ts';
 import type { Observation, PublishedResult } from './observation.ts';
 
@@ -125,6 +126,10 @@ export const rememberHosts = (
 /** The endpoints to which a parameter leads its clients. */
 export const hostsOf = (parameter: Pick<PublishedEndpoint, 'primary' | 'configuration'> | undefined): string[] =>
   [parameter?.primary, parameter?.configuration].flatMap((host) => host ?? []);
+
+/** Whether a host is one of these endpoints. */
+export const isHostOf = (parameter: PublishedEndpoint | undefined, host = ''): boolean =>
+  hostsOf(parameter).map(normalizeHost).includes(normalizeHost(host));
 
 /** The endpoint to which a parameter leads its clients, as text for people. */
 export const targetOf = (parameter: PublishedEndpoint): string => hostsOf(parameter).at(-1) ?? 'no known endpoint';

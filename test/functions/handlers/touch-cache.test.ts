@@ -49,7 +49,7 @@ test('a connection that opens after the answer is closed', async () => {
 test.each([
   [
     'a record',
-    { cname: async () => ['a.example.'], txt: () => failing('ENODATA') },
+    { cname: async () => ['A.example.'], txt: () => failing('ENODATA') },
     { outcome: 'found', cname: 'a.example' },
   ],
   ['a text', { cname: () => failing('ENODATA'), txt: async () => ['epoch=2'] }, { outcome: 'found', txt: ['epoch=2'] }],

@@ -90,6 +90,7 @@ test.each<[differs: boolean, what: string, rest: Partial<Observation>, facts?: P
   [false, 'was not looked up', resolved(undefined)],
   [false, 'has an epoch that cannot be read', { ...astray, recordEpoch: failed('unknown') }],
   [false, 'leads elsewhere, and another Region looks after it', astray, { here: west }],
+  [false, 'names the endpoint in capitals', leadsTo(endpointOf(east).toUpperCase())],
   [false, 'leads elsewhere, and this Region is no primary', astray, { own: seen(west) }],
 ])('the DNS record differs from what is published: %s, if it %s', (differs, _, rest, facts = {}) => {
   const right = { ...leadsTo(endpointOf(east)), recordEpoch: answered(published.epoch) };
