@@ -1,6 +1,7 @@
 import { Stack } from 'aws-cdk-lib';
 import { ManagedPolicy, Policy, type PolicyDocument, Role } from 'aws-cdk-lib/aws-iam';
 import type { IConstruct } from 'constructs';
+import { policyTooLong } from '../not-synthesised.ts';
 
 /**
  * IAM's limits: the characters in all inline policies of a role together, the characters in one managed policy, and the
@@ -12,7 +13,11 @@ const most = { inline: 10_240, managed: 6_144, attached: 10 };
 /** Makes the synthesis fail for policies that IAM would reject in the middle of a deployment. */
 export const refuseLongPolicies = (scope: IConstruct): void =>
   scope.node.addValidation({
-    validate: () => scope.node.findAll().flatMap((each) => problemOf(each) ?? []),
+    validate: () =>
+      scope.node
+        .findAll()
+        .flatMap((each) => problemOf(each) ?? [])
+        .map((text) => `${policyTooLong}: ${text}`),
   });
 
 const problemOf = (construct: IConstruct): string | undefined => {
