@@ -36,7 +36,7 @@ export const theDatastore = (
   const names = Object.keys(datastores);
   const [only, ...others] = names;
   if (name === undefined && others.length > 0) throw new UsageError(`name a datastore: ${names.join(', ')}`);
-  if (name !== undefined && backups?.[name])
+  if (name !== undefined && Object.hasOwn(backups ?? {}, name))
     throw new UsageError(
       `${name} is a cache under \`backups\`, not a datastore: use ${gdf} restore, history or report`,
     );

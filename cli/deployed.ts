@@ -9,6 +9,7 @@ import { attempt, valueIfAnswered } from '../functions/shared/call-result.ts';
 import { reconcileVariables, type Variables } from './aws/reconcile-variables.ts';
 import type { Session } from './session.ts';
 import { terminal } from './terminal.ts';
+import { UsageError } from './usage-error.ts';
 
 /** What a Region runs for one datastore. The file on this machine may say something else. */
 export interface Deployed {
@@ -57,4 +58,10 @@ export const onOtherConfiguration = (regions: readonly Region[]): string =>
 export const warnIfOtherIsDeployed = async (session: Session, region: Region): Promise<void> => {
   if (valueIfAnswered(await readDeployed(session, region, ''))?.isOther)
     terminal.say({ text: `${onOtherConfiguration([region])} The run uses the deployed one.`, style: 'warn' });
+};
+
+/** Throws `UsageError` if the Region is known to lack the datastore. Its run would fail, and that pages people. */
+export const refuseUndeployed = async (session: Session, region: Region, name: string): Promise<void> => {
+  if (valueIfAnswered(await readDeployed(session, region, name))?.isMissing)
+    throw new UsageError(`${name} is in your configuration file, but not deployed in ${region}: deploy it first`);
 };

@@ -2,6 +2,7 @@ import { executions } from '../../functions/aws/executions.ts';
 import { parameters } from '../../functions/aws/parameters.ts';
 import { topology } from '../../functions/aws/topology.ts';
 import type { Region } from '../../functions/contract/region.ts';
+import { isQuestionMoot } from '../../functions/paging/outage-log.ts';
 import { attempt, valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { executionArnOf, isReconcile } from '../../functions/state/claim.ts';
 import { readPublishedIn } from '../../functions/state/io/read-published.ts';
@@ -37,7 +38,8 @@ export const readOpenRun = async (
   const read = async (): Promise<OpenRun | undefined> => {
     const incident = await (await journalIn(session, region)).readIncident(name);
     const { claim, intent } = incident;
-    if (!claim || isReconcile(claim.owner)) return undefined;
+    // A new run waits for `Reconcile`, and takes the claim of a question whose outage is over.
+    if (!claim || isReconcile(claim.owner) || isQuestionMoot(incident)) return undefined;
     const execution = executionArnOf(claim.owner);
     // The claim of a run that was stopped stays until the next run takes it.
     if ((await executions(session.world(region)).status(execution)).state !== 'running') return undefined;

@@ -6,6 +6,7 @@ import type { Incident } from '../../functions/contract/journal.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { RunState } from '../../functions/contract/run-state.ts';
+import { isOpenRequest } from '../../functions/failover/approval.ts';
 import { attempt, valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { executionArnOf } from '../../functions/state/claim.ts';
 import { journalIn } from '../aws/journal-in.ts';
@@ -55,13 +56,10 @@ export const openQuestions = async (
 
 /** Whether the journal has a request for approval that an answer would still count for. Pure. */
 export const isOpenQuestion = ({ approval: request, claim }: Incident, now: number): boolean =>
-  request !== undefined &&
+  isOpenRequest(request, now) &&
   // While another run that only waits has the claim, an approval counts for a promotion, but not for a separation.
   claim?.yielding === true &&
-  (claim.owner === request.owner || request.asked.action === 'promote') &&
-  !request.usedAt &&
-  !request.declinedAt &&
-  Date.parse(request.expiresAt) > now;
+  (claim.owner === request.owner || request.asked.action === 'promote');
 
 /** Reads the token from the history of the execution. Undefined if the run no longer waits. */
 const withToken = async (

@@ -1,5 +1,6 @@
 import { Outcome } from '../../functions/contract/execution.ts';
 import { RunState } from '../../functions/contract/run-state.ts';
+import { lossAtCall } from '../../functions/failover/outcome.ts';
 import { overrideOf } from '../../functions/failover/override.ts';
 import { whoCanWrite } from '../../functions/health/availability.ts';
 import { signsOf } from '../../functions/health/signs.ts';
@@ -8,6 +9,7 @@ import { lossLines, overrideRequest, separationCommand } from '../../functions/p
 import type { Page, PageRequest } from '../../functions/paging/pages/page.ts';
 import { helpPage, promotionCommand } from '../../functions/paging/pages/run-failed.ts';
 import { outcomePage } from '../../functions/paging/pages/run-outcome.ts';
+import { dnsClientsAfter } from '../../functions/publication/dns-clients.ts';
 import { attempt } from '../../functions/shared/call-result.ts';
 import { remedyOf } from '../../functions/shared/errors.ts';
 import { ownerOf } from '../../functions/state/claim.ts';
@@ -38,6 +40,8 @@ export const failoverPage = async (session: Session, { arn, end, state }: EndedR
       availability,
       before,
       evidence,
+      dns: dnsClientsAfter(whole, theDatastore(session.config, whole.run.datastore)[1]),
+      isOverestimate: lossAtCall(whole).isOverestimate,
     });
     const facts = [...page.facts, ...plannedLoss(whole, outcome)];
     const details = [...(page.details ?? []), ...(outcome.plan ?? []).flatMap(plannedLines)];

@@ -1,4 +1,4 @@
-import { Failed, Outcome } from '../../functions/contract/execution.ts';
+import { DnsUpdated, Failed, Outcome, type Promotion } from '../../functions/contract/execution.ts';
 import { names } from '../../functions/contract/names.ts';
 import { RunState } from '../../functions/contract/run-state.ts';
 import { errorMessage } from '../../functions/shared/errors.ts';
@@ -25,20 +25,29 @@ const detailOf = ({ kind, state, payload }: Step, flags: string): string | undef
       return assessment && `${assessment.decision.action}: ${assessment.decision.reason}`;
     case 'PromoteRegion':
     case 'SwitchOver':
-      return (
-        promotion && `ElastiCache was asked to move the primary from ${promotion.from} to ${promotion.epoch.region}`
-      );
+      return promotion && promotionLine(promotion);
     case 'CheckPromotion':
       return check?.detail;
     case 'PublishParameters':
       return 'the parameter points to the new primary';
     case 'UpdateDns':
-      return 'the DNS record was changed';
+      return dnsLines[knownParts(DnsUpdated, payload)?.outcome ?? 'not-configured'];
     case 'VerifyCutover':
       return 'a test write through the published endpoint passed';
     default:
       return undefined;
   }
+};
+
+const promotionLine = ({ outcome, from, epoch: { region } }: Promotion): string =>
+  outcome === 'already-primary'
+    ? `${region} is the primary already`
+    : `ElastiCache was asked to move the primary from ${from} to ${region}`;
+
+const dnsLines: Readonly<Record<DnsUpdated['outcome'], string | undefined>> = {
+  changed: 'the DNS record was changed',
+  'already-so': 'the DNS record is right already',
+  'not-configured': undefined,
 };
 
 const resultOf = ({ end, state }: EndedRun): Result => {

@@ -1,6 +1,6 @@
 import { GetExecutionHistoryCommand, type HistoryEvent, type SFNClient } from '@aws-sdk/client-sfn';
 import { parseJson } from '../../functions/contract/parse-json.ts';
-import { failureKindOf } from '../../functions/shared/call-result.ts';
+import { failureKindOf, isThrottled } from '../../functions/shared/call-result.ts';
 import { concernsAllCalls, explain, saidBy } from '../failure.ts';
 import { pause } from '../in-turns.ts';
 import type { Session } from '../session.ts';
@@ -63,7 +63,7 @@ const patiently = async (
       return await read();
     } catch (error) {
       const said = saidBy(error);
-      if (concernsAllCalls(said) || (failureKindOf(error) === 'refused' && !/throttl|TooManyRequests/i.test(said)))
+      if (concernsAllCalls(said) || (failureKindOf(error) === 'refused' && !isThrottled(error)))
         throw new OutcomeUnknown(`the run goes on, and cannot be followed: ${explain(said, place)}`, { cause: error });
       if (failures === 0) terminal.say(`${place.region} does not answer now. The run goes on there; trying again.`);
       await pause(session, usualPollMs);

@@ -4,18 +4,14 @@ import { onDenial } from '../../functions/paging/pages/page.ts';
 import { runbookSection, withRunbookUrl } from '../../functions/shared/runbook-link.ts';
 import { gdf as program } from '../programs.ts';
 import type { Session } from '../session.ts';
-import type { Line, Style } from '../text.ts';
-
-const styleOf = (clients: string): Style =>
-  clients.startsWith('Clients are served') ? 'good' : clients.startsWith('Clients cannot') ? 'bad' : 'warn';
+import type { Line } from '../text.ts';
 
 /** The lines of a page for the terminal. The requests in it are shown as gdf commands. Pure. */
 export const pageLines = (page: Page, session: Pick<Session, 'config' | 'flags' | 'awsFlags'>): readonly Line[] => {
   const { clients, todo, details = [], requests = [], commands = [], about, execution } = page;
   const facts = [...page.facts, ...details];
   return [
-    { text: clients, style: styleOf(clients) },
-    ...[...onDenial(facts), todo].map((text) => ({ text, style: 'strong' as const })),
+    ...[clients, ...onDenial(facts), todo].map((text) => ({ text, style: 'strong' as const })),
     '',
     ...facts.map((fact) => reaching(fact, session)),
     ...requests.flatMap((request) => ['', `${request.why}:`, `  ${typed(commandOf(request), session)}`]),

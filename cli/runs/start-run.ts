@@ -2,6 +2,7 @@ import { SFNClient, StartExecutionCommand } from '@aws-sdk/client-sfn';
 import { partitionOf } from '../../functions/contract/aws-regions.ts';
 import { gdfExecutionName } from '../../functions/contract/execution-name.ts';
 import type { Region } from '../../functions/contract/region.ts';
+import { refuseUndeployed } from '../deployed.ts';
 import { changed } from '../failure.ts';
 import { gdf } from '../programs.ts';
 import type { Session } from '../session.ts';
@@ -28,6 +29,9 @@ export const startRun = async (
   input: Readonly<Record<string, unknown>>,
 ): Promise<string> => {
   checkRequest(workflow.machine, input);
+  // Every run of a datastore follows a dry run, so only that waits for this read.
+  if (input.dryRun === true && typeof input.datastore === 'string')
+    await refuseUndeployed(session, workflow.region, input.datastore);
   const id = `${new Date().toISOString().replace(/\W/g, '')}-${process.pid}`;
   const command = new StartExecutionCommand({
     stateMachineArn: machineArn(session, workflow),

@@ -31,10 +31,7 @@ export const showStatus = async (
     if (connection.watch) terminal.clear(...session.notices);
     if (connection.output === 'json') terminal.printData([...found.map(statusData), ...backedUp.data]);
     else
-      for (const [index, lines] of [
-        ...found.map((each) => statusLines(each, session.flags)),
-        ...backedUp.blocks,
-      ].entries())
+      for (const [index, lines] of [...found.map((each) => statusLines(each, session)), ...backedUp.blocks].entries())
         terminal.print(...(index > 0 ? [''] : []), ...lines);
     terminal.say(...new Set([...found.flatMap((status) => failuresIn(session, status)), ...backedUp.failures]));
     return backedUp.isWell && found.every(canAllWrite) ? 0 : 1;

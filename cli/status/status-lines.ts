@@ -1,5 +1,6 @@
 import { type Incident, type Intent, isPromotion } from '../../functions/contract/journal.ts';
 import type { CallResult } from '../../functions/ports.ts';
+import { pendingQuestion } from '../../functions/reconcile/question.ts';
 import { isDenial, valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { mayAct } from '../../functions/state/automation-switch.ts';
 import { isGarbled } from '../../functions/state/published-parameter.ts';
@@ -12,16 +13,16 @@ import { clientsOf, primariesIn } from './clients.ts';
 import { lagText } from './lag.ts';
 import { type RegionReading, roleOf } from './read-region.ts';
 import { regionBehind, type Status } from './read-status.ts';
-import { isAsking, nothingToDo, todoOf } from './todo.ts';
+import { type Hints, nothingToDo, todoOf } from './todo.ts';
 
 type Row = readonly Piece[];
 
 const styleOf = { served: 'good', unserved: 'bad', unknown: 'warn' } as const;
 
 /** The state of a datastore for people: who can write, what to do, and one line for each Region. Pure. */
-export const statusLines = (status: Status, flags: string): readonly Line[] => {
+export const statusLines = (status: Status, hints: Hints): readonly Line[] => {
   const { state, line } = clientsOf(status);
-  const todo = todoOf(status, flags);
+  const todo = todoOf(status, hints);
   return [
     [{ text: status.name, style: 'strong' }, '  ', { text: line, style: styleOf[state] }],
     indented({ text: todo, style: todo === nothingToDo ? undefined : 'strong' }),
@@ -154,16 +155,16 @@ const changeText = ({ lastChange, regions, readAt }: Pick<Status, 'lastChange' |
 const openRows = (status: Status): readonly Row[] =>
   status.regions.flatMap(({ region, incident }) => {
     const { availability, readAt } = status;
-    const { claim, approval, outage } = valueIfAnswered(incident) ?? {};
-    // The journal also notes an outage after a late check, and before the first one.
+    const { claim, outage } = valueIfAnswered(incident) ?? {};
+    // The journal also notes an outage after a late check.
     const isOutage = outage !== undefined && (outage.told.length > 0 || availability.state === 'unserved');
-    const isOpen = approval !== undefined && isAsking(valueIfAnswered(incident), readAt);
+    const approval = incident.outcome === 'answered' && pendingQuestion(incident.value, readAt);
     return [
       ...(isOutage ? [['outage', outageText(outage, { ...status, region })]] : []),
       ...(claim
         ? [['run', `${claim.owner.split(':').at(-1)} in ${region}, since ${timeText(claim.since, readAt)}`]]
         : []),
-      ...(isOpen ? [['approval', `can be given until ${timeText(approval.expiresAt, readAt)}`]] : []),
+      ...(approval ? [['approval', `can be given until ${timeText(approval.expiresAt, readAt)}`]] : []),
     ];
   });
 

@@ -1,6 +1,7 @@
-import type { Incident } from '../../functions/contract/journal.ts';
+import type { Config } from '../../functions/contract/config.ts';
+import { pendingQuestion } from '../../functions/reconcile/question.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { rebuilding, runbookSection } from '../../functions/shared/runbook-link.ts';
+import { rebuilding, runbookSection, withRunbookUrl } from '../../functions/shared/runbook-link.ts';
 import { mayAct } from '../../functions/state/automation-switch.ts';
 import { gdf } from '../programs.ts';
 import { clientsOf, highestPublishedIn, primariesIn } from './clients.ts';
@@ -8,22 +9,31 @@ import type { Status } from './read-status.ts';
 
 export const nothingToDo = 'Nothing to do.';
 
+/** What a hint needs to be of use on this machine: the options of the command, and the address of the runbook. */
+export interface Hints {
+  readonly flags: string;
+  readonly config: Pick<Config, 'runbook'>;
+}
+
 /** The one thing to do now. A run that waits for people comes first. Pure. */
-export const todoOf = (status: Status, flags: string): string => {
+export const todoOf = (status: Status, { flags, config }: Hints): string => {
+  const section = (heading: string): string => withRunbookUrl(config.runbook, runbookSection(heading));
   const { name, availability, regions, readAt } = status;
   const watch = `${gdf} status ${name} --watch${flags}`;
-  const asks = regions.find(({ incident }) => isAsking(valueIfAnswered(incident), readAt));
+  const asks = regions.find(
+    ({ incident }) => incident.outcome === 'answered' && pendingQuestion(incident.value, readAt),
+  );
   if (asks) return `A run in ${asks.region} waits for approval. To answer it: ${gdf} approve ${name}${flags}`;
   const clients = clientsOf(status).state;
   const atWork = regions.find(({ incident }) => valueIfAnswered(incident)?.claim);
   if (atWork && clients !== 'served') return `A run is at work in ${atWork.region}. To follow it: ${watch}`;
   const lead = highestPublishedIn(regions);
   if (lead?.separated)
-    return `${lead.primaryRegion} left its Global Datastore. Keep writers away from the old primary, and rebuild: ${runbookSection(rebuilding)}`;
+    return `${lead.primaryRegion} left its Global Datastore. Keep writers away from the old primary, and rebuild: ${section(rebuilding)}`;
   if (primariesIn(regions).length > 1)
     return lead
-      ? `Keep writers away from every Region but ${lead.primaryRegion}. See ${runbookSection('RolesUnclear')}`
-      : `See ${runbookSection('RolesUnclear')}`;
+      ? `Keep writers away from every Region but ${lead.primaryRegion}. See ${section('RolesUnclear')}`
+      : `See ${section('RolesUnclear')}`;
   if (regions.every(({ deployed }) => valueIfAnswered(deployed)?.isMissing))
     return `Deploy ${name}: npx cdk deploy --all`;
   if (!lead && regions.every(({ published }) => published.outcome === 'answered'))
@@ -48,16 +58,4 @@ const onMisled = ({ name, regions }: Status, flags: string): string => {
   return mayAct(valueIfAnswered(there?.deployed)?.automation ?? 'off')
     ? `${stopped} To end that: ${gdf} resume ${name}${flags}`
     : `${stopped} Point the record to ${lead} yourself.`;
-};
-
-/** Whether a run waits for people: the request is not answered or expired, and its run still holds the claim. */
-export const isAsking = (incident: Incident | undefined, now: number): boolean => {
-  const { approval, claim } = incident ?? {};
-  return (
-    approval !== undefined &&
-    claim?.owner === approval.owner &&
-    !approval.usedAt &&
-    !approval.declinedAt &&
-    Date.parse(approval.expiresAt) > now
-  );
 };

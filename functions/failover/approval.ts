@@ -152,15 +152,16 @@ const movedOn = (asked: Asked, doing: Asked): string | undefined => {
   return `the approval allows a loss of at most ${inSeconds(asked.lossBoundMs)}, and it is ${now} now`;
 };
 
+/** Whether a request for approval can still be answered. */
+export const isOpenRequest = (request: ApprovalRequest | undefined, now: number): request is ApprovalRequest =>
+  request !== undefined && !request.usedAt && !request.declinedAt && Date.parse(request.expiresAt) > now;
+
 /**
  * Whether a request to separate is open. Meanwhile no other automatic run may promote: it would repeat the promotion
  * that has just failed, and make the answer void.
  */
 export const isSeparationAsked = (request: ApprovalRequest | undefined, now: Date): boolean =>
-  request?.asked.action === 'separate' &&
-  request.usedAt === undefined &&
-  request.declinedAt === undefined &&
-  Date.parse(request.expiresAt) > now.getTime();
+  isOpenRequest(request, now.getTime()) && request.asked.action === 'separate';
 
 /** Whether people declined a separation so recently that they are not asked again yet. */
 export const wasSeparationDeclined = (

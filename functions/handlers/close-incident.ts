@@ -6,6 +6,7 @@ import { isDryRun, type Outcome } from '../contract/execution.ts';
 import type { Region } from '../contract/region.ts';
 import { type RunState, StepInput } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
+import { isOpenRequest } from '../failover/approval.ts';
 import { lossAtCall, outcomeOf } from '../failover/outcome.ts';
 import { rehearsed } from '../game-day/verdict.ts';
 import { whoCanWrite } from '../health/availability.ts';
@@ -75,8 +76,7 @@ const giveBack = async (
   if (outcome !== 'held') return;
   const { approval: open, claim: taken } = await journal.readIncident(run.datastore);
   // Either that run still has its claim, or somebody else is at work.
-  if (taken || !open || open.owner === run.execution.id) return;
-  if (open.usedAt || open.declinedAt || open.expiresAt <= closedAt) return;
+  if (taken || !isOpenRequest(open, Date.parse(closedAt)) || open.owner === run.execution.id) return;
   const claim = { owner: open.owner, since: open.askedAt, yielding: true };
   await journal.claim(run.datastore, { claim, from: undefined });
 };

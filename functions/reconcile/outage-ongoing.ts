@@ -1,10 +1,9 @@
-import type { ApprovalRequest } from '../contract/approval.ts';
 import type { Evidence } from '../contract/evidence.ts';
-import type { Incident, Outage } from '../contract/journal.ts';
+import type { Outage } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
 import { decide } from '../failover/decide.ts';
 import type { Topic } from '../paging/outage-log.ts';
-import { isQuestionMoot, lastHold } from '../paging/outage-log.ts';
+import { lastHold } from '../paging/outage-log.ts';
 import { unpublishedPage } from '../paging/pages/difference.ts';
 import { reminderPage } from '../paging/pages/outage.ts';
 import { unservedPage } from '../paging/pages/unavailable.ts';
@@ -16,6 +15,7 @@ import { highestPublished } from '../state/published-parameter.ts';
 import { agreedElsewhere } from '../state/roles.ts';
 import { lastPagedAt } from './memory.ts';
 import type { Applied, DuePage } from './pass.ts';
+import { pendingQuestion } from './question.ts';
 import { isFreshStart, readByRuns } from './retrigger.ts';
 
 /** After the persistence, runs have this long to page first: for the Region that takes over, and for the others. */
@@ -34,7 +34,7 @@ export const whileDown = (applied: Applied, { outage, now }: { outage: Outage; n
   if (hasPublished || isFreshStart(memory, retrigger) || isCoveredByDifference(applied)) return undefined;
 
   const facts = { datastore, region, outage: outage.since };
-  const question = isQuestionMoot(incident) ? undefined : openQuestion(incident, now);
+  const question = pendingQuestion(incident, now);
   if (question) {
     if (!isPageDue(outage, 'question', now)) return undefined;
     return { topic: 'question', page: reminderPage({ ...facts, availability: situation.availability, question }) };
@@ -111,9 +111,3 @@ const unable = ({ groups }: Observation, { preferred }: Evidence): Pick<Evidence
   preferred !== undefined && groups.get(preferred)?.outcome === 'dark'
     ? { preferredUnable: 'it does not answer here' }
     : {};
-
-/** The request that people may still answer. */
-const openQuestion = ({ approval, claim }: Incident, now: number): ApprovalRequest | undefined => {
-  const isOpen = approval && !approval.usedAt && !approval.declinedAt && Date.parse(approval.expiresAt) > now;
-  return isOpen && claim?.owner === approval.owner ? approval : undefined;
-};

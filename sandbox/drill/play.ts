@@ -50,8 +50,6 @@ const hasOpenRun = (entries: readonly Entry[]): boolean => {
 /** A game day. The primary stays away for no longer than one look takes. */
 const rehearse = async (stage: Stage): Promise<void> => {
   const { world, scene, show, isOver } = stage;
-  // The first pass of `Reconcile` may have found clients not yet served. The next one ends that outage.
-  for (const region of scene.members) await world.invoke(region, 'Reconcile');
   show.phase('Starting a game day');
   const input = { datastore: scene.datastore, soak: 0, requestedBy: 'drill' };
   await world.startExecution(scene.standby, input, names.gameDay);

@@ -4,7 +4,7 @@ import { names } from '../../contract/names.ts';
 import { rehearsed } from '../../game-day/verdict.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
 import { dateOf, dayMs } from '../../shared/time.ts';
-import { automationInForce, describeSwitch, mayAct } from '../../state/automation-switch.ts';
+import { automationInForce, describeSwitch, mayAct, switchOf } from '../../state/automation-switch.ts';
 import type { ReadinessCheck } from './check.ts';
 import { finding, isStandby } from './check.ts';
 
@@ -88,9 +88,9 @@ export const checkSwitch: ReadinessCheck = async ({ parameters }, { observation 
     !mayAct(inForce.automation) &&
     inForce.automation !== 'unreadable' &&
     readAt - changedAt > dayMs;
-  if (!isForgotten || /"until"\s*:/.test(parameter?.value ?? '')) return [];
-  const since = new Date(changedAt).toISOString();
-  return finding('SwitchForgotten', `since ${dateOf(since)} the switch is ${describeSwitch(inForce)}`);
+  const asked = switchOf(parameter?.value.trim() ?? '');
+  if (!isForgotten || typeof asked === 'string' || asked.until !== undefined) return [];
+  return finding('SwitchForgotten', `since ${dateOf(changedAt)} the switch is ${describeSwitch(inForce)}`);
 };
 
 /**
