@@ -5,6 +5,7 @@ import { within } from '../../cli/aws/reach-aws.ts';
 import { changed } from '../../cli/failure.ts';
 import { readRuns } from '../../cli/history/read-runs.ts';
 import { whyNone } from '../../cli/history/show-history.ts';
+import { startRun } from '../../cli/runs/start-run.ts';
 import type { Session } from '../../cli/session.ts';
 import config from '../../failover.config.ts';
 import { findRun } from '../../report/find-run.ts';
@@ -34,6 +35,15 @@ const place = { region: 'us-west-2', account: '111122223333' };
 test('the journal of a Region is looked for once, because Lambda answers few such questions a second', async () => {
   const { sent, session } = answering({ Environment: { Variables: { JOURNAL_TABLE: 'journal' } } });
   await Promise.all([journalIn(session, 'us-west-2'), journalIn(session, 'us-west-2')]);
+  expect(sent).toHaveLength(1);
+});
+
+test('gdf starts no run for a datastore that is not deployed, because the failed run would page people', async () => {
+  const { sent, session } = answering({ Environment: { Variables: { DATASTORES: '{}' } } });
+  const workflow = { region: 'us-west-2', machine: 'failover' };
+  await expect(
+    startRun({ ...session, place: () => place }, workflow, { datastore: 'sessions', dryRun: true }),
+  ).rejects.toThrow('not deployed in us-west-2');
   expect(sent).toHaveLength(1);
 });
 

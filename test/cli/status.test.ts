@@ -49,7 +49,7 @@ const statusOf = (changes: Partial<Status>): Status => ({
 });
 
 const shown = (changes: Partial<Status>): string =>
-  statusLines(statusOf(changes), '')
+  statusLines(statusOf(changes), { flags: '', config: { runbook: 'https://wiki.example.com/failover' } })
     .map((line) => rendered(line, false))
     .join('\n');
 
@@ -59,7 +59,9 @@ const deployedAs = (automation: 'auto' | 'approve' | 'off') =>
   answered({ isOther: true, isMissing: false, automation });
 
 test('gdf status says what is left to do, and does not promise what automation may not do', () => {
-  expect(shown({ regions: [reportOf(east), separated] })).toContain('Keep writers away from the old primary');
+  expect(shown({ regions: [reportOf(east), separated] })).toMatch(
+    /Keep writers away from the old primary.*wiki.example.com/,
+  );
   const atWork = { ...separated, incident: answered({ ...takingOver, intent: undefined }) } as RegionReading;
   expect(shown({ regions: [reportOf(east), atWork], availability: unknown })).toContain(
     'A run is at work in us-west-2',
@@ -103,6 +105,19 @@ test('gdf status takes the automation from the deployment, and never from a file
   expect(automationKnown({ configured: undefined, read: answered(undefined) }, now).automation).toBe('unknown');
   const regions = [{ ...reportOf(east), deployed: deployedAs('approve') }];
   expect(shown({ regions })).toContain('differs from what is deployed in us-east-1. The file has automation auto');
+});
+
+test('gdf status does not ask for an answer that people were told to leave', () => {
+  const at = (seconds: number) => new Date(now + seconds * 1000).toISOString();
+  const asking = {
+    claim: { owner: 'run', since: at(-90), yielding: true },
+    approval: { owner: 'run', askedAt: at(-90), expiresAt: at(600), asked: { action: 'promote' } },
+  };
+  const outage = { since: at(-120), servedSince: at(-60), told: [{ topic: 'over', at: at(-10) }], revision: 1 };
+  const withIncident = (incident: object) =>
+    shown({ regions: [reportOf(east), { ...reportOf(west), incident: answered(incident) } as RegionReading] });
+  expect(withIncident(asking)).toContain('gdf approve');
+  expect(withIncident({ ...asking, outage })).toContain('Nothing to do');
 });
 
 test('gdf status shows no outage before the first check', () => {

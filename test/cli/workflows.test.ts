@@ -64,3 +64,23 @@ test('after somebody stopped a game day, its page says that the primary may be a
   const page = await gameDayWorkflow.pageOf(session, { arn, end: { status: 'ABORTED' }, state: stopped });
   expect(page.todo).toContain('it may be in us-west-2');
 });
+
+test('after a failover that could not change the DNS record, gdf does not say that clients are served', async () => {
+  const publication = [state.publication[0], { failed: { Error: 'TimeoutError' } }];
+  const end = { status: 'SUCCEEDED', output: outcome } as const;
+  const { clients } = await failoverWorkflow.pageOf(session, { arn, end, state: { ...state, publication } });
+  expect(clients).toContain('cannot write');
+});
+
+test.each([
+  ['UpdateDns', { outcome: 'changed' }, 'the DNS record was changed'],
+  ['UpdateDns', { outcome: 'already-so' }, 'the DNS record is right already'],
+  ['UpdateDns', { outcome: 'not-configured' }, undefined],
+  [
+    'PromoteRegion',
+    { promotion: { ...state.promotion, outcome: 'already-primary' } },
+    'us-west-2 is the primary already',
+  ],
+])('the line of %s reports no change that was not made', (name, payload, line) => {
+  expect(failoverWorkflow.detailOf({ kind: 'left', state: name, at: new Date(), payload }, '')).toBe(line);
+});
