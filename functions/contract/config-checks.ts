@@ -76,7 +76,7 @@ const secrets = ({ access: { auth }, replicationGroups }: Accessed): readonly Pr
       .filter(([region, arn]) => arn.split(':')[3] !== region)
       .map(([region, arn]) => ({
         path: [...path, region],
-        expected: `a secret kept in ${region} itself, since another Region may be dark`,
+        expected: `a secret kept in ${region} itself, because another Region may be lost`,
         got: shown(arn),
       })),
   ];

@@ -111,7 +111,7 @@ export const watchers = (scope: Construct, { context, may }: Given): { readonly 
   const props = { config: context.config, memorySize: 256, timeout: Duration.seconds(60), ...onlyNow, ...untraced };
   const watch = new TaskFunction(scope, 'WatchCaches', {
     ...props,
-    description: 'Publishes where the backed-up caches are, and tells people while one serves nobody.',
+    description: 'Publishes where the backed-up caches are, and pages people while one takes no writes.',
     may: [
       may.readClusters,
       may.readOtherClusters,

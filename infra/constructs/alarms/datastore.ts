@@ -60,7 +60,7 @@ export class DatastoreAlarms extends Construct {
     // Three minutes in every profile: one minute without data can lie between two invocations of Probe.
     const ran = new Alarm(this, 'ProbeRan', {
       alarmName: names.probeRanAlarm(name),
-      alarmDescription: `Whether clients of ${name} can write is not known here. Run: gdf status ${name}. For 3 minutes, no health check of ${name} was complete in this Region. Either none ran, or the cache is full, has a dead shard, or refuses the login. After a deployment, or after an outage of this Region, this ends by itself within 10 minutes. ${whatToDo(runbook, 'probe-ran')}`,
+      alarmDescription: `Whether clients of ${name} can write is not known here. Run: gdf status ${name}. For 3 minutes, no health check of ${name} was complete in this Region. Either none ran, or the cache has a dead shard, or refuses the login. After a deployment, or after an outage of this Region, this ends by itself within 10 minutes. ${whatToDo(runbook, 'probe-ran')}`,
       metric: metricOf(metrics.probeRan, { name, ...perMinute }),
       ...belowOne,
       evaluationPeriods: 3,
