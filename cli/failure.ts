@@ -23,10 +23,10 @@ const login = ({ profile }: Place): string =>
 
 /** Failures on the way to AWS. They may also be the cause inside an error of the credential provider. */
 const ofTheNetwork: readonly Rule[] = [
-  [/\bProxyFailed: (.*)/, ([, said]) => `${said}: check HTTPS_PROXY and NO_PROXY`],
+  [/\bProxyFailed: (.*)/, ([, text]) => `${text}: check HTTPS_PROXY and NO_PROXY`],
   [
     /\bCertificateRejected: ([^;]*)/,
-    ([, said]) => `the server's certificate is not trusted (${said}): name the certificate authority in AWS_CA_BUNDLE`,
+    ([, text]) => `the server's certificate is not trusted (${text}): name the certificate authority in AWS_CA_BUNDLE`,
   ],
   [
     /^CredentialsProviderError: .*\b(TimeoutError|ENOTFOUND|EAI_AGAIN|ECONNREFUSED|E(?:NET|HOST)UNREACH)\b/,
@@ -45,8 +45,8 @@ const ofTheCredentials: readonly Rule[] = [
   ],
   [
     /^(CredentialsProviderError|TokenProviderError): (.*)/,
-    ([, , said = ''], place) =>
-      `no AWS credentials: ${/from any providers/.test(said) ? 'none were found' : said.replace(/\.$/, '')}. Sign in (${login(place)}) or choose a --profile`,
+    ([, , text = ''], place) =>
+      `no AWS credentials: ${/from any providers/.test(text) ? 'none were found' : text.replace(/\.$/, '')}. Sign in (${login(place)}) or choose a --profile`,
   ],
   [
     rejected,
@@ -58,7 +58,7 @@ const ofTheCredentials: readonly Rule[] = [
 const rules: readonly Rule[] = [
   ...ofTheNetwork,
   ...ofTheCredentials,
-  [/^(?:AccessDenied|AuthorizationError)\w*: (.*)/, ([, said = ''], place) => denial(said, place)],
+  [/^(?:AccessDenied|AuthorizationError)\w*: (.*)/, ([, text = ''], place) => denial(text, place)],
   [
     /^Task(TimedOut|DoesNotExist)/,
     () => 'the request for approval is closed: somebody has answered it, or it has expired',
@@ -89,11 +89,11 @@ const rules: readonly Rule[] = [
   ],
 ];
 
-const denial = (said: string, place: Place): string => {
-  const policy = policyInTheWay(said);
+const denial = (text: string, place: Place): string => {
+  const policy = policyInTheWay(text);
   if (policy !== undefined) return `access is denied in ${place.region}: ${policy}`;
-  const denied = deniedIn(said);
-  if (!denied) return `AWS in ${place.region} denies access: ${said}`;
+  const denied = deniedIn(text);
+  if (!denied) return `AWS in ${place.region} denies access: ${text}`;
   const { action, resource = '*' } = denied;
   return `the permission ${action} is missing in ${place.region}${resource === '*' ? '' : ` on ${resource}`}: ${whoHas(action, place)}`;
 };
@@ -110,13 +110,13 @@ const whoHas = (action: string, { isBeforeDeployment }: Place): string => {
 };
 
 /** Explains a failed call in one line, with a remedy if one is known. */
-export const explain = (said: string, place: Place): string => {
+export const explain = (text: string, place: Place): string => {
   for (const [pattern, line] of rules) {
-    const found = pattern.exec(said);
+    const found = pattern.exec(text);
     if (found) return line(found, place);
   }
-  if (said.startsWith(place.region)) return said;
-  const [, code, message = said] = /^(\w+): (.*)$/.exec(said) ?? [];
+  if (text.startsWith(place.region)) return text;
+  const [, code, message = text] = /^(\w+): (.*)$/.exec(text) ?? [];
   return `a call to ${place.region} failed: ${plainMessage(message)}${code && code !== 'Error' ? ` (${code})` : ''}`;
 };
 
@@ -129,16 +129,16 @@ export const refusalsAmong = (
 ];
 
 /** Whether a failure means that no call will work, such as invalid credentials. Then it is reported only once. */
-export const concernsAllCalls = (said: string): boolean => ofTheCredentials.some(([pattern]) => pattern.test(said));
+export const concernsAllCalls = (text: string): boolean => ofTheCredentials.some(([pattern]) => pattern.test(text));
 
 /** Whether a failure lies with the proxy or the certificates of this machine. */
-export const isOnTheWay = (said: string): boolean => ofTheNetwork.some(([pattern]) => pattern.test(said));
+export const isLocalNetworkFailure = (text: string): boolean => ofTheNetwork.some(([pattern]) => pattern.test(text));
 
 /** Whether a Region does not know the credentials. That is also the answer of a Region that is not enabled. */
-export const isRejected = (said: string): boolean => rejected.test(said);
+export const isRejected = (text: string): boolean => rejected.test(text);
 
 /** An error as `Name: message`. Only the first line of the message is kept. */
-export const saidBy = (error: unknown): string => {
+export const errorText = (error: unknown): string => {
   const { name = 'Error', message = String(error) } = Object(error);
   return `${name}: ${String(message).split('\n', 1).join()}`;
 };
@@ -148,7 +148,7 @@ export const asked = async <T>(place: Place, call: () => Promise<T>): Promise<T>
   try {
     return await call();
   } catch (error) {
-    throw error instanceof UsageError ? error : new UsageError(explain(saidBy(error), place), { cause: error });
+    throw error instanceof UsageError ? error : new UsageError(explain(errorText(error), place), { cause: error });
   }
 };
 
@@ -158,7 +158,7 @@ export const asked = async <T>(place: Place, call: () => Promise<T>): Promise<T>
  */
 const hadNoEffect = (error: unknown): boolean =>
   !(Object(Object(error).$metadata).attempts > 1) &&
-  (failureKindOf(error) === 'refused' || concernsAllCalls(saidBy(error)));
+  (failureKindOf(error) === 'refused' || concernsAllCalls(errorText(error)));
 
 /**
  * Makes a call that changes something. If it got no answer, throws `OutcomeUnknown` with the warning, because it may have

@@ -1,6 +1,6 @@
 import { terminal } from './terminal.ts';
 
-/** Makes calls that change something. After Ctrl-C, prints the warning, because they may have taken effect. */
+/** Makes or follows a change. After Ctrl-C, prints the warning, because the change may take effect all the same. */
 export const interruptible = async <T>(warning: string, change: () => Promise<T>): Promise<T> => {
   const leave = (): void => {
     terminal.say('', warning);

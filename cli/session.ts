@@ -14,7 +14,7 @@ export interface Connection extends Access {
   readonly output: 'text' | 'json';
 }
 
-/** What a command needs to call AWS: the configuration, and the `World` of each Region for the functions' adapters. */
+/** What a command needs to call AWS: the configuration, and the `Runtime` of each Region for the functions' adapters. */
 export interface Session extends Aws {
   readonly config: Config;
   readonly world: (region: Region, more?: Partial<Runtime['settings']>) => Runtime;

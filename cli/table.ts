@@ -6,3 +6,6 @@ export const table = (titles: readonly string[], rows: readonly (readonly Piece[
 
 /** Whether clients can write, as a cell of a table. */
 export const canWrite = { served: 'can write', unserved: 'cannot write', unknown: 'not known' } as const;
+
+/** The style in which that is shown. */
+export const availabilityStyles = { served: 'good', unserved: 'bad', unknown: 'warn' } as const;

@@ -12,8 +12,8 @@ export interface EndpointOptions {
    */
   readonly regions: readonly string[];
   /**
-   * The hosts to which a record may lead: whole names, or endings that begin with a dot, such as
-   * `.cache.amazonaws.com`. A record with another host is ignored. Set this if the client logs in, because whoever may
+   * The hosts that the parameter may name: whole names, or endings that begin with a dot, such as
+   * `.cache.amazonaws.com`. A value with another host is ignored. Set this if the client logs in, because whoever may
    * write the parameter in one Region could otherwise have the password sent to a host of theirs.
    * @default - any host
    */

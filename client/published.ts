@@ -1,10 +1,10 @@
 import { GetParametersCommand, SSMClient } from '@aws-sdk/client-ssm';
 import type { EndpointOptions } from './endpoint.ts';
 
-/** The record that each member Region publishes in Parameter Store. */
+/** The value that each member Region publishes in Parameter Store. */
 export interface PublishedEndpoint {
   readonly datastore: string;
-  /** Orders the published records: first by counter, then by the name of the Region. */
+  /** Orders the published values: first by counter, then by the name of the Region. */
   readonly epoch: { readonly counter: number; readonly region: string };
   readonly primaryRegion: string;
   /** The host of the primary, without cluster mode. */
@@ -39,12 +39,12 @@ export const readPublished = ({ datastore, regions, hosts, credentials }: Endpoi
   const readOne = async (store: SSMClient): Promise<PublishedEndpoint> => {
     const { Parameters: [parameter] = [] } = await store.send(new GetParametersCommand({ Names: [name] }));
     if (parameter?.Value === undefined) throw new Error('nothing is published');
-    const record = parsed(parameter.Value);
-    const named = [record.primary, record.reader, record.configuration];
+    const published = parsed(parameter.Value);
+    const named = [published.primary, published.reader, published.configuration];
     const stranger = hosts && named.find((host) => host !== undefined && !isAmong(host, hosts));
     if (stranger !== undefined)
       throw new Error(`the published host ${JSON.stringify(stranger)} is not among \`hosts\``);
-    return record;
+    return published;
   };
 
   return async (): Promise<PublishedEndpoint> => {
@@ -58,9 +58,13 @@ export const readPublished = ({ datastore, regions, hosts, credentials }: Endpoi
 };
 
 const parsed = (text: string): PublishedEndpoint => {
-  const record = JSON.parse(text);
-  if (Number.isInteger(record?.epoch?.counter) && (record.primary ?? record.configuration) && isPort(record.port))
-    return record;
+  const published = JSON.parse(text);
+  if (
+    Number.isInteger(published?.epoch?.counter) &&
+    (published.primary ?? published.configuration) &&
+    isPort(published.port)
+  )
+    return published;
   throw new Error('what is published is no endpoint');
 };
 

@@ -23,7 +23,7 @@ export interface PastRun {
   readonly kept: unknown;
 }
 
-export interface PastRuns {
+interface PastRuns {
   /** Newest first. */
   readonly runs: readonly PastRun[];
   /** The journals that could not be read, with the reason. */

@@ -2,7 +2,7 @@ import { GetCallerIdentityCommand, STSClient } from '@aws-sdk/client-sts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import { attempt } from '../../functions/shared/call-result.ts';
-import { concernsAllCalls, explain, isOnTheWay, type Place } from '../failure.ts';
+import { concernsAllCalls, explain, isLocalNetworkFailure, type Place } from '../failure.ts';
 import { terminal } from '../terminal.ts';
 import { shellWord } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
@@ -30,7 +30,8 @@ export const refuseOtherAccount = (signedIn: CallResult<string>, { account, prof
     if (signedIn.outcome === 'refused' && concernsAllCalls(signedIn.detail)) return;
     const why = explain(signedIn.detail, { region: 'STS', account, profile });
     terminal.say({ text: `Not checked that the credentials are of account ${account}: ${why}`, style: 'warn' });
-    if (signedIn.outcome === 'dark' && !isOnTheWay(signedIn.detail)) terminal.say({ text: onSilence(), style: 'dim' });
+    if (signedIn.outcome === 'dark' && !isLocalNetworkFailure(signedIn.detail))
+      terminal.say({ text: onSilence(), style: 'dim' });
   } else if (signedIn.value !== account) {
     const whose = profile === undefined ? 'the credentials are' : `the profile ${shellWord(profile)} is`;
     throw new UsageError(

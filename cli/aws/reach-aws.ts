@@ -48,8 +48,8 @@ const log: Runtime['log'] = { info: () => {}, warn: () => {} };
  */
 export const reachAws = async (access: Access, regions: readonly Region[]): Promise<Aws> => {
   const { sandbox, port = usualPort, profile, timeout } = access;
-  if (profile !== undefined && !sandbox) await turnToProfile(profile);
-  const notices = sandbox ? [await turnToSandbox(port)] : (await describeEndpoints()).map(warning);
+  if (profile !== undefined && !sandbox) await chooseProfile(profile);
+  const notices = sandbox ? [await chooseSandbox(port)] : (await describeEndpoints()).map(warning);
   terminal.say(...notices);
   const transport = transportOver(sandbox ? {} : await readNetwork(), (timeout ?? 0) * 1000);
   const credentials = sandbox ? sandboxKeys : credentialsVia(transport, regions);
@@ -73,7 +73,7 @@ export const within =
     return Promise.race([call, setTimeout(seconds * 1000, dark, { ref: false })]);
   };
 
-const turnToProfile = async (profile: string): Promise<void> => {
+const chooseProfile = async (profile: string): Promise<void> => {
   // For a profile that does not exist, the SDK would go on to other credentials, such as the role of this machine.
   const sections = Object.keys(await parseKnownFiles({}));
   known(
@@ -88,7 +88,7 @@ const turnToProfile = async (profile: string): Promise<void> => {
 /** The sandbox accepts any keys. AWS would reject these. */
 const sandboxKeys = async () => ({ accessKeyId: 'sandbox', secretAccessKey: 'sandbox' });
 
-const turnToSandbox = async (port: string): Promise<Line> => {
+const chooseSandbox = async (port: string): Promise<Line> => {
   const address = `http://127.0.0.1:${port}`;
   forceEndpoint(address);
   await fetch(address, { signal: AbortSignal.timeout(2000) }).catch((cause: unknown) => {

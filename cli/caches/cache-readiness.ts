@@ -15,7 +15,7 @@ import type { Line } from '../text.ts';
 import type { CacheReading, CacheRegion } from './read-cache.ts';
 
 /** Whether a Region could restore a cache. It has the members of a datastore's readiness, so that scripts can read both. */
-export interface CacheReadiness {
+interface CacheReadiness {
   readonly datastore: string;
   readonly kind: 'backups';
   readonly region: Region;
@@ -51,8 +51,14 @@ const readinessIn = (read: CacheRegion, reading: CacheReading): CacheReadiness =
   const failure =
     notes.outcome === 'answered' ? onCheck(check?.checkedAt, now) : `the journal cannot be read: ${notes.detail}`;
   return {
-    ...{ datastore: name, kind: 'backups', region, checkedAt: check?.checkedAt, findings, ...(failure && { failure }) },
-    ...{ dataFrom: valueIfAnswered(backup)?.dataFrom, lastPass: tests?.passed },
+    datastore: name,
+    kind: 'backups',
+    region,
+    checkedAt: check?.checkedAt,
+    findings,
+    ...(failure && { failure }),
+    dataFrom: valueIfAnswered(backup)?.dataFrom,
+    lastPass: tests?.passed,
     isReady: !failure && !findings.some(({ isBlocking }) => isBlocking),
   };
 };

@@ -7,12 +7,13 @@ import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { dateOf } from '../../functions/shared/time.ts';
 import { highestOf } from '../../functions/state/published-parameter.ts';
 import { gdf } from '../programs.ts';
-import { columns, type Line, type Piece } from '../text.ts';
+import { availabilityStyles, table } from '../table.ts';
+import type { Line, Piece } from '../text.ts';
 import { cacheReadiness } from './cache-readiness.ts';
 import type { CacheReading, CacheRegion } from './read-cache.ts';
 
 /** Whether the clients of a cache can write, by what `WatchCaches` has noted and ElastiCache says. Pure. */
-export const clientsOfCache = ({ regions, follows }: CacheReading): Pick<Availability, 'state' | 'detail'> => {
+const clientsOfCache = ({ regions, follows }: CacheReading): Pick<Availability, 'state' | 'detail'> => {
   if (follows !== undefined) return { state: 'unknown', detail: `Clients use the datastore ${follows}.` };
   const there = highestOf(regions.map(({ published }) => valueIfAnswered(published)))?.primaryRegion;
   const own = regions.find(({ region }) => region === there);
@@ -37,22 +38,17 @@ export const clientsOfCache = ({ regions, follows }: CacheReading): Pick<Availab
 export const isCacheServed = (reading: CacheReading): boolean =>
   reading.follows !== undefined || clientsOfCache(reading).state === 'served';
 
-const styleOf = { served: 'good', unserved: 'bad', unknown: 'warn' } as const;
-
 /** The state of a cache for people: who can write, what to do, and one line for each Region. Pure. */
 export const cacheStatusLines = (reading: CacheReading, flags: string): readonly Line[] => {
   const { name, follows, regions } = reading;
   const { state, detail } = clientsOfCache(reading);
   const head = ['REGION', 'CLUSTER', 'PARAMETER POINTS TO', 'NEWEST BACKUP', 'LAST RESTORE TEST'];
-  const table = columns([
-    head.map((text) => ({ text, style: 'dim' as const })),
-    ...regions.map((each) => rowOf(each, reading)),
-  ]);
+  const rows = regions.map((each) => rowOf(each, reading));
   return [
-    [{ text: name, style: 'strong' }, '  ', { text: detail, style: follows ? undefined : styleOf[state] }],
+    [{ text: name, style: 'strong' }, '  ', { text: detail, style: follows ? undefined : availabilityStyles[state] }],
     `  ${todoOf(reading, flags)}`,
     '',
-    ...table.map((line): Line => ['  ', ...[line].flat()]),
+    ...table(head, rows).map((line): Line => ['  ', ...[line].flat()]),
   ];
 };
 
@@ -71,7 +67,7 @@ const rowOf = ({ region, cluster, published, notes, backup }: CacheRegion, { now
   const own = [
     region,
     cell(cluster, (found) => found?.status ?? 'none'),
-    cell(published, (record) => record?.primaryRegion ?? 'nothing'),
+    cell(published, (parameter) => parameter?.primaryRegion ?? 'nothing'),
   ];
   if (!backup) return own;
   return [

@@ -7,7 +7,7 @@ import { cacheStatusData, cacheStatusLines, isCacheServed } from './cache-status
 import { type CacheReading, type Caches, readCache } from './read-cache.ts';
 
 /** What a command adds about the caches under `backups`, after what it shows of the datastores. */
-export interface Shown {
+interface Shown {
   readonly data: readonly unknown[];
   /** One block of lines for each cache. */
   readonly blocks: readonly (readonly Line[])[];

@@ -1,5 +1,6 @@
 import { dataLosingGuards } from '../../functions/failover/guards.ts';
 import { durationOf } from '../../functions/shared/time.ts';
+import { unnamed } from '../../functions/state/principal.ts';
 import { gdf } from '../programs.ts';
 import { table } from '../table.ts';
 import type { Line, Piece } from '../text.ts';
@@ -84,7 +85,7 @@ const overrideLines = (plans: readonly Plan[], order: Order, flags: string): str
   return [...held.values()].flatMap((these) => {
     const override = these[0]?.against ?? [];
     const mayLose = override.some((guard) => dataLosingGuards.includes(guard));
-    const by = order.by ?? (mayLose ? 'YOUR NAME' : undefined);
+    const by = order.by ?? (mayLose ? unnamed : undefined);
     const names = these.map(({ name }) => name);
     return [
       '',

@@ -5,6 +5,7 @@ import type { Region } from '../../functions/contract/region.ts';
 import { isQuestionMoot } from '../../functions/paging/outage-log.ts';
 import { attempt, valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { executionArnOf, isReconcile } from '../../functions/state/claim.ts';
+import { byRegion } from '../../functions/state/io/by-region.ts';
 import { readPublishedIn } from '../../functions/state/io/read-published.ts';
 import { highestOf } from '../../functions/state/published-parameter.ts';
 import { journalIn } from '../aws/journal-in.ts';
@@ -19,15 +20,15 @@ export const readDatastoreState = async (
   [name, datastore]: Named,
   regions: readonly Region[] = Object.keys(datastore.replicationGroups),
 ): Promise<DatastoreState> => {
-  const readGroup = async (region: Region) => {
+  const readGroup = (region: Region) => {
     const read = topology(session.world(region)).readGroup(region, datastore.globalReplicationGroupId);
-    return [region, await session.inTime(region, read)] as const;
+    return session.inTime(region, read);
   };
   const [groups, runs] = await Promise.all([
-    Promise.all(regions.map(readGroup)),
+    byRegion(regions, readGroup),
     Promise.all(regions.map((region) => readOpenRun(session, { name, region }))),
   ]);
-  return { name, datastore, groups: new Map(groups), runs: runs.flatMap((run) => run ?? []) };
+  return { name, datastore, groups, runs: runs.flatMap((run) => run ?? []) };
 };
 
 /** The open run of a datastore in a Region. Undefined also if that cannot be read: the claim still excludes a second one. */

@@ -49,7 +49,10 @@ export const rehearse = async (session: Session, order: Order, current: Datastor
     if (ended.end.status !== 'SUCCEEDED' || !assessment) return { name, step: 'fail', to, failure: failureOf(ended) };
     const { action, objections, waived } = assessment.decision;
     return {
-      ...{ name, step: action === 'hold' ? 'hold' : 'start', to, objections },
+      name,
+      step: action === 'hold' ? 'hold' : 'start',
+      to,
+      objections,
       against: [...waived, ...objections].map(({ guard }) => guard).filter((guard) => appliesTo(guard, 'manual')),
       needsApproval: action === 'ask',
       lossMs: reportedLoss(assessment.evidence),

@@ -1,7 +1,7 @@
 import type { Outcome } from '../../functions/contract/execution.ts';
 import { durationOf } from '../../functions/shared/time.ts';
 import { gdf } from '../programs.ts';
-import { canWrite, table } from '../table.ts';
+import { availabilityStyles, canWrite, table } from '../table.ts';
 import type { Line, Piece } from '../text.ts';
 import { type Arrival, hasArrived } from './arrival.ts';
 import { type Ending, isFlawless } from './ending.ts';
@@ -75,7 +75,7 @@ const clientsOf = ({ clients: { state }, byParameter, byRecord }: Arrival): Piec
     byParameter === 'served' && byRecord !== undefined
       ? `parameter: ${canWrite[byParameter]}; DNS: ${canWrite[byRecord]}`
       : canWrite[state],
-  style: ({ served: 'good', unserved: 'bad', unknown: 'warn' } as const)[state],
+  style: availabilityStyles[state],
 });
 
 const nextLines = ({ arrivals, endings }: Result, order: Order, flags: string): (readonly [string, string])[] => {

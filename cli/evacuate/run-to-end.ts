@@ -1,13 +1,13 @@
 import { names } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { errorMessage } from '../../functions/shared/errors.ts';
-import { followRun } from '../runs/follow-run.ts';
+import { asksPeople, followRun } from '../runs/follow-run.ts';
 import type { EndedRun, Request } from '../runs/run-workflow.ts';
 import { startRun } from '../runs/start-run.ts';
 import type { Session } from '../session.ts';
 
 /** How a run is followed. */
-export interface Following {
+interface Following {
   /** The time between two reads of its history. */
   readonly pollMs?: number;
   readonly onAsking?: () => void;
@@ -31,7 +31,7 @@ export const followToEnd = async (
   const end = await followRun(session, { executionArn: arn, pollMs }, (step) => {
     if (step.kind !== 'entered') return;
     state = step.payload;
-    if (/^Request(Approval|Separation)$/.test(step.state)) onAsking?.();
+    if (asksPeople(step.state)) onAsking?.();
   });
   return { arn, end, state };
 };

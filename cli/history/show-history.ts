@@ -4,8 +4,8 @@ import { explain } from '../failure.ts';
 import { gdf } from '../programs.ts';
 import { refuseBadCredentials } from '../refuse-bad-credentials.ts';
 import { type Connection, openSession, type Session } from '../session.ts';
+import { table } from '../table.ts';
 import { terminal } from '../terminal.ts';
-import { columns } from '../text.ts';
 import { timeText } from '../time-text.ts';
 import { readRuns } from './read-runs.ts';
 
@@ -29,12 +29,9 @@ export const showHistory = async (
     terminal.print(whyNone(session, { subject, limit, found: runs.length, missing: missing.length }));
   else
     terminal.print(
-      ...columns([
-        ['STARTED', 'REGION', 'DATASTORE', 'KIND', 'OUTCOME', 'RUN', 'WHY'].map((text) => ({
-          text,
-          style: 'dim' as const,
-        })),
-        ...shown.map(({ startedAt, region, datastore = '', asked, outcome, name, reason }) => [
+      ...table(
+        ['STARTED', 'REGION', 'DATASTORE', 'KIND', 'OUTCOME', 'RUN', 'WHY'],
+        shown.map(({ startedAt, region, datastore = '', asked, outcome, name, reason }) => [
           timeText(startedAt, Date.now()),
           region,
           datastore,
@@ -43,7 +40,7 @@ export const showHistory = async (
           name,
           reason,
         ]),
-      ]),
+      ),
     );
   if (subject !== undefined && shown.length > 0 && shown.length < limit && limit < 100 && runs.length >= limit)
     terminal.say(`Older runs of ${subject} may be missing. To see more, add --limit 100.`);

@@ -10,7 +10,7 @@ import type { Line } from '../text.ts';
 import type { Question } from './open-questions.ts';
 
 /** Why `approve --all` leaves a question open. */
-export type LeftOpen = 'Separation' | 'SeveralRegions' | 'SamePerson';
+type LeftOpen = 'Separation' | 'SeveralRegions' | 'SamePerson';
 
 /** An open question, and why it gets no answer, if so. */
 export interface Listed {

@@ -4,7 +4,7 @@ import { automationInForce, type InForce, switchOf } from '../../functions/state
 import { timeText } from '../time-text.ts';
 
 /** What was read of one Region's automation. `configured` is the deployed mode, if that is known. */
-export interface AutomationReading {
+interface AutomationReading {
   readonly configured: Automation | undefined;
   readonly read: CallResult<Parameter | undefined>;
 }

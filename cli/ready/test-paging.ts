@@ -5,7 +5,7 @@ import { PagingTest, testAlarm } from '../../functions/contract/paging-test.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { runbookSection, withRunbookUrl } from '../../functions/shared/runbook-link.ts';
-import { explain, saidBy } from '../failure.ts';
+import { errorText, explain } from '../failure.ts';
 import { type Connection, openSession, type Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import { columns, type Line, type Piece } from '../text.ts';
@@ -53,7 +53,7 @@ const sendPage = async (session: Session, { region, by }: Sender): Promise<reado
       { region, way: 'functions', failure: 'Reconcile sent no test page. Deploy this version, or read its log.' },
     ];
   } catch (error) {
-    return [{ region, way: 'functions', failure: explain(saidBy(error), session.place(region)) }];
+    return [{ region, way: 'functions', failure: explain(errorText(error), session.place(region)) }];
   }
 };
 
@@ -65,7 +65,7 @@ const raiseAlarm = async (session: Session, { region, by }: Sender): Promise<rea
     await session.connect(CloudWatchClient, region).send(command);
     return [{ region, way: 'alarms' }];
   } catch (error) {
-    return [{ region, way: 'alarms', failure: explain(saidBy(error), session.place(region)) }];
+    return [{ region, way: 'alarms', failure: explain(errorText(error), session.place(region)) }];
   }
 };
 

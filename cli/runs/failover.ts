@@ -5,7 +5,7 @@ import { errorMessage } from '../../functions/shared/errors.ts';
 import { knownParts } from '../known-parts.ts';
 import { gdf } from '../programs.ts';
 import { failoverPage } from './failover-page.ts';
-import type { Step } from './follow-run.ts';
+import { asksPeople, type Step } from './follow-run.ts';
 import type { EndedRun, Result, Workflow } from './run-workflow.ts';
 
 const State = RunState.partial().extend(Failed.partial().shape);
@@ -13,7 +13,7 @@ const State = RunState.partial().extend(Failed.partial().shape);
 const detailOf = ({ kind, state, payload }: Step, flags: string): string | undefined => {
   const { run, assessment, promotion, check, ...known } = knownParts(State, payload) ?? {};
   if (kind === 'entered')
-    return /^Request(Approval|Separation)$/.test(state)
+    return asksPeople(state)
       ? `waiting for approval. In another terminal: ${gdf} approve ${run?.datastore ?? ''}${flags}`
       : undefined;
   const failure = known.failed ?? known.error ?? (promotion ? undefined : known.promotionError);

@@ -1,7 +1,7 @@
 import { GetExecutionHistoryCommand, type HistoryEvent, type SFNClient } from '@aws-sdk/client-sfn';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import { failureKindOf, isThrottled } from '../../functions/shared/call-result.ts';
-import { concernsAllCalls, explain, saidBy } from '../failure.ts';
+import { concernsAllCalls, errorText, explain } from '../failure.ts';
 import { pause } from '../in-turns.ts';
 import type { Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
@@ -15,6 +15,9 @@ export interface Step {
   readonly at: Date;
   readonly payload: unknown;
 }
+
+/** Whether the state is one that waits for people. */
+export const asksPeople = (state: string): boolean => state === 'RequestApproval' || state === 'RequestSeparation';
 
 /** How an execution ended. */
 export interface End {
@@ -36,7 +39,7 @@ export const followRun = async (
   const client = statesIn(session, region);
   let last = 0;
   for (;;) {
-    const events = await patiently(session, region, () => eventsAfter(client, { executionArn, last }));
+    const events = await withRetries(session, region, () => eventsAfter(client, { executionArn, last }));
     for (const event of events) {
       const step = stepOf(event);
       if (step) onStep(step);
@@ -52,7 +55,7 @@ export const followRun = async (
  * Repeats a read that failed, because the run goes on in the meantime. Throws `OutcomeUnknown` if a repetition cannot
  * help, such as with expired credentials.
  */
-const patiently = async (
+const withRetries = async (
   session: Session,
   region: string,
   read: () => Promise<readonly HistoryEvent[]>,
@@ -62,9 +65,9 @@ const patiently = async (
     try {
       return await read();
     } catch (error) {
-      const said = saidBy(error);
-      if (concernsAllCalls(said) || (failureKindOf(error) === 'refused' && !isThrottled(error)))
-        throw new OutcomeUnknown(`the run goes on, and cannot be followed: ${explain(said, place)}`, { cause: error });
+      const text = errorText(error);
+      if (concernsAllCalls(text) || (failureKindOf(error) === 'refused' && !isThrottled(error)))
+        throw new OutcomeUnknown(`the run goes on, and cannot be followed: ${explain(text, place)}`, { cause: error });
       if (failures === 0) terminal.say(`${place.region} does not answer now. The run goes on there; trying again.`);
       await pause(session, usualPollMs);
     }

@@ -72,7 +72,7 @@ export const restoreWorkflow: Workflow = {
   },
 };
 
-/** The same for the dry run before a real one. People read its findings, and may go on: ElastiCache has the last word. */
+/** The same for the dry run before a real one. People read its findings, and may go on: a finding may be wrong. */
 export const despiteFindings: Workflow = {
   ...restoreWorkflow,
   resultOf: (run) => {

@@ -1,5 +1,6 @@
 import type { Page } from '../../functions/paging/pages/page.ts';
 import { errorMessage } from '../../functions/shared/errors.ts';
+import { interruptible } from '../interruptible.ts';
 import { gdf } from '../programs.ts';
 import type { Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
@@ -49,18 +50,16 @@ export const runWorkflow = async (
     const detail = workflow.detailOf(step, session.flags);
     return detail && reaching(detail, session);
   });
-  const leave = (): void => {
-    const what = request.dryRun === true ? 'The dry run, which changes nothing,' : 'The run';
-    terminal.say('', `${what} continues without gdf. To see how it ends: ${gdf} history${session.flags}`);
-    process.exit(130);
-  };
-  process.once('SIGINT', leave);
+  const what = request.dryRun === true ? 'The dry run, which changes nothing,' : 'The run';
   let state: unknown;
-  const end = await followRun(session, { executionArn: arn }, (step) => {
-    if (step.kind === 'entered') state = step.payload;
-    printStep(step);
-  });
-  process.off('SIGINT', leave);
+  const end = await interruptible(
+    `${what} continues without gdf. To see how it ends: ${gdf} history${session.flags}`,
+    () =>
+      followRun(session, { executionArn: arn }, (step) => {
+        if (step.kind === 'entered') state = step.payload;
+        printStep(step);
+      }),
+  );
   refuseWrongRequest(end);
   const run = { arn, end, state };
   const page = await workflow.pageOf(session, run);

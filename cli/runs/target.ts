@@ -1,6 +1,7 @@
 import { topologyAskedOnce } from '../../functions/aws/topology.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { preferredTarget } from '../../functions/health/candidate.ts';
+import { byRegion } from '../../functions/state/io/by-region.ts';
 import type { Named } from '../datastores.ts';
 import { explain } from '../failure.ts';
 import { known } from '../nearest.ts';
@@ -17,14 +18,10 @@ export const targetOf = async (
 ): Promise<Region> => {
   const members = Object.keys(datastore.replicationGroups);
   if (region !== undefined) return known(`Region of ${name}`, region, members);
-  const groups = new Map(
-    await Promise.all(
-      members.map(async (member) => {
-        const read = topologyAskedOnce(session.world(member)).readGroup(member, datastore.globalReplicationGroupId);
-        return [member, await session.inTime(member, read)] as const;
-      }),
-    ),
-  );
+  const groups = await byRegion(members, (member) => {
+    const read = topologyAskedOnce(session.world(member)).readGroup(member, datastore.globalReplicationGroupId);
+    return session.inTime(member, read);
+  });
   const target = reachableTarget({ groups, datastore });
   const preferred = preferredTarget({ groups, datastore });
   if (target !== preferred)

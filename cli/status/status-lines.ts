@@ -6,6 +6,7 @@ import { mayAct } from '../../functions/state/automation-switch.ts';
 import { isGarbled } from '../../functions/state/published-parameter.ts';
 import { onOtherConfiguration } from '../deployed.ts';
 import { switchText } from '../operator/switch-text.ts';
+import { availabilityStyles, table } from '../table.ts';
 import { flagText } from '../takeover/flag-status.ts';
 import { columns, type Line, type Piece } from '../text.ts';
 import { timeText } from '../time-text.ts';
@@ -17,21 +18,19 @@ import { type Hints, nothingToDo, todoOf } from './todo.ts';
 
 type Row = readonly Piece[];
 
-const styleOf = { served: 'good', unserved: 'bad', unknown: 'warn' } as const;
-
 /** The state of a datastore for people: who can write, what to do, and one line for each Region. Pure. */
 export const statusLines = (status: Status, hints: Hints): readonly Line[] => {
   const { state, line } = clientsOf(status);
   const todo = todoOf(status, hints);
   return [
-    [{ text: status.name, style: 'strong' }, '  ', { text: line, style: styleOf[state] }],
+    [{ text: status.name, style: 'strong' }, '  ', { text: line, style: availabilityStyles[state] }],
     indented({ text: todo, style: todo === nothingToDo ? undefined : 'strong' }),
     ...[...onPrimaries(status), ...onDeployment(status)].map((text) => indented(warning(text))),
     '',
-    ...columns([
-      ['REGION', 'ROLE', 'LAG', 'PARAMETER POINTS TO', 'AUTOMATION'].map((text) => ({ text, style: 'dim' as const })),
-      ...status.regions.map((reading) => regionRow(reading, status)),
-    ]).map(indented),
+    ...table(
+      ['REGION', 'ROLE', 'LAG', 'PARAMETER POINTS TO', 'AUTOMATION'],
+      status.regions.map((reading) => regionRow(reading, status)),
+    ).map(indented),
     '',
     ...columns([
       ...recordRow(status),

@@ -17,7 +17,7 @@ export const toItem = (value: object): Record<string, AttributeValue> =>
   );
 
 /** The JSON value of an attribute. Throws for types that `toAttribute` never writes. */
-export const fromAttribute = (attribute: AttributeValue | undefined): unknown => {
+const fromAttribute = (attribute: AttributeValue | undefined): unknown => {
   // A member called `__proto__` arrives without its value.
   if (attribute === undefined) throw new Error('the journal holds an attribute that we never write');
   if (attribute.NULL !== undefined) return null;

@@ -93,6 +93,6 @@ const unstyled = (text: string): string =>
 /** SNS takes at most 100 characters of printable ASCII. */
 const subjectLine = (subject: string): string => subject.replace(/[^\x21-\x7e]+/g, ' ').slice(0, 100);
 
-/** At most `most` code units. A text that was cut says so, and has no half of a surrogate pair. */
-const cut = (text: string, most: number): string =>
-  text.length <= most ? text : `${text.slice(0, most - '… (cut)'.length).replace(/\p{Cs}$/u, '')}… (cut)`;
+/** At most `max` code units. A text that was cut says so, and has no half of a surrogate pair. */
+const cut = (text: string, max: number): string =>
+  text.length <= max ? text : `${text.slice(0, max - '… (cut)'.length).replace(/\p{Cs}$/u, '')}… (cut)`;

@@ -27,8 +27,12 @@ export const prerequisites: Adapter<Prerequisites> = (runtime) => {
     // https://docs.aws.amazon.com/AWSEC2/latest/APIReference/API_DescribeSecurityGroups.html
     isSecurityGroupIn: async (id, vpc) => {
       const body = new URLSearchParams({
-        ...{ Action: 'DescribeSecurityGroups', Version: '2016-11-15' },
-        ...{ 'Filter.1.Name': 'group-id', 'Filter.1.Value.1': id, 'Filter.2.Name': 'vpc-id', 'Filter.2.Value.1': vpc },
+        Action: 'DescribeSecurityGroups',
+        Version: '2016-11-15',
+        'Filter.1.Name': 'group-id',
+        'Filter.1.Value.1': id,
+        'Filter.2.Name': 'vpc-id',
+        'Filter.2.Value.1': vpc,
       }).toString();
       const headers = { 'content-type': 'application/x-www-form-urlencoded' };
       return (await signedCall(client, { service: 'ec2', headers, body })).includes(`<groupId>${id}</groupId>`);

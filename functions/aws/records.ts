@@ -8,6 +8,7 @@ import {
 import { RecordBusy, RecordConflict } from '../contract/errors.ts';
 import type { Adapter } from '../middleware/runtime.ts';
 import type { RecordSet, Records } from '../ports.ts';
+import { isThrottled } from '../shared/call-result.ts';
 import { messageOf } from '../shared/errors.ts';
 import { normalizeHost } from '../shared/host.ts';
 import { clientsOf } from './clients.ts';
@@ -39,7 +40,7 @@ export const records: Adapter<Records> = (runtime) => {
       try {
         return await call();
       } catch (error) {
-        if (!isBusy(error)) throw error;
+        if (!isThrottled(error)) throw error;
         if (runtime.clock.now().getTime() >= end) throw new RecordBusy(messageOf(error), { cause: error });
       }
       await runtime.clock.sleep(maxPauseMs * Math.random());
@@ -87,13 +88,6 @@ const refusalOf = (error: unknown): string | undefined => {
   const reasons = [Object(Object(error).Messages).Message ?? messageOf(error)].flat();
   return `[${reasons.join(', ')}]`;
 };
-
-/**
- * Whether the call was throttled, or the zone's previous batch is still being applied. Nothing was changed, and a later
- * attempt may succeed.
- */
-const isBusy = (error: unknown): boolean =>
-  ['PriorRequestNotComplete', 'Throttling', 'ThrottlingException'].some((name) => isNamed(error, name));
 
 const recordSet = (set: ResourceRecordSet): RecordSet => ({
   name: normalizeHost(given(set.Name, 'a name')),

@@ -93,3 +93,6 @@ export const ReplicationGroupId = z.string().regex(/^[a-z][a-z0-9-]{0,39}$/);
  * https://docs.aws.amazon.com/lambda/latest/dg/configuration-memory.html
  */
 export const wholeCore = 1769;
+
+/** The default of `functionMemory`, in MB. TLS costs a handshake for each shard, and memory buys the CPU for it. */
+export const defaultMemory = ({ tls }: Pick<Access, 'tls'>): number => (tls ? 1024 : 256);

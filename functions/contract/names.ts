@@ -104,7 +104,7 @@ export const channels = ['plain', 'pager', 'chat'] as const;
 export type Channel = (typeof channels)[number];
 
 export const plainMembers = ['primary', 'reader', 'configuration', 'port'] as const;
-export type PlainMember = (typeof plainMembers)[number];
+type PlainMember = (typeof plainMembers)[number];
 
 /** The metrics of this project. Their only dimension is `Datastore`, unless noted otherwise. */
 export const metrics = {

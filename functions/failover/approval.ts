@@ -104,7 +104,7 @@ interface Occasion {
 export const coveredBy = (answer: Approval, { run, request, doing, now }: Occasion): ApprovalRequest => {
   const who = needsSecondPerson(run, doing.action)
     ? notTwoPeople(run.requestedBy, answer.approvedBy)
-    : nobodyIn(answer);
+    : whyUnnamed(answer);
   if (who) throw new InvalidRequest(`approval: ${who}`);
   if (request?.owner !== run.execution.id || request.declinedAt)
     throw new PlanChanged('no request for approval of this run is open any more');
@@ -113,7 +113,7 @@ export const coveredBy = (answer: Approval, { run, request, doing, now }: Occasi
   if (wrong) throw new InvalidRequest(`approval: ${wrong}; repeat the JSON in the page as it is, with your name`);
   if (now.getTime() > Date.parse(request.expiresAt))
     throw new PlanChanged(`the approval expired at ${timeOf(request.expiresAt)}`);
-  const moved = movedOn(request.asked, doing);
+  const moved = whyOutdated(request.asked, doing);
   if (moved) throw new PlanChanged(moved);
   return request;
 };
@@ -122,7 +122,7 @@ export const coveredBy = (answer: Approval, { run, request, doing, now }: Occasi
  * A promotion may be approved with the placeholder instead of a name, because clients are waiting. A separation cannot
  * be undone, so its approval needs a person's name.
  */
-const nobodyIn = ({ action, approvedBy }: Approval): string | undefined => {
+const whyUnnamed = ({ action, approvedBy }: Approval): string | undefined => {
   if (action === 'promote' && approvedBy === unnamed) return undefined;
   const person = principalOf(approvedBy);
   return 'problem' in person ? `approvedBy: ${person.problem}` : undefined;
@@ -141,7 +141,7 @@ const difference = (answer: Asked, asked: Asked): string | undefined => {
 const sameGuards = (a: Pick<Asked, 'waives'>, b: Pick<Asked, 'waives'>): boolean =>
   guards.every((guard) => a.waives.includes(guard) === b.waives.includes(guard));
 
-const movedOn = (asked: Asked, doing: Asked): string | undefined => {
+const whyOutdated = (asked: Asked, doing: Asked): string | undefined => {
   if (asked.action !== doing.action || asked.target !== doing.target || asked.datastore !== doing.datastore)
     return `people approved to ${asked.action} ${asked.target}, not to ${doing.action} ${doing.target}`;
   if (asked.epoch !== doing.epoch)

@@ -8,7 +8,7 @@ import { nextEpoch } from '../state/epoch.ts';
 import { highestReadEpoch } from '../state/journal-behind.ts';
 import type { Observation } from '../state/observation.ts';
 import { canonical, isEncrypted, publishedOf, rivals } from '../state/published-parameter.ts';
-import { primaryIn } from './promotion-status.ts';
+import { primaryIn } from '../state/roles.ts';
 
 /** The DNS record in Route 53: where it points, and what would prevent a failover from changing it. */
 export type PlannedDns = CallResult<{ readonly target: string | undefined; readonly obstacle: string | undefined }>;

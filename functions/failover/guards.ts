@@ -19,7 +19,7 @@ const automationOff: Check = (evidence) => {
 };
 
 /** A guard that objects whenever a row of the situation table applies, for every policy and every trigger. */
-const whileSo =
+const inSituation =
   (name: 'separated' | 'moving' | 'contested'): Check =>
   (evidence) =>
     situations[name].why({ evidence });
@@ -134,7 +134,7 @@ const obstacle =
 type Consequence = 'hold' | 'ask' | 'ask where the policy asks people';
 
 /** The triggers of the runs to which a guard applies. */
-const bound = {
+const triggerSets = {
   everybody: ['automatic', 'manual', 'planned'],
   failovers: ['automatic', 'manual'],
   automatic: ['automatic'],
@@ -144,13 +144,13 @@ const bound = {
 
 /** Whether a guard applies to runs with that trigger. */
 export const appliesTo = (guard: Guard, trigger: Trigger): boolean => {
-  const triggers: readonly Trigger[] = bound[guardTable[guard].appliesTo];
+  const triggers: readonly Trigger[] = triggerSets[guardTable[guard].appliesTo];
   return triggers.includes(trigger);
 };
 
 interface GuardRow {
   readonly check: Check;
-  readonly appliesTo: keyof typeof bound;
+  readonly appliesTo: keyof typeof triggerSets;
   readonly otherwise: Consequence;
   /**
    * While this is true, a run waits, because the reason is expected to disappear by itself. Every such wait is limited.
@@ -195,8 +195,8 @@ const isPreferredsTurn: GuardRow['waitWhile'] = ({ preferred, preferredUnable, b
 /** All guards. docs/runbook.md has a section with the same name for each. */
 export const guardTable: Readonly<Record<Guard, GuardRow>> = {
   AutomationOff: { check: automationOff, appliesTo: 'switched', otherwise: 'hold' },
-  Separated: { check: whileSo('separated'), appliesTo: 'everybody', otherwise: 'hold' },
-  RolesUnclear: { check: whileSo('contested'), appliesTo: 'everybody', otherwise: 'hold' },
+  Separated: { check: inSituation('separated'), appliesTo: 'everybody', otherwise: 'hold' },
+  RolesUnclear: { check: inSituation('contested'), appliesTo: 'everybody', otherwise: 'hold' },
   UnexpectedPrimary: { check: unexpectedPrimary, appliesTo: 'everybody', otherwise: 'hold' },
   JournalBehind: { check: journalBehind, appliesTo: 'everybody', otherwise: 'hold' },
   TargetUnfit: { check: targetUnfit, appliesTo: 'everybody', otherwise: 'hold', waitWhile: mayBeConfirmed },
@@ -222,7 +222,7 @@ export const guardTable: Readonly<Record<Guard, GuardRow>> = {
     waitWhile: mayGetSecond,
   },
   ChangeInProgress: {
-    check: whileSo('moving'),
+    check: inSituation('moving'),
     appliesTo: 'everybody',
     otherwise: 'ask',
     waitWhile: isWithinGrace,

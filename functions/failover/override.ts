@@ -1,4 +1,5 @@
 import type { Decision, Evidence } from '../contract/evidence.ts';
+import { unnamed } from '../state/principal.ts';
 import { appliesTo, dataLosingGuards } from './guards.ts';
 
 /**
@@ -22,7 +23,7 @@ export const overrideOf = ({
     ...(binding.length > 0 && { override: binding }),
     ...(primary && primary !== evidence.here && here !== 'PRIMARY' && { expectedPrimary: primary }),
     reason: 'YOUR REASON',
-    ...(dataLosingGuards.some((guard) => binding.includes(guard)) && { requestedBy: 'YOUR NAME' }),
+    ...(dataLosingGuards.some((guard) => binding.includes(guard)) && { requestedBy: unnamed }),
   };
 };
 

@@ -10,7 +10,6 @@ import {
   SeparationTimedOut,
 } from '../contract/errors.ts';
 import { type Intent, isPromotion } from '../contract/journal.ts';
-import type { Region } from '../contract/region.ts';
 import type { RunState } from '../contract/run-state.ts';
 import type { TouchAnswer } from '../contract/touch.ts';
 import type { CallResult, GroupView, MemberView } from '../ports.ts';
@@ -18,7 +17,7 @@ import { valueIfAnswered } from '../shared/call-result.ts';
 import { describeCaught, errorMessage, isRefusal } from '../shared/errors.ts';
 import { timeOf } from '../shared/time.ts';
 import { localShards } from '../state/own-region.ts';
-import { isStandalone, onlyPrimary } from '../state/roles.ts';
+import { isStandalone, onlyPrimary, primaryIn } from '../state/roles.ts';
 
 /** The progress of a promotion or a separation. */
 type Progress =
@@ -141,12 +140,6 @@ const separationOver = ({ state, intent, progress, group, now, limitMs }: Waitin
 /** Whether the old primary is still the primary and no change is in progress. False if the group cannot be read. */
 const isQuiet = (group: CallResult<GroupView>, { from }: Intent): boolean =>
   valueIfAnswered(group)?.status === 'available' && primaryIn(group) === from;
-
-/** The only PRIMARY of a group. Undefined if it has none or two, or cannot be read. */
-export const primaryIn = (group: CallResult<GroupView> | undefined): Region | undefined => {
-  const view = valueIfAnswered(group);
-  return view && onlyPrimary(view);
-};
 
 const noEffect = (calledAt: string): string =>
   `the call at ${timeOf(calledAt)} shows no effect: the Global Datastore has not changed`;

@@ -38,7 +38,7 @@ const evidenceLimitMs = 20_000;
  * Returns `now`, the time of a call that is based on `evidence`. Throws `PlanChanged` if the evidence is too old by
  * then.
  */
-export const freshNow = ({ readFrom }: Pick<Evidence, 'readFrom'>, now: Date): Date => {
+export const nowIfFresh = ({ readFrom }: Pick<Evidence, 'readFrom'>, now: Date): Date => {
   const age = now.getTime() - readFrom;
   if (age > evidenceLimitMs)
     throw new PlanChanged(`the evidence is ${inSeconds(age)} old, and the limit is ${inSeconds(evidenceLimitMs)}`);

@@ -52,7 +52,7 @@ export const checkPromotion =
     const subject = { here: settings.region, name: run.datastore, datastore };
     const observed = await (intent.kind === 'switchover'
       ? untilMoved(ports, {
-          look: () => observePromotion(ports, { subject, intent }),
+          observe: () => observePromotion(ports, { subject, intent }),
           touch: ({ member }) => touchCaches(ports, { ...subject, member: valueIfAnswered(member) }),
         })
       : observePromotion(ports, { subject, intent }));
@@ -63,9 +63,9 @@ export const checkPromotion =
     const failure = progress.state === 'done' ? undefined : whyOver({ state, intent, progress, group, now, limitMs });
     const fence = await maintainFence(ports, {
       state,
-      look: observed,
+      observed,
       subject,
-      stage: failure ? 'in vain' : progress.state === 'done' ? 'moved' : 'moving',
+      stage: failure ? 'failed' : progress.state === 'done' ? 'moved' : 'moving',
     });
 
     if (progress.state === 'done') {

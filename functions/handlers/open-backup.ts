@@ -56,7 +56,11 @@ export const openBackup =
     // Half the interval, so that at most one scheduled run waits while another one has the cluster.
     const skipAt = new Date(now.getTime() + intervalMs(cache.every) / 2).toISOString();
     return {
-      ...{ cache: name, name: backupName(name, at), accept, execution, openedAt: now.toISOString() },
+      cache: name,
+      name: backupName(name, at),
+      accept,
+      execution,
+      openedAt: now.toISOString(),
       ...(scheduledAt !== undefined && !accept && { skipAt }),
       ...(await readSource(ports, settings, { here, name, cache })),
     };

@@ -13,7 +13,7 @@ import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { isQuestionMoot } from '../paging/outage-log.ts';
 import type { Ports } from '../ports.ts';
-import { type ClaimStep, claimStep, newClaim, ownerOf } from '../state/claim.ts';
+import { type ClaimStep, claimStep, isReconcile, newClaim, ownerOf } from '../state/claim.ts';
 import { ownerState } from '../state/io/claim-owner.ts';
 import { datastoreOf } from '../state/observation.ts';
 import { principalOf } from '../state/principal.ts';
@@ -118,7 +118,7 @@ const claimDatastore = async (
 
 /** `Reconcile` holds its claim only for seconds, so a run waits for the claim and is not turned away. */
 const awaitReconcile = (claim: Claim | undefined, datastore: string): void => {
-  if (claim?.owner.startsWith('reconcile/')) throw new ReconcileAtWork(`${claim.owner} holds ${datastore}`);
+  if (claim && isReconcile(claim.owner)) throw new ReconcileAtWork(`${claim.owner} holds ${datastore}`);
 };
 
 export const openIncidentStep = step(OpenInput, { clock, executions, journal }, openIncident);

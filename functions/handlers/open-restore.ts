@@ -106,8 +106,8 @@ const readClients = async (ports: Used, subject: { here: string; name: string; c
 };
 
 /**
- * Adds what a dry run finds in the resources that the restore needs. A real run does not look: a wrong finding must not
- * stop it, and ElastiCache has the last word.
+ * Adds what a dry run finds in the resources that the restore needs. A real run does not check them: a wrong finding
+ * must not stop it, and ElastiCache refuses what it cannot do.
  */
 const withFindings = async (
   ports: Used,

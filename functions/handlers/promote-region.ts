@@ -22,7 +22,7 @@ import { maxMissingMs, missingMs } from '../health/replication.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { pageOnce } from '../paging/io/notify.ts';
+import { notifyAll, pageOnce } from '../paging/io/notify.ts';
 import { beganPage } from '../paging/pages/outage.ts';
 import type { Ports } from '../ports.ts';
 import { stopIfRedriven } from '../state/claim.ts';
@@ -81,9 +81,9 @@ const pageBegan = async (ports: Used, facts: Omit<Parameters<typeof beganPage>[0
   const { datastore, evidence } = facts;
   const since = evidence.badSince ?? evidence.readAt;
   const page = (outage = new Date(since).toISOString()) => beganPage({ ...facts, outage });
-  await pageOnce(ports, { datastore, topic: 'began', isAnswer: false, since, page }).catch((error: unknown) =>
-    ports.log.warn('could not notify', { way: 'people', reason: String(error) }),
-  );
+  await notifyAll(ports.log, {
+    people: () => pageOnce(ports, { datastore, topic: 'began', isAnswer: false, since, page }),
+  });
 };
 
 interface Recheck {

@@ -10,11 +10,11 @@ import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
 import { nudge, regionsToNudge } from '../publication/io/nudge.ts';
-import { ownParameter } from '../publication/io/own-parameter.ts';
+import { buildOwnParameter } from '../publication/io/own-parameter.ts';
 import { publishParameter } from '../publication/io/parameter.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { stopIfRedriven } from '../state/claim.ts';
-import { heldIntent, stopIfSwitchedOff } from '../state/io/preconditions.ts';
+import { readHeldIntent, stopIfSwitchedOff } from '../state/io/preconditions.ts';
 import { readPublishedIn } from '../state/io/read-published.ts';
 import { datastoreOf } from '../state/observation.ts';
 
@@ -30,12 +30,12 @@ export const publishParameters =
     stopIfRedriven({ run, redrive });
     const datastore = datastoreOf(config, run.datastore);
     const [intent, own] = await Promise.all([
-      heldIntent(ports, run),
+      readHeldIntent(ports, run),
       readPublishedIn(ports, { region: here, name: run.datastore }),
       stopIfSwitchedOff(ports, { here, run, datastore }),
     ]);
     const previous = valueIfAnswered(own);
-    const parameter = await ownParameter(ports, { here, name: run.datastore, datastore, intent, previous });
+    const parameter = await buildOwnParameter(ports, { here, name: run.datastore, datastore, intent, previous });
     const version = await publishParameter(ports, { here, datastore, parameter });
     await ports.journal.noteProgress(run.datastore, intent.epoch, { publishedAt: ports.clock.now().toISOString() });
     return {

@@ -8,11 +8,10 @@ import { topology } from '../aws/topology.ts';
 import { groupIdIn } from '../contract/config-regions.ts';
 import { ClaimLost, PlanChanged, SwitchedOff } from '../contract/errors.ts';
 import type { Separation } from '../contract/execution.ts';
-import type { Incident, Intent } from '../contract/journal.ts';
 import { StepInput } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
 import { coveredBy, parseApproval, separationProposed } from '../failover/approval.ts';
-import { freshNow } from '../failover/recheck.ts';
+import { nowIfFresh } from '../failover/recheck.ts';
 import { separationDoubt } from '../failover/separation.ts';
 import { assess } from '../health/assess.ts';
 import { type EvidencePorts, observeDatastore } from '../health/io/gather.ts';
@@ -20,9 +19,10 @@ import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
-import { isRefusal } from '../shared/errors.ts';
+import { wasWithoutEffect } from '../shared/errors.ts';
 import { describeSwitch, inForceOf, mayAct } from '../state/automation-switch.ts';
 import { stopIfRedriven } from '../state/claim.ts';
+import { heldIntent } from '../state/io/preconditions.ts';
 import { datastoreOf } from '../state/observation.ts';
 
 type Used = EvidencePorts & Pick<Ports, 'separation'>;
@@ -53,7 +53,7 @@ export const separateRegion =
       witnessRegion: settings.config.witness,
       purpose: 'publication',
     });
-    const intent = heldIntent(observation.incident, run.execution.id);
+    const intent = heldIntent(observation.incident, run);
     if (intent.separateCalledAt)
       return { epoch: intent.epoch, calledAt: intent.separateCalledAt, approvedBy: approval.approvedBy };
 
@@ -63,7 +63,7 @@ export const separateRegion =
     const doubt = separationDoubt(observation, evidence, { intent, failure: state.check?.failure });
     if (doubt !== undefined) throw new PlanChanged(`approved, but ${doubt}`);
     const doing = separationProposed(run.datastore, { epoch: intent.epoch, evidence });
-    const now = freshNow(evidence, ports.clock.now());
+    const now = nowIfFresh(evidence, ports.clock.now());
     const request = coveredBy(approval, { run, request: observation.incident.approval, doing, now });
 
     const calledAt = now.toISOString();
@@ -73,7 +73,7 @@ export const separateRegion =
       throw new ClaimLost(`the separation of ${region} may only be called by the run that holds the claim`);
     try {
       // Noting the call may have taken so long that the evidence is too old.
-      freshNow(evidence, ports.clock.now());
+      nowIfFresh(evidence, ports.clock.now());
       await ports.separation.separate({
         globalReplicationGroupId: datastore.globalReplicationGroupId,
         replicationGroupId: groupIdIn(datastore, region),
@@ -81,22 +81,12 @@ export const separateRegion =
     } catch (error) {
       const separateRefusedAt = ports.clock.now().toISOString();
       // If this note fails too, the error of the call says more.
-      if (hadNoEffect(error))
+      if (wasWithoutEffect(error))
         await ports.journal.noteProgress(run.datastore, intent.epoch, { separateRefusedAt }).catch(() => undefined);
       throw error;
     }
     return { epoch: intent.epoch, calledAt, approvedBy: approval.approvedBy };
   };
-
-/** Whether the call was certainly refused or never sent. Otherwise the cluster may still leave its Global Datastore. */
-const hadNoEffect = (error: unknown): boolean =>
-  error instanceof PlanChanged || (error instanceof Error && isRefusal({ Error: error.name }));
-
-/** This run's own promotion, which led to no writes. Throws `ClaimLost` if the run no longer holds the datastore. */
-const heldIntent = ({ intent, claim }: Incident, owner: string): Intent => {
-  if (intent?.owner === owner && claim?.owner === owner) return intent;
-  throw new ClaimLost(`${claim?.owner ?? 'nobody'} holds the datastore now`);
-};
 
 export const separateRegionStep = step(
   StepInput,

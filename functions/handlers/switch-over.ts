@@ -20,7 +20,7 @@ import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
 import { stopIfRedriven } from '../state/claim.ts';
-import { ownerSeen } from '../state/io/claim-owner.ts';
+import { ownerStateOrUnknown } from '../state/io/claim-owner.ts';
 import { datastoreOf } from '../state/observation.ts';
 import { raiseFence } from '../switchover/io/fence.ts';
 import { behindFence } from '../switchover/io/hold-fence.ts';
@@ -52,7 +52,7 @@ export const switchOver =
 
     // A run that people stopped must not move anything, but this function continues after the stop.
     const stopIfStopped = async (): Promise<void> => {
-      const state = await ownerSeen(ports, observation.incident.claim);
+      const state = await ownerStateOrUnknown(ports, observation.incident.claim);
       if (state !== 'alive')
         throw new PlanChanged(
           state === 'unknown' ? 'Step Functions does not tell whether this run was stopped' : 'this run was stopped',

@@ -12,9 +12,9 @@ import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
 import { changeDnsRecord } from '../publication/io/dns-record.ts';
 import { raiseFlagInstead } from '../publication/io/flag.ts';
-import { ownParameter } from '../publication/io/own-parameter.ts';
+import { buildOwnParameter } from '../publication/io/own-parameter.ts';
 import { stopIfRedriven } from '../state/claim.ts';
-import { heldIntent, stopIfSwitchedOff } from '../state/io/preconditions.ts';
+import { readHeldIntent, stopIfSwitchedOff } from '../state/io/preconditions.ts';
 import { datastoreOf } from '../state/observation.ts';
 
 type Used = Pick<Ports, 'clock' | 'flags' | 'journal' | 'parameters' | 'records' | 'topology'>;
@@ -32,11 +32,17 @@ export const updateDns =
     if (datastore.dns === 'none') return { outcome: 'not-configured' };
     const mayChange = () => stopIfSwitchedOff(ports, { here, run, datastore });
     const [intent, memory] = await Promise.all([
-      heldIntent(ports, run),
+      readHeldIntent(ports, run),
       ports.journal.readReconcile(run.datastore),
       mayChange(),
     ]);
-    const parameter = await ownParameter(ports, { here, name: run.datastore, datastore, intent, previous: undefined });
+    const parameter = await buildOwnParameter(ports, {
+      here,
+      name: run.datastore,
+      datastore,
+      intent,
+      previous: undefined,
+    });
     const known = [...intent.replaces, ...(memory?.knownHosts ?? [])];
     return changeDnsRecord(ports, { datastore, parameter, known }).catch(async (error: unknown) => {
       throw await raiseFlagInstead(ports, { here, name: run.datastore, datastore, error, parameter, mayChange });

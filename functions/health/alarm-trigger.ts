@@ -51,7 +51,7 @@ export const triggerOf = (event: unknown, { config, region }: { config: Config; 
 };
 
 /** Whether the condition of the composite alarm "primary down" holds, according to its child alarms and their data. */
-export type Predicate = { readonly holds: boolean; readonly detail: string };
+type Predicate = { readonly holds: boolean; readonly detail: string };
 
 /**
  * `ALARM(data-arriving) AND NOT OK(primary-reachable)`, evaluated from the states of the child alarms and from their

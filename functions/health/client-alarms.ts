@@ -111,9 +111,9 @@ const lastFine = (alarm: AlarmView, { since, verdict }: Window): number | undefi
   const points = pointsSince(alarm.recent, since);
   const periods = recoveredPeriods(alarm, verdict);
   const isFine = (point: AlarmPoint | undefined): boolean => point?.breaches === false;
-  const isInRow = (_: unknown, index: number): boolean =>
+  const isInStreak = (_: unknown, index: number): boolean =>
     points.slice(Math.max(0, index + 1 - periods), index + 1).every(isFine);
-  return points[points.findLastIndex(isInRow)]?.at.getTime();
+  return points[points.findLastIndex(isInStreak)]?.at.getTime();
 };
 
 /** During an outage there may be minutes in which nobody writes, for example at night. */

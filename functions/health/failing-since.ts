@@ -24,7 +24,7 @@ const liveProbe = ({ datastore, probe, readAt }: Facts) =>
  * Whether the primary took writes from here until everything stopped. If data went on arriving after the last of these
  * writes, then only this network's path to the primary was lost, or removed, and that is no sign of an outage.
  */
-export const wasOpen = ({ primaryReachedAt, stoppedSince, lookedAt }: ProbeMemory, intervalMs: number): boolean =>
+export const wasPathOpen = ({ primaryReachedAt, stoppedSince, lookedAt }: ProbeMemory, intervalMs: number): boolean =>
   primaryReachedAt !== undefined && isSameStreak((stoppedSince ?? lookedAt) - primaryReachedAt, intervalMs);
 
 /**
@@ -50,7 +50,7 @@ export const badSinceOf = (
   // The primary was reached before, and cannot be reached now. That makes this check bad, even if `Probe` has had no
   // bad check yet.
   const intervalMs = probeIntervalMs(observation.datastore);
-  const isCutOff = wasOpen(probe, intervalMs) && shards.length > 0 && seen?.remote?.reach === 'unreachable';
+  const isCutOff = wasPathOpen(probe, intervalMs) && shards.length > 0 && seen?.remote?.reach === 'unreachable';
   return earliest(probe.badSince, own) ?? (isCutOff ? observation.readFrom : undefined);
 };
 

@@ -19,9 +19,12 @@ export const lostRunMs = (intervalMs: number): number => minuteMs + maxMissed * 
 export const memoryOf = (probe: ProbeMemory | undefined, { shard }: ShardReading): ShardMemory | undefined =>
   probe?.shards.find((memory) => memory.shard === shard);
 
-/** When `Probe` last saw a heartbeat or an offset move on any shard. 0 if it never did. */
-export const lastMovedAt = ({ shards }: ProbeMemory): number =>
-  Math.max(0, ...shards.flatMap(({ heartbeatMovedAt = 0, offsetMovedAt = 0 }) => [heartbeatMovedAt, offsetMovedAt]));
+/** When `Probe` last saw the heartbeat or the offset of a shard move. 0 if it never did. */
+export const shardMovedAt = ({ heartbeatMovedAt = 0, offsetMovedAt = 0 }: ShardMemory): number =>
+  Math.max(heartbeatMovedAt, offsetMovedAt);
+
+/** The same for the shard that moved last. */
+export const lastMovedAt = ({ shards }: ProbeMemory): number => Math.max(0, ...shards.map(shardMovedAt));
 
 /**
  * The age of a heartbeat when it arrived, in milliseconds. Only the check that first sees the new heartbeat measures

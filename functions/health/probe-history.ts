@@ -2,7 +2,7 @@ import type { ProbeMemory, ShardMemory } from '../contract/journal.ts';
 import type { ShardReading, TouchAnswer } from '../contract/touch.ts';
 import type { CallResult } from '../ports.ts';
 import { isFull } from '../shared/redis-errors.ts';
-import { isSameStreak, wasOpen } from './failing-since.ts';
+import { isSameStreak, wasPathOpen } from './failing-since.ts';
 import { cameSince, hasMoved, heartbeatDelay, memoryOf, rememberNode } from './heartbeat.ts';
 
 /**
@@ -33,10 +33,10 @@ export const rememberCheck = (
   const wasDelegated = answer?.remote?.wrote ? answer.remote.delegatedTo !== undefined : before?.wasDelegated;
   const verdict = role === 'SECONDARY' ? verdictOf(before, check) : role === 'PRIMARY' ? 'good' : 'unknown';
   const isUnbroken = before !== undefined && isSameStreak(at - before.lookedAt, intervalMs);
-  const row = isUnbroken ? before.badSince : undefined;
-  const isCutOff = answer?.remote?.reach === 'unreachable' && before !== undefined && wasOpen(before, intervalMs);
+  const streakSince = isUnbroken ? before.badSince : undefined;
+  const isCutOff = answer?.remote?.reach === 'unreachable' && before !== undefined && wasPathOpen(before, intervalMs);
   const begins = verdict === 'bad' || (verdict === 'unknown' && role === 'SECONDARY' && isCutOff);
-  const badSince = verdict === 'good' ? undefined : (row ?? (begins ? at : undefined));
+  const badSince = verdict === 'good' ? undefined : (streakSince ?? (begins ? at : undefined));
   const isCopy = role === 'SECONDARY' && before?.role === 'SECONDARY';
   const stoppedSince = before?.stoppedSince ?? badSince;
   return {

@@ -8,7 +8,7 @@ import type { PublishedResult } from '../state/observation.ts';
 import { highestOf } from '../state/published-parameter.ts';
 import { onlyPrimary } from '../state/roles.ts';
 import type { Signs } from './availability.ts';
-import { wasOpen } from './failing-since.ts';
+import { wasPathOpen } from './failing-since.ts';
 import { lastMovedAt, lostRunMs, probeIntervalMs } from './heartbeat.ts';
 import { hasUnwritableShard, wasRefused } from './probe-history.ts';
 import { besideOwnWrites, quietWindowMs } from './replication.ts';
@@ -34,31 +34,31 @@ interface Check {
   readonly probe: ProbeMemory;
 }
 
-type Led = Context & { readonly lead: Region };
+type WithPrimary = Context & { readonly primary: Region };
 
 /** The signs in the last check of each Region's `Probe`. For `gdf status`, which cannot reach the caches. */
 export const signsOfProbes = (reports: readonly RegionReport[], context: Context): Signs => {
-  const { primaryRegion: lead, separated } =
+  const { primaryRegion: primary, separated } =
     highestOf(reports.map(({ published }) => valueIfAnswered(published))) ?? {};
-  if (lead === undefined) {
+  if (primary === undefined) {
     const isRead = reports.every(({ published }) => published.outcome === 'answered');
     const unclear = isRead ? 'nothing is published yet' : 'nothing that is published can be read';
     return { here: 'this computer', primary: 'the primary', unclear };
   }
-  const led = { ...context, lead };
-  const isDark = reports.find(({ region }) => region === lead)?.group.outcome === 'dark';
+  const known = { ...context, primary };
+  const isDark = reports.find(({ region }) => region === primary)?.group.outcome === 'dark';
   // The reader is an observer outside the Region that made the check.
   const api = isDark ? 'dark' : 'answers';
   const change = reports.flatMap((report) => takingOver(report) ?? [])[0];
-  if (change) return { ...change, primary: lead, api };
+  if (change) return { ...change, primary, api };
   const checks = reports.flatMap((report) => recentCheck(report, context) ?? []);
-  const own = checks.find(({ report }) => report.region === lead);
-  const seen = separated ? own && ofSeparated(own, led) : ofMembers(checks, led);
-  const signs: Signs = { ...(seen ?? { here: lead, unclear: withoutCheck(reports) }), primary: lead, api };
+  const own = checks.find(({ report }) => report.region === primary);
+  const seen = separated ? own && ofSeparated(own, known) : ofMembers(checks, known);
+  const signs: Signs = { ...(seen ?? { here: primary, unclear: withoutCheck(reports) }), primary, api };
   const proof = signs.write?.outcome === 'passed' ? signs.write : signs.data?.verdict === 'arriving' && signs.data;
   // A Region that served clients some seconds ago may be lost by now.
   return isDark && proof
-    ? { here: signs.here, primary: lead, unclear: `${lead} does not answer from here, though ${proof.detail}` }
+    ? { here: signs.here, primary, unclear: `${primary} does not answer from here, though ${proof.detail}` }
     : signs;
 };
 
@@ -101,48 +101,49 @@ const withoutCheck = (reports: readonly RegionReport[]): string =>
   )[0] ?? 'no health check ran lately in a Region that answers';
 
 /** What remains of the Global Datastore shows nothing about a cluster that left it. Only its own `Probe` does. */
-const ofSeparated = ({ probe }: Check, { datastore, now, lead }: Led): Seen =>
+const ofSeparated = ({ probe }: Check, { datastore, now, primary }: WithPrimary): Seen =>
   probe.role === 'PRIMARY' && isReached(probe, datastore)
-    ? { here: lead, write: { outcome: 'passed', detail: `${lead} takes writes on its own ${ago(probe, now)}` } }
+    ? { here: primary, write: { outcome: 'passed', detail: `${primary} takes writes on its own ${ago(probe, now)}` } }
     : {
-        here: lead,
-        unclear: `${lead} left its Global Datastore, and no test write passed there ${ago(probe, now)}`,
+        here: primary,
+        unclear: `${primary} left its Global Datastore, and no test write passed there ${ago(probe, now)}`,
       };
 
 /** The check that shows most: a refusal, else a write, else data that arrives, else data that stopped. */
-const ofMembers = (checks: readonly Check[], led: Led): Seen | undefined => {
+const ofMembers = (checks: readonly Check[], known: WithPrimary): Seen | undefined => {
   const seen = checks
-    .toSorted((a, b) => Number(b.report.region === led.lead) - Number(a.report.region === led.lead))
-    .flatMap((check) => ofMember(check, led) ?? []);
-  const own = checks.find(({ report }) => report.region === led.lead);
+    .toSorted((a, b) => Number(b.report.region === known.primary) - Number(a.report.region === known.primary))
+    .flatMap((check) => ofMember(check, known) ?? []);
+  const own = checks.find(({ report }) => report.region === known.primary);
   const withWrite = (outcome: string) => seen.find(({ write }) => write?.outcome === outcome);
   const withData = (verdict: string) => seen.find(({ data }) => data?.verdict === verdict);
-  const bad = withWrite('refused') ?? (own && takingNoWrites(own, led));
+  const bad = withWrite('refused') ?? (own && takingNoWrites(own, known));
   return bad ?? withWrite('passed') ?? withData('arriving') ?? withData('stopped') ?? seen[0];
 };
 
-const ofMember = ({ report, probe }: Check, { datastore, now, lead }: Led): Seen | undefined => {
+const ofMember = ({ report, probe }: Check, { datastore, now, primary }: WithPrimary): Seen | undefined => {
   const { region: here } = report;
   const group = valueIfAnswered(report.group);
   if (!group) return undefined;
-  const primary = onlyPrimary(group) ?? lead;
+  const seenPrimary = onlyPrimary(group) ?? primary;
   // An old primary that came back may still take writes, and clients are led elsewhere.
-  if (primary !== lead)
-    return { here, unclear: `${here} sees ${primary} as the primary, but the parameter points to ${lead}` };
-  const tested = valueIfAnswered(report.published)?.primaryRegion ?? lead;
-  if (tested !== lead)
-    return { here, unclear: `the parameter of ${here} points to ${tested}, but the primary is ${lead}` };
+  if (seenPrimary !== primary)
+    return { here, unclear: `${here} sees ${seenPrimary} as the primary, but the parameter points to ${primary}` };
+  const tested = valueIfAnswered(report.published)?.primaryRegion ?? primary;
+  if (tested !== primary)
+    return { here, unclear: `the parameter of ${here} points to ${tested}, but the primary is ${primary}` };
   if (probe.badSince === undefined && !hasUnwritableShard(probe) && isReached(probe, datastore))
-    return { here, write: { outcome: 'passed', detail: `${lead} takes writes ${ago(probe, now)}` } };
+    return { here, write: { outcome: 'passed', detail: `${primary} takes writes ${ago(probe, now)}` } };
   if (probe.role === 'PRIMARY') return { here, unclear: `no test write passed in ${here} ${ago(probe, now)}` };
   if (wasRefused(probe))
     return {
       here,
-      write: { outcome: 'refused', detail: `not every shard of ${lead} takes writes ${ago(probe, now)}` },
+      write: { outcome: 'refused', detail: `not every shard of ${primary} takes writes ${ago(probe, now)}` },
     };
   const arriving = arrivingBy(probe, { datastore, now });
   const dataArriving = probe.shards.some(({ isWritable }) => isWritable) ? besideOwnWrites(arriving, here) : arriving;
-  const isCutOff = probe.badSince !== undefined && !probe.wasDelegated && wasOpen(probe, probeIntervalMs(datastore));
+  const isCutOff =
+    probe.badSince !== undefined && !probe.wasDelegated && wasPathOpen(probe, probeIntervalMs(datastore));
   return {
     here,
     data: dataIn({ dataArriving, hasUnwritableShard: hasUnwritableShard(probe) }),

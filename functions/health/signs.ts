@@ -101,9 +101,9 @@ interface Seen {
  */
 const misledBy = ({ published: parameters, here }: Observation, published: Region | undefined): readonly Region[] =>
   [...parameters].flatMap(([region, result]) => {
-    const lead = valueIfAnswered(result)?.primaryRegion;
+    const named = valueIfAnswered(result)?.primaryRegion;
     const isLost = region === here && published !== undefined && (result.outcome === 'answered' || isGarbled(result));
-    return lead === published || (lead === undefined && !isLost) ? [] : [region];
+    return named === published || (named === undefined && !isLost) ? [] : [region];
   });
 
 /**
@@ -123,11 +123,11 @@ const unreadPrimary = (
 };
 
 const ofPublished = (observation: Observation, seen: Seen): Signs => {
-  const { here, lead } = observation;
+  const { here, writeToHighest } = observation;
   const { evidence, published } = seen;
   const unread = unreadPrimary(observation, seen);
   // This Region's view of the roles may be stale. A write to the published primary is newer evidence.
-  if (unread !== undefined && !lead?.wrote) {
+  if (unread !== undefined && !writeToHighest?.wrote) {
     const unclear = `ElastiCache here shows ${unread} as the primary, and its parameter is missing or cannot be read`;
     return { here, primary: unread, unclear };
   }
@@ -164,14 +164,14 @@ const ofOwnCache = (observation: Observation, { here, roles }: Evidence): Signs 
  * parameter, so it proves nothing about the clients of that primary.
  */
 const ofNewerParameter = (observation: Observation, { evidence, published }: Seen & { published: Region }): Signs => {
-  const { here, groups, lead } = observation;
+  const { here, groups, writeToHighest } = observation;
   const { roles, badSince, dataArriving } = evidence;
-  const ownLead = valueIfAnswered(observation.published.get(here))?.primaryRegion;
-  const behind = ownLead === undefined ? '' : `, though the parameter in ${here} still points to ${ownLead}`;
+  const ownPrimary = valueIfAnswered(observation.published.get(here))?.primaryRegion;
+  const behind = ownPrimary === undefined ? '' : `, though the parameter in ${here} still points to ${ownPrimary}`;
   const signs = {
     here,
     primary: published,
-    write: answerTo(lead, published),
+    write: answerTo(writeToHighest, published),
     elsewhere: whereRecordLeads(observation),
   };
   if (roles.primary !== undefined && roles.primary !== published)

@@ -4,7 +4,7 @@ import { timeOf } from '../shared/time.ts';
 import { leadsElsewhere } from '../state/roles.ts';
 import type { Availability } from './availability.ts';
 
-export type SituationName = 'separated' | 'moving' | 'contested' | 'unpublished' | 'served' | 'unserved';
+type SituationName = 'separated' | 'moving' | 'contested' | 'unpublished' | 'served' | 'unserved';
 
 /** What is true of a datastore now, as one Region sees it. */
 export interface Situation {

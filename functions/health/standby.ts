@@ -19,12 +19,17 @@ export const standbysAway = (observation: Observation): Region[] => {
   );
 };
 
+/** Whether no other Region answers here. */
+export const isAlone = ({ here, groups }: Observation): boolean =>
+  [...groups].every(([region, { outcome }]) => region === here || outcome === 'dark');
+
 /** Why no other Region could take over from this primary. Undefined if one could, or if people know. */
 export const noStandby = (observation: Observation): string | undefined => {
-  const { here, groups } = observation;
-  const isAlone = [...groups].every(([region, { outcome }]) => region === here || outcome === 'dark');
+  const { here } = observation;
   const away = standbysAway(observation);
-  return isAlone && away.length > 0 ? `${here} gets no answer from ElastiCache in ${away.join(' and ')}` : undefined;
+  return isAlone(observation) && away.length > 0
+    ? `${here} gets no answer from ElastiCache in ${away.join(' and ')}`
+    : undefined;
 };
 
 /** Why the cache of this secondary Region cannot be read. Undefined if it can, or if no read was tried. */

@@ -10,7 +10,7 @@ export type FlagOutcome =
   | { readonly kind: 'not-raised' | 'not-removed'; readonly why: string };
 
 /** A difference of `Reconcile`. */
-export interface FlagDifference {
+interface FlagDifference {
   readonly reason: keyof typeof flagAdvice;
   readonly detail: string;
   readonly pageAfterMs: number;

@@ -1,4 +1,4 @@
-import { wholeCore } from '../contract/cache-access.ts';
+import { defaultMemory, wholeCore } from '../contract/cache-access.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import type { Observation } from '../state/observation.ts';
 
@@ -14,15 +14,12 @@ interface Configured {
   readonly functionMemory?: number | undefined;
 }
 
-/** TLS costs a handshake for each shard. */
-const defaultMemory = ({ access }: Configured): number => (access.tls ? 1024 : 256);
-
 /** The memory of a cache's functions, in MB. */
-export const memoryInForce = (cache: Configured): number => cache.functionMemory ?? defaultMemory(cache);
+export const memoryInForce = (cache: Configured): number => cache.functionMemory ?? defaultMemory(cache.access);
 
 /** Whether the functions have too small a share of a core for so many shards. Lambda allots CPU in proportion to memory. */
 export const lacksMemory = (cache: Configured, shards: number): boolean =>
-  memoryInForce(cache) < Math.min(wholeCore, (defaultMemory(cache) * shards) / shardsByDefault);
+  memoryInForce(cache) < Math.min(wholeCore, (defaultMemory(cache.access) * shards) / shardsByDefault);
 
 /** Whether `TouchCache` was too slow for this observation. Then nothing may show that clients are served. */
 export const wasTooSlow = ({ touch }: Pick<Observation, 'touch'>): boolean =>

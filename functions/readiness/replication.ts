@@ -1,5 +1,6 @@
 import type { Finding } from '../contract/findings.ts';
 import type { Obstacle, ShardMemory } from '../contract/journal.ts';
+import { shardMovedAt } from '../health/heartbeat.ts';
 import { standbyDown } from '../health/standby.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { dateOf, minuteMs } from '../shared/time.ts';
@@ -19,8 +20,8 @@ export const replicationFindings = (observation: Observation): readonly Finding[
   if (primary === here) return [];
   if (!probe || !valueIfAnswered(touch)?.local?.shards.length || standbyDown(observation)) return undefined;
   const nothing = `${here} has received nothing from ${primary}`;
-  const silent = probe.shards.filter((shard) => probe.lookedAt - movedAt(shard) >= 2 * lateMs);
-  const last = lastMovedAt(silent);
+  const silent = probe.shards.filter((shard) => probe.lookedAt - shardMovedAt(shard) >= 2 * lateMs);
+  const last = silentSince(silent);
   const isWhole = silent.length === probe.shards.length;
   const stoppedAt = probe.stoppedSince ?? (isWhole ? last : undefined);
   if (stoppedAt !== undefined && readAt - stoppedAt >= lateMs)
@@ -39,12 +40,8 @@ export const withReplication = (known: readonly Obstacle[], observation: Observa
 
 export const since = (at: number): string => `since ${dateOf(at)}`;
 
-/** When `Probe` last saw data arrive on a shard. 0 if it never did. */
-const movedAt = ({ heartbeatMovedAt = 0, offsetMovedAt = 0 }: ShardMemory): number =>
-  Math.max(heartbeatMovedAt, offsetMovedAt);
-
 /** Undefined if none of the shards ever received anything. */
-const lastMovedAt = (shards: readonly ShardMemory[]): number | undefined => {
-  const moved = shards.map(movedAt).filter((at) => at > 0);
+const silentSince = (shards: readonly ShardMemory[]): number | undefined => {
+  const moved = shards.map(shardMovedAt).filter((at) => at > 0);
   return moved.length > 0 ? Math.min(...moved) : undefined;
 };

@@ -36,15 +36,15 @@ export const differencesOf = (
   };
 };
 
-/** Differences whose correction does not help a published primary that takes no writes. */
-const chores: readonly string[] = ['AcknowledgementIgnored', 'SwitchUnreadable', 'UnknownMember', 'Unreadable'];
+/** Differences that are not the cause if the published primary takes no writes. */
+const unrelated: readonly string[] = ['AcknowledgementIgnored', 'SwitchUnreadable', 'UnknownMember', 'Unreadable'];
 
 /** Delays a page that would repeat what people know. */
 const suppressDuplicate = (difference: Difference, { observation, assessed }: Planned): Difference => {
   const { situation, evidence } = assessed;
   // During an outage, its own pages say what stands in the way.
   const isAside =
-    evidence.roles.here !== 'PRIMARY' || (situation.name === 'unserved' && chores.includes(difference.reason));
+    evidence.roles.here !== 'PRIMARY' || (situation.name === 'unserved' && unrelated.includes(difference.reason));
   if (situation.availability.state !== 'served' && isAside && difference.pageAfterMs > 0)
     return { ...difference, pageAfterMs: never };
   // The page about a failover has said that the DNS record did not follow.

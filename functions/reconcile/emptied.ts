@@ -4,7 +4,7 @@ import type { Observed } from './pass.ts';
 /** `Probe` may note the same loss this much later than `Reconcile` saw it. */
 const sameLossMs = 2 * minuteMs;
 
-export interface Emptied {
+interface Emptied {
   /** When `Probe` saw it last, as Unix time in milliseconds. */
   readonly at: number;
   readonly shards: readonly string[];

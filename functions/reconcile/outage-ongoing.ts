@@ -2,6 +2,7 @@ import type { Evidence } from '../contract/evidence.ts';
 import type { Outage } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
 import { decide } from '../failover/decide.ts';
+import { isAlone } from '../health/standby.ts';
 import type { Topic } from '../paging/outage-log.ts';
 import { lastHold } from '../paging/outage-log.ts';
 import { unpublishedPage } from '../paging/pages/difference.ts';
@@ -102,11 +103,7 @@ const whyUnpublished = ({ observation, assessed }: Applied, primary: Region): st
   return assessed.evidence.separated ? undefined : agreedElsewhere(observation, primary);
 };
 
-/** Whether no other Region answers here. */
-const isAlone = ({ here, groups }: Observation): boolean =>
-  [...groups].every(([region, { outcome }]) => region === here || outcome === 'dark');
-
-/** `Reconcile` asks no witness. For the advice in a page it is enough that the preferred Region does not answer here. */
+/** The advice in a page needs no witness: it is enough that the preferred Region does not answer here. */
 const unable = ({ groups }: Observation, { preferred }: Evidence): Pick<Evidence, 'preferredUnable'> =>
   preferred !== undefined && groups.get(preferred)?.outcome === 'dark'
     ? { preferredUnable: 'it does not answer here' }

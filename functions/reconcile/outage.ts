@@ -49,7 +49,7 @@ const moveMs = 3 * minuteMs;
 
 /**
  * Since when the primary is being moved on purpose. Only the journal of the new primary's Region knows that. The other
- * Regions see a change that has just begun while every Region answers. `isOverdue`: it has just outlasted a move.
+ * Regions see a change that has just begun while every Region answers. `isOverdue`: it takes longer than a move.
  */
 const plannedMove = (observed: Observed, now: number): { since: number; isOverdue: boolean } | undefined => {
   const { observation, assessed } = observed;

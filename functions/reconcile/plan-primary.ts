@@ -19,7 +19,7 @@ export const planPrimary = (input: PlanInput): ReconcileAction => {
   if (isPublishedRight(observation)) {
     // The DNS record follows only endpoints that ElastiCache confirmed, and only while test writes succeed: a stale view
     // still says PRIMARY after another Region was promoted.
-    const parameter = valueIfAnswered(observation.member) && latestPublished(observation);
+    const parameter = valueIfAnswered(observation.member) && ownOrHighest(observation);
     return dnsDiffers(observation, parameter) && !writes ? holdForWrites(observation) : { kind: 'settled', parameter };
   }
   const disagreement = situations.contested.why(assessed);
@@ -39,7 +39,7 @@ export const planPrimary = (input: PlanInput): ReconcileAction => {
 
 /** Whether this Region is published under the highest epoch, by this project, and with its real endpoints. */
 export const isPublishedRight = (observation: Observation): boolean => {
-  const parameter = latestPublished(observation);
+  const parameter = ownOrHighest(observation);
   if (!parameter || !hasHighestEpoch(observation) || highestPublished(observation)?.byHand) return false;
   const member = valueIfAnswered(observation.member);
   const isReal = member === undefined || namesEndpointsOf(parameter, member, observation.datastore.access.tls);
@@ -80,7 +80,7 @@ const hasHighestEpoch = (observation: Observation): boolean => {
 };
 
 /** Parameters of the same epoch differ if somebody edited one of them. Then this Region's own counts. */
-const latestPublished = (observation: Observation): PublishedEndpoint | undefined => {
+const ownOrHighest = (observation: Observation): PublishedEndpoint | undefined => {
   const [own, highest] = [publishedHere(observation), highestPublished(observation)];
   return sameEpoch(own?.epoch, highest?.epoch) ? own : highest;
 };

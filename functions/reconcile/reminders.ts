@@ -41,7 +41,7 @@ const absentRegions = ({ observation, assessed: { evidence, situation } }: Plann
   const { here, groups } = observation;
   const pageAfterMs = situation.availability.state === 'served' ? awayMs : never;
   const alone = reminder('NoStandby', noStandby(observation), pageAfterMs);
-  // `NoStandby` says it all. What was paged of a single Region is not over, though.
+  // Beside `NoStandby`, no single Region is paged. Each is still listed, or its end would be paged.
   const singleMs = alone.length > 0 ? never : pageAfterMs;
   const single = (groups.size > 2 ? standbysAway(observation) : []).flatMap((of) =>
     reminder('StandbyAway', `${here} gets no answer from ElastiCache in ${of}`, singleMs).map((one) => ({

@@ -63,7 +63,7 @@ const prospectOf = (
 
 type OutageSeen = 'seen' | 'not' | 'unknown';
 
-interface Look {
+interface Sighting {
   readonly outage: OutageSeen;
   readonly mayStart: boolean;
   readonly isReady: boolean;
@@ -72,11 +72,11 @@ interface Look {
 }
 
 /**
- * Spaces the runs at growing intervals. Only a check that shows the end of the outage resets them. A pause keeps runs
- * from repeating what came to nothing, so it ends as soon as a run has a new prospect other than a hold.
+ * Spaces the runs at growing intervals. Only a check that shows the end of the outage resets them. The `prospect` is
+ * what a run would do now. If it changes to anything but a hold, the pause falls back to a minute.
  */
-export const retrigger = (before: Retrigger | undefined, look: Look): Plan => {
-  const { outage, mayStart, isReady, prospect = before?.prospect, now } = look;
+export const retrigger = (before: Retrigger | undefined, observed: Sighting): Plan => {
+  const { outage, mayStart, isReady, prospect = before?.prospect, now } = observed;
   if (outage === 'not') return { start: false, memory: { attempts: 0 } };
   const { attempts = 0, downSince = now.toISOString(), lastAttemptAt } = before ?? {};
   const isNew = prospect !== before?.prospect && prospect !== 'hold';

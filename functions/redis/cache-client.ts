@@ -29,7 +29,7 @@ export const cacheClient = (node: Node, { target, deadlineMs }: { target: Target
     });
   });
   const explained = (error: unknown): never => {
-    throw bare(error, { why, password: target.credentials?.password });
+    throw withoutSecrets(error, { why, password: target.credentials?.password });
   };
 
   const connection: CacheConnection & { ready: () => Promise<void> } = {
@@ -89,7 +89,10 @@ const trusting = (ca: string | undefined): SecureContext => {
  * A copy of the error without the command that failed. ioredis attaches the command, which may be AUTH with its
  * password. The password is also removed from the message, because a server may quote it after any command.
  */
-const bare = (error: unknown, { why, password }: { why: Error | undefined; password: string | undefined }): Error => {
+const withoutSecrets = (
+  error: unknown,
+  { why, password }: { why: Error | undefined; password: string | undefined },
+): Error => {
   const { name, message, code } = Object(Object(error).name === 'ReplyError' ? error : (why ?? error));
   const text = password ? String(message).replaceAll(password, '[redacted]') : String(message);
   return Object.assign(new Error(text), { name: String(name), ...(code !== undefined && { code }) });

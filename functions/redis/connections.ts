@@ -9,10 +9,10 @@ export interface Surroundings {
 }
 
 /** How long each part of a request waits, in milliseconds. The answer comes in time, even if a connection hangs. */
-export const partMs = 2000;
+const partMs = 2000;
 
 /** How long a part may take together with the function's own work. Lambda ends the function a second later. */
-export const maxPartMs = 4000;
+const maxPartMs = 4000;
 
 /** The function had too much work to wait for as long as a cache may take. That proves nothing about the cache. */
 export class TooSlow extends Error {

@@ -15,7 +15,7 @@ export const handshake = async (
 ): Promise<void> => {
   if (credentials) {
     const { username, password } = credentials;
-    await connection.call('AUTH', ...(username === undefined ? [] : [username]), password).catch(forgetting(password));
+    await connection.call('AUTH', ...(username === undefined ? [] : [username]), password).catch(redacting(password));
   } else await connection.call('PING').catch(throwUnlessRefused);
   // In cluster mode, a replica answers reads with MOVED until it gets this command.
   // https://valkey.io/commands/readonly/
@@ -41,7 +41,7 @@ const wrongPassword =
  * with: …"), and another kind of server may answer anything. So only the first word of the error is kept, and not even
  * that if the password contains it.
  */
-const forgetting =
+const redacting =
   (password: string) =>
   (error: unknown): never => {
     const { name, message } = Object(error);

@@ -9,7 +9,7 @@ import { entryOf, type Shard, shardsOf } from './shards.ts';
 export type { Surroundings } from './connections.ts';
 
 /** The result on one shard. Without a tag: why the shards could not be reached. */
-export interface ShardResult<T> {
+interface ShardResult<T> {
   readonly tag?: string;
   readonly value?: T;
   readonly failure?: CacheFailure;

@@ -62,8 +62,8 @@ const systemFailure = /^[a-z]+ (E[A-Z_]+)(?: (\S+))?$/;
  */
 export const describeFailure = ({ name, message }: { readonly name: string; readonly message: string }): string => {
   const [, code = '', address] = systemFailure.exec(message) ?? [];
-  const words = networkTexts[code];
-  if (words !== undefined) return address === undefined ? words : `${words} (${address})`;
+  const text = networkTexts[code];
+  if (text !== undefined) return address === undefined ? text : `${text} (${address})`;
   const plain = plainMessage(message);
   return name === 'TimeoutError' || name === 'Error' ? plain : `${name}: ${plain}`;
 };
@@ -85,9 +85,6 @@ const refusals: readonly string[] = [
   'InvalidParameterCombinationException',
   'AccessDenied',
   'AccessDeniedException',
-  'Throttling',
-  'ThrottlingException',
-  'RequestLimitExceeded',
   'PromotionThrottled',
 ];
 
@@ -100,7 +97,13 @@ export const isThrottling = (name: string): boolean => throttlings.includes(name
  * Whether ElastiCache refused the call, so that it had no effect. After a timeout, a connection reset or a 5xx, the
  * effect is unknown.
  */
-export const isRefusal = ({ Error: name }: CaughtError): boolean => refusals.includes(name);
+export const isRefusal = ({ Error: name }: CaughtError): boolean => refusals.includes(name) || isThrottling(name);
+
+/** Whether the call that threw was refused, or never sent. */
+export const wasWithoutEffect = (error: unknown): boolean =>
+  error instanceof catalogue.PlanChanged ||
+  error instanceof catalogue.ClaimLost ||
+  (error instanceof Error && isRefusal({ Error: error.name }));
 
 /** The message of whatever was thrown. */
 export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));

@@ -1,7 +1,7 @@
 import type { ShardReading } from '../contract/touch.ts';
 
 /** A node's role, and its position in a replication stream. */
-export type Replication = Pick<ShardReading, 'role' | 'offset' | 'copying' | 'silent'>;
+type Replication = Pick<ShardReading, 'role' | 'offset' | 'copying' | 'silent'>;
 
 /** The size of a PING in the replication stream. A primary sends one every ten seconds by default. */
 export const pingBytes = 14;

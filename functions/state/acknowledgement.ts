@@ -1,11 +1,12 @@
 import type { Epoch } from '../contract/epoch.ts';
 import type { Evidence } from '../contract/evidence.ts';
 import { Acknowledgement } from '../contract/operator-parameters.ts';
+import { problems } from '../contract/problems.ts';
 import type { CallResult, Parameter } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { compareEpochs, formatEpoch } from './epoch.ts';
 import type { Observation } from './observation.ts';
-import { principalOf } from './principal.ts';
+import { principalOf, unnamed } from './principal.ts';
 import { highestPublished } from './published-parameter.ts';
 
 interface Known {
@@ -63,14 +64,14 @@ export const mistakenAcknowledgement = (
   if ('epoch' in given && compareEpochs({ counter: given.epoch, region: given.region }, parameter.epoch) < 0)
     return undefined;
   const { epoch, promotedAt } = parameter;
-  const right = { epoch: epoch.counter, region: epoch.region, promotedAt, by: 'YOUR NAME' };
+  const right = { epoch: epoch.counter, region: epoch.region, promotedAt, by: unnamed };
   const remedy = promotedAt ? `expected ${JSON.stringify(right)}` : 'there is no promotion to acknowledge: delete it';
   return `${assessed.problem}; ${remedy}`;
 };
 
 /** People may leave out the milliseconds. */
-const isSameTime = (given: string, promotedAt: string | undefined): boolean => {
-  const known = Date.parse(promotedAt ?? '');
+const isSameTime = (given: string, promotedAt: string): boolean => {
+  const known = Date.parse(promotedAt);
   return Date.parse(given) === (given.includes('.') ? known : known - (known % 1000));
 };
 
@@ -81,8 +82,7 @@ const acknowledgementOf = (text: string): Acknowledgement | { readonly problem: 
       const person = principalOf(parsed.data.by);
       return 'problem' in person ? { problem: `is invalid: by: ${person.problem}` } : parsed.data;
     }
-    const wrong = parsed.error.issues.map(({ path, message }) => `${path.join('.') || 'the value'}: ${message}`);
-    return { problem: `is invalid: ${wrong.join('; ')}` };
+    return { problem: `is invalid: ${problems(parsed.error, 'the value')}` };
   } catch {
     return { problem: 'is invalid: it is not JSON' };
   }

@@ -1,5 +1,6 @@
 import { Switch } from '../contract/operator-parameters.ts';
 import { Automation } from '../contract/policy.ts';
+import { problems } from '../contract/problems.ts';
 import type { CallResult, Parameter } from '../ports.ts';
 import { dateOf, dayMs } from '../shared/time.ts';
 import type { Observation } from './observation.ts';
@@ -57,7 +58,7 @@ export const switchOf = (text: string): Switch | string => {
   try {
     const parsed = Switch.safeParse(JSON.parse(text));
     if (parsed.success) return parsed.data;
-    return parsed.error.issues.map(({ path, message }) => `${path.join('.') || 'the value'}: ${message}`).join('; ');
+    return problems(parsed.error, 'the value');
   } catch {
     return 'the value: it begins like JSON and is none';
   }

@@ -98,7 +98,7 @@ export const preferredTurnMs = ({ persistence, grace, promotion }: Policy): numb
   (persistence + grace + promotion) * 1000;
 
 /** The run as `OpenIncident` opened it, and the number of redrives of its execution by now. */
-export interface Drive {
+interface Drive {
   readonly run: Pick<Run, 'datastore' | 'execution'>;
   readonly redrive: number | undefined;
 }

@@ -38,7 +38,7 @@ export interface Observation {
   readonly witness: ReadonlyMap<Region, CallResult<WitnessAnswer>>;
   readonly touch: CallResult<TouchAnswer>;
   /** A test write through the endpoint of the highest epoch, if this Region's parameter leads clients elsewhere. */
-  readonly lead?: TouchAnswer['remote'];
+  readonly writeToHighest?: TouchAnswer['remote'];
   readonly probe: ProbeMemory | undefined;
   /** The parameter of each member Region. If `answered` without a value, there is none. */
   readonly published: ReadonlyMap<Region, PublishedResult>;

@@ -2,6 +2,7 @@ import type { Epoch } from '../contract/epoch.ts';
 import { PublicationFailed } from '../contract/errors.ts';
 import type { Intent } from '../contract/journal.ts';
 import { parseJson } from '../contract/parse-json.ts';
+import { problems } from '../contract/problems.ts';
 import { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import type { CallResult, MemberView, Parameter } from '../ports.ts';
@@ -66,9 +67,8 @@ export const publishedOf = (
     ...(facts.separated && { separated: true }),
   });
   if (parsed.success) return parsed.data;
-  const wrong = parsed.error.issues.map(({ path, message }) => `${path.join('.') || 'the value'}: ${message}`);
   throw new PublicationFailed(
-    `ElastiCache names no endpoint of ${facts.region} that can be published: ${wrong.join('; ')}`,
+    `ElastiCache names no endpoint of ${facts.region} that can be published: ${problems(parsed.error, 'the value')}`,
   );
 };
 
@@ -152,8 +152,8 @@ export const namesEndpointsOf = (parameter: PublishedEndpoint, member: MemberVie
 };
 
 /** The value with the highest epoch among those that could be read. */
-export const highestOf = (records: readonly (PublishedEndpoint | undefined)[]): PublishedEndpoint | undefined =>
-  records.reduce<PublishedEndpoint | undefined>(
+export const highestOf = (parameters: readonly (PublishedEndpoint | undefined)[]): PublishedEndpoint | undefined =>
+  parameters.reduce<PublishedEndpoint | undefined>(
     (high, parameter) => (parameter && (!high || compareEpochs(parameter.epoch, high.epoch) > 0) ? parameter : high),
     undefined,
   );

@@ -70,7 +70,7 @@ const promotedElsewhere = (observation: Observation, primary: Region | undefined
  * The epoch of a Region that published itself after this one, and whose API does not answer. Clients may be served
  * there. Empty if this Region was promoted even later: it saw itself as SECONDARY under that epoch, and is PRIMARY now.
  */
-export const unseenSuccessor = (observation: Observation, memory: RoleMemory | undefined): Epoch[] => {
+const unseenSuccessor = (observation: Observation, memory: RoleMemory | undefined): Epoch[] => {
   const { here, groups, incident } = observation;
   const published = publishedEpochs(observation);
   const own = highestEpoch(published.filter((epoch) => epoch?.region === here));

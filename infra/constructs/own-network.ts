@@ -16,7 +16,7 @@ export interface OwnNetworkProps {
 }
 
 /** The VPC that was passed to a construct, in the form that its functions need. */
-export interface OwnNetwork {
+interface OwnNetwork {
   readonly connections: Connections;
   readonly vpcConfig: CfnFunction.VpcConfigProperty | undefined;
 }

@@ -51,7 +51,7 @@ export class People extends Construct {
     ]);
     acknowledgeWildcard(this, {
       resources: operatorParameters,
-      because: 'One pattern stands for the words of every datastore.',
+      because: 'One pattern stands for the same parameter of every datastore.',
     });
     // Step Functions checks an answer against the ARN of the state machine that waits for it.
     this.approverPolicy = this.policy('Approver', 'Answer requests for approval', [

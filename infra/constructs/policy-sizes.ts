@@ -8,7 +8,7 @@ import { policyTooLong } from '../not-synthesised.ts';
  * managed policies of a role. White space does not count.
  * https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_iam-quotas.html
  */
-const most = { inline: 10_240, managed: 6_144, attached: 10 };
+const max = { inline: 10_240, managed: 6_144, attached: 10 };
 
 /** Makes the synthesis fail for policies that IAM would reject in the middle of a deployment. */
 export const refuseLongPolicies = (scope: IConstruct): void =>
@@ -21,13 +21,13 @@ export const refuseLongPolicies = (scope: IConstruct): void =>
   });
 
 const problemOf = (construct: IConstruct): string | undefined => {
-  if (construct instanceof Policy) return problem(construct, lengthOf(construct, construct.document), most.inline);
+  if (construct instanceof Policy) return problem(construct, lengthOf(construct, construct.document), max.inline);
   if (construct instanceof ManagedPolicy)
-    return problem(construct, lengthOf(construct, construct.document), most.managed);
+    return problem(construct, lengthOf(construct, construct.document), max.managed);
   if (!(construct instanceof Role)) return undefined;
   const overflow = construct.node.findAll().filter((each) => each instanceof ManagedPolicy);
-  return overflow.length > most.attached
-    ? `${construct.node.path}: a role takes ${most.attached} managed policies, and this one needs ${overflow.length}`
+  return overflow.length > max.attached
+    ? `${construct.node.path}: a role takes ${max.attached} managed policies, and this one needs ${overflow.length}`
     : undefined;
 };
 

@@ -2,6 +2,7 @@ import { Duration } from 'aws-cdk-lib';
 import { Effect } from 'aws-cdk-lib/aws-iam';
 import { CfnFunction, Tracing } from 'aws-cdk-lib/aws-lambda';
 import { Construct } from 'constructs';
+import { defaultMemory } from '../../functions/contract/cache-access.ts';
 import type { Datastore } from '../../functions/contract/config.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Grant } from './grants/grant.ts';
@@ -46,8 +47,7 @@ export class TouchCache extends Construct {
     const props = {
       config: context.config,
       timeout: Duration.seconds(5),
-      // Lambda allots CPU in proportion to memory, and TLS costs a handshake for each shard.
-      memorySize: datastore.functionMemory ?? (datastore.access.tls ? 1024 : 256),
+      memorySize: datastore.functionMemory ?? defaultMemory(datastore.access),
       tracing: Tracing.DISABLED,
     };
     const touch = new TaskFunction(this, 'TouchCache', {

@@ -20,7 +20,7 @@ import type { Observation, Subject } from '../../state/observation.ts';
 import { publishedHosts } from '../../state/published-parameter.ts';
 import { proposedEpoch } from '../approval.ts';
 import type { PromotionObservation } from '../promotion-status.ts';
-import { freshNow, overtakenBy, rivalsOf } from '../recheck.ts';
+import { nowIfFresh, overtakenBy, rivalsOf } from '../recheck.ts';
 
 type Used = Pick<Ports, 'clock' | 'journal' | 'parameters' | 'topology'>;
 
@@ -43,7 +43,7 @@ export const promoteOnce = async (ports: Used, decided: Decided): Promise<Intent
   const { kind, owner, observation, evidence, approval, fence } = decided;
   const { here, name } = observation;
   const from = evidence.roles.primary ?? here;
-  if (!(await holdAlone(ports, decided))) throw new ClaimLost(`another run took ${name} over`);
+  if (!(await claimExclusively(ports, decided))) throw new ClaimLost(`another run took ${name} over`);
   if (kind !== 'adopt') {
     stopWhileSeparating(decided, ports.clock.now());
     await stopIfOvertaken(ports, { observation, from });
@@ -57,7 +57,7 @@ export const promoteOnce = async (ports: Used, decided: Decided): Promise<Intent
     from,
     to: epoch.region,
     replaces: publishedHosts(observation),
-    calledAt: freshNow(evidence, ports.clock.now()).toISOString(),
+    calledAt: nowIfFresh(evidence, ports.clock.now()).toISOString(),
     ...(kind === 'promote' && lossBoundMs !== undefined && { lossBoundMs }),
     ...(kind === 'promote' && { loss: expectedLoss(evidence) }),
     ...(fence && toNote(fence)),
@@ -67,7 +67,7 @@ export const promoteOnce = async (ports: Used, decided: Decided): Promise<Intent
   if (!isPromotion(intent)) return intent;
   // Noting the call may have taken so long that the evidence is too old. `CheckPromotion` then finds out that the noted
   // call had no effect.
-  freshNow(evidence, ports.clock.now());
+  nowIfFresh(evidence, ports.clock.now());
   await callOnce(ports, { observation, epoch });
   return intent;
 };
@@ -76,7 +76,7 @@ export const promoteOnce = async (ports: Used, decided: Decided): Promise<Intent
  * While people were asked, another run could take the claim. If that run only waits, the run that people approved takes
  * the claim back. `accept` checks that no newer request has replaced the approved one.
  */
-const holdAlone = ({ journal, clock }: Used, { observation, owner, approval }: Decided): Promise<boolean> => {
+const claimExclusively = ({ journal, clock }: Used, { observation, owner, approval }: Decided): Promise<boolean> => {
   const { name, incident } = observation;
   const { claim: found } = incident;
   if (!approval || !found?.yielding || found.owner === owner) return journal.setYielding(name, owner, false);

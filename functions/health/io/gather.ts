@@ -9,6 +9,7 @@ import { namesToResolve } from '../../publication/dns-clients.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
 import { automationInForce } from '../../state/automation-switch.ts';
 import { parseEpoch } from '../../state/epoch.ts';
+import { byRegion } from '../../state/io/by-region.ts';
 import { checkPublished } from '../../state/io/check-published.ts';
 import { readPublished, readPublishedIn, readSeparated } from '../../state/io/read-published.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
@@ -54,8 +55,8 @@ export const observeDatastore = async (ports: EvidencePorts, scope: Scope): Prom
     return parameter && checkPublished(ports, { name, datastore, parameter, member: named });
   });
 
-  const [groups, own, outside, records, touched, probe, memory, incident, flag, acknowledged] = await Promise.all([
-    each(members, (region) =>
+  const [groups, own, outside, published, touched, probe, memory, incident, flag, acknowledged] = await Promise.all([
+    byRegion(members, (region) =>
       region === here ? ownGroup : topology.readGroup(region, datastore.globalReplicationGroupId),
     ),
     member,
@@ -74,9 +75,8 @@ export const observeDatastore = async (ports: EvidencePorts, scope: Scope): Prom
   const facts = { datastore, probe, touch: touched, replicationLag, readFrom, readAt: clock.now().getTime() };
   const isStandby = memberIn(valueIfAnswered(groups.get(here)), scope)?.role === 'SECONDARY';
   const observers = outside ?? (isStandby && hasStopped(facts) ? await askOutside(ports, scope) : undefined);
-  const separatedMembers =
-    purpose === 'publication' && (await readSeparated(ports, { here, datastore, published: records }));
-  const epochs = { here, published: records, recordEpoch: epochOf(touched, datastore) };
+  const separatedMembers = purpose === 'publication' && (await readSeparated(ports, { here, datastore, published }));
+  const epochs = { here, published, recordEpoch: epochOf(touched, datastore) };
   // The journal and the parameters are read at the same time. In between, an epoch may have been accepted and published.
   // Only a later reading of the journal can tell.
   const isBehind = unjournaledEpoch({ ...epochs, incident }) !== undefined;
@@ -96,7 +96,7 @@ export const observeDatastore = async (ports: EvidencePorts, scope: Scope): Prom
     touch: touched,
     probe,
     memory,
-    published: records,
+    published,
     ownParameter: await checked,
     recordEpoch: epochs.recordEpoch,
     incident: journaled,
@@ -107,9 +107,6 @@ export const observeDatastore = async (ports: EvidencePorts, scope: Scope): Prom
   };
 };
 
-const each = async <T>(regions: readonly Region[], read: (region: Region) => Promise<T>): Promise<Map<Region, T>> =>
-  new Map(await Promise.all(regions.map(async (region) => [region, await read(region)] as const)));
-
 const hasStopped = (facts: Parameters<typeof assessReplication>[0] & Pick<Observation, 'readFrom'>): boolean =>
   badSinceOf(facts, undefined) !== undefined || assessReplication(facts).verdict === 'stopped';
 
@@ -118,7 +115,7 @@ const askOutside = async (ports: EvidencePorts, { here, datastore, witnessRegion
   const hasWitness = witnessRegion !== undefined;
   const others = hasWitness ? Object.keys(datastore.replicationGroups).filter((region) => region !== here) : [];
   const [witness, clientAlarms] = await Promise.all([
-    each(others, (region) =>
+    byRegion(others, (region) =>
       attemptOrUnknown(() => ports.functions.witness({ region, replicationGroupId: groupIdIn(datastore, region) })),
     ),
     readClientAlarms(ports, datastore),

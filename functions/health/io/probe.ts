@@ -22,7 +22,7 @@ type CheckPorts = Pick<
 >;
 
 /** The result of a check, for a caller that may have to start a run. */
-export interface CheckResult {
+interface CheckResult {
   /** When the current, uninterrupted series of bad checks began. Undefined if there is none. */
   readonly badSince: number | undefined;
   /** The published primary was not reached, although it answered the test write of the check before. */

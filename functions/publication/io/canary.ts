@@ -7,7 +7,7 @@ import type { Observation } from '../../state/observation.ts';
 import { wrongEndpoint } from '../flag.ts';
 
 /** A dry run has no `flags`: it changes nothing, and its function carries no client of S3. */
-export type CanaryPorts = Pick<Ports, 'functions'> & Partial<Pick<Ports, 'flags'>>;
+type CanaryPorts = Pick<Ports, 'functions'> & Partial<Pick<Ports, 'flags'>>;
 
 /**
  * Whether a flag would move clients to this Region, if it is the refuge. To Route 53 a blocked bucket looks like a

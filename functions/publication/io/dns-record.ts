@@ -19,9 +19,9 @@ interface Wanted {
 }
 
 /**
- * Changes the DNS record and the epoch beside it to what `parameter` says, in one batch. Repeating it is harmless, because
- * a record that is right already is left alone. If Route 53 refuses the batch, the record is read and judged once more:
- * our own earlier attempt may have changed it, while its answer was lost.
+ * Changes the DNS record and the epoch beside it to what `parameter` says, in one batch. Repeating it is harmless,
+ * because a record that is right already is left alone. If Route 53 refuses the batch, the record is read and judged
+ * once more: our own earlier attempt may have changed it, while its answer was lost.
  */
 export const changeDnsRecord = async (ports: Pick<Ports, 'records'>, wanted: Wanted): Promise<DnsUpdated> => {
   try {
@@ -30,13 +30,13 @@ export const changeDnsRecord = async (ports: Pick<Ports, 'records'>, wanted: Wan
     if (!(error instanceof RecordConflict)) throw error;
     return readAndChange(ports, wanted).catch((again: unknown) => {
       if (!(again instanceof RecordConflict)) throw again;
-      throw new RecordConflict(`${shouldLead(wanted)}: ${again.message}`, { cause: again });
+      throw new RecordConflict(`${expectedTarget(wanted)}: ${again.message}`, { cause: again });
     });
   }
 };
 
 /** Names the right target, for people who correct the DNS record by hand. */
-const shouldLead = ({ datastore: { dns }, parameter }: Omit<Wanted, 'known'>): string =>
+const expectedTarget = ({ datastore: { dns }, parameter }: Omit<Wanted, 'known'>): string =>
   `${dns === 'none' ? 'the record' : dns.record} should point to ${targetOf(parameter)}`;
 
 const readAndChange = async ({ records }: Pick<Ports, 'records'>, wanted: Wanted): Promise<DnsUpdated> => {
@@ -57,7 +57,7 @@ const readAndChange = async ({ records }: Pick<Ports, 'records'>, wanted: Wanted
 };
 
 /** The DNS record as it is now, and the change that it needs. */
-export interface DnsRecordState {
+interface DnsRecordState {
   /** Where the DNS record leads. Undefined if there is none. */
   readonly target: string | undefined;
   /** The TTL is so long that clients would follow a failover too late. */
@@ -130,6 +130,6 @@ export class RecordNotChanged extends Error {
   override readonly name = 'RecordNotChanged';
 
   constructor({ cause, ...wanted }: Omit<Wanted, 'known'> & { cause: unknown }) {
-    super(`${shouldLead(wanted)}: ${describeError(cause)}`, { cause });
+    super(`${expectedTarget(wanted)}: ${describeError(cause)}`, { cause });
   }
 }

@@ -23,7 +23,7 @@ interface Publication {
  * left its Global Datastore is published as separated, but only if the separation was called under this intent, or is
  * published already.
  */
-export const ownParameter = async (
+export const buildOwnParameter = async (
   { topology }: Pick<Ports, 'topology'>,
   { here, name, datastore, intent, previous }: Publication,
 ): Promise<PublishedEndpoint> => {

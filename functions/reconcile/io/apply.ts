@@ -6,7 +6,7 @@ import { dnsDiffers } from '../../publication/dns-change.ts';
 import { confirmEndpoints } from '../../publication/io/confirm-endpoints.ts';
 import { changeDnsRecord, RecordNotChanged } from '../../publication/io/dns-record.ts';
 import { nudge } from '../../publication/io/nudge.ts';
-import { ownParameter } from '../../publication/io/own-parameter.ts';
+import { buildOwnParameter } from '../../publication/io/own-parameter.ts';
 import { parameterAheadOfCopies, publishParameter, writePlainCopies } from '../../publication/io/parameter.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
 import { mayAct } from '../../state/automation-switch.ts';
@@ -161,7 +161,7 @@ const publish = async (ports: ReconcilePorts, work: Work, intent: Intent | undef
   if (!intent) return;
   const { observation } = work;
   const { here, name, datastore, published } = observation;
-  const parameter = await ownParameter(ports, {
+  const parameter = await buildOwnParameter(ports, {
     here,
     name,
     datastore,

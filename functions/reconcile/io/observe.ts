@@ -2,7 +2,7 @@ import { assessObservation } from '../../health/assess.ts';
 import { observeDatastore } from '../../health/io/gather.ts';
 import { confirmEndpoints } from '../../publication/io/confirm-endpoints.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
-import { ownerSeen } from '../../state/io/claim-owner.ts';
+import { ownerStateOrUnknown } from '../../state/io/claim-owner.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
 import type { Observation } from '../../state/observation.ts';
 import { highestPublished } from '../../state/published-parameter.ts';
@@ -18,14 +18,14 @@ export const observe = async (
 ): Promise<Observed> => {
   const witnessRegion = settings.config.witness;
   const subject = { here: settings.region, name, datastore, witnessRegion, purpose: 'publication' } as const;
-  const observation = await withWriteToLatest(ports, await observeDatastore(ports, subject));
+  const observation = await withWriteToHighest(ports, await observeDatastore(ports, subject));
   const { claim, intent } = observation.incident;
   // The owner of an intent matters only until the intent is published.
   const call = intent && !intent.publishedAt ? { owner: intent.owner, since: intent.calledAt } : undefined;
   const [stored, owner, intentOwner] = await Promise.all([
     ports.journal.readReconcile(name),
-    ownerSeen(ports, claim),
-    ownerSeen(ports, call, 'call'),
+    ownerStateOrUnknown(ports, claim),
+    ownerStateOrUnknown(ports, call, 'call'),
   ]);
   const memory = withFailure(stored, failing);
   const assessed = assessObservation(observation, memory);
@@ -39,7 +39,7 @@ export const observe = async (
  * Adds a test write through the primary of the highest epoch, if this Region leads its own clients elsewhere. Nothing
  * else shows here whether the clients of the other Regions are served.
  */
-const withWriteToLatest = async (ports: ReconcilePorts, observation: Observation): Promise<Observation> => {
+const withWriteToHighest = async (ports: ReconcilePorts, observation: Observation): Promise<Observation> => {
   const { here, name, datastore, published } = observation;
   const parameter = highestPublished(observation);
   const own = published.get(here);
@@ -54,5 +54,5 @@ const withWriteToLatest = async (ports: ReconcilePorts, observation: Observation
   const touched = valueIfAnswered(
     await touchCaches(ports, { here, name, datastore, parameter: asReported(parameter) }),
   );
-  return touched?.remote ? { ...observation, lead: touched.remote } : observation;
+  return touched?.remote ? { ...observation, writeToHighest: touched.remote } : observation;
 };

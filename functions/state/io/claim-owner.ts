@@ -32,7 +32,7 @@ export const ownerState = async (
  * logged, so that nothing else fails. `OpenIncident` does not use this: it fails and is retried, because one throttled
  * call must not lead to a refused run.
  */
-export const ownerSeen = async (
+export const ownerStateOrUnknown = async (
   ports: Pick<Ports, 'executions' | 'clock' | 'log'>,
   claim: Pick<Claim, 'owner' | 'since'> | undefined,
   what: 'claim' | 'call' = 'claim',

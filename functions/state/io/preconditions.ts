@@ -1,7 +1,7 @@
 import type { Datastore } from '../../contract/config.ts';
 import { ClaimLost, PublicationFailed, SwitchedOff } from '../../contract/errors.ts';
 import type { Run } from '../../contract/execution.ts';
-import type { Intent } from '../../contract/journal.ts';
+import type { Incident, Intent } from '../../contract/journal.ts';
 import { names } from '../../contract/names.ts';
 import type { Region } from '../../contract/region.ts';
 import type { CallResult, Parameter, Ports } from '../../ports.ts';
@@ -45,12 +45,11 @@ const throwIfOff = (
  * This run's own intent. Throws `ClaimLost` if the run no longer holds the datastore, so that a stale run stops before
  * its next change.
  */
-export const heldIntent = async (
-  { journal }: Pick<Ports, 'journal'>,
-  { datastore, execution }: Run,
-): Promise<Intent> => {
-  const { intent, claim } = await journal.readIncident(datastore);
-  if (intent?.owner !== execution.id || claim?.owner !== execution.id)
-    throw new ClaimLost(`${claim?.owner ?? 'nobody'} holds ${datastore} now`);
-  return intent;
+export const heldIntent = ({ datastore, intent, claim }: Incident, { execution }: Run): Intent => {
+  if (intent?.owner === execution.id && claim?.owner === execution.id) return intent;
+  throw new ClaimLost(`${claim?.owner ?? 'nobody'} holds ${datastore} now`);
 };
+
+/** The same from the journal as it is now. */
+export const readHeldIntent = async ({ journal }: Pick<Ports, 'journal'>, run: Run): Promise<Intent> =>
+  heldIntent(await journal.readIncident(run.datastore), run);

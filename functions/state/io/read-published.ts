@@ -6,6 +6,7 @@ import type { Ports } from '../../ports.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
 import type { Observation, PublishedResult } from '../observation.ts';
 import { parsePublished } from '../published-parameter.ts';
+import { byRegion } from './by-region.ts';
 
 /** Reads what one Region publishes. */
 export const readPublishedIn = async (
@@ -25,7 +26,7 @@ export const readPublished = async (
   const { here, name, datastore } = subject;
   const regions = Object.keys(datastore.replicationGroups);
   const read = (region: Region) => (region === here ? own : readPublishedIn(ports, { region, name }));
-  return new Map(await Promise.all(regions.map(async (region) => [region, await read(region)] as const)));
+  return byRegion(regions, read);
 };
 
 /**
@@ -41,5 +42,5 @@ export const readSeparated = async (
     (region) => region !== here && named.some((parameter) => parameter?.primaryRegion === region),
   );
   const read = (region: Region) => topology.readMember(region, groupIdIn({ replicationGroups }, region));
-  return new Map(await Promise.all(regions.map(async (region) => [region, await read(region)] as const)));
+  return byRegion(regions, read);
 };

@@ -1,4 +1,3 @@
-import { ClaimLost, PlanChanged, PromotionThrottled } from '../../contract/errors.ts';
 import type { Fence } from '../../contract/fence.ts';
 import type { Intent } from '../../contract/journal.ts';
 import type { RunState } from '../../contract/run-state.ts';
@@ -6,7 +5,7 @@ import type { TouchAnswer } from '../../contract/touch.ts';
 import type { PromotionObservation } from '../../failover/promotion-status.ts';
 import { promotionProgress } from '../../failover/promotion-status.ts';
 import type { CallResult, Ports } from '../../ports.ts';
-import { isRefusal } from '../../shared/errors.ts';
+import { wasWithoutEffect } from '../../shared/errors.ts';
 import { fenceOf } from '../../state/fence-note.ts';
 import type { Subject } from '../../state/observation.ts';
 import { localShards } from '../../state/own-region.ts';
@@ -47,7 +46,7 @@ export const behindFence = async (ports: Used, { subject, raised, call }: Behind
   try {
     return { intent: await call(), fence };
   } catch (error) {
-    const intent = hadNoEffect(error) ? undefined : await notedCall(ports, subject, fence);
+    const intent = wasWithoutEffect(error) ? undefined : await notedCall(ports, subject, fence);
     if (intent) {
       ports.log.warn('what ElastiCache answered is not known', { datastore: subject.name, error: String(error) });
       return { intent, fence };
@@ -59,12 +58,6 @@ export const behindFence = async (ports: Used, { subject, raised, call }: Behind
   }
 };
 
-const hadNoEffect = (error: unknown): boolean =>
-  error instanceof PromotionThrottled ||
-  error instanceof PlanChanged ||
-  error instanceof ClaimLost ||
-  (error instanceof Error && isRefusal({ Error: error.name }));
-
 /** The call is noted before it is made. So without a note there was no call. */
 const notedCall = async ({ journal }: Used, { name }: Subject, { mark }: Fence): Promise<Intent | undefined> => {
   const { intent } = await journal.readIncident(name);
@@ -74,11 +67,11 @@ const notedCall = async ({ journal }: Used, { name }: Subject, { mark }: Fence):
 /** Publishing takes less time than this, and then `VerifyCutover` renews the fence. */
 const enoughMs = 8000;
 
-interface Tended {
+interface Moving {
   readonly state: RunState;
-  readonly look: PromotionObservation;
-  /** `in vain`: the promotion failed, so there is nothing to wait for. */
-  readonly stage: 'moving' | 'moved' | 'in vain';
+  readonly observed: PromotionObservation;
+  /** `failed`: the promotion had no effect in time, so there is nothing to wait for. */
+  readonly stage: 'moving' | 'moved' | 'failed';
   readonly subject: Subject;
 }
 
@@ -90,16 +83,16 @@ interface Tended {
  */
 export const maintainFence = async (
   ports: FencePorts,
-  { state, look, stage, subject }: Tended,
+  { state, observed, stage, subject }: Moving,
 ): Promise<Fence | undefined> => {
-  const fence = state.check?.fence ?? state.promotion?.fence ?? fenceOf(look.intent);
+  const fence = state.check?.fence ?? state.promotion?.fence ?? fenceOf(observed.intent);
   if (!fence || fence.loweredAt !== undefined) return fence;
   const now = ports.clock.now().getTime();
   // Clients are about to be led here, and should not wait for a renewal as well.
   if (stage === 'moved' && (fence.demotedAt !== undefined || fence.until - now > enoughMs)) return fence;
   const heldMs = now - Date.parse(fence.raisedAt);
-  const isOver = stage === 'in vain' || heldMs > subject.datastore.policy.freeze * 1000;
-  if (!isOver || !isReplica(look.touch)) return renewFence(ports, subject, fence);
+  const isOver = stage === 'failed' || heldMs > subject.datastore.policy.freeze * 1000;
+  if (!isOver || !isReplica(observed.touch)) return renewFence(ports, subject, fence);
   await lowerFence(ports, subject, fence);
   const loweredAt = ports.clock.now().toISOString();
   return { ...fence, loweredAt, broken: `writes were let through again after ${Math.round(heldMs / 1000)} s` };
@@ -115,7 +108,7 @@ const touchEveryMs = 200;
 const observeEveryMs = 500;
 
 interface Sources {
-  readonly look: () => Promise<PromotionObservation>;
+  readonly observe: () => Promise<PromotionObservation>;
   /** Reads only this Region's cache. */
   readonly touch: (last: PromotionObservation) => Promise<CallResult<TouchAnswer>>;
 }
@@ -126,12 +119,12 @@ interface Sources {
  */
 export const untilMoved = async (
   { clock }: Pick<Ports, 'clock'>,
-  { look, touch }: Sources,
+  { observe, touch }: Sources,
 ): Promise<PromotionObservation> => {
   const end = clock.now().getTime() + maxPollMs;
   const isInTime = (): boolean => clock.now().getTime() < end;
   for (;;) {
-    const found = await look();
+    const found = await observe();
     if (promotionProgress(found).state !== 'pending' || !isInTime()) return found;
     let seen = found.touch;
     if (!isReplica(seen)) await clock.sleep(observeEveryMs);

@@ -69,7 +69,10 @@ const mathOf = (Period: number) => ({
     { Id: 'e', Expression: 'a / b', ReturnData: true },
     { Id: 'a', ReturnData: false, MetricStat: { Metric: { Namespace: 'App', MetricName: 'A' }, Period, Stat: 'Sum' } },
   ],
-  ...{ MetricName: undefined, Period: undefined, Namespace: undefined, Statistic: undefined },
+  MetricName: undefined,
+  Period: undefined,
+  Namespace: undefined,
+  Statistic: undefined,
 });
 test.each<[what: string, minutes: number, periodSeconds: number, alarm: object]>([
   ['an alarm with a period of an hour', 180, 3600, { Period: 3600 }],

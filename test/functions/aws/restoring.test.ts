@@ -40,7 +40,8 @@ test('a cluster names its backup and its test, and has the settings that it was 
   const { create, read: describe } = clusters(world);
   await create({ ...names, ...engine, ...network, slots: [], files: [], kept: { durability: 'sync' } }, undefined);
   expect(await describe('made')).toMatchObject({
-    ...{ backup: names.backup, testedBy: 'one' },
+    backup: names.backup,
+    testedBy: 'one',
     settings: { durability: 'sync', userGroup: 'app', tls: true },
   });
 });

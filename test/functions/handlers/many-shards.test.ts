@@ -22,7 +22,9 @@ const never = () => new Promise<never>(() => {});
 const slowFunction = ({ shards, costMs }: { shards: number; costMs: number }) => {
   const seen = { now: 0, workedMs: 0, open: 0, mostOpen: 0 };
   const network: CacheNetwork = {
-    ...{ reach: never, cname: never, txt: never },
+    reach: never,
+    cname: never,
+    txt: never,
     thread: { workedMs: () => seen.workedMs, caughtUp: () => setImmediate() },
     open: async ({ host }) => {
       if (host === 'dark') return never();

@@ -120,9 +120,11 @@ test('at the end of a run, data that arrived before a failed write proves nothin
 test('a write to the published primary proves service, although this Region still sees the old primary', () => {
   const lost = primaryLost();
   const published = new Map([...lost.published, [third, answered(recordOf(third, 2))]]);
-  const lead = { reach: 'alive', wrote: true } as const;
+  const writeToHighest = { reach: 'alive', wrote: true } as const;
   expect(assessObservation({ ...lost, published }, undefined).situation.availability.state).toBe('unknown');
-  expect(assessObservation({ ...lost, published, lead }, undefined).situation.availability.state).toBe('served');
+  expect(assessObservation({ ...lost, published, writeToHighest }, undefined).situation.availability.state).toBe(
+    'served',
+  );
 });
 
 test.each<[outcome: string, parts: Partial<Confirmation>]>([

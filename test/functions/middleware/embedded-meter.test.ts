@@ -35,7 +35,9 @@ test('metrics are written to the log with their own dimensions and resolution', 
   const sessions = { Namespace: 'GlobalDatastoreFailover', Dimensions: [{ Name: 'Datastore', Value: 'sessions' }] };
   expect(published(lines)).toEqual([
     {
-      ...{ Namespace: 'GlobalDatastoreFailover', MetricName: 'StepFailed', Value: 1 },
+      Namespace: 'GlobalDatastoreFailover',
+      MetricName: 'StepFailed',
+      Value: 1,
       Dimensions: [
         { Name: 'Function', Value: 'Probe' },
         { Name: 'Error', Value: 'NoSuchThing' },

@@ -11,8 +11,14 @@ import { name, record, resolving, takeover, withTakeover } from '../../support/t
 
 const own = recordOf(west, 2);
 const intent = (secondsAgo: number): Intent => ({
-  ...{ epoch: own.epoch, owner: 'run', from: east, to: west, kind: 'promote', replaces: [] },
-  ...{ calledAt: instant(ago(600)), publishedAt: instant(ago(secondsAgo)) },
+  epoch: own.epoch,
+  owner: 'run',
+  from: east,
+  to: west,
+  kind: 'promote',
+  replaces: [],
+  calledAt: instant(ago(600)),
+  publishedAt: instant(ago(secondsAgo)),
 });
 const touch = ({ wrote = true, leadsTo = endpointOf(east), first = record } = {}) =>
   answered(
@@ -76,7 +82,8 @@ test.each<[string, FlagInput, secondsAgo: number, boolean]>([
 
 const stale: DnsName = { name: record, state: 'elsewhere', host: endpointOf(east) };
 const leads = (parts: Partial<DnsName>): DnsClients => ({
-  ...{ endpoint: endpointOf(west), record: stale },
+  endpoint: endpointOf(west),
+  record: stale,
   takeover: { ...stale, name, ...parts },
 });
 const untouched = { kind: 'untouched' } as const;

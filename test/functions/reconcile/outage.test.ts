@@ -4,6 +4,7 @@ import { requestOf } from '../../../functions/failover/approval.ts';
 import { assessObservation } from '../../../functions/health/assess.ts';
 import type { Topic } from '../../../functions/paging/outage-log.ts';
 import { isPageDue, repeatMs } from '../../../functions/paging/repeat.ts';
+import { hold } from '../../../functions/reconcile/action.ts';
 import { differencesOf } from '../../../functions/reconcile/differences.ts';
 import { rememberPass } from '../../../functions/reconcile/memory.ts';
 import { dueOutagePage, nextOutage } from '../../../functions/reconcile/outage.ts';
@@ -31,10 +32,17 @@ const journal = (parts: Partial<Incident>) => ({ incident: { datastore: 'session
 const passOver = (look: Observation, parts: Partial<Applied> = {}): Applied => ({
   observation: look,
   assessed: assessObservation(look, parts.memory),
-  ...{ owner: 'unknown', intentOwner: 'unknown', memory: undefined, stored: undefined, isClaimed: false },
+  owner: 'unknown',
+  intentOwner: 'unknown',
+  memory: undefined,
+  stored: undefined,
+  isClaimed: false,
   readiness: { isTtlTooLong: false, obstacles: [], checkedAt: undefined },
   action: { kind: 'settled', parameter: undefined },
-  ...{ hasPublished: false, difference: undefined, reminders: [], retrigger: { attempts: 0 } },
+  hasPublished: false,
+  difference: undefined,
+  reminders: [],
+  retrigger: { attempts: 0 },
   ...parts,
 });
 const lost = (parts: Partial<Observation> = {}, rest: Partial<Applied> = {}) => passOver(primaryLost(parts), rest);
@@ -79,6 +87,11 @@ test.each<[topic: string | undefined, what: string, Applied, outage?: Outage]>([
   [unpublished, 'another Region is the primary, and is not published', lost(elsewhere)],
   [undefined, 'the unpublished primary was paged', lost(elsewhere), down(paged(unpublished, 500))],
   ['held', 'the Regions disagree about the primary', lost(disputed)],
+  [
+    'held',
+    'the published Region is separated',
+    lost({ ...elsewhere, published: new Map([[west, answered(recordOf(west, 2, { separated: true }))]]) }),
+  ],
 ])('during an outage, a pass pages %s if %s', (...[topic, , applied, outage = down()]) => {
   const found = dueOutagePage(applied, { outage, now })?.topic;
   expect(found === unpublished ? found : found?.split(':')[0]).toBe(topic);
@@ -95,12 +108,18 @@ const leadsEast = {
   own: seen(east),
   other: seen(east),
   theirs: recordOf(east, 3),
-  rest: { lead: { reach: 'alive', wrote: true } },
+  rest: { writeToHighest: { reach: 'alive', wrote: true } },
 } as const;
 const ended = { ...over(began, paged('over', 50)), replaced: east };
 
 test.each<[what: string, Applied, Outage, news: Partial<DuePage> | undefined]>([
   ['its end is paged', served(), over(began), { topic: 'over', isEmptied: false }],
+  [
+    'its end is paged while no parameter can be read',
+    served({ mine: 'dark', theirs: 'dark' }),
+    over(began),
+    { topic: 'over' },
+  ],
   ['a promotion that nobody paged is named', served(byRun), over(began), { topic: 'over', replaced: east }],
   ['a promotion is named once', served(byRun), over(paged('over', 150), paged('began', 100)), { isEmptied: false }],
   ['a replaced Region is named once', served(byRun), { ...over(began), replaced: east }, { isEmptied: false }],
@@ -142,6 +161,8 @@ const separated = {
   published: new Map([[west, answered(recordOf(west, 2, { separated: true }))]]),
 };
 
+const unpublishedHere = observation({ mine: 'none', theirs: 'none', rest: { probe: undefined } });
+
 test.each<[isNoted: boolean, what: string, Applied]>([
   [true, 'the primary is lost', lost()],
   [false, 'a switchover is at work here', lost(switching, { isClaimed: true })],
@@ -150,6 +171,13 @@ test.each<[isNoted: boolean, what: string, Applied]>([
   [true, 'that change takes longer', changing(181)],
   [true, 'that change is no move any more', changing(271)],
   [true, 'this Region is separated, and takes no writes', lost(separated)],
+  [false, 'nothing was ever published, and nothing has failed', passOver(unpublishedHere)],
+  [
+    true,
+    'nothing was ever published, and the pass holds',
+    passOver(unpublishedHere, { action: hold('Unconfirmed', 'd') }),
+  ],
+  [true, 'nothing was ever published, and checks fail', lost({ published: unpublishedHere.published })],
 ])('an outage is noted: %s, if %s', (isNoted, _, applied) => {
   expect(nextOutage(applied, now) !== undefined).toBe(isNoted);
 });

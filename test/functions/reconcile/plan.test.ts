@@ -100,6 +100,12 @@ const settled: readonly Row[] = [
 const ownCall: readonly Row[] = [
   ['finish 2 us-west-2', 'its run died before the publication', called(), dead],
   ['finish 2 us-west-2', 'its run ended a moment ago', called(), { owner: 'ended', intentOwner: 'ended' }],
+  [
+    'finish 2 us-west-2',
+    'its run ended a moment ago, and has the claim',
+    { ...called(), rest: { incident: { ...called().rest.incident, claim: claimBy('run-1') } } },
+    { owner: 'ended', intentOwner: 'ended' },
+  ],
   ['RunAtWork', 'its run may live', called()],
   ['adopt', 'its call was refused, and somebody promoted it later', called({ refusedAt: instant(now) }), later],
   ['adopt', 'its call is too old to have worked', called({ calledAt: instant(now - 3_600_001) }), later],

@@ -114,7 +114,13 @@ test.each<[role: ProbeMemory['role'], why: RegExp | undefined, what: string, tou
   ['SECONDARY', undefined, 'its cache is down, which Reconcile pages', local({ reach: 'unreachable', shards: [] })],
   ['SECONDARY', /alive/, 'no shard answers', local({ reach: 'alive', shards: [] })],
   ['PRIMARY', undefined, 'every shard takes a heartbeat', seen({ ...mute, offset: undefined, beat: true })],
-  ['PRIMARY', /^shard 1 .*OOM/, 'one takes none', seen({ beat: true }, { shard: '1', beat: false, refusal: 'OOM' })],
+  [
+    'PRIMARY',
+    /^shard 1 .*NOPERM/,
+    'one takes none',
+    seen({ beat: true }, { shard: '1', beat: false, refusal: 'NOPERM' }),
+  ],
+  ['PRIMARY', undefined, 'one is full, which Reconcile pages', seen({ beat: false, refusal: 'OOM' })],
   ['unknown', /role/, 'it does not know its role', seen({ beat: true })],
 ])('as %s, the reason why a look is blind is %s: %s', (role, why, _, touch) => {
   expect(blindness(role, touch)).toEqual(why ? expect.stringMatching(why) : undefined);

@@ -16,8 +16,13 @@ const denied = async (reason: string): Promise<string> => {
 
 const pageWith = (fact: string): string =>
   renderPage({
-    ...{ kind: 'failed', datastore: 'sessions', region: 'us-west-2', about: ['Another error'] },
-    ...{ clients: 'Clients cannot write.', todo: 'Deploy again.', facts: [fact] },
+    kind: 'failed',
+    datastore: 'sessions',
+    region: 'us-west-2',
+    about: ['Another error'],
+    clients: 'Clients cannot write.',
+    todo: 'Deploy again.',
+    facts: [fact],
   }).body;
 
 test.each([

@@ -4,7 +4,7 @@ import type { Decision } from '../../../functions/contract/evidence.ts';
 import type { Guard } from '../../../functions/contract/request.ts';
 import { guards } from '../../../functions/contract/request.ts';
 import { afterApproval, nextStep } from '../../../functions/failover/decide.ts';
-import { freshNow } from '../../../functions/failover/recheck.ts';
+import { nowIfFresh } from '../../../functions/failover/recheck.ts';
 import { regionsToNudge } from '../../../functions/publication/io/nudge.ts';
 import {
   claimStep,
@@ -84,7 +84,7 @@ test.each([
 });
 
 test('evidence may be used for a call until 20 s after its first reading began', () => {
-  const at = (ms: number) => () => freshNow({ readFrom: now }, new Date(now + ms));
+  const at = (ms: number) => () => nowIfFresh({ readFrom: now }, new Date(now + ms));
   expect(at(20_000)()).toEqual(new Date(now + 20_000));
   expect(at(20_001)).toThrow(expect.objectContaining({ name: 'PlanChanged' }));
 });

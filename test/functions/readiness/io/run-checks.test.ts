@@ -206,7 +206,10 @@ test('a dry run checks the readiness again, or says that it could not and report
   const it = ready();
   const obstacles = [{ reason: 'NobodyIsPaged', detail: 'it was so an hour ago' }];
   it.ports.journal.reconciles.set('sessions', {
-    ...{ datastore: 'sessions', sawItselfSecondary: true, attempts: 0, obstacles },
+    datastore: 'sessions',
+    sawItselfSecondary: true,
+    attempts: 0,
+    obstacles,
   });
   const observation = await observeOutage(it.ports, it.settings, 'sessions');
   const looked = { settings: it.settings, observation, memory: observation.memory };

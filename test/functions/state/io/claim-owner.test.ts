@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { ownerSeen, ownerState } from '../../../../functions/state/io/claim-owner.ts';
+import { ownerState, ownerStateOrUnknown } from '../../../../functions/state/io/claim-owner.ts';
 import type { Stage } from '../../../support/ports.ts';
 import { stage } from '../../../support/ports.ts';
 import { arnOf, claimBy, fails } from '../../../support/run.ts';
@@ -40,7 +40,7 @@ test('if Step Functions fails, no owner counts as dead', async () => {
   const it = stage();
   fails('executions.status')(it);
   await expect(ownerState(it.ports, since(600))).rejects.toThrow();
-  expect(await ownerSeen(it.ports, since(600))).toBe('unknown');
+  expect(await ownerStateOrUnknown(it.ports, since(600))).toBe('unknown');
   expect(it.lines).toMatchObject([{ fields: { error: expect.stringContaining('is down') } }]);
   expect(await ownerState(it.ports, undefined)).toBe('unknown');
 });
