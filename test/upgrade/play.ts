@@ -1,20 +1,19 @@
 /**
- * Plays outages while some Regions still run the last release and others run this version. Prints a JSON line for each
- * outage with its name and its problems. This is a separate program, because Jest loads no code from outside the
- * project.
+ * Plays outages while some Regions still run a release and others run this version. Prints a JSON line for each outage
+ * with its name and its problems.
  */
 import { untilAsked, untilPaged } from '../scenarios/moves.ts';
 import type { Code } from '../simulation/functions/handlers.ts';
 import { simulateRun } from '../simulation.ts';
 import type { Scenario, Shape, Stage } from '../stage/stage.ts';
 import { promotionsOf } from '../stage/verdict.ts';
-import { releasedHandlers, withSwitchovers } from './released.ts';
+import { firstRelease, releasedHandlers } from './released.ts';
 
 const minute = 60_000;
 
 interface Upgrade {
   readonly name: string;
-  /** The member Regions that run the last release at the beginning. */
+  /** The member Regions that run the release at the beginning. */
   readonly old: readonly ('home' | 'target')[];
   /** @default the last one */
   readonly release?: string;
@@ -31,16 +30,18 @@ const loseHome = ({ network, primary }: Stage): void => network.blackout(primary
 
 const upgrades: readonly Upgrade[] = [
   {
-    name: 'the home Region runs the release, and is lost',
+    name: 'the home Region runs the first release, and is lost',
     old: ['home'],
+    release: firstRelease,
     play: async (stage) => {
       loseHome(stage);
       await promoted(stage);
     },
   },
   {
-    name: 'the Region that takes over runs the release, and is upgraded after it',
+    name: 'the Region that takes over runs the first release, and is upgraded after it',
     old: ['target'],
+    release: firstRelease,
     play: async (stage, upgrade) => {
       loseHome(stage);
       await promoted(stage);
@@ -61,9 +62,10 @@ const upgrades: readonly Upgrade[] = [
     }),
   ),
   ...[5, 20, 40, 60].map(
-    (seconds): Upgrade => ({
+    (seconds, index): Upgrade => ({
       name: `both are upgraded ${seconds} s after the home Region is lost`,
       old: ['home', 'target'],
+      ...(index % 2 === 0 && { release: firstRelease }),
       play: async (stage, upgrade) => {
         loseHome(stage);
         await stage.advance(seconds * 1000);
@@ -76,7 +78,6 @@ const upgrades: readonly Upgrade[] = [
     (old): Upgrade => ({
       name: `the primary is moved on purpose, and the ${old} Region runs the release`,
       old: [old],
-      release: withSwitchovers,
       play: async (stage) => {
         // With timestamps in the stream, only two Regions of this version can prove that nothing was lost.
         stage.caches.behaviour.timestamps = false;
@@ -114,7 +115,8 @@ const upgrades: readonly Upgrade[] = [
   },
 ];
 
-const functionNames = (code: ReadonlyMap<string, Code>): readonly string[] => [...code.keys()];
+/** The functions of a member Region without backups and game days. The first release has just these, and the witness. */
+const restarted = [...(await releasedHandlers(firstRelease)).keys()].filter((name) => name !== 'Witness');
 
 const playOne = async (
   code: ReadonlyMap<string, Code>,
@@ -126,7 +128,7 @@ const playOne = async (
     play: (stage) =>
       play(stage, (region) => {
         upgraded.add(region);
-        for (const each of functionNames(code)) if (each !== 'Witness') stage.functions.kill(region, each);
+        for (const each of restarted) stage.functions.kill(region, each);
       }),
   };
   const isOld = (region: string): boolean =>

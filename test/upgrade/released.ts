@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type Code, loadHandlers } from '../simulation/functions/handlers.ts';
 
-/** The last release. Later versions must read what it stored, and must work beside Regions that still run it. */
-export const released = 'b4ee79d';
+/** Later versions must read what a release stored, and must work beside Regions that still run it. */
+export const lastRelease = '3bc082e';
 
-/** The first release with switchovers. */
-export const withSwitchovers = '3bc082e';
+/** It has no switchovers. */
+export const firstRelease = 'b4ee79d';
 
 const root = join(import.meta.dirname, '../..');
 
@@ -16,7 +16,7 @@ const root = join(import.meta.dirname, '../..');
  * The functions of a release, from the repository's history. Throws if the release is missing there, as in a shallow
  * clone.
  */
-export const releasedHandlers = (release = released): Promise<ReadonlyMap<string, Code>> => {
+export const releasedHandlers = (release = lastRelease): Promise<ReadonlyMap<string, Code>> => {
   const directory = join(root, '.sandbox/released', release);
   if (!existsSync(join(directory, 'functions'))) {
     mkdirSync(directory, { recursive: true });

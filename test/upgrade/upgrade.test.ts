@@ -1,11 +1,11 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from '@jest/globals';
-import { released } from './released.ts';
+import { firstRelease } from './released.ts';
 
 /** A shallow clone does not contain the release. */
-const hasRelease = spawnSync('git', ['cat-file', '-e', `${released}^{commit}`]).status === 0;
+const hasRelease = spawnSync('git', ['cat-file', '-e', `${firstRelease}^{commit}`]).status === 0;
 const withRelease = hasRelease ? test : test.skip;
-const skipped = hasRelease ? '' : ` (skipped: ${released} is not in the history here)`;
+const skipped = hasRelease ? '' : ` (skipped: ${firstRelease} is not in the history here)`;
 
 withRelease(
   `Regions are upgraded one after the other, also in an outage: it is promoted once, and everything agrees in the end${skipped}`,
