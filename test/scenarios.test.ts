@@ -1,64 +1,33 @@
-import { availableParallelism } from 'node:os';
 import { expect, test } from '@jest/globals';
-import { pageOf } from './docs/markdown.ts';
 import { grantsIn, templateIn } from './infra/templates.ts';
 import { configOf } from './simulation/assembly/shapes.ts';
 import { synthesise } from './simulation/assembly/synthesise.ts';
 import { inProcesses } from './simulation/campaign/processes.ts';
 import { loadScenarios } from './simulation/campaign/scenarios.ts';
-import type { Played, Share } from './support/scenario-worker.ts';
+import type { Scenario } from './stage/stage.ts';
+import { documentedScenarios } from './suite/documented.ts';
+import leftOut from './suite/left-out.json' with { type: 'json' };
+import type { Played, Share } from './suite/play-worker.ts';
 
 const scenarios = await loadScenarios();
 
+/** `npm run choose-scenarios` writes the list. `npm run simulate -- --all --plain` plays every scenario. */
+const played = [...scenarios.values()].filter(({ name }) => !leftOut.includes(name));
+const names = played.map(({ name }) => name);
+
 /**
- * Of each family, only the members that differ most are played here. `npm run simulate -- --all --plain` plays every
- * scenario.
+ * Two processes share the scenarios. One gets those with the usual deployment, about half of the work, so that no
+ * deployment is synthesised twice.
  */
-const families: readonly { readonly members: RegExp; readonly played: readonly string[] }[] = [
-  // Each interruption once, and each step once.
-  {
-    members: /^switchover-(stopped|switched-off|loses-the-(old|new)-primary)-after-/,
-    played: [
-      'switchover-loses-the-old-primary-after-assess-health',
-      'switchover-stopped-after-switch-over',
-      'switchover-loses-the-new-primary-after-check-promotion',
-      'switchover-switched-off-after-publish-parameters',
-    ],
-  },
-  // One step before the promotion call, and the step that makes it.
-  ...['promoted-elsewhere-by-hand', 'stopped-by-a-human', 'switch-off'].map((what) => ({
-    members: new RegExp(`^${what}-after-`),
-    played: [`${what}-after-assess-health`, `${what}-after-promote-region`],
-  })),
-  // The primary cut off in both directions, and in one. Then two that promote nothing: lost packets, and one cut path.
-  {
-    members: /^partition-/,
-    played: [
-      'partition-primary-alone-with-its-clients',
-      'partition-primary-mute',
-      'partition-members-lossy-30',
-      'partition-vpc-peering-only',
-    ],
-  },
-  // It takes as long as ten other scenarios.
-  { members: /^marathon$/, played: [] },
-];
-
-const names = [
-  ...[...scenarios.keys()].filter((name) => !families.some(({ members }) => members.test(name))),
-  ...families.flatMap(({ played }) => played),
-];
-
-/** The scenarios run in separate processes, because Jest's modules are slower and keep the memory of each run. */
-const jobs = Math.min(availableParallelism(), 4);
+const isUsual = ({ shape = 'two', profile = 'fast', policy, takeover, channels }: Scenario): boolean =>
+  shape === 'two' && profile === 'fast' && !policy?.separation && !takeover && !channels;
+const shares = [true, false].map(
+  (usual): Share => ({ names: played.filter((one) => isUsual(one) === usual).map(({ name }) => name) }),
+);
 const results = new Map(names.map((name) => [name, Promise.withResolvers<readonly string[]>()]));
 const called = new Set<string>();
-const shares = Array.from(
-  { length: jobs },
-  (_, job): Share => ({ names: names.filter((_name, index) => index % jobs === job) }),
-);
-const finished = inProcesses<Played>(new URL('./support/scenario-worker.ts', import.meta.url), shares, {
-  jobs,
+const finished = inProcesses<Played>(new URL('./suite/play-worker.ts', import.meta.url), shares, {
+  jobs: shares.length,
   onResult: ({ name, problems, calls }) => {
     results.get(name)?.resolve(problems);
     for (const call of calls) called.add(call);
@@ -71,9 +40,9 @@ test.each(names)('%s', async (name) => {
 });
 
 /**
- * Grants that no scenario can use: those that the sandbox does not check, those of schedules and of Lambda's pollers, and those that only
- * functions from before an upgrade use. `SeparateRegion` reads metrics only if the replication offset of a cache is
- * unknown. `WatchSoak` asks ElastiCache only if the journal does not know the primary's address.
+ * Grants that no scenario can use: those that the sandbox does not check, those of schedules and of Lambda's pollers,
+ * and those that only functions from before an upgrade use. `SeparateRegion` reads metrics only if the replication
+ * offset of a cache is unknown. `WatchSoak` asks ElastiCache only if the journal does not know the primary's address.
  */
 const isNoCall = (grant: string): boolean =>
   /^ |EveryMinute| (logs|xray|ec2):| sqs:(?!Send)| ssm:GetParameter$|^SeparateRegion cloudwatch:|^WatchSoak elasticache:/.test(
@@ -110,11 +79,14 @@ const isUsed = (grant: string): boolean => {
   );
 };
 
-test('each scenario that docs/safety.md names exists', () => {
-  const [, section = ''] = /^## Situations that have fooled others$(.*)/ms.exec(pageOf('docs/safety.md').text) ?? [];
-  const named = [...section.matchAll(/`([a-z0-9]+(?:-[a-z0-9]+)+-?…?)`/g)].map(([, name = '']) => name);
+test('each scenario that docs/safety.md names exists, and is played here', () => {
+  const named = documentedScenarios();
   expect(named.length).toBeGreaterThan(20);
-  const exists = (name: string): boolean =>
-    name.endsWith('…') ? [...scenarios.keys()].some((one) => one.startsWith(name.slice(0, -1))) : scenarios.has(name);
-  expect(named.filter((name) => !exists(name))).toEqual([]);
+  const isKnown = (name: string): boolean =>
+    name.endsWith('…') ? scenarios.keys().some((one) => one.startsWith(name.slice(0, -1))) : names.includes(name);
+  expect(named.filter((name) => !isKnown(name))).toEqual([]);
+});
+
+test('each scenario that is left out exists', () => {
+  expect(leftOut.filter((name) => !scenarios.has(name))).toEqual([]);
 });

@@ -10,12 +10,10 @@ test.each(found)('corrected: $fault', async ({ profile, shape = 'two', sequence 
   expect((await judged(sequence, { shape, profile })).findings).toEqual([]);
 });
 
-test.each([1, 2, 3, 4, 5, 6, 7, 8])(
-  'sequence %i of random events ends with clients served and no broken promise',
-  async (seed) => {
-    expect((await judged(sequenceOf(seed, 2), { shape: shapeOf(seed), profile: 'economy' })).findings).toEqual([]);
-  },
-);
+// One seed for each shape of `shapeOf`.
+test.each([1, 2, 3])('sequence %i of random events ends with clients served and no broken promise', async (seed) => {
+  expect((await judged(sequenceOf(seed, 2), { shape: shapeOf(seed), profile: 'economy' })).findings).toEqual([]);
+});
 
 const minute = 60_000;
 const regions = ['us-east-1', 'us-west-2'];

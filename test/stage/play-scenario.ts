@@ -37,7 +37,7 @@ export interface PhaseTimes {
 
 /**
  * Plays a scenario: waits for the calm before it, plays it, heals the world, and waits until everything agrees again or
- * `unavailableForMs` is over. Notes in `times` when each phase was reached.
+ * `patienceMs` is over. Notes in `times` when each phase was reached.
  */
 export const playScenario = async (run: ScenarioRun, times: PhaseTimes): Promise<void> => {
   const { world, clients, stage, scenario, trouble, lasting, patienceMs, onFailure } = run;
@@ -69,8 +69,8 @@ const heal = ({ faults, skews }: SimulatedWorld, stage: Stage): void => {
 };
 
 /**
- * Waits until everything has agreed for `STEADY_MS`, and returns when that began. Returns undefined if `unavailableForMs` is
- * over.
+ * Waits until everything has agreed for `STEADY_MS`, and returns when that began. Returns undefined if
+ * `patienceMs` is over.
  */
 const convergence = async (world: SimulatedWorld, patienceMs: number): Promise<number | undefined> => {
   const { clock } = world;

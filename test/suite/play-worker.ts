@@ -1,8 +1,8 @@
 /** A worker process: plays its share of the scenarios one after the other, and sends the result of each. */
-import type { Entry } from '../../sandbox/history.ts';
 import { loadScenarios } from '../simulation/campaign/scenarios.ts';
 import { simulateRun } from '../simulation.ts';
 import { problemsOf } from '../stage/verdict.ts';
+import { callsIn } from './calls.ts';
 
 export interface Share {
   readonly names: readonly string[];
@@ -11,7 +11,6 @@ export interface Share {
 export interface Played {
   readonly name: string;
   readonly problems: readonly string[];
-  /** The different calls of functions, as `<physical name> <service>:<operation>`. */
   readonly calls: readonly string[];
 }
 
@@ -26,11 +25,3 @@ process.once('message', async ({ names }: Share) => {
   }
   process.disconnect();
 });
-
-const callsIn = (history: readonly Entry[]): readonly string[] => [
-  ...new Set(
-    history.flatMap(({ kind, name, detail }) =>
-      kind === 'call' && detail?.function ? [`${detail.function} ${name}`] : [],
-    ),
-  ),
-];
