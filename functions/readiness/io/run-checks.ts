@@ -1,3 +1,4 @@
+import type { Finding } from '../../contract/findings.ts';
 import type { Obstacle } from '../../contract/journal.ts';
 import { checkTakeover } from '../../publication/io/canary.ts';
 import { describeError } from '../../shared/errors.ts';
@@ -40,20 +41,29 @@ const checks: readonly ReadinessCheck[] = [
   checkPromotionTried,
 ];
 
+/** The finding of each check that rejects if a call fails. The other checks make no call, or handle its failure. */
+const findingOf = new Map<unknown, Finding['reason']>([
+  [checkDnsRecord, 'RecordConflict'],
+  [checkPaging, 'NobodyIsPaged'],
+  [checkAddress, 'AddressNotStored'],
+  [checkPromotionTried, 'PromotionUntried'],
+  [checkRehearsals, 'RehearsalOverdue'],
+]);
+
 /**
  * Whether a failover would work now. Checks only what a failover needs in addition to normal operation. A check that
- * fails is a finding, and hides no other. Nothing shows then that the known obstacles are gone, so they stay.
+ * fails is a finding, and hides no other. What it found last time stays, because nothing shows that it is solved.
  */
 export const checkReadiness = async (ports: ReadinessPorts, input: ReadinessInput): Promise<Checked> => {
-  const failed = (error: unknown) => finding('CheckFailed', describeError(error));
+  const failed = (check: unknown, error: unknown): readonly Obstacle[] => [
+    ...(input.memory?.obstacles ?? []).filter(({ reason }) => reason === findingOf.get(check)),
+    ...finding('CheckFailed', describeError(error)),
+  ];
   const [record, ...others] = await Promise.all([
-    checkDnsRecord(ports, input).catch((error: unknown) => ({ isTtlTooLong: false, findings: failed(error) })),
-    ...checks.map((check) => check(ports, input).catch(failed)),
+    checkDnsRecord(ports, input).catch((error) => ({ isTtlTooLong: false, findings: failed(checkDnsRecord, error) })),
+    ...checks.map((check) => check(ports, input).catch((error) => failed(check, error))),
   ]);
-  const found = [...record.findings, ...others.flat()];
-  const isFound = (reason: string): boolean => found.some((each) => each.reason === reason);
-  const kept = isFound('CheckFailed') ? (input.memory?.obstacles ?? []).filter(({ reason }) => !isFound(reason)) : [];
-  return { ...record, findings: [...kept, ...found] };
+  return { ...record, findings: [...record.findings, ...others.flat()] };
 };
 
 type Checked = Pick<RecordReadiness, 'isTtlTooLong'> & { readonly findings: readonly Obstacle[] };

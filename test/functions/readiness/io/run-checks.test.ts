@@ -240,3 +240,13 @@ test('an unreadable quota does not hide other findings', async () => {
   Object.assign(it.ports.subscribers, { count: async () => 0 });
   expect(await findingsOf(it)).toMatchObject([{ reason: 'NobodyIsPaged' }]);
 });
+
+test('a check that fails keeps only its own finding, so a problem that another check sees solved is over', async () => {
+  const it = ready();
+  const [solved, unknown] = ['AddressNotStored', 'NobodyIsPaged'].map((reason) => ({ reason, detail: 'earlier' }));
+  const observation = await observeOutage(it.ports, it.settings, 'sessions');
+  Object.assign(it.ports.subscribers, { count: () => Promise.reject(new Error('no answer')) });
+  const memory = { obstacles: [solved, unknown] };
+  const input = { settings: it.settings, observation, memory, isServed: true };
+  expect(await readinessNow(it.ports, input as never)).toMatchObject([unknown, { reason: 'CheckFailed' }]);
+});
