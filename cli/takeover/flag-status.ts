@@ -39,8 +39,8 @@ export const ofTakeover = (
   const who = `Clients of ${name}`;
   if (isRaised.outcome === 'answered' && isRaised.value)
     return refuge === lead
-      ? record && { state: 'served', line: `${who} are led to the primary by the flag.` }
-      : { state: 'unserved', line: `${who} do not reach the primary: the flag leads them to ${refuge}.` };
+      ? record && { state: 'served', line: `${who} reach the primary through the flag.` }
+      : { state: 'unserved', line: `${who} do not reach the primary: the flag points them to ${refuge}.` };
   if (isRaised.outcome === 'answered' || (isRaised.outcome === 'dark' && refuge !== lead))
     return record && { state: record.state, line: `${who} follow that record.` };
   if (refuge === lead && !record) return undefined;

@@ -55,7 +55,7 @@ export const switchOver =
       const state = await ownerStateOrUnknown(ports, observation.incident.claim);
       if (state !== 'alive')
         throw new PlanChanged(
-          state === 'unknown' ? 'Step Functions does not tell whether this run was stopped' : 'this run was stopped',
+          state === 'unknown' ? 'Step Functions does not report whether this run was stopped' : 'this run was stopped',
         );
     };
     const call = async (raised?: Fence) => {

@@ -129,5 +129,5 @@ const notShown = ({ heartbeat, offset, keys }: ShardReading): string | undefined
   if (heartbeat === undefined) return 'shows no heartbeat';
   if (offset === undefined) return 'shows no offset';
   // Without it, no run promotes this Region (`assessCandidate`).
-  return keys === undefined ? 'does not tell how many keys it holds' : undefined;
+  return keys === undefined ? 'does not report how many keys it holds' : undefined;
 };

@@ -156,7 +156,7 @@ export const raiseFence = async (
 
 const unidentified = {
   guard: 'FenceUnavailable',
-  reason: 'a node of the primary does not tell its process and its replication offset',
+  reason: 'a node of the primary does not report its process and its replication offset',
 } as const;
 
 /** The state of the nodes behind a new fence. Each renewal is compared with it. */
