@@ -161,7 +161,7 @@ test.each([
     west,
     answered(true),
     false,
-    'ha.example.com do not reach the primary: the flag leads them to us-west-2',
+    'ha.example.com do not reach the primary: the flag points them to us-west-2',
   ],
   ['leads to the primary', east, answered(true), true, 'raised: ha.example.com points to us-east-1'],
   ['is in a dark standby', west, dark, true, 'not read in us-west-2'],
@@ -178,6 +178,6 @@ test('while Route 53 cannot be read, gdf status says whether the flag stands in 
       record: dark,
       flag: { name: 'ha.example.com', refuge: east, isRaised: answered(isRaised) },
     });
-  expect(withFlag(true)).toContain('Clients of ha.example.com are led to the primary by the flag.');
+  expect(withFlag(true)).toContain('Clients of ha.example.com reach the primary through the flag.');
   expect(withFlag(false)).toContain('Clients of ha.example.com follow that record.');
 });
