@@ -1,4 +1,5 @@
 import { GameDayReport } from '../functions/contract/game-day.ts';
+import { knownParts } from '../functions/contract/known-parts.ts';
 import type { Subject } from './aws/connect.ts';
 import { readExecution } from './aws/read-execution.ts';
 import type { PastRun } from './read-history.ts';
@@ -48,7 +49,7 @@ export const othersOf = async (
   past: readonly PastRun[],
 ): Promise<readonly RunRecord[]> => {
   if (main.workflow !== 'game-day') return besides(main, past).map(fromNote);
-  const moves = GameDayReport.safeParse(main.output).data?.executions ?? [];
+  const moves = knownParts(GameDayReport, main.output)?.executions ?? [];
   const read = await Promise.all(
     moves.map(async (run) => {
       const kept = past.find((each) => each.run === run.split(':').at(-1));

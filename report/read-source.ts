@@ -69,7 +69,7 @@ const windowOf = (runs: readonly RunRecord[], now: number): Window => ({
 
 /** The last published endpoint of the Region's own cluster. */
 const hostOf = (versions: readonly PublishedVersion[], region: string): string | undefined => {
-  const records = versions.map(({ value }) => PublishedEndpoint.safeParse(parseJson(value)).data);
-  const own = records.findLast((record) => record?.primaryRegion === region);
+  const parameters = versions.map(({ value }) => PublishedEndpoint.safeParse(parseJson(value)).data);
+  const own = parameters.findLast((parameter) => parameter?.primaryRegion === region);
   return own?.configuration ?? own?.primary;
 };

@@ -1,5 +1,5 @@
 import { Outcome } from '../../functions/contract/execution.ts';
-import { knownParts } from '../known-parts.ts';
+import { knownParts } from '../../functions/contract/known-parts.ts';
 import type { EndedRun } from '../runs/run-workflow.ts';
 import { failureOf } from './run-to-end.ts';
 

@@ -1,11 +1,11 @@
 import type { Objection } from '../../functions/contract/evidence.ts';
+import { knownParts } from '../../functions/contract/known-parts.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { Guard } from '../../functions/contract/request.ts';
 import { RunState } from '../../functions/contract/run-state.ts';
 import { appliesTo } from '../../functions/failover/guards.ts';
 import { reportedLoss } from '../../functions/health/data-loss.ts';
 import { explain } from '../failure.ts';
-import { knownParts } from '../known-parts.ts';
 import { reachableTarget } from '../runs/target.ts';
 import type { Session } from '../session.ts';
 import { UsageError } from '../usage-error.ts';

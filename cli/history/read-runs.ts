@@ -1,13 +1,13 @@
 import { DescribeExecutionCommand, type ExecutionListItem, ListExecutionsCommand } from '@aws-sdk/client-sfn';
 import { Outcome } from '../../functions/contract/execution.ts';
 import { GameDayReport } from '../../functions/contract/game-day.ts';
+import { knownParts } from '../../functions/contract/known-parts.ts';
 import { names } from '../../functions/contract/names.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { RestoreReport } from '../../functions/contract/restore.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import { attempt, valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { knownParts } from '../known-parts.ts';
 import { machineArn, statesIn, type Workflow } from '../runs/start-run.ts';
 import type { Session } from '../session.ts';
 

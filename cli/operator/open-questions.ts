@@ -3,6 +3,7 @@ import * as z from 'zod';
 import { whileThrottled } from '../../functions/aws/while-throttled.ts';
 import type { ApprovalRequest } from '../../functions/contract/approval.ts';
 import type { Incident } from '../../functions/contract/journal.ts';
+import { knownParts } from '../../functions/contract/known-parts.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { RunState } from '../../functions/contract/run-state.ts';
@@ -11,7 +12,6 @@ import { attempt, valueIfAnswered } from '../../functions/shared/call-result.ts'
 import { executionArnOf } from '../../functions/state/claim.ts';
 import { journalIn } from '../aws/journal-in.ts';
 import { asked, explain } from '../failure.ts';
-import { knownParts } from '../known-parts.ts';
 import { refuseBadCredentials } from '../refuse-bad-credentials.ts';
 import { statesIn } from '../runs/start-run.ts';
 import type { Session } from '../session.ts';

@@ -1,8 +1,8 @@
 import * as z from 'zod';
 import { backupPage } from '../../functions/backups/cache-pages.ts';
 import { BackupReport, Progress } from '../../functions/contract/backup-run.ts';
+import { knownParts } from '../../functions/contract/known-parts.ts';
 import { names } from '../../functions/contract/names.ts';
-import { knownParts } from '../known-parts.ts';
 import { known } from '../nearest.ts';
 import { type Connection, openSession } from '../session.ts';
 import { terminal } from '../terminal.ts';

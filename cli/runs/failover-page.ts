@@ -1,4 +1,5 @@
 import { Outcome } from '../../functions/contract/execution.ts';
+import { knownParts } from '../../functions/contract/known-parts.ts';
 import { RunState } from '../../functions/contract/run-state.ts';
 import { lossAtCall } from '../../functions/failover/outcome.ts';
 import { overrideOf } from '../../functions/failover/override.ts';
@@ -15,7 +16,6 @@ import { remedyOf } from '../../functions/shared/errors.ts';
 import { ownerOf } from '../../functions/state/claim.ts';
 import { journalIn } from '../aws/journal-in.ts';
 import { theDatastore } from '../datastores.ts';
-import { knownParts } from '../known-parts.ts';
 import { gdf } from '../programs.ts';
 import type { Session } from '../session.ts';
 import { OutcomeUnknown } from '../usage-error.ts';

@@ -1,8 +1,8 @@
 import { DnsUpdated, Failed, Outcome, type Promotion } from '../../functions/contract/execution.ts';
+import { knownParts } from '../../functions/contract/known-parts.ts';
 import { names } from '../../functions/contract/names.ts';
 import { RunState } from '../../functions/contract/run-state.ts';
 import { errorMessage } from '../../functions/shared/errors.ts';
-import { knownParts } from '../known-parts.ts';
 import { gdf } from '../programs.ts';
 import { failoverPage } from './failover-page.ts';
 import { asksPeople, type Step } from './follow-run.ts';

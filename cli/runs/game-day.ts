@@ -1,9 +1,9 @@
 import { GameDayReport, GameDayState, type Move } from '../../functions/contract/game-day.ts';
+import { knownParts } from '../../functions/contract/known-parts.ts';
 import { names } from '../../functions/contract/names.ts';
 import { gameDayPage } from '../../functions/game-day/page.ts';
 import type { Page } from '../../functions/paging/pages/page.ts';
 import { durationOf } from '../../functions/shared/time.ts';
-import { knownParts } from '../known-parts.ts';
 import { timeText } from '../time-text.ts';
 import { failedPage } from './failed-page.ts';
 import type { Step } from './follow-run.ts';

@@ -1,9 +1,9 @@
 import { restorePage, wouldOnlyFail } from '../../functions/backups/restore-pages.ts';
 import { spanOf } from '../../functions/backups/wording.ts';
+import { knownParts } from '../../functions/contract/known-parts.ts';
 import { names } from '../../functions/contract/names.ts';
 import { type Restoration, RestoreReport, RestoreState } from '../../functions/contract/restore.ts';
 import { minuteMs } from '../../functions/shared/time.ts';
-import { knownParts } from '../known-parts.ts';
 import { failedPage } from './failed-page.ts';
 import type { Step } from './follow-run.ts';
 import type { EndedRun, Result, Workflow } from './run-workflow.ts';

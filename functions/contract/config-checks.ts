@@ -98,12 +98,12 @@ const encryption = ({ access: { auth, tls } }: Accessed): readonly Problem[] =>
 
 /** Below `minLossLimitSeconds`, a single lost reading would be enough to ask people. */
 const lossLimit: Check = ({ policy, profile }) => {
-  const least = minLossLimitSeconds[profile];
-  if (policy.lossLimit >= least) return [];
+  const min = minLossLimitSeconds[profile];
+  if (policy.lossLimit >= min) return [];
   return [
     {
       path: ['policy', 'lossLimit'],
-      expected: `at least ${least} s, three times that between two looks of profile '${profile}'`,
+      expected: `at least ${min} s, three times the time between two checks of profile '${profile}'`,
       got: shown(policy.lossLimit),
     },
   ];
@@ -114,11 +114,11 @@ const lossLimit: Check = ({ policy, profile }) => {
  */
 const record = ({ dns }: Accessed): readonly Problem[] => {
   if (dns === 'none' || names.epochRecord(dns.record).length <= 253) return [];
-  const most = 253 - names.epochRecord('').length;
+  const max = 253 - names.epochRecord('').length;
   return [
     {
       path: ['dns', 'record'],
-      expected: `at most ${most} characters, so that ${names.epochRecord('<record>')} is still a name`,
+      expected: `at most ${max} characters, so that ${names.epochRecord('<record>')} is still a name`,
       got: `${dns.record.length}`,
     },
   ];

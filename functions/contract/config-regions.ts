@@ -36,7 +36,13 @@ const checkHomes = (
     ...(idle.length > 0 ? [{ path: ['regions'], expected, got: `${listed(idle)}, which holds none` }] : []),
     ...(twice.length > 0 ? [{ path: ['regions'], expected, got: `${listed(twice)} twice` }] : []),
     ...(witness !== undefined && (regions.includes(witness) || held.has(witness))
-      ? [{ path: ['witness'], expected: 'a Region without members, to look from outside', got: shown(witness) }]
+      ? [
+          {
+            path: ['witness'],
+            expected: 'a Region without members, which checks them from outside',
+            got: shown(witness),
+          },
+        ]
       : []),
   ];
 };

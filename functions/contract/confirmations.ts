@@ -2,7 +2,7 @@ import type { Datastore } from './config.ts';
 import type { Region } from './region.ts';
 
 /** `target` takes over from `primary`. A witness is a Region that checks from outside. */
-export interface Takeover {
+export interface Succession {
   readonly target: Region;
   readonly primary: Region;
   readonly hasWitness: boolean;
@@ -23,9 +23,9 @@ interface Source {
  */
 export const possibleConfirmations = (
   datastore: Datastore,
-  takeover: Takeover,
+  succession: Succession,
 ): { readonly possible: readonly string[]; readonly missing: readonly string[] } => {
-  const sources = sourcesOf(datastore, takeover);
+  const sources = sourcesOf(datastore, succession);
   const possible = sources.filter(({ here }) => here);
   const outside = possible.some((source) => source.outside);
   const enough = possible.length >= 2 && outside;
@@ -41,7 +41,7 @@ export const possibleConfirmations = (
 
 const sourcesOf = (
   { network, clientAlarms }: Datastore,
-  { target, primary, hasWitness }: Takeover,
+  { target, primary, hasWitness }: Succession,
 ): readonly Source[] => {
   const surviving = clientAlarms.filter(({ region }) => region !== primary);
   return [

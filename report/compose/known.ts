@@ -1,6 +1,7 @@
 import * as z from 'zod';
 import { Outcome } from '../../functions/contract/execution.ts';
 import { GameDayReport, GameDayState } from '../../functions/contract/game-day.ts';
+import { knownParts } from '../../functions/contract/known-parts.ts';
 import { type CaughtError, RunState } from '../../functions/contract/run-state.ts';
 import type { RunRecord, Source } from '../source.ts';
 
@@ -36,7 +37,7 @@ export interface Known extends KnownState {
 export const knownOf = (record: RunRecord): Known => ({
   ...(KnownState.safeParse(record.state).data ?? {}),
   record,
-  outcome: Outcome.safeParse(record.output).data,
+  outcome: knownParts(Outcome, record.output),
 });
 
 /** The runs that a report is about: one, or a game day and its moves. */
@@ -50,7 +51,7 @@ export const dnsFailureOf = ({ publication }: Known): CaughtError | undefined =>
 /** What is known about a game day, which may not have ended. */
 export const gameDayOf = ({ state, output }: RunRecord) => ({
   state: GameDayState.safeParse(state).data,
-  report: GameDayReport.safeParse(output).data,
+  report: knownParts(GameDayReport, output),
 });
 
 /**

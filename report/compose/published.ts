@@ -30,7 +30,7 @@ export const publishingIn = (source: Source): readonly TimelineEvent[] =>
   Object.entries(source.published).flatMap(([region, versions]) =>
     madeBy(source, versions).map((version) => ({
       at: isoOf(version.at),
-      what: `The parameter in ${region} points to ${recordIn(version)?.primaryRegion}`,
+      what: `The parameter in ${region} points to ${parameterIn(version)?.primaryRegion}`,
       kind: 'change' as const,
     })),
   );
@@ -53,17 +53,17 @@ const epochOf = ({ outcome, publication, record }: Known): string | undefined =>
   return epoch && `${epoch.counter} ${epoch.region}`;
 };
 
-const recordIn = ({ value }: PublishedVersion) => PublishedEndpoint.safeParse(parseJson(value)).data;
+const parameterIn = ({ value }: PublishedVersion) => PublishedEndpoint.safeParse(parseJson(value)).data;
 
 const epochIn = (version: PublishedVersion): string | undefined => {
-  const { epoch } = recordIn(version) ?? {};
+  const { epoch } = parameterIn(version) ?? {};
   return epoch && `${epoch.counter} ${epoch.region}`;
 };
 
 const endpointIn = (version: PublishedVersion): Endpoint => {
-  const record = recordIn(version);
-  if (!record) return { endpoint: version.value };
-  const { primaryRegion, primary, configuration, port, epoch } = record;
+  const parameter = parameterIn(version);
+  if (!parameter) return { endpoint: version.value };
+  const { primaryRegion, primary, configuration, port, epoch } = parameter;
   return { endpoint: `${configuration ?? primary}:${port}`, about: `${primaryRegion}, epoch ${epoch.counter}` };
 };
 

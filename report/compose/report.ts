@@ -11,7 +11,7 @@ import { peopleIn } from './people.ts';
 import { plotsOf } from './plots.ts';
 import { flagOf, publicationsIn, recordChangeOf } from './published.ts';
 import { restoreParts } from './restore.ts';
-import { happeningsOf } from './timeline-events.ts';
+import { timelineOf } from './timeline-events.ts';
 import { verdictOf } from './verdict.ts';
 import { waitsOf } from './waits.ts';
 
@@ -38,7 +38,7 @@ export const composed = (source: Source): Report => {
     verdict: isGameDay ? gameDayVerdict(run, { loss, waits }) : verdictOf(main, { loss, waits }),
     figures: figuresOf(runs, { loss, waits, origin: origin.at }),
     waits,
-    happenings: [...happeningsOf(source, waits)],
+    happenings: [...timelineOf(source, waits)],
     plots: [...plotsOf(source)],
     loss,
     ...decided(runs),

@@ -1,3 +1,4 @@
+import { knownParts } from '../../functions/contract/known-parts.ts';
 import { RestoreReport, RestoreState } from '../../functions/contract/restore.ts';
 import type { Measured } from '../../functions/contract/restore-checks.ts';
 import { sentenceOf } from '../../functions/shared/sentence.ts';
@@ -11,7 +12,7 @@ import { unendedVerdict } from './unended.ts';
 /** What is known about a restore, which may not have ended. */
 export const restoreOf = ({ state, output }: RunRecord) => ({
   state: RestoreState.safeParse(state).data,
-  report: RestoreReport.safeParse(output).data,
+  report: knownParts(RestoreReport, output),
 });
 
 const headlines: Readonly<Record<RestoreReport['outcome'], (report: RestoreReport) => string>> = {

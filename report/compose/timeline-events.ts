@@ -7,7 +7,7 @@ import { phasesOf } from './phases.ts';
 import { publishingIn } from './published.ts';
 
 /** All events of the report, oldest first. What other runs did is not among them. */
-export const happeningsOf = (source: Source, waits: readonly Wait[]): readonly TimelineEvent[] => {
+export const timelineOf = (source: Source, waits: readonly Wait[]): readonly TimelineEvent[] => {
   const runs = ownRuns(source);
   const nameOf = ({ region, workflow }: RunRecord): string =>
     workflow === 'game-day' ? 'The game day' : `The run${runs.length === 1 ? '' : ` in ${region}`}`;

@@ -4,13 +4,19 @@ import type { Report } from '../contract.ts';
 import { whyFailed } from '../failure.ts';
 import type { RunRecord } from '../source.ts';
 
-/** The verdict of a run of any workflow that has no result: it still runs, it was stopped, or it failed. */
+/** The verdict of a run of any workflow without a known result, such as one that still runs, was stopped, or failed. */
 export const unendedVerdict = (
   { status, failure }: RunRecord,
   { subject, error }: { readonly subject: string; readonly error?: CaughtError | undefined },
 ): Report['verdict'] => {
   if (status === 'RUNNING')
     return { mark: 'quiet', headline: `${subject} has not ended`, sentences: ['This report shows its steps so far.'] };
+  if (status === 'SUCCEEDED')
+    return {
+      mark: 'quiet',
+      headline: `${subject} has ended`,
+      sentences: ['This version of gdf cannot read its result.'],
+    };
   if (status === 'ABORTED') return { mark: 'bad', headline: `${subject} was stopped`, sentences: [] };
   if (status === 'TIMED_OUT') return { mark: 'bad', headline: `${subject} ran out of time`, sentences: [] };
   const cause = error ?? (failure && { Error: failure.error, Cause: failure.cause });
