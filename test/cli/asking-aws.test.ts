@@ -2,13 +2,18 @@ import { DescribeExecutionCommand, SFNClient } from '@aws-sdk/client-sfn';
 import { expect, test } from '@jest/globals';
 import { journalIn } from '../../cli/aws/journal-in.ts';
 import { within } from '../../cli/aws/reach-aws.ts';
+import { readOpenRun } from '../../cli/evacuate/read-state.ts';
 import { changed } from '../../cli/failure.ts';
 import { readRuns } from '../../cli/history/read-runs.ts';
 import { whyNone } from '../../cli/history/show-history.ts';
 import { startRun } from '../../cli/runs/start-run.ts';
 import type { Session } from '../../cli/session.ts';
 import config from '../../failover.config.ts';
+import { toItem } from '../../functions/aws/items.ts';
 import { findRun } from '../../report/find-run.ts';
+import { frontWorld, scripted } from '../functions/aws/front-world.ts';
+import { arnOf, claimBy } from '../support/run.ts';
+import { instant, now, west } from '../support/sessions.ts';
 
 /** A connection on which every call gets the same answer. */
 const answering = (answer: object) => {
@@ -45,6 +50,26 @@ test('gdf starts no run for a datastore that is not deployed, because the failed
     startRun({ ...session, place: () => place }, workflow, { datastore: 'sessions', dryRun: true }),
   ).rejects.toThrow('not deployed in us-west-2');
   expect(sent).toHaveLength(1);
+});
+
+test.each([
+  ['asks', []],
+  [undefined, [{ topic: 'over', at: instant(now + 1000) }]],
+])('for gdf evacuate, a question is in the way only until its outage is over: %s', async (state, told) => {
+  const owner = arnOf('run-1');
+  const asked = { action: 'promote', datastore: 'sessions', target: west, epoch: 2, waives: [], lossBoundMs: 0 };
+  const Item = toItem({
+    datastore: 'sessions',
+    claim: claimBy(owner, { yielding: true }),
+    approval: { owner, asked, askedAt: instant(now), expiresAt: '2999-01-01T00:00:00.000Z' },
+    outage: { since: instant(now), told, revision: 1 },
+  });
+  const { world } = frontWorld([
+    scripted('dynamodb', 'GetItem', [() => ({ Item })]),
+    scripted('states', 'DescribeExecution', [() => ({ status: 'RUNNING' })]),
+  ]);
+  const run = await readOpenRun({ ...answering({}).session, world: () => world }, { name: 'sessions', region: west });
+  expect(run?.state).toBe(state);
 });
 
 test('gdf history describes no more runs than it shows', async () => {
