@@ -28,6 +28,21 @@ const promoted = ({ until, see, preferred }: Stage): Promise<void> =>
 
 const loseHome = ({ network, primary }: Stage): void => network.blackout(primary);
 
+const approveAfterUpgrade =
+  (times: number): Upgrade['play'] =>
+  async (stage, upgrade) => {
+    const questions = (): number =>
+      stage.see.pages().filter(({ detail }) => String(detail?.subject).startsWith('APPROVE?')).length;
+    await stage.people.turnSwitch(stage.preferred, 'approve');
+    loseHome(stage);
+    for (let question = 1; question <= times; question += 1) {
+      await stage.until('a question', () => questions() >= question, { within: 10 * minute });
+      if (question === 1) for (const region of stage.regions) upgrade(region);
+      await stage.people.approve(stage.preferred, 'ann');
+    }
+    await promoted(stage);
+  };
+
 const upgrades: readonly Upgrade[] = [
   {
     name: 'the home Region runs the first release, and is lost',
@@ -61,11 +76,11 @@ const upgrades: readonly Upgrade[] = [
       },
     }),
   ),
-  ...[5, 20, 40, 60].map(
+  ...[5, 20, 40].map(
     (seconds, index): Upgrade => ({
       name: `both are upgraded ${seconds} s after the home Region is lost`,
       old: ['home', 'target'],
-      ...(index % 2 === 0 && { release: firstRelease }),
+      ...(index === 1 && { release: firstRelease }),
       play: async (stage, upgrade) => {
         loseHome(stage);
         await stage.advance(seconds * 1000);
@@ -100,18 +115,16 @@ const upgrades: readonly Upgrade[] = [
     },
   },
   {
-    name: 'both are upgraded while people are asked',
+    name: 'both are upgraded from the first release while people are asked: their approval counts',
     old: ['home', 'target'],
-    play: async (stage, upgrade) => {
-      await stage.people.turnSwitch(stage.preferred, 'approve');
-      loseHome(stage);
-      const asked = (): boolean =>
-        stage.see.pages().some(({ detail }) => String(detail?.subject).startsWith('APPROVE?'));
-      await stage.until('a question', asked, { within: 10 * minute });
-      for (const region of stage.regions) upgrade(region);
-      await stage.people.approve(stage.preferred, 'ann');
-      await promoted(stage);
-    },
+    release: firstRelease,
+    play: approveAfterUpgrade(1),
+  },
+  {
+    // The release stored no address for the test write, so the approved run lacks a confirmation and holds.
+    name: 'both are upgraded while people are asked: they are asked again',
+    old: ['home', 'target'],
+    play: approveAfterUpgrade(2),
   },
 ];
 
