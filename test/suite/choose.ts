@@ -1,7 +1,7 @@
 /**
  * `npm run choose-scenarios`: plays every scenario, and writes those that `script/test` leaves out into left-out.json.
- * A scenario is left out only if the others execute each block of the product and of the checkers that it executes, enter
- * its states, and make its calls. Scenarios that the docs name are always played, and so is each new one.
+ * A scenario is left out only if the others enter its states, make its calls, and execute its blocks of handlers,
+ * adapters and `io/`. Scenarios that the docs name are always played, and so is each new one.
  */
 import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';

@@ -5,8 +5,9 @@ import type { Block, Measured } from './cover.ts';
 import type { Share } from './play-worker.ts';
 
 const root = new URL('../../', import.meta.url).href;
-const isMeasured = (url: string): boolean =>
-  ['functions/', 'cli/', 'sandbox/checkers/'].some((folder) => url.startsWith(root + folder));
+/** All of the product that a scenario runs, except the pure decisions: unit tests take each of their branches. */
+const measuredCode = /^(cli|functions\/(aws|contract|handlers|middleware|redis|.+\/io))\//;
+const isMeasured = (url: string): boolean => measuredCode.test(url.replace(root, ''));
 
 /** The end of a function's physical name, which differs between deployments. */
 const suffix = /[0-9A-F]*-[0-9A-Z]{12}(?= )/;
