@@ -227,6 +227,8 @@ export interface Journal {
    * Stores a request for approval in place of any earlier one, and marks the claim of the request's owner as yielding.
    */
   readonly ask: (datastore: DatastoreName, request: ApprovalRequest) => Promise<boolean>;
+  /** Lets the request of `owner` expire at that time, unless it has expired before. */
+  readonly withdraw: (datastore: DatastoreName, owner: string, at: string) => Promise<boolean>;
   /** Notes that people declined the request of `owner`. Does nothing if that request was already used. */
   readonly noteDecline: (datastore: DatastoreName, owner: string, declinedAt: string) => Promise<boolean>;
   /**

@@ -97,6 +97,13 @@ export const journal: Adapter<Journal> = (runtime) => {
         values: { owner: request.owner, approval: request, yielding: true },
       }),
 
+    withdraw: (datastore, owner, at) =>
+      table.change(incident(datastore), {
+        set: '#approval.#expiresAt = :at',
+        when: '#approval.#owner = :owner AND #approval.#expiresAt > :at',
+        values: { owner, at },
+      }),
+
     noteDecline: (datastore, owner, declinedAt) =>
       table.change(incident(datastore), {
         set: '#approval.#declinedAt = :declinedAt',

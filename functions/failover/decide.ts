@@ -14,7 +14,7 @@ const consequence = (guard: Guard, evidence: Evidence, policy: Policy, now: numb
   if (waitWhile?.(evidence, policy, now)) return 'wait';
   // A manual request names the guards that it waives. Every other guard holds the run, and the page shows how to waive
   // it.
-  if (evidence.trigger === 'manual' || otherwise === 'hold' || holdWhile?.(evidence)) return 'hold';
+  if (evidence.trigger === 'manual' || otherwise === 'hold' || holdWhile?.(evidence, policy, now)) return 'hold';
   return otherwise === 'ask' || evidence.automation === 'approve' ? 'ask' : 'hold';
 };
 

@@ -157,7 +157,7 @@ interface GuardRow {
    */
   readonly waitWhile?: (evidence: Evidence, policy: Policy, now: number) => boolean;
   /** While this is true, a run holds instead of asking, because no answer could help. */
-  readonly holdWhile?: (evidence: Evidence) => boolean;
+  readonly holdWhile?: (evidence: Evidence, policy: Policy, now: number) => boolean;
   /** Waiving the guard may lose acknowledged writes, so a second person must approve the run. */
   readonly losesData?: true;
 }
@@ -185,6 +185,13 @@ const mayGetSecond: GuardRow['waitWhile'] = (evidence, policy, now) =>
 
 const isWithinGrace: GuardRow['waitWhile'] = ({ change }, { grace }, now) =>
   change !== undefined && now - change.since < grace * 1000;
+
+/**
+ * Nobody is asked to approve a promotion that is under way. But only a run that has called one may ask about a
+ * separation. So if the policy allows that, people are asked again once the promotion is overdue.
+ */
+const isAwaited: GuardRow['holdWhile'] = ({ change }, { separation, promotion }, now) =>
+  change?.calledAt !== undefined && (separation !== 'approve' || now - change.calledAt < promotion * 1000);
 
 const isPreferredsTurn: GuardRow['waitWhile'] = ({ preferred, preferredUnable, badSince }, policy, now) =>
   preferred !== undefined &&
@@ -226,7 +233,7 @@ export const guardTable: Readonly<Record<Guard, GuardRow>> = {
     appliesTo: 'everybody',
     otherwise: 'ask',
     waitWhile: isWithinGrace,
-    holdWhile: ({ change }) => change?.calledAt !== undefined,
+    holdWhile: isAwaited,
   },
   NotPersistent: { check: notPersistent, appliesTo: 'failovers', otherwise: 'hold', waitWhile: isBad },
   NotPreferred: { check: notPreferred, appliesTo: 'automatic', otherwise: 'ask', waitWhile: isPreferredsTurn },

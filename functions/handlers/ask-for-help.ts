@@ -94,6 +94,9 @@ export const askForHelp =
         if (datastore === undefined || (state.run && isRedriven({ run: state.run, redrive: execution.redrive })))
           return;
         await journal.release(datastore, owner);
+        // Nobody can answer this run any more, and its open question would hold other runs back.
+        if (incident === 'unreadable' || incident?.approval?.owner === owner)
+          await journal.withdraw(datastore, owner, clock.now().toISOString());
       },
     });
     if (!notified.includes('people') && !notified.includes('machines'))

@@ -64,15 +64,17 @@ export const closeIncident =
   };
 
 /**
- * Frees the claim. If this run had taken it from a run that asks people, that run gets it back, because its question is
- * still open.
+ * Frees the claim, and withdraws this run's question, which nobody can answer any more. If this run had taken the claim
+ * from a run that asks people, that run gets it back, because its question is still open.
  */
 const giveBack = async (
   journal: Ports['journal'],
-  { run }: RunState,
+  { run, approval, unapproved, separationApproval, separationError }: RunState,
   { outcome, closedAt }: Outcome,
 ): Promise<void> => {
   await journal.release(run.datastore, run.execution.id);
+  if (approval ?? unapproved ?? separationApproval ?? separationError)
+    await journal.withdraw(run.datastore, run.execution.id, closedAt);
   if (outcome !== 'held') return;
   const { approval: open, claim: taken } = await journal.readIncident(run.datastore);
   // Either that run still has its claim, or somebody else is at work.

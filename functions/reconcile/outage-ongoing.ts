@@ -35,7 +35,8 @@ export const whileDown = (applied: Applied, { outage, now }: { outage: Outage; n
   if (hasPublished || isFreshStart(memory, retrigger) || isCoveredByDifference(applied)) return undefined;
 
   const facts = { datastore, region, outage: outage.since };
-  const question = pendingQuestion(incident, now);
+  // A run that was stopped could not withdraw its question.
+  const question = applied.owner === 'dead' ? undefined : pendingQuestion(incident, now);
   if (question) {
     if (!isPageDue(outage, 'question', now)) return undefined;
     return { topic: 'question', page: reminderPage({ ...facts, availability: situation.availability, question }) };

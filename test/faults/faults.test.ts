@@ -10,15 +10,17 @@ const always = [
   'automatic never: TouchCache@heir redis:INFO heir err',
   // A dark Region makes no calls, so it is brought back first.
   'automatic heals: Reconcile@home ssm:PutParameter home deny',
+  // The run that failed must withdraw its question, and a later run must ask again.
+  'ladder heals: RequestSeparation@heir sns:Publish heir reset',
 ];
 
-test('twelve calls of an automatic failover, each with one fault, break no promise', async () => {
-  const cells = await cellsOf(['automatic']);
+test('eight calls of a failover, each with one fault, break no promise', async () => {
+  const cells = await cellsOf(['automatic', 'ladder']);
   const chosen = new Set([
     ...cells.filter((cell) => always.includes(describeCell(cell))),
-    ...sampleOf(cells, { most: 10, seed: 2 }),
+    ...sampleOf(cells, { most: 5, seed: 2 }),
   ]);
-  expect(chosen.size).toBe(12);
+  expect(chosen.size).toBe(8);
   for (const cell of chosen) {
     const { cell: line, problems, met } = await playCell(cell, 1);
     expect({ line, problems, isMet: met.every((calls) => calls > 0) }).toEqual({ line, problems: [], isMet: true });

@@ -167,6 +167,11 @@ const act: fc.Arbitrary<Act> = fc.oneof(
       (it, datastore) =>
         it.noteDecline(datastore, by, declinedAt),
   ),
+  fc.tuple(owner, minute).map(
+    ([by, at]): Act =>
+      (it, datastore) =>
+        it.withdraw(datastore, by, at),
+  ),
   fc.tuple(epoch, minute, request).map(
     ([of, calledAt, approval]): Act =>
       (it, datastore) =>

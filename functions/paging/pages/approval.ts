@@ -44,7 +44,9 @@ export const questionPage = (facts: Facts): Page => {
   const decide = whatToAnswer(request);
   const isAutomaticPromotion = run.trigger === 'automatic' && asked.action === 'promote';
   const instead = asked.action === 'promote' ? insteadOfFailover(assessment.evidence) : undefined;
-  const first = instead ?? (isAutomaticPromotion ? deferToPreferred(assessment.evidence) : undefined);
+  const first = isAutomaticPromotion
+    ? (whenOverdue(assessment.evidence) ?? instead ?? deferToPreferred(assessment.evidence))
+    : instead;
   return {
     kind: 'question',
     datastore: run.datastore,
@@ -138,6 +140,12 @@ const secondPerson = ({ run, request }: Facts): string[] =>
   needsSecondPerson(run, request.asked.action)
     ? [`${run.requestedBy ?? 'Somebody'} started this run. Somebody else must approve it: two people decide this.`]
     : [];
+
+/** An automatic run asks during this Region's own promotion only if it is overdue, and a separation may follow. */
+const whenOverdue = ({ change }: Facts['assessment']['evidence']): string | undefined =>
+  change?.calledAt === undefined
+    ? undefined
+    : `The promotion of ${timeOf(change.calledAt)} is overdue: call AWS Support, or approve a second call. If that fails, you are asked about a separation.`;
 
 /** An approval allows the expected loss, and what the policy accepts without asking. */
 const allowedLoss = ({ request: { asked }, assessment }: Facts): string => {

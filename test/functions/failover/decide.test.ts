@@ -185,3 +185,16 @@ test.each<[against: Guard[], what: string, facts: Partial<Evidence>]>([
   expect(guardsOf(decision.objections)).toEqual(against);
   expect(nextStep(decision, { mode: 'switchover', claim: 'held' })).toBe(against.length > 0 ? 'close' : 'switch');
 });
+
+test.each([
+  ['hold', 'never', 3600],
+  ['hold', 'approve', 299],
+  ['ask', 'approve', 300],
+] as const)(
+  "during this Region's own promotion a run decides to %s, with separation %s and %i s after the call",
+  (action, separation, seconds) => {
+    const change = { status: 'modifying', since: ago(policy.grace), calledAt: ago(seconds) };
+    const decision = decide({ ...justPromotable, change }, { ...policy, separation, promotion: 300 }, now);
+    expect(decision).toMatchObject({ action, code: 'ChangeInProgress' });
+  },
+);

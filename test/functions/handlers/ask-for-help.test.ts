@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals';
 import * as catalogue from '../../../functions/contract/errors.ts';
+import { promotionProposed, requestOf } from '../../../functions/failover/approval.ts';
 import { askForHelp } from '../../../functions/handlers/ask-for-help.ts';
 import { assessHealth } from '../../../functions/handlers/assess-health.ts';
 import { assessmentOf, confirmation } from '../../support/evidence.ts';
@@ -160,4 +161,17 @@ test.each([
   const execution = executionOf('sessions-gdf-20261123T120000000Z-7-dry');
   await askForHelp(it.ports, it.settings)({ state: { error: failure, run: aRun({ dryRun }) }, execution });
   expect(it.pages).toHaveLength(pages);
+});
+
+test.each([
+  ['its own question', 'run-1', now],
+  ['no question of another run', 'other', now + 900_000],
+])('a run that failed withdraws %s', async (_, owner, expiresAt) => {
+  const it = stage();
+  const state = holding(it);
+  const asked = promotionProposed('sessions', assessmentOf());
+  const approval = requestOf(asked, { owner: arnOf(owner), now: new Date(now), seconds: 900 });
+  setIncident(it.ports.journal.incidents, { approval });
+  await ask(it, state);
+  expect(incidentOf(it)?.approval?.expiresAt).toBe(instant(expiresAt));
 });

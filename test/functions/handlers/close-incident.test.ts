@@ -60,6 +60,19 @@ test.each([
 });
 
 test.each([
+  ['was approved, and then held', { approval: {} }],
+  ['could not ask about a separation', { separationError: { Error: 'TimeoutError' } }],
+])('a run that %s withdraws its question', async (_, ended) => {
+  const it = stage();
+  const state = holding(it, aRun(), { ...held, ...ended });
+  const asked = promotionProposed('sessions', held.assessment);
+  const approval = requestOf(asked, { owner: aRun().execution.id, now: new Date(now), seconds: 900 });
+  setIncident(it.ports.journal.incidents, { approval });
+  await close(it, state);
+  expect(incidentOf(it)?.approval?.expiresAt).toBe(instant(now));
+});
+
+test.each([
   ['is open', 'other', 900, arnOf('other')],
   ['has expired', 'other', 0, undefined],
   ['was its own', 'run-1', 900, undefined],

@@ -243,6 +243,11 @@ test.each<Row>([
     { has: 'Somebody started this run' },
   ],
   [
+    'a question during an overdue promotion',
+    questionPage({ ...here, run: aRun(), assessment: assessmentOf(changing(now - 400_000)), request, token: 't' }),
+    { todo: 'is overdue: call AWS Support, or approve a second call' },
+  ],
+  [
     'a promotion that is late',
     helpPage({ ...timedOut, state: { promotion }, intent: intent(2) }),
     { has: 'was accepted' },

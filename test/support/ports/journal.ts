@@ -80,6 +80,12 @@ export const journalTwin = (hooks: Hooks): JournalTwin => {
           ? { ...before, approval: request, claim: { ...before.claim, yielding: true } }
           : undefined,
       ),
+    withdraw: (datastore, owner, at) =>
+      change('withdraw', datastore, (before) =>
+        before.approval?.owner === owner && before.approval.expiresAt > at
+          ? { ...before, approval: { ...before.approval, expiresAt: at } }
+          : undefined,
+      ),
     noteDecline: (datastore, owner, declinedAt) =>
       change('noteDecline', datastore, (before) =>
         before.approval?.owner === owner && !before.approval.usedAt
