@@ -245,7 +245,7 @@ test.each<Row>([
   [
     'a question during an overdue promotion',
     questionPage({ ...here, run: aRun(), assessment: assessmentOf(changing(now - 400_000)), request, token: 't' }),
-    { todo: 'is overdue: call AWS Support, or approve a second call' },
+    { todo: 'The promotion of 11:53:20 UTC is overdue: call AWS Support, or approve a second call' },
   ],
   [
     'a promotion that is late',

@@ -75,6 +75,7 @@ test.each<[topic: string | undefined, what: string, Applied, outage?: Outage]>([
   [undefined, 'a run failed lately', lost(), down(paged('failed:X', 500))],
   ['held', 'a run failed an hour ago', lost(), down(paged('failed:X', 3600))],
   ['question', 'a question is open', lost(asking)],
+  ['held', 'the run that asked was stopped', lost(asking, { owner: 'dead' })],
   [undefined, 'an open question was paged', lost(asking), down(paged('question', 500))],
   [
     'held',
