@@ -13,8 +13,9 @@ const turns = memo((record) => {
     if (calls) calls.push(call);
     else found.set(invocation, [call]);
   }
-  // An invocation that only sends a test page, or reads one item for another Region, is no turn.
-  const isAside = ({ name }: Entry): boolean => name.startsWith('sns:') || name === 'dynamodb:GetItem';
+  // An invocation that only sends a test page, or reads one item for another Region, is no turn. It may also make an
+  // invocation of its own, which a failed turn before it had left unfinished.
+  const isAside = ({ name }: Entry): boolean => /^(sns:|dynamodb:GetItem$|lambda:Invoke$)/.test(name);
   return [...found.values()].filter((calls) => !calls.every(isAside));
 });
 

@@ -145,6 +145,11 @@ accepts([
     [...turn('a', 11), ...turn('b', 21), ...turn('b', 40, 'ThrottlingException')],
   ],
   ['L5', 'a turn that repairs, and then waits', [...turn('a', 11), ...turn('b', 21), ...polls('b', 9)]],
+  [
+    'L5',
+    'an invocation with one leftover call',
+    [...turn('a', 13), ...turn('b', 1).map((call) => ({ ...call, name: 'lambda:Invoke' }))],
+  ],
   ['L6', 'short waits', [gaveUp(2000), ...assesses(5000)]],
   ['L7', 'a normal end while Route 53 works', [fault(19, 'route53 up'), ...asIfWell]],
   ['L8', 'a page and a run during the outage', [...unserved, page(600), started(4000)], { endedAt }],
