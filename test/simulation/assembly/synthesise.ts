@@ -24,7 +24,8 @@ export const synthesise = async (config: Config): Promise<string> => {
   mkdirSync(outdir, { recursive: true });
   const context = { 'aws:cdk:bundling-stacks': [] };
   // The templates have their own tests, which validate them.
-  const app = new App({ outdir, context, analyticsReporting: false, builtinCloudFormationValidation: false });
+  const skipped = { builtinCloudFormationValidation: false, analyticsReporting: false, treeMetadata: false };
+  const app = new App({ outdir, context, stackTraces: false, ...skipped });
   addFailoverStacks(app, config);
   app.synth();
   // Another process may have written the same assembly meanwhile.
