@@ -83,6 +83,7 @@ export const endpoint = (options: EndpointOptions): Endpoint => {
     failed: async (error) => {
       if (isOfPrimary(error)) return;
       hasFailed = true;
+      // The caller is handling an error already. If no Region answers, the known endpoint stays.
       await pollSoon().catch(() => {});
     },
   };
