@@ -1,8 +1,9 @@
+import type { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { withTrueViews } from '../../functions/health/signs-of-probes.ts';
 import { clientsLine } from '../../functions/paging/pages/lines.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { highestOf, isGarbled, isHostOf } from '../../functions/state/published-parameter.ts';
+import { highestOf, hostsOf, isGarbled, isHostOf } from '../../functions/state/published-parameter.ts';
 import { ofTakeover } from '../takeover/flag-status.ts';
 import { type RegionReading, roleOf } from './read-region.ts';
 import { regionBehind, type Status } from './read-status.ts';
@@ -20,7 +21,8 @@ export const clientsOf = (status: Status): Clients => {
   const lead = highestPublishedIn(regions)?.primaryRegion;
   if (availability.state !== 'served' || lead === undefined)
     return { state: availability.state, line: clientsLine(availability) };
-  const ofParameters = regions.flatMap((reading) => ofParameter(reading, lead) ?? []);
+  const original = valueIfAnswered(regions.find(({ region }) => region === lead)?.published);
+  const ofParameters = regions.flatMap((reading) => ofParameter(reading, { lead, original }) ?? []);
   const record = ofRecord(status);
   const others = [...ofParameters, record ?? [], ofTakeover(status.flag, { lead, record }) ?? []].flat();
   if (others.length === 0) return { state: 'served', line: clientsLine(availability) };
@@ -39,14 +41,20 @@ export const highestPublishedIn = (regions: readonly RegionReading[]) =>
 export const primariesIn = ({ regions, readAt }: Status): readonly Region[] =>
   withTrueViews(regions, readAt).flatMap((reading) => (roleOf(reading) === 'PRIMARY' ? reading.region : []));
 
-/** Nobody reads the parameter of a Region that is dark. */
-const ofParameter = ({ region, published }: RegionReading, lead: Region): Clients | undefined => {
+/** `original` is what the primary's own Region publishes. Nobody reads the parameter of a Region that is dark. */
+const ofParameter = (
+  { region, published }: RegionReading,
+  { lead, original }: { readonly lead: Region; readonly original: PublishedEndpoint | undefined },
+): Clients | undefined => {
   if (published.outcome === 'dark') return undefined;
   const who = `Clients that read only the parameter of ${region}`;
   if (isGarbled(published)) return { state: 'unserved', line: `${who} do not reach the primary: it is not valid.` };
   if (published.outcome !== 'answered')
     return { state: 'unknown', line: `${who} may not reach the primary: it could not be read.` };
-  const target = published.value?.primaryRegion;
+  const { primaryRegion } = published.value ?? {};
+  const [host] = hostsOf(published.value);
+  const isEdited = primaryRegion === lead && original?.primaryRegion === lead && !isHostOf(original, host);
+  const target = isEdited ? host : primaryRegion;
   if (target === lead) return undefined;
   const why = target === undefined ? 'it does not exist yet' : `it points to ${target}`;
   return { state: 'unserved', line: `${who} do not reach the primary: ${why}.` };

@@ -91,6 +91,8 @@ export const Evidence = z.strictObject({
     verdict: z.enum(['arriving', 'stopped', 'unknown']),
     /** When a heartbeat or the replication offset last moved on any shard. */
     lastMovedAt: z.number().optional(),
+    /** The data came at some time after an old check. It delays a promotion, and does not show clients served. */
+    isUndated: z.literal(true).optional(),
     detail: z.string(),
   }),
   /**

@@ -40,12 +40,15 @@ export const assessReplication = (
   const lastMovedAt = Math.max(...shards.flatMap((shard) => movesOf(shard, probe, readAt)));
   const windowMs = quietWindowMs(observation.datastore);
   if (readAt - lastMovedAt <= windowMs) {
+    const arriving = { verdict: 'arriving', lastMovedAt } as const;
+    if (readAt - probe.lookedAt <= windowMs)
+      return {
+        ...arriving,
+        detail: `the last data arrived ${Math.max(0, Math.round((readAt - lastMovedAt) / 1000))} s ago`,
+      };
     // Beside an old check, nobody knows when the data came. It counts as new, which delays a promotion.
-    const detail =
-      readAt - probe.lookedAt > windowMs
-        ? `data has arrived since the last health check, which was ${durationOf(readAt - probe.lookedAt)} ago`
-        : `the last data arrived ${Math.max(0, Math.round((readAt - lastMovedAt) / 1000))} s ago`;
-    return { verdict: 'arriving', lastMovedAt, detail };
+    const detail = `data has arrived since the last health check, which was ${durationOf(readAt - probe.lookedAt)} ago`;
+    return { ...arriving, isUndated: true, detail };
   }
 
   const doubt = shards

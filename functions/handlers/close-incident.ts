@@ -59,7 +59,7 @@ export const closeIncident =
       ...(!isRedriven({ run, redrive }) && { nextRun: () => giveBack(journal, state, outcome) }),
     });
     // `Reconcile` pages what has held this run, and must not wait for its next minute.
-    if (!isPaged && run.trigger === 'automatic' && run.claim === 'held' && state.assessment?.evidence.badSince)
+    if (!isPaged && run.trigger === 'automatic' && run.claim === 'held')
       await nudge(ports, { regions: [region], datastore: run.datastore });
     // If nobody needs to be paged, a failing EventBridge is no reason to ask people for help.
     if (failed.some(({ way }) => way === 'people') && !notified.includes('machines'))

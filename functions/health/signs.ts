@@ -46,6 +46,7 @@ export const dataIn = ({
   hasUnwritableShard,
 }: Pick<Evidence, 'dataArriving' | 'badSince' | 'hasUnwritableShard'>): Signs['data'] => {
   if (badSince !== undefined) return { ...data, verdict: 'stopped' };
+  if (data.isUndated) return { ...data, verdict: 'unknown' };
   return hasUnwritableShard && data.verdict === 'arriving'
     ? { verdict: 'unknown', detail: 'a shard took no write when it was last reached' }
     : data;
@@ -77,8 +78,12 @@ const clientsIn = (seen: Confirmation | undefined): Signs['clients'] => {
   return seen?.verdict === 'up' ? 'fine' : undefined;
 };
 
-const mayBeElsewhere = ({ here, roles, dataArriving }: Evidence): string | undefined => {
+const mayBeElsewhere = ({ here, roles, dataArriving, highestEpoch }: Evidence): string | undefined => {
   if (roles.primary === undefined) return `${here} cannot see whether another Region has taken over`;
+  // The test write used this Region's parameter, which follows a new primary only once ElastiCache shows the roles.
+  const newest = roles.requested === undefined ? highestEpoch?.region : undefined;
+  if (newest !== undefined && newest !== here && newest !== roles.primary)
+    return `${newest} has published itself since`;
   const isOtherLive = roles.requested !== undefined && dataArriving.verdict === 'arriving';
   return isOtherLive ? `data arrives from ${roles.primary}` : undefined;
 };
@@ -126,14 +131,15 @@ const ofPublished = (observation: Observation, seen: PublishedEvidence): Signs =
   const { here, writeToHighest } = observation;
   const { evidence, published } = seen;
   const unread = unreadPrimary(observation, seen);
+  const isBehind =
+    published !== undefined && published !== valueIfAnswered(observation.published.get(here))?.primaryRegion;
+  const write = isBehind ? writeToHighest : valueIfAnswered(observation.touch)?.remote;
   // This Region's view of the roles may be stale. A write to the published primary is newer evidence.
-  if (unread !== undefined && !writeToHighest?.wrote) {
+  if (unread !== undefined && !write?.wrote) {
     const unclear = `ElastiCache here shows ${unread} as the primary, and its parameter is missing or cannot be read`;
     return { here, primary: unread, unclear };
   }
   if (published === here) return ofOwnCache(observation, evidence);
-  const isBehind =
-    published !== undefined && published !== valueIfAnswered(observation.published.get(here))?.primaryRegion;
   return isBehind ? ofNewerParameter(observation, { evidence, published }) : ofOtherRegion(observation, seen);
 };
 
@@ -182,7 +188,7 @@ const ofNewerParameter = (
   // That Region may have taken over since the data stopped.
   if (badSince !== undefined || dataArriving.verdict !== 'arriving')
     return { ...signs, unclear: `the parameter points to ${published}, and ${dataArriving.detail}${behind}` };
-  return { ...signs, data: dataArriving, api: groups.get(published)?.outcome === 'dark' ? 'darkHere' : 'answers' };
+  return { ...signs, data: dataIn(evidence), api: groups.get(published)?.outcome === 'dark' ? 'darkHere' : 'answers' };
 };
 
 /** This Region's own parameter leads clients to another Region, or nothing is published. */

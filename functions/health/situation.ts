@@ -81,10 +81,11 @@ export const situationIn = (evidence: Evidence, availability: Availability): Sit
 };
 
 /**
- * The situation and what ends it, for a page. A run that could not tell whether clients are served claims no outage.
+ * The situation and what ends it, for a page. `instead`: what to do if a failover cannot end it. A run that could not
+ * tell whether clients are served claims no outage.
  */
-export const situationLines = ({ name, detail, availability }: Situation): string[] => {
+export const situationLines = ({ name, detail, availability }: Situation, instead?: string): string[] => {
   if (name === 'unserved' && availability.state === 'unknown') return [];
   const { endsBy }: Row = situations[name];
-  return [`Situation: ${name} (${detail}).${endsBy === undefined ? '' : ` What ends it: ${endsBy}.`}`];
+  return [`Situation: ${name} (${detail}).${endsBy === undefined ? '' : ` ${instead ?? `What ends it: ${endsBy}.`}`}`];
 };

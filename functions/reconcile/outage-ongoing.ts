@@ -1,7 +1,6 @@
 import type { Decision, Evidence } from '../contract/evidence.ts';
 import type { Outage } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
-import { verdictOf } from '../decision/confirmations.ts';
 import { decide } from '../decision/decide.ts';
 import { isAlone } from '../health/standby.ts';
 import { worseSince } from '../paging/gravity.ts';
@@ -46,15 +45,16 @@ export const whileDown = (applied: Applied, { outage, now }: { outage: Outage; n
   const decision = decide(assessed.evidence, policy, now);
   const worse = worseSince(outage);
   const since = worse ?? Date.parse(outage.downSince ?? outage.since);
-  const heldMs = policy.persistence * 1000 + (worse !== undefined || isHeldInOutage(applied) ? 0 : heldPagesMs);
-  const isMoving = assessed.situation.name === 'moving' && doAllAnswer(observation);
+  const isOwn = shouldTakeOver(applied, since);
+  const heldMs = policy.persistence * 1000 + (worse !== undefined || isOwn ? 0 : heldPagesMs);
+  // Either people move a live primary, or another Region already shows that it takes over.
+  const isMoving =
+    assessed.situation.name === 'moving' && (doAllAnswer(observation) || assessed.evidence.roles.disagree.length > 0);
   // A run that would ask or promote pages that itself, so it gets more time. So does a change that is under way.
   const isHeld = decision.action === 'hold' && (!isMoving || worse !== undefined);
   if (now - since < (isHeld ? heldMs : pagesAfterMs(observation, assessed.evidence))) return undefined;
   // A run that has just been started pages people itself, or starts another pass when it holds.
-  const isStarted = isHeldInOutage(applied)
-    ? retrigger.lastAttemptAt !== memory?.lastAttemptAt
-    : isFreshStart(memory, retrigger);
+  const isStarted = isOwn ? retrigger.lastAttemptAt !== memory?.lastAttemptAt : isFreshStart(memory, retrigger);
   if (hasPublished || isStarted || isCoveredByDifference(applied, since)) return undefined;
   const due = pageOf(applied, { outage, decision, now });
   if (!due || worse !== undefined) return due && { ...due, wakesAgain: true };
@@ -66,11 +66,13 @@ export const whileDown = (applied: Applied, { outage, now }: { outage: Outage; n
   return !isCovered && isPageDue(outage, due.topic, now) ? due : undefined;
 };
 
-/** Whether this secondary should take over: the primary seems lost, and nobody else has. */
-const isHeldInOutage = ({ observation, assessed: { evidence, situation } }: Applied): boolean => {
-  const { roles, badSince, lastPromotedAt = 0 } = evidence;
-  const isLost = situation.availability.state === 'unserved' || verdictOf(evidence, 'primaryApi') === 'down';
-  const isUntouched = situation.name === 'unserved' && badSince !== undefined && lastPromotedAt < badSince;
+/** Whether this secondary should take over: the primary seems lost, and nobody else has since the outage began. */
+const shouldTakeOver = ({ observation, assessed: { evidence, situation } }: Applied, since: number): boolean => {
+  // A Region without a cache, or without Probe, has no failed checks.
+  const { roles, badSince = since, lastPromotedAt = 0 } = evidence;
+  const isDark = observation.groups.get(roles.primary ?? observation.here)?.outcome === 'dark';
+  const isLost = situation.availability.state === 'unserved' || isDark;
+  const isUntouched = situation.name === 'unserved' && lastPromotedAt < badSince;
   return roles.here === 'SECONDARY' && isFirst(observation, evidence) && isLost && isUntouched;
 };
 

@@ -252,3 +252,12 @@ test('while Route 53 cannot be read, gdf status says whether the flag stands in 
   expect(withFlag(true)).toContain('Clients of ha.example.com reach the primary through the flag.');
   expect(withFlag(false)).toContain('Clients of ha.example.com follow that record.');
 });
+
+test('a copy of the parameter that names the right Region and another host strands its clients', () => {
+  const published = answered({ ...valueIfAnswered(reportOf(west).published), primary: 'typo.example.com' });
+  const regions = [reportOf(east), { ...reportOf(west), published } as RegionReading];
+  expect(canAllWrite(statusOf({ regions }))).toBe(false);
+  expect(shown({ regions })).toContain(
+    'parameter of us-west-2 do not reach the primary: it points to typo.example.com',
+  );
+});

@@ -24,6 +24,7 @@ import {
   clientsLine,
   evidenceLines,
   guardLine,
+  insteadOfFailover,
   lossLines,
   overestimateLines,
   rebuildLines,
@@ -124,7 +125,9 @@ const whyNot = ({ outcome, state, availability }: OutcomePageInput): Pick<Page, 
       ...outcome.objections.map(guardLine),
       ...(isOpen ? [...riskLines(evidence), ...lossLines(evidence)] : []),
       ...byPeople(outcome),
-      ...(evidence && outcome.outcome === 'planned' ? situationLines(situationIn(evidence, availability)) : []),
+      ...(evidence && outcome.outcome === 'planned'
+        ? situationLines(situationIn(evidence, availability), insteadOfFailover(evidence, availability))
+        : []),
       ...(outcome.readiness ?? []).map(describeFinding),
     ],
     details: [

@@ -138,6 +138,14 @@ test.each<[line: string, facts: Parameters<typeof assessmentOf>[0]]>([
     {},
   ],
   [
+    'unserved (it is full). Free memory',
+    {
+      confirmations: [
+        { ...confirmation('ownReach', 'unknown'), code: 'WritesRefused', refusal: 'OOM', detail: 'it is full' },
+      ],
+    },
+  ],
+  [
     'moving (the Global Datastore is modifying). What ends it: the end',
     { change: { status: 'modifying', since: now } },
   ],

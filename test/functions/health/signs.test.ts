@@ -35,6 +35,16 @@ test.each<[state: Availability['state'], what: string, facts: Partial<Evidence>]
     'data arrives, the published primary refuses writes, and the request names another one',
     { ...arriving, confirmations: [refusing('READONLY')], roles: { ...justPromotable.roles, requested: east } },
   ],
+  [
+    'unknown',
+    'data has arrived at some time since an old check',
+    { ...arriving, confirmations: [], dataArriving: { verdict: 'arriving', isUndated: true, detail: '' } },
+  ],
+  [
+    'unknown',
+    'the primary of this parameter refuses writes, and another Region has published itself since',
+    { confirmations: [refusing('READONLY')], highestEpoch: { counter: 2, region: third } },
+  ],
   ['served', 'data arrives, and the primary refuses our login', { ...arriving, confirmations: [refusing('NOAUTH')] }],
   ['unknown', 'nothing arrives, and clients are fine', { confirmations: clientsFine }],
   [
@@ -125,6 +135,15 @@ test('a write to the published primary proves service, although this Region stil
   expect(assessObservation({ ...lost, published, writeToHighest }, undefined).situation.availability.state).toBe(
     'served',
   );
+});
+
+test('so does the usual test write, if the parameter here follows already and that of the old primary is unread', () => {
+  const published = new Map([
+    [east, { outcome: 'dark', detail: 'no answer' } as const],
+    ...[west, third].map((region) => [region, answered(recordOf(third, 2))] as const),
+  ]);
+  const touch = answered(touchAnswer({ remote: { reach: 'alive', wrote: true } }));
+  expect(assessObservation(primaryLost({ published, touch }), undefined).situation.availability.state).toBe('served');
 });
 
 test.each<[outcome: string, parts: Partial<Confirmation>]>([

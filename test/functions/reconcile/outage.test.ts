@@ -310,3 +310,25 @@ test('the primary reminds people of each Region that is away, if there are three
     'StandbyAway true',
   ]);
 });
+
+const since = (seconds: number) => ({ outage: { ...down(), since: at(seconds), downSince: at(seconds) }, now });
+
+test('a standby without its cache pages a dark primary as soon as the persistence is over', () => {
+  const blind = lost({ touch: failed('unknown'), probe: undefined, witness: new Map(), clientAlarms: [] });
+  const { persistence } = blind.observation.datastore.policy;
+  expect(dueOutagePage(blind, since(persistence - 1))).toBeUndefined();
+  expect(dueOutagePage(blind, since(persistence))?.topic).toMatch(/^held:TargetUnfit/);
+});
+
+test('a third Region gives the Region that is taking over time to page that itself', () => {
+  const changing = (primary: string) => answered({ ...threeView(primary), status: 'modifying' });
+  const views = new Map([
+    [east, failed('dark')],
+    [west, changing(east)],
+    [third, changing(third)],
+  ]);
+  const applied = lost({ datastore: { ...threeSessions, preference: [third, west, east] }, groups: views });
+  const { persistence } = threeSessions.policy;
+  expect(dueOutagePage(applied, since(persistence + 180))).toBeUndefined();
+  expect(dueOutagePage(applied, since(persistence + 240))?.topic).toMatch(/^held:RolesUnclear/);
+});
