@@ -143,12 +143,12 @@ const lossToldWrong: Claim = (story, { at, region, subject, message, truth: { lo
   if (toldMs < lossMs - idleMs - policy.lossLimit * 1000 - 3 * MINUTE_MS) return { kind: 'loss told too small', text };
   const isBack = healedAt <= at && healedAt > (promotions.findLast((each) => each.at <= at)?.at ?? at);
   const isForgetful = events.some(({ what }) => /DynamoDB|journal/.test(what) && what.includes(` of ${region}`));
-  // A primary Region with a stale secret writes no heartbeats, and nothing else proves what has arrived.
-  if (message.includes('may be far smaller') && events.some(({ what }) => what.startsWith('the password is rotated')))
-    return undefined;
-  const isAdmitted =
-    message.includes('may be far smaller') && events.some(({ what }) => what.startsWith(`${region} is dark`));
-  const unseenMs = 2 * MINUTE_MS + (isForgetful || isAdmitted ? maxUnseenMs : 0);
+  // A primary Region with a stale secret writes no heartbeats, and a dark Region reads none.
+  const wasBlind = events.some(
+    ({ what }) => /^the password is rotated/.test(what) || what.startsWith(`${region} is dark`),
+  );
+  if (wasBlind && message.includes('may be far smaller')) return undefined;
+  const unseenMs = 2 * MINUTE_MS + (isForgetful ? maxUnseenMs : 0);
   if (!isBack && toldMs > lossMs + policy.persistence * 1000 + unseenMs) return { kind: 'loss told too great', text };
   return undefined;
 };

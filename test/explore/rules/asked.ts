@@ -12,8 +12,11 @@ export const asked = (story: Story): readonly Finding[] => {
     const isDown = looksIn(story, from + MINUTE_MS, dueAt).every(({ down }) => down.includes('the parameters'));
     const isMoving = story.promotions.some(({ at, until }) => at < dueAt && until > from);
     if (region === undefined || !isDown || isMoving || dueAt > story.healedAt) return [];
+    // What it said earlier in the same outage still stands.
+    const servedAt = story.looks.findLast(({ at, down }) => at < from && !down.includes('the parameters'))?.at ?? from;
+    const since = Math.min(servedAt, from - 10 * MINUTE_MS);
     const hasSpoken = story.pages
-      .filter((page) => page.region === region && page.at > from - 10 * MINUTE_MS && page.at <= dueAt && !isAlarm(page))
+      .filter((page) => page.region === region && page.at > since && page.at <= dueAt && !isAlarm(page))
       .some(({ subject, message }) => /outage of/.test(subject) && !message.includes('which should take over'));
     const text = `only ${region} can take over from ${clockOf(story, from)} on, and has not asked by ${clockOf(story, dueAt)}`;
     return hasSpoken ? [] : { kind: 'the last Region waits for a lost one', text };

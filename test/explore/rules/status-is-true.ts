@@ -18,7 +18,8 @@ export const statusIsTrue = (story: Story): readonly Finding[] =>
     });
 
 const untruthOf = (story: Story, { at, status, result }: Command): string | undefined => {
-  const lately = looksIn(story, at - RECENT_MS, at + 10_000);
+  // Clients of DNS follow a changed record within its TTL.
+  const lately = looksIn(story, at - RECENT_MS, at + MINUTE_MS);
   const [first = '', second = ''] = result.split('\n');
   const stranded = lately[0]?.down.find((group) => lately.every(({ down }) => down.includes(group)));
   if (status === 0 && stranded)

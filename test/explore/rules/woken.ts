@@ -34,7 +34,9 @@ const unwoken = (story: Story): readonly Finding[] => {
       let dueAt = from + withinMs;
       // A record's TTL lets clients follow up to a minute after the page that says so.
       const asleep = outage.slice(0, -6).find((look, index) => {
-        const isNew = look.at - (outage[index - 1]?.at ?? look.at) > 30_000;
+        const lastAt = outage[index - 1]?.at ?? look.at;
+        const isNewFault = story.events.some(({ by, at }) => by === 'fault' && at > lastAt && at <= look.at);
+        const isNew = look.at - lastAt > (isNewFault ? 15_000 : 30_000);
         if (isNew || isExcused(story, look)) dueAt = look.at + withinMs;
         // After a move, a cache is watched anew. The parameter of another Region follows once the API shows the roles.
         const movedAt = (story.isCache ? story.moves : story.promotions).findLast(({ at }) => at <= look.at)?.at ?? 0;
