@@ -122,17 +122,19 @@ export const comeBackEmpty = (region: Region, copier = 'the other Regions'): str
   `Warning: new nodes in ${region} start empty, and ${copier} will copy the empty cache.`;
 
 /**
- * What to do if a failover to this Region cannot help: it is under way already, the cache is full, or this Region's copy
- * does not answer. Such a page offers no promotion. Undefined if a failover may help.
+ * What to do if a failover to this Region cannot help: one is under way already, the cache is full, or this Region's
+ * copy does not answer. Such a page offers no promotion. Undefined if a failover may help.
  */
 export const insteadOfFailover = (evidence: Evidence, availability?: Availability): string | undefined => {
-  const { here, roles, target, confirmations, change, readAt } = evidence;
+  const { here, roles, target, confirmations, change, dataArriving, readAt } = evidence;
   if (change?.calledAt !== undefined) {
     const unfinished = `the promotion of ${here} was called at ${timeOf(change.calledAt)}, and ElastiCache has not finished it`;
     return readAt - change.calledAt < usualChangeMs
       ? `Wait: ${unfinished}. After ${timeOf(change.calledAt + usualChangeMs)}, call AWS Support.`
       : `Call AWS Support: ${unfinished}.`;
   }
+  if (change && roles.here === 'SECONDARY' && roles.disagree.length > 0 && dataArriving.verdict === 'arriving')
+    return 'Do not fail over: another Region is taking over, and its data arrives. Follow it with `gdf status`.';
   if (isFull(availability?.refusal) || confirmations.some(({ refusal }) => isFull(refusal)))
     return `${freeMemory} A failover does not help.`;
   return roles.here === 'SECONDARY' && target.faultCodes?.includes('CacheDown')

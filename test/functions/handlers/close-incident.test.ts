@@ -167,6 +167,19 @@ test.each<[line: string, facts: Parameters<typeof assessmentOf>[0]]>([
   expect(it.pages[0]?.body).toContain(`\nSituation: ${line}`);
 });
 
+test('a run that people start beside the failover of another Region offers no second one', async () => {
+  const it = stage();
+  const assessment = assessmentOf({
+    trigger: 'manual',
+    change: { status: 'modifying', since: now },
+    roles: { primary: east, here: 'SECONDARY', disagree: ['eu-central-1 sees eu-central-1'], expected: east },
+    dataArriving: { verdict: 'arriving', detail: 'the last data arrived 0 s ago' },
+  });
+  await close(it, { run: aRun({ trigger: 'manual', claim: 'none' }), assessment });
+  expect(it.pages[0]?.body).toContain('Do not fail over: another Region is taking over');
+  expect(it.pages[0]?.body).not.toContain('gdf failover');
+});
+
 test('a dry run in a primary that tried no write does not call it unserved', async () => {
   const it = stage();
   const assessment = assessmentOf({ roles: { primary: west, here: 'PRIMARY', disagree: [] }, confirmations: [] });
