@@ -1,3 +1,4 @@
+import { metrics } from '../../functions/contract/names.ts';
 import type { Entry } from '../history.ts';
 import type { Checker, RunRecord } from './checker.ts';
 import { clock, entriesOf, isBy, memo, object, text } from './reading/entries.ts';
@@ -36,6 +37,7 @@ const isHourly = (call: Entry): boolean =>
     call.name,
   ) ||
   (call.name === 'monitoring:DescribeAlarms' && JSON.stringify(call.detail?.input ?? '').includes('-primary-down')) ||
+  (call.name === 'monitoring:GetMetricData' && JSON.stringify(call.detail?.input ?? '').includes(metrics.namespace)) ||
   (call.name === 'dynamodb:GetItem' && JSON.stringify(call.detail?.input ?? '').includes('note#rehearsed'));
 
 /**
