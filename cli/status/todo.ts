@@ -23,9 +23,11 @@ export const todoOf = (status: Status, { flags, config }: Hints): string => {
   const section = (heading: string): string => withRunbookUrl(config.runbook, runbookSection(heading));
   const { name, availability, regions, readAt } = status;
   const watch = `${gdf} status ${name} --watch${flags}`;
-  const asks = regions.find(
+  const [asks, alsoAsks] = regions.filter(
     ({ incident }) => incident.outcome === 'answered' && pendingQuestion(incident.value, readAt),
   );
+  if (alsoAsks)
+    return `Runs in several Regions wait for approval. Choose the Region that saw data last: ${gdf} approve ${name} --region REGION${flags}`;
   if (asks) return `A run in ${asks.region} waits for approval. To answer it: ${gdf} approve ${name}${flags}`;
   const clients = clientsOf(status).state;
   const atWork = regions.find(({ incident }) => valueIfAnswered(incident)?.claim);
@@ -41,6 +43,10 @@ export const todoOf = (status: Status, { flags, config }: Hints): string => {
     return `Deploy ${name}: npx cdk deploy --all`;
   if (!lead && regions.every(({ published }) => published.outcome === 'answered'))
     return `After a first deployment, wait for Reconcile, which runs every minute: ${watch}`;
+  const [primary] = primariesIn(status);
+  // `gdf plan` would plan a failover away from the Region that has just become the primary.
+  if (availability.state !== 'served' && lead && primary !== undefined && primary !== lead.primaryRegion)
+    return `If that lasts, point clients to ${primary}, which is the primary: ${gdf} failover ${name} --region ${primary}${flags}`;
   if (availability.state !== 'served') return `To see what a failover would do: ${gdf} plan ${name}${flags}`;
   if (clients === 'unserved') return onMisled(status, flags);
   return clients === 'served'

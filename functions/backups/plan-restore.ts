@@ -20,6 +20,8 @@ export interface RestoreFacts {
   readonly cluster: ClusterView | undefined;
   /** Clients have written to that cluster, so it no longer holds what its backup does. */
   readonly isUsed?: boolean | undefined;
+  /** The parameter leads clients to that cluster, whether or not it serves them. */
+  readonly isPublished?: boolean;
   /** Present for a test. */
   readonly test?: TestFacts | undefined;
   /** The Region that serves clients now, if any. */
@@ -76,7 +78,8 @@ const planOf: typeof planRestore = (facts, orderOf) => {
   if (!order) return { obstacles: [`nothing is configured for a restore in ${region}`], notes: [], backup };
   const obstacle = facts.test
     ? whyNoTest(facts.test, facts)
-    : cluster && whyNotMade(cluster, { id, region, backup: backup.name, isUsed: facts.isUsed });
+    : cluster &&
+      whyNotMade(cluster, { id, region, backup: backup.name, isUsed: facts.isUsed, isPublished: facts.isPublished });
   const others = found.map(({ name }) => name).filter((name) => name !== backup.name);
   const newer = request.backup === undefined ? whyNoNewer(found, backup) : undefined;
   const lost = lostSettings(backup.manifest, order);
@@ -129,10 +132,18 @@ const whyNoTest = (test: TestFacts, { cluster, replicationGroupId: id, region }:
  */
 const whyNotMade = (
   { status, backup: origin }: ClusterView,
-  { id, region, backup, isUsed }: { id: string; region: string; backup: string; isUsed: boolean | undefined },
+  {
+    id,
+    region,
+    backup,
+    isUsed,
+    isPublished,
+  }: { id: string; region: string; backup: string } & Pick<RestoreFacts, 'isUsed' | 'isPublished'>,
 ): string | undefined => {
   if (status.endsWith('failed')) return `${id} is ${status}. Delete it first: ${deletionOf(region, id)}`;
   if (status === 'deleting') return `${id} is being deleted. Wait until it is gone`;
+  if (isPublished)
+    return `clients are led to ${id} already. Repair it, or move them to another Region. To restore it anew, which loses all that it holds, delete it first: ${deletionOf(region, id)}`;
   if (origin === backup && isUsed && status !== 'creating')
     return `${id} exists in ${region}, and clients have changed its data since it was restored. Move clients to it with "existing": true, or delete it first: ${deletionOf(region, id)}`;
   if (origin === backup) return undefined;

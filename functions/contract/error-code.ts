@@ -5,7 +5,7 @@ const errorCodes = ['NoLongerNeeded', 'ChangeInProgress', 'OwnApiUnread', 'Secon
 /**
  * What a later state must know about an error, beyond its name.
  *
- * - `NoLongerNeeded`: the last check before the call saw the primary come back, or this Region promoted already.
+ * - `NoLongerNeeded`: the last check before the call saw the primary come back, or a Region promoted already.
  * - `ChangeInProgress`: that check saw the Global Datastore changing.
  * - `OwnApiUnread`: this Region's API does not answer, so nobody sees what became of the call.
  * - `SecondSeparation`: another cluster is leaving the Global Datastore, or has left it.

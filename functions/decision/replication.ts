@@ -47,7 +47,7 @@ export const assessReplication = (
         detail: `the last data arrived ${Math.max(0, Math.round((readAt - lastMovedAt) / 1000))} s ago`,
       };
     // Beside an old check, nobody knows when the data came. It counts as new, which delays a promotion.
-    const detail = `data has arrived since the last health check, which was ${durationOf(readAt - probe.lookedAt)} ago`;
+    const detail = `Probe has made no check for ${durationOf(readAt - probe.lookedAt)}, and data arrived at some time since then`;
     return { ...arriving, isUndated: true, detail };
   }
 

@@ -80,9 +80,23 @@ export const openRestore =
     const isNeeded = isOutage && datastoreBehind(config, cache) === undefined;
     const test = request.test ? { id, cluster: testCluster, isOutage: isNeeded } : undefined;
     const differences = test && { replicationGroupId: id, testedBy: execution.name };
-    const moved = parameter?.primaryRegion === region ? undefined : sides;
+    const isPublished = parameter?.primaryRegion === region;
+    const moved = isPublished ? undefined : sides;
     const { obstacles, notes, needsAccept, backup, order } = planRestore(
-      { request, region, replicationGroupId, found, cluster, isUsed, test, ...clients, sides: moved, elsewhere, now },
+      {
+        request,
+        region,
+        replicationGroupId,
+        found,
+        cluster,
+        isUsed,
+        isPublished,
+        test,
+        ...clients,
+        sides: moved,
+        elsewhere,
+        now,
+      },
       (chosen) => clusterOrder(chosen, { cache, region, nodeType: request.nodeType, test: differences }),
     );
     const warmUp = request.existing || request.test ? undefined : cache.restore[region]?.warmUp;

@@ -54,7 +54,8 @@ export const requestApproval =
     if (needsSecondPerson(run, action) && 'problem' in starter)
       throw new InvalidRequest(`requestedBy: ${starter.problem}`);
 
-    const { policy } = datastoreOf(config, run.datastore);
+    const { policy, replicationGroups } = datastoreOf(config, run.datastore);
+    const hasOtherStandby = Object.keys(replicationGroups).length > 2;
     const { evidence } = assessment;
     const asked = withLossMargin(proposedChange(action, state, assessment), policy);
     const request = requestOf(asked, { owner: run.execution.id, now: clock.now(), seconds: run.waits.approval });
@@ -65,7 +66,8 @@ export const requestApproval =
       skipsDeduplication: true,
       wakesAgain: true,
       since: whoCanWrite(signsOf(evidence)).state === 'served' ? undefined : evidence.badSince,
-      page: (outage) => questionPage({ run, assessment, request, region, token, detail: check?.detail, outage }),
+      page: (outage) =>
+        questionPage({ run, assessment, request, region, token, detail: check?.detail, hasOtherStandby, outage }),
     });
     return { askedPeople: true };
   };

@@ -7,6 +7,7 @@ import { describeRefusal, isLoginRefusal } from '../shared/redis-errors.ts';
 import type { Observation } from '../state/observation.ts';
 import { noWrites, ownRefusal, takesWrites, untriedWrites } from '../state/own-region.ts';
 import { highestPublished, isGarbled, isHostOf } from '../state/published-parameter.ts';
+import { standsAlone } from '../state/roles.ts';
 import type { Signs, Write } from './availability.ts';
 
 /** The signs in the evidence of one assessment, which is all that the later steps of a run have. */
@@ -201,7 +202,7 @@ const ofOtherRegion = (observation: Observation, { evidence, published }: Publis
   const write = answerTo(remote, primary);
   if (write) return { ...signs, write, elsewhere: whereRecordLeads(observation) };
   // During a promotion, the role that ElastiCache shows and the role of the nodes change at different times.
-  if (roles.here !== 'PRIMARY' && hasWritableNode(observation))
+  if (roles.here !== 'PRIMARY' && hasWritableNode(observation) && !standsAlone(observation))
     return { here, primary, unclear: `${here} is becoming the primary, and ElastiCache does not show it yet` };
   // This Region has taken over, and its clients are still led to a Region that it cannot reach.
   if (roles.here === 'PRIMARY' && isCutOff(remote) && groups.get(primary)?.outcome === 'dark')

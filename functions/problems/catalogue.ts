@@ -33,6 +33,7 @@ const flagMs = 2.5 * minuteMs;
 export const rebuild =
   'Keep clients away from the old primary. Then rebuild the Global Datastore: the steps are below.';
 const tryAgain = 'Nothing to do now: Reconcile tries again every minute.';
+const removeCause = 'Remove the cause below, unless AWS has a failure. Reconcile tries again every minute.';
 const writesStay = 'What Reconcile wrote before the failure stays.';
 const recordStays = 'The DNS record was not changed.';
 
@@ -119,14 +120,14 @@ export const differences = {
   },
   Unreadable: {
     summary: 'ElastiCache or Parameter Store cannot be read in this Region',
-    todo: tryAgain,
+    todo: removeCause,
     blocks: true,
     afterMs: transientMs,
     explains: 'nothing',
   },
   PublicationFailed: {
     summary: 'the parameter could not be updated',
-    todo: tryAgain,
+    todo: removeCause,
     changed: 'The parameter of this Region may be out of date.',
     blocks: true,
   },
@@ -185,7 +186,7 @@ export const differences = {
     blocks: true,
   },
   /** An error without a row. Its own name stands in the page. */
-  ReconcileFailed: { summary: 'Reconcile failed', todo: tryAgain, changed: writesStay },
+  ReconcileFailed: { summary: 'Reconcile failed', todo: removeCause, changed: writesStay },
 } as const satisfies Record<string, Row>;
 
 /** What would hinder the next failover, the most serious first. Each is paged once a day, and wakes people if it blocks. */

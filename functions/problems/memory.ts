@@ -36,7 +36,10 @@ export const review = <T extends Problem>(
   const isTroubled = found.some((problem) => !isDaily(problem));
   const absent = before
     .filter((one) => !found.some((each) => nameOf(each) === one.reason) && (isRecent(one) || needsEnd(one)))
-    .map(({ firstSeenAt, detail: _, ...rest }) => ({ ...rest, ...(isTroubled && firstSeenAt && { firstSeenAt }) }));
+    .map(({ firstSeenAt, detail: _, ...rest }) => ({
+      ...rest,
+      ...(isTroubled && !isDaily(rest) && firstSeenAt && { firstSeenAt }),
+    }));
   const at = now.toISOString();
   const present = found.map((problem) => {
     const reason = nameOf(problem);

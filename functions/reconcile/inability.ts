@@ -23,9 +23,15 @@ export const ownInability = (
   evidence: Evidence,
   { memory, policy }: { readonly memory: ReconcileMemory | undefined; readonly policy: Policy },
 ): Inability | undefined => {
-  const { here: region, roles, readAt: now } = evidence;
-  const held = objections(evidence, policy, now).find(({ guard }) => ownGuards.includes(guard));
-  return held && roles.here !== 'PRIMARY' ? seenAgain(memory, { region, detail: held.reason, now }) : undefined;
+  const { here: region, roles, dataArriving, readAt: now } = evidence;
+  const against = objections(evidence, policy, now);
+  const held = against.find(({ guard }) => ownGuards.includes(guard))?.reason;
+  // Its replication broke while clients were served, so another standby most likely holds newer data.
+  const stale = against.some(({ guard }) => guard === 'LossAboveLimit')
+    ? memory?.obstacles?.find(({ reason }) => reason === 'ReplicationStopped' || reason === 'ShardNotReplicated')
+    : undefined;
+  const detail = held ?? stale?.detail ?? (dataArriving.isUndated && dataArriving.detail);
+  return detail && roles.here !== 'PRIMARY' ? seenAgain(memory, { region, detail, now }) : undefined;
 };
 
 /**

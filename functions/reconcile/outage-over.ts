@@ -44,11 +44,10 @@ export const onceServed = (
     };
   if (failure !== undefined)
     return { topic: 'over', page: runFailedPage({ datastore, region, availability, failure }) };
-  const [moved, isEmptied] = [movedDuring(observation, outage), wasEmptied(observation, outage)];
+  const [moved, emptied] = [movedDuring(observation, outage), emptiedDuring(observation, outage)];
   return {
     topic: 'over',
-    isEmptied,
-    page: overPage({ datastore, region, outage: outage.since, availability, until, remains, moved, isEmptied }),
+    page: overPage({ datastore, region, outage: outage.since, availability, until, remains, moved, emptied }),
   };
 };
 
@@ -76,15 +75,21 @@ const remainingReason = ({ problems, assessed, memory }: Applied): string | unde
 };
 
 /**
- * Whether a shard lost its keys in the outage. The other Regions copy that, so each of them sees it. Clients may have
+ * What lost its keys in the outage. The other Regions copy that, so each of them sees it. Clients may have
  * written new keys meanwhile, so the number of keys proves nothing. What may be a flush is left to the primary's page.
  */
-const wasEmptied = ({ touch, probe, readAt }: Observation, { since }: Outage): boolean =>
-  localShards(touch).some((reading) => {
+const emptiedDuring = (
+  { touch, probe, readAt }: Observation,
+  { since }: Outage,
+): 'the cache' | 'a part of the cache' | undefined => {
+  const losses = localShards(touch).map((reading) => {
     const memory = probe?.shards.find(({ shard }) => shard === reading.shard);
     const { emptiedAt = 0, flushedAt } = rememberShard(memory, reading, readAt);
     return emptiedAt >= Date.parse(since) && emptiedAt !== flushedAt;
   });
+  if (!losses.includes(true)) return undefined;
+  return losses.includes(false) ? 'a part of the cache' : 'the cache';
+};
 
 /**
  * The Region that was promoted during the outage, if nobody paged that. The parameter names that

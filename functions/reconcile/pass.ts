@@ -69,8 +69,6 @@ export interface DuePage {
   readonly replaced?: Region;
   /** The outage has become worse since its last page. */
   readonly wakesAgain?: boolean;
-  /** The page says that the cache lost its keys. */
-  readonly isEmptied?: boolean;
 }
 
 /** What a warm function remembers of passes that failed. The journal cannot hold it, because it may be what fails. */

@@ -129,6 +129,8 @@ test('gdf status does not ask for an answer that people were told to leave', () 
   const withIncident = (incident: object) =>
     shown({ regions: [reportOf(east), { ...reportOf(west), incident: answered(incident) } as RegionReading] });
   expect(withIncident(asking)).toContain('gdf approve');
+  const bothAsk = [east, west].map((region) => ({ ...reportOf(region), incident: answered(asking) }) as RegionReading);
+  expect(shown({ regions: bothAsk })).toContain('approve sessions --region REGION');
   expect(withIncident({ ...asking, outage })).toContain('Nothing to do');
 });
 
@@ -259,5 +261,21 @@ test('a copy of the parameter that names the right Region and another host stran
   expect(canAllWrite(statusOf({ regions }))).toBe(false);
   expect(shown({ regions })).toContain(
     'parameter of us-west-2 do not reach the primary: it points to typo.example.com',
+  );
+});
+
+test('gdf status advises no failover away from a primary that is only not published yet', () => {
+  const members = [east, west].map((region) => ({
+    region,
+    replicationGroupId: region,
+    status: 'associated',
+    role: region === west ? ('PRIMARY' as const) : ('SECONDARY' as const),
+  }));
+  const regions = [east, west].map((region) => ({
+    ...reportOf(region),
+    group: answered({ status: 'available', members }),
+  }));
+  expect(shown({ regions, availability: unknown })).toMatch(
+    /point clients to us-west-2.* failover sessions --region us-west-2/,
   );
 });

@@ -1,6 +1,7 @@
 import type { ApprovalRequest } from '../../contract/approval.ts';
 import { groupIdIn } from '../../contract/config-regions.ts';
 import type { Epoch } from '../../contract/epoch.ts';
+import { withCode } from '../../contract/error-code.ts';
 import { ClaimLost, PlanChanged, PromotionThrottled } from '../../contract/errors.ts';
 import type { Evidence } from '../../contract/evidence.ts';
 import type { Promotion } from '../../contract/execution.ts';
@@ -152,7 +153,7 @@ const stopIfOvertaken = async (
         readPublishedIn(ports, { region: rival, name }),
       ]);
       const overtaken = overtakenBy(observation, { rival, from, group, published });
-      if (overtaken) throw new PlanChanged(`another Region was faster: ${overtaken}`);
+      if (overtaken) throw new PlanChanged(withCode('NoLongerNeeded', `another Region was faster: ${overtaken}`));
     }),
   );
 };

@@ -78,8 +78,8 @@ export const checkOnce = async (ports: CheckPorts, subject: Subject, timer: Time
   // Silence confirms no outage. But without a datapoint `primary-reachable` would stay OK, and a lost Region would page
   // `replication-broken`.
   const reach = isDelegated && verdict === 'unknown' ? 'down' : verdict;
+  const highResolution = intervalMs < 60_000;
   if (role === 'SECONDARY') {
-    const highResolution = intervalMs < 60_000;
     const data = verdicts[assessReplication(facts).verdict];
     // After an outage, `replication-broken` would page if the alarm on the primary recovered before the alarm on the
     // data. Data may be seen one check later, and an alarm without datapoints recovers with its first good one.
@@ -93,6 +93,9 @@ export const checkOnce = async (ports: CheckPorts, subject: Subject, timer: Time
   const blind = blindness(role, touched);
   if (blind === undefined) meter.count(metrics.probeRan, dimensions);
   else ports.log.warn('check saw nothing', { datastore: name, reason: blind });
+  // Without a good datapoint after the bad ones, CloudWatch raises `primary-down` minutes after the promotion.
+  if (role === 'PRIMARY' && memoryBefore.value?.role === 'SECONDARY' && blind === undefined)
+    meter.record([{ name: metrics.dataArriving, value: 1, highResolution }], dimensions);
   const wasReached = memoryBefore.value !== undefined && hasReached(memoryBefore.value);
   return { badSince: memory.badSince, isCutOff: role === 'SECONDARY' && reach === 'down' && wasReached };
 };

@@ -29,6 +29,8 @@ interface QuestionPageInput {
   readonly token: string;
   /** The result of the failed promotion, if people are asked about a separation. */
   readonly detail?: string | undefined;
+  /** The datastore has more than two members. */
+  readonly hasOtherStandby?: boolean;
   /** When the outage began, if there is one. */
   readonly outage?: string | undefined;
 }
@@ -45,7 +47,7 @@ export const questionPage = (facts: QuestionPageInput): Page => {
   const isAutomaticPromotion = run.trigger === 'automatic' && asked.action === 'promote';
   const instead = asked.action === 'promote' ? insteadOfFailover(assessment.evidence) : undefined;
   const first = isAutomaticPromotion
-    ? (whenOverdue(assessment.evidence) ?? instead ?? deferToPreferred(assessment.evidence))
+    ? (whenOverdue(assessment.evidence) ?? instead ?? deferToPreferred(assessment.evidence) ?? compareStandbys(facts))
     : instead;
   return {
     kind: 'question',
@@ -77,6 +79,12 @@ export const questionPage = (facts: QuestionPageInput): Page => {
     opens: asked.action === 'separate' ? 'SEPARATE' : 'APPROVE',
   };
 };
+
+/** A Region knows only its own copy. Its replication may have broken long before the outage. */
+const compareStandbys = ({ run, assessment, hasOtherStandby }: QuestionPageInput): string | undefined =>
+  hasOtherStandby && askedAbout(assessment.decision).some(({ guard }) => guard === 'LossAboveLimit')
+    ? `Check first whether another standby saw data later, and would lose less: ${gdfCommand('status', run.datastore)}.`
+    : undefined;
 
 /** The runbook sections on the separation, or on how to answer and on each guard that an approval overrides. */
 const about = ({ request, assessment }: QuestionPageInput): Page['about'] =>

@@ -70,11 +70,11 @@ export const overPage = (
     /** A difference that was paged, and that the end of the outage does not resolve. */
     readonly remains?: string | undefined;
     readonly moved?: { readonly to: Region; readonly at: string } | undefined;
-    /** The cache lost its keys in the outage. Nodes that are replaced come back empty. */
-    readonly isEmptied?: boolean;
+    /** What lost its keys in the outage. Nodes that are replaced come back empty. */
+    readonly emptied?: 'the cache' | 'a part of the cache' | undefined;
   },
 ): Page => {
-  const { datastore, region, outage, availability, until, remains, moved, isEmptied = false } = facts;
+  const { datastore, region, outage, availability, until, remains, moved, emptied } = facts;
   // Another difference may hide the reminder of a separation, so this page has the steps itself.
   const isSeparated = remains === 'Separated';
   const next = remains === undefined ? dnsTodo(availability.dns) : whatRemains(remains);
@@ -83,15 +83,15 @@ export const overPage = (
     datastore,
     region,
     outage,
-    headline: isEmptied ? 'but the cache is empty' : undefined,
+    headline: emptied && `but ${emptied} is empty`,
     clients: clientsLine(availability),
-    todo: isEmptied ? fillAgain : (next ?? 'Nothing to do: the outage is over.'),
+    todo: emptied ? fillAgain : (next ?? 'Nothing to do: the outage is over.'),
     facts: [
-      ...(isEmptied && next !== undefined ? [next] : []),
+      ...(emptied && next !== undefined ? [next] : []),
       `${region} has seen clients served since ${timeOf(until)}, ${durationOf(Date.parse(until) - Date.parse(outage))} after it first saw the outage.`,
       ...(moved
         ? [
-            `The parameter now points to ${moved.to}.`,
+            `The newest parameter points to ${moved.to}.`,
             `The last failover, or promotion by hand, was at ${timeOf(moved.at)}. The last writes before it may be lost.`,
           ]
         : []),

@@ -123,7 +123,7 @@ const isChanging = ({ objections, stoppedBy }: Ended): boolean =>
   stoppedBy === 'ChangeInProgress' || objections.some(({ guard }) => guard === 'ChangeInProgress');
 
 /**
- * Whether the last check before the promotion found the primary back, or this Region promoted already. Line 1 of the
+ * Whether the last check before the promotion found the primary back, or a Region promoted already. Line 1 of the
  * page is older than that check.
  */
 const isOvertaken = ({ stoppedBy }: Ended): boolean => stoppedBy === 'NoLongerNeeded';

@@ -67,7 +67,11 @@ export const helpPage = (facts: HelpPageInput): Page => {
         : [
             isPlanned && !hasMoved(error) && !isVerified(facts.intent)
               ? { why: 'To try again, if the primary did not move', region, input: { datastore, mode: 'switchover' } }
-              : { why: `To publish ${region} if it is the primary, or to try again`, region, input: { datastore } },
+              : {
+                  why: `To publish ${region} ${wasDenied(facts) ? 'once it is the primary' : 'if it is the primary, or to try again'}`,
+                  region,
+                  input: { datastore },
+                },
           ],
     commands: commandsOf(facts, { isNeeded: !isOver && !isPlanned }),
     execution,

@@ -52,7 +52,8 @@ export const unservedPage = (facts: UnservedFacts): Page => {
   const [first = 'Holds', ...others] = objections.map(({ guard }) => guard);
   const override = overrideOf({ datastore, decision, evidence });
   // The command overrides the confirmations too, although nobody has asked for them.
-  const condition = availability.state === 'unknown' && !hasAskedOutside(evidence) ? ' if the primary is lost' : '';
+  const ifLost = availability.state === 'unknown' && !hasAskedOutside(evidence) ? ' if the primary is lost' : '';
+  const condition = isUsualChange(evidence) ? ' if clients still cannot write after that wait' : ifLost;
   const headline = changeHeadline(evidence);
   const page = { kind: 'held', datastore, region, outage, headline, clients: clientsLine(availability) } as const;
   if (isFull(availability.refusal) && instead)
@@ -77,6 +78,9 @@ export const unservedPage = (facts: UnservedFacts): Page => {
     about: [first, ...others],
   };
 };
+
+const isUsualChange = ({ change, readAt }: Evidence): boolean =>
+  change !== undefined && readAt - change.since < usualChangeMs;
 
 /** A Region that cannot see its own role may be the primary itself, so its promotion is not assessed. */
 const isAssessed = (guard: Guard, evidence: Evidence): boolean =>
@@ -126,7 +130,7 @@ const whatToDecide = ({ region, evidence, availability, isAlone, unread }: Unser
     return `Check for a page from another Region, and check the AWS Health Dashboard. ${region} cannot read its own role, so it cannot take over.`;
   const deferral = deferToPreferred(evidence);
   if (deferral !== undefined) return deferral;
-  if (here !== 'PRIMARY' && change && evidence.readAt - change.since < usualChangeMs) return waitForChange;
+  if (here !== 'PRIMARY' && isUsualChange(evidence)) return waitForChange;
   if (unread !== undefined)
     return availability.state === 'unknown' ? askClients(region) : `Repair the access to the cache in ${region}.`;
   if (here !== 'PRIMARY') return decideOn(region);

@@ -16,8 +16,6 @@ export interface OutageStatus {
   readonly isEndPending: boolean;
   /** When its end was paged, if that was only some minutes ago. */
   readonly endPagedAt: string | undefined;
-  /** This pass has paged that the cache lost its keys. */
-  readonly isEmptiedPaged?: boolean;
 }
 
 /**
@@ -39,7 +37,6 @@ export const pageOutage = async (ports: ReconcilePorts, applied: Applied): Promi
     since: outage.downSince === undefined || errorThatOpenedOutage(outage) !== undefined ? undefined : outage.since,
     isEndPending: isEndPending(outage, now),
     endPagedAt: isSent && news.topic === 'over' ? new Date(now).toISOString() : status.endPagedAt,
-    isEmptiedPaged: isSent === true && news?.isEmptied === true,
   };
 };
 

@@ -35,18 +35,18 @@ export const pageProblems = async (
 };
 
 /**
- * Pages once that the primary lost its keys, whether or not anybody heard of an outage. The other Regions copy the loss,
- * and leave the page to the primary's. Returns when such a loss was last dealt with.
+ * Pages once that the primary lost its keys, also after an outage: the page about its end wakes nobody. The other Regions
+ * copy the loss, and leave the page to the primary's. Returns when such a loss was last dealt with.
  */
 export const pageEmptied = async (
   { pager }: ReconcilePorts,
   applied: Applied,
-  { isEndPending, isEmptiedPaged }: OutageStatus,
+  { isEndPending }: OutageStatus,
 ): Promise<number | undefined> => {
   const { name: datastore, here: region, readAt, probe } = applied.observation;
   const { evidence, situation } = applied.assessed;
   const emptied = newlyEmptied(applied);
-  if (isEmptiedPaged || (emptied && evidence.roles.here === 'SECONDARY')) return readAt;
+  if (emptied && evidence.roles.here === 'SECONDARY') return readAt;
   // An old primary that came back empty is about to copy the new one, and clients have lost nothing by that.
   const isInUse = evidence.roles.here === 'PRIMARY' && ['served', 'moving'].includes(situation.name);
   const { availability } = situation;

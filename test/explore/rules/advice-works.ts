@@ -67,7 +67,7 @@ const isOvertaken = (story: Story, from: number, to: number): boolean =>
   faultsIn(story, from, to).some(({ hinders }) => hinders) ||
   story.events.some(
     ({ at, until = at, by }) =>
-      !['reader', 'nobody'].includes(by) && [at, until].some((time) => time > from - 15_000 && time <= to),
+      !['reader', 'nobody'].includes(by) && [at, until].some((time) => time > from - 30_000 && time <= to),
   );
 
 const refused: Check = (story, command) => {

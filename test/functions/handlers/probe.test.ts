@@ -38,8 +38,22 @@ test.each<[what: string, published: object, remembered: object, happen: Change]>
       dataArrives(it);
     },
   ],
-  ['as PRIMARY', { ProbeRan: 1 }, { role: 'PRIMARY' }, really({ primary: west })],
-  ['as a cluster that left its group', { ProbeRan: 1 }, { role: 'PRIMARY' }, really({ separated: west })],
+  ['as a new PRIMARY', { ProbeRan: 1, DataArriving: 1 }, { role: 'PRIMARY' }, really({ primary: west })],
+  [
+    'as a cluster that has just left its group',
+    { ProbeRan: 1, DataArriving: 1 },
+    { role: 'PRIMARY' },
+    really({ separated: west }),
+  ],
+  [
+    'as PRIMARY again',
+    { ProbeRan: 1 },
+    { role: 'PRIMARY' },
+    (it) => {
+      really({ primary: west })(it);
+      Object.assign(memoryOf(it) ?? {}, { role: 'PRIMARY' });
+    },
+  ],
   ['with no memory of the primary', { ProbeRan: 1 }, {}, ({ ports }) => ports.journal.probes.clear()],
   ['without an answer of TouchCache', {}, {}, fails('functions.touch')],
   ['without its own role', {}, {}, ({ reality }) => reality.dark.add(west)],

@@ -108,6 +108,12 @@ test('the obstacles are what the checks found and what the notifier remembers, t
   expect(obstaclesIn(undefined)).toEqual([]);
 });
 
+test('a finding that has ended is no obstacle, although a difference goes on', () => {
+  const before = [{ reason: 'ReplicationStopped', firstSeenAt: lately, lastSeenAt: lately }];
+  const { standing } = review(before, { found: [aProblem('RolesUnclear')], now: new Date(lately) });
+  expect(obstaclesIn({ standing: [...standing] })).toEqual([]);
+});
+
 test('a finding of a newer release is shown without advice', () => {
   expect(describeFinding({ reason: 'Unheard', detail: 'd' })).toBe('To fix before the next failover: Unheard: d');
 });

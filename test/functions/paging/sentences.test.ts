@@ -97,12 +97,12 @@ const emptied = { ...here, availability: served, at: now, shards: ['0', '2'], of
 test.each<Row>([
   [
     'an emptied cache',
-    over({ isEmptied: true }),
+    over({ emptied: 'the cache' }),
     { subject: /^OK: .* but the cache is empty$/, todo: 'Fill the cache' },
   ],
   [
     'the same, with DNS elsewhere',
-    over({ isEmptied: true, availability: stranded }),
+    over({ emptied: 'the cache', availability: stranded }),
     { todo: 'Fill the', has: forDns },
   ],
   ['a separation', over({ remains: 'Separated' }), { todo: 'Keep clients away', has: '2. Create a new Global' }],
@@ -252,6 +252,18 @@ test.each<Row>([
     'a question of a requester without a name',
     questionPage({ ...here, run: aRun({ ...byHand, requestedBy: undefined }), assessment, request, token: 't' }),
     { has: 'Somebody started this run' },
+  ],
+  [
+    'a question about a great loss, beside another standby',
+    questionPage({
+      ...here,
+      run: aRun(),
+      assessment: assessmentOf({ target: { faults: [], lossBoundMs: 1_200_000 } }, 'ask'),
+      request,
+      token: 't',
+      hasOtherStandby: true,
+    }),
+    { todo: 'Check first whether another standby saw data later' },
   ],
   [
     'a question during an overdue promotion',

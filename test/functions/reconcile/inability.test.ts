@@ -1,10 +1,12 @@
 import { expect, test } from '@jest/globals';
+import type { Evidence } from '../../../functions/contract/evidence.ts';
 import type { Inability } from '../../../functions/contract/journal.ts';
 import { lastingInability, whyUnable } from '../../../functions/decision/candidate.ts';
 import { assessObservation } from '../../../functions/health/assessed.ts';
 import { ownInability, preferredInability } from '../../../functions/reconcile/inability.ts';
 import { pagesAfterMs } from '../../../functions/reconcile/outage-ongoing.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
+import { justPromotable } from '../../support/evidence.ts';
 import { answered, failed, primaryLost, touchAnswer } from '../../support/readings.ts';
 import { ago, east, groupView, now, sessions, west } from '../../support/sessions.ts';
 
@@ -40,6 +42,42 @@ test.each<[what: string, parts: Partial<Observation>, seenSecondsAgo: number, re
   const memory = noted(west, [seconds, seconds]);
   const { evidence } = assessObservation(primaryLost(parts), memory);
   expect(told(ownInability(evidence, { memory, policy: sessions.policy }), west)).toBe(reported);
+});
+
+test.each<[what: string, facts: Partial<Evidence>, obstacle: string, reported: string | undefined]>([
+  [
+    'its replication broke earlier',
+    { target: { faults: [], lossBoundMs: 1_200_000 } },
+    'ReplicationStopped',
+    'no data',
+  ],
+  [
+    'one shard got no data earlier',
+    { target: { faults: [], lossBoundMs: 1_200_000 } },
+    'ShardNotReplicated',
+    'no data',
+  ],
+  [
+    'its replication broke only seconds earlier',
+    { target: { faults: [], lossBoundMs: 1000 } },
+    'ReplicationStopped',
+    undefined,
+  ],
+  [
+    'it would lose much for another reason',
+    { target: { faults: [], lossBoundMs: 1_200_000 } },
+    'NotRedundant',
+    undefined,
+  ],
+  [
+    'its Probe has stopped',
+    { dataArriving: { verdict: 'arriving', isUndated: true, detail: 'no check' } },
+    'NotRedundant',
+    'no check',
+  ],
+])('what a standby whose cache works reports if %s', (_, facts, reason, reported) => {
+  const memory = { ...noted(west, [60, 60]), obstacles: [{ reason, detail: 'no data' }] };
+  expect(told(ownInability({ ...justPromotable, ...facts }, { memory, policy: sessions.policy }), west)).toBe(reported);
 });
 
 type Answer = Parameters<typeof preferredInability>[0];

@@ -17,7 +17,15 @@ import { isQuestionMoot } from '../../../functions/state/claim.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
 import type { CallResult, GroupView } from '../../../functions/views.ts';
 import { aProblem } from '../../support/problem.ts';
-import { answered, failed, primaryLost, recordOf, shardLook, touchAnswer } from '../../support/readings.ts';
+import {
+  answered,
+  failed,
+  primaryLost,
+  probeMemory,
+  recordOf,
+  shardLook,
+  touchAnswer,
+} from '../../support/readings.ts';
 import { claimBy } from '../../support/run.ts';
 import { ago, east, groupView, instant, now, west } from '../../support/sessions.ts';
 import type { Facts } from '../../support/standing.ts';
@@ -208,7 +216,7 @@ const leadsEast = {
 const ended = { ...over(began, paged('over', 50)), replaced: east };
 
 test.each<[what: string, Applied, Outage, news: Partial<DuePage> | undefined]>([
-  ['its end is paged', served(), over(began), { topic: 'over', isEmptied: false }],
+  ['its end is paged', served(), over(began), { topic: 'over' }],
   [
     'its end is paged while no parameter can be read',
     served({ mine: 'dark', theirs: 'dark' }),
@@ -216,8 +224,18 @@ test.each<[what: string, Applied, Outage, news: Partial<DuePage> | undefined]>([
     { topic: 'over' },
   ],
   ['a promotion that nobody paged is named', served(byRun), over(began), { topic: 'over', replaced: east }],
-  ['a promotion is named once', served(byRun), over(paged('over', 150), paged('began', 100)), { isEmptied: false }],
-  ['a replaced Region is named once', served(byRun), { ...over(began), replaced: east }, { isEmptied: false }],
+  [
+    'a promotion is named once',
+    served(byRun),
+    over(paged('over', 150), paged('began', 100)),
+    { page: expect.objectContaining({ kind: 'over' }) as never },
+  ],
+  [
+    'a replaced Region is named once',
+    served(byRun),
+    { ...over(began), replaced: east },
+    { page: expect.objectContaining({ kind: 'over' }) as never },
+  ],
   ['its end waits for a Region that misleads clients', served({ theirs: recordOf(east, 1) }), over(began), undefined],
   ['its end waits for the own parameter', served(leadsEast), over(began), undefined],
   ['its end waits for no paged difference', served(leadsEast, knowing('X', 100)), over(began), { topic: 'over' }],
@@ -331,4 +349,21 @@ test('a third Region gives the Region that is taking over time to page that itse
   const { persistence } = threeSessions.policy;
   expect(dueOutagePage(applied, since(persistence + 180))).toBeUndefined();
   expect(dueOutagePage(applied, since(persistence + 240))?.topic).toMatch(/^held:RolesUnclear/);
+});
+
+test.each([
+  ['the cache', ['0', '1']],
+  ['a part of the cache', ['1']],
+])('the end of an outage says that %s is empty if shards %j lost their keys', (what, emptied) => {
+  const ids = ['0', '1'];
+  const shards = ids.map((shard) => ({ shard, ...(emptied.includes(shard) && { emptiedAt: ago(90) }) }));
+  const touch = answered(
+    touchAnswer({ local: { reach: 'alive', shards: ids.map((shard) => shardLook({ shard, wrote: true })) } }),
+  );
+  const applied = served({ rest: { touch, probe: probeMemory({ shards }) } });
+  expect(dueOutagePage(applied, { outage: over(began), now })?.page.headline).toBe(`but ${what} is empty`);
+});
+
+test('the next pass learns that a loss of keys was paged', () => {
+  expect(rememberPass({ ...served(), emptiedNotedAt: now })).toMatchObject({ emptiedNotedAt: now });
 });
