@@ -188,7 +188,7 @@ const ofMember = ({ report, probe }: RecentProbe, { datastore, now, primary }: W
     probe.badSince !== undefined && !probe.wasDelegated && wasPathOpen(probe, probeIntervalMs(datastore));
   return {
     here,
-    data: dataIn({ dataArriving, hasUnwritableShard: hasUnwritableShard(probe) }),
+    data: dataIn({ dataArriving, hasUnwritableShard: hasUnwritableShard(probe), change: group }),
     write: isCutOff ? { outcome: 'cutOff', detail: `a test write from ${here} fails` } : undefined,
   };
 };

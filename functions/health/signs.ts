@@ -45,11 +45,16 @@ export const dataIn = ({
   dataArriving: data,
   badSince,
   hasUnwritableShard,
-}: Pick<Evidence, 'dataArriving' | 'badSince' | 'hasUnwritableShard'>): Signs['data'] => {
+  change,
+}: Pick<Evidence, 'dataArriving' | 'badSince' | 'hasUnwritableShard'> & {
+  readonly change?: { readonly status: string } | undefined;
+}): Signs['data'] => {
   if (badSince !== undefined) return { ...data, verdict: 'stopped' };
   if (data.isUndated) return { ...data, verdict: 'unknown' };
-  return hasUnwritableShard && data.verdict === 'arriving'
-    ? { verdict: 'unknown', detail: 'a shard took no write when it was last reached' }
+  if (data.verdict !== 'arriving') return data;
+  if (hasUnwritableShard) return { verdict: 'unknown', detail: 'a shard took no write when it was last reached' };
+  return change?.status === 'modifying'
+    ? { verdict: 'unknown', detail: 'the data that arrives may come from a Region that is taking over' }
     : data;
 };
 

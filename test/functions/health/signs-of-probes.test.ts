@@ -99,7 +99,7 @@ test.each([
 const memberless = answered({ status: 'modifying', members: [] });
 test.each([
   ['unknown', 'cannot read the Global Datastore', [{ ...reportOf(west), group: dark }]],
-  ['served', 'sees no primary', [{ ...reportOf(west), group: memberless }]],
+  ['unknown', 'sees no primary during a change', [{ ...reportOf(west), group: memberless }]],
   [
     'served',
     'has no readable parameter',

@@ -45,6 +45,11 @@ test.each<[state: Availability['state'], what: string, facts: Partial<Evidence>]
     'the primary of this parameter refuses writes, and another Region has published itself since',
     { confirmations: [refusing('READONLY')], highestEpoch: { counter: 2, region: third } },
   ],
+  [
+    'unknown',
+    'data arrives while another Region may be taking over',
+    { ...arriving, confirmations: [], change: { status: 'modifying', since: now } },
+  ],
   ['served', 'data arrives, and the primary refuses our login', { ...arriving, confirmations: [refusing('NOAUTH')] }],
   ['unknown', 'nothing arrives, and clients are fine', { confirmations: clientsFine }],
   [
