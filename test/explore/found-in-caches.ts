@@ -87,4 +87,12 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     shape: 'cache',
     sequence: story(chapter(16, step('WatchCaches stops in @', inUse))),
   },
+  {
+    fault: 'A forged parameter counts as corrected, because its Region no longer answers.',
+    shape: 'cache',
+    sequence: story(
+      { steps: [step('the parameter of @ is forged', other)], lastsMinutes: 6 },
+      { steps: [step('no link leads from @ to other Regions', other)], lastsMinutes: 5 },
+    ),
+  },
 ];

@@ -6,7 +6,7 @@ import { differencePage, settledPage } from '../../paging/pages/difference.ts';
 import type { Page } from '../../paging/pages/page.ts';
 import type { Ports } from '../../ports.ts';
 import { transientMs } from '../../problems/catalogue.ts';
-import { withPaged } from '../../problems/memory.ts';
+import { lastPagedAt, withPaged } from '../../problems/memory.ts';
 import type { Problem } from '../../problems/problem.ts';
 import { minuteMs } from '../../shared/time.ts';
 import type { PublishedResult } from '../../state/observation.ts';
@@ -47,6 +47,9 @@ export const pageDifferences = async (ports: PagingPorts, seen: CachePass): Prom
     const { ends = [], ...page } = settledPage(place)(names, remaining);
     return { ...page, ends: ends.map((end) => (end === 'DIFFERENCE/Unconfirmed' ? 'DIFFERENCE' : end)) };
   };
+  // A parameter that cannot be read may still be wrong.
+  const isUnread = [...(seen.published?.values() ?? [])].some(({ outcome }) => outcome !== 'answered');
+  const isDoubted = unconfirmed !== undefined || (isUnread && lastPagedAt(stored, 'Unconfirmed') !== undefined);
   await notifyProblems(ports, {
     found: problemsIn(seen),
     standing: stored.standing?.filter(({ reason }) => !(hasRecordFollowed && reason === 'RecordNotChanged')),
@@ -55,7 +58,7 @@ export const pageDifferences = async (ports: PagingPorts, seen: CachePass): Prom
       unconfirmed && problem.reason === 'Unconfirmed'
         ? cacheUnconfirmedPage({ ...seen, ...unconfirmed })
         : { ...differencePage(place, problem), commands: [] },
-    endOf: availability.state === 'served' && !unconfirmed ? endOf : undefined,
+    endOf: availability.state === 'served' && !isDoubted ? endOf : undefined,
   });
 };
 
