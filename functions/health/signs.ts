@@ -91,7 +91,7 @@ const mayBeElsewhere = ({ here, roles, dataArriving, highestEpoch }: Evidence): 
   if (newest !== undefined && newest !== here && newest !== roles.primary)
     return `${newest} has published itself since`;
   const isOtherLive = roles.requested !== undefined && dataArriving.verdict === 'arriving';
-  return isOtherLive ? `data arrives from ${roles.primary}` : undefined;
+  return isOtherLive ? 'a Region that sends data may serve clients' : undefined;
 };
 
 /** The signs in a whole observation, about the cluster to which the parameter with the highest epoch leads clients. */
