@@ -47,9 +47,14 @@ export const notifyProblems = async <T extends Problem>(
   const { news, covered } = Object.groupBy(over, (one) => (isCovered(one, endPagedAt) ? 'covered' : 'news'));
   const namesOf = (ended: readonly Standing[]): string[] => ended.map(({ reason }) => reason);
   if (news) await pager.page(renderPage(endOf(namesOf(news), remaining)));
-  // People have read of this end, and the adapter logs a refusal. A pager's topic that fails must not fail each pass.
-  if (covered) await pager.resolve(renderPage(endOf(namesOf(covered), remaining))).catch(() => {});
-  await remember(rest);
+  // An incident that stays open would swallow the next page of its problem, so a refused end is sent again. The adapter
+  // logs the refusal: a pager's topic that fails must not fail each pass.
+  const unresolved = await (covered &&
+    pager.resolve(renderPage(endOf(namesOf(covered), remaining))).then(
+      () => [],
+      () => covered,
+    ));
+  await remember([...(unresolved ?? []), ...rest]);
 };
 
 /** Keeps the memory in the journal's item of `Reconcile`, beside the `rest` of that item. Writes only what is new. */

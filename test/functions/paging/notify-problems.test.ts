@@ -22,14 +22,15 @@ const problems: Readonly<Record<string, readonly Problem[]>> = {
 
 /**
  * The messages of a story, each after its minute. Each character is a minute and names its problem. In `-` nothing is
- * found. In `x` neither, but clients may be unable to write. In `!` A is found, and SNS fails.
+ * found. In `x` neither, but clients may be unable to write. In `!` A is found, and SNS fails. In `?` only
+ * SNS fails.
  */
 const told = async (minutes: string, endPagedIn?: number): Promise<string> => {
   const sent: string[] = [];
   let standing: readonly Standing[] | undefined;
   for (const [minute, letter] of [...minutes].entries()) {
     const send = (how: string) => async (message: Message) => {
-      if (letter === '!') throw new Error('SNS fails');
+      if (letter === '!' || letter === '?') throw new Error('SNS fails');
       sent.push(`${minute}${how} ${message.subject.split(': ').at(-1)}`);
     };
     const place = { datastore: 'sessions', region: west, availability: { state: 'served', detail: 'd' } } as const;
@@ -69,6 +70,7 @@ test.each<[rule: string, minutes: string, sent: string, endPagedIn?: number]>([
   ['an end is owed even if the problem was back for a moment', `aaa${'x'.repeat(20)}a---`, '2 a, 26 a is over'],
   ['an end waits for a difference that is about to be paged', 'A--bbb', '0 A, 5 b, 5 A is over'],
   ['the end of an outage covers what ended with it', 'A---', '0 A, 3 quietly A is over', 0],
+  ['an end that the pager refuses is sent in the next pass', 'A--?--', '0 A, 4 quietly A is over', 0],
   ['but not what lasted longer', 'AA---', '0 A, 4 A is over', 0],
 ])('%s', async (...[, minutes, sent, endPagedIn]) => {
   expect(await told(minutes, endPagedIn)).toBe(sent);
