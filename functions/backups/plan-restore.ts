@@ -142,15 +142,16 @@ const whyNotMade = (
 ): string | undefined => {
   if (status.endsWith('failed')) return `${id} is ${status}. Delete it first: ${deletionOf(region, id)}`;
   if (status === 'deleting') return `${id} is being deleted. Wait until it is gone`;
-  if (isPublished)
-    return `clients are led to ${id} already. Repair it, or move them to another Region. To restore it anew, which loses all that it holds, delete it first: ${deletionOf(region, id)}`;
-  if (origin === backup && isUsed && status !== 'creating')
-    return `${id} exists in ${region}, and clients have changed its data since it was restored. Move clients to it with "existing": true, or delete it first: ${deletionOf(region, id)}`;
-  if (origin === backup) return undefined;
+  if (origin === backup && (!isUsed || status === 'creating')) return undefined;
   const source = origin ?? 'no backup of ours';
-  return status === 'creating'
-    ? `${id} is being created from ${source}, perhaps for a colleague. Wait for it, and see whether you still need ${backup}`
-    : `${id} exists in ${region}. It was made from ${source}, not from ${backup}. If no execution of "restore" still works on it, move clients to it with "existing": true, or delete it first: ${deletionOf(region, id)}`;
+  if (status === 'creating')
+    return `${id} is being created from ${source}, perhaps for a colleague. Wait for it, and see whether you still need ${backup}`;
+  const orDelete = `delete it first: ${deletionOf(region, id)}`;
+  if (isPublished)
+    return `clients are led to ${id} already. Repair it, or move them to another Region. To restore it anew, which loses all that it holds, ${orDelete}`;
+  return origin === backup
+    ? `${id} exists in ${region}, and clients have changed its data since it was restored. Move clients to it with "existing": true, or ${orDelete}`
+    : `${id} exists in ${region}. It was made from ${source}, not from ${backup}. If no execution of "restore" still works on it, move clients to it with "existing": true, or ${orDelete}`;
 };
 
 const whyNotUsable = ({ cluster, replicationGroupId: id, region }: RestoreFacts): string | undefined => {

@@ -42,7 +42,12 @@ test.each<[string, Partial<RestoreFacts>]>([
   ['nothing is configured', { region: home }],
   ['create-failed. Delete it first', cluster('create-failed')],
   ['clients have changed its data', { ...cluster('available', manifest.backup), isUsed: true }],
-  ['led to catalog-usw2 already. Repair it', { ...cluster('available', manifest.backup), isPublished: true }],
+  [
+    'led to catalog-usw2 already. Repair it',
+    { ...cluster('available', manifest.backup), isUsed: true, isPublished: true },
+  ],
+  ['led to catalog-usw2 already. Repair it', { ...cluster('available'), isPublished: true }],
+  ['Wait for it', { ...cluster('creating', 'another'), isPublished: true }],
   ['being deleted', cluster('deleting')],
   ['for a colleague', cluster('creating', 'another')],
   ['made from no backup of ours', cluster('available')],
