@@ -8,6 +8,7 @@ import { gdf } from '../programs.ts';
 import { timeText } from '../text.ts';
 import { clientsOf, highestPublishedIn, primariesIn } from './clients.ts';
 import { cooldownEnd, openProblemsIn, regionInOutage } from './open-problems.ts';
+import { roleOf } from './read-region.ts';
 import type { Status } from './read-status.ts';
 
 export const nothingToDo = 'Nothing to do.';
@@ -44,8 +45,10 @@ export const todoOf = (status: Status, { flags, config }: Hints): string => {
   if (!lead && regions.every(({ published }) => published.outcome === 'answered'))
     return `After a first deployment, wait for Reconcile, which runs every minute: ${watch}`;
   const [primary] = primariesIn(status);
-  // `gdf plan` would plan a failover away from the Region that has just become the primary.
-  if (availability.state !== 'served' && lead && primary !== undefined && primary !== lead.primaryRegion)
+  // `gdf plan` would plan a failover away from the Region that has just become the primary. An old primary that returns
+  // calls itself PRIMARY too, so the published Region must admit that it is replaced.
+  const isReplaced = regions.some((each) => each.region === lead?.primaryRegion && roleOf(each) === 'SECONDARY');
+  if (availability.state !== 'served' && isReplaced && primary !== undefined)
     return `If that lasts, point clients to ${primary}, which is the primary: ${gdf} failover ${name} --region ${primary}${flags}`;
   if (availability.state !== 'served') return `To see what a failover would do: ${gdf} plan ${name}${flags}`;
   if (clients === 'unserved') return onMisled(status, flags);

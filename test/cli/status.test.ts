@@ -279,3 +279,11 @@ test('gdf status advises no failover away from a primary that is only not publis
     /point clients to us-west-2.* failover sessions --region us-west-2/,
   );
 });
+
+test('gdf status does not lead clients back to an old primary while the new one does not answer', () => {
+  const regions = [
+    { ...reportOf(east), published: answered(recordOf(west)) },
+    { ...reportOf(west), group: dark, published: dark },
+  ];
+  expect(shown({ regions, availability: unknown })).not.toContain('point clients to us-east-1');
+});
