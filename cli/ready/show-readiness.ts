@@ -23,6 +23,8 @@ interface Readiness {
   readonly failure?: string;
   /** The alarm that shows that this Region does not watch the primary. */
   readonly unwatched?: keyof typeof pagingAlarms;
+  /** Why the alarms could not be read. */
+  readonly unreadAlarms?: string;
 }
 
 /**
@@ -62,13 +64,14 @@ const readReadiness = async (session: Session, [datastore]: Named, region: Regio
     findings: obstaclesIn(memory).map((obstacle) => ({ ...obstacle, isBlocking: isBlocking(obstacle) })),
     ...(failure && { failure }),
     ...(unwatched && { unwatched }),
+    ...(alarms.outcome !== 'answered' && { unreadAlarms: explain(alarms.detail, session.place(region)) }),
   };
 };
 
 /** What people read about the next failover of a Region. Pure. */
 export const readinessLines = (
   { config }: Pick<Session, 'config'>,
-  { datastore, region, checkedAt, findings, failure, unwatched }: Readiness,
+  { datastore, region, checkedAt, findings, failure, unwatched, unreadAlarms }: Readiness,
 ): readonly Line[] => {
   const where = `${datastore} in ${region}`;
   if (failure) return [{ text: `${where}: ${failure}`, style: 'bad' }];
@@ -92,12 +95,13 @@ export const readinessLines = (
   const at = timeText(checkedAt, Date.now());
   const heading: Line = isCheckOverdue(checkedAt, Date.now())
     ? { text: `${where}: not checked since ${at}. See the log of Reconcile`, style: 'warn' }
-    : findings.length === 0 && !unwatched
+    : findings.length === 0 && !unwatched && !unreadAlarms
       ? { text: `${where}: all checks passed at ${at}`, style: 'good' }
       : { text: `${where}: checked at ${at}`, style: 'dim' };
   return [
     heading,
     ...ofAlarm,
+    ...(unreadAlarms ? [`${where}: whether its health checks run is not known: ${unreadAlarms}`] : []),
     ...findings.flatMap((finding): readonly Line[] => [
       { text: `${where}: ${describeFinding(finding)}`, style: finding.isBlocking ? 'bad' : 'warn' },
       ...onDenial([finding.detail]).map((line) => `  ${line}`),

@@ -287,3 +287,9 @@ test('gdf status does not lead clients back to an old primary while the new one 
   ];
   expect(shown({ regions, availability: unknown })).not.toContain('point clients to us-east-1');
 });
+
+test('gdf ready says so if it could not read the alarms', () => {
+  const readiness = { datastore: 'sessions', region: west, checkedAt: new Date().toISOString(), findings: [] };
+  const lines = readinessLines({ config }, { ...readiness, unreadAlarms: 'access is denied' });
+  expect(lines.map((line) => rendered(line, false)).join('\n')).toMatch(/checked at .*not known.*access is denied/s);
+});
