@@ -66,6 +66,7 @@ test.each<[string, Partial<RestoreFacts>]>([
   ['2026-12-22 00:00:00 UTC \\(3 hours old\\).* lacks all later writes.* none expires', {}],
   ['was not confirmed', { ...asking({ existing: true }), ...cluster('available'), servedBy: away, misleading: aDoubt }],
   ['The run uses it', cluster('creating', manifest.backup)],
+  ['The run uses it', { ...cluster('available', manifest.backup), isPublished: true }],
   ['Other backups here: later.*not chosen', { ...asking({ dryRun: true }), found: [backupOf(), backupOf(later, 2)] }],
   ['in doubt.*does not count', { ...asking({ test: true, backup: 'later' }), ...testing(), found: [backupOf(later)] }],
   ['does not count', { ...asking({ test: true, nodeType: 'cache.r7g.xlarge' }), ...testing() }],
