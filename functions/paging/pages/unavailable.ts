@@ -53,7 +53,7 @@ export const unservedPage = (facts: UnservedFacts): Page => {
   const override = overrideOf({ datastore, decision, evidence });
   // The command overrides the confirmations too, although nobody has asked for them.
   const ifLost = availability.state === 'unknown' && !hasAskedOutside(evidence) ? ' if the primary is lost' : '';
-  const condition = isUsualChange(evidence) ? ' if clients still cannot write after that wait' : ifLost;
+  const condition = isUsualChange(evidence) ? ' if clients still cannot write in some minutes' : ifLost;
   const headline = changeHeadline(evidence);
   const page = { kind: 'held', datastore, region, outage, headline, clients: clientsLine(availability) } as const;
   if (isFull(availability.refusal) && instead)
