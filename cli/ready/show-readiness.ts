@@ -45,7 +45,8 @@ export const showReadiness = async (connection: Connection, name: string | undef
   return all.every(isReady) ? 0 : 1;
 };
 
-const isReady = ({ checkedAt, findings, unwatched }: Readiness): boolean =>
+/** Whether `gdf ready` exits with 0 for this Region. */
+export const isReady = ({ checkedAt, findings, unwatched }: Readiness): boolean =>
   checkedAt !== undefined && !isCheckOverdue(checkedAt, Date.now()) && !unwatched && !findings.some(isBlocking);
 
 const readReadiness = async (session: Session, [datastore]: Named, region: Region): Promise<Readiness> => {

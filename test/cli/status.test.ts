@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { deployedBy } from '../../cli/deployed.ts';
 import { automationKnown } from '../../cli/operator/switch-text.ts';
-import { readinessLines } from '../../cli/ready/show-readiness.ts';
+import { isReady, readinessLines } from '../../cli/ready/show-readiness.ts';
 import { reachableTarget } from '../../cli/runs/target.ts';
 import { canAllWrite } from '../../cli/status/clients.ts';
 import type { RegionReading } from '../../cli/status/read-region.ts';
@@ -203,6 +203,7 @@ test('gdf ready does not say that all checks passed while none runs', () => {
     rendered(line, false),
   );
   expect(lines.join('\n')).toMatch(/: checked at .*Would stop a failover: no health check is complete/s);
+  expect([isReady(readiness), isReady({ ...readiness, unwatched: 'probe-ran' })]).toEqual([true, false]);
 });
 
 test('gdf ready says when its findings were seen', () => {

@@ -232,3 +232,12 @@ test('a run that was refused the claim sends people to the run at work', async (
   expect(it.pages[0]?.body).toContain('Wait for the other run');
   expect(it.pages[0]?.body).toContain(arnOf('other'));
 });
+
+test.each([
+  ['automatic', true],
+  ['manual', false],
+] as const)('after a hold of a run that is %s, Reconcile is started to page it: %s', async (trigger, isStarted) => {
+  const it = stage();
+  await close(it, holding(it, aRun({ trigger }), held));
+  expect(it.changes.includes(`nudge ${west}`)).toBe(isStarted);
+});
