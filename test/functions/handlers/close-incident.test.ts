@@ -239,5 +239,5 @@ test.each([
 ] as const)('after a hold of a run that is %s, Reconcile is started to page it: %s', async (trigger, isStarted) => {
   const it = stage();
   await close(it, holding(it, aRun({ trigger }), held));
-  expect(it.changes.includes(`nudge ${west}`)).toBe(isStarted);
+  expect(it.hooks.changes.includes(`nudge ${west}`)).toBe(isStarted);
 });
