@@ -1,14 +1,18 @@
 import { createInterface } from 'node:readline/promises';
+import { fitted } from './fit.ts';
 import { jsonText, type Line, rendered } from './text.ts';
 import { UsageError } from './usage-error.ts';
 
-type Stream = Pick<NodeJS.WriteStream, 'isTTY' | 'hasColors' | 'write'>;
+type Stream = Pick<NodeJS.WriteStream, 'isTTY' | 'hasColors' | 'columns' | 'write'>;
 
-const writeTo =
+/** Writes lines, fitted to the width of a terminal. A pipe or a file gets each line whole, so that `grep` finds it. */
+export const writeTo =
   (stream: Stream) =>
   (...lines: readonly Line[]): void => {
     const isColoured = stream.isTTY && !process.env.NO_COLOR && stream.hasColors();
-    for (const line of lines) stream.write(`${rendered(line, isColoured)}\n`);
+    // A terminal that does not know its size reports 0 columns.
+    const shown = stream.isTTY ? lines.flatMap((line) => fitted(line, stream.columns || 80)) : lines;
+    for (const line of shown) stream.write(`${rendered(line, isColoured)}\n`);
   };
 
 /** Asks for one line of input. Throws `UsageError` if nobody can type it, or if `moot` withdraws the question. */

@@ -5,11 +5,24 @@ const styles = { good: 'green', bad: 'red', warn: 'yellow', dim: 'dim', strong: 
 type Style = keyof typeof styles;
 
 /** A piece of a line. Control characters in it are shown as text. */
-export type Piece = string | { readonly text: string; readonly style: Style | undefined };
+export type Piece = string | { readonly text: string; readonly style: Style | undefined } | Hang;
 export type Line = Piece | readonly Piece[];
 
+/** An empty piece. If a terminal is too narrow for the line, the text after this piece wraps below itself. */
+export interface Hang {
+  readonly text: '';
+  readonly style: undefined;
+  readonly hangs: true;
+  /** In a table: the lines that replace this row if the terminal has less `room` for the table. */
+  readonly stacked?: { readonly room: number; readonly lines: readonly Line[] };
+}
+
+export const hang: Hang = { text: '', style: undefined, hangs: true };
+
+export const indented = (line: Line): Line => ['  ', ...[line].flat()];
+
 /** Replaces control characters, and characters that reorder or hide text, with their codes: `\x1b`, `\u202e`. */
-const visible = (text: string): string =>
+export const visible = (text: string): string =>
   text.replace(unsafe, (run) =>
     Array.from({ length: run.length }, (_, index) => escaped(run.charCodeAt(index))).join(''),
   );
@@ -40,24 +53,51 @@ export const rendered = (line: Line, isColoured: boolean): string =>
 
 const lengthOf = (piece: Piece): number => visible(typeof piece === 'string' ? piece : piece.text).length;
 
-/** Aligns the cells of rows in columns. The last cell of a row may have any length. */
-export const columns = (rows: readonly (readonly Piece[])[]): readonly Line[] => {
-  const widthOf = (column: number): number =>
-    Math.max(0, ...rows.flatMap((row) => (column < row.length - 1 ? lengthOf(row[column] ?? '') : [])));
-  return rows.map((row) =>
-    row.flatMap((cell, column) =>
-      column === row.length - 1 ? [cell] : [cell, ' '.repeat(widthOf(column) - lengthOf(cell) + 2)],
-    ),
+type Row = readonly Piece[];
+
+/** The width of each column, with the gap after it. The last cell of a row does not count. */
+const widthsOf = (rows: readonly Row[]): readonly number[] =>
+  Array.from({ length: Math.max(0, ...rows.map((row) => row.length - 1)) }, (_, column) =>
+    Math.max(...rows.map((row) => (column < row.length - 1 ? lengthOf(row[column] ?? '') + 2 : 0))),
   );
+
+const aligned = (row: Row, widths: readonly number[], mark: Hang): Line =>
+  row.flatMap((cell, column) =>
+    column === row.length - 1 ? [mark, cell] : [cell, ' '.repeat((widths[column] ?? 0) - lengthOf(cell))],
+  );
+
+/** Aligns the cells of rows in columns. The last cell of a row may have any length: it wraps in its column. */
+export const columns = (rows: readonly Row[]): readonly Line[] => {
+  const widths = widthsOf(rows);
+  return rows.map((row) => aligned(row, widths, hang));
 };
 
 export { shellWord } from '../functions/shared/shell-word.ts';
 
 export const linesOf = (text: string): readonly string[] => text.split('\n');
 
-/** Rows in aligned columns under their titles. Pure. */
-export const table = (titles: readonly string[], rows: readonly (readonly Piece[])[]): readonly Line[] =>
-  columns([titles.map((text) => ({ text, style: 'dim' as const })), ...rows]);
+/** A column that is narrower than this is hard to read once it wraps. */
+export const narrowestColumn = 24;
+
+/** Rows in aligned columns under their titles. In a terminal that is too narrow, each row becomes a list. Pure. */
+export const table = (titles: readonly string[], rows: readonly Row[]): readonly Line[] => {
+  const heads: Row = titles.map((text) => ({ text, style: 'dim' }));
+  const widths = widthsOf([heads, ...rows]);
+  const longest = Math.max(...[heads, ...rows].map((row) => lengthOf(row[titles.length - 1] ?? '')));
+  const room = widths.reduce((sum, width) => sum + width, Math.min(longest, narrowestColumn));
+  const listOf = ([first = '', ...cells]: Row): readonly Line[] => [
+    first,
+    ...columns(
+      cells.flatMap((cell, index) =>
+        // The last cell of a short row stands for all that are missing.
+        lengthOf(cell) === 0 ? [] : [cells.length === 1 && titles.length > 2 ? [cell] : [heads[index + 1] ?? '', cell]],
+      ),
+    ).map(indented),
+  ];
+  return [heads, ...rows].map((row) =>
+    aligned(row, widths, { ...hang, stacked: { room, lines: row === heads ? [] : listOf(row) } }),
+  );
+};
 
 /** Whether clients can write, as a cell of a table. */
 export const canWrite = { served: 'can write', unserved: 'cannot write', unknown: 'not known' } as const;

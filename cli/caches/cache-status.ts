@@ -7,7 +7,7 @@ import type { CallResult } from '../../functions/ports.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { dateOf, durationOf } from '../../functions/shared/time.ts';
 import { gdf } from '../programs.ts';
-import { availabilityStyles, type Line, type Piece, table } from '../text.ts';
+import { availabilityStyles, indented, type Line, type Piece, table } from '../text.ts';
 import { cacheReadiness } from './cache-readiness.ts';
 import { type CacheReading, type CacheRegion, isUnwatched, regionInUse } from './read-cache.ts';
 
@@ -77,7 +77,7 @@ export const cacheStatusLines = (reading: CacheReading, flags: string): readonly
     [{ text: name, style: 'strong' }, '  ', { text: detail, style: follows ? undefined : availabilityStyles[state] }],
     `  ${todoOf(reading, flags)}`,
     '',
-    ...table(head, rows).map((line): Line => ['  ', ...[line].flat()]),
+    ...table(head, rows).map(indented),
   ];
 };
 

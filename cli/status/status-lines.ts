@@ -9,7 +9,7 @@ import { isGarbled } from '../../functions/state/published-parameter.ts';
 import { onOtherConfiguration } from '../deployed.ts';
 import { switchText } from '../operator/switch-text.ts';
 import { flagText } from '../takeover/flag-status.ts';
-import { availabilityStyles, columns, type Line, type Piece, table, timeText } from '../text.ts';
+import { availabilityStyles, columns, indented, type Line, type Piece, table, timeText } from '../text.ts';
 import { clientsOf, primariesIn } from './clients.ts';
 import { lagText } from './lag.ts';
 import { cooldownEnd, openProblemsIn } from './open-problems.ts';
@@ -44,8 +44,6 @@ export const statusLines = (status: Status, hints: Hints): readonly Line[] => {
     ]).map(indented),
   ];
 };
-
-const indented = (line: Line): Line => ['  ', ...[line].flat()];
 
 const warning = (text: string): Piece => ({ text, style: 'warn' });
 

@@ -1,0 +1,93 @@
+import { type Hang, type Line, narrowestColumn, type Piece, rendered, visible } from './text.ts';
+
+/** The commands of gdf. They tell `gdf status` from a sentence about gdf. */
+export const verbs: readonly string[] =
+  'status ready plan failover switchover evacuate game-day trial restore backup approve acknowledge pause resume history report init export drill sandbox'.split(
+    ' ',
+  );
+
+const programs = [
+  `(?:npx |script/)?gdf (?:${verbs.join('|')})\\b`,
+  'script/(?!gdf)[a-z-]+',
+  'aws (?=--|[a-z0-9]+ [a-z]+)',
+  'np[mx] (?=run |install |cdk )',
+].join('|');
+
+/** A command ends with its line, or at punctuation outside quotes. */
+const command = `(?<![\\w/.-])(?:${programs})(?:'[^']*'|"[^"]*"|(?! {2}| \\(|[.,;:?)]+(?: |$)).)*`;
+
+/** What is never broken: a command, text in backticks, a figure with its unit, and any other word. */
+const unbreakable = new RegExp(`(${command})(\\S*)|\\S*\`[^\`]*\`\\S*|\\S*\\d (?:ms|s|min|h|UTC)\\b\\S*|\\S+`, 'g');
+
+/** A part of a line's text, by its offsets. */
+interface Span {
+  readonly from: number;
+  readonly to: number;
+  /** A command that the reader is told to run. */
+  readonly isOffered?: boolean;
+}
+
+/**
+ * Breaks a line for a terminal of this width. Further lines are indented by two more than the first, or up to the `hang`
+ * in the line. No word or command is broken. A command after a colon, or at the end, gets a line of its own. Pure.
+ */
+export const fitted = (line: Line, width: number): readonly Line[] => {
+  const pieces = [line].flat();
+  const text = rendered(line, false);
+  const mark = pieces.findLast(isHang);
+  const margin = /^ */.exec(text)?.[0] ?? '';
+  if (mark?.stacked && margin.length + mark.stacked.room > width)
+    return mark.stacked.lines.flatMap((each) => fitted([margin, ...[each].flat()], width));
+  const start = mark ? rendered(pieces.slice(0, pieces.lastIndexOf(mark)), false).length : margin.length;
+  const least = Math.min(margin.length + 2, 4);
+  const indent = !mark ? start + 2 : width - start < narrowestColumn && text.length > width ? least : start;
+  const [first, ...others] = filled(wordsOf(text, start), { width, indent });
+  if (!first || others.length === 0) return [line];
+  return [
+    sliced(pieces, { from: 0, to: first.to }),
+    // What is too long for its column may still fit further left.
+    ...others.map((span) => [
+      ' '.repeat(indent + span.to - span.from > width ? least : indent),
+      ...sliced(pieces, span),
+    ]),
+  ];
+};
+
+const isHang = (piece: Piece): piece is Hang => typeof piece !== 'string' && 'hangs' in piece;
+
+/** The words from `start` on. An offered command loses the punctuation after it, which nobody must paste. */
+const wordsOf = (text: string, start: number): readonly Span[] =>
+  [...text.slice(start).matchAll(unbreakable)].map(({ 0: word, 1: typed, 2: after = '', index }) => {
+    const from = start + index;
+    const isIntroduced = index > 0 && (text.endsWith(': ', from) || from + word.length === text.length);
+    return typed !== undefined && isIntroduced && /^[.,;]?$/.test(after)
+      ? { from, to: from + typed.length, isOffered: true }
+      : { from, to: from + word.length };
+  });
+
+/** Puts as many words on each line as fit. */
+const filled = (
+  words: readonly Span[],
+  { width, indent }: { readonly width: number; readonly indent: number },
+): readonly Span[] => {
+  const lines: Span[] = [];
+  for (const word of words) {
+    const last = lines.at(-1);
+    const end = last && lines.length > 1 ? indent + word.to - last.from : word.to;
+    if (last && end <= width && !last.isOffered && !word.isOffered) lines.splice(-1, 1, { ...last, to: word.to });
+    else lines.push(word);
+  }
+  return lines;
+};
+
+/** A part of a line, in the styles of its pieces. */
+const sliced = (pieces: readonly Piece[], { from, to }: Span): readonly Piece[] => {
+  let at = 0;
+  return pieces.flatMap((piece) => {
+    const { text, style } = typeof piece === 'string' ? { text: piece, style: undefined } : piece;
+    const whole = visible(text);
+    const part = whole.slice(Math.max(0, from - at), Math.max(0, to - at));
+    at += whole.length;
+    return part === '' ? [] : [{ text: part, style }];
+  });
+};

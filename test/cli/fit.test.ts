@@ -1,0 +1,90 @@
+import { expect, test } from '@jest/globals';
+import fc from 'fast-check';
+import { fitted, verbs } from '../../cli/fit.ts';
+import { commands } from '../../cli/program.ts';
+import { writeTo } from '../../cli/terminal.ts';
+import { columns, indented, type Line, rendered, table } from '../../cli/text.ts';
+
+const shown = (width: number, ...lines: readonly Line[]): readonly string[] =>
+  lines.flatMap((line) => fitted(line, width)).map((line) => rendered(line, false));
+
+test('a long line goes on below, further in, and keeps a figure with its unit', () => {
+  expect(shown(32, '  No data has arrived here for 26 s, so gdf cannot say what is lost.')).toEqual([
+    '  No data has arrived here for',
+    '    26 s, so gdf cannot say what',
+    '    is lost.',
+  ]);
+});
+
+test.each([
+  "gdf failover sessions --reason 'it is down, says ada. Really' --sandbox",
+  'script/gdf approve sessions --config my.config.ts',
+  'aws --endpoint-url http://127.0.0.1:4566 ssm delete-parameter --name /failover/sessions/switch',
+  'npx cdk deploy "failover-*"',
+])('%s gets a line of its own, without the punctuation after it', (command) => {
+  expect(shown(30, `Run this: ${command}. Then wait.`)).toEqual(['Run this:', `  ${command}`, '  Then wait.']);
+  expect(shown(200, `If it lasts, see ${command}`)).toEqual(['If it lasts, see', `  ${command}`]);
+  expect(shown(30, `  ${command}`)).toEqual([`  ${command}`]);
+});
+
+test('a command inside a sentence stays in it, in one piece', () => {
+  expect(shown(24, 'Follow it with `gdf status`, or did you mean gdf plan?')).toEqual([
+    'Follow it with',
+    '  `gdf status`, or did',
+    '  you mean gdf plan?',
+  ]);
+});
+
+test('every command of gdf is known as one', () => {
+  expect(verbs).toEqual(commands.map((command) => command.name()));
+});
+
+test('the last cell of a row wraps in its column, and a word that is too long for the column moves left', () => {
+  const host = 'sessions-usw2.ng.0001.usw2.example.com';
+  expect(shown(40, ...columns([['DNS record', `since a minute ago, the record points to ${host}`]]))).toEqual([
+    'DNS record  since a minute ago, the',
+    '            record points to',
+    `  ${host}`,
+  ]);
+});
+
+test('a table that is too wide becomes a list for each row', () => {
+  const rows = [
+    ['us-east-1', 'does not answer'],
+    ['us-west-2', 'SECONDARY', '', 'us-east-1 (epoch 1)'],
+  ];
+  const lines = table(['REGION', 'ROLE', 'LAG', 'PARAMETER'], rows).map(indented);
+  expect(shown(48, ...lines)).toEqual(lines.map((line) => rendered(line, false)));
+  expect(shown(47, ...lines)).toEqual([
+    '  us-east-1',
+    '    does not answer',
+    '  us-west-2',
+    '    ROLE       SECONDARY',
+    '    PARAMETER  us-east-1 (epoch 1)',
+  ]);
+});
+
+test('a style goes on after a break', () => {
+  const lines = fitted(['a ', { text: 'red words', style: 'bad' }], 7).map((line) => rendered(line, true));
+  expect(lines).toEqual(['a \x1b[31mred\x1b[39m', '  \x1b[31mwords\x1b[39m']);
+});
+
+test('no word is lost or broken, and only a single word is ever wider than the terminal', () => {
+  const words = fc.array(fc.stringMatching(/^[A-Z:/.-]{1,50}$/), { minLength: 1, maxLength: 30 });
+  fc.assert(
+    fc.property(words, fc.integer({ min: 20, max: 120 }), (all, width) => {
+      const lines = shown(width, all.join(' '));
+      expect(lines.flatMap((line) => line.trim().split(' '))).toEqual(all);
+      expect(lines.filter((line) => line.length > width && line.trim().includes(' '))).toEqual([]);
+    }),
+  );
+});
+
+test.each([
+  ['a terminal gets its width', true, 'one two\n  three\n'],
+  ['a pipe gets each line whole', false, 'one two three\n'],
+])('%s', (_, isTTY, expected) => {
+  const written: unknown[] = [];
+  writeTo({ isTTY, columns: 10, hasColors: () => false, write: (text) => written.push(text) > 0 })('one two three');
+  expect(written.join('')).toBe(expected);
+});
