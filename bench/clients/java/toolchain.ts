@@ -1,0 +1,40 @@
+import { globSync, readFileSync, rmSync } from 'node:fs';
+import path from 'node:path';
+import { root, run, type Toolchain } from '../toolchain.ts';
+
+const programs = 'docs/clients/multi-db/java';
+const listJars = 'org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath';
+/** Several JVMs run at once, and each for a short time. */
+const smallJvm = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Xmx128m'];
+
+/** Maven keeps a jar in `<artifact>/<version>/`. */
+const versionOf = (artifact: string, jars: string): string =>
+  new RegExp(`/${artifact}/([^/]+)/${artifact}-`).exec(jars)?.[1] ?? 'unknown';
+
+/** Compiles this file with the programs of the docs, against the versions of their pom.xml. */
+export const javaProgram = (file: string): Toolchain => ({
+  language: 'Java',
+  needs: [
+    ['javac', '--release', '17', '-version'],
+    ['mvn', '-version'],
+  ],
+  build: async (folder) => {
+    const [list, classes] = [path.join(folder, 'jars'), path.join(folder, 'classes')];
+    await run(['mvn', '--batch-mode', '--quiet', '--file', programs, listJars, `-Dmdep.outputFile=${list}`]);
+    const jars = readFileSync(list, 'utf8');
+    const sources = globSync([`${programs}/src/**/*.java`, 'bench/clients/java/Bench.java', file], { cwd: root });
+    rmSync(classes, { recursive: true, force: true });
+    await run(['javac', '--release', '17', '-cp', jars, '-d', classes, ...sources]);
+    const main = ['-cp', `${classes}${path.delimiter}${jars}`, path.basename(file, '.java')];
+    return {
+      versions: {
+        lettuce: versionOf('lettuce-core', jars),
+        jedis: versionOf('jedis', jars),
+        spring: versionOf('spring-data-redis', jars),
+      },
+      command: (hostsFile) => ['java', ...smallJvm, `-Djdk.net.hosts.file=${hostsFile}`, ...main],
+    };
+  },
+});
+
+export const java: Toolchain = javaProgram('bench/clients/java/Writer.java');

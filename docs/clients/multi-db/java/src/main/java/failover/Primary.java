@@ -1,0 +1,111 @@
+package failover;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** A member is healthy if it answers, and the highest epoch that any member has shown names it. */
+public final class Primary implements AutoCloseable {
+  /** A Region of the Global Datastore, with the primary endpoint of its own cluster. */
+  public record Member(String region, String host, int port) {}
+
+  private record Epoch(long counter, String region) {}
+
+  /** Read it with MGET: GET fails if the key has another type. */
+  static final String KEY = "failover:primary";
+
+  private static final Pattern VALUE = Pattern.compile("([0-9]{1,15}) ([a-z0-9-]+)");
+  private static final BinaryOperator<Epoch> NEWER =
+      BinaryOperator.maxBy(Comparator.comparingLong(Epoch::counter).thenComparing(Epoch::region));
+
+  private final AtomicReference<Epoch> highest = new AtomicReference<>(new Epoch(-1, "no Region"));
+  private final Map<Member, RuntimeException> failures = new ConcurrentHashMap<>();
+  private final List<Member> members;
+  private final ScheduledExecutorService threads;
+
+  Primary(List<Member> members) {
+    this.members = List.copyOf(members);
+    this.threads =
+        Executors.newScheduledThreadPool(
+            members.size() + 1,
+            task -> {
+              var thread = new Thread(task, "failover-primary");
+              thread.setDaemon(true);
+              return thread;
+            });
+  }
+
+  /**
+   * Reads the key in every member four times a second, until it is closed. Returns the healthy
+   * member once all were asked. Throws if there is none for 10 s.
+   */
+  Member watch(Function<Member, String> read) throws InterruptedException {
+    var asked = new CountDownLatch(members.size());
+    for (var member : members) {
+      threads.execute(
+          () -> {
+            // The first TLS handshake of a JVM is slow, and may time out on a member that is well.
+            if (!ask(member, read)) {
+              ask(member, read);
+            }
+            asked.countDown();
+            repeat(() -> ask(member, read));
+          });
+    }
+    asked.await();
+    for (int round = 0; round < 200; round++, Thread.sleep(50)) {
+      var member = healthy();
+      if (member.isPresent()) {
+        return member.get();
+      }
+    }
+    throw new IllegalStateException(
+        "No member is healthy: %s names %s. Failures: %s"
+            .formatted(KEY, highest.get().region(), failures));
+  }
+
+  Optional<Member> healthy() {
+    var region = highest.get().region();
+    return members.stream()
+        .filter(member -> member.region().equals(region) && !failures.containsKey(member))
+        .findAny();
+  }
+
+  boolean isHealthy(Member member) {
+    return healthy().equals(Optional.of(member));
+  }
+
+  void repeat(Runnable task) {
+    threads.scheduleWithFixedDelay(task, 250, 250, MILLISECONDS);
+  }
+
+  private boolean ask(Member member, Function<Member, String> read) {
+    try {
+      var value = VALUE.matcher(String.valueOf(read.apply(member)));
+      if (value.matches()) {
+        highest.accumulateAndGet(new Epoch(Long.parseLong(value.group(1)), value.group(2)), NEWER);
+      }
+      failures.remove(member);
+      return true;
+    } catch (RuntimeException failure) {
+      failures.put(member, failure);
+      return false;
+    }
+  }
+
+  @Override
+  public void close() {
+    threads.shutdownNow();
+  }
+}
