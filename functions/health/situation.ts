@@ -25,7 +25,7 @@ interface SituationInput {
 interface Row {
   /** Why the row applies. Undefined if it does not. */
   readonly why: (facts: SituationInput) => string | undefined;
-  /** What ends the situation. The runbook has the same words. */
+  /** What ends the situation. */
   readonly endsBy?: string;
 }
 

@@ -53,6 +53,7 @@ const steps = (record: RunRecord): readonly Violation[] =>
 
 export const l06: Checker = {
   id: 'L6',
-  promise: 'No call on the critical path waits for a lost Region beyond its short deadline.',
+  promise:
+    'While the primary Region does not answer, no call on the critical path waits for it longer than the short deadline of that call.',
   check: (record) => [...waits(record), ...steps(record)],
 };

@@ -33,7 +33,8 @@ const wasWatched = (record: RunRecord, named: Named, silence: Silence): boolean 
 
 export const l08: Checker = {
   id: 'L8',
-  promise: 'A situation that stays bad leads to another action or another page.',
+  promise:
+    'A situation that stays bad leads to another action or another page: no trigger is lost because its condition was already true.',
   check: (record) =>
     datastoresOf(record).flatMap((named) => {
       const { name } = named;

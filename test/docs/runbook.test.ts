@@ -19,55 +19,55 @@ import { anchorsOf, linksOf, pageOf } from './markdown.ts';
 const runbook = pageOf('docs/runbook.md');
 const errors = Object.values(catalogue).map((Failure) => new Failure(''));
 
-/** The sections under a heading of the second level, by their own headings, each with its labelled lines. */
-const sectionsUnder = (heading: string): ReadonlyMap<string, Readonly<Record<string, string>>> => {
+/** A section begins with what happened. Its advice follows in paragraphs that begin with a bold label. */
+const partsOf = (paragraphs: readonly string[]): Readonly<Record<string, string | undefined>> => {
+  const labelled = paragraphs.flatMap((each) => {
+    const [, label, said] = /^\*\*(Do|Override only if):?\*\* (.+)/s.exec(each) ?? [];
+    return label === undefined ? [] : [[label, said]];
+  });
+  const [first] = paragraphs;
+  return { happened: first?.startsWith('**') ? undefined : first, ...Object.fromEntries(labelled) };
+};
+
+/** The sections under a heading of the second level, by their own headings. */
+const sectionsUnder = (heading: string): ReadonlyMap<string, ReturnType<typeof partsOf>> => {
   const [, part = ''] = new RegExp(`^## ${heading}$(.*?)^## `, 'ms').exec(runbook.prose) ?? [];
-  return new Map(
-    part
-      .split(/^### /m)
-      .slice(1)
-      .map((section) => {
-        const lines = [...section.matchAll(/^(?:- )?\*\*([^:]+):\*\* (.+)$/gm)];
-        return [section.split('\n')[0] ?? '', Object.fromEntries(lines.map(([, label, said]) => [label, said]))];
-      }),
-  );
+  const sections = part.split(/^### /m).map((section) => section.split('\n\n'));
+  return new Map(sections.slice(1).map(([name = '', ...paragraphs]) => [name, partsOf(paragraphs)]));
 };
 const holds = sectionsUnder('Holds');
 const differences = new Map([...sectionsUnder('Differences'), ...sectionsUnder('Findings')]);
 const failures = sectionsUnder('Failures');
-const sentence = expect.stringMatching(/^.{5,}/);
+const sentence = expect.stringMatching(/^.{5,}/s);
+const explained = { happened: sentence, Do: sentence };
 
-test.each(guards)('the runbook says of the guard %s when it holds, what an override risks, and what to do', (guard) => {
+test.each(guards)('the runbook says of the guard %s what happened, what to do, and when to override it', (guard) => {
   const risk = appliesTo(guard, 'manual') && { 'Override only if': sentence };
-  expect(holds.get(guard)).toEqual({ 'Holds when': sentence, ...risk, Do: sentence });
+  expect(holds.get(guard)).toEqual({ ...explained, ...risk });
 });
 
-test.each(switchoverGuards)('the runbook says of the guard %s when it holds, and what to do', (guard) => {
-  expect(holds.get(guard)).toEqual({ 'Holds when': sentence, Do: sentence });
-});
-
-test.each(errors.map(({ name, remedy }) => [name, remedy] as const))(
-  'the runbook says of the error %s what it means, what was changed, and the remedy of the page',
-  (name, remedy) => {
-    // A hold has changed nothing.
-    const changed = !holds.has(name) && { Changed: sentence };
-    expect(failures.get(name) ?? holds.get(name)).toEqual({
-      Means: sentence,
-      ...changed,
-      Do: expect.stringContaining(remedy),
-    });
-  },
+test.each([...switchoverGuards, ...HoldName.options])(
+  'the runbook says of the hold %s what happened, and what to do',
+  (name) => expect(holds.get(name)).toEqual(explained),
 );
 
-test('the runbook says of each finding about a restore what it means, and what to do', () => {
-  const wanted = Object.keys(rows.restoreFindings).map((name) => [name, { Means: sentence, Do: sentence }]);
+test.each(errors.map(({ name }) => name))('the runbook says of the error %s what happened, and what to do', (name) => {
+  expect(failures.get(name) ?? holds.get(name)).toEqual(explained);
+});
+
+test.each([...differences, ...sectionsUnder('Alarms')])(
+  'the runbook says of the problem or alarm %s what happened, and what to do',
+  (_, section) => expect(section).toEqual(explained),
+);
+
+test('the runbook says of each finding about a restore what happened, and what to do', () => {
+  const wanted = Object.keys(rows.restoreFindings).map((name) => [name, explained]);
   expect(Object.fromEntries(sectionsUnder('Restore findings'))).toEqual(Object.fromEntries(wanted));
 });
 
-test('the runbook lists the situations in the order of their table, each with what ends it', () => {
+test('the runbook lists the situations in the order of their table', () => {
   const [, part = ''] = /^## Situations$(.*)/ms.exec(runbook.prose) ?? [];
-  const rows = [...part.matchAll(/^\| `(\w+)` \|[^|]+\| ([^|]+) \|/gm)].map(([, name, endsBy]) => [name, endsBy]);
-  expect(rows).toEqual(Object.entries(situations).map(([name, row]) => [name, 'endsBy' in row ? row.endsBy : '–']));
+  expect([...part.matchAll(/^\| `(\w+)` \|/gm)].map(([, name]) => name)).toEqual(Object.keys(situations));
 });
 
 const reasons = Object.keys({ ...rows.differences, ...rows.findings }).filter((name) => name !== 'ReconcileFailed');
@@ -80,8 +80,8 @@ test('the runbook explains only names that exist', () => {
     ...reasons,
     ...errors.map(({ name }) => name),
   ];
-  const explained = [...holds.keys(), ...differences.keys(), ...failures.keys()];
-  expect(explained.filter((name) => !names.includes(name))).toEqual([anotherError]);
+  const headings = [...holds.keys(), ...differences.keys(), ...failures.keys()];
+  expect(headings.filter((name) => !names.includes(name))).toEqual([anotherError]);
 });
 
 const availability: Availability = { state: 'unknown', detail: 'd' };
@@ -136,11 +136,9 @@ test.each([
   expect([...anchorsOf(runbook)]).toContain(link);
 });
 
-test.each([...sectionsUnder('Alarms')])(
-  'the runbook says of the alarm %s what it means, what to inspect, and what to do',
-  (_, section) => {
-    expect(section).toEqual({ Means: sentence, Inspect: sentence, Do: sentence });
-  },
+test.each(errors.map(({ name, remedy }) => [name, remedy] as const))(
+  'the page on %s has the remedy, so the runbook need not repeat it',
+  (name, remedy) => expect(failed(name, remedy)).toContain(remedy),
 );
 
 /** The anchors of the released runbooks. Deployed pages and alarms link to them, so none may ever leave this list. */
@@ -162,16 +160,21 @@ const releasedAnchors: readonly string[] = `
   game-days-aborted backup-age caches-unwatched what-people-decide a-request-for-approval the-switch
   acknowledge-a-promotion game-days restore-a-cache lead-clients-home-after-a-restore backups break-glass
   last-resort-separate rebuild-after-a-separation after-it-is-over what-is-left-to-do
+  index test-the-pages without-cluster-mode with-cluster-mode change-only-the-dns-record fail-over restore-tests
+  an-emptied-cache nameleadselsewhere flagnotdeleted findings standbyunfit standbyaway standbysilent addressnotstored
+  queuesilent flagunwritable flagunseen takeoverendpointwrong checkfailed restore-findings restorewouldfail
+  testclusterleft restoretestfailed restoreuntested nobackup notchecked backups-unreported restores-unreported
 `
   .trim()
   .split(/\s+/);
 
 test('every anchor of a released runbook is still there', () => {
-  const anchors = anchorsOf(runbook);
+  const withoutHeading = [...runbook.prose.matchAll(/<a id="([\w-]+)"><\/a>/g)].map(([, id]) => id);
+  const anchors = new Set([...anchorsOf(runbook), ...withoutHeading]);
   expect(releasedAnchors.filter((anchor) => !anchors.has(anchor))).toEqual([]);
 });
 
-test('the first screen says how to see whether clients are served, to approve, to fail over and to break glass', () => {
+test('the first screen says how to see whether clients can write, to approve, to fail over and to break glass', () => {
   const screen = runbook.text.split('\n').slice(0, 24).join('\n');
   for (const way of ['gdf status', 'gdf approve', 'gdf failover', '(#break-glass)']) expect(screen).toContain(way);
 });

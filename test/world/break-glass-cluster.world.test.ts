@@ -24,22 +24,52 @@ afterAll(async () => {
   await cluster.stop();
 });
 
-withTools('the block for cluster mode works with TLS, a login and plain parameters, and without a group', async () => {
+const key = 'failover:primary';
+const primary = () => cluster.nodesIn(west)[0]?.control;
+
+/** Pastes the block with a login that has the access string of docs/deploy.md, and with these settings. */
+const breakGlass = (settings: Readonly<Record<string, string>>): Promise<string> =>
+  shell.paste(
+    `export REDISCLI_AUTH=${functionsLogin.password}\n${blockOf('Break glass', { user: functionsLogin.username, ...settings })}`,
+  );
+
+/** The tests run one after the other in the same world, so the counter grows. */
+withTools('the block finds cluster mode, works with TLS, a login and plain parameters, and sets no key', async () => {
   await world.orchestrator.remove();
   const before = '{"epoch":{"counter":9,"region":"us-east-1"}}';
   await shell.paste(
     `aws ssm put-parameter --region ${west} --name /failover/sessions/endpoint --type String --overwrite --value '${before}'`,
   );
   const seen = watch(world);
-  const block = blockOf('With cluster mode').replace('user= plain=no', `user=${functionsLogin.username} plain=yes`);
-  const login = `export REDISCLI_AUTH=${functionsLogin.password}\n`;
-  await shell.paste(login + block);
+  await breakGlass({ plain: 'yes' });
   const { configuration } = cluster.hosts[west] ?? {};
   expect(published(world, west)).toMatchObject({ epoch: { counter: 10, region: west }, configuration, tls: true });
+  expect(published(world, west)).not.toHaveProperty('primary');
   expect(world.ssm.value(west, '/failover/sessions/configuration')).toBe(configuration);
+  expect(seen.promotions()).toEqual([west]);
+  expect(await primary()?.exists(key)).toBe(0);
+});
 
-  await shell.paste(login + block.replace('group=ldgnf-sessions', 'group='));
+withTools('without a group, the block promotes nothing, and publishes no separation', async () => {
+  const seen = watch(world);
+  await breakGlass({ group: '' });
   expect(published(world, west)).toMatchObject({ epoch: { counter: 11 } });
   expect(published(world, west)).not.toHaveProperty('separated');
-  expect(seen.promotions()).toEqual([west]);
+  expect(seen.promotions()).toEqual([]);
 });
+
+const keys: readonly [what: string, command: string, value: string, counter: number][] = [
+  ['behind the parameter', 'SET', '3 us-east-1', 12],
+  ['ahead of the parameter', 'SET', '090 us-east-1', 91],
+  ['invalid', 'SET', '500 us-east-1\n', 92],
+  ['above every epoch that the parameter can hold', 'SET', '999999999999999 us-east-1', 93],
+  ['of another type', 'RPUSH', '500 us-east-1', 94],
+];
+for (const [what, command, value, counter] of keys)
+  withTools(`the key and the parameter get the same new epoch if the key was ${what}`, async () => {
+    await primary()?.del(key);
+    await primary()?.call(command, key, value);
+    await breakGlass({ announce: 'yes', group: '', zone: '' });
+    expect(published(world, west)).toMatchObject({ epoch: { counter, region: west } });
+    expect([await primary()?.get(key), await primary()?.ttl(key)]).toEqual([`${counter} ${west}`, -1]);
+  });

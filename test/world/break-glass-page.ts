@@ -17,14 +17,20 @@ if (spawnSync('python3', ['-c', 'import boto3']).status !== 0) missing.push('bot
 export const withTools = (name: string, play: () => Promise<void>): void =>
   missing.length === 0 ? test(name, play) : test.skip(`${name} (skipped: no ${missing.join(', no ')} here)`, play);
 
-/** The one block of commands under a heading of the page. */
-export const blockOf = (heading: string): string => {
+/** The one block of commands under a heading of the page, with these values in its first lines. */
+export const blockOf = (heading: string, settings: Readonly<Record<string, string>> = {}): string => {
   const section = pageOf('docs/runbook.md')
     .text.split(/^#+ /m)
     .find((each) => each.startsWith(`${heading}\n`));
   const [block, ...others] = [...(section ?? '').matchAll(/```bash\n(.*?)```/gs)].map(([, commands]) => commands);
   if (block === undefined || others.length > 0) throw new Error(`expected one block under "${heading}"`);
-  return block;
+  return Object.entries(settings).reduce(withSetting, block);
+};
+
+const withSetting = (block: string, [name, value]: readonly [string, string]): string => {
+  const setting = new RegExp(`\\b${name}=\\S*`);
+  if (!setting.test(block.split('\n\n')[0] ?? '')) throw new Error(`the block's first lines do not set ${name}`);
+  return block.replace(setting, `${name}=${value}`);
 };
 
 /** A shell in which the page's commands run unchanged. Only the names of the caches are resolved differently. */

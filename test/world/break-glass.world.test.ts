@@ -18,6 +18,12 @@ afterAll(async () => {
 const record = (name = 'sessions.example.internal'): unknown => world.dns.resolver.resolve(name, 'CNAME').answers;
 const members = (group: string) => world.elasticache.truth(group)?.members.map(({ id, role }) => `${id} ${role}`);
 
+/** The key, as a client reads it at the endpoint that us-west-2 publishes. */
+const announced = async (): Promise<string> => {
+  const { primary, port } = published(world, west) ?? {};
+  return (await shell.paste(`redis-cli -h ${primary} -p ${port} GET failover:primary`)).trim();
+};
+
 /** Removes our whole deployment, and then loses the primary Region. */
 const loseEverything = async () => {
   await world.orchestrator.remove();
@@ -58,19 +64,20 @@ withTools('the AWS CLI starts a dry run from one line of JSON, and botocore talk
 });
 
 withTools(
-  'the commands of the runbook promote, write, publish, raise the flag and change the record; Reconcile adopts it',
+  'the commands of the runbook promote, publish the parameter, the key, the flag and the record; Reconcile adopts it',
   async () => {
     await loseEverything();
     const seen = watch(world);
-    const withFlag = blockOf('Without cluster mode').replace(
-      ' flags=',
-      ` flags=failover-flags-${world.account}-${west}`,
-    );
-    expect(await shell.paste(withFlag)).toMatch(/^PRIMARY$.*^OK$.*^Published/ms);
+    const flags = `failover-flags-${world.account}-${west}`;
+    const block = blockOf('Break glass', { announce: 'yes', plain: 'yes', flags });
+    expect(await shell.paste(block)).toMatch(/^PRIMARY$.*^OK$.*^Published/ms);
     expect(seen.promotions()).toEqual([west]);
     expect(world.ssm.value(west, '/failover/sessions/switch')).toBe('off');
     const byHand = published(world, west);
     expect(byHand).toMatchObject({ epoch: { counter: 2, region: west }, byHand: true, tls: false });
+    expect(await announced()).toBe(`2 ${west}`);
+    for (const host of ['primary', 'reader'] as const)
+      expect(world.ssm.value(west, `/failover/sessions/${host}`)).toBe(byHand?.[host]);
     expect(record()).toMatchObject([{ data: byHand?.primary }]);
     expect(record('sessions-ha.example.internal')).toMatchObject([{ data: byHand?.primary }]);
     await putBack();
@@ -91,15 +98,16 @@ withTools('a promotion that hangs: the commands of the runbook separate, publish
     failoverWhilePrimaryDark: 'sticks',
     disassociateWhileModifying: 'allowed',
   });
-  expect(await shell.paste(blockOf('Without cluster mode'), /SECONDARY\nSECONDARY\n/)).not.toContain('Published');
+  expect(await shell.paste(blockOf('Break glass'), /SECONDARY\nSECONDARY\n/)).not.toContain('Published');
   await shell.paste(blockOf('Last resort: separate'));
 
-  const withoutDns = blockOf('Without cluster mode').replace(/^zone=\w+/m, 'zone=');
+  const withoutDns = blockOf('Break glass', { announce: 'yes', zone: '' });
   expect(await shell.paste(withoutDns)).toMatch(/^OK$/m);
   await shell.paste(blockOf('Change only the DNS record'));
   expect(record()).toMatchObject([{ data: published(world, west)?.primary }]);
   expect(members('ldgnf-sessions')).toEqual(['sessions-use1 PRIMARY']);
   expect(published(world, west)).toMatchObject({ byHand: true, separated: true });
+  expect(await announced()).toBe(`${published(world, west)?.epoch.counter} ${west}`);
   expect(await putBack()).toMatchObject({ separated: true });
 
   const { GlobalReplicationGroup } = JSON.parse(await shell.paste(blockOf('Rebuild after a separation')));
