@@ -48,6 +48,7 @@ export default defineConfig({
       policy: { automation: 'auto', persistence: 20, lossLimit: 30, cooldown: 3600, poll: 1 },
       gameDays: { home: 'us-east-1', outageLimit: 240 },
       profile: 'fast',
+      announcePrimary: true,
     },
   },
 

@@ -8,7 +8,7 @@ import { lastIntentIn, signsOfProbes } from '../../functions/health/signs-of-pro
 import { isPausing } from '../../functions/paging/pages/game-day-lines.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import { attempt, valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { compareEpochs } from '../../functions/state/epoch.ts';
+import { compareEpochs } from '../../functions/shared/epoch.ts';
 import { highestOf, isHostOf } from '../../functions/state/published-parameter.ts';
 import type { Session } from '../session.ts';
 import { type FlagReading, readFlag } from '../takeover/flag-status.ts';

@@ -75,6 +75,7 @@ export const functions: Adapter<Functions> = (runtime) => {
     },
 
     deploymentIn: async (other) => (await askReconcile(other)).deployment,
+    isAnnouncingIn: async (other, datastore) => (await askReconcile(other)).announces?.includes(datastore) ?? false,
     obstaclesIn: async (other, datastore) => (await askReconcile(other, datastore)).obstacles ?? [],
     inabilityIn: async (other, datastore) => (await askReconcile(other, datastore)).inability,
 
@@ -87,6 +88,7 @@ export const functions: Adapter<Functions> = (runtime) => {
 
 const About = z.object({
   deployment: z.string().optional(),
+  announces: z.array(z.string()).optional(),
   obstacles: z.array(Obstacle).optional(),
   inability: z.string().optional(),
 });

@@ -3,7 +3,7 @@ import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import type { CallResult, MemberView } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
-import { compareEpochs, formatEpoch } from '../state/epoch.ts';
+import { compareEpochs, formatEpoch } from '../shared/epoch.ts';
 import type { PublishedResult } from '../state/observation.ts';
 import { namesEndpointsOf, samePublished, targetOf } from '../state/published-parameter.ts';
 

@@ -119,6 +119,12 @@ type DatastoreInput = {
    * @default false
    */
   plainParameters?: boolean | undefined;
+  /**
+   * Also names the primary in the cache, in the key `failover:primary`, so that clients can follow it without any AWS
+   * API. Upgrade every Region to 0.3.0 before you turn this on.
+   * @default false
+   */
+  announcePrimary?: boolean | undefined;
 };
 
 /** When a Region is promoted, and when people are asked first. */

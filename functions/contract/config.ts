@@ -53,6 +53,7 @@ export const Datastore = z.strictObject({
   profile: Profile.default('economy'),
   gameDays: GameDays.optional(),
   plainParameters: z.boolean().default(false),
+  announcePrimary: z.boolean().optional(),
 });
 export type Datastore = z.infer<typeof Datastore>;
 

@@ -72,6 +72,8 @@ export const redisKeys = {
   canary: (tag: string, token: string): string => `failover:canary:${token}:{${tag}}`,
   /** The mark of a fence. Each run has a key of its own, so that it cannot take another run's mark for its own. */
   fence: (tag: string, mark: string): string => `failover:fence:${mark}:{${tag}}`,
+  /** The published epoch, for clients. The whole cache has one, on the shard of its slot. */
+  primary: 'failover:primary',
 } as const;
 
 /**

@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import { Epoch } from './epoch.ts';
 import { Region } from './region.ts';
 
 /** The login of one cache, which the caller reads and passes in the invocation. Never logged. */
@@ -24,10 +25,17 @@ export const TouchRequest = z.strictObject({
   datastore: z.string(),
   /**
    * This Region's own cache. Every shard is read. `beat` also writes the heartbeat, `canary` writes a key that expires,
-   * and `count` reports how many keys expire.
+   * and `count` reports how many keys expire. `announce` reports the key that names the primary, and with an epoch
+   * raises the key to that epoch first.
    */
   local: z
-    .strictObject({ target: Target, beat: z.boolean(), canary: z.boolean(), count: z.boolean().optional() })
+    .strictObject({
+      target: Target,
+      beat: z.boolean(),
+      canary: z.boolean(),
+      count: z.boolean().optional(),
+      announce: z.union([z.literal('read'), Epoch]).optional(),
+    })
     .optional(),
   /** The published primary. A canary is written through the endpoint that clients use. */
   remote: z.strictObject({ target: Target }).optional(),
@@ -55,6 +63,10 @@ export type Reach = z.infer<typeof Reach>;
 export const CutShort = z.enum(['working', 'waiting']);
 export type CutShort = z.infer<typeof CutShort>;
 
+/** Without an `epoch`, the key is missing, holds something else, or cannot be read. */
+export const Announcement = z.strictObject({ epoch: Epoch.optional(), refusal: z.string().optional() });
+export type Announcement = z.infer<typeof Announcement>;
+
 /** One shard, as its node in this Region reports it. */
 export const ShardReading = z.strictObject({
   /** A hash tag whose keys belong to this shard. Without cluster mode there is one shard, which holds all keys. */
@@ -68,6 +80,7 @@ export const ShardReading = z.strictObject({
   copying: z.boolean().optional(),
   /** Set if this node is a replica that has not heard from its primary lately. */
   silent: z.boolean().optional(),
+  /** A shard that is all but empty leaves out the key that names the primary. */
   keys: z.number().int().optional(),
   /** Set if the shard holds two keys, and ElastiCache's own timestamp is seen not to be one of them. */
   lacksTimestamp: z.boolean().optional(),
@@ -78,6 +91,8 @@ export const ShardReading = z.strictObject({
   wrote: z.boolean().optional(),
   /** Whether the heartbeat was written. Absent if no heartbeat was requested. */
   beat: z.boolean().optional(),
+  /** What the key that names the primary holds. Only the shard of that key reports it, and only if asked. */
+  announcement: Announcement.optional(),
   /** The error code of a refused command, such as READONLY or LOADING. */
   refusal: z.string().optional(),
 });

@@ -1,7 +1,7 @@
 import { type Incident, type Intent, isPromotion } from '../contract/journal.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
+import { sameEpoch } from '../shared/epoch.ts';
 import { hourMs } from '../shared/time.ts';
-import { sameEpoch } from '../state/epoch.ts';
 import { onlyPrimary } from '../state/roles.ts';
 import type { CallResult, GroupView } from '../views.ts';
 

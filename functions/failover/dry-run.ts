@@ -7,7 +7,7 @@ import type { PlannedDns } from '../publication/cannot-follow.ts';
 import { dnsClientsIn } from '../publication/dns-clients.ts';
 import { wrongEndpoint } from '../publication/flag.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
-import { nextEpoch } from '../state/epoch.ts';
+import { nextEpoch } from '../shared/epoch.ts';
 import { highestReadEpoch } from '../state/journal-behind.ts';
 import type { Observation } from '../state/observation.ts';
 import { canonical, isEncrypted, publishedOf, rivals } from '../state/published-parameter.ts';

@@ -6,7 +6,7 @@ import type { RunState } from '../contract/run-state.ts';
 import { verdictOf } from '../decision/confirmations.ts';
 import type { CallResult, GroupView } from '../ports.ts';
 import { isDenial, valueIfAnswered } from '../shared/call-result.ts';
-import { compareEpochs, formatEpoch } from '../state/epoch.ts';
+import { compareEpochs, formatEpoch } from '../shared/epoch.ts';
 import type { Observation } from '../state/observation.ts';
 import { isStandalone, memberIn, onlyPrimary } from '../state/roles.ts';
 

@@ -23,8 +23,8 @@ import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
+import { compareEpochs } from '../shared/epoch.ts';
 import { minuteMs } from '../shared/time.ts';
-import { compareEpochs } from '../state/epoch.ts';
 import { readPublished } from '../state/io/read-published.ts';
 import { highestPublished, isGarbled } from '../state/published-parameter.ts';
 

@@ -1,6 +1,7 @@
 import { functions } from '../aws/functions.ts';
 import { journal } from '../aws/journal.ts';
 import { parameters } from '../aws/parameters.ts';
+import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
 import type { ParametersPublished } from '../contract/execution.ts';
 import { StepInput } from '../contract/run-state.ts';
@@ -9,6 +10,7 @@ import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
+import { announcePublication } from '../publication/io/announce.ts';
 import { nudge, regionsToNudge } from '../publication/io/nudge.ts';
 import { buildOwnParameter } from '../publication/io/own-parameter.ts';
 import { publishParameter } from '../publication/io/parameter.ts';
@@ -18,11 +20,12 @@ import { readHeldIntent, stopIfSwitchedOff } from '../state/io/preconditions.ts'
 import { readPublishedIn } from '../state/io/read-published.ts';
 import { datastoreOf } from '../state/observation.ts';
 
-type Used = Pick<Ports, 'clock' | 'functions' | 'journal' | 'log' | 'parameters' | 'topology'>;
+type Used = Pick<Ports, 'clock' | 'functions' | 'journal' | 'log' | 'parameters' | 'secrets' | 'topology'>;
 
 /**
- * Task state `PublishParameters`: publishes this Region under the run's epoch in its own Parameter Store. Then asks the
- * `Reconcile` of the other Regions to copy the parameter. May be retried: the state `NudgeRegions` does so.
+ * Task state `PublishParameters`: publishes this Region under the run's epoch in its own Parameter Store, and
+ * with `announcePrimary` in its cache. Then asks the `Reconcile` of the other Regions to copy the parameter. May be
+ * retried: the state `NudgeRegions` does so.
  */
 export const publishParameters =
   (ports: Used, { config, region: here }: Settings) =>
@@ -38,14 +41,19 @@ export const publishParameters =
     const parameter = await buildOwnParameter(ports, { here, name: run.datastore, datastore, intent, previous });
     const version = await publishParameter(ports, { here, datastore, parameter });
     const { publishedAt = ports.clock.now().toISOString() } = intent;
-    await ports.journal.noteProgress(run.datastore, intent.epoch, { publishedAt });
     const regions = regionsToNudge({ here, datastore }, assessment?.evidence);
-    return { record: parameter, version, nudged: await nudge(ports, { regions, datastore: run.datastore }) };
+    const [nudged] = await Promise.all([
+      ports.journal
+        .noteProgress(run.datastore, intent.epoch, { publishedAt })
+        .then(() => nudge(ports, { regions, datastore: run.datastore })),
+      announcePublication(ports, { here, name: run.datastore, datastore }, parameter),
+    ]);
+    return { record: parameter, version, nudged };
   };
 
 export const publishParametersStep = step(
   StepInput,
-  { clock, functions, journal, log, parameters, topology },
+  { clock, functions, journal, log, parameters, secrets, topology },
   publishParameters,
 );
 export const handler = deployed(publishParametersStep);

@@ -75,7 +75,7 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
   return async (
     { about, by, follow: follows, datastore: only }: z.infer<typeof Input>,
     { requestId }: Invocation,
-  ): Promise<Record<string, string | readonly Obstacle[]> | PagingTest> => {
+  ): Promise<Record<string, string | readonly string[] | readonly Obstacle[]> | PagingTest> => {
     if (about === 'paging') return sendTestPage(ports, { region: settings.region, by });
     if (about) {
       const memory = only === undefined ? undefined : await ports.journal.readReconcile(only);
@@ -87,8 +87,12 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
         obstacles.push({ reason: 'StandbySilent', detail });
       }
       const inability = lastingInability(memory, { region: settings.region, now });
+      const announces = datastoresIn(settings.config, settings.region).flatMap(([name, { announcePrimary }]) =>
+        announcePrimary ? name : [],
+      );
       return {
         deployment: settings.deployment ?? 'unknown',
+        ...(announces.length > 0 && { announces }),
         ...(obstacles.length > 0 && { obstacles }),
         ...(inability && { inability }),
       };

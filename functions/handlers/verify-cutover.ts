@@ -8,10 +8,12 @@ import { names } from '../contract/names.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import { lastCheckOf, type RunState, StepInput } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
+import type { Announcement } from '../contract/touch.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
+import { announcementIn, whyUnannounced } from '../publication/announcement.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { describeCaught, errorMessage } from '../shared/errors.ts';
 import { whyFailed } from '../shared/redis-errors.ts';
@@ -27,8 +29,9 @@ type Used = Pick<Ports, 'clock' | 'functions' | 'parameters' | 'secrets'>;
 /**
  * Task state `VerifyCutover`: reads the parameter back, and writes and reads through exactly the endpoint in it.
  *
- * Only the parameter, the cache, or a switchover that ElastiCache took back can make it fail. If the DNS record could not be changed, that is a difference, which
- * degrades the outcome. Changes nothing but a canary key, the heartbeat and the fence of a switchover. May be retried.
+ * Only the parameter, the cache, or a switchover that ElastiCache took back can make it fail. If the DNS record or the
+ * key in the cache could not be changed, that is a difference, which degrades the outcome. Changes nothing but a canary
+ * key, the heartbeat and the fence of a switchover. May be retried.
  */
 export const verifyCutover =
   (ports: Used, { config, region: here }: Settings) =>
@@ -49,16 +52,23 @@ export const verifyCutover =
       throw new VerificationFailed('the parameter does not hold what was published');
 
     const subject = { here, name: run.datastore, datastore };
-    await writeThrough(ports, subject, read.value);
+    const announcement = await writeThrough(ports, subject, read.value);
     const verifiedAt = ports.clock.now().toISOString();
     const fence = await endFence(ports, subject, { state, parameter: read.value });
     // Some seconds have passed. The fence may be broken because the new primary has failed since.
     if (fence?.broken !== undefined) await writeThrough(ports, subject, read.value);
-    return { verifiedAt, ...differencesOf(state), ...(fence && { fence }) };
+    const { differences, ...codes } = differencesOf(state);
+    const unannounced = announcement && whyUnannounced(announcement, wanted.epoch);
+    return {
+      verifiedAt,
+      differences: unannounced ? [...differences, `${unannounced}, so its clients have not moved`] : differences,
+      ...codes,
+      ...(fence && { fence }),
+    };
   };
 
 /**
- * Writes as clients do. Throws `VerificationFailed` if the write fails.
+ * Writes as clients do, and returns what the key in the cache says. Throws `VerificationFailed` if the write fails.
  *
  * Also writes the first heartbeat of the new primary. `Probe` may come two minutes later. If this Region were lost
  * before that, the reported loss would count from the last heartbeat of the previous primary.
@@ -67,13 +77,14 @@ const writeThrough = async (
   ports: Used,
   { here, name, datastore }: Subject,
   published: PublishedEndpoint,
-): Promise<void> => {
+): Promise<Announcement | undefined> => {
   // The parameter holds exactly what this run built from ElastiCache's answer.
   const parameter = asReported(published);
   const touched = await touchCaches(ports, { here, name, datastore, parameter, ownParameter: parameter, beat: true });
   const remote = valueIfAnswered(touched)?.remote;
   const why = touched.outcome === 'answered' ? whyFailed(remote) : touched.detail;
   if (!remote?.wrote) throw new VerificationFailed(`a write through the published endpoint failed: ${why}`);
+  return announcementIn(touched);
 };
 
 /**

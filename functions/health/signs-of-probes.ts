@@ -8,8 +8,8 @@ import { awaitsRoles, isAhead, newestIntent, withTrueRoles } from '../decision/p
 import { discountLocalWrites, quietWindowMs } from '../decision/replication.ts';
 import type { CallResult, GroupView } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
+import { compareEpochs } from '../shared/epoch.ts';
 import { durationOf, minuteMs } from '../shared/time.ts';
-import { compareEpochs } from '../state/epoch.ts';
 import type { PublishedResult } from '../state/observation.ts';
 import { highestOf } from '../state/published-parameter.ts';
 import { onlyPrimary, primaryIn } from '../state/roles.ts';

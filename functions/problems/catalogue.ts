@@ -106,6 +106,14 @@ export const differences = {
     // A Region that was replaced, or that was away, needs up to two passes to copy the parameter.
     afterMs: 2.5 * minuteMs,
   },
+  PrimaryNotAnnounced: {
+    summary: 'the key failover:primary does not name the primary',
+    todo: 'Remove the cause below. Reconcile tries again every minute.',
+    changed: 'Until then clients that follow the key may be unable to start, or to write.',
+    blocks: true,
+    afterMs: transientMs,
+    explains: 'nothing',
+  },
   AutomationOff: {
     summary: 'a change is due, but automation is off',
     todo: 'Turn automation on again, by the switch or in failover.config.ts. Until then this Region changes nothing.',

@@ -8,22 +8,28 @@ import { seenLines, stakeLines } from '../paging/pages/unavailable.ts';
 import { repeatMs } from '../problems/memory.ts';
 import { delayOf, nameOf, type Problem, type ProblemName, reasonOf, rowOf } from '../problems/problem.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
+import { compareEpochs, formatEpoch } from '../shared/epoch.ts';
 import { ageOf, dateOf, timeOf } from '../shared/time.ts';
 import { mistakenAcknowledgement } from '../state/acknowledgement.ts';
 import { isOverdue } from '../state/claim.ts';
-import { compareEpochs, formatEpoch } from '../state/epoch.ts';
 import { highestPublished } from '../state/published-parameter.ts';
 import type { Planned } from './pass.ts';
 import { switchOn, whyOff } from './unsettled.ts';
 
-/** All that a pass finds wrong, the most urgent first. `unsettled`: what its action has left. */
-export const problemsOf = (
-  planned: Planned,
-  { unsettled, now }: { readonly unsettled: Problem | undefined; readonly now: Date },
-): readonly Problem[] =>
+interface Left {
+  /** What the action of the pass has left. */
+  readonly unsettled: Problem | undefined;
+  /** Why the key in the cache does not name the primary. */
+  readonly unannounced?: Problem | undefined;
+  readonly now: Date;
+}
+
+/** All that a pass finds wrong, the most urgent first. */
+export const problemsOf = (planned: Planned, { unsettled, unannounced, now }: Left): readonly Problem[] =>
   [
     undonePromotion(planned),
     unsettled,
+    unannounced,
     overdueRun(planned, now),
     unreadableSwitch(planned),
     ignoredOutage(planned, now),

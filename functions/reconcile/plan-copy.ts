@@ -1,6 +1,6 @@
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
-import { compareEpochs, highestEpoch, sameEpoch } from '../state/epoch.ts';
+import { compareEpochs, highestEpoch, sameEpoch } from '../shared/epoch.ts';
 import { publishedEpochs } from '../state/journal-behind.ts';
 import type { Observation } from '../state/observation.ts';
 import { isConfirmed, ownIntent, takesWrites } from '../state/own-region.ts';

@@ -2,7 +2,7 @@ import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import { whyContested } from '../decision/guards.ts';
 import { dnsDiffers } from '../publication/dns-change.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
-import { sameEpoch } from '../state/epoch.ts';
+import { sameEpoch } from '../shared/epoch.ts';
 import { highestReadEpoch, isNewName } from '../state/journal-behind.ts';
 import type { Observation } from '../state/observation.ts';
 import { takesWrites } from '../state/own-region.ts';

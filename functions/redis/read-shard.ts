@@ -1,3 +1,4 @@
+import type { Epoch } from '../contract/epoch.ts';
 import { redisKeys } from '../contract/names.ts';
 import { parseJson } from '../contract/parse-json.ts';
 import type { ShardReading } from '../contract/touch.ts';
@@ -5,6 +6,7 @@ import type { CacheConnection } from '../middleware/cache-network.ts';
 import { refusalOrThrow } from '../shared/redis-errors.ts';
 import { replicationOfInfo, replicationOfRole } from '../shared/replication-info.ts';
 import { minuteMs } from '../shared/time.ts';
+import { announceOnShard, holdsAnnouncement } from './announce.ts';
 
 const canaryTtlMs = minuteMs;
 
@@ -13,6 +15,7 @@ export interface Task {
   readonly beat: boolean;
   readonly canary: boolean;
   readonly count?: boolean | undefined;
+  readonly announce?: 'read' | Epoch | undefined;
   /** Unique to this request and this part of it, so that two requests at once never read each other's canary. */
   readonly token: string;
   readonly now: () => Date;
@@ -36,11 +39,12 @@ export const readShard = async (
     });
 
   // ElastiCache closes a connection that writes to a replica, so the canary comes last.
-  const [info, heartbeat, keys, keyspace, wrote] = await Promise.all([
+  const [info, heartbeat, keys, keyspace, announcement, wrote] = await Promise.all([
     answerOf(node.call('INFO', 'replication')),
     answerOf(node.call('GET', redisKeys.heartbeat(tag))).then(parseHeartbeat),
     answerOf(node.call('DBSIZE')),
     answerOf(node.call('INFO', 'keyspace')),
+    task.announce && announceOnShard(node, task.announce),
     task.canary ? answerOf(writeCanary(node, { tag, token: task.token }), 'write') : undefined,
   ]);
   const replication =
@@ -51,22 +55,34 @@ export const readShard = async (
 
   const [refusal] = refusals;
   const databases = databasesIn(keyspace);
-  const total = isCount(keys)
-    ? databases.reduce((sum, each) => sum + (each.number === 0 ? 0 : each.keys), keys)
-    : undefined;
-  // Only with exactly one key beside the heartbeat does it matter whose key that is.
-  const lacksTimestamp = total === 2 && (await isAbsent(node, timestampKey));
+  const inOthers = databases.reduce((sum, each) => sum + (each.number === 0 ? 0 : each.keys), 0);
   return {
     shard: tag,
     ...replication,
     ...(heartbeat && { heartbeat }),
-    ...(total !== undefined && { keys: total }),
-    ...(lacksTimestamp && { lacksTimestamp }),
+    ...(isCount(keys) && (await countOf(node, keys + inOthers))),
+    ...(announcement && { announcement }),
     ...(task.count && typeof keyspace === 'string' && expiryOf(databases)),
     ...(task.canary && { wrote: wrote === true }),
     ...(task.beat && { beat: beaten === 'OK' }),
     ...(refusal && { refusal }),
   };
+};
+
+/** The most keys of a shard without data: the heartbeat, ElastiCache's timestamp, and the key that names the primary. */
+const maxOwnKeys = 3;
+
+/**
+ * Only with so few keys does it matter whose they are. The key that names the primary is left out whatever the
+ * configuration says, because a restore or an earlier configuration may have brought it.
+ */
+const countOf = async (
+  node: CacheConnection,
+  total: number,
+): Promise<Pick<ShardReading, 'keys' | 'lacksTimestamp'>> => {
+  const keys = total > 0 && total <= maxOwnKeys && (await holdsAnnouncement(node)) ? total - 1 : total;
+  const lacksTimestamp = keys === 2 && (await isAbsent(node, timestampKey));
+  return { keys, ...(lacksTimestamp && { lacksTimestamp }) };
 };
 
 /** ElastiCache adds this key to clusters: https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/Clusters.Create.html */

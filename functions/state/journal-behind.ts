@@ -1,6 +1,6 @@
 import type { Epoch } from '../contract/epoch.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
-import { compareEpochs, formatEpoch, highestEpoch } from './epoch.ts';
+import { compareEpochs, formatEpoch, highestEpoch } from '../shared/epoch.ts';
 import type { Observation } from './observation.ts';
 
 /** All published epochs that could be read: those of every Region's parameter, and the one beside the DNS record. */

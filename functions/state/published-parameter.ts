@@ -7,8 +7,8 @@ import { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import type { CallResult, MemberView, Parameter } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
+import { compareEpochs } from '../shared/epoch.ts';
 import { normalizeHost } from '../shared/host.ts';
-import { compareEpochs } from './epoch.ts';
 import type { Observation, PublishedResult } from './observation.ts';
 
 /** The parameter with the highest epoch among all Regions. */

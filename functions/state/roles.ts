@@ -4,7 +4,7 @@ import type { RoleMemory } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
 import type { CallResult, GroupView, MemberView } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
-import { compareEpochs, formatEpoch, highestEpoch } from './epoch.ts';
+import { compareEpochs, formatEpoch, highestEpoch } from '../shared/epoch.ts';
 import { publishedEpochs } from './journal-behind.ts';
 import type { Observation } from './observation.ts';
 import { highestPublished } from './published-parameter.ts';

@@ -7,7 +7,7 @@ import { Construct } from 'constructs';
 import { variables } from '../../functions/contract/settings.ts';
 import { EveryMinute, onlyNow, untraced } from './every-minute.ts';
 import type { Granted } from './grants/vocabulary.ts';
-import { datastoresAt } from './region-context.ts';
+import { datastoresAt, isAnnouncing } from './region-context.ts';
 import { TaskFunction } from './task-function.ts';
 
 /** `Probe` checks the caches every 60 or 10 s, and publishes the metrics for the alarms. */
@@ -31,6 +31,7 @@ export class Probe extends Construct {
         allow.noteInJournal,
         allow.readSwitch,
         allow.startRuns,
+        ...(isAnnouncing(context) ? [allow.nudgeOthers] : []),
       ],
     });
     const input = ScheduleTargetInput.fromObject({ scheduledAt: ContextAttribute.scheduledTime });

@@ -72,3 +72,7 @@ export const arns = ({ config: { account }, region: here }: RegionContext) => {
     zone: (id: string) => arn('route53', '', `:hostedzone/${id}`),
   };
 };
+
+/** Whether a datastore of this Region has `announcePrimary`. */
+export const isAnnouncing = (context: RegionContext): boolean =>
+  datastoresAt(context).some(([, { announcePrimary }]) => announcePrimary);

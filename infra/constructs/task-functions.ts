@@ -1,5 +1,6 @@
 import type { Construct } from 'constructs';
 import { assessOutage, type Granted } from './grants/vocabulary.ts';
+import { isAnnouncing } from './region-context.ts';
 import { type TaskFunction, tasksIn } from './task-function.ts';
 
 /**
@@ -64,6 +65,7 @@ export const taskFunctions = (
       allow.readOwnEndpoint,
       allow.publishEndpoint,
       allow.nudgeOthers,
+      ...(isAnnouncing(context) ? [allow.touchCaches, allow.useCredentials] : []),
     ]),
     UpdateDns: task('UpdateDns', [
       allow.readTopologyHere,

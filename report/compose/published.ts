@@ -3,7 +3,7 @@ import { parseCause } from '../../functions/contract/error-code.ts';
 import { names } from '../../functions/contract/names.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
-import { sameEpoch } from '../../functions/state/epoch.ts';
+import { sameEpoch } from '../../functions/shared/epoch.ts';
 import type { Endpoint, Publication, TimelineEvent } from '../contract.ts';
 import { whyFailed } from '../failure.ts';
 import { isoOf } from '../format.ts';

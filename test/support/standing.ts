@@ -4,7 +4,7 @@ import { assessObservation } from '../../functions/health/assessed.ts';
 import type { CallResult, GroupView } from '../../functions/ports.ts';
 import type { PlanInput, ReconcileAction } from '../../functions/reconcile/action.ts';
 import { planReconcile } from '../../functions/reconcile/plan.ts';
-import { highestEpoch } from '../../functions/state/epoch.ts';
+import { highestEpoch } from '../../functions/shared/epoch.ts';
 import type { Observation } from '../../functions/state/observation.ts';
 import { answered, failed, primaryLost, recordOf, shardLook, touchAnswer } from './readings.ts';
 import { east, groupView, instant, memberView, now, west } from './sessions.ts';

@@ -12,9 +12,9 @@ import { assessReplication, isOffsetKnown } from '../../decision/replication.ts'
 import type { CallResult, GroupView, MemberView, Ports } from '../../ports.ts';
 import { namesToResolve } from '../../publication/dns-clients.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
+import { parseEpoch } from '../../shared/epoch.ts';
 import { readWhileThrottled } from '../../shared/while-throttled.ts';
 import { automationInForce } from '../../state/automation-switch.ts';
-import { parseEpoch } from '../../state/epoch.ts';
 import { byRegion } from '../../state/io/by-region.ts';
 import { checkPublished } from '../../state/io/check-published.ts';
 import { readPublished, readPublishedIn, readSeparated } from '../../state/io/read-published.ts';

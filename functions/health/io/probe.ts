@@ -9,6 +9,7 @@ import { hasReached, rememberCheck } from '../../decision/probe-history.ts';
 import { newestIntent, withTrueRoles } from '../../decision/promoted.ts';
 import { assessReplication } from '../../decision/replication.ts';
 import type { CallResult, GroupView, MemberView, Ports } from '../../ports.ts';
+import { announceIfLost } from '../../publication/io/announce.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
 import { checkPublished, rememberAddress } from '../../state/io/check-published.ts';
 import { readPublishedIn } from '../../state/io/read-published.ts';
@@ -96,6 +97,7 @@ export const checkOnce = async (ports: CheckPorts, subject: Subject, timer: Time
   // Without a good datapoint after the bad ones, CloudWatch raises `primary-down` minutes after the promotion.
   if (role === 'PRIMARY' && memoryBefore.value?.role === 'SECONDARY' && blind === undefined)
     meter.record([{ name: metrics.dataArriving, value: 1, highResolution }], dimensions);
+  await announceIfLost(ports, subject, { member: own, touch: touched });
   const wasReached = memoryBefore.value !== undefined && hasReached(memoryBefore.value);
   return { badSince: memory.badSince, isCutOff: role === 'SECONDARY' && reach === 'down' && wasReached };
 };

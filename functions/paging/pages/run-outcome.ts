@@ -13,11 +13,11 @@ import { signsOf } from '../../health/signs.ts';
 import { situationIn, situationLines } from '../../health/situation.ts';
 import { describeFinding } from '../../problems/problem.ts';
 import { dnsTodo } from '../../publication/dns-lines.ts';
+import { formatEpoch } from '../../shared/epoch.ts';
 import { rebuilding } from '../../shared/runbook-link.ts';
 import { ended, sentenceOf } from '../../shared/sentence.ts';
 import { inSeconds, timeOf } from '../../shared/time.ts';
 import { mayAct } from '../../state/automation-switch.ts';
-import { formatEpoch } from '../../state/epoch.ts';
 import { unnamed } from '../../state/principal.ts';
 import { gdfCommand } from './gdf-command.ts';
 import {

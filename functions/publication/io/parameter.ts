@@ -5,8 +5,8 @@ import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
 import type { CallResult, Parameter, Ports } from '../../ports.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
+import { compareEpochs, formatEpoch } from '../../shared/epoch.ts';
 import { describeError } from '../../shared/errors.ts';
-import { compareEpochs, formatEpoch } from '../../state/epoch.ts';
 import type { Observation } from '../../state/observation.ts';
 import {
   canonical,

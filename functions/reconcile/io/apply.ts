@@ -4,15 +4,16 @@ import type { DnsUpdated } from '../../contract/execution.ts';
 import type { Intent } from '../../contract/journal.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import { dnsDiffers } from '../../publication/dns-change.ts';
+import { announcePublication } from '../../publication/io/announce.ts';
 import { confirmEndpoints } from '../../publication/io/confirm-endpoints.ts';
 import { changeDnsRecord, RecordNotChanged } from '../../publication/io/dns-record.ts';
 import { nudge } from '../../publication/io/nudge.ts';
 import { buildOwnParameter } from '../../publication/io/own-parameter.ts';
 import { parameterAheadOfCopies, publishParameter, writePlainCopies } from '../../publication/io/parameter.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
+import { highestEpoch, nextEpoch, sameEpoch } from '../../shared/epoch.ts';
 import { mayAct } from '../../state/automation-switch.ts';
 import { newClaim, reconcileOwner } from '../../state/claim.ts';
-import { highestEpoch, nextEpoch, sameEpoch } from '../../state/epoch.ts';
 import { stopWhileOff } from '../../state/io/preconditions.ts';
 import { highestReadEpoch } from '../../state/journal-behind.ts';
 import type { Observation } from '../../state/observation.ts';
@@ -159,7 +160,7 @@ const acceptIntent = async (
   return intent;
 };
 
-/** Publishes this Region under an intent's epoch: first the parameter, then the DNS record. */
+/** Publishes this Region under an intent's epoch: first the parameter, then the key in the cache, then the DNS record. */
 const publish = async (ports: ReconcilePorts, work: Work, intent: Intent | undefined): Promise<void> => {
   if (!intent) return;
   const { observation } = work;
@@ -174,6 +175,7 @@ const publish = async (ports: ReconcilePorts, work: Work, intent: Intent | undef
   await stopWhileOff(ports, observation);
   await publishParameter(ports, { here, datastore, parameter });
   await ports.journal.noteProgress(name, intent.epoch, { publishedAt: ports.clock.now().toISOString() });
+  await announcePublication(ports, observation, parameter);
   // A Region that was dark a moment ago is not waited for again.
   const regions = rivals(observation).filter((region) => published.get(region)?.outcome === 'answered');
   await nudge(ports, { regions, datastore: name });

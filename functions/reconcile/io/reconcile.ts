@@ -15,6 +15,7 @@ import { planReconcile } from '../plan.ts';
 import { mootQuestionOf } from '../question.ts';
 import { planRetrigger } from '../retrigger.ts';
 import { failedDifference, forbiddenDifference, heldDifference } from '../unsettled.ts';
+import { keepAnnounced } from './announce.ts';
 import { applyAction } from './apply.ts';
 import { awaitPromotion, nudgeReturned } from './await-regions.ts';
 import { observe } from './observe.ts';
@@ -43,11 +44,14 @@ const apply = async (ports: ReconcilePorts, pass: Pass, planned: Planned): Promi
   await noteFindings(ports, planned);
   const left = await settle(ports, pass, planned);
   const retrigger = await startIfDown(ports, planned);
-  const { unsettled, ...followed } = await followDns(ports, pass, { ...planned, unsettled: left });
+  const [{ unsettled, ...followed }, unannounced] = await Promise.all([
+    followDns(ports, pass, { ...planned, unsettled: left }),
+    keepAnnounced(ports, planned),
+  ]);
   return {
     ...followed,
     hasPublished: unsettled === undefined && (kind === 'finish' || kind === 'adopt'),
-    problems: problemsOf(planned, { unsettled, now: ports.clock.now() }),
+    problems: problemsOf(planned, { unsettled, unannounced, now: ports.clock.now() }),
     retrigger,
   };
 };

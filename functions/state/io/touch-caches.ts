@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Datastore } from '../../contract/config.ts';
+import type { Epoch } from '../../contract/epoch.ts';
 import type { Region } from '../../contract/region.ts';
 import type { Credentials, Target, TestWrite, TouchAnswer } from '../../contract/touch.ts';
 import type { CallResult, MemberView, Ports } from '../../ports.ts';
@@ -13,7 +14,7 @@ type TouchPorts = Pick<Ports, 'functions' | 'secrets'>;
 export interface TouchOrder {
   readonly here: Region;
   readonly name: string;
-  readonly datastore: Pick<Datastore, 'access' | 'network'>;
+  readonly datastore: Pick<Datastore, 'access' | 'network' | 'announcePrimary'>;
   /** This Region's own member: every shard of it is read. */
   readonly member?: MemberView | undefined;
   /** A parameter that names this Region as the primary. Its endpoint takes the place of a missing `member`. */
@@ -24,6 +25,8 @@ export interface TouchOrder {
   readonly canary?: boolean;
   /** Count the keys that expire, too. */
   readonly count?: boolean;
+  /** Raise the key that names the primary to this epoch. With `announcePrimary` the key is always read. */
+  readonly announce?: Epoch;
   /** What is published. A key that expires is written through its primary, as clients would do. */
   readonly parameter?: CheckedParameter | undefined;
   /** Have the primary's own Region make that write, even if this network has a path to it. */
@@ -76,10 +79,11 @@ const touchWith = async (
     (delegate || !hasPath(datastore, { from: here, to: parameter.primaryRegion })) &&
     parameter.primaryRegion;
   const { beat = false, canary = false, count, resolve } = asked;
+  const announce = asked.announce ?? (datastore.announcePrimary && 'read');
   const [answer, delegated] = await Promise.all([
     functions.touch(name, {
       datastore: name,
-      ...(local && { local: { target: local, beat, canary, ...(count && { count }) } }),
+      ...(local && { local: { target: local, beat, canary, ...(count && { count }), ...(announce && { announce }) } }),
       ...(remote && !there && { remote: { target: remote } }),
       ...(control && { control }),
       ...(resolve && { resolve: [...resolve] }),

@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
 import type { PlanInput, ReconcileAction } from '../../../functions/reconcile/action.ts';
 import { rememberRole } from '../../../functions/reconcile/memory.ts';
+import { formatEpoch } from '../../../functions/shared/epoch.ts';
 import { maxExecutionMs } from '../../../functions/state/claim.ts';
-import { formatEpoch } from '../../../functions/state/epoch.ts';
 import type { PublishedResult } from '../../../functions/state/observation.ts';
 import { takesWrites } from '../../../functions/state/own-region.ts';
 import { answered, failed, recordOf, shardLook, touchAnswer } from '../../support/readings.ts';

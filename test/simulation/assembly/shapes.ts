@@ -190,6 +190,7 @@ const datastoreOf = (
     policy: { ...policyOf[profile], ...(isDefault(shape) && { automation: 'approve' as const }), ...policy },
     profile,
     plainParameters: shape === 'plain',
+    announcePrimary: shape !== 'plain',
     ...((shape === 'game-days' || gameDays) && { gameDays: { home: home.region, outageLimit } }),
   };
 };

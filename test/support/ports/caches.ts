@@ -142,6 +142,7 @@ export const functionsTwin = (hooks: Hooks, reality: Reality, records: RecordsTw
     concurrency: () => hooks.around('functions.concurrency', () => 1000),
     obstaclesIn: (region) => hooks.around(`functions.obstaclesIn ${region}`, () => []),
     inabilityIn: (region) => hooks.around(`functions.inabilityIn ${region}`, () => undefined),
+    isAnnouncingIn: (region) => hooks.around(`functions.isAnnouncingIn ${region}`, () => true),
     deploymentIn: (region) => hooks.around(`functions.deploymentIn ${region}`, () => 'one/one'),
     nudge: (region) => hooks.around(`functions.nudge ${region}`, () => void hooks.changes.push(`nudge ${region}`)),
   };

@@ -1,7 +1,7 @@
 import type { Epoch } from '../../../functions/contract/epoch.ts';
 import type { Incident, Intent, ProbeMemory, ReconcileMemory } from '../../../functions/contract/journal.ts';
 import type { Journal } from '../../../functions/ports.ts';
-import { compareEpochs, formatEpoch } from '../../../functions/state/epoch.ts';
+import { compareEpochs, formatEpoch } from '../../../functions/shared/epoch.ts';
 import type { Hooks } from './hooks.ts';
 
 /** The journal in memory, with the same conditions as the DynamoDB table. Tests can read and set what it holds. */

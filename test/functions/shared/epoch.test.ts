@@ -8,7 +8,7 @@ import {
   highestEpoch,
   nextEpoch,
   parseEpoch,
-} from '../../../functions/state/epoch.ts';
+} from '../../../functions/shared/epoch.ts';
 
 fc.configureGlobal({ seed: 1 });
 

@@ -1,0 +1,82 @@
+import type { Epoch } from '../../contract/epoch.ts';
+import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
+import type { Region } from '../../contract/region.ts';
+import type { Announcement } from '../../contract/touch.ts';
+import type { MemberView, Ports } from '../../ports.ts';
+import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
+import { formatEpoch } from '../../shared/epoch.ts';
+import { readPublishedIn } from '../../state/io/read-published.ts';
+import { type TouchOrder, touchCaches } from '../../state/io/touch-caches.ts';
+import type { Observation, Subject } from '../../state/observation.ts';
+import { localShards } from '../../state/own-region.ts';
+import { asReported } from '../../state/targets.ts';
+import { announcementIn, nextAnnouncement } from '../announcement.ts';
+
+type AnnouncePorts = Pick<Ports, 'functions' | 'log' | 'secrets'>;
+
+interface Order {
+  /** How to reach this Region's cache. */
+  readonly cache: Pick<TouchOrder, 'member' | 'ownParameter'>;
+  readonly found: Announcement;
+  readonly published: Epoch;
+  readonly isCertain: boolean;
+}
+
+/** What the key holds afterwards. `awaited`: the Regions because of which the key was not created. */
+interface Announced {
+  readonly announcement: Announcement;
+  readonly awaited: readonly Region[];
+}
+
+/**
+ * Makes the key in this Region's cache name the published primary. Never rejects.
+ *
+ * The key is not created while another Region answers that it does not announce. That Region would leave the key behind
+ * in a failover, and before 0.3.0 it would take an emptied cache with the key for a cache with data.
+ */
+export const announce = async (ports: AnnouncePorts, subject: Subject, order: Order): Promise<Announced> => {
+  const { here, name, datastore } = subject;
+  const epoch = nextAnnouncement(order.found, order);
+  const awaited = epoch && !order.found.epoch ? await regionsNotAnnouncing(ports, subject) : [];
+  if (epoch === undefined || awaited.length > 0) return { announcement: order.found, awaited };
+  const touched = await touchCaches(ports, { here, name, datastore, ...order.cache, announce: epoch });
+  const announcement = announcementIn(touched) ?? order.found;
+  ports.log.info('announced', { datastore: name, wanted: formatEpoch(epoch), found: order.found, now: announcement });
+  return { announcement, awaited };
+};
+
+const regionsNotAnnouncing = async ({ functions }: AnnouncePorts, { here, name, datastore }: Subject) => {
+  const others = Object.keys(datastore.replicationGroups).filter((region) => region !== here);
+  const answers = await Promise.all(others.map((each) => attemptOrUnknown(() => functions.isAnnouncingIn(each, name))));
+  return others.filter((_, index) => answers[index] && valueIfAnswered(answers[index]) === false);
+};
+
+/** Announces a parameter that this Region has just published. Never rejects: `Probe` and `Reconcile` try again. */
+export const announcePublication = async (
+  ports: AnnouncePorts,
+  { here, name, datastore }: Subject,
+  parameter: PublishedEndpoint,
+): Promise<void> => {
+  if (!datastore.announcePrimary) return;
+  const subject = { here, name, datastore };
+  const cache = { ownParameter: asReported(parameter) };
+  const found = announcementIn(await touchCaches(ports, { ...subject, ...cache }));
+  if (found) await announce(ports, subject, { cache, found, published: parameter.epoch, isCertain: true });
+};
+
+/**
+ * Repairs the key after a heartbeat, if the key does not name this Region and the parameter does. While the key names
+ * this Region, a health check makes no further call. Never rejects.
+ */
+export const announceIfLost = async (
+  ports: AnnouncePorts & Pick<Ports, 'parameters'>,
+  subject: Subject,
+  { member, touch }: { readonly member: MemberView | undefined; readonly touch: Observation['touch'] },
+): Promise<void> => {
+  const { here, name } = subject;
+  const found = announcementIn(touch);
+  if (!found || found.epoch?.region === here || !localShards(touch).some(({ beat }) => beat)) return;
+  const published = valueIfAnswered(await readPublishedIn(ports, { region: here, name }))?.epoch;
+  if (published?.region === here)
+    await announce(ports, subject, { cache: { member }, found, published, isCertain: false });
+};

@@ -1,0 +1,45 @@
+import { Epoch } from '../contract/epoch.ts';
+import { redisKeys } from '../contract/names.ts';
+import type { Announcement } from '../contract/touch.ts';
+import type { CacheConnection } from '../middleware/cache-network.ts';
+import { compareEpochs, formatEpoch, parseEpoch } from '../shared/epoch.ts';
+import { cacheFailureOf, refusalOrThrow } from '../shared/redis-errors.ts';
+
+/**
+ * Reads the key that names the primary. Given an epoch, writes that epoch unless the key holds one as high. Undefined
+ * if another shard has the key's slot. Rejects if the connection breaks.
+ *
+ * The access string allows neither WATCH nor EVAL, so another writer may come between the two commands. `Reconcile`
+ * corrects that, and running clients never go back to a lower epoch.
+ */
+export const announceOnShard = async (
+  node: CacheConnection,
+  wanted: 'read' | Epoch,
+): Promise<Announcement | undefined> => {
+  const found = await readKey(node);
+  if (found === undefined || wanted === 'read') return found;
+  if (found.epoch && compareEpochs(found.epoch, wanted) >= 0) return found;
+  return node.call('SET', redisKeys.primary, formatEpoch(wanted)).then(
+    () => ({ epoch: wanted }),
+    (error: unknown) => ({ ...found, refusal: refusalOrThrow(error) }),
+  );
+};
+
+const readKey = async (node: CacheConnection): Promise<Announcement | undefined> => {
+  try {
+    // Anything can be in the key, and an answer that the caller cannot parse would blind every check.
+    const { data: epoch } = Epoch.safeParse(parseEpoch(String(await node.call('GET', redisKeys.primary))));
+    return epoch ? { epoch } : {};
+  } catch (error) {
+    const refusal = refusalOrThrow(error);
+    if (refusal === 'MOVED' || refusal === 'ASK') return undefined;
+    return refusal === 'WRONGTYPE' ? {} : { refusal };
+  }
+};
+
+/** Whether the key is seen on this shard, whatever it holds. */
+export const holdsAnnouncement = (node: CacheConnection): Promise<boolean> =>
+  node.call('GET', redisKeys.primary).then(
+    (value) => value !== null,
+    (error: unknown) => cacheFailureOf(error).refusal === 'WRONGTYPE',
+  );
