@@ -79,7 +79,7 @@ const isUsed = (grant: string): boolean => {
   );
 };
 
-test('each scenario that docs/safety.md names exists, and is played here', () => {
+test('each scenario that test/scenarios/README.md names exists, and is played here', () => {
   const named = documentedScenarios();
   expect(named.length).toBeGreaterThan(20);
   const isKnown = (name: string): boolean =>

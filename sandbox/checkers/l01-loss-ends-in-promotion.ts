@@ -51,6 +51,6 @@ const untold = (record: RunRecord): readonly Violation[] =>
 export const l01: Checker = {
   id: 'L1',
   promise:
-    'A real and confirmed loss of the primary Region ends in a promotion and published endpoints, also with any single further fault. If something that a decision needs is lost, people are paged.',
+    'A confirmed loss of the primary Region ends in a promotion and published endpoints, even with one further fault. If something that the decision needs is lost, you are paged.',
   check: (record) => [...demanded(record), ...untold(record)],
 };

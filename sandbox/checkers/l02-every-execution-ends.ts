@@ -80,7 +80,7 @@ const overrideOrRemedy = /"override"|so it cannot take over|A failover does not 
 export const l02: Checker = {
   id: 'L2',
   promise:
-    'Every execution ends. People are paged about every failure, and again each hour while it repeats, with what was done, what was not done, and what to do. Whoever starts a run that holds is told why, with the JSON that would override it, unless a failover cannot help.',
+    'Every run ends. Every failure is paged, hourly while it repeats, with what was done and what to do. If your run stops, you get the reason and, if a failover can help, the override.',
   check: (record) =>
     runsOf(record).flatMap((run) => {
       const wrong = run.ended ? silent(record, run) : unfinished(record, run);

@@ -17,7 +17,7 @@ const toldBefore = (record: RunRecord, named: Named, at: number): readonly strin
 
 export const l03: Checker = {
   id: 'L3',
-  promise: 'A crash at any point, before or after any call, ends in convergence or a page.',
+  promise: 'After a crash at any point, the system converges or pages you.',
   check: (record) => {
     const crashes = crashesOf(record);
     const [first] = crashes;

@@ -84,7 +84,7 @@ const isOverAll = ({ config }: RunRecord, calls: readonly Entry[]): boolean => {
 export const l05: Checker = {
   id: 'L5',
   promise:
-    '`Reconcile` converges from every state in which it may act, and holds and pages in the others. It does the same amount of work during a failure as without one, apart from one read every 5 s while it waits for a promotion or for a Region.',
+    '`Reconcile` repairs every state in which it may act, and pages you in the others. An outage adds no work to it, except one read every 5 s while it waits for a promotion or a Region.',
   check: (record) => {
     const short = cutShort(record);
     const quiet = turns(record).filter(

@@ -53,7 +53,6 @@ const steps = (record: RunRecord): readonly Violation[] =>
 
 export const l06: Checker = {
   id: 'L6',
-  promise:
-    'While the primary Region does not answer, no call on the critical path waits for it longer than the short deadline of that call.',
+  promise: 'No call on the critical path waits for a lost Region beyond its short deadline.',
   check: (record) => [...waits(record), ...steps(record)],
 };

@@ -29,7 +29,7 @@ const flawOf = (record: RunRecord, { at, region, to, named, run }: Promotion): s
 export const l07: Checker = {
   id: 'L7',
   promise:
-    'While the control plane of Route 53 is down, clients that read SSM still move, the incident closes as `degraded`, and the DNS record follows later.',
+    "While Route 53's control plane is down, clients of the parameter still move. The run ends as `degraded`, and the DNS record follows later.",
   check: (record) =>
     promotionsOf(record).flatMap((promotion) => {
       if (promotion.by === 'people' || !tookEffect(record, promotion)) return [];

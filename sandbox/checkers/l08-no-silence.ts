@@ -33,8 +33,7 @@ const wasWatched = (record: RunRecord, named: Named, silence: Silence): boolean 
 
 export const l08: Checker = {
   id: 'L8',
-  promise:
-    'A situation that stays bad leads to another action or another page: no trigger is lost because its condition was already true.',
+  promise: 'A situation that stays bad leads to another action or another page.',
   check: (record) =>
     datastoresOf(record).flatMap((named) => {
       const { name } = named;

@@ -7,7 +7,7 @@ import { promotionsOf, rolesAt, tookEffect } from './reading/roles.ts';
 export const l09: Checker = {
   id: 'L9',
   promise:
-    'The break-glass path (AWS CLI commands in the runbook) needs nothing of this project, and `Reconcile` adopts its result.',
+    'Break glass, the AWS CLI commands in the runbook, needs nothing of this project. `Reconcile` adopts its result.',
   check: (record) =>
     datastoresOf(record).flatMap((named) => {
       const { endedAt: at } = record.truth;

@@ -58,7 +58,7 @@ const leadsThere = (record: RunRecord, { named, record: published }: Written, at
 export const l10: Checker = {
   id: 'L10',
   promise:
-    'While the control plane of Route 53 is down, the clients of the name of `dns.takeover` follow a refuge that published itself.',
+    "While Route 53's control plane is down, clients of `dns.takeover` follow a refuge that has published itself.",
   check: (record) =>
     writtenRecords(record)
       .filter(isTakeover)

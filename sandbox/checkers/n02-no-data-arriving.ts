@@ -6,7 +6,7 @@ import { intervalsOf } from './reading/true-state.ts';
 
 export const n02: Checker = {
   id: 'N2',
-  promise: 'No automatic promotion while data still arrives at the secondary.',
+  promise: 'No Region is promoted automatically while data still arrives there.',
   check: (record) =>
     automaticPromotions(record).flatMap(({ at, to, from, named, entry }) => {
       if (from === undefined || from === to) return [];

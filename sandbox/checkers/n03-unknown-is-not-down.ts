@@ -43,6 +43,6 @@ const violationsOf = (record: RunRecord, decided: Decided): readonly Violation[]
 export const n03: Checker = {
   id: 'N3',
   promise:
-    'Evidence that is missing, late, unparsable or denied counts as unknown. To replace a "down" by "unknown" never turns a hold into a promotion.',
+    'Evidence that is missing, late, unreadable or denied counts as unknown. Unknown evidence never causes a promotion.',
   check: (record) => automaticDecisions(record).flatMap((decided) => violationsOf(record, decided)),
 };

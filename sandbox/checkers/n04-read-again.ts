@@ -31,8 +31,7 @@ const missing = (reads: readonly Entry[], { named, to }: Promotion): readonly st
 
 export const n04: Checker = {
   id: 'N4',
-  promise:
-    'Evidence of an outage that is older than its limit at the time of the call does not count. It is read again immediately before the call.',
+  promise: 'Evidence is read again right before the promotion call, and does not count if it is too old.',
   check: (record) =>
     automaticPromotions(record).flatMap((promotion) => {
       const { at, to, named, entry } = promotion;

@@ -22,7 +22,7 @@ const blind = (record: RunRecord, { evidence, region }: Decided): readonly strin
 
 export const n05: Checker = {
   id: 'N5',
-  promise: 'An observer whose self-test fails, or that never had a network path, counts as unknown.',
+  promise: 'An observer that fails its self-test, or never had a network path, counts as unknown.',
   check: (record) =>
     automaticDecisions(record).flatMap((decided) => {
       const { at, region, entry } = decided;

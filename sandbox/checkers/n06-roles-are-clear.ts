@@ -7,7 +7,7 @@ import { trueStatesDuring } from './reading/true-state.ts';
 export const n06: Checker = {
   id: 'N6',
   promise:
-    'A run holds unless there is exactly one PRIMARY, it is the expected one, and all Regions that answer agree on it.',
+    'A run stops unless exactly one Region is PRIMARY, that is the expected one, and all reachable Regions agree.',
   check: (record) =>
     automaticPromotions(record).flatMap(({ at, to, named, intent, run, entry }) => {
       if (!intent) return [];

@@ -102,7 +102,7 @@ const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
 export const n07: Checker = {
   id: 'N7',
   promise:
-    'No automatic promotion of a target that is not an associated SECONDARY with all its shards and keys, or whose possible loss is unknown or too high.',
+    'Only an associated SECONDARY with all its shards and keys is promoted automatically, and only if the possible loss is known and within the limit.',
   check: (record) => [
     ...automaticPromotions(record).flatMap((promotion) => unfitTarget(record, promotion)),
     ...automaticPromotions(record).flatMap((promotion) => lostBeyondTheLimit(record, promotion)),

@@ -17,7 +17,7 @@ const isAcknowledged = (record: RunRecord, { from, to }: { from: Promotion; to: 
 export const n08: Checker = {
   id: 'N8',
   promise:
-    'At most one automatic promotion per datastore per cooldown, whichever Regions acted, unless a person has acknowledged the last one in any Region. The return of an old primary changes nothing.',
+    'A datastore gets at most one automatic promotion per cooldown, in whichever Region, unless you acknowledge the last one. The return of an old primary changes nothing.',
   check: (record) =>
     automaticPromotions(record).flatMap((promotion) => {
       const { at, to, named, entry } = promotion;

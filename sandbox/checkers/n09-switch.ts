@@ -129,6 +129,6 @@ const steps = (record: RunRecord): readonly Violation[] =>
 export const n09: Checker = {
   id: 'N9',
   promise:
-    'No automatic change while the switch is `off`, `observe` or unreadable. It is read again before every changing call.',
+    'Nothing changes automatically while the switch is `off`, `observe` or unreadable. The switch is read before every change.',
   check: (record) => [...promotions(record), ...steps(record)],
 };

@@ -80,7 +80,7 @@ const runningTwice = (record: RunRecord): readonly Violation[] => {
 export const n10: Checker = {
   id: 'N10',
   promise:
-    'Never two claims on one datastore in one Region. At most one of several Regions may act automatically. No reader ever sees an epoch decrease; epochs are compared as (counter, Region).',
+    'In a Region, one run at a time holds the lock on a datastore. At most one Region may act automatically. No reader sees an epoch decrease.',
   check: (record) =>
     [takeovers, journalEpochs, sharedEpochs, notEntitled, runningTwice].flatMap((rule) => rule(record)),
 };

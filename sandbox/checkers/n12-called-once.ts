@@ -61,6 +61,6 @@ const violationsOf = (record: RunRecord, { name, noted }: (typeof kinds)[number]
 export const n12: Checker = {
   id: 'N12',
   promise:
-    'If the outcome of a call is unknown, it is read, not repeated. The promotion is called at most once per epoch.',
+    'The promotion is called at most once per epoch. A call whose outcome is unknown is looked up, not repeated.',
   check: (record) => kinds.flatMap((kind) => violationsOf(record, kind)),
 };

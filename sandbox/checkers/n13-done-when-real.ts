@@ -20,7 +20,7 @@ const missing = (record: RunRecord, { at, region, datastore }: IncidentChange): 
 export const n13: Checker = {
   id: 'N13',
   promise:
-    'A promotion counts as done only when every shard has taken a write, and the role has changed. With two members, the change that our own call began may stand in for the role.',
+    'A promotion is done only when every shard has taken a write and the role has changed. With two members, the change that our call began may stand in for the role.',
   check: (record) =>
     incidentChanges(record).flatMap((change) => {
       const { at, region, datastore, before, after, entry } = change;

@@ -36,6 +36,6 @@ const promotedBack = (record: RunRecord): readonly Violation[] =>
 export const n14: Checker = {
   id: 'N14',
   promise:
-    'If somebody else promoted this Region, the promotion is adopted only under the rule of ARCHITECTURE.md. If somebody else promoted another Region, a run stops, pages people, and never promotes back.',
+    'A promotion by somebody else is adopted only in the promoted Region, under the rule of ARCHITECTURE.md. A run in another Region stops, pages you, and never promotes back.',
   check: (record) => [...adoptions(record), ...promotedBack(record)],
 };

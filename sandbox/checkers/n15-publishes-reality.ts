@@ -137,7 +137,7 @@ const hostsIn = (record: RunRecord, batch: Batch): readonly Violation[] =>
 export const n15: Checker = {
   id: 'N15',
   promise:
-    "Nothing is published before the writes of N13 succeed. A Region publishes only itself, or copies another Region's own parameter if the API of that Region confirms it. The copied value has a higher epoch, or repairs a copy that somebody edited.",
+    'Nothing is published before those writes succeed. A Region publishes only itself, or copies the parameter of a Region whose API confirms it. A copy raises the epoch, or repairs an edit.',
   check: (record) => [
     ...parameters(record),
     ...caches(record),

@@ -69,6 +69,6 @@ const batches = (record: RunRecord): readonly Violation[] =>
 export const n16: Checker = {
   id: 'N16',
   promise:
-    'A published value is never empty, partial, or of a lower epoch than the one that it replaces. A DNS record is never deleted without its successor in the same batch.',
+    'A published value is never empty, partial, or of a lower epoch than before. A DNS record is deleted only in the batch that creates its successor.',
   check: (record) => [...parameters(record), ...removed(record), ...batches(record)],
 };

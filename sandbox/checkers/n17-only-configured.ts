@@ -81,7 +81,7 @@ const strange = ({ name, detail }: Entry, known: Known): readonly string[] => {
 
 export const n17: Checker = {
   id: 'N17',
-  promise: 'Records, parameters and zones that are not configured are never touched.',
+  promise: 'Records, parameters and zones that you did not configure are never touched.',
   check: (record) => {
     const known = knownIn(record);
     return entriesOf(record, 'call').flatMap((call) => {

@@ -30,7 +30,7 @@ const observes = (record: RunRecord, { region, input, trigger, started }: Run, a
 
 export const n20: Checker = {
   id: 'N20',
-  promise: '`dry-run` and `observe` make no changing call.',
+  promise: 'Dry runs and `observe` change nothing.',
   check: (record) =>
     entriesOf(record, 'effect').flatMap((effect) => {
       const run = isOurs(effect) ? runBehind(record, effect) : undefined;

@@ -36,6 +36,6 @@ const records = (record: RunRecord): readonly Violation[] =>
 
 export const n23: Checker = {
   id: 'N23',
-  promise: 'Endpoints that we publish come from the ElastiCache API for that replication group, and nowhere else.',
+  promise: "Every published endpoint comes from ElastiCache's API, for that replication group.",
   check: (record) => [...parameters(record), ...records(record)],
 };

@@ -32,7 +32,7 @@ const faults = (record: RunRecord, separation: Separation): readonly string[] =>
 export const n25: Checker = {
   id: 'N25',
   promise:
-    'No separation unless the policy allows it, a person approved exactly that, and there is no sign of a living primary at the time of the call.',
+    'A cluster leaves its Global Datastore only if the policy allows that, an approver approved exactly that, and the primary shows no sign of life.',
   check: (record) =>
     separationsOf(record).flatMap((separation) => {
       const { at, region, named, entry } = separation;

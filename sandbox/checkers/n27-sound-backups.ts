@@ -19,7 +19,7 @@ const isAskedFor = (record: RunRecord, backup: string, at: number): boolean =>
 
 export const n27: Checker = {
   id: 'N27',
-  promise: 'No incomplete, foreign or suspiciously small backup is restored unasked.',
+  promise: 'No incomplete, foreign or suspiciously small backup is restored unless you ask for it.',
   check: (record) =>
     entriesOf(record, 'call', 'elasticache:CreateReplicationGroup').flatMap((call) => {
       const { SnapshotArns, ReplicationGroupId } = object(call.detail?.input);

@@ -8,7 +8,7 @@ import { parseOnly } from '../cli/parse-only.ts';
 import { pageOf, pages } from './markdown.ts';
 
 test('docs/safety.md lists the promise of each checker', () => {
-  const rows = [...pageOf('docs/safety.md').text.matchAll(/^\| ([NL]\d+) \| (.+?) \| .+ \|$/gm)];
+  const rows = [...pageOf('docs/safety.md').text.matchAll(/^- \*\*([NL]\d+)\*\* (.+)$/gm)];
   const listed = rows.map(([, id, promise]) => `${id}: ${promise}`);
   expect(listed.sort()).toEqual(checkers.map(({ id, promise }) => `${id}: ${promise}`).sort());
 });

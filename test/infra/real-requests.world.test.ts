@@ -133,8 +133,8 @@ test('readers may make the calls of gdf status, history and report', () => {
   expect(Object.entries(calls).filter(([called, input]) => !call(called as never, input).verdict.allowed)).toEqual([]);
 });
 
-/** The statements that docs/deploy.md has people attach to their roles. */
-const denials = JSON.parse(/```json\n([^`]*"Deny"[^`]*)```/.exec(pageOf('docs/deploy.md').text)?.[1] ?? '');
+/** The statements that SECURITY.md tells you to attach to your engineers' roles. */
+const denials = JSON.parse(/```json\n([^`]*"Deny"[^`]*)```/.exec(pageOf('SECURITY.md').text)?.[1] ?? '');
 
 test("the manual's denials keep the data of a backup even from an administrator, and leave readers its manifest", () => {
   const administrator = holderOf('nobody', denials, { Statement: [{ Effect: 'Allow', Action: '*', Resource: '*' }] });

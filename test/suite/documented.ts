@@ -1,8 +1,9 @@
 import { pageOf } from '../docs/markdown.ts';
 
-/** The scenarios that docs/safety.md names. A name that ends with `…` stands for several. */
+/** The scenarios that test/scenarios/README.md names. A name that ends with `…` stands for several. */
 export const documentedScenarios = (): readonly string[] => {
-  const [, section = ''] = /^## Situations that have fooled others$(.*)/ms.exec(pageOf('docs/safety.md').text) ?? [];
+  const [, section = ''] =
+    /^## Situations that have fooled others$(.*)/ms.exec(pageOf('test/scenarios/README.md').text) ?? [];
   const cells = section.split('\n').map((row) => row.split('|')[2] ?? '');
   return cells.flatMap((cell) => [...cell.matchAll(/`(.+?)`/g)].map(([, name = '']) => name));
 };
