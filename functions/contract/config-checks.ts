@@ -1,6 +1,6 @@
 import type { Datastore } from './config.ts';
 import { listed, type Problem, shown } from './config-problem.ts';
-import { possibleConfirmations } from './confirmations.ts';
+import { canConfirm, waysToConfirm } from './confirmations.ts';
 import { names } from './names.ts';
 import { minLossLimitSeconds } from './policy.ts';
 import type { Region } from './region.ts';
@@ -132,17 +132,13 @@ const confirmations: DatastoreCheck = (datastore, { witness }) => {
       .filter((primary) => primary !== target)
       .map((primary) => ({ target, primary, hasWitness: witness !== undefined })),
   );
-  return pairs.flatMap((pair) => {
-    const { possible, missing } = possibleConfirmations(datastore, pair);
-    if (missing.length === 0) return [];
-    return [
-      {
-        path: ['policy', 'automation'],
-        expected: `'approve', or for ${pair.target} to take over from ${pair.primary} two confirmations, one of them from outside ${pair.target}`,
-        got: `'auto' with ${listed(possible)}; add ${missing.join(', or ')}`,
-      },
-    ];
-  });
+  if (pairs.every((pair) => canConfirm(datastore, pair))) return [];
+  const ways = waysToConfirm(datastore, pairs);
+  const need =
+    ways.length > 0
+      ? `one more way to confirm an outage: ${ways.join(', or ')}`
+      : 'two ways to confirm an outage: add a witness, and a client alarm in a Region without members';
+  return [{ path: ['policy', 'automation'], expected: "'approve'", got: `'auto', which needs ${need}` }];
 };
 
 /** A game day moves the primary back to `home`, so `home` must be a member. */

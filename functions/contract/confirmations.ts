@@ -8,60 +8,40 @@ export interface Succession {
   readonly hasWitness: boolean;
 }
 
-interface Source {
-  readonly by: 'ownReach' | 'primaryApi' | 'clientView';
-  /** Whether this confirmation is possible with the configuration. */
-  readonly here: boolean;
-  /** Whether this confirmation also comes from outside the target's Region. */
-  readonly outside: boolean;
-  readonly remedy: string;
+/** Which of the three confirmations of an outage the configuration makes possible for one takeover. */
+interface Sources {
+  readonly hasPath: boolean;
+  readonly hasWitness: boolean;
+  /** Where the best client alarm is, seen from the target. An alarm in the primary's Region is lost with it. */
+  readonly alarm: 'outside' | 'inside' | undefined;
 }
 
-/**
- * Which of the three confirmations of an outage are possible for this takeover, and how to configure the missing ones.
- * An automatic promotion needs two confirmations, at least one of them from outside the target's Region.
- */
-export const possibleConfirmations = (
-  datastore: Datastore,
-  succession: Succession,
-): { readonly possible: readonly string[]; readonly missing: readonly string[] } => {
-  const sources = sourcesOf(datastore, succession);
-  const possible = sources.filter(({ here }) => here);
-  const outside = possible.some((source) => source.outside);
-  const enough = possible.length >= 2 && outside;
-  const useful = sources.filter(
-    (source) => !source.here || (!outside && !source.outside && source.by === 'clientView'),
-  );
+/** Whether the configuration has enough ways to confirm an outage for an automatic takeover. */
+export const canConfirm = (datastore: Datastore, succession: Succession): boolean =>
+  areEnough(sourcesOf(datastore, succession));
 
-  return {
-    possible: possible.map((source) => (source.outside ? `${source.by} (outside)` : source.by)),
-    missing: enough ? [] : useful.map(({ by, remedy }) => `${by}: ${remedy}`),
-  };
-};
+/** What to add so that all these takeovers can be automatic. Each is enough alone. Empty if one addition is too few. */
+export const waysToConfirm = (datastore: Datastore, successions: readonly Succession[]): readonly string[] =>
+  additions
+    .filter(({ adds }) => successions.every((each) => areEnough({ ...sourcesOf(datastore, each), ...adds })))
+    .map(({ remedy }) => remedy);
 
-const sourcesOf = (
-  { network, clientAlarms }: Datastore,
-  { target, primary, hasWitness }: Succession,
-): readonly Source[] => {
+const additions: readonly { readonly adds: Partial<Sources>; readonly remedy: string }[] = [
+  { adds: { hasWitness: true }, remedy: 'add a witness' },
+  { adds: { alarm: 'outside' }, remedy: 'add a client alarm in a Region without members' },
+  { adds: { hasPath: true }, remedy: 'set reachesOthers in each network if the VPCs are peered' },
+];
+
+/** An automatic promotion needs two confirmations, at least one of them from outside the target's Region. */
+const areEnough = ({ hasPath, hasWitness, alarm }: Sources): boolean =>
+  [hasPath, hasWitness, alarm].filter(Boolean).length >= 2 && (hasWitness || alarm === 'outside');
+
+const sourcesOf = ({ network, clientAlarms }: Datastore, { target, primary, hasWitness }: Succession): Sources => {
   const surviving = clientAlarms.filter(({ region }) => region !== primary);
-  return [
-    {
-      by: 'ownReach',
-      here: network[target]?.reachesOthers === true,
-      outside: false,
-      remedy: `network.${target}.reachesOthers: true, where that network is peered with ${primary}`,
-    },
-    {
-      by: 'primaryApi',
-      here: hasWitness,
-      outside: hasWitness,
-      remedy: 'witness: a Region without members',
-    },
-    {
-      by: 'clientView',
-      here: surviving.length > 0,
-      outside: surviving.some(({ region }) => region !== target),
-      remedy: `clientAlarms: an alarm on client errors kept in a Region other than ${primary} and ${target}`,
-    },
-  ];
+  const place = surviving.some(({ region }) => region !== target) ? 'outside' : 'inside';
+  return {
+    hasPath: network[target]?.reachesOthers === true,
+    hasWitness,
+    alarm: surviving.length > 0 ? place : undefined,
+  };
 };

@@ -1,4 +1,4 @@
-import { possibleConfirmations } from '../contract/confirmations.ts';
+import { canConfirm } from '../contract/confirmations.ts';
 import type { Confirmation, Evidence, Verdict } from '../contract/evidence.ts';
 import type { Region } from '../contract/region.ts';
 import type { TestWrite } from '../contract/touch.ts';
@@ -74,9 +74,7 @@ export const assessPrimaryApi = (observation: Observation, primary: Region | und
 
 /** Whether the configuration allows too few confirmations for an automatic takeover from this primary. */
 export const isUnconfirmable = ({ datastore, here, hasWitness }: Observation, primary: Region | undefined): boolean =>
-  primary !== undefined &&
-  hasWitness !== undefined &&
-  possibleConfirmations(datastore, { target: here, primary, hasWitness }).missing.length > 0;
+  primary !== undefined && hasWitness !== undefined && !canConfirm(datastore, { target: here, primary, hasWitness });
 
 const ownReach = (verdict: Verdict, detail: string, code?: Confirmation['code']): Confirmation => ({
   by: 'ownReach',

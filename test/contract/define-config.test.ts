@@ -189,20 +189,40 @@ const unreached = Object.fromEntries(
 const noWitness = { witness: undefined };
 const alarmIn = (region: string) => ({ clientAlarms: [{ region, name: 'client-errors' }] });
 
-test.each<[string, unknown, boolean]>([
-  ['own reach and the witness', changed({ clientAlarms: [] }), true],
-  ['own reach and a client alarm elsewhere', changed({}, noWitness), true],
-  ['the witness and a client alarm elsewhere', changed({ network: unreached }), true],
-  ['own reach only', changed({ clientAlarms: [] }, noWitness), false],
-  ['the witness only', changed({ clientAlarms: [], network: unreached }), false],
-  ['a client alarm elsewhere only', changed({ network: unreached }, noWitness), false],
+const [witness, clientAlarm, peering] = [
+  'add a witness',
+  'add a client alarm in a Region without members',
+  'set reachesOthers in each network if the VPCs are peered',
+];
+const oneOf = (...ways: string[]): string => `one more way to confirm an outage: ${ways.join(', or ')}`;
+
+test.each<[string, unknown, string | undefined]>([
+  ['own reach and the witness', changed({ clientAlarms: [] }), undefined],
+  ['own reach and a client alarm elsewhere', changed({}, noWitness), undefined],
+  ['the witness and a client alarm elsewhere', changed({ network: unreached }), undefined],
+  ['own reach only', changed({ clientAlarms: [] }, noWitness), oneOf(witness, clientAlarm)],
+  ['the witness only', changed({ clientAlarms: [], network: unreached }), oneOf(clientAlarm, peering)],
+  ['a client alarm elsewhere only', changed({ network: unreached }, noWitness), oneOf(witness, peering)],
   // An alarm in the dark Region cannot be read, and an alarm in the target's Region does not count as outside.
-  ['own reach and a client alarm in a member Region', changed(alarmIn('us-east-1'), noWitness), false],
-  ['own reach, the witness, and a client alarm in a member Region', changed(alarmIn('us-east-1')), true],
-])("'auto' needs two confirmations in each Region that may take over: %s", (_, input, accepted) => {
-  const problems = problemsOf(input);
-  expect(problems).toHaveLength(accepted ? 0 : 2);
-  for (const problem of problems) expect(problem).toMatch(/policy.automation: .* to take over from .*; add /);
+  [
+    'own reach and a client alarm in a member Region',
+    changed(alarmIn('us-east-1'), noWitness),
+    oneOf(witness, clientAlarm),
+  ],
+  ['own reach, the witness, and a client alarm in a member Region', changed(alarmIn('us-east-1')), undefined],
+  [
+    'the witness and a client alarm in a member Region',
+    changed({ ...alarmIn('us-west-2'), network: unreached }),
+    oneOf(clientAlarm, peering),
+  ],
+  [
+    'none',
+    changed({ clientAlarms: [], network: unreached }, noWitness),
+    'two ways to confirm an outage: add a witness, and a client alarm in a Region without members',
+  ],
+])("'auto' needs two confirmations in each Region, and one line says what to add: %s", (_, input, need) => {
+  const line = `datastores.sessions.policy.automation: expected 'approve', got 'auto', which needs ${need}`;
+  expect(problemsOf(input)).toEqual(need === undefined ? [] : [line]);
 });
 
 test("with 'approve' no confirmation is needed, because people are asked", () => {
