@@ -7,7 +7,7 @@ import { gdfCommand } from '../paging/pages/gdf-command.ts';
 import { freeMemory } from '../paging/pages/lines.ts';
 import type { Page } from '../paging/pages/page.ts';
 import { rowOf, wakes } from '../problems/problem.ts';
-import { areAnyStranded, dnsTodo, strandedLine } from '../publication/dns-lines.ts';
+import { areAnyStranded, dnsTodo, followLine, strandedLine } from '../publication/dns-lines.ts';
 import { isFull } from '../shared/redis-errors.ts';
 import { ended } from '../shared/sentence.ts';
 import { type CacheHere, clusterIn, deletionOf } from './catalog.ts';
@@ -205,7 +205,7 @@ export const recordFollowsPage = ({
   region: here,
   headline: 'the DNS record follows',
   about: ['Restore a cache'],
-  clients: `Clients that read Parameter Store can write in ${here}. Clients of ${record} follow in about a minute.`,
+  clients: `Clients that read Parameter Store can write in ${here}. ${followLine([record])}`,
   todo: `If you pointed clients to the cluster by hand, point them to ${record} again.`,
   facts: [`${record} now points to ${endpoint}.`],
   ends: ['DIFFERENCE/RecordNotChanged'],

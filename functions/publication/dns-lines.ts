@@ -28,8 +28,12 @@ export const strandedLine = ({ detail, isDoubtful, misled }: Served, dns: DnsCli
 /** The sentence on names that were just changed, with a space before it. Empty if there are none. */
 export const followingSentence = (dns: DnsClients | undefined): string => {
   const found = inState(dns, 'following');
-  return found.length === 0 ? '' : ` Clients of ${found.join(' and of ')} follow in about a minute.`;
+  return found.length === 0 ? '' : ` ${followLine(found)}`;
 };
+
+/** When the clients of names that were just changed follow. An existing record keeps its TTL, which no page knows. */
+export const followLine = (names: readonly string[]): string =>
+  `Clients of ${names.join(' and of ')} follow after about a minute plus the DNS TTL.`;
 
 /** What to do for the clients of DNS that do not reach the primary. Undefined if there are none. */
 export const dnsTodo = (dns: DnsClients | undefined): string | undefined => {

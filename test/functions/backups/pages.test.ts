@@ -146,7 +146,7 @@ test.each<[string, Page]>([
   ['OK|||no backup can be restored', cacheFollowsPage({ ...left(90, 100), cache: both })],
   ['OK||Do not delete catalog-use1 yet|holds 1 key now', cacheFollowsPage(left(100, 1))],
   [
-    'OK.*DNS record follows|a.name follow in|point them to a.name again|now points to new.host',
+    'OK.*DNS record follows|a.name follow after|point them to a.name again|now points to new.host',
     recordFollowsPage({ ...seen, record: 'a.name', endpoint: 'new.host' }),
   ],
   ['Unconfirmed|is wrong. Those|Move all|catalog-use1', cacheUnconfirmedPage(doubted)],

@@ -83,7 +83,7 @@ test.each<[string, DnsClients | undefined, line: string, todo: string | undefine
   [
     'the record was just changed',
     after(west, { outcome: 'changed' }, { datastore: sessions }),
-    `Clients are served: why. Clients of ${record} follow in about a minute.`,
+    `Clients are served: why. Clients of ${record} follow after about a minute plus the DNS TTL.`,
     undefined,
   ],
   [
