@@ -11,6 +11,8 @@ interface Window {
   readonly verdict: 'down' | 'up';
 }
 
+export const noClientAlarm = 'no client alarm is configured';
+
 /**
  * Whether clients fail, according to the configured client alarms. One alarm that is `down` is enough. An alarm in
  * another Region comes first, because it is a confirmation from outside.
@@ -29,7 +31,7 @@ export const assessClientAlarms = ({ clientAlarms, here, readAt }: Observation):
     ...seen.filter(({ verdict }) => verdict === 'up'),
     ...seen,
   ];
-  if (!chosen) return { by: 'clientView', verdict: 'unknown', outside: false, detail: 'no client alarm is configured' };
+  if (!chosen) return { by: 'clientView', verdict: 'unknown', outside: false, detail: noClientAlarm };
   const { verdict, outside, name, region, detail } = chosen;
   return { by: 'clientView', verdict, outside, detail: `${name} in ${region} ${detail}` };
 };

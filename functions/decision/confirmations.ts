@@ -5,6 +5,7 @@ import type { TestWrite } from '../contract/touch.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { describeLoginRefusal, describeRefusal } from '../shared/redis-errors.ts';
 import type { Observation } from '../state/observation.ts';
+import { noClientAlarm } from './client-alarms.ts';
 import { isWithinDay } from './probe-history.ts';
 
 /** The verdict of one source. Undefined if that source was not asked. */
@@ -67,14 +68,31 @@ export const assessPrimaryApi = (observation: Observation, primary: Region | und
   if (fromHere.outcome === 'unknown') return primaryApi('unknown', fromHere.detail);
   if (fromWitness?.api === 'dark')
     return primaryApi('down', `no answer in ${here} or in ${witnessRegion ?? 'another Region'} (witness)`);
-  const second =
-    hasWitness === false ? 'no witness is configured' : `the witness says ${fromWitness?.detail ?? 'nothing'}`;
+  const second = hasWitness === false ? noWitness : `the witness says ${fromWitness?.detail ?? 'nothing'}`;
   return { ...primaryApi('unknown', `no answer in ${here}, and ${second}`), code: 'DarkHere' };
 };
 
 /** Whether the configuration allows too few confirmations for an automatic takeover from this primary. */
 export const isUnconfirmable = ({ datastore, here, hasWitness }: Observation, primary: Region | undefined): boolean =>
   primary !== undefined && hasWitness !== undefined && !canConfirm(datastore, { target: here, primary, hasWitness });
+
+/**
+ * Whether every configured source confirms the outage, and they are still too few. Then a missing confirmation is no
+ * doubt about the outage. This chooses words, and must decide nothing: it reads sentences, because evidence is stored
+ * and has no code for a source that is not configured.
+ */
+export const lacksOnlyUnconfigured = (evidence: Pick<Evidence, 'confirmations' | 'isUnconfirmable'>): boolean => {
+  const configured = evidence.confirmations.filter((each) => !isUnconfigured(each));
+  return (
+    evidence.isUnconfirmable === true && configured.length > 0 && configured.every(({ verdict }) => verdict === 'down')
+  );
+};
+
+/** A source that speaks against the outage counts, even if it could never confirm one. */
+const isUnconfigured = ({ verdict, isDelegated, detail }: Confirmation): boolean =>
+  verdict === 'unknown' && (isDelegated === true || detail === noClientAlarm || detail.endsWith(noWitness));
+
+const noWitness = 'no witness is configured';
 
 const ownReach = (verdict: Verdict, detail: string, code?: Confirmation['code']): Confirmation => ({
   by: 'ownReach',

@@ -4,6 +4,7 @@ import { type Guard, guards, switchoverGuards } from '../contract/request.ts';
 import { durationOf, inSeconds, minuteMs, timeOf } from '../shared/time.ts';
 import { preferredTurnMs } from '../state/claim.ts';
 import { journalBehindBy } from '../state/journal-behind.ts';
+import { lacksOnlyUnconfigured } from './confirmations.ts';
 import { reportedLoss } from './data-loss.ts';
 
 /** Returns why a guard objects to the promotion, or undefined if it does not. */
@@ -45,7 +46,7 @@ const coolingDown: GuardCheck = (evidence, policy, now) => {
   if (since >= policy.cooldown * 1000 || (acknowledgement && 'by' in acknowledgement)) return undefined;
   const ignored = acknowledgement ? `; the acknowledgement ${acknowledgement.problem}` : '';
   const rest = durationOf(policy.cooldown * 1000 - since);
-  const next = evidence.automation === 'approve' ? 'asks people' : 'promotes by itself';
+  const next = evidence.automation === 'approve' ? 'asks for approval' : 'promotes by itself';
   return `the last promotion was ${durationOf(since)} ago, and no run ${next} for another ${rest}${ignored}`;
 };
 
@@ -61,13 +62,18 @@ const sources: Readonly<Record<Confirmation['by'], string>> = {
   clientView: 'a client alarm',
 };
 
-const tooFewConfirmations: GuardCheck = ({ confirmations }) => {
-  const down = confirmations.filter(({ verdict }) => verdict === 'down');
+/** The sources that confirm the outage, in words. */
+export const confirmedBy = ({ confirmations }: Pick<Evidence, 'confirmations'>): readonly string[] =>
+  confirmations.filter(({ verdict }) => verdict === 'down').map(({ by }) => sources[by]);
+
+const tooFewConfirmations: GuardCheck = (evidence) => {
+  const down = evidence.confirmations.filter(({ verdict }) => verdict === 'down');
   if (down.length >= 2 && down.some(({ outside }) => outside)) return undefined;
-  const found = down.length > 0 ? ` (${down.map(({ by }) => sources[by]).join(', ')})` : '';
+  const found = down.length > 0 ? ` (${confirmedBy(evidence).join(', ')})` : '';
+  const cause = lacksOnlyUnconfigured(evidence) ? ', and no other is configured' : '';
   return down.length < 2
-    ? `the outage has ${down.length} of 2 confirmations${found}`
-    : `no confirmation comes from outside this Region${found}`;
+    ? `the outage has ${down.length} of 2 confirmations${found}${cause}`
+    : `no confirmation comes from outside this Region${found}${cause}`;
 };
 
 const notPersistent: GuardCheck = ({ badSince }, policy, now) => {

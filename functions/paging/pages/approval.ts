@@ -20,6 +20,7 @@ import {
   riskLines,
 } from './lines.ts';
 import type { Page } from './page.ts';
+import { isStandIn, standInLine } from './stand-in.ts';
 
 interface QuestionPageInput {
   readonly run: Run;
@@ -111,7 +112,11 @@ const ofPromotion = (facts: QuestionPageInput): Pick<Page, 'facts' | 'details'> 
     facts: [
       ...secondPerson(facts),
       ...(asked.length > 0
-        ? asked.map((each) => `Your approval overrides ${guardLine(each)}`)
+        ? asked.map((each) =>
+            isStandIn(each.guard, evidence)
+              ? standInLine(evidence, 'your approval takes its place')
+              : `Your approval overrides ${guardLine(each)}`,
+          )
         : [sentenceOf(decision.reason)]),
       ...riskLines(evidence),
       ...lossLines(evidence),

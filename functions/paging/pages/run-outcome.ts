@@ -1,6 +1,6 @@
 import type { Epoch } from '../../contract/epoch.ts';
 import { parseCause } from '../../contract/error-code.ts';
-import type { Decision, Evidence } from '../../contract/evidence.ts';
+import type { Decision, Evidence, Objection } from '../../contract/evidence.ts';
 import type { Outcome, PromotionCheck, Run } from '../../contract/execution.ts';
 import type { PageCommand } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
@@ -34,6 +34,7 @@ import {
 } from './lines.ts';
 import type { Page, PageKind } from './page.ts';
 import { requestsOf, todoOf } from './run-advice.ts';
+import { isStandIn, standInLine } from './stand-in.ts';
 
 interface OutcomePageInput {
   readonly outcome: Outcome;
@@ -97,13 +98,23 @@ const whatWasDone = (outcome: Outcome, state: RunState): Pick<Page, 'facts' | 'd
     ),
     ...byPeople(outcome),
     sentenceOf(outcome.reason),
-    ...outcome.objections.map((each) => `${outcome.approvedBy === undefined ? '' : overridden}${guardLine(each)}`),
+    ...outcome.objections.map((each) =>
+      outcome.approvedBy === undefined ? guardLine(each) : approvedLine(each, state),
+    ),
   ],
   details: [
     ...(outcome.epoch ? [`Published under epoch ${formatEpoch(outcome.epoch)}.`] : []),
     ...(outcome.outcome === 'separated' ? rebuildLines(outcome) : []),
   ],
 });
+
+/** An approval covers a guard, whatever its reason. So the check right before the call may have found a real doubt. */
+const approvedLine = (objection: Objection, { assessment, promotion }: RunState): string => {
+  if (!assessment || !isStandIn(objection.guard, assessment.evidence)) return `${overridden}${guardLine(objection)}`;
+  const { decision, evidence } = promotion?.lastCheck ?? assessment;
+  const doubt = decision.objections.find(({ guard }) => guard === objection.guard && !isStandIn(guard, evidence));
+  return doubt ? `${overridden}${guardLine(doubt)}` : standInLine(assessment.evidence, 'the approval took its place');
+};
 
 /** A run may publish before ElastiCache shows the new roles. The other Region copies the parameter only then. */
 const rolesLines = (check: PromotionCheck | undefined): string[] => {

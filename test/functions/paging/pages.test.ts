@@ -1,11 +1,12 @@
 import { expect, test } from '@jest/globals';
 import { withCode } from '../../../functions/contract/error-code.ts';
-import type { Evidence, Verdict } from '../../../functions/contract/evidence.ts';
+import type { Confirmation, Evidence, Verdict } from '../../../functions/contract/evidence.ts';
 import type { Outcome } from '../../../functions/contract/execution.ts';
 import { Acknowledgement } from '../../../functions/contract/operator-parameters.ts';
 import { FailoverRequest } from '../../../functions/contract/request.ts';
 import type { RunState } from '../../../functions/contract/run-state.ts';
 import { promotionProposed, requestOf } from '../../../functions/decision/approval.ts';
+import { assessClientAlarms } from '../../../functions/decision/client-alarms.ts';
 import { planChanged } from '../../../functions/decision/recheck.ts';
 import type { Availability } from '../../../functions/health/availability.ts';
 import { situationOf } from '../../../functions/health/situation.ts';
@@ -121,6 +122,47 @@ test.each<[what: string, page: ReturnType<typeof ask>, facts: string[]]>([
   expect(body).toContain("aws stepfunctions send-task-success --region us-west-2 --task-token 'AQC+/=='");
   expect(body).toContain("aws stepfunctions send-task-failure --region us-west-2 --task-token 'AQC+/=='");
   for (const fact of facts) expect(body).toContain(fact);
+});
+
+const seen = {
+  witness: confirmation('primaryApi', 'down'),
+  write: confirmation('ownReach', 'down'),
+  alarm: confirmation('clientView', 'down'),
+  noPath: { ...confirmation('ownReach', 'unknown'), isDelegated: true },
+  noAlarm: assessClientAlarms(Object({ clientAlarms: [] })),
+  noWitness: { ...confirmation('primaryApi', 'unknown'), detail: `no answer in ${west}, and no witness is configured` },
+};
+const unconfirmable = (...confirmations: Confirmation[]) => ({ confirmations, isUnconfirmable: true });
+const byWitness = unconfirmable(seen.noPath, seen.witness, seen.noAlarm);
+const witnessSilent = unconfirmable(seen.noPath, confirmation('primaryApi', 'unknown'), seen.noAlarm);
+const checked = (facts: Partial<Evidence>) => assessmentOf({ automation: 'approve', ...facts }, 'ask');
+const afterApproving = (asked: Partial<Evidence>, beforeCall = asked): string => {
+  const assessment = checked(asked);
+  const state = { assessment, promotion: Object({ lastCheck: checked(beforeCall) }) };
+  return ended({ approvedBy: 'ada', objections: assessment.decision.objections }, [], state).body;
+};
+
+test.each<[isOverride: boolean, what: string, facts: Partial<Evidence>]>([
+  [false, 'the witness is the only source', byWitness],
+  [false, 'a test write is the only source', unconfirmable(seen.write, seen.noWitness, seen.noAlarm)],
+  [false, 'a client alarm is the only source', unconfirmable(seen.noPath, seen.noWitness, seen.alarm)],
+  [true, 'the only source is silent', witnessSilent],
+  [true, 'the only source contradicts', unconfirmable(seen.noPath, confirmation('primaryApi', 'up'), seen.noAlarm)],
+  [true, 'a write in the primary Region passes', unconfirmable({ ...seen.noPath, verdict: 'up' }, seen.witness)],
+  [true, 'a client alarm cannot be read', unconfirmable(seen.witness, confirmation('clientView', 'unknown'))],
+  [true, 'a second source is configured', { ...byWitness, isUnconfirmable: false }],
+  [true, 'no source is configured', unconfirmable(seen.noPath, seen.noWitness, seen.noAlarm)],
+])('an approval with too few confirmations reads as an override (%s) if %s', (isOverride, _, facts) => {
+  const question = ask({ automation: 'approve', ...facts });
+  expect(question.asked.waives).toContain('TooFewConfirmations');
+  for (const body of [question.body, afterApproving(facts)]) {
+    expect(/(overrides|Overridden:) TooFewConfirmations/.test(body)).toBe(isOverride);
+    expect(body.includes('No other confirmation is configured')).toBe(!isOverride);
+  }
+});
+
+test('an approval was an override after all if the only source no longer confirmed right before the call', () => {
+  expect(afterApproving(byWitness, witnessSilent)).toContain('Overridden: TooFewConfirmations: the outage has 0');
 });
 
 /** The two pages on which people decide about a failover: the question, and the hold of a run. */
