@@ -143,9 +143,9 @@ const sameGuards = (a: Pick<Asked, 'waives'>, b: Pick<Asked, 'waives'>): boolean
 
 const whyOutdated = (asked: Asked, doing: Asked): string | undefined => {
   if (asked.action !== doing.action || asked.target !== doing.target || asked.datastore !== doing.datastore)
-    return `people approved to ${asked.action} ${asked.target}, not to ${doing.action} ${doing.target}`;
+    return `the approval is to ${asked.action} ${asked.target}, not to ${doing.action} ${doing.target}`;
   if (asked.epoch !== doing.epoch)
-    return `people approved epoch ${asked.epoch}, and the next one is ${doing.epoch} now`;
+    return `the approval is for epoch ${asked.epoch}, and the next one is ${doing.epoch} now`;
   if (asked.lossBoundMs === 'unknown') return undefined;
   if (doing.lossBoundMs !== 'unknown' && doing.lossBoundMs <= asked.lossBoundMs) return undefined;
   const now = doing.lossBoundMs === 'unknown' ? 'unknown' : inSeconds(doing.lossBoundMs);

@@ -65,7 +65,7 @@ const decideSwitchover = (evidence: Evidence, policy: Policy, now: number): Deci
   const [open, waived] = evidence.move?.dns?.isAllowed ? [all, stranding] : [[...all, ...stranding], []];
   const [first] = open;
   if (first) return { action: 'hold', ...because(first), objections: open, waived };
-  const reason = `clients are served, data arrives, and all ${waived.length > 0 ? 'other ' : ''}checks passed`;
+  const reason = `clients can write, data arrives, and all ${waived.length > 0 ? 'other ' : ''}checks passed`;
   return { action: 'promote', reason, objections: [], waived };
 };
 

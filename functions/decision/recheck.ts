@@ -17,7 +17,7 @@ type Otherwise = Exclude<Decision['action'], 'promote'>;
 const findings: Readonly<Record<Otherwise, string>> = {
   hold: 'ruled the promotion out',
   wait: 'found it too early to promote',
-  ask: 'found that people must approve the promotion',
+  ask: 'found that the promotion needs an approval',
   adopt: 'found the promotion done',
 };
 

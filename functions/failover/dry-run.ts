@@ -64,7 +64,7 @@ const lastResort = ({ here, groups, datastore }: Observation): PlannedCall[] => 
   return [
     {
       call: `elasticache:DisassociateGlobalReplicationGroup ${globalReplicationGroupId} in ${here}`,
-      before: `only if the promotion leads to no writes within ${policy.promotion} s, and people then approve exactly this`,
+      before: `only if the promotion leads to no writes within ${policy.promotion} s, and an approver then allows exactly this`,
       after: `${replicationGroups[here]} on its own, published as separated; it cannot be undone`,
     },
   ];

@@ -85,7 +85,7 @@ const withProgress = ({ call: _, ...held }: HeldOutage, { intent, approval, outa
   const askedAt = held.askedAt ?? (approval && approval.askedAt > raisedAt ? approval.askedAt : undefined);
   const seen = { ...held, ...(detectedAt && { detectedAt }), ...(askedAt && { askedAt }) };
   if (askedAt !== undefined && approval?.declinedAt !== undefined && !isCalledAfter(intent, raisedAt))
-    return givingUp(seen, { end: 'Declined', detail: 'people declined the failover' });
+    return givingUp(seen, { end: 'Declined', detail: 'the failover was declined' });
   if (!intent || !isCalledAfter(intent, raisedAt)) return seen;
   if (intent.refusedAt !== undefined)
     return givingUp(seen, { end: 'Refused', detail: 'ElastiCache refused or throttled the promotion' });
@@ -106,7 +106,7 @@ const whyGiveUp = (held: HeldOutage, { automation, limitSeconds, now }: Reading)
   if (now >= secondaryLeaseEnd(fence))
     return { end: 'PauseBroken', detail: `${fence.region} did not renew the pause of writes: its outage may be real` };
   if (automation !== undefined && isSwitchedOff(automation))
-    return { end: 'SwitchedOff', detail: `people set the switch to ${automation}` };
+    return { end: 'SwitchedOff', detail: `somebody set the switch to ${automation}` };
   if (now - Date.parse(fence.raisedAt) < limitSeconds * 1000) return undefined;
   const what = askedAt === undefined ? 'no run called a promotion' : 'no approval led to a promotion';
   return { end: 'LimitPassed', detail: `${what} within ${limitSeconds} s` };

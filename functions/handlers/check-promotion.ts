@@ -155,7 +155,7 @@ const holdAgain = async ({ journal, clock }: Used, { run }: RunState): Promise<v
   const owner = run.execution.id;
   if (await journal.setYielding(run.datastore, owner, false)) return;
   if (!(await journal.claim(run.datastore, { claim: newClaim(owner, clock.now()), from: undefined })))
-    throw new ClaimLost(`another run took ${run.datastore} over while people were asked`);
+    throw new ClaimLost(`another run took ${run.datastore} over while this one waited for an approval`);
 };
 
 /** This run's own noted call. Without such a note this run promoted nothing, however `PromoteRegion` ended. */

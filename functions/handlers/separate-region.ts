@@ -70,7 +70,7 @@ export const separateRegion =
     if (!(await ports.journal.setYielding(run.datastore, run.execution.id, false)))
       throw new ClaimLost(`another run took ${run.datastore} over`);
     if (!(await ports.journal.noteSeparation(run.datastore, intent.epoch, { calledAt, approval: request })))
-      throw new ClaimLost(`the separation of ${region} may only be called by the run that holds the claim`);
+      throw new ClaimLost(`the separation of ${region} may only be called by the run that holds the lock`);
     try {
       // Noting the call may have taken so long that the evidence is too old.
       nowIfFresh(evidence, ports.clock.now());

@@ -111,5 +111,5 @@ export const notifyAll = async (
 /** Throws if people could not be paged. For a step that is repeated until they are. */
 export const throwIfNobodyNotified = (failed: Notified['failed']): void => {
   const people = failed.find(({ way }) => way === 'people');
-  if (people) throw new Error(`people could not be paged: ${people.reason}`);
+  if (people) throw new Error(`the page could not be sent: ${people.reason}`);
 };

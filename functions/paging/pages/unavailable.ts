@@ -138,7 +138,7 @@ const whatToDecide = ({ region, evidence, availability, isAlone, unread }: Unser
     return `Repair the cluster in ${region}: there is no other Region that could take over. New nodes start empty.`;
   if (change)
     return `Wait: the Global Datastore is changing.${isAlone ? '' : ' If clients cannot wait, start a failover in another Region.'}`;
-  if (disagree.length > 0) return 'Find out first which Region is the primary. Another Region may serve clients.';
+  if (disagree.length > 0) return 'Find out first which Region is the primary. Another Region may take writes.';
   if (availability.state === 'unknown') return askClients(region);
   return isAlone
     ? `Check first for a page from another Region: ${region} may be cut off, and another may take over. If not, repair the cluster in ${region}.`

@@ -32,7 +32,7 @@ export const checkChange: ReadinessCheck = async (_, input) => {
   const changingSince = input.memory?.changingSince ?? readAt;
   if (status === 'available' || readAt - changingSince < longChangeMs) return [];
   if (automation !== 'auto' || !isStandby(input)) return [];
-  const detail = `the datastore is ${status} ${since(changingSince)}: until that ends, ${here} asks people before it takes over`;
+  const detail = `the datastore is ${status} ${since(changingSince)}: until that ends, ${here} asks for approval before it takes over`;
   return finding('ChangeInProgress', detail);
 };
 

@@ -22,7 +22,7 @@ import { at, call, changes, execution, heldAt, ms, promoted, published } from '.
 const replica = { shard: '0', role: 'slave', marked: true, position: 100 } as const;
 const says = (...shards: Partial<FencedShard>[]) =>
   answered({ shards: shards.map((each) => ({ ...replica, ...each })) });
-const declined = { end: 'Declined', detail: 'people declined the failover' } as const;
+const declined = { end: 'Declined', detail: 'the failover was declined' } as const;
 
 test.each([
   [says({}), undefined],
@@ -80,7 +80,7 @@ test.each<[string, HeldOutage, string | undefined]>([
     read(heldAt(142), 142, { intent: { ...intent, refusedAt: at(141) } }),
     'ElastiCache refused or throttled the promotion',
   ],
-  ['the switch is off', read(heldAt(9), 9, {}, 'off'), 'people set the switch to off'],
+  ['the switch is off', read(heldAt(9), 9, {}, 'off'), 'somebody set the switch to off'],
   ['the fence broke', read(heldAt(9, { fence: { broken: 'a write passed' } }), 9), 'a write passed'],
   [
     'the primary is a replica',
