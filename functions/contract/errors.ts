@@ -22,7 +22,7 @@ export class UnknownDatastore extends FailoverError {
 /** Another run took over the datastore, or this run never held it. This run made no further change. */
 export class ClaimLost extends FailoverError {
   override readonly name = 'ClaimLost';
-  readonly remedy = 'Follow the execution that holds the claim now.';
+  readonly remedy = 'Follow the execution that holds the lock now.';
 }
 
 /** `Reconcile` is working on the datastore, which takes some seconds. Nothing was changed; the workflow tries again. */

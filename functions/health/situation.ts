@@ -36,20 +36,20 @@ interface Row {
 export const situations = {
   separated: {
     why: ({ evidence }: SituationInput): string | undefined => whySeparated(evidence),
-    endsBy: 'people who rebuild the Global Datastore',
+    endsBy: 'a rebuild of the Global Datastore',
   },
   moving: {
     why: ({ evidence }: SituationInput): string | undefined => whyMoving(evidence),
-    endsBy: 'the end of the change, or people who fail over anyway',
+    endsBy: 'the end of the change, or a manual failover',
   },
   contested: {
     why: ({ evidence }: SituationInput): string | undefined => whyContested(evidence),
-    endsBy: 'Regions that agree again, or people who name the primary in an override',
+    endsBy: 'Regions that agree again, or an override that names the primary',
   },
   unpublished: {
     why: ({ evidence, published }: SituationInput): string | undefined =>
       leadsElsewhere(evidence.roles.primary, published),
-    endsBy: 'Reconcile, or a run that people start in the primary Region',
+    endsBy: 'Reconcile, or a run that you start in the primary Region',
   },
   served: {
     why: ({ availability }: SituationInput): string | undefined =>
