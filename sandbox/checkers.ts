@@ -50,7 +50,7 @@ export type {
   Violation,
 } from './checkers/checker.ts';
 
-/** Every checker, in the order of docs/safety.md. */
+/** One checker for each promise of docs/safety.md. */
 export const checkers: readonly Checker[] = [
   n01,
   n02,

@@ -8,7 +8,7 @@ import { manyDatastores } from '../support/many-datastores.ts';
 import { synthesise, templatesOf } from './synthesised.ts';
 import { policiesIn, stackOf } from './templates.ts';
 
-/** The number of datastores that docs/deploy.md promises. */
+/** The number of datastores that docs/configuration.md promises. */
 const promised = 39;
 
 test('the promised number of datastores fits with every part, within the limits of CloudFormation, IAM and Lambda', () => {

@@ -49,7 +49,7 @@ const homesOf = (shape: Shape): Readonly<Record<string, Member>> => {
   };
 };
 
-/** docs/deploy.md promises 39 datastores. Scenarios take a third, because all would take three times as long. */
+/** The manual promises 39 datastores. Scenarios take a third, because all would take three times as long. */
 const countOf: Readonly<Partial<Record<Shape, number>>> = { many: 13, most: 39 };
 
 /**
