@@ -1,4 +1,5 @@
-/** A polyfill for the command line, because Node 20 has no `Map.groupBy`. */
+// What the commands and the sandbox use of ES2024, and Node 20 lacks. tsconfig.json allows nothing newer.
+
 Map.groupBy ??= <K, T>(items: Iterable<T>, keyOf: (item: T, index: number) => K): Map<K, T[]> => {
   const groups = new Map<K, T[]>();
   let index = 0;
@@ -7,4 +8,12 @@ Map.groupBy ??= <K, T>(items: Iterable<T>, keyOf: (item: T, index: number) => K)
     groups.set(key, [...(groups.get(key) ?? []), item]);
   }
   return groups;
+};
+
+Object.groupBy ??= (items, keyOf) => Object.assign(Object.create(null), Object.fromEntries(Map.groupBy(items, keyOf)));
+
+Promise.withResolvers ??= <T>(): PromiseWithResolvers<T> => {
+  const settlers: Partial<PromiseWithResolvers<T>> = {};
+  const promise = new Promise<T>((resolve, reject) => Object.assign(settlers, { resolve, reject }));
+  return { ...settlers, promise } as PromiseWithResolvers<T>;
 };

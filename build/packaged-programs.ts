@@ -1,13 +1,9 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import path from 'node:path';
-import { UsageError } from '../cli/usage-error.ts';
 
 /** Replaces `cli/checkout.ts` in the npm package, where `sandbox/drill.ts` is the bundle `dist/sandbox/drill.mjs`. */
 export const runInCheckout = async (program: string, args: readonly string[]): Promise<number> => {
-  const [major = 0] = process.versions.node.split('.').map(Number);
-  if (major < 22) throw new UsageError(`this needs Node 22 or later, and runs on ${process.versions.node}`);
-
   const file = path.join(import.meta.dirname, '..', program.replace(/\.ts$/, '.mjs'));
   const child = spawn(process.execPath, [file, ...args], { stdio: 'inherit' });
   // Ctrl-C reaches both processes. gdf ignores it, and exits after the program has ended.

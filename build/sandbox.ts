@@ -29,7 +29,7 @@ const bundledThreads: Plugin = {
 };
 
 /**
- * Bundles the drill and the sandbox into the folders of their sources. They need Node 22 and a Redis or Valkey server.
+ * Bundles the drill and the sandbox into the folders of their sources. They need a Redis or Valkey server.
  */
 export const bundleSandbox = (outdir: string): Promise<Metafile> =>
   written({
@@ -39,10 +39,11 @@ export const bundleSandbox = (outdir: string): Promise<Metafile> =>
     outExtension: { '.js': '.mjs' },
     chunkNames: 'sandbox/[name]-[hash]',
     splitting: true,
-    target: 'node22',
     format: 'esm',
     minify: true,
     mainFields: ['module', 'main'],
     banner: { js: requireForDependencies },
+    // The functions are written for Lambda's Node. Their threads get the polyfills with `preload`.
+    inject: [path.join(import.meta.dirname, 'node-20.ts')],
     plugins: [instead('assembly', 'packaged-assembly'), instead('load-cdk', 'packaged-cdk'), bundledThreads],
   });

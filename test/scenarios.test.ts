@@ -83,7 +83,7 @@ test('each scenario that test/scenarios/README.md names exists, and is played he
   const named = documentedScenarios();
   expect(named.length).toBeGreaterThan(20);
   const isKnown = (name: string): boolean =>
-    name.endsWith('…') ? scenarios.keys().some((one) => one.startsWith(name.slice(0, -1))) : names.includes(name);
+    name.endsWith('…') ? [...scenarios.keys()].some((one) => one.startsWith(name.slice(0, -1))) : names.includes(name);
   expect(named.filter((name) => !isKnown(name))).toEqual([]);
 });
 

@@ -67,6 +67,6 @@ export const createRegistry = () => {
     isCurrent: (spec: FunctionSpec) => functions.get(keyOf(spec.region, spec.name)) === spec,
     inRegion: (region: string) =>
       [...functions.values()].filter((spec) => spec.region === region).sort((a, b) => (a.name < b.name ? -1 : 1)),
-    hasRole: (roleArn: string) => functions.values().some((spec) => spec.roleArn === roleArn),
+    hasRole: (roleArn: string) => [...functions.values()].some((spec) => spec.roleArn === roleArn),
   };
 };

@@ -77,7 +77,7 @@ export class Attempts {
 
   /** How often this visit has retried so far: `$$.State.RetryCount`. */
   get count(): number {
-    return this.#used.values().reduce((sum, used) => sum + used, 0);
+    return [...this.#used.values()].reduce((sum, used) => sum + used, 0);
   }
 }
 

@@ -38,27 +38,33 @@ export const candidatesOf = (scenarios: readonly Measured[]): readonly Candidate
  */
 export const coverOf = (candidates: readonly Candidate[], required: readonly string[]): readonly string[] => {
   const chosen = candidates.filter(({ name }) => required.includes(name));
-  let missing = reachedBy(candidates).difference(reachedBy(chosen));
+  let missing = without(reachedBy(candidates), reachedBy(chosen));
   while (missing.size > 0) {
     const [best] = candidates
-      .map((candidate) => ({ candidate, gain: missing.intersection(candidate.reached).size / candidate.cost }))
+      .map((candidate) => ({
+        candidate,
+        gain: (missing.size - without(missing, candidate.reached).size) / candidate.cost,
+      }))
       .sort((a, b) => b.gain - a.gain);
     if (!best) break;
     chosen.push(best.candidate);
-    missing = missing.difference(best.candidate.reached);
+    missing = without(missing, best.candidate.reached);
   }
   // Later choices can make an early one unnecessary.
   const kept = new Set(chosen);
   for (const candidate of chosen.toSorted((a, b) => b.cost - a.cost)) {
     const others = [...kept].filter((other) => other !== candidate);
-    const isCovered = candidate.reached.values().every((part) => others.some(({ reached }) => reached.has(part)));
+    const isCovered = [...candidate.reached].every((part) => others.some(({ reached }) => reached.has(part)));
     if (isCovered && !required.includes(candidate.name)) kept.delete(candidate);
   }
   return [...kept].map(({ name }) => name);
 };
 
 const reachedBy = (candidates: readonly Candidate[]): ReadonlySet<string> =>
-  new Set(candidates.values().flatMap(({ reached }) => reached));
+  new Set(candidates.flatMap(({ reached }) => [...reached]));
+
+const without = (all: ReadonlySet<string>, some: ReadonlySet<string>): ReadonlySet<string> =>
+  new Set([...all].filter((part) => !some.has(part)));
 
 const executed = (offsets: readonly number[], blocks: readonly Block[]): readonly number[] => {
   const innerFirst = blocks.toSorted(([a, b], [c, d]) => b - a - (d - c));

@@ -96,7 +96,7 @@ export const createSqs = ({ clock, network, random, authorize, lambda }: Depende
   };
 
   const sendBatch = ({ QueueUrl, Entries = [] }: SendMessageBatchRequest): SendMessageBatchResult => {
-    const queue = queues.values().find(({ url }) => url === QueueUrl);
+    const queue = [...queues.values()].find(({ url }) => url === QueueUrl);
     if (!queue) throw new AwsError('QueueDoesNotExist', 'The specified queue does not exist.');
     if (Entries.length === 0) throw new AwsError('EmptyBatchRequest', 'The batch request contains no entries.');
     const Successful = Entries.map(({ Id, MessageBody: body = '', DelaySeconds = 0 }) => {

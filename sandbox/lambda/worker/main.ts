@@ -1,5 +1,5 @@
 /** A function's execution environment: loads its bundle once, then runs one invocation at a time. */
-import { flushCompileCache } from 'node:module';
+import module from 'node:module';
 import { getHeapStatistics } from 'node:v8';
 import { parentPort, workerData } from 'node:worker_threads';
 import { contextOf, failurePayload, type Handler, loadHandler, replaceConsole, runtimeError } from './handler.ts';
@@ -48,8 +48,8 @@ const run = async (handle: Handler, message: InvokeMessage): Promise<void> => {
 try {
   const handle = await loadHandler(codeDirectory, handler);
   parentPort?.on('message', (message: InvokeMessage) => void run(handle, message));
-  // Node would write the cache only when this thread ends, too late for the threads that start next.
-  flushCompileCache();
+  // Node would write the cache only when this thread ends, too late for the threads that start next. Node 20 has none.
+  module.flushCompileCache?.();
   post({ kind: 'ready' });
 } catch (error) {
   fail('Uncaught Exception', { error, fatal: true });
