@@ -5,6 +5,7 @@ import path from 'node:path';
 import { App } from 'aws-cdk-lib';
 import config from '../failover.config.ts';
 import type * as library from '../infra/index.ts';
+import { quietly } from '../infra/synthesise.ts';
 
 /** A cloud assembly without the functions' code, which is in the package's archive already. */
 export interface DemoAssembly {
@@ -21,7 +22,7 @@ export const demoAssembly = (built: string, functions: Readonly<Record<string, s
   const outdir = mkdtempSync(path.join(tmpdir(), 'failover-demo-'));
   try {
     const app = new App({ outdir, analyticsReporting: false, builtinCloudFormationValidation: false });
-    addFailoverStacks(app, config);
+    quietly(() => addFailoverStacks(app, config));
     app.synth();
     return read(outdir, functions);
   } finally {

@@ -16,17 +16,23 @@ export const temporaryAssembly = (): string => {
 export const synthesise = async (config: Config): Promise<string> => {
   const { App, addFailoverStacks } = await loadCdk();
   const outdir = temporaryAssembly();
-  // The CDK prints a line for each function, and has no setting against that.
-  const { write } = process.stderr;
-  process.stderr.write = () => true;
   try {
     const app = new App({ outdir, analyticsReporting: false, builtinCloudFormationValidation: false });
-    addFailoverStacks(app, config);
-    refuseLargeTemplates(app.synth());
+    quietly(() => addFailoverStacks(app, config));
+    refuseLargeTemplates(quietly(() => app.synth()));
     return outdir;
   } catch (cause) {
     const [why] = String(onTooLarge(cause) ?? Object(cause).message).split('\n');
     throw new NotSynthesised(`the configuration does not synthesise: ${why}`, { cause });
+  }
+};
+
+/** The CDK prints a line for each function, and has no setting against that. */
+export const quietly = <T>(work: () => T): T => {
+  const { write } = process.stderr;
+  process.stderr.write = () => true;
+  try {
+    return work();
   } finally {
     process.stderr.write = write;
   }
