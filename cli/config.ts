@@ -12,20 +12,22 @@ import { UsageError } from './usage-error.ts';
 
 const usualNames = ['ts', 'mts', 'js', 'mjs', 'json'].map((extension) => `failover.config.${extension}`);
 
+/** The name of the configuration in the current folder, if there is one. */
+export const configInFolder = (): string | undefined => usualNames.find((name) => existsSync(name));
+
 /**
  * Reads the named configuration, or the one in the current folder, and warns of keys that it repeats. Throws `UsageError`
  * if there is no valid one.
  */
 export const readConfig = async (named: string | undefined): Promise<Config> => {
-  const file = (named === undefined ? usualNames : [named])
-    .map((name) => resolve(name))
-    .find((path) => existsSync(path));
-  if (file === undefined)
+  const found = named ?? configInFolder();
+  if (found === undefined || !existsSync(found))
     throw new UsageError(
       named === undefined
         ? `there is no ${usualNames[0]} in ${process.cwd()}: change to its folder, name it with --config, or write one with ${gdf} init`
         : `--config: there is no file ${resolve(named)}`,
     );
+  const file = resolve(found);
   try {
     // `defineConfig` checks whatever people wrote.
     return defineConfig((await writtenIn(file)) as ConfigInput);
@@ -35,8 +37,8 @@ export const readConfig = async (named: string | undefined): Promise<Config> => 
   }
 };
 
-/** The configuration that the sandbox deploys. */
-export const sandboxConfig = async (): Promise<Config> => (await import('../failover.config.ts')).default;
+/** The configuration of this repository, which is also bundled into the package. */
+export const demoConfig = async (): Promise<Config> => (await import('../failover.config.ts')).default;
 
 const writtenIn = async (file: string): Promise<unknown> => {
   const isJson = /^\.jsonc?$/i.test(extname(file));

@@ -25,10 +25,9 @@ export interface Deployed {
 
 /** Reads what is deployed. Never rejects, and takes at most `--timeout`. */
 export const readDeployed = (session: Session, region: Region, name: string): Promise<CallResult<Deployed>> =>
-  askInTime(session, region, async () => {
-    const deployed = deployedBy(await reconcileVariables(session, region), { config: session.config, name });
-    return session.isDemo ? { ...deployed, isOther: false } : deployed;
-  });
+  askInTime(session, region, async () =>
+    deployedBy(await reconcileVariables(session, region), { config: session.config, name }),
+  );
 
 /** A stack of version 0.1 has only the hash. If that is the file's, the file says what is deployed. Pure. */
 export const deployedBy = (

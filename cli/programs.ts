@@ -3,10 +3,16 @@ import { readFileSync } from 'node:fs';
 /** The npm package has bundles only. A checkout runs the TypeScript sources. */
 export const isCheckout = import.meta.url.endsWith('.ts');
 
+/** npx puts gdf on the PATH only while it runs, so the next command needs npx too. */
+const installed = process.env.npm_command === 'exec' ? 'npx gdf' : 'gdf';
+
 /** What people type to start each program. Every hint that names a command begins with one of these. */
 export const { gdf, drillProgram, sandboxProgram } = isCheckout
   ? { gdf: 'script/gdf', drillProgram: 'script/drill', sandboxProgram: 'npm run sandbox --' }
-  : { gdf: 'gdf', drillProgram: 'gdf drill', sandboxProgram: 'gdf sandbox' };
+  : { gdf: installed, drillProgram: `${installed} drill`, sandboxProgram: `${installed} sandbox` };
+
+/** The port of the sandbox, unless `--port` or `GDF_PORT` names another. */
+export const sandboxPort = 4566;
 
 /** The version of the package. There, gdf is in `dist/cli/`. */
 export const version = (): string =>

@@ -1,10 +1,12 @@
 import { setTimeout } from 'node:timers/promises';
 import type { Config } from '../functions/contract/config.ts';
+import { configurationHash } from '../functions/contract/deployed-settings.ts';
 import type { Region } from '../functions/contract/region.ts';
 import type { Runtime } from '../functions/middleware/runtime.ts';
 import { readAccount, refuseOtherAccount } from './aws/account.ts';
 import { type Access, type Aws, reachAws } from './aws/reach-aws.ts';
-import { readConfig, sandboxConfig } from './config.ts';
+import { playedAt, sandboxAddress } from './aws/sandbox.ts';
+import { demoConfig, readConfig } from './config.ts';
 import type { Place } from './failure.ts';
 import { shellWord } from './text.ts';
 
@@ -33,8 +35,6 @@ export interface Session extends Aws {
   /** The same for commands of the AWS CLI, where they follow `aws`. */
   readonly awsFlags: string;
   readonly output: Connection['output'];
-  /** People named no file for the sandbox. It may play the demo with changes, such as TLS. */
-  readonly isDemo?: boolean;
 }
 
 /**
@@ -44,8 +44,7 @@ export interface Session extends Aws {
 export const openSession = async (connection: Connection): Promise<Session> => {
   if (connection.session) return { ...connection.session, output: connection.output };
   const { config: named, profile, sandbox } = connection;
-  const isDemo = sandbox === true && named === undefined;
-  const config = await (isDemo ? sandboxConfig() : readConfig(named));
+  const config = await (sandbox ? configOfSandbox(connection) : readConfig(named));
   const place = (region: Region): Place => ({
     region,
     account: config.account,
@@ -60,7 +59,6 @@ export const openSession = async (connection: Connection): Promise<Session> => {
     ...aws,
     config,
     place,
-    isDemo,
     flags: flagsOf(connection),
     // `reachAws` has set the endpoint of the sandbox.
     awsFlags: sandbox ? ` --endpoint-url ${process.env.AWS_ENDPOINT_URL}` : flagsOf({ profile }),
@@ -72,6 +70,14 @@ export const openSession = async (connection: Connection): Promise<Session> => {
       ...aws.link,
     }),
   };
+};
+
+/** What the sandbox plays, unless `--config` names a file that the sandbox was not started with. */
+const configOfSandbox = async ({ config: file, port }: Connection): Promise<Config> => {
+  const named = file === undefined ? undefined : await readConfig(file);
+  const played = await playedAt(sandboxAddress(port));
+  if (named && configurationHash(named) !== played?.written) return named;
+  return played?.config ?? demoConfig();
 };
 
 export const flagsOf = ({ config, profile, sandbox, port, timeout }: Omit<Connection, 'output'>): string =>

@@ -1,9 +1,10 @@
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { drillProgram } from '../cli/programs.ts';
+import { terminal } from '../cli/terminal.ts';
 import { realClock } from './clock.ts';
 import { addressCard, cardLines } from './commands/address-card.ts';
-import { runProgram } from './commands/command-line.ts';
+import { hideWarningsOfNode, runProgram } from './commands/command-line.ts';
 import { onSignals } from './commands/on-signals.ts';
 import { announce } from './commands/running.ts';
 import { type Flags, help, readFlags } from './drill/flags.ts';
@@ -22,13 +23,15 @@ const play = async (setting: Setting & { readonly flags: Flags }) => {
   return { ...drilled, summary: summaryOf(drilled.report) };
 };
 
+hideWarningsOfNode();
+
 await runProgram(drillProgram, async () => {
   const flags = readFlags(process.argv.slice(2));
   if (flags.help) {
-    console.log(help);
+    terminal.print(...help);
     return 0;
   }
-  const config = await (await import('./commands/played-config.ts')).playedConfig(flags);
+  const played = await (await import('./commands/played-config.ts')).played(flags);
   const screen = flags.json ? silentScreen : screenFor(process.stdout);
   /** What a signal must end, newest first. */
   const ending: (() => Promise<void>)[] = [];
@@ -42,17 +45,17 @@ await runProgram(drillProgram, async () => {
     ending.push(started.stop);
   };
 
-  const { report, html, summary } = await play({ config, flags, screen, now: realClock.now, onWorld });
+  const { report, html, summary } = await play({ ...played, flags, screen, now: realClock.now, onWorld });
   const text = JSON.stringify(report, null, 2);
   writeFileSync(REPORT, `${text}\n`);
   if (html !== undefined) writeFileSync(PAGE, html);
   const page = html === undefined ? 'No run was started, so there is no HTML report.' : `The report: ${resolve(PAGE)}`;
-  for (const line of flags.json ? [text] : [...summary, page]) console.log(line);
+  if (flags.json) console.log(text);
+  else terminal.print(...summary, page);
   if (flags.keep && world) {
     ending.push(await announce(world));
-    const print = flags.json ? console.error : console.log;
-    for (const line of ['', 'The sandbox keeps running. Ctrl-C ends it.', ...cardLines(addressCard(world))])
-      print(line);
+    const print = flags.json ? terminal.say : terminal.print;
+    print('', ...cardLines(addressCard(world)), '', 'The sandbox keeps running. Ctrl-C ends it.');
     return await new Promise<never>(() => {});
   }
   off();

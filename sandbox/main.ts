@@ -1,20 +1,35 @@
-import { sandboxProgram } from '../cli/programs.ts';
-import { type Command, helpCommand, runProgram, UsageError } from './commands/command-line.ts';
+import { sandboxPort, sandboxProgram } from '../cli/programs.ts';
+import { terminal } from '../cli/terminal.ts';
+import { columns, indented, type Line } from '../cli/text.ts';
+import { type Command, helpCommand, hideWarningsOfNode, runProgram, UsageError } from './commands/command-line.ts';
 import { onRunningSandbox } from './commands/on-running.ts';
 import { up } from './commands/up.ts';
 
 const commands: Readonly<Record<string, Command>> = { up, ...onRunningSandbox };
 
-const help = [
-  `${sandboxProgram} <command>: Regions of real Redis servers and an AWS, on this machine.`,
+const help: readonly Line[] = [
+  `${sandboxProgram} <command>`,
+  'Runs Regions with real Redis servers and a simulated AWS on this machine.',
   '',
-  ...Object.entries(commands).map(
-    ([name, { arguments: takes, summary }]) => `  ${`${name} ${takes}`.padEnd(66)} ${summary}`,
-  ),
+  ...columns(
+    Object.entries(commands).map(([name, { arguments: takes, summary }]) => [`${name} ${takes}`, summary]),
+  ).map(indented),
   '',
-  'up --config FILE plays your own configuration. up --tls gives every cache TLS and a secret.',
-  'All but up act on the sandbox that is running; --port N chooses where several are.',
-].join('\n');
+  'Options of up:',
+  ...columns([
+    ['--config FILE', 'play this configuration (default: the one in this folder, or else the demo)'],
+    ['--demo', 'play the demo'],
+    ['--tls', 'give every cache TLS and a secret; needs openssl'],
+    ['--port N', `the port of the AWS endpoint (default: GDF_PORT, or ${sandboxPort})`],
+    ['--redis-port N', 'the port of the first cache (default: a free one)'],
+    ['--dns-port N', 'the port of the DNS server (default: a free one)'],
+    ['--json', 'print the addresses as JSON, and no pages'],
+  ]).map(indented),
+  '',
+  'The other commands act on the running sandbox. If several run, add --port N.',
+];
+
+hideWarningsOfNode();
 
 await runProgram('sandbox', async () => {
   const [name = '--help', ...args] = process.argv.slice(2);
@@ -22,6 +37,6 @@ await runProgram('sandbox', async () => {
   if (command && !args.includes('--help')) return await command.run(args);
   if (!command && name !== '--help' && name !== '-h' && name !== 'help')
     throw new UsageError(`no command called '${name}': see ${helpCommand}`);
-  console.log(help);
+  terminal.print(...help);
   return 0;
 });

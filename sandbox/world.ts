@@ -1,3 +1,5 @@
+import { playedPath } from '../cli/aws/sandbox.ts';
+import { configurationHash } from '../functions/contract/deployed-settings.ts';
 import { createFront, type Listening } from './aws/front.ts';
 import type { ClusterRef } from './aws/services/elasticache.ts';
 import { AdjustableClock } from './clock.ts';
@@ -65,7 +67,10 @@ const start = async (options: WorldOptions, cleanup: Cleanup): Promise<World> =>
     faults: new FaultPlan(random, clock.now),
     stateMachineOf: services.states.stateMachineOf,
   });
-  const http = await onPort(options.port ?? 0, '--port', (port) => front.listen({ host: '127.0.0.1', port }));
+  const documents = new Map([[playedPath, { config, written: options.written ?? configurationHash(config) }]]);
+  const http = await onPort(options.port ?? 0, '--port', (port) =>
+    front.listen({ host: '127.0.0.1', port, documents }),
+  );
   listening.endpoint = http.url;
   cleanup.add(() => http.close());
   const dns = await onPort(options.dnsPort ?? 0, '--dns-port', (port) => startDns({ ...connected.dns, port, history }));

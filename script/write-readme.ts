@@ -10,6 +10,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
+import { terminal } from '../cli/terminal.ts';
 import { isByFunction } from '../sandbox/checkers/reading/agreement.ts';
 import { realClock } from '../sandbox/clock.ts';
 import { runProgram, UsageError } from '../sandbox/commands/command-line.ts';
@@ -106,7 +107,7 @@ await runProgram('script/write-readme.ts', async () => {
       now: realClock.now,
       onWorld,
     });
-    console.log(summaryOf(report).join('\n'));
+    terminal.print(...summaryOf(report));
     if (!world || html === undefined || !report.held) {
       console.error('The drill failed, so README.md was not changed.');
       return 1;

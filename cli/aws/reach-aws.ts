@@ -11,12 +11,11 @@ import { attempt, failureKindOf } from '../../functions/shared/call-result.ts';
 import type { Connect } from '../../report/aws/connect.ts';
 import { asked } from '../failure.ts';
 import { known } from '../nearest.ts';
-import { gdf } from '../programs.ts';
 import { terminal } from '../terminal.ts';
 import type { Line } from '../text.ts';
-import { UsageError } from '../usage-error.ts';
 import { describeEndpoints, forceEndpoint } from './endpoints.ts';
 import { readNetwork, transportOver } from './network.ts';
+import { playedAt, sandboxAddress } from './sandbox.ts';
 
 /** The options that decide which AWS endpoint and which credentials are used, and how long an answer may take. */
 export interface Access {
@@ -39,7 +38,6 @@ export interface Aws {
   readonly notices: readonly Line[];
 }
 
-const usualPort = '4566';
 const usualTimeoutSeconds = 2.5;
 
 /** Logs nothing: a failed call is reported where its answer is missing. */
@@ -50,7 +48,7 @@ const log: Runtime['log'] = { info: () => {}, warn: () => {} };
  * be assumed, in that order. Throws `UsageError` if there are no credentials.
  */
 export const reachAws = async (access: Access, regions: readonly Region[]): Promise<Aws> => {
-  const { sandbox, port = usualPort, profile, timeout } = access;
+  const { sandbox, port, profile, timeout } = access;
   if (profile !== undefined && !sandbox) await chooseProfile(profile);
   const notices = sandbox ? [await chooseSandbox(port)] : (await describeEndpoints()).map(warning);
   terminal.say(...notices);
@@ -95,13 +93,10 @@ const chooseProfile = async (profile: string): Promise<void> => {
 /** The sandbox accepts any keys. AWS would reject these. */
 const sandboxKeys = async () => ({ accessKeyId: 'sandbox', secretAccessKey: 'sandbox' });
 
-const chooseSandbox = async (port: string): Promise<Line> => {
-  const address = `http://127.0.0.1:${port}`;
+const chooseSandbox = async (port: string | undefined): Promise<Line> => {
+  const address = sandboxAddress(port);
   forceEndpoint(address);
-  await fetch(address, { signal: AbortSignal.timeout(2000) }).catch((cause: unknown) => {
-    const remedy = `start one with ${gdf} sandbox up, or name its --port`;
-    throw new UsageError(`no sandbox answers at ${address}: ${remedy}`, { cause });
-  });
+  await playedAt(address);
   return { text: `On the sandbox at ${address}, not on AWS.`, style: 'dim' };
 };
 

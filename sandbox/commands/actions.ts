@@ -1,5 +1,6 @@
 import { names } from '../../functions/contract/names.ts';
 import type { World } from '../world.ts';
+import { addressCard, cardLines } from './address-card.ts';
 import { UsageError } from './command-line.ts';
 
 /** The actions that another terminal can request from a running sandbox. Each returns the lines to print. */
@@ -26,6 +27,7 @@ export const actions = {
     ...world.datastores.flatMap((datastore) => datastoreLines(world, datastore)),
     ...Object.entries(world.config.backups ?? {}).flatMap((cache) => cacheLines(world, cache)),
   ],
+  addresses: (world: World) => cardLines(addressCard(world)),
 } as const;
 export type ActionName = keyof typeof actions;
 

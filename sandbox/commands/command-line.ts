@@ -1,5 +1,7 @@
 import { type ParseArgsConfig, parseArgs } from 'node:util';
 import { sandboxProgram } from '../../cli/programs.ts';
+import { terminal } from '../../cli/terminal.ts';
+import { linesOf } from '../../cli/text.ts';
 import { RedisServerUnusable } from '../redis/server.ts';
 import { SandboxError } from '../world/options.ts';
 
@@ -35,6 +37,10 @@ export const wholeNumber = (
 export const port = (flag: string, text: string | undefined): number | undefined =>
   wholeNumber(flag, text, { least: 0, most: 65_535 });
 
+/** The port of the sandbox's AWS, as `--port` or `GDF_PORT` names it. */
+export const namedPort = (text: string | undefined): number | undefined =>
+  port('--port', text) ?? port('GDF_PORT', process.env.GDF_PORT || undefined);
+
 /**
  * Runs a program with the exit status that `main` returns. An error that people can correct becomes one line on stderr
  * and exit status 2. Any other error is a defect, and is printed with its stack.
@@ -45,10 +51,14 @@ export const runProgram = async (name: string, main: () => Promise<number>): Pro
   } catch (error) {
     const correctable =
       error instanceof UsageError || error instanceof SandboxError || error instanceof RedisServerUnusable;
-    console.error(correctable ? `${name}: ${error.message}` : error);
+    if (correctable) terminal.say(...linesOf(`${name}: ${error.message}`));
+    else console.error(error);
     process.exitCode = correctable ? 2 : 1;
   }
 };
+
+/** Node warns of a configuration in a CommonJS package, and advises a change of its package.json that nothing needs. */
+export const hideWarningsOfNode = (): void => void process.removeAllListeners('warning');
 
 /** A command of `npm run sandbox -- <name>`. */
 export interface Command {

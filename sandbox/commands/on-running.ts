@@ -1,5 +1,6 @@
+import { terminal } from '../../cli/terminal.ts';
 import type { ActionName } from './actions.ts';
-import { type Command, helpCommand, parse, port, UsageError } from './command-line.ts';
+import { type Command, helpCommand, namedPort, parse, UsageError } from './command-line.ts';
 import { ask } from './running.ts';
 
 interface Action {
@@ -20,7 +21,7 @@ const onRunning = ({ action, takes, summary }: Action): Command => ({
       throw new UsageError(
         `${action} takes ${takes.map((name) => `<${name}>`).join(' ') || 'nothing'}: see ${helpCommand}`,
       );
-    for (const line of await ask(action, { args: positionals, port: port('--port', values.port) })) console.log(line);
+    terminal.print(...(await ask(action, { args: positionals, port: namedPort(values.port) })));
     return 0;
   },
 });
@@ -28,6 +29,7 @@ const onRunning = ({ action, takes, summary }: Action): Command => ({
 /** The commands that act on a running sandbox. */
 export const onRunningSandbox: Readonly<Record<ActionName, Command>> = {
   status: onRunning({ action: 'status', takes: [], summary: 'Regions, roles and what is published' }),
+  addresses: onRunning({ action: 'addresses', takes: [], summary: 'how your clients and the AWS CLI reach it' }),
   blackout: onRunning({ action: 'blackout', takes: ['region'], summary: 'nothing gets into the Region or out of it' }),
   heal: onRunning({ action: 'heal', takes: ['region'], summary: 'ends a blackout, and every cut of its links' }),
   cut: onRunning({ action: 'cut', takes: ['region', 'region'], summary: 'only the link between two Regions is lost' }),

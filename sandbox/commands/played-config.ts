@@ -1,7 +1,9 @@
-import { readConfig, sandboxConfig } from '../../cli/config.ts';
+import type { Played } from '../../cli/aws/sandbox.ts';
+import { demoConfig, readConfig } from '../../cli/config.ts';
 import { UsageError as GdfUsageError } from '../../cli/usage-error.ts';
 import { partitionOf } from '../../functions/contract/aws-regions.ts';
 import type { Config, Datastore } from '../../functions/contract/config.ts';
+import { configurationHash } from '../../functions/contract/deployed-settings.ts';
 import { endpointNames } from '../aws/services/elasticache/names.ts';
 import { secretArn } from '../aws/services/secretsmanager.ts';
 import { UsageError } from './command-line.ts';
@@ -12,17 +14,24 @@ export interface ConfigFlags {
   readonly tls?: boolean | undefined;
 }
 
-/** The configuration that the flags ask for. Throws `UsageError` if it cannot be played. */
-export const playedConfig = async ({ config: file, tls }: ConfigFlags): Promise<Config> => {
-  const config = await (file === undefined ? sandboxConfig() : readConfig(file)).catch((cause: unknown) => {
+/** The configuration that the flags ask for, by default the demo. Throws `UsageError` if it cannot be played. */
+export const playedConfig = async (flags: ConfigFlags): Promise<Config> => (await played(flags)).config;
+
+/** The same, with the hash by which gdf recognises the file. */
+export const played = async ({ config: file, tls }: ConfigFlags): Promise<Played> => {
+  const written = await (file === undefined ? demoConfig() : readConfig(file)).catch((cause: unknown) => {
     throw cause instanceof GdfUsageError ? new UsageError(cause.message, { cause }) : cause;
   });
+  return { config: adapted(written, { tls }), written: configurationHash(written) };
+};
+
+const adapted = (config: Config, { tls }: ConfigFlags): Config => {
   const foreign = config.regions.find((region) => partitionOf(region) !== 'aws');
   if (foreign !== undefined)
     throw new UsageError(
       `regions: the sandbox cannot play ${foreign}, only the partition aws: rehearse with a copy of the configuration that names such Regions`,
     );
-  const played = <T extends Cache>(caches: Readonly<Record<string, T>>): Record<string, T> =>
+  const inSandbox = <T extends Cache>(caches: Readonly<Record<string, T>>): Record<string, T> =>
     mapValues(caches, (cache, name) => ({
       ...cache,
       network: mapValues(cache.network, (network) => ({ ...anyVpc, ...network })),
@@ -30,8 +39,8 @@ export const playedConfig = async ({ config: file, tls }: ConfigFlags): Promise<
     }));
   return {
     ...config,
-    datastores: mapValues(played(config.datastores), withOwnEndpoint),
-    ...(config.backups && { backups: played(config.backups) }),
+    datastores: mapValues(inSandbox(config.datastores), withOwnEndpoint),
+    ...(config.backups && { backups: inSandbox(config.backups) }),
   };
 };
 

@@ -1,39 +1,29 @@
-import { gdf, sandboxProgram } from '../../cli/programs.ts';
+import { gdf, sandboxPort, sandboxProgram } from '../../cli/programs.ts';
 import { reaching } from '../../cli/runs/page-lines.ts';
-import { flagsOf } from '../../cli/session.ts';
 import { terminal } from '../../cli/terminal.ts';
-import { type Line, linesOf } from '../../cli/text.ts';
+import { columns, indented, type Line, linesOf } from '../../cli/text.ts';
 import { names } from '../../functions/contract/names.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import type { Entry } from '../history.ts';
 import type { World } from '../world.ts';
-import { type AddressCard, cardLines } from './address-card.ts';
 
-/** A running sandbox, and the file of the configuration that it plays. */
-export interface Reach {
-  readonly endpoint: string;
-  readonly config: string | undefined;
-}
+/** The address of a running sandbox. */
+type Reach = Pick<World, 'endpoint'>;
 
-/** Prints how to reach the sandbox, and then each page as it is sent. */
-export const showPages = (
-  { history, datastores, regions }: World,
-  { card, config }: { readonly card: AddressCard; readonly config: string | undefined },
-): void => {
-  const reach = { endpoint: card.endpoint, config };
-  const primary = datastores[0]?.primary.region ?? regions[0] ?? '';
-  terminal.print(...cardLines(card), ...onCallLines(reach, primary), 'Ctrl-C ends it.');
-  const show = (entry: Entry): void => terminal.print(...pageEntryLines(entry, reach));
-  for (const entry of history.entries) show(entry);
-  history.follow(show);
+/** Prints what to type, and then each page as it is sent. `file` is the configuration, unless the demo is played. */
+export const showPages = (world: World, file: string | undefined): void => {
+  terminal.print(...bannerOf(world, file));
+  const show = (entry: Entry): void => terminal.print(...pageEntryLines(entry, world));
+  for (const entry of world.history.entries) show(entry);
+  world.history.follow(show);
 };
 
-const portOf = ({ endpoint }: Reach): string | undefined => {
+const portFlag = ({ endpoint }: Reach): string => {
   const { port } = new URL(endpoint);
-  return port === '4566' ? undefined : port;
+  return Number(port) === sandboxPort ? '' : ` --port ${port}`;
 };
 
-const gdfFlags = (reach: Reach): string => flagsOf({ sandbox: true, config: reach.config, port: portOf(reach) });
+const gdfFlags = (reach: Reach): string => ` --sandbox${portFlag(reach)}`;
 
 /**
  * A page as the terminal of the sandbox shows it, or nothing for another entry. Its commands get the options that reach
@@ -63,16 +53,28 @@ const pointed = (line: string, reach: Reach): string =>
     (command) => `${gdf}${command.slice('gdf'.length)}${gdfFlags(reach)}`,
   );
 
-const onCallLines = (reach: Reach, primary: string): readonly string[] => {
-  const port = portOf(reach) === undefined ? '' : ` --port ${portOf(reach)}`;
+const bannerOf = (world: World, file: string | undefined): readonly Line[] => {
+  const primary = world.datastores[0]?.primary.region ?? world.regions[0];
+  const port = portFlag(world);
   return [
-    'Rehearse being on call',
-    '  Every page is printed here, with commands that reach only this sandbox. In another terminal:',
-    ...[
-      [`${gdf} status --watch${gdfFlags(reach)}`, 'wait until clients can write'],
-      [`${gdf} ready --page${gdfFlags(reach)}`, 'sends a test page'],
-      [`${sandboxProgram} blackout ${primary}${port}`, 'starts an outage: do what the pages say'],
-      [`${sandboxProgram} heal ${primary}${port}`, 'brings the Region back'],
-    ].map(([command, what]) => `  ${command}   # ${what}`),
+    { text: 'To rehearse an outage, type in another terminal:', style: 'strong' },
+    ...columns([
+      [`${gdf} status${gdfFlags(world)}`, '# who can write'],
+      [`${sandboxProgram} blackout ${primary}${port}`, '# then follow the pages'],
+      [`${sandboxProgram} heal ${primary}${port}`, '# brings it back'],
+      [`${sandboxProgram} addresses${port}`, '# for your clients'],
+    ]).map(indented),
+    '',
+    `This sandbox plays ${file ?? 'the demo'} at ${world.endpoint}, without AWS.`,
+    ...waitLines(world),
+    'Pages appear below, with commands that reach only the sandbox. Ctrl-C ends it.',
   ];
+};
+
+/** The sandbox runs in real time. Without this line, it seems to ignore the blackout. */
+const waitLines = ({ config }: World): readonly string[] => {
+  const [first] = Object.values(config.datastores);
+  return first
+    ? [`An outage must last ${first.policy.persistence} s (policy.persistence) before a run acts or asks.`]
+    : [];
 };

@@ -1,10 +1,15 @@
+import type { Played } from '../../cli/aws/sandbox.ts';
+import { sandboxPort } from '../../cli/programs.ts';
+import { terminal } from '../../cli/terminal.ts';
+import type { World, WorldOptions } from '../world.ts';
 import { addressCard } from './address-card.ts';
-import { type Command, helpCommand, parse, port } from './command-line.ts';
+import { type Command, helpCommand, namedPort, parse, port, UsageError } from './command-line.ts';
 import { onSignals } from './on-signals.ts';
 import { announce } from './running.ts';
 
 const options = {
   config: { type: 'string' },
+  demo: { type: 'boolean' },
   tls: { type: 'boolean' },
   port: { type: 'string' },
   'redis-port': { type: 'string' },
@@ -14,38 +19,46 @@ const options = {
 
 /** Starts a sandbox and keeps it running until a signal ends it, with all its processes. */
 export const up: Command = {
-  arguments: '[--port 4566] [--redis-port N] [--dns-port N] [--json]',
+  arguments: '[options]',
   summary: 'starts a sandbox and prints every page; Ctrl-C ends it',
   run: async (args) => {
     const { values } = parse({ args: [...args], options }, helpCommand);
+    if (values.demo && values.config !== undefined) throw new UsageError('give either --demo or --config');
     const redisPort = port('--redis-port', values['redis-port']);
     const dnsPort = port('--dns-port', values['dns-port']);
-    const awsPort = port('--port', values.port) ?? 4566;
+    const ports = {
+      port: namedPort(values.port) ?? sandboxPort,
+      ...(redisPort && { redisPort }),
+      ...(dnsPort && { dnsPort }),
+    };
 
     const ending: (() => Promise<void>)[] = [];
     onSignals(async () => {
       for (const end of ending.reverse()) await end();
     });
     // Imported only here, so that the other commands start fast.
-    const config = await (await import('./played-config.ts')).playedConfig(values);
-    const { assemblyOf, startWorld } = await import('../world.ts');
-    const { countFirstChecks } = await import('../world/first-checks.ts');
-    const world = await startWorld({
-      config,
-      assembly: await assemblyOf(config),
-      port: awsPort,
-      schedules: 'running',
-      alarms: 'running',
-      ...(redisPort && { redisPort }),
-      ...(dnsPort && { dnsPort }),
-    });
-    ending.push(world.stop);
-    await countFirstChecks(world);
-    await (await import('../world/first-backups.ts')).makeFirstBackups(world);
-    ending.push(await announce(world));
-    const card = addressCard(world);
-    if (values.json) console.log(JSON.stringify(card));
-    else (await import('./show-pages.ts')).showPages(world, { card, config: values.config });
+    const [{ configInFolder }, { played }] = await Promise.all([
+      import('../../cli/config.ts'),
+      import('./played-config.ts'),
+    ]);
+    const file = values.demo ? undefined : (values.config ?? configInFolder());
+    const world = await start({ ...(await played({ config: file, tls: values.tls })), ...ports }, ending);
+    if (values.json) console.log(JSON.stringify(addressCard(world)));
+    else (await import('./show-pages.ts')).showPages(world, file);
     return await new Promise<never>(() => {});
   },
+};
+
+/** Starts a world in which the first checks and backups are done. Adds to `ending` what a signal must end. */
+const start = async (options: Played & WorldOptions, ending: (() => Promise<void>)[]): Promise<World> => {
+  if (process.stderr.isTTY)
+    terminal.say({ text: 'Setting up the Redis servers and the simulated AWS …', style: 'dim' });
+  const { assemblyOf, startWorld } = await import('../world.ts');
+  const assembly = await assemblyOf(options.config);
+  const world = await startWorld({ ...options, assembly, schedules: 'running', alarms: 'running' });
+  ending.push(world.stop);
+  await (await import('../world/first-checks.ts')).countFirstChecks(world);
+  await (await import('../world/first-backups.ts')).makeFirstBackups(world);
+  ending.push(await announce(world));
+  return world;
 };

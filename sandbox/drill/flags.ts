@@ -1,4 +1,5 @@
 import { drillProgram } from '../../cli/programs.ts';
+import { columns, indented, type Line } from '../../cli/text.ts';
 import { parse, UsageError, wholeNumber } from '../commands/command-line.ts';
 import type { ConfigFlags } from '../commands/played-config.ts';
 import type { DrillKind } from './scene.ts';
@@ -24,29 +25,36 @@ export interface Flags extends ConfigFlags {
   readonly ports: { readonly port?: number; readonly redisPort?: number; readonly dnsPort?: number };
 }
 
-export const help = `${drillProgram}: cuts off a whole Region of the sandbox, and shows the failover.
-
-  --switchover    move a healthy primary instead
-  --game-day      play a game day instead: test the alarm, then move the primary away and home again
-  --outage        with --game-day: pause writes until a failover moves the primary; about four minutes
-  --restore       cut off the Region of a cache without a standby, and restore its backup in the other Region
-  --test          with --restore: cut off nothing, and test the restore with a temporary cluster
-  --route53-up    keep Route 53's control plane up when us-east-1 is lost; without dns.takeover it always stays up
-  --tls           give every cache TLS and a secret, as in production; needs openssl
-  --config FILE   play this configuration                                   (default: failover.config.ts)
-  --exported DIR  deploy what gdf export wrote for that configuration
-  --keys N        with --restore: how many keys the cache holds             (default: 1000000)
-  --seed N        the seed of all random numbers, to repeat a run           (default: 1)
-  --timeout N     fail if the drill takes more seconds after its set-up     (default: 180; 480 with --outage)
-  --keep          leave the sandbox running at the end; Ctrl-C ends it
-  --json          print only the report, as JSON
-  --port N        the port of the AWS endpoint                              (default: a free one)
-  --redis-port N  the port of all Redis endpoints                           (default: a free one)
-  --dns-port N    the port of the DNS server                                (default: a free one)
-  --help          print this text
-
-The drill writes drill-report.html and drill-report.json.
-Exit status: 0 if every check passed, 1 if a check failed, 2 if the drill could not start.`;
+export const help: readonly Line[] = [
+  `${drillProgram}: cuts off a whole Region of the sandbox, and shows the failover.`,
+  '',
+  ...columns([
+    ['--switchover', 'move a healthy primary instead'],
+    ['--game-day', 'play a game day instead: test the alarm, then move the primary away and home again'],
+    ['--outage', 'with --game-day: pause writes until a failover moves the primary; about four minutes'],
+    ['--restore', 'cut off the Region of a cache without a standby, and restore its backup in the other Region'],
+    ['--test', 'with --restore: cut off nothing, and test the restore with a temporary cluster'],
+    [
+      '--route53-up',
+      "keep Route 53's control plane up when us-east-1 is lost; without dns.takeover it always stays up",
+    ],
+    ['--tls', 'give every cache TLS and a secret, as in production; needs openssl'],
+    ['--config FILE', 'play this configuration (default: the demo)'],
+    ['--exported DIR', 'deploy the export of that configuration'],
+    ['--keys N', 'with --restore: how many keys the cache holds (default: 1000000)'],
+    ['--seed N', 'the seed of all random numbers, to repeat a run (default: 1)'],
+    ['--timeout N', 'fail if the drill takes more seconds after its set-up (default: 180; 480 with --outage)'],
+    ['--keep', 'leave the sandbox running at the end; Ctrl-C ends it'],
+    ['--json', 'print only the report, as JSON'],
+    ['--port N', 'the port of the AWS endpoint (default: a free one)'],
+    ['--redis-port N', 'the port of all Redis endpoints (default: a free one)'],
+    ['--dns-port N', 'the port of the DNS server (default: a free one)'],
+    ['--help', 'print this text'],
+  ]).map(indented),
+  '',
+  'The drill writes drill-report.html and drill-report.json.',
+  'Exit status: 0 if every check passed, 1 if a check failed, 2 if the drill could not start.',
+];
 
 interface Kinds {
   readonly switchover?: boolean;

@@ -1,7 +1,7 @@
 import type { Config } from '../../functions/contract/config.ts';
 import { reportOf } from '../../report/main.ts';
 import { seededRandom } from '../world/options.ts';
-import { assemblyOf, startWorld, type World } from '../world.ts';
+import { assemblyOf, startWorld, type World, type WorldOptions } from '../world.ts';
 import { judge, type Verdict } from './checks.ts';
 import { startClients } from './clients/start-clients.ts';
 import type { Flags } from './flags.ts';
@@ -18,6 +18,7 @@ import { type Screen, Show } from './show.ts';
 
 interface Setting {
   readonly config: Config;
+  readonly written?: WorldOptions['written'];
   readonly flags: Pick<
     Flags,
     'seed' | 'ports' | 'timeoutMs' | 'keep' | 'outage' | 'kind' | 'config' | 'tls' | 'exported' | 'route53Up'
@@ -40,7 +41,7 @@ export const runDrill = async (setting: Setting): Promise<Drilled> => {
   const startedAt = now();
   const scene = { ...sceneOf(config, flags.kind, flags.outage), ...(flags.route53Up && { losesRoute53: false }) };
   screen.status(['Setting up the templates, the Redis servers and the simulated AWS']);
-  const world = await startDrillWorld(config, flags);
+  const world = await startDrillWorld(setting);
   onWorld(world);
   const setUpMs = now() - startedAt;
   const memory = watchMemory();
@@ -51,7 +52,9 @@ export const runDrill = async (setting: Setting): Promise<Drilled> => {
     const verdicts = [...judge(observation), ...(flags.keep ? [] : [await stopAll(world)])];
     const peakMemoryMb = memory.stop();
     const arranged = arrangementsOf(scene);
-    const incident = source && reportOf({ ...source, observed: observedIn(observation, { verdicts, arranged }) });
+    const incident =
+      source &&
+      reportOf({ ...source, endpoint: world.endpoint, observed: observedIn(observation, { verdicts, arranged }) });
     const report = drillReportOf(observation, verdicts, {
       ...flags,
       startedAt,
@@ -72,10 +75,12 @@ export const runDrill = async (setting: Setting): Promise<Drilled> => {
 };
 
 /** Schedules and alarms run as in AWS. The delays of the simulated AWS are shorter. */
-const startDrillWorld = async (config: Config, { seed, ports, exported }: Setting['flags']): Promise<World> => {
+const startDrillWorld = async ({ config, written, flags }: Setting): Promise<World> => {
+  const { seed, ports, exported } = flags;
   return await startWorld({
     ...ports,
     config,
+    written,
     seed,
     assembly: await assemblyOf(config, exported),
     delays: drillDelays,

@@ -1,14 +1,16 @@
 import type { WriteStream } from 'node:tty';
+import { writeTo } from '../../cli/terminal.ts';
+import { hang, type Line } from '../../cli/text.ts';
 import type { World } from '../world.ts';
 import type { SessionClient } from './clients/session-client.ts';
 import { milestonesOf } from './milestones.ts';
 import type { Scene } from './scene.ts';
-import { lineOf } from './timeline.ts';
+import { narrator } from './timeline.ts';
 
 /** Where a drill prints its progress. */
 export interface Screen {
   /** A line that stays. */
-  readonly line: (text: string) => void;
+  readonly line: (line: Line) => void;
   /** Replaces the block below the lines. Only terminals show it. */
   readonly status: (lines: readonly string[]) => void;
   /** Removes the block. */
@@ -19,7 +21,7 @@ export interface Screen {
 export const silentScreen: Screen = { line: () => {}, status: () => {}, close: () => {} };
 
 export const screenFor = (out: WriteStream | NodeJS.WriteStream): Screen =>
-  out.isTTY ? terminalScreen(out) : { ...silentScreen, line: (text) => void out.write(`${text}\n`) };
+  out.isTTY ? terminalScreen(out) : { ...silentScreen, line: writeTo(out) };
 
 const terminalScreen = (out: NodeJS.WriteStream): Screen => {
   let shown: readonly string[] = [];
@@ -27,7 +29,11 @@ const terminalScreen = (out: NodeJS.WriteStream): Screen => {
   const fitted = (text: string): string => text.slice(0, Math.max(20, (out.columns || 80) - 1));
   const draw = (): string => shown.map((text) => `${fitted(text)}\n`).join('');
   return {
-    line: (text) => void out.write(`${clear()}${text}\n${draw()}`),
+    line: (line) => {
+      out.write(clear());
+      writeTo(out)(line);
+      out.write(draw());
+    },
     status: (lines) => {
       const before = clear();
       shown = lines;
@@ -67,9 +73,10 @@ export class Show {
   }
 
   follow(world: World, clients: readonly SessionClient[]): void {
+    const lineOf = narrator(this.#scene);
     const unfollow = world.history.follow((entry) => {
       this.#beganAt ??= milestonesOf([entry], this.#scene).began;
-      const line = lineOf(entry, this.#scene);
+      const line = lineOf(entry);
       if (line !== undefined) this.#line(line);
     });
     const timer = setInterval(() => this.#screen.status(this.#status(world, clients)), 250);
@@ -84,7 +91,7 @@ export class Show {
   }
 
   #line(text: string): void {
-    this.#screen.line(`${this.#time()}  ${text}`);
+    this.#screen.line([`${this.#time()}  `, hang, text]);
   }
 
   #time(): string {

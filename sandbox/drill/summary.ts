@@ -1,18 +1,25 @@
+import { hang, type Line } from '../../cli/text.ts';
 import { counted, lengthOf, numberOf } from '../../report/format.ts';
 import type { DrillReport } from './report.ts';
 
 /** A line that begins with a time in seconds. */
-export const timedLine = (ms: number, text: string): string => `  ${(ms / 1000).toFixed(1).padStart(7)} s  ${text}`;
+export const timedLine = (ms: number, text: string): Line => [
+  `  ${(ms / 1000).toFixed(1).padStart(7)} s  `,
+  hang,
+  text,
+];
 
 /** The result of a check, and what it found if it failed. */
 export const checkLines = (
   what: string,
   { passed, details }: { passed: boolean; details: readonly string[] },
-): readonly string[] =>
-  passed ? [`  passed  ${what}`] : [`  FAILED  ${what}`, ...details.map((detail) => `            ${detail}`)];
+): readonly Line[] =>
+  passed
+    ? [['  passed  ', hang, what]]
+    : [['  FAILED  ', hang, what], ...details.map((detail) => `            ${detail}`)];
 
 /** The report as people read it. Pure. */
-export const summaryOf = (report: DrillReport): readonly string[] => {
+export const summaryOf = (report: DrillReport): readonly Line[] => {
   const { timeline, checks, simulated, arranged, durationMs, setUpMs, peakMemoryMb, command } = report;
   const sentences = sentencesOf(report);
   return [

@@ -2,6 +2,19 @@ import type { Entry } from '../history.ts';
 import { raisesFlag, seesFlag } from './milestones.ts';
 import type { Scene } from './scene.ts';
 
+/** Gives the line of each entry as it comes. A step that a run repeats, such as `CheckPromotion`, gets one line. */
+export const narrator = (scene: Scene): ((entry: Entry) => string | undefined) => {
+  const told = new Set<string>();
+  return (entry) => {
+    const line = lineOf(entry, scene);
+    if (line === undefined || entry.kind !== 'state') return line;
+    const step = `${entry.detail?.execution} ${line}`;
+    if (told.has(step)) return undefined;
+    told.add(step);
+    return line;
+  };
+};
+
 /** The line that a drill prints for an entry; undefined for most entries. Pure. */
 export const lineOf = (entry: Entry, scene: Scene): string | undefined => {
   const { kind, region = '', name, detail = {} } = entry;
@@ -18,8 +31,6 @@ export const lineOf = (entry: Entry, scene: Scene): string | undefined => {
         ? `${region}  a run starts: ${detail.execution}`
         : `${region}  the run ${outcomeOf(entry)}`;
     case 'state':
-      // That state runs every two seconds.
-      if (name === 'HoldOutage') return undefined;
       return detail.at === 'entered' && detail.type === 'Task' ? `${region}    ${name}` : undefined;
     case 'page':
       return `${region}  page: ${detail.subject ?? String(detail.message).split('\n')[0]}`;

@@ -21,7 +21,7 @@ const inputs = [
 const digestFile = 'inputs.sha256';
 
 interface AssemblyOptions {
-  /** @default the working directory */
+  /** @default this checkout */
   readonly root?: string;
   /** @default cdk.out */
   readonly directory?: string;
@@ -44,7 +44,7 @@ const anotherCdk = /Another CLI .* is currently/;
 export const freshAssembly = async (
   options: AssemblyOptions = {},
 ): Promise<{ directory: string; synthesised: boolean }> => {
-  const { root = process.cwd(), synth = cdkSynth(root), patience = 120 } = options;
+  const { root = join(import.meta.dirname, '../..'), synth = cdkSynth(root), patience = 120 } = options;
   const directory = join(root, options.directory ?? 'cdk.out');
   const digest = digestOf(root);
   const noted = join(directory, digestFile);

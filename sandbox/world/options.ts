@@ -20,6 +20,8 @@ export interface WorldOptions {
   readonly assembly?: string;
   /** Decides Regions, account, datastores and zones. @default failover.config.ts */
   readonly config?: Config;
+  /** The hash by which gdf recognises the file that `config` was made from. @default that of `config` */
+  readonly written?: string | undefined;
   /** Port of the AWS endpoint. @default 0, any free one */
   readonly port?: number;
   /**

@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals';
+import { rendered } from '../../cli/text.ts';
 import { UsageError } from '../../sandbox/commands/command-line.ts';
 import { checks, judge } from '../../sandbox/drill/checks.ts';
 import { readFlags } from '../../sandbox/drill/flags.ts';
@@ -7,7 +8,7 @@ import { observedIn } from '../../sandbox/drill/observed.ts';
 import { DrillReport, reportOf } from '../../sandbox/drill/report.ts';
 import { sceneOf } from '../../sandbox/drill/scene.ts';
 import { summaryOf } from '../../sandbox/drill/summary.ts';
-import { lineOf } from '../../sandbox/drill/timeline.ts';
+import { lineOf, narrator } from '../../sandbox/drill/timeline.ts';
 import { SandboxError } from '../../sandbox/world.ts';
 import { configWith, east, endpointOf, outside, sessions, west } from '../support/sessions.ts';
 import { withTakeover } from '../support/takeover.ts';
@@ -124,7 +125,9 @@ test('the report has the documented format, the measured times and the counts', 
 
 test('the summary lists every check, with the violations of the failed ones', () => {
   const made = report(aDrill({ oldPrimaryLink: 'down' }));
-  const text = summaryOf(made).join('\n');
+  const text = summaryOf(made)
+    .map((line) => rendered(line, false))
+    .join('\n');
   for (const { title } of made.checks) expect(text).toContain(title);
   expect(text).toMatch(/FAILED {2}us-east-1 replicates us-west-2\n +its link to the new primary is down/);
   expect([made.held, text.includes('15 of 16 checks passed')]).toEqual([false, true]);
@@ -155,6 +158,22 @@ test.each([
   [entry(1, 'call', 'ssm:GetParameter'), undefined],
 ])('the drill prints a line for each event that people follow (case %#)', (happened, line) => {
   expect(lineOf(happened, scene)).toBe(line);
+});
+
+test('the drill prints one line for a step that a run repeats, and prints it again for the next run', () => {
+  const steps = [
+    ['first', 'CheckPromotion'],
+    ['first', 'UpdateDns'],
+    ['first', 'CheckPromotion'],
+    ['second', 'CheckPromotion'],
+  ] as const;
+  const entries = steps.map(([execution, name]) => entry(1, 'state', name, { execution, at: 'entered', type: 'Task' }));
+  expect(entries.map(narrator(scene)).map((line) => line?.split(' ').at(-1))).toEqual([
+    'CheckPromotion',
+    'UpdateDns',
+    undefined,
+    'CheckPromotion',
+  ]);
 });
 
 test('the drill loses the home Region, promotes the preferred one, and runs the clients in the Region of their alarm', () => {

@@ -13,10 +13,12 @@ const LARGEST_BODY = 8 * 1024 * 1024;
  */
 export const listen = async (
   { handle }: Pick<Front, 'handle'>,
-  { host, port, places, now }: { host: string; port: number; places: readonly Place[]; now: () => number },
+  { host, port, documents, places, now }: Parameters<Front['listen']>[0] & Pick<Exchange, 'places' | 'now'>,
 ): Promise<Listening> => {
   const server = createServer((incoming, outgoing) => {
-    serve(handle, { incoming, outgoing, places, now }).catch(() => outgoing.destroy());
+    const document = documents?.get(incoming.url ?? '');
+    if (document) outgoing.setHeader('content-type', 'application/json').end(JSON.stringify(document));
+    else serve(handle, { incoming, outgoing, places, now }).catch(() => outgoing.destroy());
   });
   await new Promise<void>((resolve, reject) => {
     server.once('error', reject);

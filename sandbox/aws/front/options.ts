@@ -59,5 +59,6 @@ export interface Front {
   /** Whether a connection to the endpoint that a request is signed for would succeed now. */
   connects(request: WireRequest, from: Place): boolean;
   reachable(call: Pick<AskedCall, 'service' | 'region'>, from: Place): boolean;
-  listen(address: { host: string; port: number }): Promise<Listening>;
+  /** `documents` are served as JSON at their paths, whatever is lost or cut. */
+  listen(address: { host: string; port: number; documents?: ReadonlyMap<string, unknown> }): Promise<Listening>;
 }

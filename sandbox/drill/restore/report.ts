@@ -65,7 +65,7 @@ export const reportOf = async (world: World, told: Told): Promise<Drilled> => {
     checks,
     simulated: simulated.map(({ what, ms }) => `${ms / 1000} s ${what}.`),
   };
-  const { html, json } = pageOf({ ...source, observed });
+  const { html, json } = pageOf({ ...source, endpoint: world.endpoint, observed });
   return {
     html,
     report: { version: 1, held: checks.every(({ passed }) => passed), ...told, simulated, incident: json },

@@ -2,6 +2,7 @@ import { Resolver } from 'node:dns/promises';
 import { setTimeout as wait } from 'node:timers/promises';
 import { GetParameterCommand, SSMClient } from '@aws-sdk/client-ssm';
 import { Redis } from 'ioredis';
+import { hang, type Line } from '../../../cli/text.ts';
 import { testClusterOf } from '../../../functions/contract/backup-clusters.ts';
 import type { Config } from '../../../functions/contract/config.ts';
 import { names } from '../../../functions/contract/names.ts';
@@ -10,7 +11,7 @@ import type { RestoreReport as RunReport } from '../../../functions/contract/res
 import { whyFailed } from '../../../report/failure.ts';
 import { counted, numberOf } from '../../../report/format.ts';
 import { untilCopied } from '../../world/first-backups.ts';
-import { assemblyOf, SandboxError, startWorld, type World } from '../../world.ts';
+import { assemblyOf, SandboxError, startWorld, type World, type WorldOptions } from '../../world.ts';
 import type { Flags } from '../flags.ts';
 import { drillDelays } from '../settings.ts';
 import type { Screen } from '../show.ts';
@@ -21,6 +22,7 @@ import { restoreSummary } from './summary.ts';
 
 export interface Setting {
   readonly config: Config;
+  readonly written?: WorldOptions['written'];
   readonly flags: Pick<Flags, 'seed' | 'ports' | 'keys' | 'keep' | 'test'>;
   readonly screen: Screen;
   readonly now: () => number;
@@ -43,22 +45,32 @@ interface Scene {
  */
 export const runRestoreDrill = async ({
   config,
+  written,
   flags,
   screen,
   now,
   onWorld,
-}: Setting): Promise<Drilled & { readonly summary: readonly string[] }> => {
+}: Setting): Promise<Drilled & { readonly summary: readonly Line[] }> => {
   const [found] = Object.entries(config.backups ?? {});
   if (!found) throw new SandboxError('the configuration has no cache under backups');
   const [cache, { home, replicationGroups }] = found;
   const standby = Object.keys(replicationGroups).find((region) => region !== home) ?? '';
   const startedAt = now();
-  const say = (text: string): void => screen.line(`${((now() - startedAt) / 1000).toFixed(1).padStart(7)} s  ${text}`);
+  const say = (text: string): void =>
+    screen.line([`${((now() - startedAt) / 1000).toFixed(1).padStart(7)} s  `, hang, text]);
 
   say('Setting up the templates, the Redis servers and the simulated AWS');
   const assembly = await assemblyOf(config);
   const delays = { ...drillDelays, elasticache: { ...drillDelays.elasticache, ...restoreDelays } };
-  const world = await startWorld({ ...flags.ports, config, seed: flags.seed, assembly, delays, schedules: 'running' });
+  const world = await startWorld({
+    ...flags.ports,
+    config,
+    written,
+    seed: flags.seed,
+    assembly,
+    delays,
+    schedules: 'running',
+  });
   onWorld(world);
   try {
     const scene = { world, cache, home, standby, data: { keys: flags.keys, madeAt: now() }, say };

@@ -1,8 +1,9 @@
+import type { Line } from '../../../cli/text.ts';
 import { checkLines, timedLine } from '../summary.ts';
 import type { RestoreDrillReport } from './report.ts';
 
 /** The report as people read it. Pure. */
-export const restoreSummary = (report: RestoreDrillReport): readonly string[] => {
+export const restoreSummary = (report: RestoreDrillReport): readonly Line[] => {
   const { lost, restoreMs, ownMs, measured, checks, simulated, incident } = report;
   return [
     '',
