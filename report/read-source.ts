@@ -3,7 +3,7 @@ import { PublishedEndpoint } from '../functions/contract/published-endpoint.ts';
 import { minuteMs } from '../functions/shared/time.ts';
 import type { ReportedDatastore, Window } from './aws/connect.ts';
 import { readAlarms, readMetrics } from './aws/read-cloudwatch.ts';
-import { endpointOf, readPublished } from './aws/read-published.ts';
+import { readPublished } from './aws/read-published.ts';
 import { whyUnread } from './failure.ts';
 import { findRun, othersOf } from './find-run.ts';
 import { readHistory } from './read-history.ts';
@@ -59,7 +59,6 @@ export const readSource = async (
     readAt: now,
     alarms: read.flatMap(({ alarms }) => alarms),
     metrics: read.flatMap(({ metrics }) => metrics),
-    endpoint: await endpointOf({ connect, datastore, region: main.region }),
   };
 };
 

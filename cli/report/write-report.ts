@@ -5,6 +5,7 @@ import type { Connect } from '../../report/aws/connect.ts';
 import { UnknownRun } from '../../report/find-run.ts';
 import { reportOf } from '../../report/main.ts';
 import { readSource } from '../../report/read-source.ts';
+import { playedAt, sandboxAddress } from '../aws/sandbox.ts';
 import { subjectNamed } from '../datastores.ts';
 import { asked } from '../failure.ts';
 import { gdf } from '../programs.ts';
@@ -29,7 +30,7 @@ export const writeReport = async ({ run, to, ...connection }: Wanted, typed: str
       throw new UsageError(`${cause.message}. To see the names of the runs: ${gdf} history${session.flags}`, { cause });
     }),
   );
-  const { html, json } = reportOf(source);
+  const { html, json } = reportOf({ ...source, endpoint: await sandboxBehind(connection) });
   if (connection.output === 'json') {
     terminal.printData(json);
     return 0;
@@ -45,6 +46,15 @@ export const writeReport = async ({ run, to, ...connection }: Wanted, typed: str
   terminal.print(file);
   for (const missing of source.unread) terminal.say({ text: `Not in the report: ${missing}`, style: 'warn' });
   return 0;
+};
+
+/** The address of the sandbox, if `--sandbox` or `AWS_ENDPOINT_URL` led to one. Another endpoint may lead to AWS. */
+const sandboxBehind = async ({ sandbox, port }: Connection): Promise<string | undefined> => {
+  if (sandbox) return sandboxAddress(port);
+  const { AWS_ENDPOINT_URL: url = '' } = process.env;
+  if (!/^http:\/\/(127\.0\.0\.1|localhost):/.test(url)) return undefined;
+  const { origin } = new URL(url);
+  return (await playedAt(origin).catch(() => undefined)) && origin;
 };
 
 /** Clients whose calls fail after `--timeout`. The SDK would try a lost Region three times for each part of a report. */

@@ -1,7 +1,7 @@
-import { parseCause } from '../../functions/contract/error-code.ts';
 import { sentenceOf } from '../../functions/shared/sentence.ts';
 import type { Loss, Report, Wait } from '../contract.ts';
 import { whyFailed } from '../failure.ts';
+import { dnsLines } from './dns.ts';
 import { dnsFailureOf, type Known, type Moved, movedBy } from './known.ts';
 import { lossLine } from './loss.ts';
 import { unendedVerdict } from './unended.ts';
@@ -21,9 +21,9 @@ export const verdictOf = (known: Known, effects: Effects): Verdict => {
   const moved = movedBy(known);
   if (moved) return ofMove(known, moved, effects);
   if (outcome?.outcome === 'adopted') {
-    const left = leftToDo(known);
+    const sentences = [...dnsLines(known, []), ...leftToDo(known)];
     const headline = `${record.region} was the primary already, and is published`;
-    return { mark: left.length === 0 ? 'good' : 'mixed', headline, sentences: left };
+    return { mark: isComplete(known) ? 'good' : 'mixed', headline, sentences };
   }
   if (outcome)
     return {
@@ -39,37 +39,30 @@ const ofMove = (known: Known, { from, to }: Moved, effects: Effects): Verdict =>
   const { outcome, run } = known;
   const isPlanned = run?.mode === 'switchover' || outcome?.outcome === 'lossless';
   const origin = from === undefined ? '' : ` from ${from}`;
-  const left = leftToDo(known);
   const doubt = isPlanned && outcome?.outcome === 'lossy' ? outcome.reason : undefined;
   return {
-    mark: outcome?.outcome === 'lossless' && left.length === 0 ? 'good' : 'mixed',
+    mark: outcome?.outcome === 'lossless' && isComplete(known) ? 'good' : 'mixed',
     headline: isPlanned ? `The primary moved${origin} to ${to}` : `${to} took over${origin}`,
     sentences: [
       ...(outcome?.outcome === 'separated' ? [`${to} left its Global Datastore. People must rebuild it.`] : []),
       waitLine(effects.waits),
       lossLine(effects.loss),
       ...(doubt === undefined ? [] : [sentenceOf(`The run could not prove that all writes arrived: ${doubt}`)]),
-      ...left,
+      ...dnsLines(known, effects.waits),
+      ...leftToDo(known),
     ],
   };
 };
 
-/** What the run could not do. A failed change of the DNS record is told by what it means for clients. */
+const isComplete = (known: Known): boolean => !dnsFailureOf(known) && leftToDo(known).length === 0;
+
+/** What the run could not do, apart from a change of the DNS record, which `dnsLines` tells. */
 const leftToDo = (known: Known): string[] => {
   const { outcome, verification } = known;
-  const failure = dnsFailureOf(known);
   const dnsFailures = verification?.differences.filter((_, index) => verification.differenceCodes?.[index]) ?? [];
-  const rest = (outcome?.degraded ?? []).filter((text) => !failure || !dnsFailures.includes(text));
-  return [
-    ...(failure ? [parseCause(failure).code === 'FlagRaised' ? flagRaised : recordUnchanged] : []),
-    ...rest.map((text) => sentenceOf(`Still open when the run ended: ${text}`)),
-  ];
+  const rest = (outcome?.degraded ?? []).filter((text) => !dnsFailureOf(known) || !dnsFailures.includes(text));
+  return rest.map((text) => sentenceOf(`Still open when the run ended: ${text}`));
 };
-
-const recordUnchanged =
-  'The run could not change the DNS record. Its clients still had the old address when the run ended.';
-const flagRaised =
-  'The run could not change the DNS record. It raised the flag instead, which points the name of dns.takeover to the new primary.';
 
 /** What a failed run had done before. People must know whether it had called ElastiCache. */
 const doneBefore = ({ promotion, promotionError, separation, check, record }: Known): readonly string[] => {

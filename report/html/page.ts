@@ -26,7 +26,7 @@ const page = (report: Report): JSX.Element =>
       h('title', null, `${headingOf(report)}: ${report.datastore}, ${report.origin.at.slice(0, 10)}`),
       h('style', { dangerouslySetInnerHTML: { __html: style } }),
     ),
-    h('body', null, h('main', null, top(report), parts(report))),
+    h('body', null, ribbon(report), h('main', null, top(report), parts(report))),
   );
 
 const rehearsals = {
@@ -37,6 +37,10 @@ const rehearsals = {
 /** A rehearsal says so first, because a heading is often all that gets passed on. */
 const headingOf = ({ rehearsal, verdict }: Report): string =>
   rehearsal ? `${rehearsals[rehearsal].label}: ${verdict.headline}` : verdict.headline;
+
+/** Stays at the edge of the window and of each printed page, so that no part passes for evidence from AWS. */
+const ribbon = ({ rehearsal }: Report): JSX.Element | undefined =>
+  rehearsal && h('aside', { class: 'ribbon' }, `${rehearsals[rehearsal].label}: AWS was simulated`);
 
 const top = (report: Report): JSX.Element => {
   const { verdict, figures, kind, datastore, origin, rehearsal } = report;

@@ -10,6 +10,8 @@ export const style = `
 *{box-sizing:border-box}
 body{margin:0;background:var(--paper);color:var(--ink);font:1rem/1.5 system-ui,-apple-system,"Segoe UI",Roboto,sans-serif}
 main{overflow-wrap:anywhere;max-width:62rem;margin:0 auto;padding:1.5rem 1rem 4rem}
+.ribbon{position:fixed;inset:0 0 0 auto;z-index:2;writing-mode:vertical-rl;text-align:center;font:600 .8rem/1.25rem system-ui,sans-serif;letter-spacing:.06em;background:var(--mixed);color:var(--paper)}
+.ribbon+main{padding-right:2rem}
 h1{font-size:1.9rem;line-height:1.2;margin:.2rem 0 .8rem}
 .name,.length{white-space:nowrap}
 h2{font-size:1.25rem;margin:2.5rem 0 .6rem}

@@ -53,11 +53,12 @@ test.each([
   [{ observed }, 'Drill: '],
   [{ endpoint: 'http://127.0.0.1:4566' }, 'Sandbox: '],
   [{}, ''],
-])('the heading and the title say whether the run was a rehearsal: %#', (changes, label) => {
+])('the heading, the title and a ribbon on every page say whether the run was a rehearsal: %#', (changes, label) => {
   const page = reportOf(aSource(changes)).html;
   const heading = `${label}us-west-2 took over from us-east-1`;
   expect(textOf(page, /<h1>(.*?)<\/h1>/).replaceAll('|', '')).toBe(heading);
   expect(page).toContain(`<title>${heading}`);
+  expect(textOf(page, /<aside class="ribbon">(.*?)<\/aside>/)).toBe(label && `${label}AWS was simulated`);
 });
 
 test('the timeline has a legend of its colours, and an axis in one unit', () => {

@@ -14,7 +14,11 @@ test('the report of a failover begins with the new primary, the time without wri
   expect(Report.parse(report)).toEqual(report);
   expect(report.verdict).toMatchObject({
     headline: 'us-west-2 took over from us-east-1',
-    sentences: ['Clients could not write for about 46 s.', 'About the last 11 s of writes to us-east-1 may be lost.'],
+    sentences: [
+      'Clients could not write for about 46 s.',
+      'About the last 11 s of writes to us-east-1 may be lost.',
+      "The run changed the DNS record after 45 s. Its clients then still had to wait for Route 53 and for the record's TTL.",
+    ],
   });
   expect(report.loss).toEqual({
     verdict: 'possible',
@@ -103,8 +107,19 @@ test('a failed change of the DNS record is a failed step, and its clients are to
     { what: 'The run cannot change the DNS record', detail: 'No answer came in time.', isFailed: true },
   ]);
   expect(json.verdict.sentences[0]).toBe('Clients that read Parameter Store could not write for about 46 s.');
-  expect(json.verdict.sentences.at(-1)).toContain('Its clients still had the old address');
+  expect(json.verdict.sentences.slice(-2)).toEqual([
+    expect.stringContaining('Its clients still had the old address'),
+    'It is not known when they could write again.',
+  ]);
   expect(html).not.toContain('smithy');
+});
+
+test('if the run raised the flag, the report says when, and what its clients still waited for', () => {
+  const raised = { Error: 'DnsFailed', Cause: JSON.stringify({ errorMessage: '[FlagRaised] Route 53 did not answer' }) };
+  expect(withDns({ failed: raised }, raised).json.verdict.sentences.slice(-2)).toEqual([
+    expect.stringContaining('It raised the flag instead after 45 s'),
+    expect.stringContaining("still had to wait for Route 53's health check"),
+  ]);
 });
 
 test('without a DNS record, no step changes one', () => {
