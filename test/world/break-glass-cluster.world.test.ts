@@ -62,7 +62,7 @@ const keys: readonly [what: string, command: string, value: string, counter: num
   ['behind the parameter', 'SET', '3 us-east-1', 12],
   ['ahead of the parameter', 'SET', '090 us-east-1', 91],
   ['invalid', 'SET', '500 us-east-1\n', 92],
-  ['above every epoch that the parameter can hold', 'SET', '999999999999999 us-east-1', 93],
+  ['at the highest possible epoch', 'SET', '999999999999 us-east-1', 93],
   ['of another type', 'RPUSH', '500 us-east-1', 94],
 ];
 for (const [what, command, value, counter] of keys)

@@ -42,6 +42,7 @@ const putBack = async () => {
   expect(ours?.epoch.counter).toBeGreaterThan(byHand?.epoch.counter ?? 0);
   expect(ours).not.toHaveProperty('byHand');
   expect(record()).toMatchObject([{ data: ours?.primary }]);
+  expect(await announced()).toBe(`${ours?.epoch.counter} ${west}`);
 
   world.heal(east);
   world.advance(120_000);
