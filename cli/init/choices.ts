@@ -1,6 +1,7 @@
 import type { ConfigInput } from '../../functions/contract/config.ts';
+import { isTooLong } from '../../functions/publication/dns-change.ts';
 import { chooseRecord, type RecordChoice } from './choose-record.ts';
-import { type Found, shardsOf } from './compose-config.ts';
+import { type Found, shardsOf, shortTtl } from './compose-config.ts';
 import type { FoundRecord } from './find-record.ts';
 
 interface FoundInAccount {
@@ -24,30 +25,41 @@ export const choicesIn = (
       ...onRecords(chooseRecord(clusters, records)).map((line) => `dns: ${line}`),
     ].map((line) => `${name}.${line}`);
   }),
-  "policy: 'approve', so that people are asked before each promotion",
+  "policy: 'approve', so that you are asked before each promotion",
   "profile: 'fast', so that the caches are checked every 10 s. 'economy' checks every 60 s, and costs less",
+  Object.values(datastores).some(({ announcePrimary }) => announcePrimary)
+    ? "announcePrimary: true, so that the key failover:primary in each cache names the primary's Region"
+    : 'announcePrimary: not set, because a configuration is deployed already. Turn it on once every Region runs this version',
   "network: the functions run in the caches' own subnets and security groups. A group must allow the cache's port from itself (ingress) and to itself (egress); a cache's group often has no egress rule",
 ];
 
 /** Settings that gdf cannot find in the account, and that most users want. */
 export const worthAdding: readonly string[] = [
   'runbook: the URL of your copy of the runbook. Every page and alarm links to it',
-  'clientAlarms, in each datastore: the alarms of your application. They help to confirm an outage',
-  'dashboard: true adds a CloudWatch dashboard to each Region',
+  'clientAlarms, in each datastore: an alarm of your application. It is a second way to confirm an outage, which automatic failover needs',
+  'dashboard: true, for a CloudWatch dashboard of each Region',
 ];
 
 const onRecords = ({ taken, undecided, leftOut }: RecordChoice): readonly string[] => [
   taken
-    ? `${named(taken)}, the only plain CNAME of the primary that was found${taken.ttl > 5 ? `. Its TTL of ${taken.ttl} s becomes 5 s` : ''}`
+    ? `${named(taken)}, the only plain CNAME of the primary that was found${onTtl(taken)}`
     : undecided.length > 0
       ? `'none', because several records point to the primary: ${undecided.map(named).join(', ')}`
       : "'none', because no plain CNAME of the primary was found. Clients must read the parameter",
   ...leftOut.map((record) => `${named(record)} is left out: ${record.why}`),
 ];
 
+/** A failover keeps the TTL of a record that exists, unless it is too long. */
+const onTtl = ({ ttl }: FoundRecord): string => {
+  if (ttl <= shortTtl) return '';
+  return isTooLong({ ttl })
+    ? `. Its TTL of ${ttl} s becomes ${shortTtl} s once you have deployed`
+    : `. It keeps its TTL, so clients follow a failover up to ${ttl} s late: lower the TTL to ${shortTtl} s in Route 53`;
+};
+
 const named = ({ record, zone }: FoundRecord): string => `${record} in zone ${zone}`;
 
-/** The settings that only people can decide, although the configuration is valid as it is. Pure. */
+/** The settings that only the user can decide, although the configuration is valid as it is. Pure. */
 export const openChoicesIn = (
   { datastores }: ConfigInput,
   { found, records, isAllDnsRead }: FoundInAccount & { readonly isAllDnsRead: boolean },

@@ -4,7 +4,7 @@ import type { Cluster } from './read-estate.ts';
 /** The record that a failover shall move, and what became of the others that lead to a member. */
 export interface RecordChoice {
   readonly taken: FoundRecord | undefined;
-  /** Records of which any may be the one that writers use. Only people know which. */
+  /** Records of which any may be the one that writers use. Only the user knows which. */
   readonly undecided: readonly FoundRecord[];
   readonly leftOut: readonly (FoundRecord & { readonly why: string })[];
 }

@@ -18,7 +18,7 @@ export interface Found {
  */
 export const foundIn = (estates: readonly RegionEstate[]): readonly Found[] => {
   const globals = new Map(
-    estates.flatMap(({ globals }) => globals).map((each) => [each.GlobalReplicationGroupId, each]),
+    estates.flatMap(({ globals = [] }) => globals).map((each) => [each.GlobalReplicationGroupId, each]),
   );
   return [...globals].flatMap(([id = '', { Members = [] }]) => {
     const primaryFirst = Members.toSorted((a, b) => Number(b.Role === 'PRIMARY') - Number(a.Role === 'PRIMARY'));
@@ -42,29 +42,41 @@ export const foundIn = (estates: readonly RegionEstate[]): readonly Found[] => {
 export const shardsOf = (clusters: readonly Cluster[]): number =>
   Math.max(...clusters.map(({ group }) => group.NodeGroups?.length ?? 0));
 
-/** The placeholder for values that only people know. The validation of the configuration lists each of them. */
+export const regionsOf = (found: readonly Found[]): string[] =>
+  [...new Set(found.flatMap(({ clusters }) => clusters.map(({ region }) => region)))].sort();
+
+/** The placeholder for values that only the user knows. The validation of the configuration lists each of them. */
 export const toFillIn = 'FILL IN';
+
+/** The TTL that a record of the primary should have, in seconds. */
+export const shortTtl = 5;
 
 interface Surroundings {
   readonly account: string;
   readonly records: readonly FoundRecord[];
   /** The Regions that listed their caches. Others may be disabled, or denied by a policy. */
   readonly answering?: readonly string[];
+  /** Whether the account has a deployed configuration. */
+  readonly isDeployed?: boolean;
 }
 
 /** The configuration for the Global Datastores that were found, before it is validated. Pure. */
 export const composeConfig = (
   found: readonly Found[],
-  { account, records, answering = [] }: Surroundings,
+  { account, records, answering = [], isDeployed = false }: Surroundings,
 ): ConfigInput => {
-  const regions = [...new Set(found.flatMap(({ clusters }) => clusters.map(({ region }) => region)))].sort();
+  const regions = regionsOf(found);
   const witness = witnessAmong(answering.filter((region) => !regions.includes(region)));
+  // Deployed Regions may run a release that does not keep the key, and their owner has not asked for a new key.
+  const announcing = isDeployed ? {} : { announcePrimary: true };
   return {
     account,
     regions,
     ...(witness && { witness }),
     pageTo: [],
-    datastores: Object.fromEntries(found.map((each) => [uniqueName(each, found), datastoreOf(each, records)])),
+    datastores: Object.fromEntries(
+      found.map((each) => [uniqueName(each, found), { ...datastoreOf(each, records), ...announcing }]),
+    ),
   };
 };
 
@@ -100,7 +112,7 @@ const datastoreOf = ({ id, clusters }: Found, records: readonly FoundRecord[]): 
       securityGroups: orToFillIn(securityGroups),
     })),
     ...(functionMemory && { functionMemory }),
-    dns: record ? { zone: record.zone, record: record.record, ttl: Math.min(record.ttl, 5) } : 'none',
+    dns: record ? { zone: record.zone, record: record.record, ttl: Math.min(record.ttl, shortTtl) } : 'none',
     preference: [...clusters.slice(1), ...clusters.slice(0, 1)].map(({ region }) => region),
     policy: { automation: 'approve' },
     profile: 'fast',

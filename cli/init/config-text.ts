@@ -13,28 +13,30 @@ const comments: Readonly<Record<string, string>> = {
     "Where the functions that connect to the caches run. These are the caches' own subnets and security groups: a group must allow the cache's port from itself (ingress) and to itself (egress). Add `reachesOthers: true` where this network reaches the other Regions' caches.",
   functionMemory: 'In MB. The functions need more than the default to read this many shards in time.',
   dns: "The CNAME that clients use. 'none' if they read the parameter only.",
+  ttl: 'For a new record. An existing one keeps a TTL of up to 300 s: change that in Route 53.',
   preference: 'The order in which Regions take over.',
-  policy: "'approve' asks people before each promotion. Keep it until you trust the system; then choose 'auto'.",
+  policy:
+    "'approve' asks you before each promotion. 'auto' needs two ways to confirm an outage, and a witness is one. Add a client alarm, or set reachesOthers if the VPCs are peered. See docs/deploy.md#turn-on-automatic-failover.",
   profile: "'fast' checks the caches every 10 s. 'economy' checks every 60 s, and costs less.",
+  announcePrimary:
+    "Keeps the primary's Region in the key failover:primary, so that clients can ask the caches where to write. See docs/clients.md.",
 };
 
 /** Optional settings that are worth knowing. They are written as comments, below the setting that has their key. */
 const optional: Readonly<Record<string, readonly string[]>> = {
   pageTo: [
-    'pager: true, // Adds the topic failover-pager, for PagerDuty. It gets only what needs a person.',
+    'pager: true, // Adds the topic failover-pager, for PagerDuty. It gets only what needs action.',
     'chat: true, // Adds the topic failover-chat, for Slack or Teams.',
     'dashboard: true, // Adds a CloudWatch dashboard for each Region.',
     "runbook: 'https://wiki.example.com/failover', // Your copy of docs/runbook.md. Every page links to it.",
   ],
-  preference: [
-    "clientAlarms: [{ region: 'eu-west-1', name: 'client-errors' }], // Alarms of your application. They confirm an outage.",
-  ],
+  preference: ["clientAlarms: [{ region: 'eu-west-1', name: 'writes-fail' }], // In a Region without members."],
 };
 
 /** Comment lines to put at the end of `dns`, by the name of its record. */
 type Proposals = ReadonlyMap<string, readonly string[]>;
 
-/** The text of a configuration file that people can go on editing. Pure. */
+/** The text of a configuration file that the user can go on editing. Pure. */
 export const configText = (config: ConfigInput, from: string, proposals: Proposals = new Map()): string =>
   [
     `import { defineConfig } from '${from}';`,
@@ -48,10 +50,12 @@ const literal = (value: unknown, indent: string, proposals: Proposals): string =
   const inner = `${indent}  `;
   if (Array.isArray(value)) return `[${value.map((each) => literal(each, inner, proposals)).join(', ')}]`;
   if (typeof value !== 'object' || value === null) return quoted(value);
-  const members = Object.entries(value).map(
-    ([key, member]) =>
-      `${commentOn(key, inner)}${inner}${nameOf(key)}: ${literal(member, inner, proposals)},\n${optionalBelow(key, inner)}`,
-  );
+  const members = Object.entries(value).map(([key, member]) => {
+    const line = `${inner}${nameOf(key)}: ${literal(member, inner, proposals)},\n`;
+    // A datastore may have the name of a setting, such as `profile`.
+    const isDatastore = 'globalReplicationGroupId' in Object(member);
+    return isDatastore ? line : `${commentOn(key, inner)}${line}${optionalBelow(key, inner)}`;
+  });
   const proposed = (proposals.get(Object(value).record) ?? []).map((line) => `${inner}// ${line}\n`);
   return `{\n${[...members, ...proposed].join('')}${indent}}`;
 };
@@ -64,7 +68,7 @@ const quoted = (value: unknown): string =>
 const nameOf = (key: string): string => (/^[A-Za-z_]\w*$/.test(key) ? key : quoted(key));
 
 const optionalBelow = (key: string, indent: string): string =>
-  (Object.hasOwn(optional, key) ? (optional[key] ?? []) : []).map((line) => `${indent}// ${line}\n`).join('');
+  (optional[key] ?? []).map((line) => `${indent}// ${line}\n`).join('');
 
 const commentOn = (key: string, indent: string): string =>
   (comments[key]?.match(/.{1,100}(\s|$)/g) ?? []).map((line) => `${indent}// ${line.trimEnd()}\n`).join('');

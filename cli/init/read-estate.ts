@@ -9,6 +9,7 @@ import {
   ElastiCacheClient,
   type GlobalReplicationGroup,
   type ReplicationGroup,
+  type ServerlessCache,
 } from '@aws-sdk/client-elasticache';
 import { allItems, type Listing } from '../../functions/aws/paginate.ts';
 import type { Region } from '../../functions/contract/region.ts';
@@ -25,13 +26,20 @@ export interface Cluster {
   readonly securityGroups: readonly string[];
 }
 
+/** A cache that is in no replication group. `node`: a single node of Redis or Valkey. */
+export interface OtherCache {
+  readonly name: string;
+  readonly kind: 'memcached' | 'node' | 'serverless';
+}
+
 /** The caches of one Region. */
 export interface RegionEstate {
   readonly region: Region;
-  readonly globals: readonly GlobalReplicationGroup[];
+  /** Undefined if they could not be listed. */
+  readonly globals: readonly GlobalReplicationGroup[] | undefined;
   readonly clusters: readonly Cluster[];
-  /** Caches that cannot be in a replication group: Memcached and serverless ones. */
-  readonly others: readonly { readonly name: string; readonly why: string }[];
+  /** The caches that are in no replication group. */
+  readonly others: readonly OtherCache[];
 }
 
 /**
@@ -64,21 +72,13 @@ export const readEstate = async (
   const allNetworks = valueIfAnswered(networks) ?? [];
   const estate = {
     region,
-    globals: valueIfAnswered(globals) ?? [],
+    globals: valueIfAnswered(globals),
     clusters: groups.value.map((group) => ({
       region,
       group,
       ...networkOf(group, { nodes: allNodes, networks: allNetworks }),
     })),
-    others: [
-      ...allNodes
-        .filter(({ Engine }) => Engine === 'memcached')
-        .map(({ CacheClusterId = '' }) => ({ name: CacheClusterId, why: 'Memcached replicates nothing' })),
-      ...(valueIfAnswered(serverless) ?? []).map(({ ServerlessCacheName: name = '' }) => ({
-        name,
-        why: 'a serverless cache cannot join a Global Datastore',
-      })),
-    ],
+    others: othersAmong(allNodes, valueIfAnswered(serverless) ?? []),
   };
   const lists = {
     'the Global Datastores': globals,
@@ -91,6 +91,15 @@ export const readEstate = async (
   );
   return { estate, unread };
 };
+
+const othersAmong = (nodes: readonly CacheCluster[], serverless: readonly ServerlessCache[]): readonly OtherCache[] => [
+  ...nodes
+    .filter(({ ReplicationGroupId }) => !ReplicationGroupId)
+    .map(
+      ({ CacheClusterId: name = '', Engine }): OtherCache => ({ name, kind: Engine === 'memcached' ? Engine : 'node' }),
+    ),
+  ...serverless.map(({ ServerlessCacheName: name = '' }): OtherCache => ({ name, kind: 'serverless' })),
+];
 
 const networkOf = (
   group: ReplicationGroup,
@@ -109,7 +118,7 @@ const networkOf = (
 export const unreadMembersIn = (estates: readonly RegionEstate[]): readonly string[] => [
   ...new Set(
     estates
-      .flatMap(({ globals }) => globals)
+      .flatMap(({ globals = [] }) => globals)
       .flatMap(({ GlobalReplicationGroupId: id, Members = [] }) =>
         Members.flatMap(({ ReplicationGroupRegion: member }) =>
           estates.some(({ region }) => region === member)
@@ -119,21 +128,3 @@ export const unreadMembersIn = (estates: readonly RegionEstate[]): readonly stri
       ),
   ),
 ];
-
-/** One line for each cache that is not in the configuration, with the reason. Pure. */
-export const unservedIn = (estates: readonly RegionEstate[]): readonly string[] => {
-  const globals = estates.flatMap(({ globals }) => globals);
-  return estates.flatMap(({ region, clusters, others }) => [
-    ...others.map(({ name, why }) => `${name} in ${region} is left out: ${why}`),
-    ...clusters.flatMap(({ group }) => {
-      const id = group.GlobalReplicationGroupInfo?.GlobalReplicationGroupId;
-      const global = globals.find((each) => each.GlobalReplicationGroupId === id);
-      if ((global?.Members ?? []).length > 1) return [];
-      const why =
-        id && !global
-          ? `its Global Datastore ${id} could not be read`
-          : 'it has no standby in another Region; `backups` in the configuration can keep copies there';
-      return `${group.ReplicationGroupId} in ${region} is left out: ${why}`;
-    }),
-  ]);
-};

@@ -6,16 +6,18 @@ import { defineConfig, InvalidConfig } from '../../functions/contract/define-con
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { readAccount } from '../aws/account.ts';
-import { type Access, reachAws, within } from '../aws/reach-aws.ts';
-import { concernsAllCalls, explain } from '../failure.ts';
+import { type Access, type Aws, reachAws, within } from '../aws/reach-aws.ts';
+import { concernsAllCalls, explain, type Place } from '../failure.ts';
+import { sandboxProgram } from '../programs.ts';
 import { terminal } from '../terminal.ts';
-import { linesOf } from '../text.ts';
+import { hang, linesOf, rendered, shellWord } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
 import { choicesIn, openChoicesIn, worthAdding } from './choices.ts';
-import { composeConfig, type Found, foundIn, toFillIn } from './compose-config.ts';
+import { composeConfig, type Found, foundIn, regionsOf, toFillIn } from './compose-config.ts';
 import { configText, takeoverProposals } from './config-text.ts';
 import { findRecords } from './find-record.ts';
-import { readEstate, unreadMembersIn, unservedIn } from './read-estate.ts';
+import { leftOutOf } from './left-out.ts';
+import { readEstate, unreadMembersIn } from './read-estate.ts';
 import { onReplacing, readProtected } from './read-protected.ts';
 import { describeUnread } from './unread.ts';
 
@@ -31,7 +33,7 @@ const minSeconds = 15;
 
 /**
  * Writes a configuration for the account's Global Datastores, whatever else could not be read. Returns the exit status:
- * 1 if people must complete it.
+ * 1 if the user must complete it.
  */
 export const writeConfig = async ({ to, region, dryRun, output, ...access }: Wanted): Promise<number> => {
   if (!dryRun) refuseUnwritable(to);
@@ -44,37 +46,49 @@ export const writeConfig = async ({ to, region, dryRun, output, ...access }: Wan
     throw new UsageError(explain(signedIn.detail, place));
   const whose = signedIn.outcome === 'answered' ? `account ${signedIn.value}` : 'the account';
 
-  terminal.say(`Searching ${regions.length} Regions for the caches of ${whose}.`);
-  const read = await Promise.all(regions.map((each) => readEstate(aws, each)));
-  const estates = read.flatMap(({ estate }) => estate ?? []);
-  warn(
-    describeUnread(
-      read.flatMap(({ unread }) => unread),
-      place,
-    ),
-  );
-  terminal.say(...unservedIn(estates));
-  warn(unreadMembersIn(estates));
-  const found = foundIn(estates);
-  if (found.length === 0)
-    throw new UsageError(
-      `no Global Datastore with a standby was found in ${whose}; ${estates.length} of ${regions.length} Regions could be read`,
-    );
-
+  const { found, answering } = await search(aws, { regions, whose, place });
   const { records, unread } = await findRecords(aws, region);
   warn(describeUnread(unread, place));
   const account = valueIfAnswered(signedIn) ?? ownerOf(found);
   if (signedIn.outcome !== 'answered')
     warn(describeUnread([{ what: 'the account from STS', region, detail: signedIn.detail }], place));
-  const config = composeConfig(found, { account, records, answering: estates.map((estate) => estate.region) });
-  const before = await readProtected(aws, config.regions);
+  const before = await readProtected(aws, regionsOf(found));
   warn(describeUnread(before.unread, place));
+  const config = composeConfig(found, { account, records, answering, isDeployed: before.deployed.length > 0 });
   deliver(config, { to, dryRun, output }, found);
-  terminal.say('Chosen for you:', ...choicesIn(config, { found, records }).map(indented));
-  terminal.say('Worth adding:', ...worthAdding.map(indented));
-  return printWhatIsLeft(
-    [...problemsOf(config), ...openChoicesIn(config, { found, records, isAllDnsRead: unread.length === 0 })],
-    onReplacing(before.deployed, Object.keys(config.datastores)),
+  sayList('Chosen for you:', choicesIn(config, { found, records }));
+  sayList('Worth adding:', worthAdding);
+  const problems = [
+    ...problemsOf(config),
+    ...openChoicesIn(config, { found, records, isAllDnsRead: unread.length === 0 }),
+  ];
+  sayWhatIsLeft(problems, onReplacing(before.deployed, Object.keys(config.datastores)), { to, dryRun });
+  return problems.length > 0 ? 1 : 0;
+};
+
+interface Search {
+  readonly regions: readonly string[];
+  /** The account, in words. */
+  readonly whose: string;
+  readonly place: Place;
+}
+
+/** Finds the Global Datastores, and says what it could not read and which caches it leaves out. Throws if it finds none. */
+const search = async (
+  aws: Aws,
+  { regions, whose, place }: Search,
+): Promise<{ readonly found: readonly Found[]; readonly answering: readonly string[] }> => {
+  terminal.say(`Searching ${regions.length} Regions for the caches of ${whose}.`);
+  const read = await Promise.all(regions.map((each) => readEstate(aws, each)));
+  const estates = read.flatMap(({ estate }) => estate ?? []);
+  const unread = read.flatMap((each) => each.unread);
+  warn([...describeUnread(unread, place), ...unreadMembersIn(estates)]);
+  sayList('Left out:', leftOutOf(estates));
+  const found = foundIn(estates);
+  if (found.length > 0) return { found, answering: estates.map(({ region }) => region) };
+  const searched = estates.filter(({ globals }) => globals !== undefined).length;
+  throw new UsageError(
+    `no Global Datastore with a standby was found in ${whose}; ${searched} of ${regions.length} Regions could be searched`,
   );
 };
 
@@ -92,8 +106,10 @@ const deliver = (
     ? `${JSON.stringify(config, undefined, 2)}\n`
     : configText(config, importedFrom(), takeoverProposals(config, found));
   if (!dryRun) write(to, text);
+  terminal.say('');
   if (output === 'json') terminal.printData(config);
-  else if (dryRun) terminal.print(...linesOf(text.trimEnd()));
+  // Source code is not fitted to the terminal, because the rest of a broken comment would be code.
+  else if (dryRun) for (const line of linesOf(text.trimEnd())) process.stdout.write(`${rendered(line, false)}\n`);
   else terminal.print(`Wrote ${to} with ${Object.keys(config.datastores).join(', ')}.`);
   if (dryRun) terminal.say('This was a dry run. No file was written.');
 };
@@ -101,7 +117,10 @@ const deliver = (
 const warn = (lines: readonly string[]): void =>
   terminal.say(...lines.map((text) => ({ text, style: 'warn' as const })));
 
-const indented = (line: string): string => `  ${line}`;
+const sayList = (heading: string, items: readonly string[]): void => {
+  if (items.length > 0)
+    terminal.say('', { text: heading, style: 'strong' }, ...items.map((item) => ['  - ', hang, item]));
+};
 
 /** The account in the ARN of a cluster. */
 const ownerOf = (found: readonly Found[]): string =>
@@ -135,10 +154,18 @@ const problemsOf = (config: ConfigInput): readonly string[] => {
   }
 };
 
-const printWhatIsLeft = (problems: readonly string[], replacing: readonly string[]): number => {
-  if (problems.length > 0) terminal.say('To correct before you deploy:', ...problems.map(indented));
-  else if (replacing.length === 0)
-    terminal.say(`Read the configuration, add your addresses to pageTo, and deploy: npx cdk deploy "failover-*"`);
-  warn(replacing);
-  return problems.length > 0 ? 1 : 0;
+const sayWhatIsLeft = (
+  problems: readonly string[],
+  replacing: readonly string[],
+  { to, dryRun }: Pick<Wanted, 'to' | 'dryRun'>,
+): void => {
+  sayList('To correct before you deploy:', problems);
+  if (replacing.length > 0) warn(['', ...replacing]);
+  else if (problems.length === 0 && !dryRun)
+    terminal.say(
+      '',
+      'Read the configuration, and add your addresses to pageTo.',
+      `To rehearse without AWS: ${sandboxProgram} up${to === 'failover.config.ts' ? '' : ` --config ${shellWord(to)}`}`,
+      'To deploy, once your CDK app has the stacks: npx cdk deploy "failover-*"',
+    );
 };

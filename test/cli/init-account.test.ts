@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -48,7 +48,7 @@ const elastiCache = (region: string, shards: number): Record<string, string> => 
       id,
       subnetGroup,
       tag('SecurityGroups member SecurityGroupId', 'sg-1'),
-    ),
+    ).replace('</CacheClusters>', `${tag('CacheCluster CacheClusterId', 'lone')}$&`),
     DescribeCacheSubnetGroups: tag(
       'CacheSubnetGroups CacheSubnetGroup',
       ...[subnetGroup, tag('VpcId', 'vpc-1'), tag('Subnets Subnet SubnetIdentifier', 'subnet-1')],
@@ -102,7 +102,7 @@ const init = async ({ records = [], shards = 1, functions = [], refuse }: Accoun
       AWS_SECRET_ACCESS_KEY: 'secret',
       AWS_ENDPOINT_URL: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
     });
-    return { status, err, written: readFileSync(file, 'utf8') };
+    return { status, err, written: existsSync(file) && readFileSync(file, 'utf8') };
   } finally {
     server.close();
     rmSync(folder, { recursive: true });
@@ -121,29 +121,32 @@ test('gdf init takes the one plain record of the primary, despite throttling, an
     refuse: ({ service }) => (service === 'route53' && ++asked <= 3 ? ['Throttling'] : undefined),
   });
   expect(status).toBe(0);
-  expect(written).toMatch(/functionMemory: 1769,.*record: 'sessions.example.internal'/s);
+  expect(written).toMatch(/functionMemory: 1769,.*record: 'sessions.example.internal'.*announcePrimary: true,/s);
   for (const line of [
     /witness: us-east-2/,
     /functionMemory: 1769 MB, to read 500 shards/,
-    /sessions.example.internal in zone Z1, .* TTL of 60 s becomes 5 s/,
+    /sessions.example.internal in zone Z1, .* keeps its TTL, .* up to 60 s late/,
     /east.example.internal .* left out: it points to the secondary/,
     /pool.example.internal .* left out: .* routing policy/,
     /network: .*egress/,
-    /and deploy: npx cdk deploy/,
+    /Left out:\n {2}- lone in us-east-1: a node without a replication group.*\n {2}- lone in us-west-2.*\n\n/,
+    /To rehearse without AWS: .* up --config .*\nTo deploy.*: npx cdk deploy/,
   ])
     expect(err).toMatch(line);
 });
 
 test('gdf init names what a deployed configuration protects and the new one does not, and advises no deployment', async () => {
-  const { status, err } = await init({
+  const { status, err, written } = await init({
     functions: ['other', ...['sessions', 'catalog', 'carts'].map(names.touchCache)],
   });
   expect(status).toBe(0);
   expect(err).toMatch(/deployed already in us-east-1, us-west-2\..*\n.*lose their protection: carts, catalog\.\n/);
   expect(err).not.toContain('cdk deploy');
+  expect(written).not.toContain('announcePrimary');
+  expect(err).toContain('announcePrimary: not set');
 });
 
-test('gdf init leaves the choice between several records of the primary to people', async () => {
+test('gdf init leaves the choice between several records of the primary to the user', async () => {
   const { status, err, written } = await init({
     records: [
       ['sessions', 'us-west-2'],
@@ -184,4 +187,13 @@ test('gdf init writes what it found, names what it could not read, and takes no 
     expect.stringMatching(/the serverless caches in ca-central-1, us-west-2/),
     expect.stringMatching(/whether a configuration is deployed in us-east-1: .*service control policy/),
   ]);
+});
+
+test('gdf init counts a Region as searched only if it listed its Global Datastores', async () => {
+  const { status, err, written } = await init({
+    refuse: ({ region, action }) =>
+      action === 'DescribeGlobalReplicationGroups' && region !== 'eu-west-1' ? ['AccessDenied'] : undefined,
+  });
+  expect({ status, written }).toEqual({ status: 2, written: false });
+  expect(err).toMatch(/its Global Datastore ldgnf-sessions could not be read.*; 1 of \d+ Regions could be searched/s);
 });

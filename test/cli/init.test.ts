@@ -1,8 +1,11 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import type { ReplicationGroup } from '@aws-sdk/client-elasticache';
 import { expect, test } from '@jest/globals';
+import { choicesIn } from '../../cli/init/choices.ts';
 import { composeConfig } from '../../cli/init/compose-config.ts';
 import { configText, takeoverProposals } from '../../cli/init/config-text.ts';
+import { leftOutOf } from '../../cli/init/left-out.ts';
 import { unreadMembersIn } from '../../cli/init/read-estate.ts';
 import { onReplacing } from '../../cli/init/read-protected.ts';
 import config from '../../failover.config.ts';
@@ -60,4 +63,41 @@ test('gdf init proposes a takeover in a comment, if a member with a DNS record i
   );
   expect(textOf({ preference: ['us-west-2', 'eu-west-1'] })).not.toContain('takeover');
   expect(textOf({ dns: 'none' })).not.toContain('takeover');
+});
+
+const clusterOf = (group: ReplicationGroup) => ({
+  region: 'us-east-1',
+  group,
+  vpc: '',
+  subnets: [],
+  securityGroups: [],
+});
+
+test.each<[string, ReplicationGroup, string]>([
+  ['an ordinary cluster', {}, 'Add it to `backups`'],
+  ['a dual-stack cluster with one shard', { NetworkType: 'dual_stack', IpDiscovery: 'ipv6' }, 'Add it to `backups`'],
+  ['data tiering', { DataTiering: 'enabled' }, 'cannot export'],
+  ['IPv6 only', { NetworkType: 'ipv6', IpDiscovery: 'ipv6', ClusterEnabled: true }, 'cannot reach'],
+  ['shards named by IPv6', { NetworkType: 'dual_stack', IpDiscovery: 'ipv6', ClusterEnabled: true }, 'to ipv4'],
+  ['a primary alone', { GlobalReplicationGroupInfo: { GlobalReplicationGroupId: 'alone' } }, 'has no secondary'],
+])('gdf init advises backups only where they work: %s', (_, group, why) => {
+  const globals = [{ GlobalReplicationGroupId: 'alone', Members: [{}] }];
+  const estate = { region: 'us-east-1', globals, clusters: [clusterOf(group)], others: [] };
+  expect(leftOutOf([estate])).toEqual([expect.stringContaining(why)]);
+});
+
+test.each([
+  [5, /was found$/],
+  [300, /keeps its TTL, so clients follow a failover up to 300 s late/],
+  [301, /TTL of 301 s becomes 5 s/],
+])('gdf init says what becomes of a TTL of %d s', (ttl, says) => {
+  const found = [{ id: 'ldgnf-sessions', clusters: [clusterOf({ ConfigurationEndpoint: { Address: 'host' } })] }];
+  const records = [{ zone: 'Z1', record: 'sessions.example.internal', ttl, host: 'host', isRouted: false }];
+  const lines = choicesIn(composeConfig(found, { account: '111122223333', records }), { found, records });
+  expect(lines.find((line) => line.startsWith('sessions.dns'))).toMatch(says);
+});
+
+test.each(['profile', 'constructor'])("gdf init gives a datastore named %s no setting's comment", (name) => {
+  const text = configText(composeConfig([{ id: `ldgnf-${name}`, clusters: [] }], { account: '', records: [] }), 'x');
+  expect(text).toContain(`datastores: {\n    ${name}: {`);
 });
