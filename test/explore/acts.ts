@@ -100,6 +100,18 @@ const storedValues: readonly Act[] = [
   person(1, 'the acknowledgement of @ is no JSON', ({ people, datastore }, region) =>
     people.putParameter(region, names.acknowledgedParameter(datastore), 'yes'),
   ),
+  ...Object.entries({
+    'is evicted': undefined,
+    'gets nonsense': 'us-west-2',
+    'comes back from a backup': '1 us-east-1',
+  }).map(([what, value]) =>
+    person(1, `the key in @ ${what}`, ({ caches, see }, region) => {
+      if (see.takesWrites(region)) caches.overwriteKey(region, value);
+    }),
+  ),
+  person(1, 'the key gets a high epoch of @', ({ caches, see, regions }, region) => {
+    for (const each of regions.filter(see.takesWrites)) caches.overwriteKey(each, `40 ${region}`);
+  }),
   person(1, 'the DNS record is deleted', ({ people }) => people.deleteRecord()),
   person(1, 'the epoch beside the DNS record is deleted', ({ people }) => people.deleteEpochRecord()),
   ...(['incident', 'probe', 'reconcile'] as const).map((item) =>

@@ -1,7 +1,9 @@
+import type { Epoch } from '../../functions/contract/epoch.ts';
 import { isGdfDryRun } from '../../functions/contract/execution-name.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import { isPausing } from '../../functions/paging/pages/game-day-lines.ts';
+import { highestEpoch, parseEpoch } from '../../functions/shared/epoch.ts';
 import { highestOf, targetOf } from '../../functions/state/published-parameter.ts';
 import type { Entry } from '../../sandbox/history.ts';
 import type { Stage } from '../stage/stage.ts';
@@ -50,10 +52,14 @@ export const record = (stage: Stage, events: Event[]): Recording => {
   return { stage, story, stop, inUse: () => clients.look().inUse ?? stage.primary };
 };
 
-/** Where each group of clients is led. A client keeps the last endpoint while its parameter is missing or invalid. */
+/**
+ * Where each group of clients is led. A client keeps the last endpoint while its parameter is missing or invalid. A
+ * client of the key never restarts, and keeps the highest epoch that any cache has shown.
+ */
 const clientsOf = (stage: Stage) => {
   const { regions, see } = stage;
   const last = new Map<string, PublishedEndpoint>();
+  let announced: Epoch | undefined;
   const regionOf = (host: string | undefined) => regions.find((region) => see.host(region) === host);
   const look = () => {
     const alive = regions.filter((region) => !see.isDark(region));
@@ -62,11 +68,13 @@ const clientsOf = (stage: Stage) => {
       if (parameter) last.set(region, parameter);
     }
     const highest = highestOf([...last.values()]);
+    announced = highestEpoch([announced, ...alive.map((region) => parseEpoch(see.announced(region) ?? ''))]);
     const ledTo = (parameter: PublishedEndpoint | undefined) => regionOf(parameter && targetOf(parameter));
     const led = new Map<Group, string | undefined>([
       ['the parameters', ledTo(highest)],
       ...alive.map((region) => [`the parameter of ${region}`, ledTo(last.get(region))] as const),
       ['DNS', regionOf(stage.flag.leadsTo())],
+      ...(announced ? [['the key', announced.region] as const] : []),
     ]);
     return { led, inUse: ledTo(highest), byDns: [regionOf(see.record()), led.get('DNS')] };
   };

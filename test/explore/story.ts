@@ -94,8 +94,8 @@ export interface SeenPage {
   };
 }
 
-/** Clients find the cache by the highest epoch of all Regions, by their own Region's parameter, or by DNS. */
-export type Group = 'the parameters' | `the parameter of ${string}` | 'DNS';
+/** Clients find the cache by the highest epoch of all Regions, by their own Region's parameter, by DNS, or by the key. */
+export type Group = 'the parameters' | `the parameter of ${string}` | 'DNS' | 'the key';
 
 /** The ARN of the execution that a page is about. */
 export const executionIn = ({ message }: SeenPage): string | undefined => /^Execution: (\S+)/m.exec(message)?.[1];

@@ -17,7 +17,7 @@ export const lastResort: readonly Scenario[] = [
   {
     name: 'separated-then-old-region-back',
     about:
-      'The promotion is refused, and people approve the separation: it is published, and stays so when the old Region is back.',
+      'The promotion is refused, and people approve the separation: it is published, and stays so when the old Region is back, whose own key then names the new primary.',
     policy,
     play: async (stage) => {
       await untilAsked(stage);
@@ -28,6 +28,8 @@ export const lastResort: readonly Scenario[] = [
       await stage.advance(8 * minute);
       const led = stage.regions.filter((region) => stage.see.published(region)?.primaryRegion !== stage.preferred);
       if (led.length > 0) throw new Error(`${led.join(', ')} was led back to the old primary`);
+      const keys = stage.regions.map(stage.see.announced);
+      if (keys.some((key) => key !== '2 us-west-2')) throw new Error(`the keys of both caches hold ${keys}`);
     },
     expect: { promotions: 0, separations: 1, converges: false },
   },

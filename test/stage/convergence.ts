@@ -59,6 +59,9 @@ const differencesOfOne = (world: SimulatedWorld, datastore: string): readonly st
     if (claim) found.push(`${region}'s journal is claimed by ${claim.owner}`);
   }
   if (views.record() !== host) found.push(`the record names ${views.record() ?? 'nothing'}`);
+  const announced = views.announced(writer);
+  if (config.datastores[datastore]?.announcePrimary ? !announced?.endsWith(` ${writer}`) : announced !== undefined)
+    found.push(`the key in ${writer} holds ${announced ?? 'nothing'}`);
   const flag = flagOf(world, datastore);
   if (flag.isRaised()) found.push('the flag is raised');
   else if (views.record() === host && flag.leadsTo() !== host) found.push(`clients of DNS go to ${flag.leadsTo()}`);

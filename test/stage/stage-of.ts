@@ -184,6 +184,7 @@ const cachesOf = (world: SimulatedWorld, datastore: string): StageCaches => {
       const address = { host: viewsOf(world, datastore).host(region), port: 6379 };
       return (await redis.clientFrom(region).write(key, address)).outcome === 'acknowledged';
     },
+    overwriteKey: (region, value) => redis.nemesis.overwrite(clusterIn(region), 'failover:primary', value),
     rotate: (password) => {
       passwords.set(datastore, password);
       for (const cluster of config.regions.map(clusterIn))

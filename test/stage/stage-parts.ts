@@ -70,6 +70,8 @@ export interface StageCaches {
   readonly keys: (region: string) => number;
   /** Stores a key through a Region's cluster, as a client there does. Returns whether the write was acknowledged. */
   readonly write: (region: string, key: string) => Promise<boolean>;
+  /** Sets the key that names the primary, or deletes it. */
+  readonly overwriteKey: (region: string, value: string | undefined) => void;
   /** Gives the clusters and the applications a new password. The secrets keep the old one. */
   readonly rotate: (password: string) => void;
   /** The password of the caches. Undefined if they need none. */
@@ -170,6 +172,8 @@ export interface StageJournals {
 export interface StageViews {
   /** The record that a Region's parameter holds. Undefined if there is none, or no valid one. */
   readonly published: (region: string) => PublishedEndpoint | undefined;
+  /** What the key that names the primary holds in a Region's cache. */
+  readonly announced: (region: string) => string | undefined;
   /** What the record resolves to, once it has propagated. */
   readonly record: () => string | undefined;
   readonly incident: (region: string) => Incident;

@@ -22,6 +22,7 @@ export const viewsOf = (world: SimulatedWorld, datastore: string): StageViews =>
       const text = services.ssm.value(region, names.endpointParameter(datastore));
       return text === undefined ? undefined : publishedIn(text);
     },
+    announced: (region) => redis.truth.get(cluster(region), 'failover:primary'),
     record: () => (dns === 'none' ? undefined : recordOf(world, dns.record, 'CNAME')?.replace(/\.$/, '')),
     incident: (region) => Incident.parse(item(region, 'incident') ?? { datastore }),
     probe: (region) => ProbeMemory.safeParse(item(region, 'probe')).data,

@@ -90,6 +90,27 @@ const upgrades: readonly Upgrade[] = [
       },
     }),
   ),
+  ...(['home', 'target'] as const).map(
+    (old): Upgrade => ({
+      name: `the key is not created until the ${old} Region, which runs the last release, is upgraded`,
+      old: [old],
+      release: lastRelease,
+      play: async (stage, upgrade) => {
+        const expectKey = (value: string | undefined): void => {
+          const found = stage.regions.map(stage.see.announced);
+          if (found.some((each) => each !== value)) throw new Error(`the keys hold ${found}, not ${value}`);
+        };
+        expectKey(undefined);
+        await stage.people.start(stage.preferred, { mode: 'switchover' });
+        await promoted(stage);
+        await stage.advance(3 * minute);
+        expectKey(undefined);
+        for (const region of stage.regions) upgrade(region);
+        await stage.advance(minute);
+        expectKey('2 us-west-2');
+      },
+    }),
+  ),
   ...[5, 20, 40].map(
     (seconds, index): Upgrade => ({
       name: `both are upgraded ${seconds} s after the home Region is lost`,
@@ -175,7 +196,8 @@ const playOne = async (
     ...(run.failure ? [String(run.failure)] : []),
     ...(made === 1 ? [] : [`${made} promotions`]),
     ...refused.map(({ name: each, region, detail }) => `${each} in ${region}: ${detail?.error}`),
-    ...run.differences,
+    // No key is created beside a Region that runs a release.
+    ...run.differences.filter((each) => !(/^the key .* nothing$/.test(each) && ['us-east-1', 'us-west-2'].some(isOld))),
   ];
 };
 

@@ -16,7 +16,7 @@ withRelease(
       .trim()
       .split('\n')
       .map((line) => JSON.parse(line));
-    expect(results.length).toBe(14);
+    expect(results.length).toBe(16);
     expect(results.filter(({ problems }) => problems.length > 0)).toEqual([]);
   },
 );

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import net from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -96,6 +96,62 @@ test.each([
   expect(lostKeys(shards, { calledAt: new Date(0).toISOString(), now: 0 }) !== undefined).toBe(isEmpty);
 });
 
+const primaryKey = 'failover:primary';
+const announcementAt = async (target: Target, announce: 'read' | { counter: number; region: string }) => {
+  const { local } = await touch({ local: { target, beat: false, canary: false, announce } });
+  expect(local?.shards.filter(({ refusal }) => refusal)).toEqual([]);
+  return local?.shards.flatMap(({ announcement }) => announcement ?? []);
+};
+const west = (counter: number) => ({ counter, region: 'us-west-2' });
+
+test.each([
+  ['nothing', ['DEL', primaryKey], {}, '5 us-west-2'],
+  ['a lower epoch', ['SET', primaryKey, '4 us-west-2', 'EX', '60'], { epoch: west(4) }, '5 us-west-2'],
+  ['a higher epoch', ['SET', primaryKey, '10 us-west-2'], { epoch: west(10) }, '10 us-west-2'],
+  ['nonsense', ['SET', primaryKey, '9 west'], {}, '5 us-west-2'],
+  ['a Region that is too long', ['SET', primaryKey, `9 us-${'w'.repeat(35)}-2`], {}, '5 us-west-2'],
+  ['a list', ['RPUSH', primaryKey, '9 us-west-2'], {}, '5 us-west-2'],
+])(
+  'the key is raised for good and never lowered, with the documented rights: it held %s',
+  async (_, [name = '', ...args], before, after) => {
+    const { port, client } = await server();
+    await client.call(name, ...args);
+    const [rights = ''] =
+      /~failover:\* \+get.*\+discard/.exec(
+        ['SECURITY.md', 'docs/deploy.md'].map((page) => readFileSync(page)).join('\n'),
+      ) ?? [];
+    await client.call('ACL', 'SETUSER', 'failover', 'on', '>secret', ...rights.split(' '));
+    const target = at(port, { credentials: { username: 'failover', password: 'secret' } });
+
+    expect(await announcementAt(target, 'read')).toEqual([before]);
+    await announcementAt(target, west(5));
+    expect([await client.get(primaryKey), await client.ttl(primaryKey)]).toEqual([after, -1]);
+  },
+);
+
+test('a login that may not use the key is told so, and the shard counts as healthy', async () => {
+  const { port, client } = await server();
+  await client.call('ACL', 'SETUSER', 'default', 'resetkeys', '~failover:heartbeat:*');
+  expect(await announcementAt(at(port), west(5))).toEqual([{ refusal: 'NOPERM' }]);
+});
+
+test.each([
+  [true, 'SET', []],
+  [true, 'RPUSH', []],
+  [true, 'SET', ['ElastiCacheMasterReplicationTimestamp']],
+  [false, 'SET', ['leaderboard']],
+  [false, 'SET', ['ElastiCacheMasterReplicationTimestamp', 'leaderboard']],
+])('the key is no data, even without the setting: empty is %s after %s, beside %j', async (isEmpty, command, keys) => {
+  const { port, client } = await server();
+  await client.call(command, primaryKey, '1 us-east-1');
+  for (const key of keys) await client.set(key, '1');
+  await both(at(port));
+
+  const { shards = [] } = (await touch({ local: { target: at(port), beat: false, canary: false } })).local ?? {};
+  expect(shards[0]).not.toHaveProperty('announcement');
+  expect(lostKeys(shards, { calledAt: new Date(0).toISOString(), now: 0 }) !== undefined).toBe(isEmpty);
+});
+
 test('a replica is alive, shows the heartbeat and stream of its primary, and refuses writes', async () => {
   const primary = await server();
   const replica = await server('--replicaof', `127.0.0.1 ${primary.port}`);
@@ -156,6 +212,7 @@ test('with cluster mode, every shard is checked; a lost shard takes no write, an
   expect(local).toMatchObject({ reach: 'alive', shards: [{ wrote: true }, { wrote: true }] });
   expect(new Set(local?.shards.map(({ shard }) => shard)).size).toBe(2);
   expect(remote).toEqual({ reach: 'alive', wrote: true });
+  expect(await announcementAt(target, west(5))).toEqual([{ epoch: west(5) }]);
 
   stops.splice(stops.indexOf(two.stop), 1);
   await two.stop();

@@ -81,6 +81,7 @@ const truthOf = (lookUp: (ref: ClusterRef) => Cluster | undefined, { clock }: Su
     lookUp(ref)?.leaders.every(({ awake, role }) => awake && role === 'master') === true;
   return {
     has: (ref, tag) => lookUp(ref)?.shardOf(slotOfKey(tag)).leader.data.get(tag, clock.now()) !== undefined,
+    get: (ref, key) => lookUp(ref)?.shardOf(slotOfKey(key)).leader.data.get(key, clock.now()),
     keys: (ref) => lookUp(ref)?.leaders.reduce((sum, { data }) => sum + data.theirs, 0) ?? 0,
     takesWrites,
     isPaused: (ref) => lookUp(ref)?.leaders.some(({ isPaused }) => isPaused) === true,

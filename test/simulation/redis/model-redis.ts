@@ -72,6 +72,7 @@ export interface CacheClient {
 interface GroundTruth {
   /** Whether the cluster's primary nodes hold the tag now. */
   readonly has: (cluster: ClusterRef, tag: string) => boolean;
+  readonly get: (cluster: ClusterRef, key: string) => string | undefined;
   /** How many keys applications keep on the cluster's primary nodes. */
   readonly keys: (cluster: ClusterRef) => number;
   /** Whether every shard's primary node runs, and takes writes. */
@@ -137,6 +138,8 @@ export interface Nemesis {
   readonly changePassword: (cluster: ClusterRef, password: string | undefined) => void;
   /** Deletes all keys, as FLUSHALL does: the replication stream goes on. */
   readonly flush: (cluster: ClusterRef) => void;
+  /** Sets a key on the primary node of its shard, or deletes the key as an eviction does. */
+  readonly overwrite: (cluster: ClusterRef, key: string, value: string | undefined) => void;
   /** The nodes forget their replication history, so each copies everything again. */
   readonly fullResync: (victims: Victims) => void;
   /** In-Region failover of one shard (or all): the first running replica becomes its primary node. */

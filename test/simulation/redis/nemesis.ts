@@ -1,5 +1,5 @@
 import type { ClusterRef } from '../../../sandbox/aws/services/elasticache/model.ts';
-import type { Cluster, Shard } from './cluster.ts';
+import { type Cluster, type Shard, slotOfKey } from './cluster.ts';
 import type { Nemesis, Victims } from './model-redis.ts';
 import type { Node } from './node.ts';
 import { randomId, type Surroundings } from './surroundings.ts';
@@ -45,6 +45,14 @@ export const createNemesis = (find: Find, around: Surroundings): Nemesis => {
       note(cluster, 'password', { asked: password !== undefined });
     },
     flush: (ref) => strike('flushed', ref, (node) => node.write({ kind: 'delete', keys: node.data.keys })),
+    overwrite: (ref, key, value) => {
+      const cluster = find(ref);
+      note(cluster, 'overwritten', { key, value });
+      const { leader } = cluster.shardOf(slotOfKey(key));
+      leader.write(
+        value === undefined ? { kind: 'delete', keys: [key] } : { kind: 'set', key, value, expiresAt: undefined },
+      );
+    },
     fullResync: (victims) =>
       strike('resync', victims, (node) => {
         if (node.role === 'master') return;

@@ -1,0 +1,34 @@
+import { expect, test } from '@jest/globals';
+import { nextAnnouncement, whyUnannounced } from '../../../functions/publication/announcement.ts';
+import { formatEpoch, parseEpoch } from '../../../functions/shared/epoch.ts';
+
+const published = { counter: 5, region: 'us-east-2' };
+
+test.each([
+  ['', false, '5 us-east-2'],
+  ['4 us-west-2', false, '5 us-east-2'],
+  ['4 us-east-2', false, '5 us-east-2'],
+  ['5 us-east-1', false, '5 us-east-2'],
+  ['5 us-east-2', true, undefined],
+  ['9 us-east-2', true, undefined],
+  ['5 us-west-2', false, undefined],
+  ['5 us-west-2', true, '6 us-east-2'],
+  ['40 us-east-1', true, '41 us-east-2'],
+  ['999999999999 us-west-2', true, undefined],
+])('a key of "%s", with certainty %s, becomes %s', (found, isCertain, next) => {
+  const epoch = nextAnnouncement({ epoch: parseEpoch(found) }, { published, isCertain });
+  expect(epoch && formatEpoch(epoch)).toBe(next);
+});
+
+test.each([
+  [{ epoch: published }, undefined],
+  [{ epoch: parseEpoch('9 us-east-2') }, undefined],
+  [{ epoch: parseEpoch('4 us-east-2') }, 'the key failover:primary holds "4 us-east-2" instead of "5 us-east-2"'],
+  [{ epoch: parseEpoch('9 us-west-2') }, 'the key failover:primary holds "9 us-west-2" instead of "5 us-east-2"'],
+  [
+    { refusal: 'NOPERM' },
+    'the key failover:primary holds no epoch instead of "5 us-east-2" (the cache answers NOPERM)',
+  ],
+])('a key leads to the primary only if it names its Region, under an epoch at least as high: %j', (found, why) => {
+  expect(whyUnannounced(found, published)).toBe(why);
+});

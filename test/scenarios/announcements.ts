@@ -1,0 +1,82 @@
+import type { Scenario, Stage } from '../stage/stage.ts';
+import { afterStep, losePrimary, minute, second, untilPaged, untilPublished } from './moves.ts';
+
+const untilKey = (stage: Stage, { region = stage.primary, value = '', within = 0 }): Promise<void> =>
+  stage.until(`the key in ${region} holds ${value}`, () => stage.see.announced(region) === value, { within });
+
+/** The key `failover:primary`, which clients follow. Every other scenario checks it at its end, too. */
+export const announcements: readonly Scenario[] = [
+  ...(['two', 'shards'] as const).map(
+    (shape): Scenario => ({
+      name: `key-follows-at-once-${shape}`,
+      about: 'The key follows the parameter within two seconds, although Route 53 hangs and no health check runs.',
+      shape,
+      profile: 'fast',
+      play: async (stage) => {
+        const { preferred: region } = stage;
+        afterStep(stage, { step: 'PromoteRegion' }, () => stage.functions.setSchedule(region, 'Probe', false));
+        stage.network.route53('down');
+        losePrimary(stage);
+        await untilPublished(stage);
+        await untilKey(stage, { region, value: '2 us-west-2', within: 2 * second });
+      },
+      expect: { promotions: 1 },
+    }),
+  ),
+  {
+    name: 'key-lost-or-overwritten',
+    about: 'The key is flushed, evicted, garbled, and restored from a backup: the next health check repairs it.',
+    profile: 'fast',
+    play: async (stage) => {
+      const { caches, primary: region } = stage;
+      for (const value of [undefined, 'nonsense', '0 us-west-2', 'flush']) {
+        if (value === 'flush') caches.nemesis.flush(caches.clusterIn(region));
+        else caches.overwriteKey(region, value);
+        await untilKey(stage, { region, value: '1 us-east-1', within: 12 * second });
+      }
+    },
+    expect: { promotions: 0 },
+  },
+  {
+    name: 'key-ahead-of-the-parameter',
+    about:
+      'The key names the secondary under a high epoch: Reconcile overrules it, and the next failover overrules that epoch too.',
+    play: async (stage) => {
+      stage.caches.overwriteKey(stage.primary, '40 us-west-2');
+      await untilKey(stage, { value: '41 us-east-1', within: 90 * second });
+      await stage.advance(5 * second);
+      losePrimary(stage);
+      await untilPublished(stage);
+      await untilKey(stage, { region: stage.preferred, value: '42 us-west-2', within: 2 * second });
+    },
+    expect: { promotions: 1, primary: 'us-west-2' },
+  },
+  {
+    name: 'key-set-by-hand-on-an-isolated-primary',
+    about: 'A primary that reaches no other Region may have been replaced, so it leaves a higher key alone, and pages.',
+    policy: { automation: 'approve' },
+    play: async (stage) => {
+      stage.network.blackout(stage.preferred);
+      stage.caches.overwriteKey(stage.primary, '2 us-west-2');
+      await untilPaged(stage, 'holds "2 us-west-2" instead of "1 us-east-1"', 5 * minute);
+      await untilKey(stage, { value: '2 us-west-2' });
+    },
+    expect: { promotions: 0, primary: 'us-east-1', pages: ['PrimaryNotAnnounced'] },
+  },
+  {
+    name: 'key-not-written-in-a-failover',
+    about:
+      'PublishParameters cannot reach the cache: the run says that clients of the key have not moved, and they do.',
+    profile: 'economy',
+    play: async (stage) => {
+      const { preferred: region } = stage;
+      stage.withdraw({ region, function: 'PublishParameters' }, (statement) =>
+        JSON.stringify(statement).includes('TouchCache'),
+      );
+      losePrimary(stage);
+      await untilPublished(stage);
+      await untilKey(stage, { region, value: '2 us-west-2', within: 70 * second });
+    },
+    expect: { promotions: 1, pages: ['so its clients have not moved'] },
+  },
+];
