@@ -79,7 +79,7 @@ const rows: readonly Scenario[] = [
     expect: {
       promotions: 1,
       primary: refuge,
-      pages: [`Clients of ${name} and of ${record} follow in about a minute.`],
+      pages: [`Clients of ${name} and of ${record} follow after about a minute plus the DNS TTL.`],
     },
   },
   {
@@ -105,7 +105,7 @@ const rows: readonly Scenario[] = [
       promotions: 1,
       primary: refuge,
       pages: [
-        `Clients that read Parameter Store can write: ${refuge} is the primary, and takes writes. Clients of ${name} follow in about a minute. Clients of ${record} cannot write to the primary`,
+        `Clients that read Parameter Store can write: ${refuge} is the primary, and takes writes. Clients of ${name} follow after about a minute plus the DNS TTL. Clients of ${record} cannot write to the primary`,
         `If any client still uses ${record}, point it to ${name}.`,
         `Clients that read Parameter Store or use ${name} can write`,
       ],
