@@ -44,7 +44,7 @@ export const rewritten = (page: string): string => {
   const sections = [...page.matchAll(/^## (.+)\n(?:(?!## ).*\n)*?<!-- settings of (\w+) -->/gm)];
   const headings = new Map(sections.map(([, heading = '', type = '']) => [type, heading]));
   const tableOf = (type: string): string =>
-    ['| setting | type | default | range | what it is, and how to choose it |', '|---|---|---|---|---|']
+    ['| setting | type | default | meaning |', '|---|---|---|---|']
       .concat(unique.filter(({ owner }) => owner === type).flatMap((setting) => rowsOf(setting, headings)))
       .join('\n');
   return page
@@ -52,7 +52,7 @@ export const rewritten = (page: string): string => {
     .replace(/(<!-- patterns -->\n)```.*?```/s, (_, marker) => `${marker}\`\`\`\n${patternsOf(unique)}\n\`\`\``);
 };
 
-/** A value as people write it in TypeScript. */
+/** A value as users write it in TypeScript. */
 export const literal = (value: unknown): string =>
   JSON.stringify(value)
     .replace(/"(\w+)":/g, '$1: ')
@@ -93,7 +93,8 @@ const rowsOf = (setting: Setting, headings: ReadonlyMap<string, string>, prefix 
   const { name, schema, sentences, children } = setting;
   const heading = headings.get(children[0]?.owner ?? '');
   const object = heading ? `[object](#${heading.toLowerCase().replaceAll(' ', '-')})` : 'object';
-  const cells = [`\`${prefix}${name}\``, typeOf(schema, object), defaultOf(setting), rangeOf(setting), sentences];
+  const type = [schema.enum ? '' : typeOf(schema, object), rangeOf(setting)].filter(Boolean).join(', ');
+  const cells = [`\`${prefix}${name}\``, type, defaultOf(setting), sentences];
   const below = heading ? [] : children.flatMap((child) => rowsOf(child, headings, `${prefix}${name}.`));
   return [`| ${cells.join(' | ')} |`, ...below];
 };
@@ -101,9 +102,9 @@ const rowsOf = (setting: Setting, headings: ReadonlyMap<string, string>, prefix 
 const typeOf = (schema: Schema, object: string): string => {
   if (schema.anyOf) return [...new Set(schema.anyOf.map((each) => typeOf(schemaOf(each), object)))].join(' or ');
   if (schema.const !== undefined) return `\`${literal(schema.const)}\``;
-  if (schema.items) return `${typeOf(schemaOf(schema.items), object)}, in a list`;
+  if (schema.items) return `${typeOf(schemaOf(schema.items), object)} list`;
   if (schema.propertyNames)
-    return `${typeOf(schemaOf(schema.additionalProperties), object)}, by ${isRegion(schema.propertyNames) ? 'Region' : 'name'}`;
+    return `${typeOf(schemaOf(schema.additionalProperties), object)} by ${isRegion(schema.propertyNames) ? 'Region' : 'name'}`;
   if (isRegion(schema)) return 'Region';
   return schema.properties ? object : String(schema.type);
 };

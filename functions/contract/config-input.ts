@@ -1,5 +1,5 @@
 /*
- * The configuration as people write it. The types are written out because the compiler drops the comments of a type
+ * The configuration as users write it. The types are written out because the compiler drops the comments of a type
  * that it infers from a schema, and an editor shows only what the package's declarations hold.
  *
  * `node script/write-configuration.ts` makes the tables of docs/configuration.md from these comments and the schemas.
@@ -7,23 +7,23 @@
 
 /** The whole configuration, before `defineConfig` fills in the defaults. docs/configuration.md is its reference. */
 export type ConfigInput = {
-  /** The 12-digit id of the AWS account that holds the caches and gets the stacks. */
+  /** The 12-digit id of the AWS account that has the caches. */
   account: string;
-  /** Every Region that holds a member of a datastore or a backed-up cache, and no other. Each gets one stack. */
+  /** Every Region with a member of a datastore or a backed-up cache, and no other. Each gets one stack. */
   regions: string[];
   /**
-   * A Region without members. On request, a function there tests whether the API of the primary Region answers, which
-   * is one confirmation of an outage. Recommended: it needs no VPC, and costs nothing while it is idle.
+   * A Region without members, which checks whether the primary Region's API answers. That is one confirmation of an
+   * outage. Recommended: it needs no VPC, and costs nothing while idle.
    */
   witness?: string | undefined;
   /**
-   * The e-mail addresses that receive every page. Each must confirm its subscription, once per Region.
+   * The e-mail addresses that get every page. Each must confirm its subscription, once per Region.
    * @default []
    */
   pageTo?: string[] | undefined;
   /**
-   * Adds the topic `failover-pager` to each Region, for PagerDuty or another pager that reads CloudWatch's alarms. It
-   * gets only what needs a person.
+   * Adds the topic `failover-pager` to each Region, for PagerDuty or another pager that reads CloudWatch alarms. It
+   * gets only what needs action.
    * @default false
    */
   pager?: boolean | undefined;
@@ -38,84 +38,82 @@ export type ConfigInput = {
    */
   dashboard?: boolean | undefined;
   /**
-   * The URL of the runbook, without `#`: the page in your repository, or a copy in your wiki with the same headings.
-   * Every page and alarm links to it. Set it, because the default does not work as a link in a mail.
+   * The URL of your copy of the runbook, with the same headings, and without `#`. Every page and alarm links to it. Set
+   * it: the default is no link in a mail.
    * @default 'docs/runbook.md'
    */
   runbook?: string | undefined;
   /**
-   * Up to 50 tags for every resource of the stacks that takes tags, such as `{ team: 'payments' }`. A health check of
-   * `dns.takeover` has room for the first nine. Snapshots and restored clusters get none.
+   * Up to 50 tags for the stacks' resources, such as `{ team: 'payments' }`. A health check of `dns.takeover` gets the
+   * first nine. Snapshots and restored clusters get none.
    */
   tags?: Record<string, string> | undefined;
   /**
-   * The permissions boundary of every role: what follows `policy/` in the ARN of a managed policy of `account`, such as
-   * `'platform/Boundary'`. It must allow all that the roles' own policies allow, in every Region of the configuration.
+   * The permissions boundary of every role: what follows `policy/` in the ARN of a managed policy in `account`, such as
+   * `'platform/Boundary'`. It must allow all that the roles' policies allow, in every Region.
    */
   permissionsBoundary?: string | undefined;
   /**
-   * How long the logs of the functions and workflows are kept, in days. Choose a number that CloudWatch Logs offers,
-   * such as 14, 30, 365 or 3653.
+   * How many days the logs are kept. Choose a number that CloudWatch Logs offers, such as 14, 30 or 365.
    * @default 90
    */
   logRetention?: number | undefined;
   /**
-   * The Global Datastores, each under a name of your choice, such as `sessions`. The names of its parameters, alarms
-   * and runs contain that name. About 39 can have a member in one Region, or about 35 with game days.
+   * The Global Datastores, each under a name such as `sessions`. Its parameters, alarms and runs carry that name. About
+   * 39 can have a member in one Region, or about 35 with game days.
    */
   datastores: Record<string, DatastoreInput>;
   /**
-   * Caches without a standby, each under a name of your choice, such as `catalog`. No datastore may have that name, and
-   * it must not begin with another cache's name and a hyphen.
+   * Caches without a standby, each under a name such as `catalog`. That must not be a datastore's name, or begin with
+   * another cache's name and a hyphen.
    */
   backups?: Record<string, BackedUpCacheInput> | undefined;
 };
 
 /** One Global Datastore. */
 type DatastoreInput = {
-  /** The id of the Global Datastore, with the prefix that ElastiCache gave it, such as `ldgnf-sessions`. */
+  /** The id of the Global Datastore, with ElastiCache's prefix, such as `ldgnf-sessions`. */
   globalReplicationGroupId: string;
-  /** For each of the two or three member Regions: the id of its replication group. */
+  /** The id of the replication group in each of the two or three member Regions. */
   replicationGroups: Record<string, string>;
   /** How the functions log in to the caches. */
   access: AccessInput;
-  /** For each member Region: the network of the functions that connect to the caches. */
+  /** Where the functions that connect to the caches run, in each member Region. */
   network: Record<string, NetworkInput>;
   /**
-   * The memory of the functions that connect to the caches, in MB. Lambda allots CPU in proportion to it. The default is
-   * enough for 90 shards. More shards need 1769, which is a whole core.
+   * The memory of the functions that connect to the caches, in MB. The default is enough for 90 shards. More shards
+   * need 1769, which gives a whole core.
    * @default 1024 with TLS, 256 without
    */
   functionMemory?: number | undefined;
   /** The DNS record that clients use, or `'none'` if they read only the parameter. */
   dns: 'none' | DnsInput;
   /**
-   * Alarms of your application that go off when its clients fail. They are one confirmation of an outage, so they must
-   * never go off while the clients of any Region can write. Keep them in a Region without members.
+   * CloudWatch alarms of your application, which are one confirmation of an outage. They must never fire while clients
+   * in any Region can write. Keep them in a Region without members.
    * @default []
    */
   clientAlarms?: ClientAlarmInput[] | undefined;
   /**
-   * Each member Region once, in the order in which they take over. Only the first one that is SECONDARY may promote
-   * itself automatically. Put the usual primary last.
+   * Each member Region once, in the order of taking over. Only the first secondary promotes itself automatically. Put
+   * the usual primary last.
    */
   preference: string[];
   /**
-   * When a Region is promoted, and when people are asked first.
+   * When a Region is promoted, and when you are asked first.
    * @default {}
    */
   policy?: PolicyInput | undefined;
   /**
-   * How often `Probe` checks the caches: every 60 s with `'economy'`, every 10 s with `'fast'`. Choose `'fast'` if a
-   * minute of outage matters: it finds one sooner, allows a smaller `lossLimit`, and costs more.
+   * How often the caches are checked: every 60 s with `'economy'`, every 10 s with `'fast'`. `'fast'` finds an outage
+   * sooner, allows a smaller `lossLimit`, and costs more.
    * @default 'economy'
    */
   profile?: 'fast' | 'economy' | undefined;
   /** Allows game days: rehearsals in AWS, in which the primary moves away and back. */
   gameDays?: GameDaysInput | undefined;
   /**
-   * Also publishes the host names and the port as plain-text parameters, for clients that cannot parse JSON. These
-   * carry no epoch.
+   * Also publishes the hosts and the port as plain text, without an epoch, for clients that cannot parse JSON.
    * @default false
    */
   plainParameters?: boolean | undefined;
@@ -127,67 +125,66 @@ type DatastoreInput = {
   announcePrimary?: boolean | undefined;
 };
 
-/** When a Region is promoted, and when people are asked first. */
+/** When a Region is promoted, and when you are asked first. */
 type PolicyInput = {
   /**
-   * What happens in an outage. `'auto'` promotes without people, `'approve'` asks them first, `'observe'` only reports,
-   * and `'off'` starts no run. Keep `'approve'` until you trust the system. `'auto'` is accepted only where two
-   * confirmations of an outage are possible.
+   * What happens in an outage. `'auto'` promotes without asking, `'approve'` asks you first, `'observe'` only reports,
+   * and `'off'` starts no run. `'auto'` needs two ways to confirm an outage.
    * @default 'approve'
    */
   automation?: 'auto' | 'approve' | 'observe' | 'off' | undefined;
   /**
    * How long an outage must last before a promotion, in seconds. Choose more than ElastiCache needs to replace a failed
-   * primary node within its Region. Clients wait this long in every real outage.
+   * primary node. Clients wait this long in every real outage.
    * @default 120
    */
   persistence?: number | undefined;
   /**
-   * How long a run waits for a change of the Global Datastore that is already under way, in seconds. After that it asks
-   * people. Raise it if you would rather wait than be asked.
+   * How many seconds a run waits while ElastiCache is changing the Global Datastore. After that, a manual run stops,
+   * and an automatic run asks for approval.
    * @default 180
    */
   grace?: number | undefined;
   /**
-   * The largest loss of writes that is accepted without asking people, in seconds. It covers the delay of replicated
-   * data, and the time for which the primary was seen to take writes without replication. Choose what your application
-   * can afford to lose. The minimum is three checks of the `profile`, so that one failed check does not exceed it.
+   * How many seconds of writes a failover may lose without an approval. That is the replication lag, plus any time in
+   * which the primary was seen to take writes without replicating. The minimum is three checks, so that one failed
+   * check does not exceed it.
    * @default 180
    */
   lossLimit?: number | undefined;
   /**
-   * How long after a failover no Region promotes automatically, in seconds. It keeps the primary from moving back and
-   * forth. Choose the time that people need to review a failover: `gdf acknowledge` ends it early.
+   * For how many seconds after a failover no Region promotes automatically, so that the primary cannot flap. Choose the
+   * time that you need to review a failover. `gdf acknowledge` ends it early.
    * @default 3600
    */
   cooldown?: number | undefined;
   /**
-   * How long people have to answer a request for approval, in seconds. Choose more than the person on call needs to
-   * reach a terminal. If nobody answers, the next run asks again.
+   * How many seconds a request for approval stays open. Choose more than the on-call engineer needs to reach a
+   * terminal. If nobody answers, the next run asks again.
    * @default 900
    */
   approval?: number | undefined;
   /**
-   * How long a promotion or a separation may take until every shard takes writes, in seconds. After that people are
-   * paged. Choose well above what `gdf report` shows for a switchover.
+   * How many seconds a promotion or a separation may take until every shard takes writes. After that you are paged.
+   * Choose well above what `gdf report` shows for a switchover.
    * @default 300
    */
   promotion?: number | undefined;
   /**
-   * How long a switchover may pause writes while the primary has not moved, in seconds. After that clients write to the
-   * old primary again, and those writes may be lost. Choose more than a promotion takes.
+   * For how many seconds a switchover may pause writes. If the primary has not moved by then, it takes writes again,
+   * and those may be lost. Choose more than a promotion takes.
    * @default 180
    */
   freeze?: number | undefined;
   /**
-   * Whether a run may ask people for the last resort when a promotion leads to no writes: the cluster leaves its Global
-   * Datastore, which cannot be undone. Only with `'approve'` does any function have the permission for that call.
+   * With `'approve'`, a run whose promotion brings no writes back asks you for the last resort: the cluster leaves its
+   * Global Datastore for good. With `'never'`, no function has that permission.
    * @default 'never'
    */
   separation?: 'never' | 'approve' | undefined;
   /**
-   * The time between two readings while a run waits for evidence, in seconds. A smaller value saves
-   * a few seconds, and makes more calls to AWS.
+   * The seconds between two checks while a run waits for evidence. A smaller value reacts sooner, and calls AWS more
+   * often.
    * @default 5
    */
   poll?: number | undefined;
@@ -202,18 +199,14 @@ type AccessInput = {
    * @default 'none'
    */
   auth?: 'none' | SecretLoginInput | IamLoginInput | undefined;
-  /**
-   * The certificate of a private certificate authority, as PEM text and not as a path. ElastiCache's own certificates
-   * need none.
-   */
+  /** The certificate of a private certificate authority, as PEM text. ElastiCache's own certificates need none. */
   ca?: string | undefined;
 };
 
 type SecretLoginInput = {
   /**
-   * For each Region of the cache: the complete ARN of a secret in that Region. It holds only the AUTH token, or
-   * `{"username": "…", "password": "…"}`, in which the user name is optional. All secrets hold the same login, and the
-   * caches of every Region must accept it.
+   * The complete ARN of a secret in each Region of the cache. It holds only the AUTH token, or `{"username": "…",
+   * "password": "…"}` with an optional user name. All secrets hold the same login, which every Region must accept.
    */
   secret: Record<string, string>;
 };
@@ -231,35 +224,34 @@ type IamUserInput = {
 /** The network of the functions that connect to the caches, in one Region. */
 type NetworkInput = {
   /**
-   * The id of the VPC. Give `vpc`, `subnets` and `securityGroups` together. Leave all three out if you pass a VPC to the
+   * The id of the VPC. Give `vpc`, `subnets` and `securityGroups` together, or none of them if you pass a VPC to the
    * construct `GlobalDatastoreFailover`.
    */
   vpc?: string | undefined;
-  /** The ids of up to 16 subnets from which the cache can be reached. They need neither NAT nor VPC endpoints. */
+  /** The ids of up to 16 subnets that reach the cache. They need neither NAT nor VPC endpoints. */
   subnets?: string[] | undefined;
   /**
-   * The ids of the functions' security groups, at most 5. They must allow egress to the cache's port, and the cache must
-   * allow ingress from them. A cache's own group often allows no egress.
+   * The ids of up to 5 security groups for the functions. They must allow egress to the cache's port, which a cache's
+   * own group often does not. The cache must allow ingress from them.
    */
   securityGroups?: string[] | undefined;
   /**
-   * Whether this network also reaches the caches of the other Regions, by peering or a transit gateway. A failed test
-   * write to the primary is then one confirmation of an outage. Without a path, the primary's own Region makes the test
-   * write, and its failure confirms nothing.
+   * Whether this network also reaches the other Regions' caches, by peering or a transit gateway. Only then does a
+   * failed test write confirm an outage. Otherwise the primary's own Region makes the test write.
    * @default false
    */
   reachesOthers?: boolean | undefined;
   /**
-   * A service outside the other member Regions that accepts TCP connections. While it does not answer either, this
-   * network is at fault, and its failures confirm no outage. Choose one that is reached by the same route as the caches.
+   * A TCP service outside the other member Regions, on the same route as their caches. If it is unreachable too, this
+   * network is at fault, so failed test writes are ignored.
    */
   control?: ControlInput | undefined;
 };
 
 type ControlInput = {
-  /** The host name or address of the service. */
+  /** Its host name or address. */
   host: string;
-  /** The TCP port of the service. */
+  /** Its TCP port. */
   port: number;
 };
 
@@ -268,19 +260,19 @@ type DnsInput = {
   /** The id of the hosted zone in Route 53, such as `Z0123456789ABC`. */
   zone: string;
   /**
-   * The name that clients use, in lower case and without a trailing dot. It must be a CNAME of this cache alone, or not
-   * exist yet.
+   * The name that clients use, in lower case, without a trailing dot. It must be a CNAME of this cache, or not exist
+   * yet.
    */
   record: string;
   /**
-   * The time to live of a new DNS record, in seconds. Its clients may follow a failover that much later. An existing
-   * record keeps its TTL of up to 300 s: change that in Route 53.
+   * The TTL of a new record, in seconds. Clients may follow a failover that much later. An existing record keeps a TTL
+   * of up to 300 s: lower that in Route 53.
    * @default 5
    */
   ttl?: number | undefined;
   /**
-   * A second name for clients, which follows a failover to one Region even while Route 53's control plane in us-east-1
-   * is down. Set it if a member is in us-east-1. Not for a cache under `backups`.
+   * A second name for clients, which follows a failover even while Route 53's control plane is down. Set it if a member
+   * is in us-east-1. Not for `backups`.
    */
   takeover?: TakeoverInput | undefined;
 };
@@ -288,17 +280,19 @@ type DnsInput = {
 /** A static name in front of the DNS record. docs/takeover.md explains it. */
 type TakeoverInput = {
   /**
-   * The name for clients, in the same hosted zone. It must not exist yet. It usually points to `record`. A deployment
-   * with another name deletes the old one at once: move its clients to `record` first.
+   * A new name in the same hosted zone, which usually points to `record`. If you change it, the deployment deletes the
+   * old name at once: move its clients to `record` first.
    */
   name: string;
   /** The refuge: the member Region that can point `name` to itself. Choose the first of `preference`, never us-east-1. */
   region: string;
-  /** The primary endpoint of the refuge's cluster, or with cluster mode its configuration endpoint. Without the port. */
+  /**
+   * The primary endpoint of the refuge's cluster, or with cluster mode its configuration endpoint, without the port.
+   */
   endpoint: string;
 };
 
-/** An alarm of your application that goes off when its clients fail. */
+/** An alarm of your application that fires when its clients fail. */
 type ClientAlarmInput = {
   /** The Region of the alarm. An alarm in the lost Region confirms nothing. */
   region: string;
@@ -308,23 +302,21 @@ type ClientAlarmInput = {
 
 /** Rehearsals in AWS: the primary moves away from `home` and back while everything is healthy. */
 type GameDaysInput = {
-  /** The member Region to which the primary belongs. It moves to the first other Region of `preference`. */
+  /** The Region in which the primary belongs. It moves to the first other Region of `preference`. */
   home: string;
   /**
-   * When game days start by themselves, in UTC, as a cron expression of EventBridge Scheduler. For example,
-   * `'cron(0 10 ? * TUE#1 *)'` is the first Tuesday of each month. Choose a quiet time. Without it, only people start
-   * them.
+   * When game days start by themselves, as a cron expression of EventBridge Scheduler, in UTC. `'cron(0 10 ? * TUE#1
+   * *)'` is the first Tuesday of each month. Choose a quiet time.
    */
   schedule?: string | undefined;
   /**
-   * How long the primary stays away from home, in minutes. Choose enough to see your application work there.
+   * How many minutes the primary stays away. Choose enough to see your application work there.
    * @default 10
    */
   soak?: number | undefined;
   /**
-   * Allows game days with an outage, and says how long one waits for the promotion call, in seconds. Clients cannot
-   * write in that time. Choose `persistence` and the time that your people need to approve: at least 180 s more than
-   * `persistence`. The datastore must have two members.
+   * Allows game days with an outage, for a datastore with two members. It says for how many seconds writes may pause
+   * before the promotion is called. Choose `persistence` plus your time to approve, which must be at least 180 s.
    */
   outageLimit?: number | undefined;
   /**
@@ -336,8 +328,8 @@ type GameDaysInput = {
 
 type CriteriaInput = {
   /**
-   * How long clients may be unable to write during each move, in seconds. Choose what your application can bear. In a
-   * game day with an outage, `persistence` and the wait for an approval come on top.
+   * For how many seconds clients may be unable to write during each move. With an outage, `persistence` and the wait
+   * for an approval come on top.
    */
   outage: number;
 };
@@ -346,41 +338,40 @@ type CriteriaInput = {
 type BackedUpCacheInput = {
   /** The Region in which the cache normally runs. */
   home: string;
-  /** For `home`: the id of the existing cluster. For one other Region: the id that a restored cluster gets there. */
+  /** For `home`, the id of the existing cluster. For one other Region, the id that a restored cluster gets. */
   replicationGroups: Record<string, string>;
   /**
-   * The interval between two backups: `'2h'` to `'24h'`, or `'1d'` to `'30d'`. A restore loses what was written since
-   * the last backup, so choose what you can afford to lose.
+   * The interval between backups: `'2h'` to `'24h'`, or `'1d'` to `'30d'`. A restore loses what was written since the
+   * last one.
    * @default '1d'
    */
   every?: string | undefined;
   /**
-   * The time of day of a backup, in UTC, such as `'03:00'`. Choose a quiet time. `every` must then divide a day: with
-   * `'12h'`, there is another backup at 15:00. Without `at`, the interval counts from the deployment.
+   * The time of a backup in UTC, such as `'03:00'`. `every` must then divide a day: with `'12h'`, another runs at
+   * 15:00. Without `at`, the interval counts from the deployment.
    */
   at?: string | undefined;
   /**
-   * How many complete backups are kept at least. None that is younger than `keep` × `every` is deleted. Choose enough to
-   * reach back before damage that you notice late.
+   * How many complete backups are kept at least. None younger than `keep` × `every` is deleted. Choose enough to undo
+   * damage that you notice late.
    * @default 2
    */
   keep?: number | undefined;
-  /** For the other Region: the settings of the restored cluster. */
+  /** The settings of a restored cluster: for the other Region, and optionally for `home`. */
   restore: Record<string, RestoreInput>;
   /** How the functions log in to the cache. */
   access: AccessInput;
-  /** For both Regions: the network of the function that connects to the cache. */
+  /** Where the function that connects to the cache runs, in both Regions. */
   network: Record<string, NetworkInput>;
   /**
-   * The memory of the function that connects to the cache, in MB. The default is enough for 90 shards. More shards need
-   * 1769, which is a whole core.
+   * The memory of the function that connects to the cache, in MB. More than 90 shards need 1769.
    * @default 1024 with TLS, 256 without
    */
   functionMemory?: number | undefined;
   /** The DNS record that clients use, or `'none'` if they read only the parameter. */
   dns: 'none' | DnsInput;
   /**
-   * Also publishes the host names and the port as plain-text parameters, for clients that cannot parse JSON.
+   * Also publishes the hosts and the port as plain text.
    * @default false
    */
   plainParameters?: boolean | undefined;
@@ -390,29 +381,27 @@ type BackedUpCacheInput = {
 type RestoreInput = {
   /** The name of an ElastiCache subnet group in this Region. */
   subnetGroup: string;
-  /** The ids of the cluster's security groups. They must allow ingress from your clients and from the functions. */
+  /** The ids of the cluster's security groups. They must allow ingress from your clients and the functions. */
   securityGroups: string[];
   /**
-   * The node type of the restored cluster, such as `cache.r7g.large`. Set it if this Region lacks the usual one.
+   * A node type such as `cache.r7g.large`, if this Region lacks the usual one.
    * @default that of the backed-up cluster
    */
   nodeType?: string | undefined;
   /**
-   * The name of an ElastiCache parameter group in this Region. If the cache has a group of its own, create the same one
-   * here.
+   * The name of a parameter group in this Region. If the cache has its own, create the same one here.
    * @default ElastiCache's default group
    */
   parameterGroup?: string | undefined;
-  /** The id of an ElastiCache user group in this Region, in a list. Needed if the cache has users, as with `iam`. */
+  /** The id of a user group in this Region. Needed if the cache has users, as with `iam`. */
   userGroups?: string[] | undefined;
-  /** The ARN of your own KMS key in this Region, for encryption at rest. */
+  /** The ARN of your KMS key in this Region, for encryption at rest. */
   kmsKey?: string | undefined;
-  /** The ARN of your own Lambda function in this Region, which fills the restored cache before it is published. */
+  /** The ARN of your Lambda function in this Region that fills the cache before clients move. */
   warmUp?: string | undefined;
   /**
-   * When restore tests start by themselves, in UTC, as a cron expression of EventBridge Scheduler. For example,
-   * `'cron(0 10 ? * WED#1 *)'` is the first Wednesday of each month. AWS bills each test's nodes by the hour. Without
-   * it, only people start tests.
+   * When restore tests start by themselves, as a cron expression in UTC, such as `'cron(0 10 ? * WED#1 *)'`. AWS bills
+   * each test's nodes by the hour.
    */
   testSchedule?: string | undefined;
 };

@@ -2,10 +2,12 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
 import type * as z from 'zod';
 import type { Config } from '../../functions/contract/config.ts';
+import { defineConfig } from '../../functions/contract/define-config.ts';
 import { Policy } from '../../functions/contract/policy.ts';
 import { memoryInForce } from '../../functions/readiness/function-memory.ts';
 import type { ConfigInput } from '../../infra/index.ts';
 import { literal, pageFile, rewritten, settings, withChildren } from '../../script/write-configuration.ts';
+import { pageOf } from './markdown.ts';
 
 type IsSame<A, B> = (<T>() => T extends A ? 1 : 2) extends <T>() => T extends B ? 1 : 2 ? true : false;
 
@@ -29,4 +31,9 @@ test('each comment states the default that applies', () => {
     defaulted.map(({ name, schema }) => `${name}: ${special[name] ?? literal(schema.default)}`),
   );
   expect(all.find(({ name }) => name === 'policy')?.schema.default).toEqual(Policy.parse({}));
+});
+
+test.each(['docs/configuration.md', 'docs/backups.md'])('the example in %s is a valid configuration', (file) => {
+  const [, example] = /^export default defineConfig\((.*?)\);$/ms.exec(pageOf(file).text) ?? [];
+  expect(() => defineConfig(new Function(`return ${example}`)())).not.toThrow();
 });
