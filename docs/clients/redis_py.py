@@ -1,7 +1,9 @@
 import json
 import os
 import random
+import threading
 import time
+from concurrent.futures import ThreadPoolExecutor
 
 import boto3
 import redis
@@ -20,6 +22,11 @@ QUICK = Config(connect_timeout=1, read_timeout=1, retries={"total_max_attempts":
 stores = [boto3.client("ssm", region_name=region, config=QUICK) for region in REGIONS]
 
 
+def address(value):
+    """In cluster mode the parameter has `configuration` in place of `primary`."""
+    return value.get("configuration") or value["primary"], value["port"]
+
+
 def is_ours(host):
     return any(host.endswith(each) if each.startswith(".") else host == each for each in HOSTS)
 
@@ -27,7 +34,7 @@ def is_ours(host):
 def published(store):
     try:
         values = [json.loads(found["Value"]) for found in store.get_parameters(Names=[NAME])["Parameters"]]
-        return [value for value in values if value["epoch"] and is_ours(value["primary"])]
+        return [value for value in values if epoch(value) and is_ours(address(value)[0])]
     except Exception:  # This Region is lost, or what it publishes is no endpoint: the others count.
         return []
 
@@ -38,9 +45,10 @@ def epoch(value):
 
 
 def connect(value):
+    host, port = address(value)
     # A command fails after a second, and is not sent again.
-    return redis.Redis(
-        host=value["primary"], port=value["port"],
+    return (redis.RedisCluster if "configuration" in value else redis.Redis)(
+        host=host, port=port,
         username=USER, password=PASSWORD, ssl=bool(value["tls"] or PASSWORD), ssl_check_hostname=True,
         socket_connect_timeout=1, socket_timeout=1, retry=Retry(NoBackoff(), 0),
     )
@@ -48,31 +56,39 @@ def connect(value):
 
 endpoint = client = None
 next_read = 0.0
+following = threading.Lock()
 
 
 def follow():
     """Moves to the newest endpoint. Reads about once a second at most, and not in step with other clients."""
     global endpoint, client, next_read
-    if time.monotonic() < next_read:
+    if time.monotonic() < next_read or not following.acquire(blocking=False):
         return
-    next_read = time.monotonic() + random.uniform(0.75, 1.25)
-    values = [value for store in stores for value in published(store)] + ([endpoint] if endpoint else [])
-    newest = max(values, key=epoch)
-    if endpoint is None or (newest["primary"], newest["port"]) != (endpoint["primary"], endpoint["port"]):
-        if client:
-            client.close()
-        endpoint, client = newest, connect(newest)
+    try:
+        next_read = time.monotonic() + random.uniform(0.75, 1.25)
+        with ThreadPoolExecutor() as pool:
+            values = [value for found in pool.map(published, stores) for value in found]
+        newest = max(values + ([endpoint] if endpoint else []), key=epoch, default=None)
+        if newest is None:
+            raise redis.ConnectionError(f"no Region of {REGIONS} gave an endpoint of {HOSTS} in {NAME}")
+        if endpoint is None or address(newest) != address(endpoint):
+            old, client = client, connect(newest)
+            if old:
+                old.close()
+        endpoint = newest
+    finally:
+        following.release()
 
 
 def send(*command):
     """Any failure may mean that the primary moved: a timeout, a lost connection, READONLY. The caller decides about its write."""
     # After a separation or a restore the old cluster may still take writes: then no failure reveals the new one.
     if time.monotonic() > next_read + 60:
-        follow()
+        threading.Thread(target=follow, daemon=True).start()
     try:
         return client.execute_command(*command)
-    except redis.RedisError as error:
-        if isinstance(error, redis.ReadOnlyError):
+    except (redis.RedisError, redis.exceptions.RedisClusterException) as error:
+        if isinstance(error, redis.ReadOnlyError) and isinstance(client, redis.Redis):
             # After a failover within the Region the same name points to another node.
             client.connection_pool.disconnect(inuse_connections=False)
         follow()
