@@ -1,11 +1,15 @@
+import com.google.gson.JsonObject;
 import io.lettuce.core.resource.ClientResources;
 import io.netty.resolver.DefaultAddressResolverGroup;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.logging.LogManager;
 
 /** What a Java program needs to run against the servers of a bench. */
@@ -15,9 +19,10 @@ final class Bench {
 
   private Bench() {}
 
-  /** Turns logging off, and has the JVM trust the bench's authority in place of Amazon's. */
+  /** Turns logging off, trusts the bench's authority, and ends the JVM when its input ends. */
   static void prepare() throws IOException, GeneralSecurityException {
     LogManager.getLogManager().reset();
+    new Thread(Bench::endWithInput).start();
     var authority = Path.of(System.getenv("CACHE_CA_FILE"));
     var store = KeyStore.getInstance("JKS");
     store.load(null, null);
@@ -34,5 +39,42 @@ final class Bench {
   /** Lettuce's own resolver would ask a name server. The JVM's reads the bench's hosts file. */
   static ClientResources.Builder resources() {
     return ClientResources.builder().addressResolverGroup(DefaultAddressResolverGroup.INSTANCE);
+  }
+
+  /** Increments a new key ten times a second, and prints each result. Keeps its first client. */
+  static Void write(String name, Callable<Consumer<String>> connect) throws InterruptedException {
+    Consumer<String> increment = null;
+    for (int n = 1; ; n++, Thread.sleep(100)) {
+      var key = name + ":" + n;
+      var line = new JsonObject();
+      line.addProperty("key", key);
+      line.addProperty("sentAt", System.currentTimeMillis());
+      try {
+        if (increment == null) {
+          increment = connect.call();
+          line.addProperty("sentAt", System.currentTimeMillis());
+        }
+        increment.accept(key);
+      } catch (Exception failure) {
+        line.addProperty("error", describe(failure));
+      }
+      line.addProperty("at", System.currentTimeMillis());
+      System.out.println(line);
+    }
+  }
+
+  private static String describe(Throwable failure) {
+    var reason =
+        failure.getSuppressed().length > 0 ? failure.getSuppressed()[0] : failure.getCause();
+    return reason == null ? failure.toString() : failure + ": " + describe(reason);
+  }
+
+  private static void endWithInput() {
+    try {
+      System.in.transferTo(OutputStream.nullOutputStream());
+    } catch (IOException broken) {
+      // A broken input has ended too.
+    }
+    Runtime.getRuntime().halt(0);
   }
 }

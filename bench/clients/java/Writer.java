@@ -1,4 +1,3 @@
-import com.google.gson.JsonObject;
 import failover.JedisCache;
 import failover.LettuceCache;
 import failover.Primary.Member;
@@ -7,8 +6,6 @@ import io.lettuce.core.ClientOptions;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.SocketOptions;
 import io.lettuce.core.failover.api.DatabaseConfig;
-import java.io.IOException;
-import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +19,7 @@ import redis.clients.jedis.MultiDbClient;
 import redis.clients.jedis.MultiDbConfig;
 import redis.clients.jedis.SslOptions;
 
-/** Increments a new key ten times a second, and prints each result. Ends with its input. */
+/** Writes with a program of the docs, or with the same library and its defaults. */
 final class Writer {
   private static final List<Member> MEMBERS =
       Stream.of(System.getenv("CACHE_MEMBERS").split(","))
@@ -32,26 +29,7 @@ final class Writer {
 
   public static void main(String[] args) throws Exception {
     Bench.prepare();
-    new Thread(Writer::endWithInput).start();
-    var connect = connector(String.join(" ", args));
-    Consumer<String> increment = null;
-    for (int n = 1; ; n++, Thread.sleep(100)) {
-      var key = System.getenv("WRITER_NAME") + ":" + n;
-      var line = new JsonObject();
-      line.addProperty("key", key);
-      line.addProperty("sentAt", System.currentTimeMillis());
-      try {
-        if (increment == null) {
-          increment = connect.call();
-          line.addProperty("sentAt", System.currentTimeMillis());
-        }
-        increment.accept(key);
-      } catch (Exception failure) {
-        line.addProperty("error", failure.toString());
-      }
-      line.addProperty("at", System.currentTimeMillis());
-      System.out.println(line);
-    }
+    Bench.write(System.getenv("WRITER_NAME"), connector(String.join(" ", args)));
   }
 
   private static Callable<Consumer<String>> connector(String name) {
@@ -113,14 +91,5 @@ final class Writer {
 
   private static float weight(Member member) {
     return member.equals(MEMBERS.get(0)) ? 1.0f : 0.5f;
-  }
-
-  private static void endWithInput() {
-    try {
-      System.in.transferTo(OutputStream.nullOutputStream());
-    } catch (IOException broken) {
-      // A broken input has ended too.
-    }
-    Runtime.getRuntime().halt(0);
   }
 }

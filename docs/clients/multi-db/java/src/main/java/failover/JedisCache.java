@@ -36,12 +36,13 @@ public final class JedisCache {
       throws InterruptedException {
     var config =
         DefaultJedisClientConfig.builder()
-            .sslOptions(SslOptions.defaults())
+            // With TLS 1.3, closing a connection to a silent node takes another second.
+            .sslOptions(SslOptions.builder().sslProtocol("TLSv1.2").build())
             .user(user)
             .password(password)
             .timeoutMillis(1000)
-            .protocol(
-                RedisProtocol.RESP2) // Without a protocol, a client connects when it is built.
+            // Without a protocol, a client connects as soon as it is built.
+            .protocol(RedisProtocol.RESP2)
             .build();
     var probes = members.stream().collect(toMap(member -> member, member -> probe(member, config)));
     var primary = new Primary(members);

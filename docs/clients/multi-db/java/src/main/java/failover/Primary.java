@@ -25,7 +25,8 @@ public final class Primary implements AutoCloseable {
   /** Read it with MGET: GET fails if the key has another type. */
   static final String KEY = "failover:primary";
 
-  private static final Pattern VALUE = Pattern.compile("([0-9]{1,15}) ([a-z0-9-]+)");
+  private static final Pattern VALUE =
+      Pattern.compile("([0-9]{1,12}) ([a-z]{2,4}(?:-[a-z]+)+-[0-9])");
   private static final BinaryOperator<Epoch> NEWER =
       BinaryOperator.maxBy(Comparator.comparingLong(Epoch::counter).thenComparing(Epoch::region));
 
@@ -70,9 +71,11 @@ public final class Primary implements AutoCloseable {
         return member.get();
       }
     }
-    throw new IllegalStateException(
-        "No member is healthy: %s names %s. Failures: %s"
-            .formatted(KEY, highest.get().region(), failures));
+    var failure =
+        new IllegalStateException(
+            "No member is healthy: " + KEY + " names " + highest.get().region());
+    failures.values().forEach(failure::addSuppressed);
+    throw failure;
   }
 
   Optional<Member> healthy() {
