@@ -11,7 +11,7 @@ import { messageOf } from '../../functions/shared/errors.ts';
 import { askInTime } from '../aws/reach-aws.ts';
 import { reconcileVariables } from '../aws/reconcile-variables.ts';
 import { sendAnswer, showQuestion } from '../operator/answer-question.ts';
-import { openQuestions } from '../operator/open-questions.ts';
+import { openQuestions, type Question } from '../operator/open-questions.ts';
 import { gdf } from '../programs.ts';
 import type { Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
@@ -50,6 +50,14 @@ interface Attendant {
 export const attendOutage = (session: Session, attendant: Attendant) => {
   const moot = new AbortController();
   let answering: Promise<void> | undefined;
+  let isUnread = false;
+  /** The game day reports its outage every few seconds, and the next report reads again. */
+  const readAgain = (why: string | undefined): void => {
+    answering = undefined;
+    if (why === undefined || isUnread || moot.signal.aborted) return;
+    isUnread = true;
+    terminal.say({ text: `The request for approval could not be read: ${why}. Trying again.`, style: 'warn' });
+  };
   let acknowledging: Promise<void> | undefined;
   const onStep = ({ kind, state, payload }: Step): void => {
     if (kind !== 'left' || state !== 'HoldOutage') return;
@@ -58,7 +66,11 @@ export const attendOutage = (session: Session, attendant: Attendant) => {
     if (!day) return;
     if (call ?? givenUp ?? promotingSince) moot.abort();
     else if (askedAt && attendant.approval !== 'leave')
-      answering ??= answer(session, { ...attendant, day }, moot.signal);
+      answering ??= openQuestions(session, { name: day.datastore, regions: [day.away] }).then(
+        ({ open: [question], unread: [why] }) =>
+          question ? answer(session, { ...attendant, day, question }, moot.signal) : readAgain(why),
+        (error: unknown) => readAgain(messageOf(error)),
+      );
     // The cooldown would keep automation from a real failover in the soak, and for an hour after it.
     if (call && movedAway?.isMoved) acknowledging ??= acknowledge(session, { ...attendant, day, call });
   };
@@ -70,11 +82,14 @@ export const attendOutage = (session: Session, attendant: Attendant) => {
 };
 
 /** Never rejects: the game day goes on, and anybody else may answer. */
-const answer = async (session: Session, { by, approval, day }: Attendant & { day: GameDay }, moot: AbortSignal) => {
-  const { datastore: name, away } = day;
+const answer = async (
+  session: Session,
+  { by, approval, day, question }: Attendant & { day: GameDay; question: Question },
+  moot: AbortSignal,
+): Promise<void> => {
+  const { datastore: name } = day;
+  if (moot.aborted) return;
   try {
-    const [question] = (await openQuestions(session, { name, regions: [away] })).open;
-    if (!question || moot.aborted) return;
     terminal.say('');
     showQuestion(session, question);
     if (approval === 'ask') await confirm(`You will approve as ${by}.`, name, moot);
@@ -86,7 +101,7 @@ const answer = async (session: Session, { by, approval, day }: Attendant & { day
     if (moot.aborted) return;
     const command = `${gdf} approve ${name}${session.flags}`;
     terminal.say({ text: `Not approved: ${messageOf(error)}`, style: 'warn' });
-    terminal.say(`Writes are still paused. In another terminal, run ${command}, or add --decline to give up.`);
+    terminal.say(`Writes are still paused. Approve in another terminal, or add --decline to give up: ${command}`);
   }
 };
 
