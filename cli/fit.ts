@@ -36,8 +36,8 @@ export const fitted = (line: Line, width: number): readonly Line[] => {
   const text = rendered(line, false);
   const mark = pieces.findLast(isHang);
   const margin = /^ */.exec(text)?.[0] ?? '';
-  if (mark?.stacked && margin.length + mark.stacked.room > width)
-    return mark.stacked.lines.flatMap((each) => fitted([margin, ...[each].flat()], width));
+  const parts = mark?.within?.(width - margin.length);
+  if (parts) return parts.flatMap((each) => fitted([margin, ...[each].flat()], width));
   const start = mark ? rendered(pieces.slice(0, pieces.lastIndexOf(mark)), false).length : margin.length;
   const least = Math.min(margin.length + 2, 4);
   const indent = !mark ? start + 2 : width - start < narrowestColumn && text.length > width ? least : start;

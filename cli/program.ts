@@ -55,11 +55,12 @@ export const program = new Command('gdf')
   .addHelpText(
     'after',
     `
-Options such as --profile, --config, --sandbox and --json may stand before or after the command.
+Options such as --profile, --config, --sandbox and --json may stand before or
+after the command.
 
 Exit status:
   0  done
-  1  a run held or failed, or a problem was found
+  1  a run stopped or failed, or a problem was found
   2  the command was refused, and nothing changed`,
   );
 for (const command of commands) program.addCommand(command);

@@ -13,8 +13,8 @@ export interface Hang {
   readonly text: '';
   readonly style: undefined;
   readonly hangs: true;
-  /** In a table: the lines that replace this row if the terminal has less `room` for the table. */
-  readonly stacked?: { readonly room: number; readonly lines: readonly Line[] };
+  /** In a table: the lines that replace this row if the table has only this much room. Undefined if that is enough. */
+  readonly within?: (room: number) => readonly Line[] | undefined;
 }
 
 export const hang: Hang = { text: '', style: undefined, hangs: true };
@@ -79,24 +79,25 @@ export const linesOf = (text: string): readonly string[] => text.split('\n');
 /** A column that is narrower than this is hard to read once it wraps. */
 export const narrowestColumn = 24;
 
-/** Rows in aligned columns under their titles. In a terminal that is too narrow, each row becomes a list. Pure. */
+/** Rows in aligned columns under their titles. Columns that a terminal has no room for go below their row. Pure. */
 export const table = (titles: readonly string[], rows: readonly Row[]): readonly Line[] => {
   const heads: Row = titles.map((text) => ({ text, style: 'dim' }));
-  const widths = widthsOf([heads, ...rows]);
-  const longest = Math.max(...[heads, ...rows].map((row) => lengthOf(row[titles.length - 1] ?? '')));
-  const room = widths.reduce((sum, width) => sum + width, Math.min(longest, narrowestColumn));
-  const listOf = ([first = '', ...cells]: Row): readonly Line[] => [
-    first,
-    ...columns(
-      cells.flatMap((cell, index) =>
-        // The last cell of a short row stands for all that are missing.
-        lengthOf(cell) === 0 ? [] : [cells.length === 1 && titles.length > 2 ? [cell] : [heads[index + 1] ?? '', cell]],
-      ),
-    ).map(indented),
-  ];
-  return [heads, ...rows].map((row) =>
-    aligned(row, widths, { ...hang, stacked: { room, lines: row === heads ? [] : listOf(row) } }),
-  );
+  const all = [heads, ...rows];
+  const widths = widthsOf(all);
+  const ends = titles.map((_, column) => {
+    const longest = Math.max(...all.map((row) => lengthOf(row[column] ?? '')));
+    const least = column === titles.length - 1 ? Math.min(longest, narrowestColumn) : longest;
+    return widths.slice(0, column).reduce((sum, width) => sum + width, least);
+  });
+  const within = (row: Row) => (room: number) => {
+    const count = Math.max(1, ends.findLastIndex((end) => end <= room) + 1);
+    if (count === titles.length) return undefined;
+    const below = heads.flatMap((head, at) =>
+      at >= count && lengthOf(row[at] ?? '') > 0 ? [[head, row[at] ?? '']] : [],
+    );
+    return [aligned(row.slice(0, count), widths, hang), ...(row === heads ? [] : columns(below).map(indented))];
+  };
+  return all.map((row) => aligned(row, widths, { ...hang, within: within(row) }));
 };
 
 /** Whether clients can write, as a cell of a table. */
@@ -104,6 +105,12 @@ export const canWrite = { served: 'can write', unserved: 'cannot write', unknown
 
 /** The style in which that is shown. */
 export const availabilityStyles = { served: 'good', unserved: 'bad', unknown: 'warn' } as const;
+
+/** Such as `sessions, carts in us-east-1; orders in us-west-2`. Pure. */
+export const placesOf = (places: readonly { readonly datastore: string; readonly region: string }[]): string =>
+  [...Map.groupBy(places, ({ region }) => region)]
+    .map(([region, these]) => `${these.map(({ datastore }) => datastore).join(', ')} in ${region}`)
+    .join('; ');
 
 /** An instant for people: `21:30:28 UTC`, with its date unless that is today. Pure. */
 export const timeText = (instant: string | number | Date, now: number): string => {

@@ -12,7 +12,7 @@ import { durationOf, hourMs } from '../../functions/shared/time.ts';
 import { gdf } from '../programs.ts';
 import { reaching } from '../runs/page-lines.ts';
 import type { Session } from '../session.ts';
-import type { Line } from '../text.ts';
+import { type Line, placesOf } from '../text.ts';
 import { type CacheReading, type CacheRegion, isUnwatched, regionInUse } from './read-cache.ts';
 
 /** Whether a Region could restore a cache. It has the members of a datastore's readiness, so that scripts can read both. */
@@ -103,6 +103,15 @@ const onBackup = ({ region, backup }: CacheRegion, { cache, now }: CacheReading)
   if (now.getTime() - Date.parse(backup.value.dataFrom) <= 2 * intervalMs(cache.every)) return [];
   const detail = `The newest backup is older than twice ${cache.every}`;
   return [{ reason: 'backup-age', subject: 'backup', detail, todo: 'Read the last execution of "backup".' }];
+};
+
+/** Whether the caches are ready for a restore, in one line. None if there are no caches. Pure. */
+export const cacheReadinessVerdict = (all: readonly CacheReadiness[]): readonly Line[] => {
+  const unready = all.filter(({ isReady }) => !isReady);
+  if (unready.length > 0) return [{ text: `Not ready for a restore: ${placesOf(unready)}.`, style: 'bad' }];
+  const unchecked = all.filter(({ checkedAt }) => checkedAt === undefined);
+  if (unchecked.length > 0) return [{ text: `Not checked yet for a restore: ${placesOf(unchecked)}.`, style: 'warn' }];
+  return all.length > 0 ? [{ text: 'Ready for a restore.', style: 'good' }] : [];
 };
 
 /** What people read about the next restore in a Region. Pure. */

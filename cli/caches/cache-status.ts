@@ -7,7 +7,9 @@ import type { CallResult } from '../../functions/ports.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { dateOf, durationOf } from '../../functions/shared/time.ts';
 import { gdf } from '../programs.ts';
-import { availabilityStyles, indented, type Line, type Piece, table } from '../text.ts';
+import { nothingToDo } from '../status/todo.ts';
+import type { Summary } from '../status/verdict.ts';
+import { availabilityStyles, hang, indented, type Line, type Piece, table } from '../text.ts';
 import { cacheReadiness } from './cache-readiness.ts';
 import { type CacheReading, type CacheRegion, isUnwatched, regionInUse } from './read-cache.ts';
 
@@ -74,12 +76,24 @@ export const cacheStatusLines = (reading: CacheReading, flags: string): readonly
   const head = ['REGION', 'CLUSTER', 'PARAMETER POINTS TO', 'NEWEST BACKUP', 'LAST RESTORE TEST'];
   const rows = regions.map((each) => rowOf(each, reading));
   return [
-    [{ text: name, style: 'strong' }, '  ', { text: detail, style: follows ? undefined : availabilityStyles[state] }],
+    [
+      { text: name, style: 'strong' },
+      '  ',
+      hang,
+      { text: detail, style: follows ? undefined : availabilityStyles[state] },
+    ],
     `  ${todoOf(reading, flags)}`,
     '',
     ...table(head, rows).map(indented),
   ];
 };
+
+/** For the last line of `gdf status`. The clients of a datastore's copy count with that datastore. Pure. */
+export const cacheSummary = (reading: CacheReading): Summary => ({
+  name: reading.name,
+  state: reading.follows === undefined ? clientsOfCache(reading).state : 'served',
+  hasTodo: todoOf(reading, '') !== nothingToDo,
+});
 
 const todoOf = (reading: CacheReading, flags: string): string => {
   const command = (verb: string): string => `${gdf} ${verb} ${reading.name}${flags}`;
@@ -109,7 +123,7 @@ const todoOf = (reading: CacheReading, flags: string): string => {
   const paged = findings.find(({ pagedAt }) => pagedAt);
   if (paged) return `${paged.reason} is open. See what to do: ${command('ready')}`;
   const isUntested = findings.some(({ reason }) => reason === 'RestoreUntested');
-  return isUntested ? `When it suits you, test a restore: ${command('restore')} --test` : 'Nothing to do.';
+  return isUntested ? `When it suits you, test a restore: ${command('restore')} --test` : nothingToDo;
 };
 
 const rowOf = ({ region, cluster, published, notes, backup }: CacheRegion, { now }: CacheReading): readonly Piece[] => {

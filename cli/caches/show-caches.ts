@@ -1,8 +1,9 @@
 import { refusalsAmong, refuseBadCredentials } from '../failure.ts';
 import type { Session } from '../session.ts';
+import type { Summary } from '../status/verdict.ts';
 import type { Line } from '../text.ts';
-import { cacheReadiness, cacheReadinessLines } from './cache-readiness.ts';
-import { cacheStatusData, cacheStatusLines, isCacheServed } from './cache-status.ts';
+import { cacheReadiness, cacheReadinessLines, cacheReadinessVerdict } from './cache-readiness.ts';
+import { cacheStatusData, cacheStatusLines, cacheSummary, isCacheServed } from './cache-status.ts';
 import { type CacheReading, type Caches, readCache } from './read-cache.ts';
 
 /** What a command adds about the caches under `backups`, after what it shows of the datastores. */
@@ -17,23 +18,31 @@ interface Shown {
 }
 
 /** For `gdf status`. */
-export const statusOfCaches = async (session: Session, caches: Caches): Promise<Shown> => {
+export const statusOfCaches = async (
+  session: Session,
+  caches: Caches,
+): Promise<Shown & { readonly summaries: readonly Summary[] }> => {
   const { readings, failures } = await read(session, caches);
   const blocks = readings.map((reading) => cacheStatusLines(reading, session.flags));
   return {
     data: readings.map(cacheStatusData),
     blocks,
+    summaries: readings.map(cacheSummary),
     failures,
     isWell: !caches.doCount || readings.every(isCacheServed),
   };
 };
 
 /** For `gdf ready`. */
-export const readinessOfCaches = async (session: Session, caches: Caches): Promise<Shown> => {
+export const readinessOfCaches = async (
+  session: Session,
+  caches: Caches,
+): Promise<Shown & { readonly verdict: readonly Line[] }> => {
   const { readings, failures } = await read(session, caches);
   const data = readings.flatMap(cacheReadiness);
   const blocks = data.map((readiness) => cacheReadinessLines(session, { readiness, now: new Date() }));
-  return { data, blocks, failures, isWell: !caches.doCount || data.every(({ isReady }) => isReady) };
+  const isWell = !caches.doCount || data.every(({ isReady }) => isReady);
+  return { data, blocks, failures, isWell, verdict: cacheReadinessVerdict(data) };
 };
 
 const read = async (session: Session, caches: Caches) => {

@@ -1,3 +1,4 @@
+import { counted } from '../../report/format.ts';
 import { refuseBadCredentials } from '../failure.ts';
 import { atMost, paced } from '../in-turns.ts';
 import { gdf } from '../programs.ts';
@@ -12,7 +13,7 @@ import { checkOrder, type Order } from './order.ts';
 import { type LeftBehind, leftBehindLines, planLines, remedyLines } from './plan-lines.ts';
 import { readCachesIn, readDatastoreState } from './read-state.ts';
 import { objects, type Plan, rehearse } from './rehearse.ts';
-import { progressText, type Result, resultLines } from './result-lines.ts';
+import { progressPieces, type Result, resultLines } from './result-lines.ts';
 
 /**
  * Moves primaries out of a Region by ordinary runs, after one table of dry runs and one confirmation. Nothing is rolled
@@ -30,11 +31,9 @@ export const evacuate = async (session: Session, order: Order, dialogue: Dialogu
   if (plans.length === 0) show(`No datastore has its primary in ${order.from}.`);
   else show('', ...planLines(plans, order));
   show(...leftBehindLines(left, order, flags));
-  if (plans.some(objects)) {
-    if (!goesOn && !order.dryRun) show('', { text: 'Nothing was started.', style: 'strong' });
-    show(...remedyLines(plans, order, flags));
-  }
+  if (plans.some(objects)) show(...remedyLines(plans, order, flags));
   if (!goesOn) {
+    if (plans.length > 0) show('', { text: verdictOfPlans(plans, order), style: 'strong' });
     if (output === 'json') dialogue.printData(evacuationData({ order, plans, left }));
     return plans.some(objects) ? 1 : 0;
   }
@@ -67,6 +66,15 @@ const planAll = async (session: Session, order: Order, { say }: Dialogue) => {
   return { plans, left };
 };
 
+const verdictOfPlans = (plans: readonly Plan[], { from, dryRun, failover }: Order): string => {
+  const objecting = plans.filter(objects).length;
+  const against = `${objecting} of ${counted(plans.length, 'datastore')} cannot move now`;
+  if (!dryRun) return `Nothing was started: ${against}.`;
+  if (objecting > 0) return `Dry run: ${against}${failover ? '' : ', so none would start'}. Nothing changed.`;
+  const starting = plans.filter(({ step }) => step === 'start').length;
+  return `Dry run: gdf would move ${counted(starting, 'datastore')} out of ${from}. Nothing changed.`;
+};
+
 const changeOf = ({ from, failover }: Order, count: number): string => {
   const what = `${count} ${count === 1 ? 'primary' : 'primaries'} will leave ${from}.`;
   return failover ? `${what} The newest writes may be lost.` : `${what} Writes to a datastore wait while it moves.`;
@@ -80,8 +88,8 @@ const carryOut = (
   const names = plans.map(({ name }) => name);
   const width = Math.max(...names.map(({ length }) => length));
   const onProgress = (progress: Progress): void =>
-    say([progress.name.padEnd(width + 2), progressText(progress, order, session.flags)]);
-  const warning = `No more runs start. Those at work go on: see ${gdf} status${session.flags}. The same command continues.`;
+    say([progress.name.padEnd(width), ...progressPieces(progress, order, session.flags)]);
+  const warning = `No more runs start. Those at work go on, and the same command continues. To see them: ${gdf} status${session.flags}`;
   return interruptible(warning, async () => {
     const endings: ReadonlyMap<string, Ending> = await moveAll({ session, order, onProgress }, plans);
     const wanted = { from: order.from, names, moved: [...endings.keys()] };

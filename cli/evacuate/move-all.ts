@@ -1,8 +1,10 @@
 import type { Region } from '../../functions/contract/region.ts';
 import { theDatastore } from '../datastores.ts';
 import { atMost, paced, pause } from '../in-turns.ts';
-import { type EndedRun, followRun } from '../runs/follow-run.ts';
+import { asksPeople, type EndedRun, followRun, type Step } from '../runs/follow-run.ts';
+import { failoverWorkflow } from '../runs/move-primary.ts';
 import { runToEnd } from '../runs/run-to-end.ts';
+import { type Told, telling } from '../runs/step-lines.ts';
 import type { Session } from '../session.ts';
 import { OutcomeUnknown, UsageError } from '../usage-error.ts';
 import { hasLeft, primariesIn, runInTheWay } from './datastore-state.ts';
@@ -14,6 +16,7 @@ import type { Plan } from './rehearse.ts';
 /** What happens to a datastore while people watch. */
 export type Progress = { readonly name: string } & (
   | { readonly kind: 'starts' | 'follows' | 'asks'; readonly to: Region }
+  | ({ readonly kind: 'steps' } & Told)
   | { readonly kind: 'ends'; readonly ending: Ending }
 );
 
@@ -65,7 +68,7 @@ const switchOver = (evacuation: Evacuation, move: Followed): Promise<Ending> => 
   evacuation.onProgress({ name, kind: 'follows', to });
   return ended(
     evacuation,
-    followRun(evacuation.session, { executionArn: run.execution, pollMs }, () => {}),
+    followRun(evacuation.session, { executionArn: run.execution, pollMs }, reporting(evacuation, move)),
   );
 };
 
@@ -89,12 +92,24 @@ const isStillNeeded = async ({ session, order }: Evacuation, { name, to }: Move)
   return !hasLeft(order.from, primariesIn(groups.values())) && !runInTheWay(runs, { ...order, to });
 };
 
-const start = (evacuation: Evacuation, { name, to, pollMs, allowStaleDns }: Followed): Promise<Ending> => {
+const start = (evacuation: Evacuation, move: Followed): Promise<Ending> => {
+  const { name, to, pollMs, allowStaleDns } = move;
   const { session, order, onProgress } = evacuation;
   onProgress({ name, kind: 'starts', to });
-  const onAsking = () => onProgress({ name, kind: 'asks', to });
   const request = { ...requestOf(order, name), allowStaleDns };
-  return ended(evacuation, runToEnd(session, { region: to, request }, { pollMs, onAsking }));
+  return ended(evacuation, runToEnd(session, { region: to, request }, { pollMs, onStep: reporting(evacuation, move) }));
+};
+
+/** The table of dry runs has told what these states find. */
+const opening: readonly string[] = ['OpenIncident', 'AssessHealth'];
+
+const reporting = ({ session, onProgress }: Evacuation, { name, to }: Move): ((step: Step) => void) => {
+  const tell = telling(
+    (step) => (opening.includes(step.state) ? undefined : failoverWorkflow.detailOf(step, session.flags)),
+    (told) => told.isNews && onProgress({ name, kind: 'steps', ...told }),
+  );
+  return (step) =>
+    step.kind === 'entered' && asksPeople(step.state) ? onProgress({ name, kind: 'asks', to }) : tell(step);
 };
 
 /** One run that cannot be started or followed must not keep gdf from following the others. */

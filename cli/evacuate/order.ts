@@ -32,7 +32,7 @@ export const checkOrder = (config: Config, order: Order): void => {
   for (const name of names)
     for (const member of [from, region ?? from]) membersNamed(theDatastore(config, name), member);
   if (failover && allowStaleDns)
-    throw new UsageError('--allow-stale-dns is for switchovers: a failover never holds for DNS');
+    throw new UsageError('--allow-stale-dns is for switchovers: a failover never stops for DNS');
   if (override === undefined) return;
   if (!failover) throw new UsageError('--override needs --failover: a switchover overrides no guard');
   checkGuards(override);

@@ -66,7 +66,11 @@ export const leftBehindLines = ({ withoutStandby, caches }: LeftBehind, { from }
 
 /** The commands that get past the dry runs that object. Pure. */
 export const remedyLines = (plans: readonly Plan[], order: Order, flags: string): string[] => {
-  if (order.failover) return overrideLines(plans, order, flags);
+  if (order.failover) {
+    const isAsking = plans.some((plan) => plan.step === 'skip' && plan.run.state === 'asks');
+    const answer = isAsking ? ['', 'To answer the runs that ask:', `  ${gdf} approve --all${flags}`] : [];
+    return [...overrideLines(plans, order, flags), ...answer];
+  }
   const names = plans.filter((plan) => !objects(plan) && plan.step !== 'none').map(({ name }) => name);
   const isOutage = plans.some(
     (plan) =>
@@ -101,7 +105,7 @@ const overrideLines = (plans: readonly Plan[], order: Order, flags: string): str
     const names = these.map(({ name }) => name);
     return [
       '',
-      `To override the hold${mayLose ? ' (it may lose data, so somebody else must approve)' : ''}:`,
+      `To override the guards${mayLose ? ' (it may lose data, so somebody else must approve)' : ''}:`,
       `  ${commandOf({ ...order, names, override, reason: order.reason ?? 'YOUR REASON', by }, flags)}`,
     ];
   });

@@ -3,14 +3,21 @@ import { toMoveAnyway } from '../../functions/paging/pages/run-advice.ts';
 import { durationOf } from '../../functions/shared/time.ts';
 import { counted } from '../../report/format.ts';
 import { gdf } from '../programs.ts';
-import { availabilityStyles, canWrite, type Line, type Piece, table } from '../text.ts';
+import { secondsText } from '../runs/step-lines.ts';
+import { availabilityStyles, canWrite, hang, type Line, type Piece, table } from '../text.ts';
 import { type Arrival, hasArrived } from './arrival.ts';
 import { type Ending, isFlawless } from './ending.ts';
 import type { Progress } from './move-all.ts';
 import { commandOf, type Order } from './order.ts';
 
 /** What happens to a datastore now, without its name. Pure. */
-export const progressText = (progress: Progress, order: Order, flags: string): Piece => {
+export const progressPieces = (progress: Progress, order: Order, flags: string): readonly Piece[] => [
+  { text: (progress.kind === 'steps' ? secondsText(progress.seconds) : '').padEnd(9), style: 'dim' },
+  hang,
+  progressText(progress, order, flags),
+];
+
+const progressText = (progress: Progress, order: Order, flags: string): Piece => {
   switch (progress.kind) {
     case 'starts':
       return { text: `starts in ${progress.to}`, style: 'dim' };
@@ -18,6 +25,8 @@ export const progressText = (progress: Progress, order: Order, flags: string): P
       return { text: `another run is at work in ${progress.to}; waiting for it`, style: 'dim' };
     case 'asks':
       return { text: `waits for approval, in another terminal: ${gdf} approve --all${flags}`, style: 'strong' };
+    case 'steps':
+      return progress.detail;
     case 'ends':
       return { text: endingText(progress.ending, order), style: isFlawless(progress.ending) ? 'good' : 'warn' };
   }
@@ -52,7 +61,7 @@ export interface Result {
   readonly endings: ReadonlyMap<string, Ending>;
 }
 
-/** The last table, under one sentence that sums it up, and what to do next. Pure. */
+/** The last table, what to do next, and the verdict. Pure. */
 export const resultLines = (result: Result, order: Order, flags: string): readonly Line[] => {
   const { arrivals, endings } = result;
   const rows = arrivals.map((arrival): readonly Piece[] => [
@@ -62,14 +71,16 @@ export const resultLines = (result: Result, order: Order, flags: string): readon
     endingText(endings.get(arrival.name), order),
   ]);
   const gone = arrivals.filter(({ hasLeft }) => hasLeft).length;
+  const troubled = arrivals.filter(({ clients }) => clients.state !== 'served').map(({ name }) => name);
+  const clients = troubled.length > 0 ? `Check the clients of ${troubled.join(', ')}.` : 'Their clients can write.';
   return [
-    {
-      text: `${gone} of ${counted(arrivals.length, 'datastore')} left ${order.from}.`,
-      style: arrivals.every(hasArrived) ? 'good' : 'bad',
-    },
-    '',
     ...table(['DATASTORE', 'PRIMARY', 'CLIENTS', 'RUN'], rows),
     ...nextLines(result, order, flags).flatMap(([why, command]) => ['', `${why}:`, `  ${command}`]),
+    '',
+    {
+      text: `${gone} of ${counted(arrivals.length, 'datastore')} left ${order.from}. ${clients}`,
+      style: arrivals.every(hasArrived) ? 'good' : 'bad',
+    },
   ];
 };
 

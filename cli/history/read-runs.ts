@@ -12,6 +12,7 @@ import { byRegion } from '../../functions/state/io/by-region.ts';
 import { askInTime } from '../aws/reach-aws.ts';
 import { machineArn, statesIn, type Workflow } from '../runs/start-run.ts';
 import type { Session } from '../session.ts';
+import { worthShowing } from './worth-showing.ts';
 
 /** A run that is in progress or has ended. */
 export interface Run {
@@ -30,13 +31,21 @@ export interface Run {
 
 const machines: readonly string[] = [names.stateMachine, names.gameDay, names.restore];
 
+interface Wanted {
+  readonly limit: number;
+  /** The state machines. Default: all. */
+  readonly wanted?: readonly string[] | undefined;
+  /** Leave out the runs that are not `worthShowing`. */
+  readonly isBrief?: boolean;
+}
+
+/** How many executions of a state machine are listed to find those that are worth showing. */
+const briefListing = 500;
+
 /** The newest runs of all Regions, newest first. `missing` lists the Regions that did not answer, with the reason. */
-export const readRuns = async (
-  session: Session,
-  { limit, wanted = machines }: { readonly limit: number; readonly wanted?: readonly string[] | undefined },
-) => {
+export const readRuns = async (session: Session, wanted: Wanted) => {
   const read = await byRegion(session.config.regions, (region) =>
-    askInTime(session, region, () => newestOf(session, { region, machines: wanted, limit })),
+    askInTime(session, region, () => newestOf(session, region, wanted)),
   );
   return {
     runs: [...read.values()]
@@ -52,13 +61,15 @@ export const readRuns = async (
  */
 const newestOf = async (
   session: Session,
-  {
-    region,
-    machines,
-    limit,
-  }: { readonly region: Region; readonly machines: readonly string[]; readonly limit: number },
+  region: Region,
+  { limit, wanted = machines, isBrief }: Wanted,
 ): Promise<readonly Run[]> => {
-  const listed = await Promise.all(machines.map((machine) => itemsOf(session, { region, machine }, limit)));
+  const listed = await Promise.all(
+    wanted.map(async (machine) => {
+      const items = await itemsOf(session, { region, machine }, isBrief ? briefListing : limit);
+      return (isBrief ? worthShowing(items, region) : items).map((item) => ({ item, machine }));
+    }),
+  );
   const newest = listed.flat().toSorted((a, b) => startOf(b.item) - startOf(a.item));
   return Promise.all(
     newest.slice(0, limit).map(async ({ item, machine }) => {
@@ -80,7 +91,7 @@ const itemsOf = async (session: Session, workflow: Workflow, maxResults: number)
     'StateMachineDoesNotExist',
     client.send(new ListExecutionsCommand({ stateMachineArn, maxResults })),
   );
-  return (listed?.executions ?? []).map((item) => ({ item, machine: workflow.machine }));
+  return listed?.executions ?? [];
 };
 
 interface Described extends Workflow {

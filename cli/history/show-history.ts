@@ -4,45 +4,60 @@ import { explain, refuseBadCredentials } from '../failure.ts';
 import { gdf } from '../programs.ts';
 import { type Connection, openSession, type Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
-import { table, timeText } from '../text.ts';
-import { readRuns } from './read-runs.ts';
+import { type Line, table, timeText } from '../text.ts';
+import { type Run, readRuns } from './read-runs.ts';
 
 /** Prints the newest runs of one datastore, or of all. Returns the exit status: 1 if a Region could not be read. */
 export const showHistory = async (
   connection: Connection,
-  { name, limit }: { readonly name: string | undefined; readonly limit: number },
+  { name, limit, all }: { readonly name: string | undefined; readonly limit: number; readonly all?: true | undefined },
 ): Promise<number> => {
   const session = await openSession(connection);
   const subject = name === undefined ? undefined : subjectNamed(session.config, name).name;
   const wanted = subject === undefined ? undefined : machinesOf(session, subject);
-  const { runs, missing } = await readRuns(session, { limit, wanted });
+  const isJson = connection.output === 'json';
+  const isBrief = !all && !isJson;
+  const { runs, missing } = await readRuns(session, { limit, wanted, isBrief });
   if (missing.length === session.config.regions.length) refuseBadCredentials(session, missing);
   const shown = runs.filter(({ datastore }) => subject === undefined || datastore === subject).slice(0, limit);
-  if (connection.output === 'json') terminal.printData(shown);
-  else if (shown.length === 0)
-    terminal.print(whyNone(session, { subject, limit, found: runs.length, missing: missing.length }));
-  else
-    terminal.print(
-      ...table(
-        ['STARTED', 'REGION', 'DATASTORE', 'KIND', 'OUTCOME', 'RUN', 'WHY'],
-        shown.map(({ startedAt, region, datastore = '', asked, outcome, name, reason }) => [
-          timeText(startedAt, Date.now()),
-          region,
-          datastore,
-          asked,
-          outcome,
-          name,
-          reason,
-        ]),
-      ),
-    );
+  if (isJson) terminal.printData(shown);
+  else if (shown.length > 0) terminal.print(...runLines(shown, Date.now()), '');
+  if (isBrief && shown.length > 0) terminal.say(leftOut);
   if (subject !== undefined && shown.length > 0 && shown.length < limit && limit < 100 && runs.length >= limit)
     terminal.say(`Older runs of ${subject} may be missing. To see more, add --limit 100.`);
   for (const [region, { outcome, detail }] of missing)
     terminal.say(
       outcome === 'dark' ? `${region} does not answer: its runs are missing` : explain(detail, session.place(region)),
     );
+  const listing = { subject, limit, found: runs.length, missing: missing.length, isBrief };
+  if (!isJson) terminal.print(newestLine(shown, Date.now()) ?? whyNone(session, listing));
   return missing.length === 0 ? 0 : 1;
+};
+
+const leftOut = "To see gdf's dry runs and a game day's retries too, add --all.";
+
+const runLines = (runs: readonly Run[], now: number): readonly Line[] =>
+  table(
+    ['STARTED', 'REGION', 'DATASTORE', 'KIND', 'OUTCOME', 'RUN', 'WHY'],
+    runs.map(({ startedAt, region, datastore = '', asked, outcome, name, reason }) => [
+      timeText(startedAt, now),
+      region,
+      datastore,
+      asked,
+      { text: outcome, style: 'strong' },
+      name,
+      reason,
+    ]),
+  );
+
+/** The first rows may have scrolled away. A run that stopped must not hide the failover that was at work beside it. */
+const newestLine = (runs: readonly Run[], now: number): Line | undefined => {
+  const run = runs.find(({ outcome }) => outcome !== 'held' && outcome !== 'planned') ?? runs[0];
+  if (!run) return undefined;
+  const { asked, datastore, region, startedAt, outcome } = run;
+  const which = run === runs[0] ? 'Newest' : 'Newest, apart from held runs and dry runs';
+  const what = `${asked}${datastore ? ` of ${datastore}` : ''} in ${region} at ${timeText(startedAt, now)}`;
+  return { text: `${which}: ${what}: ${outcome}.`, style: 'strong' };
 };
 
 /** The workflows that act on a datastore, or on a cache under `backups`. */
@@ -54,13 +69,19 @@ interface Listing {
   readonly limit: number;
   readonly found: number;
   readonly missing: number;
+  readonly isBrief?: boolean;
 }
 
 /** Why no run is shown. Pure. */
-export const whyNone = ({ flags }: Pick<Session, 'flags'>, { subject, limit, found, missing }: Listing): string => {
+export const whyNone = (
+  { flags }: Pick<Session, 'flags'>,
+  { subject, limit, found, missing, isBrief }: Listing,
+): string => {
   if (found >= limit)
     return `None of the newest runs is of ${subject}.${limit < 100 ? ' To see more, add --limit 100.' : ''}`;
-  if (missing > 0) return 'No run was found in the Regions that answer.';
+  if (missing > 0) return `No run was found in the Regions that answer.${isBrief ? ` ${leftOut}` : ''}`;
   const command = [`${gdf} report`, subject].filter(Boolean).join(' ');
-  return `No run was started in the last 90 days. For an older one: ${command}${flags}`;
+  return isBrief
+    ? `No run was found. ${leftOut} For a run older than 90 days: ${command}${flags}`
+    : `No run was started in the last 90 days. For an older one: ${command}${flags}`;
 };

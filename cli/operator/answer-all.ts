@@ -24,15 +24,17 @@ const msPerRead = 100;
 export const answerAll = async (session: Session, answer: Answer, dialogue: Dialogue): Promise<number> => {
   const list = listOf(await readQuestions(session, answer.region, dialogue), answer);
   const items = list.filter(({ leftOpen }) => leftOpen === undefined);
+  const verb = answer.decline ? 'decline' : 'approve';
   const goesOn = items.length > 0 && !answer.dryRun;
   const show = goesOn || session.output === 'json' ? dialogue.say : dialogue.print;
   show(...(list.length > 0 ? listLines(list, { ...session, now: Date.now() }) : ['No run asks for approval now.']));
   if (!goesOn) {
+    const would = `you would ${verb} ${items.length} of ${counted(list.length, 'request')}`;
+    if (list.length > 0) show(answer.dryRun ? `Dry run: ${would}. Nothing changed.` : 'No request was answered.');
     if (session.output === 'json') dialogue.printData(list.map((listed) => dataOf(listed)));
     return items.length > 0 && items.length === list.length ? 0 : 1;
   }
 
-  const verb = answer.decline ? 'decline' : 'approve';
   await dialogue.confirm(`You will ${verb} ${counted(items.length, 'request')} as ${answer.by}.`, 'all');
   const failures = new Map<Listed, string>();
   await paced(session, { items, ms: msPerAnswer }, (listed) =>

@@ -15,6 +15,8 @@ import { servedLines } from '../status/clients-now.ts';
 import { terminal } from '../terminal.ts';
 import type { Line } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
+import { deadlineOf } from './deadline.ts';
+import { followApproved } from './follow-approved.ts';
 import { ageOf, openQuestions, type Question } from './open-questions.ts';
 
 /** What a person answers. */
@@ -46,7 +48,14 @@ export const answerQuestion = async (session: Session, answer: Answer, name: str
     await sendAnswer(session, question, answer);
   }
   if (isJson) terminal.printData(questionData(question, answer.dryRun ? null : `${verb}d`));
-  else terminal.print(answer.dryRun ? `Would ${verb} as ${answer.by}.` : consequenceOf(session, question, answer));
+  else if (answer.dryRun) terminal.print(`Dry run: you would ${verb} as ${answer.by}. Nothing changed.`);
+  // A script does not expect to wait. So gdf follows the run only for somebody who has typed the name.
+  else if (answer.decline || answer.yes || !process.stdout.isTTY)
+    terminal.print(consequenceOf(session, question, answer));
+  else {
+    terminal.print(approved);
+    await followApproved(session, question);
+  }
   return 0;
 };
 
@@ -78,9 +87,10 @@ const theQuestion = async (
   return open[0];
 };
 
+const approved = 'Approved. The run checks everything again before it acts.';
+
 const consequenceOf = ({ flags }: Session, { region, request: { asked } }: Question, { decline }: Answer): string => {
-  if (!decline)
-    return `Approved. The run checks everything again before it acts. To follow it: ${gdf} status ${asked.datastore} --watch${flags}`;
+  if (!decline) return `${approved} To follow it: ${gdf} status ${asked.datastore} --watch${flags}`;
   return asked.action === 'separate'
     ? `Declined. ${region} stays in its Global Datastore. If its promotion has worked by now, the run publishes it.`
     : 'Declined. The run changes nothing.';
@@ -93,11 +103,12 @@ const presentLines = ({ region, request, clients, gameDayPause }: Question): rea
   `${region} asked ${ageOf(request, Date.now())}. This is what it saw then:`,
 ];
 
-const questionLines = (session: Session, { region, request, state, token }: Question) => {
+const questionLines = (session: Session, { region, request, state, token, gameDayPause }: Question) => {
   const { run, assessment, check } = state;
   if (!assessment) throw new UsageError('the run that asks has assessed nothing: use the AWS CLI command in the page');
   const page = questionPage({ run, assessment, request, region, token, detail: check?.detail });
-  return pageLines({ ...page, commands: [], todo: whatToAnswer(request) }, session);
+  const todo = whatToAnswer({ ...request, expiresAt: deadlineOf(request, gameDayPause, Date.now()) });
+  return pageLines({ ...page, commands: [], todo }, session);
 };
 
 /** The run would reject an approval by the same person, and the request would be used up. */

@@ -3,6 +3,7 @@ import { whoCanWrite } from '../../functions/health/availability.ts';
 import { signsOf } from '../../functions/health/signs.ts';
 import { gameDayLines } from '../../functions/paging/pages/game-day-lines.ts';
 import { riskLines } from '../../functions/paging/pages/lines.ts';
+import { isStandIn, standInLine } from '../../functions/paging/pages/stand-in.ts';
 import { inSeconds } from '../../functions/shared/time.ts';
 import { notTwoPeople } from '../../functions/state/principal.ts';
 import { gdf } from '../programs.ts';
@@ -49,11 +50,8 @@ export const listLines = (
 ): readonly Line[] => {
   const questions = list.flatMap(({ question, leftOpen }) => (leftOpen ? [] : [question]));
   const risks = Map.groupBy(
-    questions.flatMap(({ request, gameDayPause, state: { assessment } }) =>
-      [...gameDayLines(gameDayPause, now), ...(assessment ? riskLines(assessment.evidence) : [])].map((risk) => ({
-        risk,
-        name: request.asked.datastore,
-      })),
+    questions.flatMap((question) =>
+      risksOf(question, now).map((risk) => ({ risk, name: question.request.asked.datastore })),
     ),
     ({ risk }) => risk,
   );
@@ -70,6 +68,16 @@ export const listLines = (
   ];
 };
 
+const risksOf = ({ request, gameDayPause, state: { assessment } }: Question, now: number): readonly string[] => {
+  const { evidence } = assessment ?? {};
+  const standsIn = evidence && request.asked.waives.some((guard) => isStandIn(guard, evidence));
+  return [
+    ...gameDayLines(gameDayPause, now),
+    ...(standsIn ? [standInLine(evidence, 'your approval takes its place')] : []),
+    ...(evidence ? riskLines(evidence) : []),
+  ];
+};
+
 const rowOf = (
   { request, request: { asked }, state: { assessment }, clients }: Question,
   now: number,
@@ -80,8 +88,12 @@ const rowOf = (
   canWrite[assessment ? whoCanWrite(signsOf(assessment.evidence)).state : 'unknown'],
   `${asked.action} ${asked.target}`,
   asked.lossBoundMs === 'unknown' ? 'unknown' : `at most ${inSeconds(asked.lossBoundMs)}`,
-  [...new Set([...asked.waives, ...(assessment?.decision.waived ?? []).map(({ guard }) => guard)])].join(', ') ||
-    'none',
+  [
+    ...new Set([
+      ...asked.waives.filter((guard) => !(assessment && isStandIn(guard, assessment.evidence))),
+      ...(assessment?.decision.waived ?? []).map(({ guard }) => guard),
+    ]),
+  ].join(', ') || 'none',
 ];
 
 const leftOpenText = ({ region, request: { asked } }: Question, why: LeftOpen, flags: string): string => {

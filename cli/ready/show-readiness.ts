@@ -12,7 +12,7 @@ import { explain } from '../failure.ts';
 import { type Connection, openSession, type Session } from '../session.ts';
 import { pagingAlarms, readPaged } from '../status/open-problems.ts';
 import { terminal } from '../terminal.ts';
-import { type Line, timeText } from '../text.ts';
+import { type Line, placesOf, timeText } from '../text.ts';
 
 interface Readiness {
   readonly datastore: string;
@@ -38,9 +38,11 @@ export const showReadiness = async (connection: Connection, name: string | undef
     Object.keys(named[1].replicationGroups).map((region) => readReadiness(session, named, region)),
   );
   const [all, backedUp] = await Promise.all([Promise.all(reads), readinessOfCaches(session, caches)]);
-  if (connection.output === 'json') terminal.printData([...all, ...backedUp.data]);
-  else terminal.print(...all.flatMap((each) => readinessLines(session, each)), ...backedUp.blocks.flat());
+  const isJson = connection.output === 'json';
+  if (isJson) terminal.printData([...all, ...backedUp.data]);
+  else terminal.print(...all.flatMap((each) => readinessLines(session, each)), ...backedUp.blocks.flat(), '');
   terminal.say(...backedUp.failures);
+  if (!isJson) terminal.print(...readinessVerdict(all), ...backedUp.verdict);
   if (!backedUp.isWell) return 1;
   return all.every(isReady) ? 0 : 1;
 };
@@ -48,6 +50,16 @@ export const showReadiness = async (connection: Connection, name: string | undef
 /** Whether `gdf ready` exits with 0 for this Region. */
 export const isReady = ({ checkedAt, findings, unwatched }: Readiness): boolean =>
   checkedAt !== undefined && !isCheckOverdue(checkedAt, Date.now()) && !unwatched && !findings.some(isBlocking);
+
+/** Whether the datastores are ready for a failover, in one line. None if there are no datastores. Pure. */
+export const readinessVerdict = (all: readonly Readiness[]): readonly Line[] => {
+  if (all.length === 0) return [];
+  const unready = all.filter((each) => !isReady(each));
+  if (unready.length > 0) return [{ text: `Not ready for a failover: ${placesOf(unready)}.`, style: 'bad' }];
+  const unread = all.some(({ unreadAlarms }) => unreadAlarms) ? ', as far as gdf could read' : '';
+  const rest = all.some(({ findings }) => findings.length > 0) ? ' No finding above would stop one.' : '';
+  return [{ text: `Ready for a failover${unread}.${rest}`, style: unread ? 'warn' : 'good' }];
+};
 
 /** What `Reconcile` in a Region last found. Never rejects. */
 export const readReadiness = async (session: Session, [datastore]: Named, region: Region): Promise<Readiness> => {
@@ -79,16 +91,16 @@ export const readinessLines = (
   if (failure) return [{ text: `${where}: ${failure}`, style: 'bad' }];
   if (!checkedAt)
     return [
-      { text: `${where}: not checked yet. Reconcile checks within a minute once clients are served`, style: 'warn' },
+      { text: `${where}: not checked yet. Reconcile checks within a minute once clients can write`, style: 'warn' },
     ];
   const link = (section: string): Line => ({
-    text: `  ${withRunbookUrl(config.runbook, runbookSection(section))}`,
+    text: `    ${withRunbookUrl(config.runbook, runbookSection(section))}`,
     style: 'dim',
   });
   const ofAlarm: readonly Line[] = unwatched
     ? [
         {
-          text: `${where}: Would stop a failover: ${pagingAlarms[unwatched].means} (alarm ${unwatched})`,
+          text: `  Would stop a failover: ${pagingAlarms[unwatched].means} (alarm ${unwatched})`,
           style: 'bad',
         },
         link(unwatched),
@@ -103,10 +115,10 @@ export const readinessLines = (
   return [
     heading,
     ...ofAlarm,
-    ...(unreadAlarms ? [`${where}: whether its health checks run is not known: ${unreadAlarms}`] : []),
+    ...(unreadAlarms ? [`  Whether its health checks run is not known: ${unreadAlarms}`] : []),
     ...findings.flatMap((finding): readonly Line[] => [
-      { text: `${where}: ${describeFinding(finding)}`, style: finding.isBlocking ? 'bad' : 'warn' },
-      ...onDenial([finding.detail]).map((line) => `  ${line}`),
+      { text: `  ${describeFinding(finding)}`, style: finding.isBlocking ? 'bad' : 'warn' },
+      ...onDenial([finding.detail]).map((line) => `    ${line}`),
       link(sectionOf(finding.reason)),
     ]),
   ];

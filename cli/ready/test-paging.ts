@@ -32,8 +32,11 @@ export const testPaging = async (connection: Connection, by: string | undefined)
   const all = (await Promise.all(tests)).flat();
   if (connection.output === 'json') terminal.printData(all);
   else terminal.print(...testedLines(all, session));
-  return all.every((each) => each.failure === undefined && !isUnheard(each, all)) ? 0 : 1;
+  return areAllSent(all) ? 0 : 1;
 };
+
+const areAllSent = (all: readonly Tested[]): boolean =>
+  all.every((each) => each.failure === undefined && !isUnheard(each, all));
 
 interface Sender {
   readonly region: Region;
@@ -86,12 +89,15 @@ const labels: Readonly<Record<Tested['way'], string>> = {
 export const testedLines = (all: readonly Tested[], { config }: Pick<Session, 'config'>): readonly Line[] => [
   ...columns(all.map((each) => [each.region, labels[each.way], resultOf(each, all)])),
   '',
-  'gdf cannot see what arrives. Check that each subscriber has two messages from each Region:',
-  `the page TEST, and the alarm ${testAlarm}.`,
+  `gdf cannot see what arrives. Check that each subscriber has two messages from each Region: the page TEST, and the alarm ${testAlarm}.`,
   ...(all.some(({ way }) => way === 'pager')
     ? ['In the pager, resolve TEST yourself. The alarm resolves itself.']
     : []),
   { text: withRunbookUrl(config.runbook, `If one is missing: ${runbookSection('Test the pages')}`), style: 'dim' },
+  '',
+  areAllSent(all)
+    ? { text: 'Every test message was sent.', style: 'good' }
+    : { text: 'A test message failed, or reaches nobody.', style: 'bad' },
 ];
 
 const resultOf = (tested: Tested, all: readonly Tested[]): Piece => {

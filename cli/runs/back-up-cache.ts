@@ -8,7 +8,7 @@ import { theCache } from '../datastores.ts';
 import { known } from '../nearest.ts';
 import { type ChangeOptions, openSession } from '../session.ts';
 import { terminal } from '../terminal.ts';
-import { pageLines } from './page-lines.ts';
+import { conclude } from './rehearse-then-run.ts';
 import { failedPage, runWorkflow, type Workflow } from './run-workflow.ts';
 
 const Waiting = z.object({ snapshot: Progress.optional(), export: Progress.optional() });
@@ -20,6 +20,14 @@ const backupWorkflow: Workflow = {
     return kind === 'entered' ? undefined : { TakeSnapshot: snapshot, ExportSnapshot: exported }[state]?.detail;
   },
   resultOf: ({ end }) => (knownParts(BackupReport, end.output)?.outcome === 'complete' ? 'done' : 'failed'),
+  verdictOf: ({ end }) => {
+    const report = knownParts(BackupReport, end.output);
+    if (!report) return undefined;
+    const { outcome, region, reason } = report;
+    if (outcome === 'failed') return `The backup in ${region} failed.`;
+    if (outcome === 'doubtful') return `The backup in ${region} is in doubt.`;
+    return outcome === 'complete' ? `${reason}.` : `No backup was made in ${region}: ${reason}.`;
+  },
   pageOf: async (session, run) => {
     const report = knownParts(BackupReport, run.end.output);
     return report ? backupPage(report, run.arn) : failedPage(session, run, 'Backups');
@@ -45,11 +53,11 @@ export const backUpCache = async (
     else terminal.print(`Would back up ${cache} in ${region}${options.accept ? ', and accept its size' : ''}.`);
     return 0;
   }
-  const { result, page, output } = await runWorkflow(session, { workflow: backupWorkflow, region, request });
-  const report = knownParts(BackupReport, output);
-  if (session.output === 'json') terminal.printData(output);
+  const ended = await runWorkflow(session, { workflow: backupWorkflow, region, request });
+  const report = knownParts(BackupReport, ended.output);
   // Only a backup that went wrong has a page.
-  else if (!report || ['failed', 'doubtful'].includes(report.outcome)) terminal.print('', ...pageLines(page, session));
-  else terminal.print(result === 'done' ? `${report.reason}.` : `No backup was made in ${region}: ${report.reason}.`);
-  return result === 'done' ? 0 : 1;
+  if (session.output === 'json' || !report || ['failed', 'doubtful'].includes(report.outcome))
+    return conclude(session, ended);
+  terminal.print(ended.verdict);
+  return ended.result === 'done' ? 0 : 1;
 };

@@ -76,7 +76,7 @@ const outageStep = (move: Move, { day, flags }: { day: GameDayState['day']; flag
   if (givenUp) return `${givenUp.detail}; writes go on in about ${drainMs / 1000} s`;
   if (askedAt) return `waiting for approval: ${gdf} approve ${day.datastore}${flags}`;
   if (detectedAt) return 'the checks have noticed the outage';
-  return move.held ? 'writes are paused in both Regions' : 'people were paged that the outage begins';
+  return move.held ? 'writes are paused in both Regions' : 'a page has announced the outage';
 };
 
 const moveLine = (move: Move | undefined, to = 'there'): string => {
@@ -98,6 +98,18 @@ const resultOf = ({ end }: EndedRun): Result => {
   return report ? results[report.verdict] : 'failed';
 };
 
+const verdicts: Readonly<Record<GameDayReport['verdict'], string>> = {
+  passed: 'The game day passed.',
+  planned: 'Dry run: the game day would begin now. Nothing changed.',
+  held: 'The game day cannot begin now. Nothing changed.',
+  failed: 'The game day did not pass.',
+};
+
+const verdictOf = ({ end }: EndedRun): string | undefined => {
+  const report = knownParts(GameDayReport, end.output);
+  return report && verdicts[report.verdict];
+};
+
 /** Whoever stops a game day after its first move leaves the primary away from home. */
 const leadingHome = (day: GameDayState['day']): Pick<Page, 'todo' | 'requests'> => ({
   todo: `Check where the primary is: it may be in ${day.away}. Nothing will move it back to ${day.home}.`,
@@ -109,6 +121,7 @@ export const gameDayWorkflow: Workflow = {
   machine: names.gameDay,
   detailOf,
   resultOf,
+  verdictOf,
   pageOf: async (session, run) => {
     const report = knownParts(GameDayReport, run.end.output);
     const state = knownParts(GameDayState, run.state);

@@ -9,6 +9,7 @@ import { openSession } from '../session.ts';
 import { beginToReadClients, servedLines } from '../status/clients-now.ts';
 import { checkAnswerable } from './dialogue.ts';
 import { failoverPage } from './failover-page.ts';
+import { verdictOf } from './failover-verdict.ts';
 import { asksPeople, type EndedRun, type Step } from './follow-run.ts';
 import { type RunOptions, rehearse, rehearseThenRun } from './rehearse-then-run.ts';
 import { allowingStaleDns } from './run-to-end.ts';
@@ -87,4 +88,10 @@ const resultOf = ({ end, state }: EndedRun): Result => {
 };
 
 /** The workflow for failovers, switchovers and their dry runs. */
-export const failoverWorkflow: Workflow = { machine: names.stateMachine, detailOf, resultOf, pageOf: failoverPage };
+export const failoverWorkflow: Workflow = {
+  machine: names.stateMachine,
+  detailOf,
+  resultOf,
+  verdictOf,
+  pageOf: failoverPage,
+};

@@ -24,9 +24,7 @@ export interface Plan {
 /** Shows what a run would do, and changes nothing. Returns the exit status. */
 export const rehearse = async (session: Session, plan: Omit<Plan, 'name' | 'change'>): Promise<number> => {
   const rehearsed = await dryRun(session, plan);
-  const status = conclude(session, rehearsed);
-  if (rehearsed.result === 'done') terminal.say(...((await plan.warnings?.()) ?? []));
-  return status;
+  return conclude(session, rehearsed, rehearsed.result === 'done' ? await plan.warnings?.() : []);
 };
 
 /** Starts a run, follows it, and prints its result. Returns the exit status. */
@@ -51,9 +49,16 @@ const dryRun = async (session: Session, plan: Omit<Plan, 'name' | 'change'>): Pr
   return ended;
 };
 
-/** Prints the result, and returns the exit status. */
-const conclude = (session: Session, { page, output, result }: Ended): number => {
-  if (session.output === 'json') terminal.printData(output);
-  else terminal.print('', ...pageLines(page, session));
+/** Prints the result, with the warnings before its verdict. Returns the exit status. */
+export const conclude = (
+  session: Session,
+  { page, verdict, output, result }: Ended,
+  warnings: readonly Line[] = [],
+): number => {
+  const isJson = session.output === 'json';
+  if (isJson) terminal.printData(output);
+  else terminal.print('', ...pageLines(page, session), '');
+  terminal.say(...warnings);
+  if (!isJson) terminal.print(verdict);
   return result === 'done' ? 0 : 1;
 };

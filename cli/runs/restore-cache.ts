@@ -5,6 +5,8 @@ import { knownParts } from '../../functions/contract/known-parts.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { type Restoration, RestoreReport, RestoreState } from '../../functions/contract/restore.ts';
+import { areAnyStranded } from '../../functions/publication/dns-lines.ts';
+import { ended } from '../../functions/shared/sentence.ts';
 import { durationOf, minuteMs } from '../../functions/shared/time.ts';
 import { readParameters, regionInUse } from '../caches/read-cache.ts';
 import { theCache } from '../datastores.ts';
@@ -16,7 +18,7 @@ import { UsageError } from '../usage-error.ts';
 import { checkAnswerable } from './dialogue.ts';
 import type { EndedRun, Step } from './follow-run.ts';
 import { type RunOptions, rehearse, rehearseThenRun, runAndPrint } from './rehearse-then-run.ts';
-import { failedPage, type Result, type Workflow } from './run-workflow.ts';
+import { failedPage, leftToDo, type Result, type Workflow } from './run-workflow.ts';
 
 /** Restores a cache from its backup. Returns the exit status. */
 export const restoreCache = async (options: RunOptions, typed: string | undefined): Promise<number> => {
@@ -96,9 +98,9 @@ const detailOf = ({ kind, state, at, payload }: Step): string | undefined => {
     case 'CheckCluster':
       return cluster?.isOver === false && restore ? `${cluster.detail}${progressOf(restore, at)}` : cluster?.detail;
     case 'WarmUp':
-      return warm?.isOver ? 'the cache is filled' : 'your function fills the cache';
+      return restore?.warmUp && (warm?.isOver ? 'your function has filled the cache' : 'your function fills the cache');
     case 'PublishCache':
-      return published?.held ?? 'the parameter points to the restored cache';
+      return published?.held ? `clients are not moved: ${published.held}` : 'the parameter points to the cluster';
     default:
       return undefined;
   }
@@ -133,11 +135,29 @@ const resultOf = ({ end }: EndedRun): Result => {
   return report ? results[report.outcome] : 'failed';
 };
 
+const verdictOf = ({ end }: EndedRun): string | undefined => {
+  const report = knownParts(RestoreReport, end.output);
+  if (!report) return undefined;
+  const { cache, region, outcome, obstacles, reason, degraded, dns } = report;
+  const rest = degraded.length > 0 || areAnyStranded(dns) ? ` ${leftToDo}` : '';
+  const verdicts: Readonly<Record<RestoreReport['outcome'], string>> = {
+    restored: `${cache} is restored in ${region}, and its parameter points there.${rest}`,
+    published: `The parameter of ${cache} points to its cluster in ${region}.${rest}`,
+    planned: `Dry run: ${obstacles.length > 0 ? 'a real run would stop or fail' : 'nothing was found against it'}. Nothing changed.`,
+    passed: `The restore test passed.${rest}`,
+    held: obstacles.length > 0 ? 'The run stopped, and changed nothing.' : ended(`Clients were not moved: ${reason}`),
+    yielded: ended(`The test ended early: ${reason}`),
+    failed: ended(`The run failed: ${reason}`),
+  };
+  return verdicts[outcome];
+};
+
 /** The workflow that restores caches from their backups. */
 export const restoreWorkflow: Workflow = {
   machine: names.restore,
   detailOf,
   resultOf,
+  verdictOf,
   pageOf: async (session, run) => {
     const report = knownParts(RestoreReport, run.end.output);
     if (!report) return failedPage(session, run, 'Backups');

@@ -4,7 +4,7 @@ import type { Region } from '../../functions/contract/region.ts';
 import { RunState } from '../../functions/contract/run-state.ts';
 import { errorMessage } from '../../functions/shared/errors.ts';
 import type { Session } from '../session.ts';
-import { asksPeople, type EndedRun, followRun } from './follow-run.ts';
+import { type EndedRun, followRun, type Step } from './follow-run.ts';
 import type { Request } from './run-workflow.ts';
 import { startRun } from './start-run.ts';
 
@@ -12,19 +12,17 @@ import { startRun } from './start-run.ts';
 interface Following {
   /** The time between two reads of its history. */
   readonly pollMs?: number;
-  readonly onAsking?: () => void;
+  readonly onStep?: (step: Step) => void;
 }
 
 /** Starts a run of the failover workflow, and follows it without a word. Throws `UsageError`. */
 export const runToEnd = async (
   session: Session,
   { region, request }: { readonly region: Region; readonly request: Request },
-  { pollMs, onAsking }: Following = {},
+  { pollMs, onStep = () => {} }: Following = {},
 ): Promise<EndedRun> => {
   const executionArn = await startRun(session, { region, machine: names.stateMachine }, request);
-  return followRun(session, { executionArn, pollMs }, ({ kind, state }) => {
-    if (kind === 'entered' && asksPeople(state)) onAsking?.();
-  });
+  return followRun(session, { executionArn, pollMs }, onStep);
 };
 
 /** Why a run has no result. */

@@ -1,13 +1,15 @@
+import type { Config } from '../../functions/contract/config.ts';
 import type { Page } from '../../functions/paging/pages/page.ts';
 import { errorMessage, remedyOf } from '../../functions/shared/errors.ts';
 import { gdf } from '../programs.ts';
 import type { Session } from '../session.ts';
-import { interruptible, terminal } from '../terminal.ts';
+import { interruptible } from '../terminal.ts';
 import type { Line } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
 import { type End, type EndedRun, followRun, type Step } from './follow-run.ts';
 import { reaching } from './page-lines.ts';
 import { startRun } from './start-run.ts';
+import { stepPrinter } from './step-lines.ts';
 
 /** The input of a workflow, as docs/operations.md shows it. */
 export type Request = Readonly<Record<string, unknown>>;
@@ -23,13 +25,20 @@ export interface Workflow {
   /** Called for every step, before its line is printed. */
   readonly onStep?: (step: Step) => void;
   readonly resultOf: (run: EndedRun) => Result;
-  /** The page that people get about the run, as data. */
+  /** How the run ended, in a sentence or two. Undefined if it has no result. */
+  readonly verdictOf: (run: EndedRun, config: Config) => string | undefined;
+  /** The page about the run, as data. */
   readonly pageOf: (session: Session, run: EndedRun) => Promise<Page>;
 }
+
+/** The end of a verdict, if the page has a task. */
+export const leftToDo = 'Something is left to do: see above.';
 
 export interface Ended {
   readonly result: Result;
   readonly page: Page;
+  /** The last line of the output, because the first lines of the page scroll away. */
+  readonly verdict: Line;
   /** The execution's own output. */
   readonly output: unknown;
   /** The input of the last state. */
@@ -42,45 +51,47 @@ export const runWorkflow = async (
   { workflow, region, request }: { readonly workflow: Workflow; readonly region: string; readonly request: Request },
 ): Promise<Ended> => {
   const arn = await startRun(session, { region, machine: workflow.machine }, request);
-  const printStep = stepPrinter(terminal.say, (step) => {
+  return watchRun(session, { workflow, arn, isDry: request.dryRun === true });
+};
+
+/** Reports the states of a run until it ends. It leaves out the steps before the first that `beginsAt` accepts. */
+export const watchRun = async (session: Session, { workflow, arn, isDry, beginsAt }: Watched): Promise<Ended> => {
+  const printStep = stepPrinter((step) => {
     workflow.onStep?.(step);
     const detail = workflow.detailOf(step, session.flags);
     return detail && reaching(detail, session);
   });
-  const what = request.dryRun === true ? 'The dry run, which changes nothing,' : 'The run';
+  let hasBegun = false;
+  const onStep = (step: Step): void => {
+    hasBegun ||= beginsAt?.(step) ?? true;
+    if (hasBegun) printStep(step);
+  };
+  const what = isDry ? 'The dry run, which changes nothing,' : 'The run';
   const run = await interruptible(
-    `${what} continues without gdf. To see how it ends: ${gdf} history${session.flags}`,
-    () => followRun(session, { executionArn: arn }, printStep),
+    `${what} continues without gdf. To see how it ends: ${gdf} history${isDry ? ' --all' : ''}${session.flags}`,
+    () => followRun(session, { executionArn: arn }, onStep),
   );
   refuseWrongRequest(run.end);
   const page = await workflow.pageOf(session, run);
   const output = run.end.output ?? { ...run.end, execution: arn };
-  return { result: workflow.resultOf(run), page, output, state: run.state };
+  const result = workflow.resultOf(run);
+  const text = workflow.verdictOf(run, session.config) ?? `The ${isDry ? 'dry run' : 'run'} failed. ${page.clients}`;
+  return { result, page, verdict: { text, style: styles[result] }, output, state: run.state };
 };
 
-/** The workflow rejected the request itself, so people have typed something wrong. */
+interface Watched {
+  readonly workflow: Workflow;
+  readonly arn: string;
+  readonly isDry?: boolean;
+  readonly beginsAt?: (step: Step) => boolean;
+}
+
+const styles = { done: 'strong', held: 'warn', failed: 'bad' } as const;
+
+/** The workflow rejected the request itself, so the user has typed something wrong. */
 const refuseWrongRequest = ({ error, cause }: End): void => {
   if (error === 'InvalidRequest' || error === 'UnknownDatastore')
     throw new UsageError(errorMessage({ Error: error, Cause: cause }));
-};
-
-/**
- * Prints the steps of a run, with the seconds since its start. A repeated state is printed only if its result differs.
- */
-const stepPrinter = (
-  say: (line: Line) => void,
-  detailOf: (step: Step) => string | undefined,
-): ((step: Step) => void) => {
-  let beganAt: number | undefined;
-  let before = '';
-  return (step) => {
-    beganAt ??= step.at.getTime();
-    const detail = detailOf(step);
-    if (detail === undefined || `${step.state}${detail}` === before) return;
-    before = `${step.state}${detail}`;
-    const seconds = ((step.at.getTime() - beganAt) / 1000).toFixed(0);
-    say([{ text: `${seconds.padStart(5)} s  ${step.state.padEnd(18)}`, style: 'dim' }, detail]);
-  };
 };
 
 /** The page for a run that ended without an outcome, from what its execution shows. */

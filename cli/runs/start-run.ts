@@ -39,7 +39,7 @@ export const startRun = async (
     input: JSON.stringify(input),
   });
   const what = input.dryRun === true ? 'dry run' : 'run';
-  const warning = `Whether the ${what} was started is not known: see ${gdf} history${session.flags}`;
+  const warning = `Whether the ${what} was started is not known: see ${gdf} history${input.dryRun === true ? ' --all' : ''}${session.flags}`;
   const { executionArn = '' } = await changed(session.place(workflow.region), warning, () =>
     statesIn(session, workflow.region).send(command),
   );

@@ -4,12 +4,14 @@ import { statusOfCaches } from '../caches/show-caches.ts';
 import { refusalsAmong, refuseBadCredentials } from '../failure.ts';
 import { type Connection, openSession, type Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
-import { canAllWrite } from './clients.ts';
+import { canAllWrite, clientsOf } from './clients.ts';
 import { isLagCurrent } from './lag.ts';
 import { openProblemsIn } from './open-problems.ts';
 import { type RegionReading, roleOf } from './read-region.ts';
 import { readStatus, type Status } from './read-status.ts';
 import { statusLines } from './status-lines.ts';
+import { nothingToDo, todoOf } from './todo.ts';
+import { type Summary, statusVerdict } from './verdict.ts';
 
 /**
  * Returns a function that reads and prints the state of one datastore, or of all. Its result is the exit status: 1 if
@@ -31,14 +33,22 @@ export const showStatus = async (
       found.flatMap(({ regions }) => regions.map(({ region, group }) => [region, group] as const)),
     );
     if (connection.watch) terminal.clear(...session.notices);
-    if (connection.output === 'json') terminal.printData([...found.map(statusData), ...backedUp.data]);
-    else
-      for (const [index, lines] of [...found.map((each) => statusLines(each, session)), ...backedUp.blocks].entries())
-        terminal.print(...(index > 0 ? [''] : []), ...lines);
+    const isJson = connection.output === 'json';
+    const blocks = isJson ? [] : [...found.map((each) => statusLines(each, session)), ...backedUp.blocks];
+    if (isJson) terminal.printData([...found.map(statusData), ...backedUp.data]);
+    terminal.print(...blocks.flatMap((lines, index) => (index > 0 ? ['', ...lines] : lines)));
     terminal.say(...new Set([...found.flatMap((status) => failuresIn(session, status)), ...backedUp.failures]));
+    if (blocks.length > 1)
+      terminal.print('', statusVerdict([...found.map((each) => summaryOf(each, session)), ...backedUp.summaries]));
     return backedUp.isWell && found.every(canAllWrite) ? 0 : 1;
   };
 };
+
+const summaryOf = (status: Status, session: Session): Summary => ({
+  name: status.name,
+  state: clientsOf(status).state,
+  hasTodo: todoOf(status, session) !== nothingToDo,
+});
 
 /** Why something was not read. A Region that does not answer needs no more words than its row has. */
 const failuresIn = ({ place }: Session, { regions, record, flag }: Status): readonly string[] => [

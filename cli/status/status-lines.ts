@@ -7,9 +7,10 @@ import { runbookSection, withRunbookUrl } from '../../functions/shared/runbook-l
 import { mayAct } from '../../functions/state/automation-switch.ts';
 import { isGarbled } from '../../functions/state/published-parameter.ts';
 import { onOtherConfiguration } from '../deployed.ts';
+import { deadlineOf } from '../operator/deadline.ts';
 import { switchText } from '../operator/switch-text.ts';
 import { flagText } from '../takeover/flag-status.ts';
-import { availabilityStyles, columns, indented, type Line, type Piece, table, timeText } from '../text.ts';
+import { availabilityStyles, columns, hang, indented, type Line, type Piece, table, timeText } from '../text.ts';
 import { clientsOf, primariesIn } from './clients.ts';
 import { lagText } from './lag.ts';
 import { cooldownEnd, openProblemsIn } from './open-problems.ts';
@@ -24,7 +25,7 @@ export const statusLines = (status: Status, hints: Hints): readonly Line[] => {
   const { state, line } = clientsOf(status);
   const todo = todoOf(status, hints);
   return [
-    [{ text: status.name, style: 'strong' }, '  ', { text: line, style: availabilityStyles[state] }],
+    [{ text: status.name, style: 'strong' }, '  ', hang, { text: line, style: availabilityStyles[state] }],
     indented({ text: todo, style: todo === nothingToDo ? undefined : 'strong' }),
     ...[...onGameDay(status), ...onPrimaries(status), ...onDeployment(status)].map((text) => indented(warning(text))),
     '',
@@ -170,7 +171,7 @@ const problemRows = ({ regions, readAt }: Status, { config }: Hints): readonly R
 const openRows = (status: Status): readonly Row[] =>
   status.regions.flatMap(({ region, incident }) => {
     const { availability, readAt } = status;
-    const { claim, outage } = valueIfAnswered(incident) ?? {};
+    const { claim, outage, gameDayPause } = valueIfAnswered(incident) ?? {};
     // The journal also notes an outage after a late check.
     const isOutage = outage !== undefined && (outage.told.length > 0 || availability.state === 'unserved');
     const approval = incident.outcome === 'answered' && pendingQuestion(incident.value, readAt);
@@ -179,7 +180,9 @@ const openRows = (status: Status): readonly Row[] =>
       ...(claim
         ? [['run', `${claim.owner.split(':').at(-1)} in ${region}, since ${timeText(claim.since, readAt)}`]]
         : []),
-      ...(approval ? [['approval', `can be given until ${timeText(approval.expiresAt, readAt)}`]] : []),
+      ...(approval
+        ? [['approval', `can be given until ${timeText(deadlineOf(approval, gameDayPause, readAt), readAt)}`]]
+        : []),
     ];
   });
 

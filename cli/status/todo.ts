@@ -67,7 +67,7 @@ const whileServed = (status: Status, flags: string): string => {
   const ended = regions.flatMap(({ memory }) => valueIfAnswered(memory)?.standing ?? []).find(({ pagedAt }) => pagedAt);
   if (ended) return `The last check did not find ${ended.reason}. If that lasts, a page says so in some minutes.`;
   const blind = regionInOutage(regions);
-  if (blind) return `${blind} has not seen clients served yet. If that lasts, do what its last page says.`;
+  if (blind) return `${blind} has not seen yet that clients can write. If that lasts, do what its last page says.`;
   const away = regions.find(({ memory }) => memory && memory.outcome !== 'answered');
   if (away) return `${away.region} cannot be read. If it is down, it cannot take over until it is back.`;
   const idle = regions.find(({ memory }) => isCheckOverdue(valueIfAnswered(memory)?.checkedAheadAt, readAt));

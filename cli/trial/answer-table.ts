@@ -6,7 +6,7 @@ type Unknowns = {
   readonly [Key in keyof Answers]: readonly [question: string, assumed: NonNullable<Answers[Key]>];
 };
 
-/** What AWS does not document, and what the sandbox assumes. docs/safety.md says why each matters. */
+/** What AWS does not document, and what the sandbox assumes. docs/trial.md says why each matters. */
 const unknowns: Unknowns = {
   promotionGranted: ['IAM grants our promotion call', 'both ways'],
   pauseIsProven: ['a pause of writes can be proven', true],

@@ -105,14 +105,17 @@ const report = (
       ...(outage ? [outageLine(outage), ''] : []),
       ...answerTable(answers, isSandbox ? 'THIS SANDBOX' : 'THIS ACCOUNT'),
     );
-  if (gameDayWithOutage !== 'passed')
-    terminal.say('', { text: 'The trial did not pass. It ended in the last step above.', style: 'warn' });
-  if (existsSync(file) && Object.values(answers).every((answer) => answer === null)) {
+  if (existsSync(file) && Object.values(answers).every((answer) => answer === null))
     terminal.say('', `Nothing was answered, so ${file} stays as it was.`);
-    return;
+  else {
+    writeFileSync(file, `${JSON.stringify(data, undefined, 2)}\n`);
+    terminal.say('', `Wrote ${file}. It has no account, name or host. Nothing was sent.`);
   }
-  writeFileSync(file, `${JSON.stringify(data, undefined, 2)}\n`);
-  terminal.say('', `Wrote ${file}. It has no account, name or host. Nothing was sent.`);
+  terminal.say(
+    gameDayWithOutage === 'passed'
+      ? { text: 'The trial passed.', style: 'good' }
+      : { text: 'The trial did not pass. It ended in the last step above.', style: 'warn' },
+  );
 };
 
 /** Only these members, whatever a later release adds to its report. */

@@ -1,5 +1,6 @@
 import { afterAll, expect, test } from '@jest/globals';
 import { toItem } from '../../functions/aws/items.ts';
+import { outcome, state } from '../report/a-source.ts';
 import { assessmentOf } from '../support/evidence.ts';
 import { aRun, arnOf } from '../support/run.ts';
 import { instant, west } from '../support/sessions.ts';
@@ -35,4 +36,46 @@ test.each<[flags: string, typed: string, status: number, sent: string[]]>([
   const ran = await gdfOn(aws, `approve sessions --region ${west} ${flags}`, { environment: { ...keys, TYPED } });
   expect(ran).toMatchObject({ status });
   expect(aws.calls.map(({ action }) => action).filter((action) => action.startsWith('SendTask'))).toEqual(sent);
+});
+
+/** The history of that run after its approval, newest first. */
+const afterApproval = (): object => {
+  const [timestamp, payload] = [Date.now() / 1000, JSON.stringify(state)];
+  const left = (name: string, at = timestamp) => ({
+    timestamp: at,
+    stateExitedEventDetails: { name, output: payload },
+  });
+  const events = [
+    left('OpenIncident', timestamp - 600),
+    left('RequestApproval'),
+    left('PromoteRegion'),
+    { timestamp, stateEnteredEventDetails: { name: 'CloseIncident', input: payload } },
+    { timestamp, type: 'ExecutionSucceeded', executionSucceededEventDetails: { output: JSON.stringify(outcome) } },
+  ];
+  return { events: events.map((event, index) => ({ ...event, id: index + 1 })).toReversed() };
+};
+
+const hint = /To follow it:\s+script\/gdf status sessions --watch .*\n$/;
+
+test.each<[when: string, flags: string, screen: object, ends: RegExp]>([
+  [
+    'follows the run on a terminal',
+    '',
+    { COLUMNS: '80' },
+    /\nus-west-2 is the primary of sessions\. The newest writes/,
+  ],
+  ['does not wait if its output is a pipe', '', {}, hint],
+  ['does not wait with --yes', ' --yes', { COLUMNS: '80' }, hint],
+  ['does not wait with --json', ' --json', { COLUMNS: '80' }, /"answer": "approved"\n}\n$/],
+])('gdf approve %s', async (_, flags, screen, ends) => {
+  const answers = { ...whileAsked() };
+  const aws = await fakeAws(({ action }) => {
+    if (action === 'SendTaskSuccess') answers.GetExecutionHistory = afterApproval();
+    return answers[action] && [200, JSON.stringify(answers[action])];
+  });
+  const environment = { ...keys, ...screen, TYPED: 'sessions' };
+  const { out, err, status } = await gdfOn(aws, `approve sessions --region ${west} --by ada${flags}`, { environment });
+  expect({ out, status }).toEqual({ out: expect.stringMatching(ends), status: 0 });
+  expect(err).not.toContain('OpenIncident');
+  expect(err.includes('0 s  PromoteRegion')).toBe(flags === '' && 'COLUMNS' in screen);
 });

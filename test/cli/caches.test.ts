@@ -130,6 +130,14 @@ test('while ElastiCache creates a cluster, gdf restore says how long it has take
 });
 
 test.each([
+  [undefined, undefined],
+  ['arn:aws:lambda:us-west-2:111122223333:function:fill', 'your function has filled the cache'],
+])('with the warmUp %s, gdf restore says: %s', (warmUp, line) => {
+  const payload = { restore: aRestoration({ warmUp }), warm: { isOver: true, since: ago(0) } };
+  expect(restoreWorkflow.detailOf({ kind: 'left', state: 'WarmUp', at: now, payload }, '')).toBe(line);
+});
+
+test.each([
   [undefined, { output: 'text' }, [1, 1, false]],
   [undefined, { output: 'json' }, [1, 0, false]],
   [undefined, { output: 'json', caches: true }, [1, 1, true]],

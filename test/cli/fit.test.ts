@@ -1,8 +1,9 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { fitted, verbs } from '../../cli/fit.ts';
-import { commands } from '../../cli/program.ts';
-import { writeTo } from '../../cli/terminal.ts';
+import { commands, program } from '../../cli/program.ts';
+import { stepPrinter } from '../../cli/runs/step-lines.ts';
+import { terminal, writeTo } from '../../cli/terminal.ts';
 import { columns, indented, type Line, rendered, table } from '../../cli/text.ts';
 
 const shown = (width: number, ...lines: readonly Line[]): readonly string[] =>
@@ -48,7 +49,7 @@ test('the last cell of a row wraps in its column, and a word that is too long fo
   ]);
 });
 
-test('a table that is too wide becomes a list for each row', () => {
+test('the columns that a terminal has no room for go below their row', () => {
   const rows = [
     ['us-east-1', 'does not answer'],
     ['us-west-2', 'SECONDARY', '', 'us-east-1 (epoch 1)'],
@@ -56,10 +57,9 @@ test('a table that is too wide becomes a list for each row', () => {
   const lines = table(['REGION', 'ROLE', 'LAG', 'PARAMETER'], rows).map(indented);
   expect(shown(48, ...lines)).toEqual(lines.map((line) => rendered(line, false)));
   expect(shown(47, ...lines)).toEqual([
-    '  us-east-1',
-    '    does not answer',
-    '  us-west-2',
-    '    ROLE       SECONDARY',
+    '  REGION     ROLE       LAG',
+    '  us-east-1  does not answer',
+    '  us-west-2  SECONDARY  ',
     '    PARAMETER  us-east-1 (epoch 1)',
   ]);
 });
@@ -87,4 +87,25 @@ test.each([
   const written: unknown[] = [];
   writeTo({ isTTY, columns: 10, hasColors: () => false, write: (text) => written.push(text) > 0 })('one two three');
   expect(written.join('')).toBe(expected);
+});
+
+test.each([
+  ['a terminal keeps one line up to date', true, ['waiting', 'ERASE', 'waiting', 'ERASE', 'done']],
+  ['a log gets each change', false, ['waiting', 'done']],
+])('while a step repeats, %s', (_, isTTY, expected) => {
+  const written: unknown[] = [];
+  const { say } = terminal;
+  terminal.say = writeTo({ isTTY, columns: 80, hasColors: () => false, write: (text) => written.push(text) > 0 });
+  const print = stepPrinter(({ payload }) => String(payload));
+  for (const payload of ['waiting', 'waiting', 'done'])
+    print({ kind: 'left', state: 'CheckPromotion', at: new Date(0), payload });
+  terminal.say = say;
+  expect(written).toEqual(
+    expected.map((each) => (each === 'ERASE' ? '\x1b[1F\x1b[J' : `    0 s  CheckPromotion    ${each}\n`)),
+  );
+});
+
+test('the help of each command fits 80 columns', () => {
+  const lines = [program, ...commands].flatMap((command) => command.helpInformation().split('\n'));
+  expect(lines.filter((line) => line.length > 80)).toEqual([]);
 });

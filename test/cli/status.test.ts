@@ -183,7 +183,7 @@ test.each<[what: string, standby: Partial<RegionReading>, says: RegExp]>([
   [
     'a paged outage',
     { incident: answered({ datastore: 'sessions', outage }) },
-    /us-west-2 has not seen clients served/,
+    /us-west-2 has not seen yet that clients can write/,
   ],
   ['a silent standby', { memory: dark }, /us-west-2 cannot be read/],
   ['a pause', { switch: { value: 'off', version: 1 }, automation: { automation: 'off' } }, /gdf resume sessions/],

@@ -2,10 +2,11 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { globSync } from 'node:fs';
 import { join } from 'node:path';
 import { CommanderError } from '@commander-js/extra-typings';
+import { fitted } from '../../../cli/fit.ts';
 import { program } from '../../../cli/program.ts';
 import type { Session } from '../../../cli/session.ts';
 import { terminal } from '../../../cli/terminal.ts';
-import { jsonText, type Line, rendered } from '../../../cli/text.ts';
+import { jsonText, type Line, linesOf, rendered } from '../../../cli/text.ts';
 import { UsageError } from '../../../cli/usage-error.ts';
 import type { Stage } from '../stage.ts';
 
@@ -36,15 +37,20 @@ const POLL_MS = 5_000;
 const screens = new AsyncLocalStorage<{ readonly session: Session; readonly result: Line[]; readonly all: Line[] }>();
 program.hook('preAction', (_, command) => void command.setOptionValue('session', screens.getStore()?.session));
 
-/** gdf's own commands and options, in the world of a stage. */
-export const openGdf = (stage: Stage): Gdf => {
+/** gdf's own commands and options, in the world of a stage. Without `columns`, lines stay whole, as in a pipe. */
+export const openGdf = (stage: Stage, columns?: number): Gdf => {
+  const textOf = (lines: readonly Line[]): string =>
+    lines
+      .flatMap((line) => (columns ? fitted(line, columns) : [line]))
+      .map((line) => rendered(line, false))
+      .join('\n');
   const say = (...lines: readonly Line[]): void => void screens.getStore()?.all.push(...lines);
   const print = (...lines: readonly Line[]): void => {
     say(...lines);
     screens.getStore()?.result.push(...lines);
   };
   const original = { ...terminal };
-  Object.assign(terminal, { say, print, printData: (value: unknown) => print(jsonText(value)) });
+  Object.assign(terminal, { say, print, printData: (value: unknown) => print(...linesOf(jsonText(value))) });
   const closed = Promise.withResolvers<never>();
   // The rejection reaches each command that sleeps. Without such a command, it must not end the process.
   closed.promise.catch(() => {});
@@ -68,8 +74,6 @@ export const openGdf = (stage: Stage): Gdf => {
     },
   };
 };
-
-const textOf = (lines: readonly Line[]): string => lines.map((line) => rendered(line, false)).join('\n');
 
 const statusOf = async (line: string): Promise<number> => {
   const [, name, ...words] = [...line.matchAll(/'([^']*)'|\S+/g)].map(([word, quoted]) => quoted ?? word);

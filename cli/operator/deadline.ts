@@ -1,0 +1,9 @@
+import type { ApprovalRequest } from '../../functions/contract/approval.ts';
+import type { GameDayPause } from '../../functions/contract/journal.ts';
+import { isPausing } from '../../functions/paging/pages/game-day-lines.ts';
+
+/** Until when an approval is of use. A game day may end its outage before the request expires. Pure. */
+export const deadlineOf = ({ expiresAt }: ApprovalRequest, pause: GameDayPause | undefined, now: number): string => {
+  const givesUpAt = isPausing(pause, now) ? pause?.givesUpAt : undefined;
+  return givesUpAt !== undefined && Date.parse(givesUpAt) < Date.parse(expiresAt) ? givesUpAt : expiresAt;
+};
