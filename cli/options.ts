@@ -4,20 +4,28 @@ interface Texts {
   readonly summary: string;
   /** A longer description, in full sentences. */
   readonly about?: string;
+  /** When the exit status is 1, as the end of a sentence. */
+  readonly failsIf?: string;
+  /** The page of the manual that explains the task. docs/cli.md links to it, in place of `about`. */
+  readonly task?: string;
   /** Complete command lines. */
   readonly examples: readonly [string, ...string[]];
 }
 
-/** The examples of each command, for docs/cli.md. */
-export const examplesOf = new WeakMap<object, readonly string[]>();
+/** The texts of each command, for docs/cli.md. */
+export const textsOf = new WeakMap<object, Texts>();
 
-const described = (name: string, { summary, about, examples }: Texts) => {
-  const command = new Command(name).summary(summary).description(about ?? `${capital(summary)}.`);
-  examplesOf.set(command, examples);
+const described = (name: string, texts: Texts) => {
+  const { summary, about = `${capital(summary)}.`, examples } = texts;
+  const command = new Command(name).summary(summary).description([about, ...exitOf(texts)].join('\n\n'));
+  textsOf.set(command, texts);
   return command.addHelpText('after', `\nExamples:\n${examples.map((example) => `  ${example}`).join('\n')}`);
 };
 
-const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+export const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+export const exitOf = ({ failsIf }: Texts): readonly string[] =>
+  failsIf ? [`The exit status is 1 if ${failsIf}.`] : [];
 
 /** A command that passes all its arguments to another program. */
 export const passing = (name: string, texts: Texts) =>
@@ -36,7 +44,13 @@ export const command = (name: string, texts: Texts) =>
     .configureHelp({ groupItems: ownFirst })
     .addOption(group(new Option('--config <file>', 'the configuration (default: failover.config.ts in this folder)')))
     .addOption(group(new Option('--profile <name>', 'the AWS profile to use')))
-    .addOption(group(new Option('--sandbox', 'use the sandbox on this machine, not AWS').env('GDF_SANDBOX')))
+    .addOption(
+      group(
+        new Option('--sandbox', 'use the sandbox on this machine, and the configuration that it plays').env(
+          'GDF_SANDBOX',
+        ),
+      ),
+    )
     .addOption(group(new Option('--port <number>', 'the port of the sandbox (default: 4566)').env('GDF_PORT')))
     .addOption(
       group(
@@ -57,7 +71,7 @@ export const command = (name: string, texts: Texts) =>
 /** Every command that changes something has this option. */
 export const dryRunOption = () => new Option('--dry-run', 'show what would happen, and change nothing');
 
-/** For commands that ask people to type a name before the change. */
+/** For commands that ask you to type a name before the change. */
 export const yesOption = () => new Option('-y, --yes', 'do not ask for confirmation');
 
 export const reasonOption = () =>

@@ -1,45 +1,44 @@
 import path from 'node:path';
-import { Help } from '@commander-js/extra-typings';
-import { everywhere, examplesOf } from './options.ts';
+import { Help, type Option } from '@commander-js/extra-typings';
+import { capital, dryRunOption, everywhere, exitOf, reasonOption, textsOf, yesOption } from './options.ts';
 import { commands } from './program.ts';
 
 export const referenceFile = path.join(import.meta.dirname, '../docs/cli.md');
 
 const introduction = `# The command line
 
-\`gdf\` does what the AWS console does for a failover, with fewer steps. It reads through the AWS API, and starts the same
-workflows with the same JSON. It decides nothing that they do not decide. This page lists every command and option;
-[Operations](operations.md) shows each task.
+\`gdf\` reads through the AWS API, and starts the same workflows as the AWS console. This page lists every command and
+option. [Operations](operations.md) shows each task, and \`gdf <command> --help\` has examples.
 
     npx gdf status                                         # in a project that has the package
     npx --package <git URL or tarball> gdf status          # elsewhere; \`npx gdf\` alone would fetch another package
     script/gdf status                                      # in a checkout
 
-**[The configuration](configuration.md)** is \`failover.config.ts\`, \`.js\` or \`.json\` in the folder where you are, or the file that \`--config\`
-names. gdf reads all three on Node 20 and later. JSON may have comments.
+**[The configuration](configuration.md)** is \`failover.config.ts\`, \`.js\` or \`.json\` in the current folder, or the file that
+\`--config\` names. gdf reads all three on Node 20 and later. JSON may have comments.
 
-**Try it** without AWS: \`gdf sandbox up\`, and \`--sandbox\` with each command in another terminal. It needs Node 22 and a
-Redis or Valkey server.
+**Results** go to standard output, and everything else to standard error. On a terminal, gdf fits lines and tables to the
+width, but never breaks a command, an ARN or a host name. A pipe gets each line whole. Colours appear only on a terminal, and
+not with \`NO_COLOR\`. Scripts should read \`--json\`, because the text may change.
 
-**Options** may stand before or after the command. \`gdf --version\` prints the version.
+| exit status | |
+|---|---|
+| 0 | done |
+| 1 | a run stopped or failed, or a problem was found |
+| 2 | the command was refused, and nothing changed |
 
-**Results** go to standard output, and everything else to standard error. \`--json\` prints the result as JSON. The exit status is
-0 if the command is done, and 1 if a run held or failed, or a problem was found. It is 2 if the command was refused: then nothing
-changed. Colours appear on a terminal only, and not with \`NO_COLOR\`.
+**Ctrl-C** stops gdf, but not a run that has started.
 
-**Before a run** you see a dry run, and type the name of the datastore. \`--yes\` skips the typing. Every command that changes
-something takes \`--dry-run\`. Ctrl-C stops gdf, but not a run that has started.
-
-**Permissions:** each Region's stack has [three policies](deploy.md#permissions). To read, attach the one in the output
-\`ReaderPolicyArn\`, of every Region. To change something, add the operators' or the approvers'. \`gdf init\` runs before
-they exist, and needs AWS's \`AmazonElastiCacheReadOnlyAccess\` and \`AmazonRoute53ReadOnlyAccess\`. Avoid AWS's
-\`ReadOnlyAccess\`: it can download every backup, and so read every key of a backed-up cache.
+**Permissions:** to read, you need [the readers' policy](../SECURITY.md#permissions) of every Region. To change something,
+add the operators' or the approvers'. \`gdf init\` runs before those exist, and needs AWS's
+\`AmazonElastiCacheReadOnlyAccess\` and \`AmazonRoute53ReadOnlyAccess\`.
 
 **Completion:** \`source <(gdf complete zsh)\` or \`source <(gdf complete bash)\`.
 
 [If gdf does not work](runbook.md#break-glass), the AWS CLI does.
+`;
 
-## Reaching AWS
+const reachingAws = `## Reaching AWS
 
 gdf reads the settings of the AWS CLI.
 
@@ -56,26 +55,42 @@ If an explicit deny, a service control policy or a permissions boundary refuses 
 None of the stack's policies helps then.
 `;
 
+/** Options that mean the same in every command that has them. */
+const common = [reasonOption(), dryRunOption(), yesOption()];
+const isCommon = ({ long }: Option): boolean => common.some((option) => option.long === long);
+const isEverywhere = ({ helpGroupHeading }: Option): boolean => helpGroupHeading === everywhere;
+
 /** The text of docs/cli.md, made from the commands' help. */
 export const reference = (): string =>
-  [introduction, ...commands.map(sectionOf), '## Everywhere\n', tableOf(commands[0], true)].join('\n');
-
-type Command = (typeof commands)[number];
-
-const sectionOf = (command: Command): string =>
   [
-    `## gdf ${command.name()}\n`,
-    `${command.description()}\n`,
-    `    gdf ${command.name()} ${command.usage()}`,
-    '\nFor example:\n',
-    ...(examplesOf.get(command) ?? []).map((example) => `    ${example}`),
-    '',
-    tableOf(command, false),
+    introduction,
+    '## Shared options\n',
+    'Options may stand before or after the command. `gdf --version` prints the version. Every command below takes these, except `drill` and `sandbox`:\n',
+    tableOf(commands[0].options.filter(isEverywhere)),
+    'A command takes these if its first line names them:\n',
+    tableOf(common),
+    ...commands.map(sectionOf),
+    reachingAws,
   ].join('\n');
 
-const tableOf = (command: Command, isCommon: boolean): string => {
-  const options = command.options.filter(({ helpGroupHeading }) => (helpGroupHeading === everywhere) === isCommon);
-  if (options.length === 0) return '';
+const sectionOf = (command: (typeof commands)[number]): string => {
+  const texts = textsOf.get(command);
+  const shared = command.options.filter(isCommon).map(({ long }) => `[${long}]`);
+  const own = command.options.filter((option) => !isCommon(option) && !isEverywhere(option));
+  const about = texts?.task
+    ? [`[${capital(texts.summary)}](${texts.task}).`, ...exitOf(texts)].join(' ')
+    : command.description();
+  return [
+    `## gdf ${command.name()}\n`,
+    `    ${['gdf', command.name(), command.usage(), ...shared].join(' ')}\n`,
+    `${about}\n`,
+    ...(own.length > 0 ? [tableOf(own)] : []),
+    // The options of such a command belong to another program.
+    ...(command.options.length === 0 ? [`${texts?.examples.map((example) => `    ${example}`).join('\n')}\n`] : []),
+  ].join('\n');
+};
+
+const tableOf = (options: readonly Option[]): string => {
   const rows = options.map((option) => `| \`${option.flags}\` | ${new Help().optionDescription(option)} |`);
   return ['| option | |', '|---|---|', ...rows, ''].join('\n');
 };

@@ -5,7 +5,9 @@ import { UsageError } from '../usage-error.ts';
 export const approve = command('approve', {
   summary: 'answer a run that asks for approval',
   about:
-    'Shows whether clients can write now, then the request with its age and its evidence. After you type the name of the datastore, it sends your answer. An approval counts once, for exactly what is shown. If you started the run, somebody else must approve it. With --all it shows one table of all open requests, and answers those after you type `all`. It then leaves open a separation, a datastore for which several Regions ask, your own runs, and a datastore whose primary takes writes, unless its run overrides DataStillArriving. The exit status is 1 if no run asks, or a request stays open.',
+    'Shows whether clients can write now, then the request with its age and its evidence. After you type the name of the datastore, it sends your answer and follows the run. With --yes or --json, or into a pipe, it does not follow. An approval counts once, for exactly what is shown. If you started the run, somebody else must approve it.\n\nWith --all it shows one table of all open requests, and answers those after you type `all`. It then leaves open a separation, a datastore for which several Regions ask, your own runs, and a datastore whose primary takes writes, unless its run overrides DataStillArriving.',
+  failsIf: 'no run asks, or if a request stays open. It does not depend on how the run ends',
+  task: 'operations.md#approve-a-request',
   examples: [
     'gdf approve sessions',
     "gdf approve sessions --decline --reason 'us-east-1 is coming back'",

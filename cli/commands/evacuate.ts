@@ -4,7 +4,9 @@ import { checkAnswerable, dialogueHere } from '../runs/dialogue.ts';
 export const evacuate = command('evacuate', {
   summary: 'move all primaries out of a Region',
   about:
-    'Shows one table of dry runs. After you type the name of the Region, it starts a switchover for each datastore: the first alone, then five at a time. If a dry run objects, nothing starts. After a switchover that is not lossless, no more start. With --failover it starts one failover a second, and leaves out the datastores that would hold or have a run already. Nothing is rolled back, and the same command continues. The exit status is 1 if a primary has not left, or its clients are not known to be served.',
+    'Shows one table of dry runs. After you type the name of the Region, it starts a switchover for each datastore: the first alone, then five at a time. If a dry run objects, nothing starts. After a switchover that is not lossless, no more start.\n\nWith --failover it starts one failover a second, and leaves out the datastores that a guard would stop or that have a run already.\n\nNothing is rolled back, and the same command continues.',
+  failsIf: 'a primary has not left, or if gdf has not seen that its clients can write',
+  task: 'operations.md#leave-a-region',
   examples: [
     'gdf evacuate us-east-1 --dry-run',
     "gdf evacuate us-east-1 --reason 'maintenance of the network'",

@@ -3,7 +3,8 @@ import { command, dryRunOption, reasonOption, yesOption } from '../options.ts';
 export const failover = command('failover', {
   summary: 'promote another Region because the primary is lost',
   about:
-    'Shows a dry run first. After you type the name of the datastore, it starts the run and follows it. The newest writes may be lost. If a guard holds the run, nothing changes, and gdf prints the command that overrides the guard. To move a healthy primary, use gdf switchover.',
+    'Shows a dry run first. After you type the name of the datastore, it starts the run and follows it. The newest writes may be lost. If a guard stops the run, nothing changes, and gdf prints the command that overrides the guard.\n\nTo move a healthy primary, use gdf switchover.',
+  task: 'operations.md#fail-over-by-hand',
   examples: [
     'gdf failover sessions --dry-run',
     'gdf failover sessions',
@@ -13,7 +14,7 @@ export const failover = command('failover', {
   .argument('[datastore]', 'optional if there is only one')
   .option('--region <region>', 'the Region that takes over (default: the first SECONDARY in `preference` that answers)')
   .option('--override <guards>', 'the guards to override, separated by commas', (value) => value.split(','))
-  .option('--expected-primary <region>', 'hold if another Region is the primary')
+  .option('--expected-primary <region>', 'stop if another Region is the primary')
   .addOption(reasonOption())
   .option('--by <name>', 'your name; required for an override that may lose data')
   .addOption(dryRunOption())

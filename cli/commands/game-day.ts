@@ -3,7 +3,9 @@ import { command, dryRunOption, reasonOption, wholeNumber, yesOption } from '../
 export const gameDay = command('game-day', {
   summary: 'rehearse a failover while nothing is broken',
   about:
-    'Tests the alarms, moves the primary to another Region, and moves it back. Then it compares the result with the criteria in the configuration. Writes pause twice, while ElastiCache promotes. With --outage, writes pause in both Regions until a real failover has moved the primary: the checks, the pages and the approval are the real ones. gdf shows the request for approval, unless you give --yes, and acknowledges the failover. The exit status is 1 if the game day does not pass.',
+    'Tests the alarms, moves the primary to another Region, and moves it back. Then it compares the result with the criteria in the configuration. Writes pause twice, while ElastiCache promotes.\n\nWith --outage, writes pause in both Regions until a real failover has moved the primary: the checks, the pages and the approval are the real ones. gdf shows the request for approval, unless you give --yes, and acknowledges the failover.',
+  failsIf: 'the game day does not pass',
+  task: 'operations.md#hold-a-game-day',
   examples: [
     'gdf game-day sessions --dry-run',
     "gdf game-day sessions --soak 5 --reason 'the rehearsal of May'",

@@ -3,7 +3,8 @@ import { command } from '../options.ts';
 export const plan = command('plan', {
   summary: 'show what a failover would do now',
   about:
-    'Starts a dry run, which changes nothing. Shows each call that a real run would make, and what the call would change. The exit status is 1 if a real run would hold.',
+    'Starts a dry run, which changes nothing. Shows each call that a real run would make, and what the call would change.',
+  failsIf: 'a real run would stop',
   examples: ['gdf plan sessions', 'gdf plan sessions --switchover', 'gdf plan sessions --region us-west-2 --json'],
 })
   .argument('[datastore]', 'optional if there is only one')

@@ -4,6 +4,7 @@ export const resume = command('resume', {
   summary: 'end a pause, so that the deployed automation applies again',
   about:
     'Deletes the switch of a datastore in every member Region, whoever set it. Shows each switch that it deleted, and the automation that is in force now.',
+  task: 'operations.md#pause-automation',
   examples: ['gdf resume sessions'],
 })
   .argument('<datastore>')

@@ -6,7 +6,9 @@ const watchEveryMs = 5000;
 export const status = command('status', {
   summary: 'show who can write, and what to do',
   about:
-    "Shows for each datastore who can write, and what to do. Below that are each Region's role, lag, parameter and automation, as read from AWS, a cooldown, and every problem that people were paged about. It says so if your configuration file differs from what is deployed. It changes nothing. The exit status is 1 if any clients cannot write, if that is not known, or if two Regions say that they are PRIMARY. For a cache under `backups` it shows the age of the newest backup, and the last restore test.",
+    "Shows for each datastore who can write, and what to do. Below that are each Region's role, lag, parameter and automation, a cooldown, and each problem that was paged. It warns if your configuration file differs from what is deployed. For a cache under `backups` it shows the age of the newest backup, and the last restore test.",
+  failsIf: 'any clients cannot write, if that is not known, or if two Regions say that they are PRIMARY',
+  task: 'operations.md#see-the-state',
   examples: ['gdf status', 'gdf status sessions --watch', 'gdf status --json'],
 })
   .argument('[datastore]', 'show only this datastore or backed-up cache')

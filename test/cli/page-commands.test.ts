@@ -42,6 +42,7 @@ const requests: readonly Omit<PageRequest, 'why'>[] = [
   { region, input: { datastore: 'sessions', override: ['DataUnknown', 'NotPersistent'], requestedBy: 'YOUR NAME' } },
   { region, input: { datastore: 'sessions', mode: 'switchover', fence: false, reason: "--it's $HOME" } },
   { region, machine: 'restore', input: { cache: 'catalog', backup: 'catalog-1', nodeType: 'cache.r7g.xlarge' } },
+  { region, machine: 'restore', input: { cache: 'catalog', requestedBy: 'YOUR NAME' } },
 ];
 
 test.each([...new Map(requests.map((request) => [commandOf(request), request]))])(
