@@ -38,7 +38,8 @@ export const pageEntryLines = ({ kind, at, region, name, detail }: Entry, reach:
   const isIncident = name === names.pagerTopic && !(NewStateValue === 'OK' && OldStateValue === 'INSUFFICIENT_DATA');
   if (kind === 'notice')
     return isIncident ? [{ text: `${heading} ${name}: ${NewStateValue} ${AlarmName}`, style: 'dim' }] : [];
-  const text = AlarmName ? `${AlarmDescription}\nReason: ${NewStateReason}` : message;
+  // A command in one line is never wrapped, so it can be pasted.
+  const text = AlarmName ? `${AlarmDescription}\nReason: ${NewStateReason}` : message.replace(/\\\n */g, '');
   return [
     '',
     { text: `${heading} page: ${detail?.subject}`, style: 'strong' },

@@ -57,7 +57,9 @@ const start = async (options: Played & WorldOptions, ending: (() => Promise<void
   const assembly = await assemblyOf(options.config);
   const world = await startWorld({ ...options, assembly, schedules: 'running', alarms: 'running' });
   ending.push(world.stop);
-  await (await import('../world/first-checks.ts')).countFirstChecks(world);
+  const { countFirstChecks, makeFirstChecks } = await import('../world/first-checks.ts');
+  await countFirstChecks(world);
+  await makeFirstChecks(world);
   await (await import('../world/first-backups.ts')).makeFirstBackups(world);
   ending.push(await announce(world));
   return world;

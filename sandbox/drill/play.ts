@@ -5,6 +5,7 @@ import { names } from '../../functions/contract/names.ts';
 import { route53Region } from '../../functions/contract/takeover.ts';
 import type { Entry } from '../history.ts';
 import { findDeployed } from '../world/administrator.ts';
+import { knowsHeartbeat } from '../world/first-checks.ts';
 import type { World } from '../world.ts';
 import type { SessionClient } from './clients/session-client.ts';
 import { milestonesOf } from './milestones.ts';
@@ -169,21 +170,10 @@ const missing = (world: World, scene: Scene, clients: readonly SessionClient[]):
     ...wanted
       .filter(([region, name]) => alarmState(world.history.entries, { region, name }) !== 'OK')
       .map(([, name]) => `the state OK of the alarm ${name}`),
-    ...(knowsHeartbeat(world.history.entries, standby) ? [] : [`a heartbeat from the primary in ${standby}`]),
+    ...(knowsHeartbeat(world.history.entries, { region: standby, datastore })
+      ? []
+      : [`a heartbeat from the primary in ${standby}`]),
   ];
-};
-
-/** Whether `Probe` has seen the heartbeat move on every shard. Before that it cannot notice that data stops. */
-const knowsHeartbeat = (entries: readonly Entry[], region: string): boolean => {
-  const written = entries.findLast((entry) => entry.region === region && memoryOf(entry) !== undefined);
-  const shards = written && memoryOf(written);
-  return shards !== undefined && shards.length > 0 && shards.every((shard) => 'heartbeatMovedAt' in Object(shard));
-};
-
-/** The shards in `Probe`'s memory, if the entry is a write of it to the journal. */
-const memoryOf = ({ name, detail }: Entry): readonly unknown[] | undefined => {
-  const item = Object(detail?.after);
-  return name === 'dynamodb:PutItem' && item.item === 'probe' && Array.isArray(item.shards) ? item.shards : undefined;
 };
 
 const alarmState = (entries: readonly Entry[], { region, name }: { region: string; name: string }): unknown =>

@@ -3,6 +3,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, jest, test } from '@jest/globals';
+import { fitted } from '../../cli/fit.ts';
 import { program } from '../../cli/program.ts';
 import { testedLines } from '../../cli/ready/test-paging.ts';
 import { rendered } from '../../cli/text.ts';
@@ -82,6 +83,8 @@ test('in the terminal of the sandbox, the commands of a page reach only the sand
   const shown = lines.map((line) => rendered(line, false)).join('\n');
   expect(shown.match(/gdf \w+.*? --sandbox --port 4600/g)).toHaveLength(4);
   expect(shown.match(/aws --endpoint-url http:\/\/127\.0\.0\.1:4600 stepfunctions/g)).toHaveLength(2);
+  const narrow = lines.flatMap((line) => fitted(line, 80)).map((line) => rendered(line, false));
+  expect(narrow).toContainEqual(expect.stringMatching(/aws .* send-task-success .* --task-output '{.*}'$/));
 });
 
 test('gdf ready --page names a topic that refuses the page, and one that nobody reads', () => {

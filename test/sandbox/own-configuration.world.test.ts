@@ -10,6 +10,7 @@ import { Redis, type RedisOptions } from 'ioredis';
 import demo from '../../failover.config.ts';
 import type { AddressCard } from '../../sandbox/commands/address-card.ts';
 import { descendants, isAlive } from '../../sandbox/drill/machine.ts';
+import { runGdf } from '../cli/run-gdf.ts';
 import { run, sandbox } from '../script/run-script.ts';
 import { eventually } from '../support/eventually.ts';
 
@@ -87,6 +88,17 @@ test('the sandbox plays a configuration with TLS and logins: the functions get i
       client.disconnect(),
     );
   }
+});
+
+test('gdf takes the configuration as the sandbox plays it, and warns only of a file that the sandbox does not play', async () => {
+  const edited = path.join(folder, 'edited.mjs');
+  writeFileSync(edited, readFileSync(file, 'utf8').replace('on-call@', 'somebody@'));
+  const status = ['status', 'carts', '--sandbox', '--port', new URL(card.endpoint).port, '--timeout', '20'];
+  const ran = await Promise.all(
+    [[], ['--config', file], ['--config', edited]].map((more) => runGdf([...status, ...more])),
+  );
+  for (const { out } of ran) expect(out).toContain('PRIMARY');
+  expect(ran.map(({ out }) => out.includes('configuration file differs'))).toEqual([false, false, true]);
 });
 
 test('the sandbox accepts commands from other terminals, and ends all its processes on a signal', async () => {
