@@ -19,7 +19,7 @@ export const findRun = async (
 ): Promise<RunRecord> => {
   const known = wanted === undefined ? (past.find(({ counts }) => counts) ?? past[0]) : undefined;
   const run = wanted ?? known?.run;
-  if (run === undefined) throw new UnknownRun(`${datastore} has no run in ${regions.join(', ')}`);
+  if (run === undefined) throw new UnknownRun(`${datastore} has no finished run in ${regions.join(', ')}`);
   const named = run.startsWith('arn:') ? [run.split(':')[3] ?? ''] : regions;
   let failure: unknown;
   for (const region of known ? [known.region] : named) {

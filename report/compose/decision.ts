@@ -1,5 +1,6 @@
 import type { Confirmation, Evidence } from '../../functions/contract/evidence.ts';
 import type { Assessment } from '../../functions/contract/execution.ts';
+import { isStandIn, standInLine } from '../../functions/paging/pages/stand-in.ts';
 import { sentenceOf } from '../../functions/shared/sentence.ts';
 import type { Decision } from '../contract.ts';
 import { isoOf, lengthOf, timeOf } from '../format.ts';
@@ -29,7 +30,7 @@ export const decisionOf = (known: Known): Decision | undefined => {
     };
   return {
     ...base,
-    reason: `${reasonFor(decision, known)}${ruleFor(evidence)}`,
+    reason: `${reasonFor(check, known)}${ruleFor(evidence)}`,
     evidence: piecesOf(check),
     objections: decision.objections,
   };
@@ -40,12 +41,15 @@ const calledBy = ({ promotion, promotionError, separation }: Known): boolean =>
   [promotion, promotionError, separation].some((each) => each !== undefined);
 
 /** Objections are not repeated here, because they are listed by their names. */
-const reasonFor = ({ action, code, reason, objections }: DecidingCheck['decision'], known: Known): string => {
+const reasonFor = ({ decision, evidence }: DecidingCheck, known: Known): string => {
+  const { action, code, reason, objections } = decision;
+  const isStandInOnly = objections.length > 0 && objections.every(({ guard }) => isStandIn(guard, evidence));
+  if (action === 'ask' && calledBy(known) && isStandInOnly) return standInLine(evidence, 'the approval took its place');
   const found = objections.some(({ guard }) => guard === code)
     ? 'The objections are listed below.'
     : sentenceOf(reason);
   if (action !== 'ask' || known.outcome?.outcome === 'planned') return found;
-  return `${found} ${calledBy(known) ? 'People approved the promotion.' : 'The run asked people for approval.'}`;
+  return `${found} ${calledBy(known) ? 'The promotion was approved.' : 'The run asked for approval.'}`;
 };
 
 /** Explains why the evidence may have a confirmation against the promotion. */

@@ -13,7 +13,7 @@ export const decisionPart = ({ decision }: Report): JSX.Element | undefined =>
     'Why the run decided so',
     h('p', null, `${decision.by} checked at ${timeOf(decision.at)}. ${decision.reason}`),
     list(decision.objections.map(({ guard, reason }) => sentenceOf(`${guard}: ${reason}`))),
-    list(decision.waived.map(({ guard, reason }) => sentenceOf(`People overrode ${guard}: ${reason}`))),
+    list(decision.waived.map(({ guard, reason }) => sentenceOf(`The request overrode ${guard}: ${reason}`))),
     table(
       { Evidence: 30, 'For a promotion': 17, 'What was seen': 53 },
       decision.evidence.map(({ what, weight, seen }) => [what, badge(weights[weight]), unbroken(sentenceOf(seen))]),

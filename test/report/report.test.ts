@@ -79,6 +79,25 @@ test('the report shows the check right before the call, not the earlier one that
   expect(report.decision?.evidence.map(({ weight }) => weight)).not.toContain('against');
 });
 
+test('an approval that only stood in for a confirmation that is not configured is told as that', () => {
+  const { evidence } = state.assessment;
+  const confirmations = evidence.confirmations.filter(({ by }) => by === 'primaryApi');
+  const objection = { guard: 'TooFewConfirmations', reason: 'the outage has 1 of 2 confirmations' };
+  const decision = {
+    action: 'ask',
+    code: objection.guard,
+    reason: objection.reason,
+    objections: [objection],
+    waived: [],
+  };
+  const reasonIf = (isUnconfirmable: true | undefined) => {
+    const assessment = { ...state.assessment, decision, evidence: { ...evidence, confirmations, isUnconfirmable } };
+    return jsonOf({ run: { ...run, state: { ...state, assessment } } }).decision?.reason;
+  };
+  expect(reasonIf(true)).toContain('No other confirmation is configured, so the approval took its place.');
+  expect(reasonIf(undefined)).toContain('The objections are listed below. The promotion was approved.');
+});
+
 test('if the check before the call was not recorded, the report says so', () => {
   const { decision } = jsonOf({ run: { ...run, state: { ...state, assessment: early } } });
   expect(decision).toMatchObject({ reason: expect.stringContaining('was not recorded'), objections: [] });
@@ -115,7 +134,10 @@ test('a failed change of the DNS record is a failed step, and its clients are to
 });
 
 test('if the run raised the flag, the report says when, and what its clients still waited for', () => {
-  const raised = { Error: 'DnsFailed', Cause: JSON.stringify({ errorMessage: '[FlagRaised] Route 53 did not answer' }) };
+  const raised = {
+    Error: 'DnsFailed',
+    Cause: JSON.stringify({ errorMessage: '[FlagRaised] Route 53 did not answer' }),
+  };
   expect(withDns({ failed: raised }, raised).json.verdict.sentences.slice(-2)).toEqual([
     expect.stringContaining('It raised the flag instead after 45 s'),
     expect.stringContaining("still had to wait for Route 53's health check"),
