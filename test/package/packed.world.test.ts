@@ -1,12 +1,8 @@
-import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { createInterface } from 'node:readline';
-import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { build } from 'esbuild';
 import { exportOf } from '../../cli/export/export-files.ts';
@@ -14,81 +10,116 @@ import { changesIn } from '../../cli/export/write-export.ts';
 import config from '../../failover.config.ts';
 import { freshAssembly } from '../../sandbox/world/assembly.ts';
 import { freePort } from '../../sandbox/world/datastores.ts';
+import { parseOnly } from '../cli/parse-only.ts';
+import { linksOf, pageOf } from '../docs/markdown.ts';
 import { eventually } from '../support/eventually.ts';
+import { code, commands } from './readme-path.ts';
+import { app, install, removeApp, run, start, write } from './user-app.ts';
 
-/** A user's CDK app, outside of the checkout. */
-const app = mkdtempSync(path.join(tmpdir(), 'failover-package-'));
-const bin = path.resolve('node_modules/.bin');
-const run = (command: string, args: readonly string[], { cwd = app, env = {} } = {}) =>
-  promisify(execFile)(command, args, { cwd, env: { ...process.env, PATH: `${bin}:${process.env.PATH}`, ...env } });
-const write = (name: string, text: string) => writeFileSync(path.join(app, name), text);
+// The numbered tests walk the README's path with the README's own commands, and each builds on the one before. The
+// other tests stand where the path waits.
 
-beforeAll(async () => {
-  // No registry is asked: what the package depends on, npm takes from this checkout.
-  const overrides = ['zod', 'aws-cdk-lib', 'constructs'].map((name) => [
-    name,
-    `file:${path.resolve('node_modules', name)}`,
-  ]);
-  write('package.json', JSON.stringify({ private: true, overrides: Object.fromEntries(overrides) }));
-  const offline = ['--offline', '--no-update-notifier', '--cache', path.join(app, '.npm')];
-  await run('npm', ['pack', ...offline, '--silent', '--pack-destination', app], { cwd: process.cwd() });
-  const [tarball = ''] = readdirSync(app).filter((name) => name.endsWith('.tgz'));
-  await run('npm', ['install', ...offline, '--no-audit', '--ignore-scripts', '--no-package-lock', `./${tarball}`]);
-  // The app has a CDK of its own.
-  for (const peer of ['aws-cdk-lib', 'constructs', '@types'])
-    symlinkSync(path.resolve('node_modules', peer), path.join(app, 'node_modules', peer));
+beforeAll(() => install((tarball) => commands.install.replace('<git URL or tarball>', tarball)));
+afterAll(removeApp);
+
+const read = (name: string): string => readFileSync(path.join(app, name), 'utf8');
+const gdf = path.join(app, 'node_modules/.bin/gdf');
+
+/** Another test may use the usual port. */
+const port = String(await freePort());
+const onPort = { env: { GDF_PORT: port } };
+
+/** The demo stands in for the user's account. */
+let account: ReturnType<typeof start>;
+const inAccount = {
+  env: { AWS_ENDPOINT_URL: `http://127.0.0.1:${port}`, AWS_ACCESS_KEY_ID: 'user', AWS_SECRET_ACCESS_KEY: 'sandbox' },
+};
+
+test('in a folder without a configuration, the sandbox plays the demo and prints its addresses', async () => {
+  account = start(`${gdf} sandbox up --json`, onPort);
+  const card = JSON.parse((await account.prints('\n')).out);
+  expect(card).toMatchObject({
+    regions: ['us-east-1', 'us-west-2', 'eu-west-1'],
+    redis: {
+      sessions: { 'sessions-usw2.sbx001.ng.0001.usw2.cache.amazonaws.com': expect.stringMatching(/^127\.0\.2\.1:/) },
+    },
+    stateMachines: { 'us-west-2': expect.stringMatching(/:stateMachine:failover$/) },
+  });
+  for (const shown of [
+    'describe-global-replication-groups',
+    'ssm get-parameter',
+    '"dryRun":true',
+    'switchover',
+    'game-day',
+  ])
+    expect(card.commands).toContainEqual(expect.stringContaining(shown));
 });
-afterAll(() => rmSync(app, { recursive: true }));
+
+test('1. gdf init writes a configuration from the account', async () => {
+  expect(await run(commands.init, inAccount)).toContain('Wrote failover.config.ts with sessions.');
+});
+
+test('the report of a run in the sandbox says so, however gdf was led there', async () => {
+  // A healthy primary stops the plan, so its exit status is 1.
+  const { out } = await start(`${gdf} plan sessions --sandbox`, onPort).ended;
+  expect(out).toContain('Would call elasticache:FailoverGlobalReplicationGroup ldgnf-sessions in us-west-2');
+
+  await run(`${gdf} report sessions --sandbox --to plan.html`, onPort);
+  expect(read('plan.html')).toMatch(/<title>Sandbox: .*"ribbon">Sandbox: AWS was simulated<.*<h1>Sandbox: /s);
+  expect(JSON.parse(await run(`${gdf} report sessions --json`, inAccount)).rehearsal).toBe('sandbox');
+  await account.stop();
+});
+
+let sandbox: ReturnType<typeof start>;
+let written: string;
+
+test('2. the sandbox plays that file at once and without a warning, and its banner has the next command', async () => {
+  written = read('failover.config.ts');
+  // The one change to the path: a user waits for 120 s.
+  write('failover.config.ts', written.replace("automation: 'approve'", '$&, persistence: 5'));
+  sandbox = start(commands.up, onPort);
+  const { out, err } = await sandbox.prints('Ctrl-C');
+  expect(err).toBe('');
+  expect(out).toContain('plays failover.config.ts');
+  expect(out.split('\n').slice(0, 4)).toContainEqual(expect.stringContaining(commands.blackout));
+
+  expect(await run(commands.blackout, onPort)).toBe('us-east-1 is dark\n');
+});
 
 /** The CDK takes seconds to validate templates. Other tests validate those of this repository, which are the same. */
-const program = `
-const app = new App({ analyticsReporting: false, builtinCloudFormationValidation: false });
-const config = defineConfig(${JSON.stringify(config)});
-addFailoverStacks(app, config);
-app.synth();
-`;
-const imported = (line: (names: string, from: string) => string) =>
-  `${line('App', 'aws-cdk-lib')}\n${line('addFailoverStacks, defineConfig', 'global-datastore-failover')}\n${program}`;
+const newApp = 'const app = new App({ analyticsReporting: false, builtinCloudFormationValidation: false });';
 
-test.each([
-  ['TypeScript', 'app.mts', imported((names, from) => `import { ${names} } from '${from}';`)],
-  ['JavaScript', 'app.cjs', imported((names, from) => `const { ${names} } = require('${from}');`)],
-])('an app in %s that installed the package gets the same templates as this repository', async (_, file, text) => {
-  write(file, text);
-  const outdir = path.join(app, `${file}.out`);
-  mkdirSync(outdir);
-  await run('node', [file], { env: { CDK_OUTDIR: outdir } });
+test('an app that imports the package gets the same templates as this repository', async () => {
+  const imports = `import { App } from 'aws-cdk-lib';\nimport { addFailoverStacks, defineConfig } from 'global-datastore-failover';`;
+  const program = `${imports}\n${newApp}\naddFailoverStacks(app, defineConfig(${JSON.stringify(config)}));\napp.synth();\n`;
+  for (const file of ['app.mjs', 'app.mts']) write(file, program);
+  await run('node app.mjs', { env: { CDK_OUTDIR: 'out' } });
 
   const { directory } = await freshAssembly();
-  const templates = readdirSync(outdir).filter((name) => name.endsWith('.template.json'));
+  const templates = globSync('*.template.json', { cwd: path.join(app, 'out') });
   expect(templates.length).toBeGreaterThan(2);
-  for (const name of templates)
-    expect(readFileSync(path.join(outdir, name), 'utf8')).toBe(readFileSync(path.join(directory, name), 'utf8'));
+  for (const name of templates) expect(read(`out/${name}`)).toBe(readFileSync(path.join(directory, name), 'utf8'));
 });
 
 test('gdf export, beside nothing but a configuration, writes the same bytes as this repository', async () => {
   const cwd = path.join(app, 'elsewhere');
-  mkdirSync(cwd);
   write('elsewhere/failover.config.json', JSON.stringify(config));
-  await run(path.join(app, 'node_modules/.bin/gdf'), ['export', '--to', 'out'], { cwd, env: { TZ: 'Asia/Tokyo' } });
+  await run(`${gdf} export --to out`, { cwd, env: { TZ: 'Asia/Tokyo' } });
   const { files } = exportOf((await freshAssembly()).directory, config);
   expect(changesIn(path.join(cwd, 'out'), files)).toEqual({ write: [], remove: [] });
 });
 
 test('the compiler reports the mistake in a wrong configuration, and no other', async () => {
-  const options = ['--noEmit', '--strict', '--skipLibCheck', '--module', 'nodenext', '--target', 'es2022'];
+  const options = '--noEmit --strict --skipLibCheck --module nodenext --target es2022 --types node';
   write('wrong.mts', `import { defineConfig } from 'global-datastore-failover';\ndefineConfig({ account: 1 });\n`);
-  const compiled = run('tsc', [...options, '--types', 'node', 'app.mts', 'wrong.mts']);
-  await expect(compiled).rejects.toMatchObject({
-    stdout: expect.stringMatching(/^wrong\.mts\(2,16\): error TS2322: Type 'number' is not assignable.*\n$/),
-  });
+  const { out } = await start(`tsc ${options} app.mts wrong.mts`).ended;
+  expect(out).toMatch(/^wrong\.mts\(2,16\): error TS2322: Type 'number' is not assignable.*\n$/);
 });
 
 test('the package installs one dependency and the command gdf', async () => {
   const packages = readdirSync(path.join(app, 'node_modules')).filter((name) => !name.startsWith('.'));
   expect(packages.sort()).toEqual(['@types', 'aws-cdk-lib', 'constructs', 'global-datastore-failover', 'zod']);
-  const { stdout } = await run(path.join(app, 'node_modules/.bin/gdf'), ['--help']);
-  expect(stdout).toMatch(/^Usage: gdf /);
+  expect(await run(`${gdf} --help`)).toMatch(/^Usage: gdf /);
 });
 
 test('gdf reads a configuration in TypeScript on a Node that cannot, such as Node 20', async () => {
@@ -96,10 +127,10 @@ test('gdf reads a configuration in TypeScript on a Node that cannot, such as Nod
     'old.config.ts',
     `import { defineConfig } from 'global-datastore-failover';\nconst account: string = '1';\nexport default defineConfig({ account });`,
   );
-  const gdf = ['--no-experimental-strip-types', 'node_modules/.bin/gdf', 'status', '--config', 'old.config.ts'];
-  await expect(run('node', gdf)).rejects.toMatchObject({
-    stderr: expect.stringContaining('account: expected a 12-digit AWS account id, got "1"'),
-  });
+  const { err } = await start(
+    `'${process.execPath}' --no-experimental-strip-types ${gdf} status --config old.config.ts`,
+  ).ended;
+  expect(err).toContain('account: expected a 12-digit AWS account id, got "1"');
 });
 
 test.each(['esm', 'cjs'] as const)(
@@ -121,14 +152,14 @@ test.each(['esm', 'cjs'] as const)(
       AWS_ENDPOINT_URL: `http://127.0.0.1:${(store.address() as AddressInfo).port}`,
       AWS_ACCESS_KEY_ID: 'application',
       AWS_SECRET_ACCESS_KEY: 'sandbox',
-      AWS_EC2_METADATA_DISABLED: 'true',
     };
-    const { stdout } = await run('node', [outfile], { env }).finally(() => store.close());
-    expect(stdout).toBe(`${record.primary}\n`);
+    const out = await run(`node ${outfile}`, { env }).finally(() => store.close());
+    expect(out).toBe(`${record.primary}\n`);
   },
 );
 
-const shipped = (name: string) => readFileSync(path.join(app, 'node_modules/global-datastore-failover', name), 'utf8');
+const installed = path.join(app, 'node_modules/global-datastore-failover');
+const shipped = (name: string) => readFileSync(path.join(installed, name), 'utf8');
 
 test('TypeScript 5 with "module": "commonjs", which ignores "exports", is led to the types of endpoint()', () => {
   const [types] = JSON.parse(shipped('package.json')).typesVersions['*'].endpoint;
@@ -150,41 +181,59 @@ test('the package lists what it bundles for scanners, without a time or a path o
   expect(text).not.toMatch(/"timestamp"|"serialNumber"|node_modules/);
 });
 
-test('the installed gdf starts a sandbox, which prints its addresses, and plans a failover in it', async () => {
-  const gdf = path.join(app, 'node_modules/.bin/gdf');
-  const port = String(await freePort());
-  const sandbox = spawn(gdf, ['sandbox', 'up', '--json', '--port', port], {
-    cwd: app,
-    stdio: ['ignore', 'pipe', 'inherit'],
-  });
-  try {
-    const [line] = await once(createInterface(sandbox.stdout), 'line');
-    const card = JSON.parse(line);
-    expect(card).toMatchObject({
-      regions: ['us-east-1', 'us-west-2', 'eu-west-1'],
-      redis: {
-        sessions: { 'sessions-usw2.sbx001.ng.0001.usw2.cache.amazonaws.com': expect.stringMatching(/^127\.0\.2\.1:/) },
-      },
-      stateMachines: { 'us-west-2': expect.stringMatching(/:stateMachine:failover$/) },
-    });
-    for (const shown of [
-      'describe-global-replication-groups',
-      'ssm get-parameter',
-      'dry-run',
-      'switchover',
-      'game-day',
-    ])
-      expect(card.commands).toContainEqual(expect.stringContaining(shown));
+test('the package has its changelog and its security page, and every file that one of its pages links to', () => {
+  const pages = globSync('**/*.md', { cwd: installed });
+  expect(pages).toEqual(expect.arrayContaining(['README.md', 'CHANGELOG.md', 'SECURITY.md', 'docs/runbook.md']));
+  const dead = pages.flatMap((page) =>
+    linksOf(pageOf(page))
+      .filter((link) => !existsSync(path.join(installed, path.dirname(page), link.replace(/#.*/, ''))))
+      .map((link) => `${page}: ${link}`),
+  );
+  expect(dead).toEqual([]);
+});
 
-    const call = 'Would call elasticache:FailoverGlobalReplicationGroup ldgnf-sessions in us-west-2';
-    // On a busy machine the sandbox may not answer at first. The plan itself exits with status 1, because a healthy
-    // primary holds it.
-    await eventually(async () => {
-      const { stdout } = await run(gdf, ['plan', 'sessions', '--sandbox', '--port', port]).catch((error) => error);
-      return String(stdout).includes(call);
-    });
-  } finally {
-    sandbox.kill('SIGTERM');
-    await once(sandbox, 'close');
-  }
+/** The walk does not wait the 40 s of the simulated promotion. The tests in test/world follow a run to its end. */
+test('2. the outage asks for an approval that overrides nothing, and the approval leads to the promotion', async () => {
+  const { out: page } = await sandbox.prints('To decline');
+  expect(page).toMatch(/page: APPROVE\? sessions/);
+  expect(page).not.toContain('overrides');
+
+  // gdf waits for the lost Region as long as for any other. On a busy machine, its usual limit may need a second try.
+  const asUsual = { env: { ...onPort.env, GDF_TIMEOUT: '2.5' } };
+  // With a terminal, gdf asks for the datastore's name instead of --yes.
+  await eventually(() => start(`${commands.approve} --yes`, asUsual).prints('Approved'));
+  const isCalled = async () => (await run(`${gdf} sandbox status`, onPort)).includes('ldgnf-sessions is modifying');
+  await eventually(isCalled, { everyMs: 500 });
+
+  await eventually(async () => {
+    const { out, err } = await start(commands.status, asUsual).ended;
+    expect(out).toMatch(/us-west-2 .* approve$/m);
+    expect(out + err).not.toMatch(/differs|catalog/);
+  });
+  await sandbox.stop();
+});
+
+/** `cdk synth` stands in for `cdk deploy`. `cdk bootstrap` needs AWS, so only its Regions are compared. */
+test('3. the code for the app gives a stack in each Region that was bootstrapped', async () => {
+  write('failover.config.ts', written);
+  write('bin/app.ts', `import { App } from 'aws-cdk-lib';\n${newApp}\n${code.stacks}`);
+  write('cdk.json', JSON.stringify({ app: 'jiti bin/app.ts', notices: false }));
+  await run(commands.deploy.replace('cdk deploy', 'cdk synth'), { env: { JITI_FS_CACHE: 'false' } });
+
+  const artifacts: { environment?: string }[] = Object.values(JSON.parse(read('cdk.out/manifest.json')).artifacts);
+  const environments = artifacts.flatMap(({ environment }) => environment ?? []);
+  expect(commands.bootstrap).toBe(`npx cdk bootstrap ${environments.join(' ')}`);
+});
+
+/** They are only parsed, because they need a deployment, and the trial takes 20 minutes. */
+test('4. gdf accepts the commands after the deployment, the last of which is the trial', async () => {
+  for (const line of commands.deployed) await parseOnly(line.replace('npx ', ''));
+  expect(commands.deployed.at(-1)).toMatch(/^npx gdf trial /);
+});
+
+test('5. the settings for automatic failover are accepted in the file that gdf init wrote', async () => {
+  write('failover.config.ts', written.replace(/^ *policy: \{.*?\},$/ms, code.automatic));
+  const policy = `import config from './failover.config'; console.log(config.datastores.sessions.policy.automation);`;
+  write('policy.ts', policy);
+  expect(await run('jiti policy.ts', { env: { JITI_FS_CACHE: 'false' } })).toBe('auto\n');
 });
