@@ -2,20 +2,20 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
-import { type AddressInfo, connect, type Server, type Socket } from 'node:net';
+import type { AddressInfo, Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { createServer as createTlsServer } from 'node:tls';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { Redis } from 'ioredis';
 import { issueCertificate } from '../../sandbox/redis/certificates.ts';
 import { findRedisServer } from '../../sandbox/redis/server.ts';
 import { eventually } from '../support/eventually.ts';
+import { Front } from './front.ts';
 import { glide, Programs } from './programs.ts';
 
 /** The programs of docs/clients.md against real servers that demand TLS, a user and a password. */
 const folder = mkdtempSync(path.join(tmpdir(), 'failover-login-'));
-const { key, cert, caFile } = issueCertificate(['localhost'], folder);
+const certificate = issueCertificate(['localhost'], folder);
 const login = { username: 'shop', password: 'secret' };
 const endings: (() => unknown)[] = [];
 
@@ -41,23 +41,14 @@ const startNode = (name: string) => {
   return { socket, redis };
 };
 
-/** The endpoint of a cluster. It ends TLS, and leads each new connection to `node`. While it is dark, nothing passes. */
-const startEndpoint = async (node: ReturnType<typeof startNode>) => {
-  const cluster = { node, isDark: false };
-  const carry = (from: Socket, to: Socket) =>
-    from
-      .on('data', (bytes) => cluster.isDark || to.write(bytes))
-      .on('close', () => to.destroy())
-      .on('error', () => {});
-  const front = createTlsServer({ key, cert }, (client) => {
-    const server = connect(cluster.node.socket);
-    carry(client, server);
-    carry(server, client);
-  });
-  return Object.assign(cluster, { port: await listening(front) });
+const startCluster = async (name: string) => {
+  const node = startNode(name);
+  const front = await Front.open(certificate, { path: node.socket });
+  endings.push(() => front.close());
+  return { node, front, port: front.port };
 };
 
-const [east, west] = [await startEndpoint(startNode('east')), await startEndpoint(startNode('west'))];
+const [east, west] = [await startCluster('east'), await startCluster('west')];
 const recordOf = (counter: number, { port }: { readonly port: number }) => ({
   epoch: { counter, region: 'us-east-1' },
   primary: 'localhost',
@@ -80,8 +71,8 @@ beforeAll(async () => {
     CACHE_USER: login.username,
     CACHE_PASSWORD: login.password,
     CACHE_HOSTS: 'localhost',
-    NODE_EXTRA_CA_CERTS: caFile,
-    SSL_CERT_FILE: caFile,
+    NODE_EXTRA_CA_CERTS: certificate.caFile,
+    SSL_CERT_FILE: certificate.caFile,
   };
   // Only on Linux does GLIDE take an authority from the environment.
   programs = new Programs(settings, process.platform === 'linux' ? glide : {});
@@ -104,12 +95,12 @@ const allFail = () => eventually(() => Object.values(programs.written).every((al
 test('each program logs in over TLS at one of its hosts, whatever the records say', () => expectWrites(east, 0));
 
 test('each program leaves a primary that has gone silent, and does not return to it', async () => {
-  east.isDark = true;
+  east.front.setDark(true);
   await allFail();
   const movedAt = Date.now();
   published.set('us-west-2', recordOf(2, west));
   await expectWrites(west, movedAt);
-  east.isDark = false;
+  east.front.setDark(false);
   await expectWrites(west, Date.now());
 });
 
@@ -117,5 +108,6 @@ test('each program leaves a node that answers READONLY, although the record stay
   await west.node.redis.replicaof('127.0.0.1', east.port);
   await allFail();
   west.node = startNode('promoted');
+  west.front.target = { path: west.node.socket };
   await expectWrites(west, Date.now());
 });

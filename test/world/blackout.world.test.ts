@@ -14,6 +14,7 @@ import { observedIn } from '../../sandbox/drill/observed.ts';
 import { readRun } from '../../sandbox/drill/read-run.ts';
 import { sceneOf } from '../../sandbox/drill/scene.ts';
 import type { World } from '../../sandbox/world.ts';
+import { type Follower, followKeyIn } from '../clients/multi-db/in-world.ts';
 import { Programs } from '../clients/programs.ts';
 import { eventually } from '../support/eventually.ts';
 import { east, failOver, look, published, reconcile, settledWorld, stop, watch, west } from '../support/world.ts';
@@ -27,14 +28,17 @@ const scene = sceneOf(config);
 let world: World;
 let clients: Clients;
 let programs: Programs;
+let ofTheKey: Follower;
 
 beforeAll(async () => {
   world = await settledWorld();
   clients = startClients(world, scene, () => 0.5);
   programs = Programs.in(world);
+  ofTheKey = await followKeyIn(world);
 });
 afterAll(async () => {
   programs.stop();
+  ofTheKey.stop();
   await clients.stop();
   await stop(world);
   await world.stop();
@@ -51,9 +55,14 @@ const record = () => world.dns.resolver.resolve(scene.record, 'CNAME').answers;
 const milestones = () => milestonesOf(world.history.entries, scene);
 /** Whether a client of the drill now writes to another host than at first. */
 const hasMoved = ({ acknowledged }: SessionClient) => acknowledged[0]?.host !== acknowledged.at(-1)?.host;
+/** The keys that each program has written since then. One program follows `failover:primary`, the others the parameter. */
+const accepted = (since: number) => [
+  ...programs.accepted(since),
+  ofTheKey.writer.acknowledged(since).map(({ key }) => key),
+];
 /** Waits until each program has written more than `times` keys since `since`. */
 const programsWrite = (since: number, times: number) =>
-  eventually(() => programs.accepted(since).every((keys) => keys.length > times));
+  eventually(() => accepted(since).every((keys) => keys.length > times));
 
 test('before the outage, every Region publishes the primary, and clients write to it', async () => {
   for (const region of [east, west]) expect(published(world, region)).toMatchObject({ primaryRegion: east });
@@ -76,7 +85,7 @@ test('an alarm can invoke its function with the deployed permission', async () =
 
 let switchedAt = 0;
 
-test('after the loss of the Region and of Route 53, one promotion follows, and clients of the parameter can write again', async () => {
+test('after the loss of the Region and of Route 53, one promotion follows, and clients of the parameter and of the key can write again', async () => {
   const seen = watch(world);
   await failOver(world);
   switchedAt = Date.now();
@@ -118,7 +127,7 @@ test('when the old Region returns, it follows the new primary, no later write is
   expect(seen.changes().filter((change) => !change.startsWith('elasticache:'))).toEqual([`ssm:PutParameter ${east}`]);
   expect([seen.promotions(), seen.started()]).toEqual([[], []]);
   await programsWrite(healedAt, 20);
-  await expectKept(programs.accepted(switchedAt).flat());
+  await expectKept(accepted(switchedAt).flat());
 
   await world.drained();
   const clientsStoppedAt = world.clock.now();

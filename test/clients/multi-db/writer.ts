@@ -1,0 +1,86 @@
+import { type ChildProcess, spawn } from 'node:child_process';
+import path from 'node:path';
+import { createInterface } from 'node:readline';
+import type { Written } from '../programs.ts';
+
+/** The result of one `INCR` of a key of its own. `sentAt` and `at` are its start and its end, by the machine's clock. */
+export interface Increment extends Written {
+  readonly sentAt: number;
+}
+
+/** Where a writer writes. */
+export interface Cache {
+  /** Each member's endpoint as `host:port`, by Region. */
+  readonly members: Readonly<Record<string, string>>;
+  readonly login: { readonly username: string; readonly password: string };
+  readonly caFile: string;
+  /** What else the writer needs, for example to resolve the members' names. */
+  readonly env?: NodeJS.ProcessEnv;
+}
+
+/** Starts the writer for Node. The caller appends the library, and `program` or `defaults`. */
+export const nodeWriter: readonly string[] = [
+  process.execPath,
+  '--import',
+  './test/clients/names.mjs',
+  './test/clients/multi-db/writer.mjs',
+];
+
+export const nodeProgram: readonly string[] = [...nodeWriter, 'node-redis', 'program'];
+
+let started = 0;
+
+/**
+ * A process with one multi-database client. It increments a new key, prints an `Increment` as a line of JSON, waits
+ * 100 ms, and repeats. Until it has a client, each round tries to connect first. It ends when its standard input does, so
+ * it never outlives this process.
+ */
+export class Writer {
+  readonly name = `writer-${++started}`;
+  readonly #written: Increment[] = [];
+  readonly #child: ChildProcess;
+  #failure: Error | undefined;
+
+  constructor([command = '', ...args]: readonly string[], { members, login, caFile, env }: Cache) {
+    const settings = {
+      WRITER_NAME: this.name,
+      CACHE_MEMBERS: Object.entries(members)
+        .map((member) => member.join('='))
+        .join(','),
+      CACHE_USER: login.username,
+      CACHE_PASSWORD: login.password,
+      CACHE_CA_FILE: caFile,
+      NODE_EXTRA_CA_CERTS: caFile,
+      SSL_CERT_FILE: caFile,
+    };
+    const cwd = path.join(import.meta.dirname, '../../..');
+    const child = spawn(command, args, { cwd, env: { ...process.env, ...settings, ...env } });
+    this.#child = child;
+    createInterface(child.stdout).on('line', (line) => line.startsWith('{') && this.#written.push(JSON.parse(line)));
+    let lastWords = '';
+    child.stderr.on('data', (chunk) => {
+      lastWords = `${lastWords}${chunk}`.slice(-2000);
+    });
+    child.once('error', (error) => {
+      lastWords = error.message;
+    });
+    child.once('close', () => {
+      if (!child.killed) this.#failure = new Error(`the writer \`${args.slice(-2).join(' ')}\` ended: ${lastWords}`);
+    });
+  }
+
+  /** Every result so far. Throws if the process has ended by itself. */
+  get written(): readonly Increment[] {
+    if (this.#failure) throw this.#failure;
+    return this.#written;
+  }
+
+  /** The writes that were sent since then, and acknowledged. */
+  acknowledged(since = 0): readonly Increment[] {
+    return this.written.filter(({ sentAt, error }) => error === undefined && sentAt >= since);
+  }
+
+  stop(): void {
+    this.#child.kill('SIGKILL');
+  }
+}
