@@ -3,8 +3,8 @@ import { RedisServerUnusable } from '../sandbox/redis.ts';
 import { SandboxError } from '../sandbox/world.ts';
 
 /**
- * Each measurement prints its tables. `npm run bench` runs all, `npm run bench -- bundles cost` runs two. `detection`
- * and `cost` measure only some of their rows with `--rows fast,cache`.
+ * Each measurement prints its tables. `npm run bench` runs all, `npm run bench -- bundles cost` runs two. `detection`,
+ * `cost` and `clients` measure only some of their rows with `--rows fast,cache`.
  */
 const measurements: Readonly<Record<string, () => Promise<(rows?: readonly string[]) => Promise<void>>>> = {
   bundles: async () => (await import('./bundles.ts')).bundles,
@@ -18,6 +18,7 @@ const measurements: Readonly<Record<string, () => Promise<(rows?: readonly strin
   shards: async () => (await import('./shards.ts')).shards,
   production: async () => (await import('./production.ts')).production,
   drill: async () => (await import('./drill.ts')).drill,
+  clients: async () => (await import('./clients.ts')).clients,
 };
 
 const refuse = (line: string): never => {
@@ -27,9 +28,9 @@ const refuse = (line: string): never => {
 
 const { positionals: wanted, values } = parseArgs({ strict: false, options: { rows: { type: 'string' } } });
 const { rows, ...others } = values;
-const hasRows = wanted.length === 1 && wanted.every((name) => name === 'detection' || name === 'cost');
+const hasRows = wanted.length === 1 && wanted.every((name) => ['detection', 'cost', 'clients'].includes(name));
 if (Object.keys(others).length > 0 || (rows !== undefined && (typeof rows !== 'string' || !hasRows)))
-  refuse('bench: the only option is --rows, after detection or cost: npm run bench -- cost --rows fast,cache');
+  refuse('bench: the only option is --rows, after detection, cost or clients: npm run bench -- cost --rows fast,cache');
 const known = Object.keys(measurements);
 const unknown = wanted.filter((name) => !known.includes(name));
 if (unknown.length > 0)

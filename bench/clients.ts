@@ -1,0 +1,71 @@
+import { onSignals } from '../sandbox/commands/on-signals.ts';
+import { Cleanup } from '../sandbox/world/options.ts';
+import { badDays } from './clients/bad-days.ts';
+import { startDatastore } from './clients/datastore.ts';
+import { type Act, type Evidence, failuresIn, lossesOf, waitMsIn } from './clients/judge.ts';
+import { buildClients, type Client } from './clients/libraries.ts';
+import { outageMs, playStory, untoldMs } from './clients/story.ts';
+import { printTable, type Row } from './table.ts';
+
+/** The programs of docs/clients/multi-db on real servers, each beside its library's defaults. Takes real time. */
+export const clients = async (rows?: readonly string[]): Promise<void> => {
+  const cleanup = new Cleanup();
+  const stopListening = onSignals(() => cleanup.run());
+  try {
+    const { clients: built, missing } = await buildClients(rows);
+    for (const sentence of missing) console.log(`\n${sentence}`);
+    if (built.length === 0) return;
+    console.error('bench clients: playing an outage, a failover and a switchover in real time, for about six minutes');
+    const evidence = await playStory(await startDatastore(cleanup), built);
+    await cleanup.run();
+    printLosses(evidence, built);
+    printWaits(evidence, built);
+    await badDays(built.filter(({ kind }) => kind === 'program'));
+  } finally {
+    await cleanup.run();
+    stopListening();
+  }
+};
+
+const printLosses = (evidence: Evidence, built: readonly Client[]): void => {
+  const rowOf = (client: Client): Row => {
+    const { acknowledged, lost, afterKey, twice } = lossesOf(evidence, client);
+    return {
+      library: `${client.library} ${client.version}`,
+      client: client.kind,
+      acknowledged,
+      lost,
+      'after the key changed: running process': afterKey.running,
+      'new processes': afterKey.fresh,
+      'executed twice': twice,
+    };
+  };
+  printTable('Writes that were acknowledged and lost', built.map(rowOf), [
+    `In this order: an outage of ${outageMs / 1000} s, a failover, an old primary that returns untold for ${untoldMs / 1000} s, a switchover, a deleted key,\nand a key with nonsense. One process runs through all of them, and a new one starts in each. Each sends up to ten INCR\na second, with TLS and a login. The defaults have timeouts of 1 s. The servers are real, and AWS is simulated.`,
+  ]);
+};
+
+const printWaits = ({ running, acts }: Evidence, built: readonly Client[]): void => {
+  const rowOf = (client: Client): Row => {
+    const old = running.get(client)?.written;
+    const seconds = (act: Act, written = act.fresh.get(client)?.written): string => {
+      const ms = waitMsIn(act, written);
+      return ms === undefined ? `>${Math.floor((act.endedAt - act.turnedAt) / 1000)}` : (ms / 1000).toFixed(1);
+    };
+    const both = (act: Act): string => `${seconds(act, old)} / ${seconds(act)}`;
+    const damaged = (act: Act): string =>
+      client.kind === 'program' ? `${failuresIn(act, old)} failed / ${seconds(act)}` : '';
+    return {
+      library: client.library,
+      client: client.kind,
+      outage: both(acts.outage),
+      failover: both(acts.failover),
+      switchover: both(acts.switchover),
+      'deleted key': damaged(acts.deleted),
+      nonsense: damaged(acts.nonsense),
+    };
+  };
+  printTable('Seconds until it writes again: running process / new process', built.map(rowOf), [
+    'Counted from the end of the outage, or from the moment at which a member shows the new or repaired key. While the key\nis damaged, a running process goes on: its failed writes are counted. There a new process may still be starting.',
+  ]);
+};

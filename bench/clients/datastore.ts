@@ -1,0 +1,101 @@
+import { writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { setTimeout as wait } from 'node:timers/promises';
+import { Redis } from 'ioredis';
+import demo from '../../failover.config.ts';
+import type { Config } from '../../functions/contract/config.ts';
+import { drillDelays } from '../../sandbox/drill/settings.ts';
+import { cachePassword } from '../../sandbox/world/logins.ts';
+import { type Cleanup, SandboxError } from '../../sandbox/world/options.ts';
+import { assemblyOf, startWorld, type World } from '../../sandbox/world.ts';
+import { key } from '../../test/clients/multi-db/stage.ts';
+import { type Cache, Writer } from '../../test/clients/multi-db/writer.ts';
+import type { Client } from './libraries.ts';
+import { root } from './toolchain.ts';
+
+export const datastore = 'sessions';
+export const east = 'us-east-1';
+export const west = 'us-west-2';
+
+/** The demo's datastore, with TLS, a password and the key. */
+const configOf = ({ datastores, account, regions, ...rest }: Config): Config => {
+  const sessions = datastores[datastore];
+  if (!sessions) throw new SandboxError(`failover.config.ts has no datastore called ${datastore}`);
+  const arnIn = (region: string): string => `arn:aws:secretsmanager:${region}:${account}:secret:cache-Ab12Cd`;
+  const access = { tls: true, auth: { secret: { [east]: arnIn(east), [west]: arnIn(west) } } };
+  const secured = { ...sessions, access, announcePrimary: true, gameDays: undefined };
+  return { ...rest, account, regions, backups: undefined, datastores: { [datastore]: secured } };
+};
+
+/** A Global Datastore in the sandbox. The deployed functions write its key. */
+export interface Datastore {
+  readonly world: World;
+  /** Connections to the primary endpoints. While a Region is lost, its commands wait. */
+  readonly eastRedis: Redis;
+  readonly westRedis: Redis;
+  /** When a member first showed each value of the key, by the machine's clock. */
+  readonly firstShown: ReadonlyMap<string, number>;
+  readonly start: (client: Client) => Writer;
+}
+
+export const startDatastore = async (cleanup: Cleanup): Promise<Datastore> => {
+  const config = configOf(demo);
+  const assembly = await assemblyOf(config);
+  // Without alarms only `Probe` starts a run, after `persistence`. So no run pauses writes after the short outage.
+  const options = { delays: drillDelays, schedules: 'running', alarms: 'asked', maxWorkers: 40 } as const;
+  const world = await startWorld({ config, assembly, ...options });
+  cleanup.add(world.stop);
+  const cache = cacheOf(world);
+  const firstShown = new Map<string, number>();
+  const watch = (region: string): Redis => {
+    const redis = connectTo(world, String(cache.members[region]));
+    cleanup.add(() => redis.disconnect());
+    void watchKey(redis, firstShown);
+    return redis;
+  };
+  const hostsFile = writeHosts('datastore', world.redis.get(datastore)?.names());
+  const start = ({ command }: Client): Writer => {
+    const writer = new Writer(command(hostsFile), cache);
+    cleanup.add(() => writer.stop());
+    return writer;
+  };
+  return { world, eastRedis: watch(east), westRedis: watch(west), firstShown, start };
+};
+
+/** Writes a hosts file with localhost and these names, and returns its path. */
+export const writeHosts = (name: string, addresses: ReadonlyMap<string, string> = new Map()): string => {
+  const file = path.join(root, '.sandbox/clients', `${name}.hosts`);
+  const lines = [['localhost', '127.0.0.1'], ...addresses].map(([host, address]) => `${address} ${host}\n`);
+  writeFileSync(file, lines.join(''));
+  return file;
+};
+
+const cacheOf = (world: World): Cache => {
+  const { port, caFile = '', names } = world.redis.get(datastore) ?? {};
+  const addresses = [...(names?.() ?? [])];
+  // The primary endpoint of the n-th Region has the address 127.0.n.1.
+  const primaryIn = (region: string) =>
+    addresses.find(([, address]) => address === `127.0.${world.regions.indexOf(region) + 1}.1`)?.[0];
+  return {
+    members: Object.fromEntries([east, west].map((region) => [region, `${primaryIn(region)}:${port}`])),
+    login: { username: 'default', password: cachePassword },
+    caFile,
+    env: { SANDBOX_HOSTS: JSON.stringify(Object.fromEntries(addresses)), SANDBOX_DNS: `127.0.0.1:${world.dnsPort}` },
+  };
+};
+
+const connectTo = (world: World, endpoint: string): Redis => {
+  const { hostname, port } = new URL(`rediss://${endpoint}`);
+  const servers = world.redis.get(datastore);
+  const address = servers?.addressFor('outside', hostname, Number(port));
+  return new Redis({ ...address, ...servers?.clientOptions, maxRetriesPerRequest: null }).on('error', () => {});
+};
+
+/** Reads the key every 10 ms, until the connection is closed. */
+const watchKey = async (redis: Redis, firstShown: Map<string, number>): Promise<void> => {
+  while (redis.status !== 'end') {
+    const value = await redis.get(key).catch(() => null);
+    if (value !== null && !firstShown.has(value)) firstShown.set(value, Date.now());
+    await wait(10);
+  }
+};

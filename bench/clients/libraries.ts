@@ -1,0 +1,76 @@
+import { cpSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { nodeWriter } from '../../test/clients/multi-db/writer.ts';
+import { chosen } from '../choose-rows.ts';
+import { java } from './java/toolchain.ts';
+import { type Built, buildWith, root, run, type Toolchain } from './toolchain.ts';
+
+const programs = path.join(root, 'docs/clients/multi-db');
+
+const node: Toolchain = {
+  language: 'Node',
+  needs: [],
+  build: async () => {
+    const { version } = JSON.parse(readFileSync(path.join(root, 'node_modules/redis/package.json'), 'utf8'));
+    return { versions: { 'node-redis': version }, command: () => nodeWriter };
+  },
+};
+
+const python: Toolchain = {
+  language: 'Python',
+  needs: [['python3', '-c', 'import ensurepip, sys; assert sys.version_info >= (3, 10)']],
+  build: async (folder) => {
+    const own = path.join(folder, 'bin/python');
+    await run(['python3', '-m', 'venv', folder]);
+    await run([own, '-m', 'pip', 'install', '--requirement', path.join(programs, 'requirements.txt')]);
+    const version = await run([own, '-c', 'import redis; print(redis.__version__)']);
+    // -B leaves no __pycache__ in docs/, which is packed.
+    return { versions: { 'redis-py': version.trim() }, command: () => [own, '-B', 'bench/clients/writer.py'] };
+  },
+};
+
+const go: Toolchain = {
+  language: 'Go',
+  needs: [['go', 'version']],
+  build: async (cwd) => {
+    cpSync(path.join(programs, 'go'), cwd, { recursive: true });
+    cpSync(path.join(import.meta.dirname, 'writer.go'), path.join(cwd, 'cmd/writer.go'));
+    await run(['go', 'build', '-buildvcs=false', '-o', 'writer', './cmd'], { cwd });
+    const version = await run(['go', 'list', '-m', '-f', '{{.Version}}', 'github.com/redis/go-redis/v9'], { cwd });
+    return { versions: { 'go-redis': version.trim().slice(1) }, command: () => [path.join(cwd, 'writer')] };
+  },
+};
+
+const toolchains = { 'redis-py': python, lettuce: java, jedis: java, spring: java, 'go-redis': go, 'node-redis': node };
+
+/** One way to use one library: the program of the docs, or the library's multi-database client with its defaults. */
+export interface Client {
+  readonly library: string;
+  readonly version: string;
+  readonly kind: 'program' | 'defaults';
+  /** Starts a writer. */
+  readonly command: (hostsFile: string) => readonly string[];
+}
+
+const clientsOf = (library: string, { versions, command }: Built): readonly Client[] =>
+  // Spring Data Redis has no multi-database client of its own. It runs on the program for Jedis.
+  (library === 'spring' ? (['program'] as const) : (['program', 'defaults'] as const)).map((kind) => ({
+    library,
+    kind,
+    version: versions[library] ?? 'unknown',
+    command: (hostsFile) => [...command(hostsFile), library, kind],
+  }));
+
+/** Builds the clients of the libraries that `--rows` names. `missing` has a sentence for each language that is left out. */
+export const buildClients = async (
+  rows?: readonly string[],
+): Promise<{ readonly clients: readonly Client[]; readonly missing: readonly string[] }> => {
+  const clients: Client[] = [];
+  const missing: string[] = [];
+  for (const [toolchain, libraries] of Map.groupBy(chosen(toolchains, rows), ([, toolchain]) => toolchain)) {
+    const built = await buildWith(toolchain);
+    if ('missing' in built) missing.push(built.missing);
+    else clients.push(...libraries.flatMap(([library]) => clientsOf(library, built)));
+  }
+  return { clients, missing };
+};

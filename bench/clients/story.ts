@@ -1,0 +1,145 @@
+import { setTimeout as wait } from 'node:timers/promises';
+import type { Redis } from 'ioredis';
+import { until } from '../../sandbox/drill/play.ts';
+import { SandboxError } from '../../sandbox/world/options.ts';
+import { countersIn, key } from '../../test/clients/multi-db/stage.ts';
+import type { Writer } from '../../test/clients/multi-db/writer.ts';
+import { type Datastore, datastore, east, west } from './datastore.ts';
+import { type Act, type Evidence, steadyAfter } from './judge.ts';
+import type { Client } from './libraries.ts';
+
+export const outageMs = 12_000;
+/** With their defaults, some libraries return to the first member after two minutes. */
+export const afterOutageMs = 120_000;
+export const untoldMs = 30_000;
+/** How long the writers get to write again after the key has changed. */
+export const afterChangeMs = 15_000;
+const patienceMs = 180_000;
+
+type Writers = ReadonlyMap<Client, Writer>;
+
+interface Cast extends Datastore {
+  /** These processes write from the start to the end. */
+  readonly running: Writers;
+}
+
+const waitAtMost = (ms: number, holds: () => boolean | Promise<boolean>): Promise<boolean> => {
+  const end = Date.now() + ms;
+  return until(holds, { isOver: () => Date.now() > end });
+};
+
+const waitFor = async (what: string, holds: () => boolean | Promise<boolean>): Promise<void> => {
+  if (!(await waitAtMost(patienceMs, holds))) throw new SandboxError(`waited in vain for ${what}`);
+};
+
+const allWrite = (since: number, ...groups: readonly Writers[]): boolean =>
+  groups.flatMap((group) => [...group.values()]).every(({ written }) => steadyAfter(written, since) !== undefined);
+
+const programsOf = (writers: Writers): Writers => new Map([...writers].filter(([{ kind }]) => kind === 'program'));
+
+const startAll = ({ start }: Datastore, clients: Iterable<Client>): Writers =>
+  new Map([...clients].map((client) => [client, start(client)]));
+
+const stopAll = (writers: Writers): void => {
+  for (const writer of writers.values()) writer.stop();
+};
+
+/** Waits until a member shows an epoch of this Region for the first time after `since`, and returns that time. */
+const keyNames = async ({ firstShown }: Datastore, region: string, since: number): Promise<number> => {
+  const shownAt = () => [...firstShown].find(([value, at]) => value.endsWith(` ${region}`) && at >= since)?.[1];
+  await waitFor(`the key to name ${region}`, () => shownAt() !== undefined);
+  return Number(shownAt());
+};
+
+const isLinked = async (redis: Redis): Promise<boolean> =>
+  (await redis.info('replication')).includes('master_link_status:up');
+
+const outage = async (cast: Cast): Promise<Act> => {
+  const { world, running, firstShown } = cast;
+  const begunAt = Date.now();
+  world.blackout(east);
+  const fresh = startAll(cast, running.keys());
+  await wait(outageMs);
+  world.heal(east);
+  const turnedAt = Date.now();
+  await waitAtMost(afterOutageMs, () => allWrite(turnedAt, running, fresh));
+  stopAll(fresh);
+  if (firstShown.size > 1) throw new SandboxError('the short outage ended in a failover: run this on a quiet machine');
+  // The functions must have seen data arrive again, or they would hold the failover that follows.
+  await wait(Math.max(0, turnedAt + 30_000 - Date.now()));
+  return { begunAt, turnedAt, endedAt: Date.now(), fresh };
+};
+
+/** Begins a move of the primary to `region`, and lets the writers follow the key. */
+const move = async (cast: Cast, region: string, begin: () => unknown): Promise<Act> => {
+  const begunAt = Date.now();
+  await begin();
+  const fresh = startAll(cast, cast.running.keys());
+  const turnedAt = await keyNames(cast, region, begunAt);
+  await waitAtMost(afterChangeMs, () => allWrite(turnedAt, cast.running, fresh));
+  stopAll(fresh);
+  return { begunAt, turnedAt, endedAt: Date.now(), fresh };
+};
+
+/** The old primary is back for the clients. It does not reach the new one, so it takes writes and names itself. */
+const untold = async (cast: Cast): Promise<Act> => {
+  const begunAt = Date.now();
+  cast.world.heal(east);
+  cast.world.cut(east, west);
+  await cast.eastRedis.ping();
+  const fresh = startAll(cast, cast.running.keys());
+  await wait(untoldMs);
+  stopAll(fresh);
+  return { begunAt, turnedAt: begunAt, endedAt: Date.now(), fresh };
+};
+
+/** Moves the primary home. A run that comes too soon after the return of the Region is held, and is started again. */
+const switchover = async (cast: Cast): Promise<Act> => {
+  const { world, eastRedis } = cast;
+  await waitFor(`${east} to copy ${west}`, () => isLinked(eastRedis));
+  const input = { datastore, mode: 'switchover' };
+  const hasMoved = async (): Promise<boolean> => {
+    const { output = '{}' } = await world.execution(await world.startExecution(east, input));
+    return JSON.parse(output).outcome !== 'held' || wait(5_000, false);
+  };
+  const [act] = await Promise.all([move(cast, east, () => {}), waitFor('a switchover', hasMoved)]);
+  return act;
+};
+
+/** Damages the key on the primary, and waits until the functions have repaired it. Only the programs read the key. */
+const damage = async (cast: Cast, harm: (redis: Redis) => Promise<unknown>): Promise<Act> => {
+  const { eastRedis } = cast;
+  const before = await eastRedis.get(key);
+  const begunAt = Date.now();
+  await harm(eastRedis);
+  const fresh = startAll(cast, programsOf(cast.running).keys());
+  await waitFor('the repair of the key', async () => (await eastRedis.get(key)) === before);
+  const turnedAt = Date.now();
+  await waitAtMost(afterChangeMs, () => allWrite(turnedAt, fresh));
+  stopAll(fresh);
+  return { begunAt, turnedAt, endedAt: Date.now(), fresh };
+};
+
+/** Plays every act in real time. New processes start with each act, and end with it. */
+export const playStory = async (stage: Datastore, clients: readonly Client[]): Promise<Evidence> => {
+  const { world, eastRedis, westRedis } = stage;
+  const startedAt = await keyNames(stage, east, 0);
+  const cast = { ...stage, running: startAll(stage, clients) };
+  await waitFor('every client to write', () => allWrite(0, cast.running));
+  // `Probe` needs to see the heartbeat move before it can notice that data stops.
+  await wait(Math.max(0, startedAt + 25_000 - Date.now()));
+  const acts = {
+    outage: await outage(cast),
+    failover: await move(cast, west, () => world.blackout(east)),
+    untold: await untold(cast),
+  };
+  const apart = { east: await countersIn(eastRedis), west: await countersIn(westRedis) };
+  world.mend(east, west);
+  const later = {
+    switchover: await switchover(cast),
+    deleted: await damage(cast, (redis) => redis.del(key)),
+    nonsense: await damage(cast, (redis) => redis.set(key, 'nonsense')),
+  };
+  stopAll(cast.running);
+  return { running: cast.running, acts: { ...acts, ...later }, apart, kept: await countersIn(eastRedis) };
+};
