@@ -25,8 +25,9 @@ public final class Primary implements AutoCloseable {
   /** Read it with MGET: GET fails if the key has another type. */
   static final String KEY = "failover:primary";
 
+  // The ++ keeps a very long value from overflowing the stack.
   private static final Pattern VALUE =
-      Pattern.compile("([0-9]{1,12}) ([a-z]{2,4}(?:-[a-z]+)+-[0-9])");
+      Pattern.compile("([0-9]{1,12}) ([a-z]{2,4}(?:-[a-z]+)++-[0-9])");
   private static final BinaryOperator<Epoch> NEWER =
       BinaryOperator.maxBy(Comparator.comparingLong(Epoch::counter).thenComparing(Epoch::region));
 
