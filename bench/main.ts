@@ -19,6 +19,7 @@ const measurements: Readonly<Record<string, () => Promise<(rows?: readonly strin
   production: async () => (await import('./production.ts')).production,
   drill: async () => (await import('./drill.ts')).drill,
   clients: async () => (await import('./clients.ts')).clients,
+  'client-settings': async () => (await import('./client-settings.ts')).clientSettings,
 };
 
 const refuse = (line: string): never => {

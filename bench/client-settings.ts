@@ -1,0 +1,89 @@
+import path from 'node:path';
+import { Cleanup, SandboxError } from '../sandbox/world/options.ts';
+import { cacheName, startNames } from './client-settings/names.ts';
+import { firstPort, type Nodes, startCluster, startPlain } from './client-settings/nodes.ts';
+import { go, java, python } from './client-settings/toolchains.ts';
+import { type Cells, clusterTrials, patience, plainTrials, type Trial, wrongName } from './client-settings/trials.ts';
+import { Writers } from './client-settings/writers.ts';
+import { type Built, buildWith } from './clients/toolchain.ts';
+import { fullLogin, Servers } from './production/servers.ts';
+import { printTable, type Row } from './table.ts';
+
+/** A client with a comma in its name lacks settings of docs/clients.md, and shows what they are for. */
+const languages = [
+  { toolchain: go, plain: ['go-redis'], cluster: ['go-redis cluster', 'go-redis cluster, as if plain'] },
+  {
+    toolchain: java,
+    plain: ['Jedis', 'Jedis, timeouts only', 'Lettuce', 'Lettuce, timeouts only', 'Spring Data Redis'],
+    cluster: ['Jedis cluster', 'Jedis cluster, timeouts only', 'Lettuce cluster'],
+  },
+  { toolchain: python, plain: [], cluster: ['redis-py cluster'] },
+];
+
+/** A kind of cache, and the clients that are tried on it. */
+interface Setup<N extends Nodes> {
+  readonly start: (servers: Servers) => Promise<N>;
+  readonly programs: readonly { readonly built: Built; readonly clients: readonly string[] }[];
+}
+
+/** The settings of docs/clients.md for ordinary clients, on real servers with TLS and a login. */
+export const clientSettings = async (): Promise<void> => {
+  const ready: ((typeof languages)[number] & { readonly built: Built })[] = [];
+  for (const language of languages) {
+    const built = await buildWith(language.toolchain, `settings-${language.toolchain.language}`);
+    if ('missing' in built) console.log(built.missing);
+    else ready.push({ ...language, built });
+  }
+  const programsFor = (kind: 'plain' | 'cluster'): Setup<Nodes>['programs'] =>
+    ready.map(({ built, [kind]: clients }) => ({ built, clients })).filter(({ clients }) => clients.length > 0);
+  const [plain, cluster] = [programsFor('plain'), programsFor('cluster')];
+  if (plain.length > 0)
+    printTable('Clients of one name', await rowsOf({ start: startPlain, programs: plain }, plainTrials));
+  if (cluster.length === 0) return;
+  const versions = ready.flatMap(({ built }) => Object.entries(built.versions)).map((entry) => entry.join(' '));
+  printTable('Clients in cluster mode', await rowsOf({ start: startCluster, programs: cluster }, clusterTrials), [
+    'Each client sends ten INCR a second. "Executed" is how often the server ran one of them, at most.',
+    `The other times run from the failover, or from the start of the migration, until the client writes again.\n"Not back": not within ${patience} s.`,
+    'A frozen or silent server is a stopped process: its machine still accepts connections.',
+    `Versions: ${versions.join(', ')}.`,
+  ]);
+};
+
+const rowsOf = async <N extends Nodes>(setup: Setup<N>, trials: readonly Trial<N>[]): Promise<readonly Row[]> => {
+  const columns: Cells[] = [];
+  for (const trial of [...trials, wrongName]) columns.push(await play(setup, trial));
+  return setup.programs
+    .flatMap(({ clients }) => clients)
+    .map((client) => Object.assign({ client }, ...columns.map((cells) => cells(client))));
+};
+
+/** Each trial has servers and processes of its own. */
+const play = async <N extends Nodes>({ start, programs }: Setup<N>, trial: Trial<N>): Promise<Cells> => {
+  const cleanup = new Cleanup();
+  try {
+    const servers = new Servers([cacheName]);
+    cleanup.add(() => servers.stop());
+    const nodes = await start(servers);
+    const names = await startNames(path.dirname(servers.certificate.caFile), firstPort);
+    cleanup.add(names.close);
+    names.pointTo(nodes.primary.ip);
+    const writers = new Writers(
+      programs.map(({ built, clients }) => ({ command: built.command(names.hostsFile), clients })),
+      {
+        CACHE_HOST: trial === wrongName ? nodes.primary.ip : cacheName,
+        CACHE_PORT: String(nodes.primary.port),
+        CACHE_USER: fullLogin.username,
+        CACHE_PASSWORD: fullLogin.password,
+        CACHE_CA_FILE: servers.certificate.caFile,
+        NAME_SERVER: names.nameServer,
+      },
+    );
+    cleanup.add(() => writers.stop());
+    const [unable] = trial === wrongName ? [] : await writers.steady(0, 60);
+    if (unable)
+      throw new SandboxError(`${unable} cannot write: ${writers.of(unable).at(-1)?.error ?? 'it prints nothing'}`);
+    return await trial({ ...nodes, writers, names });
+  } finally {
+    await cleanup.run();
+  }
+};

@@ -1,0 +1,61 @@
+import { setTimeout as wait } from 'node:timers/promises';
+import { SandboxError } from '../../sandbox/world/options.ts';
+import type { Server, Servers } from '../production/servers.ts';
+import { cacheName } from './names.ts';
+
+/** The nodes of a cache. Clients write to `primary` first. */
+export interface Nodes {
+  readonly primary: Server;
+  /** Can take the place of `primary`. */
+  readonly standby: Server;
+}
+
+export interface ClusterNodes extends Nodes {
+  /** The primary of a second shard. */
+  readonly otherShard: Server;
+}
+
+export const firstPort = 5310;
+
+/** Two servers at one port, so that a name can move from one to the other. */
+export const startPlain = async (servers: Servers): Promise<Nodes> => ({
+  primary: await servers.start({ ip: '127.0.1.1', port: firstPort, tls: true }),
+  standby: await servers.start({ ip: '127.0.2.1', port: firstPort, tls: true }),
+});
+
+/** Two shards, whose nodes announce a host name. The first shard has a replica, and every slot but one. */
+export const startCluster = async (servers: Servers): Promise<ClusterNodes> => {
+  const host = cacheName;
+  const start = (index: number): Promise<Server> =>
+    servers.start({
+      ip: '127.0.0.1',
+      port: firstPort + index,
+      tls: true,
+      cluster: { host, busPort: busPortOf(index) },
+    });
+  const [primary, standby, otherShard] = [await start(0), await start(1), await start(2)];
+  const nodes = [primary, standby, otherShard];
+  for (const [index, { control }] of nodes.entries()) await control.cluster('SET-CONFIG-EPOCH', index + 1);
+  await primary.control.cluster('ADDSLOTSRANGE', 1, 16383);
+  await otherShard.control.cluster('ADDSLOTS', 0);
+  for (const [index, { control }] of nodes.entries())
+    await control.cluster('MEET', '127.0.0.1', firstPort + ((index + 1) % 3), busPortOf((index + 1) % 3));
+  await allShow(nodes, new RegExp(`(,${host}.*){3}`, 's'));
+  await standby.control.cluster('REPLICATE', await idOf(primary));
+  await allShow(nodes, /slave/);
+  await eventually(async () => (await standby.control.info('replication')).includes('master_link_status:up'));
+  return { primary, standby, otherShard };
+};
+
+export const idOf = ({ control }: Server): Promise<string> => control.cluster('MYID');
+
+const busPortOf = (index: number): number => firstPort + 10 + index;
+
+const allShow = async (nodes: readonly Server[], pattern: RegExp): Promise<void> => {
+  for (const { control } of nodes) await eventually(async () => pattern.test(String(await control.cluster('NODES'))));
+};
+
+const eventually = async (isMet: () => Promise<boolean>): Promise<void> => {
+  for (const deadline = Date.now() + 30_000; !(await isMet()); await wait(50))
+    if (Date.now() > deadline) throw new SandboxError('the servers did not form a cluster within 30 s');
+};

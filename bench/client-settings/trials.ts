@@ -1,0 +1,122 @@
+import { setTimeout as wait } from 'node:timers/promises';
+import { fullLogin, type Server } from '../production/servers.ts';
+import { largest, type Row } from '../table.ts';
+import type { Names } from './names.ts';
+import { type ClusterNodes, idOf, type Nodes } from './nodes.ts';
+import { tag, type Writers } from './writers.ts';
+
+/** New servers, to which every client writes without a failure. */
+export type Stage<N extends Nodes> = N & { readonly writers: Writers; readonly names: Names };
+
+/** The cells that a trial adds to the row of a client. */
+export type Cells = (client: string) => Row;
+
+export type Trial<N extends Nodes> = (stage: Stage<N>) => Promise<Cells>;
+
+/** How many seconds a client gets to write again. */
+export const patience = 12;
+
+const seconds = (milliseconds: number): string => `${(milliseconds / 1000).toFixed(1)} s`;
+
+/** Each key is incremented once, so its value says how often the server executed that command. */
+const executions = async ({ control }: Server): Promise<(client: string) => number> => {
+  const keys = await control.keys(`${tag}*`);
+  const values = await control.mget(keys);
+  return (client) => largest(values.filter((_, index) => keys[index]?.startsWith(`${tag}${client}:`)).map(Number));
+};
+
+/** The server stops for 6 s, and then executes all that it was sent. */
+const frozen: Trial<Nodes> = async ({ primary, writers }) => {
+  const since = Date.now();
+  primary.signal('SIGSTOP');
+  await wait(6000);
+  primary.signal('SIGCONT');
+  await writers.steady(Date.now(), patience);
+  const executed = await executions(primary);
+  return (client) => ({
+    'frozen: hangs': seconds(largest(writers.of(client, since).map(({ sentAt, at }) => at - sentAt))),
+    'frozen: executed': executed(client),
+  });
+};
+
+/** The server wakes to find an INCR of each client, and behind them the order to close all connections unanswered. */
+const replyLost: Trial<Nodes> = async ({ primary, writers }) => {
+  primary.signal('SIGSTOP');
+  await wait(250);
+  const closed = primary.control.call('CLIENT', 'KILL', 'TYPE', 'normal');
+  await wait(50);
+  primary.signal('SIGCONT');
+  await closed;
+  await writers.steady(Date.now(), patience);
+  const executed = await executions(primary);
+  return (client) => ({ 'reply lost: executed': executed(client) });
+};
+
+/** Measures how many commands fail after the change, and when the client writes again for good. */
+const recovery =
+  <N extends Nodes>(title: string, change: (stage: Stage<N>) => unknown): Trial<N> =>
+  async (stage) => {
+    const since = Date.now();
+    await change(stage);
+    const stuck = await stage.writers.steady(Date.now(), patience);
+    return (client) => {
+      const writes = stage.writers.of(client, since);
+      const failed = writes.filter(({ error }) => error).length;
+      const back = writes[writes.findLastIndex(({ error }) => error) + 1];
+      const isBack = back && !stuck.includes(client);
+      return { [title]: isBack ? `${seconds(back.at - since)}, ${failed} failed` : 'not back' };
+    };
+  };
+
+/** The cache takes 3 s to mend the trouble, so a client that looks only once for another node looks too early. */
+const after =
+  <N extends Nodes>(trouble: (nodes: N) => unknown, trial: Trial<N>): Trial<N> =>
+  async (stage) => {
+    await trouble(stage);
+    await wait(3000);
+    return trial(stage);
+  };
+
+const freeze = ({ primary }: Nodes): void => primary.signal('SIGSTOP');
+const demote = ({ primary, standby }: Nodes): Promise<unknown> => primary.control.replicaof(standby.ip, standby.port);
+const moveName = ({ names, standby }: Stage<Nodes>): void => names.pointTo(standby.ip);
+const failOver = ({ standby }: Nodes): Promise<unknown> => standby.control.cluster('FAILOVER', 'TAKEOVER');
+
+export const plainTrials: readonly Trial<Nodes>[] = [
+  frozen,
+  replyLost,
+  after(freeze, recovery('name moves, old node silent', moveName)),
+  after(demote, recovery('name moves, old node READONLY', moveName)),
+];
+
+/** While the slot migrates, its old shard answers ASK. Afterwards it answers MOVED. */
+const migrateSlot = async ({ primary, otherShard }: ClusterNodes): Promise<void> => {
+  const slot = await primary.control.cluster('KEYSLOT', tag);
+  const [from, to] = [await idOf(primary), await idOf(otherShard)];
+  await otherShard.control.cluster('SETSLOT', slot, 'IMPORTING', from);
+  await primary.control.cluster('SETSLOT', slot, 'MIGRATING', to);
+  const keys = await primary.control.keys(`${tag}*`);
+  const login = ['AUTH2', fullLogin.username, fullLogin.password];
+  await primary.control.call('MIGRATE', otherShard.ip, otherShard.port, '', 0, 5000, ...login, 'KEYS', ...keys);
+  await wait(2000);
+  for (const { control } of [otherShard, primary]) await control.cluster('SETSLOT', slot, 'NODE', to);
+};
+
+export const clusterTrials: readonly Trial<ClusterNodes>[] = [
+  frozen,
+  replyLost,
+  recovery('slot migrates for 2 s', migrateSlot),
+  recovery('failover, old node MOVED', failOver),
+  after(freeze, recovery('failover, old node silent', failOver)),
+];
+
+/** For clients that were given the server's address, which its certificate does not name. */
+export const wrongName: Trial<Nodes> = async ({ writers }) => {
+  const verdict = (client: string): string | undefined => {
+    const writes = writers.of(client);
+    if (writes.some(({ error }) => !error)) return 'ACCEPTED';
+    return writes.some(({ error = '' }) => /certificate|subject alternative/i.test(error)) ? 'refused' : undefined;
+  };
+  await writers.until((client) => verdict(client) !== undefined, 60);
+  return (client) => ({ 'wrong host name': verdict(client) ?? 'not known' });
+};
