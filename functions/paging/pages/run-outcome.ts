@@ -171,7 +171,8 @@ export const wasServed = (evidence: Evidence | undefined): boolean =>
 const reasonLines = ({ outcome, reason, objections, heldBy }: Outcome, decision: Decision | undefined): string[] => {
   const byGuard =
     heldBy === undefined && objections.some(({ guard }) => guard === decision?.code) ? decision : undefined;
-  if (outcome === 'planned') return [ended(`A real run ${byGuard ? `would ${byGuard.action}` : reason}`)];
+  const verb = byGuard?.action === 'hold' ? 'stop' : byGuard?.action;
+  if (outcome === 'planned') return [ended(`A real run ${verb ? `would ${verb}` : reason}`)];
   return byGuard ? [] : [sentenceOf(reason)];
 };
 

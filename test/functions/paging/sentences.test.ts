@@ -193,7 +193,7 @@ test.each<Row>([
   ['another run is at work', closed({ run: aRun({ claim: 'refused' }) }), { subject: /another run is at work$/ }],
   ['nothing was assessed', closed({}), { has: 'check with `gdf status`' }],
   ['confirmations are missing', held({ ...arriving, confirmations: [] }, byHand), { has: 'Replication from' }],
-  ['it is a dry run', held(cooling, { mode: 'dry-run' }), { has: 'A real run would hold.\nCoolingDown: the last' }],
+  ['it is a dry run', held(cooling, { mode: 'dry-run' }), { has: 'A real run would stop.\nCoolingDown: the last' }],
 ])('the page of a run that changed nothing: %s', expectWords);
 
 test.each(['CoolingDown: any words', 'other words'])(
