@@ -4,6 +4,7 @@ export const report = command('report', {
   summary: 'write an HTML report of a run',
   about:
     'Writes one HTML file: what the run did, why, and what was lost. The file needs no network. It contains the account id, host names, and the names and reasons that were typed in, so read it before you share it. With --json, gdf prints the data instead. If a Region does not answer, the report says so.',
+  task: 'operations.md#write-a-report',
   examples: ['gdf report sessions', 'gdf report sessions --run sessions-20261222T201120994Z --to incident.html'],
 })
   .argument('[datastore]', 'optional if there is only one')

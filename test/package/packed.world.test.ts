@@ -67,13 +67,13 @@ test('the report of a run in the sandbox says so, however gdf was led there', as
   await run(`${gdf} report sessions --sandbox --to plan.html`, onPort);
   expect(read('plan.html')).toMatch(/<title>Sandbox: .*"ribbon">Sandbox: AWS was simulated<.*<h1>Sandbox: /s);
   expect(JSON.parse(await run(`${gdf} report sessions --json`, inAccount)).rehearsal).toBe('sandbox');
-  await account.stop();
 });
 
 let sandbox: ReturnType<typeof start>;
 let written: string;
 
 test('2. the sandbox plays that file at once and without a warning, and its banner has the next command', async () => {
+  await account.stop();
   written = read('failover.config.ts');
   // The one change to the path: a user waits for 120 s.
   write('failover.config.ts', written.replace("automation: 'approve'", '$&, persistence: 5'));
