@@ -32,6 +32,7 @@ import redis.clients.jedis.util.Pool;
 public final class JedisCache {
   private JedisCache() {}
 
+  /** With an AUTH token, the user is "default". Throws if no member becomes healthy. */
   public static MultiDbClient connect(List<Member> members, String user, String password)
       throws InterruptedException {
     var config =
@@ -60,7 +61,7 @@ public final class JedisCache {
               MultiDbConfig.builder(databases)
                   .commandRetry(RetryConfig.builder().maxAttempts(1).build())
                   .initializationPolicy(InitializationPolicy.BuiltIn.ONE_AVAILABLE)
-                  .gracePeriod(0)
+                  .gracePeriod(0) // By default a member stays out for 60 s after a failed check.
                   .maxNumFailoverAttempts(Integer.MAX_VALUE)
                   .build());
       return MultiDbClient.builder()
@@ -91,7 +92,7 @@ public final class JedisCache {
         .build();
   }
 
-  /** The components from {@code getInterval} on implement the getters of the interface. */
+  /** Looks only at memory. The components named like getters implement the interface. */
   private record Check(
       Primary primary,
       Member member,

@@ -34,7 +34,7 @@ public final class LettuceCache implements AutoCloseable {
       ClientOptions.builder()
           .socketOptions(SocketOptions.builder().connectTimeout(Duration.ofSeconds(1)).build())
           .timeoutOptions(TimeoutOptions.enabled(Duration.ofSeconds(1)))
-          .disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS) // Also: never sent again.
+          .disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS) // No queue, no replay.
           .build();
   private static final MultiDbOptions SWITCH_AT_ONCE =
       MultiDbOptions.builder()
@@ -51,7 +51,10 @@ public final class LettuceCache implements AutoCloseable {
   private MultiDbClient client;
   private volatile StatefulRedisMultiDbConnection<String, String> connection;
 
-  /** For {@code builder}, pass {@code ClientResources.builder()} with any settings of your own. */
+  /**
+   * With an AUTH token, the user is "default". For {@code builder}, pass {@code
+   * ClientResources.builder()}. Throws if no member becomes healthy.
+   */
   public LettuceCache(
       List<Member> members, String user, String password, ClientResources.Builder builder)
       throws InterruptedException {
@@ -98,7 +101,7 @@ public final class LettuceCache implements AutoCloseable {
   private void add(Member member) {
     try {
       for (var known : connection.getEndpoints()) {
-        if (known.equals(uri.apply(member))) {
+        if (isAt(member, known)) {
           return;
         }
       }
@@ -106,6 +109,10 @@ public final class LettuceCache implements AutoCloseable {
     } catch (RuntimeException failure) {
       System.getLogger("failover").log(WARNING, "Cannot connect to " + member, failure);
     }
+  }
+
+  private static boolean isAt(Member member, RedisURI uri) {
+    return member.host().equals(uri.getHost()) && member.port() == uri.getPort();
   }
 
   private DatabaseConfig database(Member member) {
@@ -127,10 +134,10 @@ public final class LettuceCache implements AutoCloseable {
   private final class Guard implements CommandListener {
     @Override
     public void commandStarted(CommandStartedEvent event) {
-      if (primary.healthy().map(uri).filter(connection.getCurrentEndpoint()::equals).isEmpty()) {
-        event
-            .getCommand()
-            .completeExceptionally(new RedisException("Not connected to the primary"));
+      var current = connection.getCurrentEndpoint();
+      if (primary.healthy().filter(member -> isAt(member, current)).isEmpty()) {
+        var refusal = new RedisException("Not connected to the primary");
+        event.getCommand().completeExceptionally(refusal);
       }
     }
   }
