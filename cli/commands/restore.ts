@@ -4,7 +4,7 @@ export const restore = command('restore', {
   summary: 'restore a cache from its backup in another Region, or test that',
   about:
     'For caches under `backups` in the configuration. Shows a dry run first, with the backup, its age, and what is missing. After you type the name of the cache, it restores the cache and moves its clients. What was written after the backup is lost.\n\nWith --existing it restores nothing, and shows how many keys each cluster holds before it moves the clients. With --test it restores into a cluster that is deleted afterwards, moves no clients, and asks nothing.',
-  task: 'operations.md#restore-a-cache',
+  task: 'backups.md#restore-a-cache',
   examples: [
     'gdf restore catalog --dry-run',
     'gdf restore catalog --test',
