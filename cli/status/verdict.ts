@@ -20,7 +20,7 @@ export const statusVerdict = (all: readonly Summary[]): Line => {
     unserved && `Some or all clients of ${unserved} cannot write.`,
     unknown && `Whether the clients of ${unknown} can write is not known.`,
     !unserved && !unknown && 'All clients can write.',
-    todo ? `See above what to do for ${todo}.` : nothingToDo,
+    todo ? `See the advice for ${todo} above.` : nothingToDo,
   ];
   return { text: sentences.filter(Boolean).join(' '), style: unserved ? 'bad' : unknown || todo ? 'warn' : 'good' };
 };

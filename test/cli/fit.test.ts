@@ -19,6 +19,7 @@ test('a long line goes on below, further in, and keeps a figure with its unit', 
 
 test.each([
   "gdf failover sessions --reason 'it is down, says ada. Really' --sandbox",
+  "gdf pause sessions --reason 'it'\\''s down. Really'",
   'script/gdf approve sessions --config my.config.ts',
   'aws --endpoint-url http://127.0.0.1:4566 ssm delete-parameter --name /failover/sessions/switch',
   'npx cdk deploy "failover-*"',
