@@ -1,6 +1,8 @@
 import { once } from 'node:events';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
-import { resolve } from 'node:path';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
 import { afterEach, expect, test } from '@jest/globals';
 import { run, sandbox } from './run-script.ts';
 
@@ -25,6 +27,16 @@ test('sandbox up with a port that is in use prints one line and ends with status
   expect(await sandbox('up', '--port', port)).toEqual({ status: 2, out: '', err });
 });
 
+test('sandbox up reads the configuration of its folder, without a warning about package.json', async () => {
+  const cwd = mkdtempSync(join(tmpdir(), 'failover-folder-'));
+  ending.push(() => rmSync(cwd, { recursive: true }));
+  writeFileSync(join(cwd, 'package.json'), '{}');
+  writeFileSync(join(cwd, 'failover.config.ts'), 'export default { account: 1 };');
+  const { err } = await run(node, [resolve('sandbox/main.ts'), 'up'], { cwd });
+  expect(err).toMatch(/^sandbox: \S+failover\.config\.ts cannot be used: account: /);
+  expect(err).not.toContain('package.json');
+});
+
 test('a drill without a Redis server prints the command that installs one, and ends with status 2', async () => {
   const env = { ...process.env, PATH: resolve('node_modules/.bin') };
   const err = 'script/drill: neither valkey-server nor redis-server is on the PATH: script/bootstrap installs one\n';
@@ -34,6 +46,7 @@ test('a drill without a Redis server prints the command that installs one, and e
 test.each([
   ['wat', "sandbox: no command called 'wat': see npm run sandbox -- --help\n"],
   ['up --wat', "sandbox: Unknown option '--wat': see npm run sandbox -- --help\n"],
+  ['up --demo --config mine.ts', 'sandbox: give either --demo or --config\n'],
   ['cut us-east-1', 'sandbox: cut takes <region> <region>: see npm run sandbox -- --help\n'],
 ])('the invalid command "sandbox %s" prints one line and ends with status 2', async (args, err) => {
   expect(await sandbox(...args.split(' '))).toEqual({ status: 2, out: '', err });
