@@ -51,6 +51,9 @@ export const connect = async (members, login) => {
     maxFailoverAttempts: Number.MAX_SAFE_INTEGER, // By default the client gives up for good after two minutes.
     delayBetweenFailoverAttempts: 100,
   });
-  await client.connect();
+  // The library's error does not say why a member failed, for example because of a wrong password.
+  const cause = new Map();
+  client.on('member-error', ({ id, error }) => cause.set(id, error));
+  await client.connect().catch((error) => Promise.reject(Object.assign(error, { cause })));
   return client.withCommandOptions({ timeout: 1000, rejectInFlight: true });
 };

@@ -25,7 +25,7 @@ class NamedPrimary(AbstractHealthCheck, FailoverStrategy):
     """Accepts only the member that the highest epoch seen so far names."""
 
     def __init__(self, members: Members) -> None:
-        super().__init__(health_check_probes=1, health_check_timeout=1)
+        super().__init__(health_check_probes=1)
         self.members, self.newest = members, (-1, "")
 
     def names(self, database: SyncDatabase) -> bool:

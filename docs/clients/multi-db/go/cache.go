@@ -39,7 +39,7 @@ func Connect(ctx context.Context, members map[string]string, username, password 
 	})
 	if err != nil {
 		for _, m := range all.members {
-			m.probe.Close()
+			err = errors.Join(err, m.err, m.probe.Close())
 		}
 	}
 	return client, err
@@ -64,16 +64,19 @@ func (d *datastore) Select(candidates []redis.MultiDBDatabaseState) int {
 
 // member is a health check, and also a limiter: a half-open breaker lets commands through to a member that failed its check.
 type member struct {
-	all     *datastore
-	region  string
-	probe   *redis.Client // Has no limiter.
-	answers bool
+	all    *datastore
+	region string
+	probe  *redis.Client // Has no limiter.
+	err    error         // Of the last check.
 }
 
 var epoch = regexp.MustCompile(`^([0-9]{1,12}) ([a-z]{2,4}(?:-[a-z]+)+-[0-9])$`)
 
 func (m *member) CheckHealth(ctx context.Context, _ *redis.Client) (bool, error) {
 	value, err := m.probe.Get(ctx, "failover:primary").Result()
+	if errors.Is(err, redis.Nil) || redis.HasErrorPrefix(err, "WRONGTYPE") {
+		err = nil
+	}
 	m.all.Lock()
 	defer m.all.Unlock()
 	if found := epoch.FindStringSubmatch(value); found != nil {
@@ -82,14 +85,14 @@ func (m *member) CheckHealth(ctx context.Context, _ *redis.Client) (bool, error)
 			m.all.counter, m.all.region = counter, found[2]
 		}
 	}
-	m.answers = err == nil || errors.Is(err, redis.Nil) || redis.HasErrorPrefix(err, "WRONGTYPE")
-	return m.answers && m.region == m.all.region, nil
+	m.err = err
+	return err == nil && m.region == m.all.region, err
 }
 
 func (m *member) Allow() error {
 	m.all.Lock()
 	defer m.all.Unlock()
-	if !m.answers || m.region != m.all.region {
+	if m.err != nil || m.region != m.all.region {
 		return redis.ErrTemporarilyNotAvailable
 	}
 	return nil
