@@ -10,10 +10,10 @@ import type { Client } from './libraries.ts';
 
 export const outageMs = 12_000;
 /** With their defaults, some libraries return to the first member after two minutes. */
-export const afterOutageMs = 120_000;
+const afterOutageMs = 120_000;
 export const untoldMs = 30_000;
 /** How long the writers get to write again after the key has changed. */
-export const afterChangeMs = 15_000;
+const afterChangeMs = 15_000;
 const patienceMs = 180_000;
 
 type Writers = ReadonlyMap<Client, Writer>;
@@ -37,8 +37,16 @@ const allWrite = (since: number, ...groups: readonly Writers[]): boolean =>
 
 const programsOf = (writers: Writers): Writers => new Map([...writers].filter(([{ kind }]) => kind === 'program'));
 
-const startAll = ({ start }: Datastore, clients: Iterable<Client>): Writers =>
-  new Map([...clients].map((client) => [client, start(client)]));
+/** Starts one process a second, the programs first. All at once would starve each other on two cores. */
+const startAll = async ({ start }: Datastore, clients: Iterable<Client>): Promise<Writers> => {
+  const { program = [], defaults = [] } = Object.groupBy(clients, ({ kind }) => kind);
+  const writers = new Map<Client, Writer>();
+  for (const client of [...program, ...defaults]) {
+    if (writers.size > 0) await wait(1_000);
+    writers.set(client, start(client));
+  }
+  return writers;
+};
 
 const stopAll = (writers: Writers): void => {
   for (const writer of writers.values()) writer.stop();
@@ -58,8 +66,7 @@ const outage = async (cast: Cast): Promise<Act> => {
   const { world, running, firstShown } = cast;
   const begunAt = Date.now();
   world.blackout(east);
-  const fresh = startAll(cast, running.keys());
-  await wait(outageMs);
+  const [fresh] = await Promise.all([startAll(cast, running.keys()), wait(outageMs)]);
   world.heal(east);
   const turnedAt = Date.now();
   await waitAtMost(afterOutageMs, () => allWrite(turnedAt, running, fresh));
@@ -70,15 +77,19 @@ const outage = async (cast: Cast): Promise<Act> => {
   return { begunAt, turnedAt, endedAt: Date.now(), fresh };
 };
 
-/** Begins a move of the primary to `region`, and lets the writers follow the key. */
-const move = async (cast: Cast, region: string, begin: () => unknown): Promise<Act> => {
+/** Lets the writers follow a move of the primary to `region` that begins now. */
+const move = async (cast: Cast, region: string): Promise<Act> => {
   const begunAt = Date.now();
-  await begin();
-  const fresh = startAll(cast, cast.running.keys());
+  const fresh = await startAll(cast, cast.running.keys());
   const turnedAt = await keyNames(cast, region, begunAt);
   await waitAtMost(afterChangeMs, () => allWrite(turnedAt, cast.running, fresh));
   stopAll(fresh);
   return { begunAt, turnedAt, endedAt: Date.now(), fresh };
+};
+
+const failover = (cast: Cast): Promise<Act> => {
+  cast.world.blackout(east);
+  return move(cast, west);
 };
 
 /** The old primary is back for the clients. It does not reach the new one, so it takes writes and names itself. */
@@ -87,8 +98,7 @@ const untold = async (cast: Cast): Promise<Act> => {
   cast.world.heal(east);
   cast.world.cut(east, west);
   await cast.eastRedis.ping();
-  const fresh = startAll(cast, cast.running.keys());
-  await wait(untoldMs);
+  const [fresh] = await Promise.all([startAll(cast, cast.running.keys()), wait(untoldMs)]);
   stopAll(fresh);
   return { begunAt, turnedAt: begunAt, endedAt: Date.now(), fresh };
 };
@@ -102,7 +112,7 @@ const switchover = async (cast: Cast): Promise<Act> => {
     const { output = '{}' } = await world.execution(await world.startExecution(east, input));
     return JSON.parse(output).outcome !== 'held' || wait(5_000, false);
   };
-  const [act] = await Promise.all([move(cast, east, () => {}), waitFor('a switchover', hasMoved)]);
+  const [act] = await Promise.all([move(cast, east), waitFor('a switchover', hasMoved)]);
   return act;
 };
 
@@ -112,9 +122,8 @@ const damage = async (cast: Cast, harm: (redis: Redis) => Promise<unknown>): Pro
   const before = await eastRedis.get(key);
   const begunAt = Date.now();
   await harm(eastRedis);
-  const fresh = startAll(cast, programsOf(cast.running).keys());
-  await waitFor('the repair of the key', async () => (await eastRedis.get(key)) === before);
-  const turnedAt = Date.now();
+  const repair = waitFor('the repair of the key', async () => (await eastRedis.get(key)) === before).then(Date.now);
+  const [fresh, turnedAt] = await Promise.all([startAll(cast, programsOf(cast.running).keys()), repair]);
   await waitAtMost(afterChangeMs, () => allWrite(turnedAt, fresh));
   stopAll(fresh);
   return { begunAt, turnedAt, endedAt: Date.now(), fresh };
@@ -124,13 +133,13 @@ const damage = async (cast: Cast, harm: (redis: Redis) => Promise<unknown>): Pro
 export const playStory = async (stage: Datastore, clients: readonly Client[]): Promise<Evidence> => {
   const { world, eastRedis, westRedis } = stage;
   const startedAt = await keyNames(stage, east, 0);
-  const cast = { ...stage, running: startAll(stage, clients) };
+  const cast = { ...stage, running: await startAll(stage, clients) };
   await waitFor('every client to write', () => allWrite(0, cast.running));
   // `Probe` needs to see the heartbeat move before it can notice that data stops.
   await wait(Math.max(0, startedAt + 25_000 - Date.now()));
   const acts = {
     outage: await outage(cast),
-    failover: await move(cast, west, () => world.blackout(east)),
+    failover: await failover(cast),
     untold: await untold(cast),
   };
   const apart = { east: await countersIn(eastRedis), west: await countersIn(westRedis) };

@@ -46,7 +46,7 @@ const withoutKey =
     await Promise.all([inEast(east.node.control), inWest(west.node.control)]);
     await Promise.all([stage.checked(east), stage.checked(west)]);
     const fresh = stage.start();
-    await stage.fails(fresh);
+    await stage.waitFor('the first attempt of the new process', () => fresh.written.length > 0);
     await stage.writesTo(east, old);
     await neverWrote(stage, east, fresh);
     await stage.announce('1 us-east-1', [east]);

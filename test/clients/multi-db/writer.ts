@@ -54,7 +54,8 @@ export class Writer {
       SSL_CERT_FILE: caFile,
     };
     const cwd = path.join(import.meta.dirname, '../../..');
-    const child = spawn(command, args, { cwd, env: { ...process.env, ...settings, ...env } });
+    // Detached, so that Ctrl-C does not look like a failure of the writer.
+    const child = spawn(command, args, { cwd, env: { ...process.env, ...settings, ...env }, detached: true });
     this.#child = child;
     createInterface(child.stdout).on('line', (line) => line.startsWith('{') && this.#written.push(JSON.parse(line)));
     let lastWords = '';
