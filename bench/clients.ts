@@ -1,3 +1,4 @@
+import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { onSignals } from '../sandbox/commands/on-signals.ts';
 import { Cleanup } from '../sandbox/world/options.ts';
 import { badDays } from './clients/bad-days.ts';
@@ -15,16 +16,27 @@ export const clients = async (rows?: readonly string[]): Promise<void> => {
     const { clients: built, missing } = await buildClients(rows);
     for (const sentence of missing) console.log(`\n${sentence}`);
     if (built.length === 0) return;
-    console.error('bench clients: playing an outage, a failover and a switchover in real time, for about six minutes');
-    const evidence = await playStory(await startDatastore(cleanup), built);
+    console.error('bench clients: playing an outage, a failover and a switchover in real time, for some minutes');
+    const datastore = await startDatastore(cleanup);
+    const stalls = monitorEventLoopDelay();
+    stalls.enable();
+    const evidence = await playStory(datastore, built);
+    stalls.disable();
     await cleanup.run();
     printLosses(evidence, built);
     printWaits(evidence, built);
+    printStall(stalls.max / 1e9);
     await badDays(built.filter(({ kind }) => kind === 'program'));
   } finally {
     await cleanup.run();
     stopListening();
   }
+};
+
+/** Every byte passes through this process. While it stalls, a healthy member misses the clients' deadlines. */
+const printStall = (seconds: number): void => {
+  const advice = seconds < 0.5 ? '' : ' That distorts these figures: run the bench on a quiet machine, or with --rows.';
+  console.log(`\nThe sandbox stalled for at most ${seconds.toFixed(1)} s.${advice}`);
 };
 
 const printLosses = (evidence: Evidence, built: readonly Client[]): void => {
