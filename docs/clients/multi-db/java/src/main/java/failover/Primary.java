@@ -6,12 +6,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BinaryOperator;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -32,6 +33,7 @@ public final class Primary implements AutoCloseable {
       BinaryOperator.maxBy(Comparator.comparingLong(Epoch::counter).thenComparing(Epoch::region));
 
   private final AtomicReference<Epoch> highest = new AtomicReference<>(new Epoch(-1, "no Region"));
+  private final Set<Member> answering = ConcurrentHashMap.newKeySet();
   private final Map<Member, RuntimeException> failures = new ConcurrentHashMap<>();
   private final List<Member> members;
   private final ScheduledExecutorService threads;
@@ -50,39 +52,22 @@ public final class Primary implements AutoCloseable {
 
   /**
    * Reads the key in every member four times a second, until it is closed. Returns the healthy
-   * member once all were asked. Throws if there is none for 10 s.
+   * member once all were asked. Throws if there is none for about 10 s.
    */
   Member watch(Function<Member, String> read) throws InterruptedException {
-    var asked = new CountDownLatch(members.size());
-    for (var member : members) {
-      threads.execute(
-          () -> {
-            // The first TLS handshake of a JVM is slow, and may time out on a member that is well.
-            if (!ask(member, read)) {
-              ask(member, read);
-            }
-            asked.countDown();
-            repeat(() -> ask(member, read));
-          });
+    members.forEach(member -> repeat(() -> ask(member, read)));
+    // The first TLS handshake of a JVM is slow, so the others' time starts with the first answer.
+    if (waitUntil(() -> !answering.isEmpty(), 10_000)) {
+      waitUntil(() -> answering.containsAll(members), 1_500);
+      waitUntil(() -> healthy().isPresent(), 10_000);
     }
-    asked.await();
-    for (int round = 0; round < 200; round++, Thread.sleep(50)) {
-      var member = healthy();
-      if (member.isPresent()) {
-        return member.get();
-      }
-    }
-    var failure =
-        new IllegalStateException(
-            "No member is healthy: " + KEY + " names " + highest.get().region());
-    failures.values().forEach(failure::addSuppressed);
-    throw failure;
+    return healthy().orElseThrow(this::noneHealthy);
   }
 
   Optional<Member> healthy() {
     var region = highest.get().region();
     return members.stream()
-        .filter(member -> member.region().equals(region) && !failures.containsKey(member))
+        .filter(member -> member.region().equals(region) && answering.contains(member))
         .findAny();
   }
 
@@ -91,21 +76,37 @@ public final class Primary implements AutoCloseable {
   }
 
   void repeat(Runnable task) {
-    threads.scheduleWithFixedDelay(task, 250, 250, MILLISECONDS);
+    threads.scheduleWithFixedDelay(task, 0, 250, MILLISECONDS);
   }
 
-  private boolean ask(Member member, Function<Member, String> read) {
+  private void ask(Member member, Function<Member, String> read) {
     try {
       var value = VALUE.matcher(String.valueOf(read.apply(member)));
       if (value.matches()) {
         highest.accumulateAndGet(new Epoch(Long.parseLong(value.group(1)), value.group(2)), NEWER);
       }
+      answering.add(member);
       failures.remove(member);
-      return true;
     } catch (RuntimeException failure) {
+      answering.remove(member);
       failures.put(member, failure);
-      return false;
     }
+  }
+
+  private IllegalStateException noneHealthy() {
+    var failure =
+        new IllegalStateException(
+            "No member is healthy: " + KEY + " names " + highest.get().region());
+    failures.values().forEach(failure::addSuppressed);
+    return failure;
+  }
+
+  private static boolean waitUntil(BooleanSupplier isMet, int millis) throws InterruptedException {
+    long deadline = System.nanoTime() + MILLISECONDS.toNanos(millis);
+    while (!isMet.getAsBoolean() && deadline - System.nanoTime() > 0) {
+      Thread.sleep(20);
+    }
+    return isMet.getAsBoolean();
   }
 
   @Override
