@@ -41,7 +41,6 @@ export interface Datastore {
 export const startDatastore = async (cleanup: Cleanup): Promise<Datastore> => {
   const config = configOf(demo);
   const assembly = await assemblyOf(config);
-  // Without alarms only `Probe` starts a run, after `persistence`. So no run pauses writes after the short outage.
   const options = { delays: drillDelays, schedules: 'running', alarms: 'asked', maxWorkers: 40 } as const;
   const world = await startWorld({ config, assembly, ...options });
   cleanup.add(world.stop);

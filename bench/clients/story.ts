@@ -1,3 +1,5 @@
+import { once } from 'node:events';
+import { connect } from 'node:net';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
 import { until } from '../../sandbox/drill/play.ts';
@@ -62,12 +64,24 @@ const keyNames = async ({ firstShown }: Datastore, region: string, since: number
 const isLinked = async (redis: Redis): Promise<boolean> =>
   (await redis.info('replication')).includes('master_link_status:up');
 
+const takesConnections = ({ options: { host, port = 0 } }: Redis): Promise<boolean> => {
+  const socket = connect({ host, port, signal: AbortSignal.timeout(100) });
+  return once(socket, 'connect')
+    .then(
+      () => true,
+      () => false,
+    )
+    .finally(() => socket.destroy());
+};
+
 const outage = async (cast: Cast): Promise<Act> => {
   const { world, running, firstShown } = cast;
   const begunAt = Date.now();
   world.blackout(east);
   const [fresh] = await Promise.all([startAll(cast, running.keys()), wait(outageMs)]);
   world.heal(east);
+  // The sandbox takes a moment to listen again. That is no delay of the clients.
+  await waitFor(`${east} to take connections`, () => takesConnections(cast.eastRedis));
   const turnedAt = Date.now();
   await waitAtMost(afterOutageMs, () => allWrite(turnedAt, running, fresh));
   stopAll(fresh);

@@ -40,7 +40,11 @@ test('a client writes again once ten writes in a row are acknowledged', () => {
 });
 
 test('a language whose tool is missing is named, and not built', async () => {
-  const toolchain = { language: 'Go', needs: [['/nowhere/go', 'version']], build: () => Promise.reject() };
+  const toolchain = {
+    language: 'Go',
+    needs: [['/nowhere/go', 'version']],
+    build: () => Promise.reject(new Error('built')),
+  };
   expect(await buildWith(toolchain)).toEqual({
     missing: 'Go is left out, because `/nowhere/go version` fails on this machine.',
   });
