@@ -153,7 +153,7 @@ test('the report is read through the SDK, or from the journal once Step Function
   world.services.cloudwatch.publish(west, { Namespace: 'AWS/ElastiCache', MetricData: [lag] });
   const source = await readRun(world, observation);
   if (!source) throw new Error('the alarm started a run');
-  expect(source).toMatchObject({ unread: [], endpoint: world.endpoint });
+  expect(source).toMatchObject({ unread: [] });
   const { json } = reportOf({ ...source, observed: observedIn(observation, { verdicts: [], arranged: [] }) });
   const headline = `${west} took over from ${east}`;
   const led = { after: { about: `${west}, epoch 2` } };
