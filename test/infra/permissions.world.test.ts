@@ -32,6 +32,7 @@ const touching = [
   'OpenGameDay',
   'Probe',
   'PromoteRegion',
+  'PublishParameters',
   'Reconcile',
   'SeparateRegion',
   'SwitchOver',
@@ -74,6 +75,7 @@ test('each function may call only the changing actions on this list', () => {
     'lambda:InvokeFunction lambda:us-east-1::function:failover-Reconcile': [
       'AssessHealth',
       'OpenGameDay',
+      'Probe',
       'PublishParameters',
       'Reconcile',
     ],

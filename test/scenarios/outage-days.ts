@@ -125,7 +125,7 @@ export const outageDays: readonly Scenario[] = [
     },
     ends: unmoved,
     pages: [
-      'People declined the failover.',
+      'The failover was declined.',
       'No acknowledged write was lost.',
       'Clients are served: a test write passed at the end',
     ],

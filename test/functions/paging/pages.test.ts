@@ -161,6 +161,12 @@ test.each<[isOverride: boolean, what: string, facts: Partial<Evidence>]>([
   }
 });
 
+test('a run of an earlier release kept no last check, so its approval is told by the first one', () => {
+  const assessment = checked(byWitness);
+  const { body } = ended({ approvedBy: 'ada', objections: assessment.decision.objections }, [], { assessment });
+  expect(body).toContain('the approval took its place');
+});
+
 test('an approval was an override after all if the only source no longer confirmed right before the call', () => {
   expect(afterApproving(byWitness, witnessSilent)).toContain('Overridden: TooFewConfirmations: the outage has 0');
 });
