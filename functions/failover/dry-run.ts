@@ -1,13 +1,14 @@
 import type { PlannedCall, Run } from '../contract/execution.ts';
-import { names } from '../contract/names.ts';
+import { names, redisKeys } from '../contract/names.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import { takeoverOf } from '../contract/takeover.ts';
 import type { MemberView } from '../ports.ts';
+import { announcementIn, nextAnnouncement } from '../publication/announcement.ts';
 import type { PlannedDns } from '../publication/cannot-follow.ts';
 import { dnsClientsIn } from '../publication/dns-clients.ts';
 import { wrongEndpoint } from '../publication/flag.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
-import { nextEpoch } from '../shared/epoch.ts';
+import { formatEpoch, nextEpoch } from '../shared/epoch.ts';
 import { highestReadEpoch } from '../state/journal-behind.ts';
 import type { Observation } from '../state/observation.ts';
 import { canonical, isEncrypted, publishedOf, rivals } from '../state/published-parameter.ts';
@@ -23,6 +24,7 @@ export const planCalls = (
   ...promotion(observation),
   ...(mode === 'switchover' ? [] : lastResort(observation)),
   ...publication(observation, mode),
+  ...announcement(observation),
   ...dnsRecord(observation, record),
   ...plannedFlag(observation),
 ];
@@ -98,6 +100,19 @@ const publication = (observation: Observation, mode: Run['mode']): PlannedCall[]
           }),
     },
   ];
+};
+
+/** Only with `announcePrimary` is the key read. */
+const announcement = (observation: Observation): PlannedCall[] => {
+  const [found, member] = [announcementIn(observation.touch), valueIfAnswered(observation.member)];
+  if (!found || !member) return [];
+  const before = found.epoch ? formatEpoch(found.epoch) : 'no epoch';
+  const after = planned(() => {
+    const next = nextAnnouncement(found, { published: plannedParameter(observation, member).epoch, isCertain: true });
+    if (!next) return before;
+    return found.epoch ? formatEpoch(next) : `${formatEpoch(next)}, unless another Region lacks announcePrimary`;
+  });
+  return [{ call: `redis:SET ${redisKeys.primary} in ${observation.here}`, before, after }];
 };
 
 const shown = (parameter: PublishedEndpoint | undefined): string => (parameter ? canonical(parameter) : 'absent');

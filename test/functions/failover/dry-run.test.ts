@@ -3,7 +3,7 @@ import { highestCounter } from '../../../functions/contract/epoch.ts';
 import { planCalls } from '../../../functions/failover/dry-run.ts';
 import type { PlannedDns } from '../../../functions/publication/cannot-follow.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
-import { answered, failed, primaryLost, recordOf } from '../../support/readings.ts';
+import { answered, failed, primaryLost, recordOf, shardLook } from '../../support/readings.ts';
 import { east, endpointOf, groupView, memberView, sessions, west } from '../../support/sessions.ts';
 
 const calls = ['elasticache:Failover', 'elasticache:Disassociate', 'ssm:', 'route53:'] as const;
@@ -36,6 +36,17 @@ test.each<[call: Call, where: string, parts: Partial<Observation>]>([
   ['route53:', 'no record is configured', { datastore: { ...sessions, dns: 'none' } }],
 ])('%s is not planned if %s', (call, _, parts) => {
   expect(planned(call, parts)).toEqual([]);
+});
+
+test.each([
+  [{ epoch: { counter: 1, region: east } }, '1 us-east-1', '2 us-west-2'],
+  [{ epoch: { counter: 40, region: east } }, '40 us-east-1', '41 us-west-2'],
+  [{ epoch: { counter: 40, region: west } }, '40 us-west-2', '40 us-west-2'],
+  [{}, 'no epoch', '2 us-west-2, unless another Region lacks announcePrimary'],
+])('the key that names the primary is planned as it would be written: %j', (announcement, before, after) => {
+  const touch = answered({ seenAt: 0, local: { reach: 'alive' as const, shards: [shardLook({ announcement })] } });
+  const plan = planCalls(primaryLost({ touch }), atRoute53);
+  expect(plan).toContainEqual({ call: 'redis:SET failover:primary in us-west-2', before, after });
 });
 
 const spent = { datastore: 'sessions', epoch: { counter: highestCounter, region: east } };
