@@ -136,7 +136,7 @@ export const outageDays: readonly Scenario[] = [
       await stage.people.turnSwitch(away, 'off');
     },
     ends: unmoved,
-    pages: ['People set the switch to off.'],
+    pages: ['Somebody set the switch to off.'],
   }),
   day('-answered-after-the-limit', 'The approval comes when writes flow again: it holds.', {
     during: async (stage, { arn }) => {
