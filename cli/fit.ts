@@ -16,8 +16,11 @@ const programs = [
 /** A command ends with its line, or at punctuation outside quotes. */
 const command = `(?<![\\w/.-])(?:${programs})(?:\\\\.|'[^']*'|"[^"]*"|(?! {2}| \\(|[.,;:?)]+(?: |$)).)*`;
 
-/** What is never broken: a command, text in backticks, a figure with its unit, and any other word. */
-const unbreakable = new RegExp(`(${command})(\\S*)|\\S*\`[^\`]*\`\\S*|\\S*\\d (?:ms|s|min|h|UTC)\\b\\S*|\\S+`, 'g');
+/** What is never broken: a command, JSON, text in backticks, a figure with its unit, and any other word. */
+const unbreakable = new RegExp(
+  `(${command})(\\S*)|\\{".*\\}\\S*|\\S*\`[^\`]*\`\\S*|\\S*\\d (?:ms|s|min|h|UTC)\\b\\S*|\\S+`,
+  'g',
+);
 
 /** A part of a line's text, by its offsets. */
 interface Span {

@@ -3,12 +3,13 @@ import { isCheckOverdue } from '../../functions/problems/memory.ts';
 import { pendingQuestion } from '../../functions/reconcile/question.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { rebuilding, runbookSection, withRunbookUrl } from '../../functions/shared/runbook-link.ts';
+import { minuteMs } from '../../functions/shared/time.ts';
 import { mayAct } from '../../functions/state/automation-switch.ts';
 import { gdf } from '../programs.ts';
 import { timeText } from '../text.ts';
 import { clientsOf, highestPublishedIn, primariesIn } from './clients.ts';
 import { cooldownEnd, openProblemsIn, regionInOutage } from './open-problems.ts';
-import { roleOf } from './read-region.ts';
+import { type RegionReading, roleOf } from './read-region.ts';
 import { isPausedByGameDay, type Status } from './read-status.ts';
 
 export const nothingToDo = 'Nothing to do.';
@@ -45,6 +46,9 @@ export const todoOf = (status: Status, { flags, config }: Hints): string => {
     return `Deploy ${name}: npx cdk deploy "failover-*", or apply the export`;
   if (!lead && regions.every(({ published }) => published.outcome === 'answered'))
     return `After a first deployment, wait for Reconcile, which runs every minute: ${watch}`;
+  const promoted = regions.find((each) => each.region === lead?.primaryRegion && awaitsFirstCheck(each, readAt));
+  if (promoted && availability.state === 'unknown')
+    return `${promoted.region} was just made the primary, and its first health check is due. To wait for it: ${watch}`;
   const [primary] = primariesIn(status);
   // `gdf plan` would plan a failover away from the Region that has just become the primary. An old primary that returns
   // calls itself PRIMARY too, so the published Region must admit that it is replaced.
@@ -56,6 +60,16 @@ export const todoOf = (status: Status, { flags, config }: Hints): string => {
   return clients === 'served'
     ? whileServed(status, flags)
     : 'Check in your application that all its clients can write.';
+};
+
+/** Two checks of `economy` are at most this far apart. */
+const firstCheckMs = 2 * minuteMs;
+
+/** Right after a promotion, the last check of the new primary is still that of a secondary. */
+const awaitsFirstCheck = ({ incident, probe }: RegionReading, now: number): boolean => {
+  const publishedAt = valueIfAnswered(incident)?.intent?.publishedAt;
+  const isRecent = publishedAt !== undefined && now - Date.parse(publishedAt) <= firstCheckMs;
+  return isRecent && valueIfAnswered(probe)?.role === 'SECONDARY';
 };
 
 /** All clients can write. What would keep the next failover from helping them? */

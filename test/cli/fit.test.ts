@@ -37,6 +37,11 @@ test('a command inside a sentence stays in it, in one piece', () => {
   ]);
 });
 
+test('JSON stays in one piece, because a line break inside a string would make a copy invalid', () => {
+  const json = '{"datastore":"sessions","reason":"YOUR REASON"}';
+  expect(shown(30, `Start it with ${json}`)).toEqual(['Start it with', `  ${json}`]);
+});
+
 test('every command of gdf is known as one', () => {
   expect(verbs).toEqual(commands.map((command) => command.name()));
 });

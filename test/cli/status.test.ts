@@ -59,6 +59,22 @@ const withRecord = { ...datastore, dns: { zone: 'Z1', record: 'cache.example.com
 const deployedAs = (automation: 'auto' | 'approve' | 'off') =>
   answered({ isOther: true, isMissing: false, automation });
 
+test.each([
+  [5_000, 'SECONDARY', true],
+  [5_000, 'PRIMARY', false],
+  [180_000, 'SECONDARY', false],
+] as const)('%i ms after a promotion, with a last check as %s, gdf status says to wait: %s', (ageMs, role, waits) => {
+  const publishedAt = new Date(now - ageMs).toISOString();
+  const promoted = {
+    ...reportOf(west),
+    published: answered(recordOf(west)),
+    probe: answered({ ...valueIfAnswered(reportOf(west).probe), role }),
+    incident: answered({ datastore: 'sessions', intent: { ...takingOver.intent, publishedAt } }),
+  } as RegionReading;
+  const text = shown({ regions: [reportOf(east), promoted], availability: unknown });
+  expect(text.includes('us-west-2 was just made the primary')).toBe(waits);
+});
+
 test('gdf status says what is left to do, and does not promise what automation may not do', () => {
   expect(shown({ regions: [reportOf(east), separated] })).toMatch(
     /Keep writers away from the old primary.*wiki.example.com/,
