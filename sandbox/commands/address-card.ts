@@ -109,6 +109,11 @@ export const cardLines = ({ endpoint, account, regions, dns, redis, access, stat
 ];
 
 const loginLines = ({ caFile, password }: AddressCard['access'][string] = {}): readonly string[] => [
-  ...(caFile === undefined ? [] : [`  TLS          trust the authority in ${caFile}`]),
+  ...(caFile === undefined
+    ? []
+    : [
+        '  TLS          trust its authority, in Python, Go and Node with:',
+        `    export SSL_CERT_FILE=${caFile} NODE_EXTRA_CA_CERTS=${caFile}`,
+      ]),
   ...(password === undefined ? [] : [`  password     ${password}`]),
 ];
