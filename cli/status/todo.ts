@@ -46,14 +46,14 @@ export const todoOf = (status: Status, { flags, config }: Hints): string => {
     return `Deploy ${name}: npx cdk deploy "failover-*", or apply the export`;
   if (!lead && regions.every(({ published }) => published.outcome === 'answered'))
     return `After a first deployment, wait for Reconcile, which runs every minute: ${watch}`;
-  const promoted = regions.find((each) => each.region === lead?.primaryRegion && awaitsFirstCheck(each, readAt));
+  const promoted = regions.find((each) => each.region === lead?.primaryRegion && wasJustPublished(each, readAt));
   if (promoted && availability.state === 'unknown')
-    return `${promoted.region} was just made the primary, and its first health check is due. To wait for it: ${watch}`;
+    return `${promoted.region} was just made the primary, and its health checks do not show that yet. To wait for them: ${watch}`;
   const [primary] = primariesIn(status);
   // `gdf plan` would plan a failover away from the Region that has just become the primary. An old primary that returns
   // calls itself PRIMARY too, so the published Region must admit that it is replaced.
   const isReplaced = regions.some((each) => each.region === lead?.primaryRegion && roleOf(each) === 'SECONDARY');
-  if (availability.state !== 'served' && isReplaced && primary !== undefined)
+  if (availability.state !== 'served' && isReplaced && primary !== undefined && primary !== lead?.primaryRegion)
     return `If that lasts, point clients to ${primary}, which is the primary: ${gdf} failover ${name} --region ${primary}${flags}`;
   if (availability.state !== 'served') return `To see what a failover would do: ${gdf} plan ${name}${flags}`;
   if (clients === 'unserved') return onMisled(status, flags);
@@ -62,14 +62,10 @@ export const todoOf = (status: Status, { flags, config }: Hints): string => {
     : 'Check in your application that all its clients can write.';
 };
 
-/** Two checks of `economy` are at most this far apart. */
-const firstCheckMs = 2 * minuteMs;
-
-/** Right after a promotion, the last check of the new primary is still that of a secondary. */
-const awaitsFirstCheck = ({ incident, probe }: RegionReading, now: number): boolean => {
+/** It takes two checks to see a new primary's heartbeat move. With `economy`, that is up to two minutes. */
+const wasJustPublished = ({ incident }: RegionReading, now: number): boolean => {
   const publishedAt = valueIfAnswered(incident)?.intent?.publishedAt;
-  const isRecent = publishedAt !== undefined && now - Date.parse(publishedAt) <= firstCheckMs;
-  return isRecent && valueIfAnswered(probe)?.role === 'SECONDARY';
+  return publishedAt !== undefined && now - Date.parse(publishedAt) <= 2 * minuteMs;
 };
 
 /** All clients can write. What would keep the next failover from helping them? */

@@ -60,19 +60,16 @@ const deployedAs = (automation: 'auto' | 'approve' | 'off') =>
   answered({ isOther: true, isMissing: false, automation });
 
 test.each([
-  [5_000, 'SECONDARY', true],
-  [5_000, 'PRIMARY', false],
-  [180_000, 'SECONDARY', false],
-] as const)('%i ms after a promotion, with a last check as %s, gdf status says to wait: %s', (ageMs, role, waits) => {
+  [5_000, 'us-west-2 was just made the primary'],
+  [180_000, 'To see what a failover would do'],
+])('%i ms after a promotion that no check shows yet, gdf status says: %s', (ageMs, advice) => {
   const publishedAt = new Date(now - ageMs).toISOString();
   const promoted = {
     ...reportOf(west),
     published: answered(recordOf(west)),
-    probe: answered({ ...valueIfAnswered(reportOf(west).probe), role }),
     incident: answered({ datastore: 'sessions', intent: { ...takingOver.intent, publishedAt } }),
   } as RegionReading;
-  const text = shown({ regions: [reportOf(east), promoted], availability: unknown });
-  expect(text.includes('us-west-2 was just made the primary')).toBe(waits);
+  expect(shown({ regions: [promoted], availability: unknown })).toContain(advice);
 });
 
 test('gdf status says what is left to do, and does not promise what automation may not do', () => {
