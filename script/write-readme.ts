@@ -80,7 +80,9 @@ const statusOf = async ({ endpoint }: World, datastore: string): Promise<string>
   const { stdout } = await run(process.execPath, [join(root, 'cli/main.ts'), 'status', datastore, ...flags], {
     cwd: root,
   });
-  return `$ gdf status ${datastore}\n${stdout.trim()}`;
+  // Its hints repeat the options that reach this one sandbox.
+  const text = stdout.trim().replaceAll(` ${flags.join(' ')}`, '').replaceAll('script/gdf ', 'gdf ');
+  return `$ gdf status ${datastore}\n${text}`;
 };
 
 /** Replaces the code block after the comment that has this name. */
