@@ -81,7 +81,10 @@ const statusOf = async ({ endpoint }: World, datastore: string): Promise<string>
     cwd: root,
   });
   // Its hints repeat the options that reach this one sandbox.
-  const text = stdout.trim().replaceAll(` ${flags.join(' ')}`, '').replaceAll('script/gdf ', 'gdf ');
+  const text = stdout
+    .trim()
+    .replaceAll(` ${flags.join(' ')}`, '')
+    .replaceAll('script/gdf ', 'gdf ');
   return `$ gdf status ${datastore}\n${text}`;
 };
 
