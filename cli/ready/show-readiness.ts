@@ -10,7 +10,7 @@ import { readinessOfCaches } from '../caches/show-caches.ts';
 import type { Named } from '../datastores.ts';
 import { explain } from '../failure.ts';
 import { type Connection, openSession, type Session } from '../session.ts';
-import { pagingAlarms, readPaged } from '../status/open-problems.ts';
+import { pagingAlarms, readPaged, waitForFirstChecks } from '../status/open-problems.ts';
 import { terminal } from '../terminal.ts';
 import { type Line, placesOf, timeText } from '../text.ts';
 
@@ -103,6 +103,7 @@ export const readinessLines = (
           text: `  Would stop a failover: ${pagingAlarms[unwatched].means} (alarm ${unwatched})`,
           style: 'bad',
         },
+        ...(unwatched === 'probe-ran' ? [`    ${waitForFirstChecks(region)}`] : []),
         link(unwatched),
       ]
     : [];

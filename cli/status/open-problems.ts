@@ -30,6 +30,10 @@ export const pagingAlarms = {
 } as const;
 type PagingAlarm = keyof typeof pagingAlarms;
 
+/** `probe-ran` also fires for lack of data, until a Region's first health checks have reached CloudWatch. */
+export const waitForFirstChecks = (region: Region): string =>
+  `If ${region} was just deployed or has just come back, wait ten minutes.`;
+
 /** Never rejects, and takes at most `--timeout`. */
 export const readPaged = async (session: Session, region: Region, name: string): Promise<Paged> => {
   const all = (Object.keys(pagingAlarms) as PagingAlarm[]).map((alarm) => ({

@@ -8,7 +8,7 @@ import { mayAct } from '../../functions/state/automation-switch.ts';
 import { gdf } from '../programs.ts';
 import { timeText } from '../text.ts';
 import { clientsOf, highestPublishedIn, primariesIn } from './clients.ts';
-import { cooldownEnd, openProblemsIn, regionInOutage } from './open-problems.ts';
+import { cooldownEnd, openProblemsIn, regionInOutage, waitForFirstChecks } from './open-problems.ts';
 import { type RegionReading, roleOf } from './read-region.ts';
 import { isPausedByGameDay, type Status } from './read-status.ts';
 
@@ -73,6 +73,8 @@ const whileServed = (status: Status, flags: string): string => {
   const { name, regions, readAt } = status;
   const [first, ...others] = openProblemsIn(regions);
   const more = others.length > 0 ? `, and ${others.length} more` : '';
+  if (first && [first, ...others].every(({ reason }) => reason === 'probe-ran'))
+    return `${waitForFirstChecks(first.region)} Otherwise correct probe-ran there${more}: see below.`;
   if (first) return `Correct ${first.reason} in ${first.region}${more}. The cause and the runbook are below.`;
   const ended = regions.flatMap(({ memory }) => valueIfAnswered(memory)?.standing ?? []).find(({ pagedAt }) => pagedAt);
   if (ended) return `The last check did not find ${ended.reason}. If that lasts, a page says so in some minutes.`;

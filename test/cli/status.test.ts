@@ -192,7 +192,17 @@ test.each<[what: string, standby: Partial<RegionReading>, says: RegExp]>([
     /has not checked for two hours/,
   ],
   ['a problem that may still pass', remembering(), /Nothing to do/],
-  ['an alarm', { alarms: answered(['probe-ran', 'replication-broken']) }, /Correct probe-ran in us-west-2, and 1 more/],
+  ['an alarm', { alarms: answered(['replication-broken']) }, /\n +Correct replication-broken in us-west-2\./],
+  [
+    'an alarm that may end by itself',
+    { alarms: answered(['probe-ran']) },
+    /If us-west-2 was just deployed or has just come back, wait ten minutes\. Otherwise correct probe-ran there/,
+  ],
+  [
+    'an alarm that may end by itself, and one that will not',
+    { alarms: answered(['probe-ran', 'replication-broken']) },
+    /\n +Correct probe-ran in us-west-2, and 1 more/,
+  ],
   [
     'a paged outage',
     { incident: answered({ datastore: 'sessions', outage }) },
@@ -215,7 +225,9 @@ test('gdf ready does not say that all checks passed while none runs', () => {
   const lines = readinessLines({ config }, { ...readiness, unwatched: 'probe-ran' }).map((line) =>
     rendered(line, false),
   );
-  expect(lines.join('\n')).toMatch(/: checked at .*Would stop a failover: no health check is complete/s);
+  expect(lines.join('\n')).toMatch(
+    /: checked at .*Would stop a failover: no health check is complete.*wait ten minutes/s,
+  );
   expect([isReady(readiness), isReady({ ...readiness, unwatched: 'probe-ran' })]).toEqual([true, false]);
 });
 
