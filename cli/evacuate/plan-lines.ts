@@ -41,7 +41,7 @@ const verdictOf = (plan: Plan): Piece => {
   if (plan.step === 'skip') return { text: otherRun[plan.run.state], style: 'warn' };
   if (plan.step === 'fail') return { text: `failed: ${plan.failure}`, style: 'bad' };
   const guards = plan.objections.map(({ guard }) => guard).join(', ');
-  if (plan.step === 'hold') return { text: `would hold: ${guards}`, style: 'bad' };
+  if (plan.step === 'hold') return { text: `would stop: ${guards}`, style: 'bad' };
   if (plan.staleDns !== undefined) return { text: 'passed; the clients of DNS stay behind', style: 'warn' };
   if (plan.needsApproval) return { text: 'passed; somebody else must approve', style: 'warn' };
   return guards === '' ? { text: 'passed', style: 'good' } : { text: `would wait: ${guards}`, style: 'warn' };

@@ -63,7 +63,7 @@ const ofItsMode = (asked: FailoverRequest): FailoverRequest => {
   if (fence !== undefined)
     throw new InvalidRequest('fence: a failover never pauses writes; it belongs to "mode": "switchover"');
   if (allowStaleDns !== undefined)
-    throw new InvalidRequest('allowStaleDns: a failover never holds for DNS; it belongs to "mode": "switchover"');
+    throw new InvalidRequest('allowStaleDns: a failover never stops for DNS; it belongs to "mode": "switchover"');
   return dryRun ? { ...failover, mode: 'dry-run' } : failover;
 };
 

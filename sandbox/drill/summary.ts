@@ -76,8 +76,8 @@ const sentencesOf = ({
   'old primary healed': `${lost} is back`,
   'old primary copies the new one': `${lost} replicates the new primary`,
   "old primary's parameter follows": `the parameter in ${lost} points to the new primary`,
-  'people read that it follows': `people are paged that ${lost} follows`,
-  'people read that it moved': 'people are paged that the primary moved',
+  'people read that it follows': `a page says that ${lost} follows`,
+  'people read that it moved': 'a page says that the primary moved',
   ...Object.fromEntries(clients.map(({ client }) => [`${client} client back`, `the ${client} client writes again`])),
 });
 

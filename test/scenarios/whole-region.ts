@@ -20,7 +20,7 @@ export const wholeRegion: readonly Scenario[] = [
       await stage.people.putParameter(west, '/failover/carts/switch', 'off');
       await expectEvacuation(stage, {
         status: 1,
-        says: [/carts +us-west-2 +would hold: AutomationOff/, /Nothing was/],
+        says: [/carts +us-west-2 +would stop: AutomationOff/, /Nothing was/],
       });
       if (promotionsOf(stage) > 0) throw new Error('a datastore moved although a dry run objected');
       await stage.people.putParameter(west, '/failover/carts/switch', undefined);
@@ -49,7 +49,7 @@ export const wholeRegion: readonly Scenario[] = [
       const anyway = /To move anyway.*\n.*evacuate us-east-1 --allow-stale-dns/;
       const whileAsked = async () => stage.network.route53('down');
       await expectEvacuation(stage, { whileAsked, status: 1, says: [/0 of 2 datastores left/, anyway] });
-      await expectEvacuation(stage, { status: 1, says: [/carts +us-west-2 +would hold: TargetUnfit/, anyway] });
+      await expectEvacuation(stage, { status: 1, says: [/carts +us-west-2 +would stop: TargetUnfit/, anyway] });
       await expectEvacuation(stage, {
         order: { allowStaleDns: true },
         status: 1,
