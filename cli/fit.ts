@@ -11,6 +11,8 @@ const programs = [
   'script/(?!gdf)[a-z-]+',
   'aws (?=--|[a-z0-9]+ [a-z]+)',
   'np[mx] (?=run |install |cdk )',
+  'export (?=[A-Z_]+=)',
+  'sh (?=.*\\.sh\\b)',
 ].join('|');
 
 /** A command ends with its line, or at punctuation outside quotes. */

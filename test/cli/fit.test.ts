@@ -23,6 +23,9 @@ test.each([
   'script/gdf approve sessions --config my.config.ts',
   'aws --endpoint-url http://127.0.0.1:4566 ssm delete-parameter --name /failover/sessions/switch',
   'npx cdk deploy "failover-*"',
+  'export SSL_CERT_FILE=/tmp/gdf-1/ca.pem NODE_EXTRA_CA_CERTS=/tmp/gdf-1/ca.pem',
+  "sh 'infra/my stacks/gdf-deploy.sh'",
+  'sh infra/stacks/failover/gdf-deploy.sh',
 ])('%s gets a line of its own, without the punctuation after it', (command) => {
   expect(shown(30, `Run this: ${command}. Then wait.`)).toEqual(['Run this:', `  ${command}`, '  Then wait.']);
   expect(shown(200, `If it lasts, see ${command}`)).toEqual(['If it lasts, see', `  ${command}`]);
