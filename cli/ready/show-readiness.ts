@@ -9,6 +9,7 @@ import { subjectsNamed } from '../caches/read-cache.ts';
 import { readinessOfCaches } from '../caches/show-caches.ts';
 import type { Named } from '../datastores.ts';
 import { explain } from '../failure.ts';
+import { gdf } from '../programs.ts';
 import { type Connection, openSession, type Session } from '../session.ts';
 import { pagingAlarms, readPaged, waitForFirstChecks } from '../status/open-problems.ts';
 import { terminal } from '../terminal.ts';
@@ -42,7 +43,8 @@ export const showReadiness = async (connection: Connection, name: string | undef
   if (isJson) terminal.printData([...all, ...backedUp.data]);
   else terminal.print(...all.flatMap((each) => readinessLines(session, each)), ...backedUp.blocks.flat(), '');
   terminal.say(...backedUp.failures);
-  if (!isJson) terminal.print(...readinessVerdict(all), ...backedUp.verdict);
+  const status = [gdf, 'status', name ?? []].flat().join(' ') + session.flags;
+  if (!isJson) terminal.print(...readinessVerdict(all, status), ...backedUp.verdict);
   if (!backedUp.isWell) return 1;
   return all.every(isReady) ? 0 : 1;
 };
@@ -51,14 +53,22 @@ export const showReadiness = async (connection: Connection, name: string | undef
 export const isReady = ({ checkedAt, findings, unwatched }: Readiness): boolean =>
   checkedAt !== undefined && !isCheckOverdue(checkedAt, Date.now()) && !unwatched && !findings.some(isBlocking);
 
-/** Whether the datastores are ready for a failover, in one line. None if there are no datastores. Pure. */
-export const readinessVerdict = (all: readonly Readiness[]): readonly Line[] => {
+/**
+ * Whether the datastores are ready for a failover. None if there are no datastores. A check may be an hour old, so a
+ * good verdict has the time of the oldest, and `status`: the command that shows the present.
+ */
+const readinessVerdict = (all: readonly Readiness[], status: string): readonly Line[] => {
   if (all.length === 0) return [];
   const unready = all.filter((each) => !isReady(each));
   if (unready.length > 0) return [{ text: `Not ready for a failover: ${placesOf(unready)}.`, style: 'bad' }];
   const unread = all.some(({ unreadAlarms }) => unreadAlarms) ? ', as far as gdf could read' : '';
   const rest = all.some(({ findings }) => findings.length > 0) ? ' No finding above would stop one.' : '';
-  return [{ text: `Ready for a failover${unread}.${rest}`, style: unread ? 'warn' : 'good' }];
+  const oldest = Math.min(...all.map(({ checkedAt = '' }) => Date.parse(checkedAt)));
+  const asOf = timeText(oldest, Date.now());
+  return [
+    { text: `These hourly checks do not show an outage or a cooldown. For those: ${status}`, style: 'dim' },
+    { text: `Ready for a failover, as of ${asOf}${unread}.${rest}`, style: unread ? 'warn' : 'good' },
+  ];
 };
 
 /** What `Reconcile` in a Region last found. Never rejects. */
