@@ -72,7 +72,7 @@ const originOf = (main: Known, { observed }: Source): { at: number; what: string
   if (observed) return observed.origin;
   const wait = interruptionOf(main);
   if (wait && main.run?.mode === 'failover')
-    return { at: wait.from, what: 'the last sign of life from the old primary' };
+    return { at: wait.from, what: 'the start of the outage as the health checks saw it' };
   return { at: main.record.startedAt, what: 'the start of the run' };
 };
 
