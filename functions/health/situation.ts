@@ -40,7 +40,7 @@ export const situations = {
   },
   moving: {
     why: ({ evidence }: SituationInput): string | undefined => whyMoving(evidence),
-    endsBy: 'the end of the change, or a manual failover',
+    endsBy: 'the end of the change or, if the primary is lost, a manual failover',
   },
   contested: {
     why: ({ evidence }: SituationInput): string | undefined => whyContested(evidence),

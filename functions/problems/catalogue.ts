@@ -309,7 +309,7 @@ export const findings = {
   },
   AddressNotStored: {
     summary: 'the journal lacks the address of a cluster',
-    todo: 'Find out why Probe cannot write to the journal. Without the address, no test write is made while that Region is down.',
+    todo: 'After a first deployment, wait ten minutes. Otherwise find out why Probe cannot write to the journal. Without the address, no test write is made while that Region is down.',
     afterMs: 10 * minuteMs,
   },
   CheckFailed: {

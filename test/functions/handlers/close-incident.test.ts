@@ -146,7 +146,7 @@ test.each<[line: string, facts: Parameters<typeof assessmentOf>[0]]>([
     },
   ],
   [
-    'moving (the Global Datastore is modifying). What ends it: the end',
+    'moving (the Global Datastore is modifying). What ends it: the end of the change or, if the primary is lost, a',
     { change: { status: 'modifying', since: now } },
   ],
   [
