@@ -43,8 +43,7 @@ export const showReadiness = async (connection: Connection, name: string | undef
   if (isJson) terminal.printData([...all, ...backedUp.data]);
   else terminal.print(...all.flatMap((each) => readinessLines(session, each)), ...backedUp.blocks.flat(), '');
   terminal.say(...backedUp.failures);
-  const status = [gdf, 'status', name ?? []].flat().join(' ') + session.flags;
-  if (!isJson) terminal.print(...readinessVerdict(all, status), ...backedUp.verdict);
+  if (!isJson) terminal.print(...readinessVerdict(session, all), ...backedUp.verdict);
   if (!backedUp.isWell) return 1;
   return all.every(isReady) ? 0 : 1;
 };
@@ -55,9 +54,9 @@ export const isReady = ({ checkedAt, findings, unwatched }: Readiness): boolean 
 
 /**
  * Whether the datastores are ready for a failover. None if there are no datastores. A check may be an hour old, so a
- * good verdict has the time of the oldest, and `status`: the command that shows the present.
+ * good verdict has the time of the oldest check.
  */
-const readinessVerdict = (all: readonly Readiness[], status: string): readonly Line[] => {
+export const readinessVerdict = ({ flags }: Pick<Session, 'flags'>, all: readonly Readiness[]): readonly Line[] => {
   if (all.length === 0) return [];
   const unready = all.filter((each) => !isReady(each));
   if (unready.length > 0) return [{ text: `Not ready for a failover: ${placesOf(unready)}.`, style: 'bad' }];
@@ -66,7 +65,7 @@ const readinessVerdict = (all: readonly Readiness[], status: string): readonly L
   const oldest = Math.min(...all.map(({ checkedAt = '' }) => Date.parse(checkedAt)));
   const asOf = timeText(oldest, Date.now());
   return [
-    { text: `These hourly checks do not show an outage or a cooldown. For those: ${status}`, style: 'dim' },
+    { text: `To see whether there is an outage or a cooldown now: ${gdf} status${flags}`, style: 'dim' },
     { text: `Ready for a failover, as of ${asOf}${unread}.${rest}`, style: unread ? 'warn' : 'good' },
   ];
 };

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { deployedBy } from '../../cli/deployed.ts';
 import { automationKnown } from '../../cli/operator/switch-text.ts';
-import { isReady, readinessLines } from '../../cli/ready/show-readiness.ts';
+import { isReady, readinessLines, readinessVerdict } from '../../cli/ready/show-readiness.ts';
 import { reachableTarget } from '../../cli/runs/target.ts';
 import { canAllWrite } from '../../cli/status/clients.ts';
 import type { RegionReading } from '../../cli/status/read-region.ts';
@@ -229,6 +229,15 @@ test('gdf ready does not say that all checks passed while none runs', () => {
     /: checked at .*Would stop a failover: no health check is complete.*wait ten minutes/s,
   );
   expect([isReady(readiness), isReady({ ...readiness, unwatched: 'probe-ran' })]).toEqual([true, false]);
+});
+
+test('a good verdict of gdf ready has the time of the oldest check, and offers gdf status with the same options', () => {
+  const times = [5, 50, 20].map((minutes) => new Date(Date.now() - minutes * 60_000).toISOString());
+  const all = times.map((checkedAt) => ({ datastore: 'sessions', region: west, checkedAt, findings: [] }));
+  expect(readinessVerdict({ flags: ' --profile prod' }, all).map((line) => rendered(line, false))).toEqual([
+    expect.stringMatching(/outage or a cooldown now: \S*gdf status --profile prod$/),
+    expect.stringMatching(`^Ready for a failover, as of .*${times[1].slice(11, 19)} UTC\\.$`),
+  ]);
 });
 
 test('gdf ready says when its findings were seen', () => {

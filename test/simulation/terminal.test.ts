@@ -49,8 +49,7 @@ test('on a good day, each command fits 80 columns and ends with its verdict', ()
   atATerminal({ shape: 'backups' }, async (type) => {
     await type('gdf status', /^All clients can write\. See the advice for catalog above\.$/);
     await type('gdf ready', /^Not ready for a restore: catalog in us-west-2\.$/);
-    const ready = await type('gdf ready sessions', /^Ready for a failover, as of \d.* UTC\. No finding above would/);
-    expect(ready).toMatch(/outage or a cooldown.*gdf status sessions/s);
+    await type('gdf ready sessions', /^Ready for a failover, as of \d.* UTC\. No finding above would stop one\.$/);
     await type('gdf plan', /^Dry run: a real run would stop \(DataStillArriving, .*\)\. Nothing changed\.$/);
     await type('gdf plan --switchover', /^Dry run: a real run would make us-west-2 the primary\./);
     await type('gdf restore --dry-run', /^Dry run: a real run would stop or fail\./);
