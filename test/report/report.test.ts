@@ -29,6 +29,11 @@ test('the report of a failover begins with the new primary, the time without wri
   expect(report.simulated).toEqual([]);
 });
 
+test('without measurements of clients, times count from the outage as the health checks saw it', () => {
+  const { origin, waits } = jsonOf();
+  expect(origin).toEqual({ at: waits[0].from, what: 'the start of the outage as the health checks saw it' });
+});
+
 test('the wait in a switchover ends with the publication, though the run went on until the roles showed', () => {
   const check = { ...state.check, isAhead: true };
   const switched = { ...state, run: { ...state.run, mode: 'switchover' }, check, branches: [{}, {}, check] };
