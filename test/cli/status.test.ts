@@ -236,7 +236,7 @@ test('a good verdict of gdf ready has the time of the oldest check, and offers g
   const all = times.map((checkedAt) => ({ datastore: 'sessions', region: west, checkedAt, findings: [] }));
   expect(readinessVerdict({ flags: ' --profile prod' }, all).map((line) => rendered(line, false))).toEqual([
     expect.stringMatching(/outage or a cooldown now: \S*gdf status --profile prod$/),
-    expect.stringMatching(`^Ready for a failover, as of .*${times[1].slice(11, 19)} UTC\\.$`),
+    expect.stringMatching(`^Ready for a failover, as of .*${times[1]?.slice(11, 19)} UTC\\.$`),
   ]);
 });
 

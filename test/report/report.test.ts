@@ -31,7 +31,7 @@ test('the report of a failover begins with the new primary, the time without wri
 
 test('without measurements of clients, times count from the outage as the health checks saw it', () => {
   const { origin, waits } = jsonOf();
-  expect(origin).toEqual({ at: waits[0].from, what: 'the start of the outage as the health checks saw it' });
+  expect(origin).toEqual({ at: waits[0]?.from, what: 'the start of the outage as the health checks saw it' });
 });
 
 test('the wait in a switchover ends with the publication, though the run went on until the roles showed', () => {
