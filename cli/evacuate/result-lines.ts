@@ -1,6 +1,6 @@
 import type { Outcome } from '../../functions/contract/execution.ts';
 import { toMoveAnyway } from '../../functions/paging/pages/run-advice.ts';
-import { durationOf } from '../../functions/shared/time.ts';
+import { durationOf, timeOf } from '../../functions/shared/time.ts';
 import { counted } from '../../report/format.ts';
 import { gdf } from '../programs.ts';
 import { secondsText } from '../runs/step-lines.ts';
@@ -47,8 +47,10 @@ const endingText = (ending: Ending | undefined, order: Order): string => {
   }
 };
 
-const outcomeText = ({ outcome, reason, rtoMs, rpoBoundMs }: Outcome, { failover }: Order): string => {
+const outcomeText = ({ outcome, reason, rtoMs, rpoBoundMs, recoveryPoint }: Outcome, { failover }: Order): string => {
   if (outcome === 'lossless') return `lossless${rtoMs === undefined ? '' : `; writes waited ${durationOf(rtoMs)}`}`;
+  if (!failover && recoveryPoint !== undefined)
+    return `${outcome}: ${reason}; writes to the old primary since ${timeOf(recoveryPoint)} may be lost`;
   if (outcome !== 'lossy' || !failover) return `${outcome}: ${reason}`;
   return rpoBoundMs === undefined
     ? 'lossy: it is not known how many writes are lost'

@@ -4,6 +4,7 @@ import { knownParts } from '../../functions/contract/known-parts.ts';
 import { RunState } from '../../functions/contract/run-state.ts';
 import { dnsClientsAfter } from '../../functions/publication/dns-clients.ts';
 import { areAnyStranded } from '../../functions/publication/dns-lines.ts';
+import { timeOf } from '../../functions/shared/time.ts';
 import { theDatastore } from '../datastores.ts';
 import type { EndedRun } from './follow-run.ts';
 import { leftToDo } from './run-workflow.ts';
@@ -13,7 +14,7 @@ export const verdictOf = (run: EndedRun, config: Config): string | undefined => 
   const result = knownParts(Outcome, run.end.output);
   const state = knownParts(RunState, run.state);
   if (!result || !state) return undefined;
-  const { outcome, datastore, region, objections, heldBy, degraded } = result;
+  const { outcome, datastore, region, objections, heldBy, degraded, recoveryPoint } = result;
   const codes = [...new Set([heldBy ?? [], objections.map(({ guard }) => guard)].flat())];
   const why = codes.length > 0 ? ` (${codes.join(', ')})` : '';
   if (outcome === 'held') return `The run stopped${why}, and changed nothing.`;
@@ -27,9 +28,11 @@ export const verdictOf = (run: EndedRun, config: Config): string | undefined => 
     }[state.assessment?.decision.action ?? 'hold'];
     return `Dry run: a real run would ${would}. Nothing changed.`;
   }
+  const since = state.run.mode === 'switchover' ? recoveryPoint : undefined;
+  const writes = since === undefined ? 'The newest writes' : `Writes to the old primary since ${timeOf(since)}`;
   const done = {
     lossless: `${region} is the primary of ${datastore}. No acknowledged write was lost.`,
-    lossy: `${region} is the primary of ${datastore}. The newest writes may be lost.`,
+    lossy: `${region} is the primary of ${datastore}. ${writes} may be lost.`,
     separated: `${region} has left the Global Datastore of ${datastore}, and takes writes alone.`,
     adopted: `${region} was the primary of ${datastore} already, and its parameter points there.`,
   }[outcome];

@@ -102,6 +102,12 @@ export const Fence = z.strictObject({
   demotedAt: Instant.optional(),
   /** When writes were let through again, although the primary had not moved. */
   loweredAt: Instant.optional(),
+  /** Set if the pause ended, or may have ended, before every node of the old primary was a replica. */
+  hasLapsed: z.literal(true).optional(),
+  /** Set if the secondary said `role:slave`. Only then does `role:master` show that the old primary is not demoted. */
+  areRolesTrue: z.literal(true).optional(),
+  /** Set if the new primary was read, and lacks the mark. Then it may lack older writes too. */
+  isMarkLost: z.literal(true).optional(),
   /** Why it is not proven that every acknowledged write is here. Absent if nothing speaks against it. */
   broken: z.string().optional(),
   /**

@@ -177,6 +177,8 @@ const ShardMemory = z.object({
   copiedAsMaster: z.string().optional(),
   /** Set if its node took writes itself at the last reading. Then what moves there need not come from a primary. */
   isWritable: z.boolean().optional(),
+  /** Set from when its Region is no longer shown as PRIMARY, until its node is seen to copy another. */
+  wasPrimary: z.boolean().optional(),
   /** The first and the last check of a series in which every test write to this shard of the primary failed. */
   unwritable: z.object({ from: z.number(), to: z.number() }).optional(),
   /** When its heartbeat was last read. */

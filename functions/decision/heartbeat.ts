@@ -68,14 +68,16 @@ const heartbeatAdvanced = ({ heartbeatCount }: ShardMemory, { heartbeat }: Shard
  * Whether the replication offset of a shard has moved since it was remembered. An offset of another stream proves
  * nothing, because positions cannot be compared after a promotion or a restart.
  *
- * A node may move its offset by itself. So timestamps and PINGs count only if it is seen to hear from a primary.
+ * A node may move its offset by itself. So timestamps and PINGs count only if it is seen to hear from a primary. On an
+ * old primary the same goes for all other bytes, because clients may still write there.
  */
 const hasAdvanced = (memory: ShardMemory, reading: ShardReading, now: number): boolean => {
   if (reading.offset === undefined || memory.position === undefined || reading.offset.stream !== memory.stream)
     return false;
   const bytes = reading.offset.position - memory.position;
   const hearsPrimary = heartbeatAdvanced(memory, reading) || (reading.role === 'slave' && !reading.silent);
-  return bytes > 0 && (hearsPrimary || !isIdleGrowth(bytes, now - (memory.readAt ?? now)));
+  const mayBeOwn = memory.wasPrimary || isIdleGrowth(bytes, now - (memory.readAt ?? now));
+  return bytes > 0 && (hearsPrimary || !mayBeOwn);
 };
 
 /** Whether the heartbeat or the offset of a shard has moved between its memory and a check at `now`. */
@@ -145,10 +147,15 @@ export const rememberNode = (
   reading: ShardReading,
   { now, isCopy }: { readonly now: number; readonly isCopy: boolean },
 ): ShardMemory => {
-  const { copiedAsMaster: known, isWritable: _, ...shard } = rememberShard(memory, reading, now);
+  const { copiedAsMaster: known, isWritable: _, wasPrimary, ...shard } = rememberShard(memory, reading, now);
   const isFed =
     isCopy && memory !== undefined && heartbeatAdvanced(memory, reading) && hasAdvanced(memory, reading, now);
   const copiedAsMaster = reading.role === 'master' && isFed ? shard.stream : known;
   const node = { ...shard, ...(copiedAsMaster !== undefined && reading.role !== 'slave' && { copiedAsMaster }) };
-  return { ...node, ...(isWritable(node, reading) && { isWritable: true }) };
+  const isDemoted = reading.role === 'slave' || isFed;
+  return {
+    ...node,
+    ...(isWritable(node, reading) && { isWritable: true }),
+    ...(wasPrimary && !isDemoted && { wasPrimary }),
+  };
 };

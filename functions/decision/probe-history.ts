@@ -1,5 +1,5 @@
 import type { ProbeMemory, ShardMemory } from '../contract/journal.ts';
-import type { TestWrite, TouchAnswer } from '../contract/touch.ts';
+import type { ShardReading, TestWrite, TouchAnswer } from '../contract/touch.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { isLoginRefusal } from '../shared/redis-errors.ts';
 import { dayMs } from '../shared/time.ts';
@@ -31,7 +31,7 @@ import {
 
 /** What `Probe` remembers after a check. Pure. */
 export const rememberCheck = (
-  before: ProbeMemory | undefined,
+  stored: ProbeMemory | undefined,
   check: {
     readonly datastore: string;
     readonly role: ProbeMemory['role'];
@@ -42,6 +42,7 @@ export const rememberCheck = (
   },
 ): ProbeMemory => {
   const { datastore, role, answer, at, intervalMs } = check;
+  const before = stored && withRole(stored, role);
   const shards = answer?.local?.shards ?? [];
   const delays = shards.flatMap((shard) => heartbeatDelay(before, shard, check) ?? []);
   const lastDelayMs = delays.length > 0 ? Math.max(...delays) : before?.lastDelayMs;
@@ -53,7 +54,6 @@ export const rememberCheck = (
   const isCutOff = answer?.remote?.reach === 'unreachable' && before !== undefined && wasPathOpen(before, intervalMs);
   const begins = verdict === 'bad' || (verdict === 'unknown' && role === 'SECONDARY' && isCutOff);
   const badSince = verdict === 'good' ? undefined : (streak?.badSince ?? (begins ? at : undefined));
-  const isCopy = role === 'SECONDARY' && before?.role === 'SECONDARY';
   const stoppedSince = before?.stoppedSince ?? badSince;
   const untestedMs = streak ? (streak.untestedMs ?? 0) + (wasTried(answer?.remote) ? 0 : at - streak.lookedAt) : 0;
   return {
@@ -62,7 +62,7 @@ export const rememberCheck = (
     role,
     shards:
       shards.length > 0
-        ? shards.map((shard) => withTestWrite(rememberNode(memoryOf(before, shard), shard, { now: at, isCopy }), check))
+        ? shards.map((shard) => withTestWrite(nodeAfter(before, shard, check), check))
         : (before?.shards ?? []),
     ...(lastDelayMs !== undefined && { lastDelayMs }),
     ...(primaryReachedAt !== undefined && { primaryReachedAt }),
@@ -71,6 +71,27 @@ export const rememberCheck = (
     ...(badSince !== undefined && untestedMs > 0 && { untestedMs }),
     ...(stoppedSince !== undefined && verdict !== 'good' && { stoppedSince }),
   };
+};
+
+/** Marks the shards of a Region that has just lost the role PRIMARY, and unmarks those of one that has it. */
+const withRole = (probe: ProbeMemory, role: ProbeMemory['role']): ProbeMemory => ({
+  ...probe,
+  shards: probe.shards.map(({ wasPrimary = probe.role === 'PRIMARY', ...shard }) => ({
+    ...shard,
+    ...(wasPrimary && role !== 'PRIMARY' && { wasPrimary }),
+  })),
+});
+
+const nodeAfter = (
+  before: ProbeMemory | undefined,
+  shard: ShardReading,
+  { role, at }: { readonly role: ProbeMemory['role']; readonly at: number },
+): ShardMemory => {
+  const memory = memoryOf(before, shard);
+  // If the last check did not read an old primary, its own last heartbeat may look new.
+  const mayBeOwn = memory?.wasPrimary && memory.readAt !== before?.lookedAt;
+  const isCopy = role === 'SECONDARY' && before?.role === 'SECONDARY' && !mayBeOwn;
+  return rememberNode(memory, shard, { now: at, isCopy });
 };
 
 /** The silence of another Region that was asked to make the write is a result too. */

@@ -78,16 +78,34 @@ const switchedOver = (state: RunState, base: Base): Outcome => {
   const since = fence?.raisedAt ?? promotion?.calledAt;
   const from = promotion?.from ?? fence?.region ?? 'the old primary';
   const doubt = run.fence === false ? 'the request asked for no pause of writes' : whyUnproven(fence);
+  const point = doubt === undefined || fence?.isMarkLost ? undefined : lossAtCall(state).recoveryPoint;
   return {
     ...base,
     outcome: doubt === undefined ? 'lossless' : 'lossy',
     reason: doubt ?? `all writes that ${from} acknowledged have reached ${base.region}`,
+    ...(point !== undefined && { recoveryPoint: new Date(point).toISOString() }),
     // Without a fence, or with a broken one, nobody knows for how long clients could not write.
     ...(since !== undefined &&
       servedAt !== undefined &&
       run.fence !== false &&
       fence?.broken === undefined && { rtoMs: Date.parse(servedAt) - Date.parse(since) }),
   };
+};
+
+/** Whether a promotion took so long that the old primary may have served clients unseen. */
+export const isLate = (calledAt: string, doneAt: number): boolean => doneAt - Date.parse(calledAt) > maxUnseenMs;
+
+/**
+ * Whether a finished switchover has a sign of lost writes. It is `lossy` as well if it only lacks a proof, which may be
+ * so every time in some accounts. Whoever asks for no pause accepts the loss of the last seconds, but not of minutes.
+ */
+export const hasSignOfLoss = ({ run, promotion, verification }: RunState): boolean => {
+  if (run.mode !== 'switchover' || !verification) return false;
+  const { fence, verifiedAt } = verification;
+  if (!fence) return isLate(promotion?.calledAt ?? run.openedAt, Date.parse(verifiedAt));
+  const { hasLapsed, isMarkLost, brokenBy, areRolesTrue, changes, demotedAt } = fence;
+  const wasOpen = demotedAt === undefined || (brokenBy === 'Count' && changes !== undefined);
+  return Boolean(hasLapsed || isMarkLost || brokenBy === 'Replaced' || (areRolesTrue && wasOpen));
 };
 
 /** The longest time between two checks of `Probe` in normal operation. */
@@ -119,12 +137,9 @@ const promoted = (state: RunState, base: Base): Outcome => {
   const calledAt = promotion?.calledAt ?? base.promotedAt;
   // After a late promotion the loss is unknown: an old primary that came back meanwhile took writes until it was
   // demoted.
-  const isLate =
-    verification !== undefined &&
-    calledAt !== undefined &&
-    Date.parse(verification.verifiedAt) - Date.parse(calledAt) > maxUnseenMs;
+  const isUnbounded = verification && calledAt !== undefined && isLate(calledAt, Date.parse(verification.verifiedAt));
   const { boundMs, recoveryPoint: point } = lossAtCall(state);
-  const bound = isLate ? undefined : boundMs;
+  const bound = isUnbounded ? undefined : boundMs;
   // If data was seen to arrive only long after it was written, this Region made no checks in between. Then nobody knows
   // since when clients could not write. If no arrival is remembered, the first bad check takes its place.
   const movedAt = evidence?.dataArriving.lastMovedAt ?? firstSign;

@@ -17,6 +17,8 @@ export interface Row {
   readonly afterMs?: number;
   /** It wakes people although it only warns. */
   readonly wakes?: true;
+  /** Set if writes are at risk while it lasts: what to do at its end. gdf shows it even before its page. */
+  readonly afterLoss?: string;
   /** `alarm`: an alarm sends the first page, and the notifier the reminders and the end. `nobody`: it is only listed. */
   readonly pagedBy?: 'alarm' | 'nobody';
   /** What it can be the cause of: an outage, a failed change of the DNS record, or DNS that leads elsewhere. */
@@ -76,6 +78,27 @@ export const differences = {
     summary: 'ElastiCache has taken the promotion back, and the writes since then may be lost',
     todo: 'Tell the owners of the data that those writes may be lost. If the old primary is still down, fail over again.',
     changed: 'If the old primary takes writes, Reconcile leads clients back to it within two minutes.',
+  },
+  NotDemoted: {
+    summary: 'the old primary still takes writes, and they will be lost',
+    todo: 'Restart the applications that are still connected to the old primary, so that they write to the new one.',
+    changed: 'ElastiCache may demote its nodes at any moment. That discards all that they took since the promotion.',
+    afterLoss:
+      'If applications wrote to the old primary after it was replaced, tell their owners: a demotion discards those writes.',
+    blocks: true,
+    // Every old primary takes writes for a moment.
+    afterMs: minuteMs,
+  },
+  PromotionPending: {
+    summary: 'a promotion may be under way, and would discard new writes',
+    todo: 'Stop the writers, or keep a copy of what they write, unless you know that no Region is being promoted.',
+    changed:
+      'Nobody can cancel a promotion. When it ends, the writes that have not reached the promoted Region are lost.',
+    afterLoss:
+      'Start the writers again if you stopped them. If the primary has moved, tell the owners of the data: writes during the promotion may be lost.',
+    blocks: true,
+    // One late answer of another Region during a change looks the same.
+    afterMs: minuteMs / 2,
   },
   CameBackEmpty: {
     summary: 'the new primary has lost its keys',

@@ -73,12 +73,18 @@ export const lastPagedAt = (memory: Pick<ReconcileMemory, 'standing'> | undefine
   memory?.standing?.find(({ reason }) => reason === name)?.pagedAt;
 
 /** The problems that people were paged about, and that go on. */
-export const openProblems = (standing: readonly Standing[] = []): readonly Standing[] =>
+export const pagedProblems = (standing: readonly Standing[] = []): readonly Standing[] =>
   standing.filter(({ pagedAt, firstSeenAt }) => pagedAt && firstSeenAt);
+
+/** The same, and those that put writes at risk now. */
+export const openProblems = (standing: readonly Standing[] = []): readonly Standing[] => standing.filter(isOpen);
+
+const isOpen = (one: Standing): boolean =>
+  Boolean(one.firstSeenAt && (one.pagedAt || (one.detail && rowOf(one).afterLoss)));
 
 /**
  * All that a Region knows against its next failover, for `gdf ready`, dry runs and game days: what its checks of
- * readiness found, and the notifier's other problems. A difference counts once it is paged, because most pass at once.
+ * readiness found, and the notifier's other problems. A difference counts once it is open, because most pass at once.
  * `checked` is a newer result of those checks.
  */
 export const obstaclesIn = (
@@ -87,7 +93,7 @@ export const obstaclesIn = (
 ): Obstacle[] => {
   const known = [...checked, ...(memory?.obstacles ?? [])].map(({ reason }) => reason);
   const others = (memory?.standing ?? [])
-    .filter((one) => one.firstSeenAt && (one.pagedAt || isDaily(one)))
+    .filter((one) => isOpen(one) || (one.firstSeenAt && isDaily(one)))
     .map((one) => ({ reason: withoutRegion(one.reason), detail: detailOf(one) }))
     .filter(({ reason }) => !known.includes(reason));
   return [...others, ...checked].toSorted((a, b) => Number(isBlocking(b)) - Number(isBlocking(a)));

@@ -15,6 +15,7 @@ import { isOverdue } from '../state/claim.ts';
 import { highestPublished } from '../state/published-parameter.ts';
 import type { Planned } from './pass.ts';
 import { switchOn, whyOff } from './unsettled.ts';
+import { notDemoted, promotionPending } from './writes-at-risk.ts';
 
 interface Left {
   /** What the action of the pass has left. */
@@ -29,6 +30,8 @@ export const problemsOf = (planned: Planned, { unsettled, unannounced, now }: Le
   [
     undonePromotion(planned),
     unsettled,
+    notDemoted(planned),
+    promotionPending(planned),
     unannounced,
     overdueRun(planned, now),
     unreadableSwitch(planned),
@@ -38,10 +41,17 @@ export const problemsOf = (planned: Planned, { unsettled, unannounced, now }: Le
   ]
     .filter((problem) => problem !== undefined)
     .filter((problem, index, all) => all.findIndex((each) => nameOf(each) === nameOf(problem)) === index)
-    .map((problem) => (isToldElsewhere(problem, planned) ? { ...problem, isMuted: true } : problem));
+    .map((problem, _, all) =>
+      isToldElsewhere(problem, planned) || isSymptom(problem, all) ? { ...problem, isMuted: true } : problem,
+    );
+
+/** A shard that is not demoted copies nothing. */
+const isSymptom = ({ reason }: Problem, all: readonly Problem[]): boolean =>
+  reason === 'ShardNotReplicated' && all.some((each) => each.reason === 'NotDemoted');
 
 /** Whether a page would repeat what people know. */
 const isToldElsewhere = (problem: Problem, { observation, assessed: { situation, evidence } }: Planned): boolean => {
+  if (rowOf(problem).afterLoss !== undefined) return false;
   // During an outage, its own pages say what stands in the way.
   const isCoveredByOutagePage =
     evidence.roles.here !== 'PRIMARY' || (situation.name === 'unserved' && rowOf(problem).explains === 'nothing');

@@ -8,7 +8,7 @@ import { differencePage } from '../paging/pages/difference.ts';
 import { reminderPage } from '../paging/pages/outage.ts';
 import { unservedPage } from '../paging/pages/unavailable.ts';
 import { isPageDue, wasFailurePaged } from '../paging/repeat.ts';
-import { openProblems } from '../problems/memory.ts';
+import { pagedProblems } from '../problems/memory.ts';
 import { delayOf, isDaily, nameOf } from '../problems/problem.ts';
 import { minuteMs } from '../shared/time.ts';
 import type { Observation } from '../state/observation.ts';
@@ -115,7 +115,7 @@ const pageOf = (
 const isCoveredByDifference = ({ problems, assessed, memory }: Applied, since: number): boolean =>
   problems.some((problem) => {
     // People have acknowledged the incident of an older problem, so its next page wakes nobody.
-    const { firstSeenAt } = { ...openProblems(memory?.standing).find(({ reason }) => reason === nameOf(problem)) };
+    const { firstSeenAt } = { ...pagedProblems(memory?.standing).find(({ reason }) => reason === nameOf(problem)) };
     if (firstSeenAt !== undefined && Date.parse(firstSeenAt) < since) return false;
     const isCause = assessed.evidence.roles.here === 'PRIMARY' && delayOf(problem) === 0 && !isDaily(problem);
     return isCause || problem.reason === 'NotAMember' || problem.reason === 'OutageIgnored';

@@ -6,7 +6,7 @@ import { errorThatOpenedOutage, wasEndPaged } from '../paging/outage-log.ts';
 import { finishedPage, runFailedPage } from '../paging/pages/difference.ts';
 import { followsPage, overPage } from '../paging/pages/outage.ts';
 import { lastPagedAt } from '../problems/memory.ts';
-import { delayOf, isDaily, nameOf } from '../problems/problem.ts';
+import { delayOf, isDaily, nameOf, rowOf } from '../problems/problem.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import type { Observation } from '../state/observation.ts';
 import { localShards } from '../state/own-region.ts';
@@ -27,6 +27,8 @@ export const onceServed = (
   const { name: situation, availability } = assessed.situation;
   // After a separation, the published Region may not answer here.
   if (now - Date.parse(until) < lastingMs || availability.state === 'unserved') return undefined;
+  // No all-clear comes just before the page that writes are at risk.
+  if (problems.some((each) => rowOf(each).afterLoss && !lastPagedAt(applied.memory, nameOf(each)))) return undefined;
   const remains = remainingReason(applied);
   // A difference that keeps this Region's own parameter from being corrected may last for long. People know of it.
   if (availability.misled?.some((each) => each !== region || remains === undefined)) return undefined;
@@ -59,7 +61,8 @@ export const emptiedSince = ({ touch, readAt: now }: Observation, { calledAt }: 
 };
 
 const dueFollowsPage = ({ observation, assessed }: Applied, { replaced, since, told }: Outage): DuePage | undefined => {
-  if (replaced === undefined || told.at(-1)?.topic !== 'over' || !isFollowing(observation, replaced)) return undefined;
+  if (replaced === undefined || told.at(-1)?.topic !== 'over') return undefined;
+  if (!valueIfAnswered(observation.demotions?.get(replaced))?.isDone) return undefined;
   // A page that is older than this outage was kept, because the Region had been replaced in an earlier one.
   const outage = told.some(({ at }) => at < since) ? undefined : since;
   const { name: datastore, here: region } = observation;
@@ -108,11 +111,4 @@ const failoverIn = ({ intent }: Incident, { since, told, replaced }: Outage): In
   const { kind, calledAt = '', publishedAt, separateCalledAt } = intent ?? {};
   const isOfOutage = kind === 'promote' && publishedAt !== undefined && !separateCalledAt && calledAt >= since;
   return isOfOutage && !told.some(({ topic, at }) => topic === 'over' && at >= publishedAt) ? intent : undefined;
-};
-
-/** Whether that Region sees itself as SECONDARY, and publishes this Region as the primary. */
-const isFollowing = ({ here, groups, published }: Observation, region: string): boolean => {
-  const member = valueIfAnswered(groups.get(region))?.members.find((each) => each.region === region);
-  const theirs = valueIfAnswered(published.get(region));
-  return member?.role === 'SECONDARY' && theirs?.primaryRegion === here;
 };

@@ -40,6 +40,8 @@ export interface Observation extends Subject {
   readonly touch: CallResult<TouchAnswer>;
   /** A test write through the endpoint of the highest epoch, if this Region's parameter leads clients elsewhere. */
   readonly writeToHighest?: TouchAnswer['remote'];
+  /** The nodes of old primaries that the API shows as SECONDARY. Read only for a publication, and only in doubt. */
+  readonly demotions?: ReadonlyMap<Region, CallResult<Demotion>>;
   readonly probe: ProbeMemory | undefined;
   /** The parameter of each member Region. If `answered` without a value, there is none. */
   readonly published: ReadonlyMap<Region, PublishedResult>;
@@ -65,6 +67,14 @@ export interface Observation extends Subject {
   readonly clientAlarms: readonly ClientAlarm[];
   /** GlobalDatastoreReplicationLag in seconds. Read only if the replication offset of a shard is unknown. */
   readonly replicationLag: CallResult<number | undefined> | undefined;
+}
+
+/** What the nodes of an old primary say themselves. */
+export interface Demotion {
+  /** The shards that took a test write. */
+  readonly writable: readonly string[];
+  /** Every shard is a replica. */
+  readonly isDone: boolean;
 }
 
 /** A client alarm from the configuration. */

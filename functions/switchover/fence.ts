@@ -55,16 +55,18 @@ export const afterRenewal = (
     fence.demotedAt === undefined && now.getTime() > fence.until
       ? { broken: 'the pause of writes may have ended after its last confirmed renewal' }
       : undefined;
-  if (result.outcome !== 'answered') return broken(fence, ended);
+  const lapse = ended && ({ hasLapsed: true } as const);
+  if (result.outcome !== 'answered') return { ...broken(fence, ended), ...lapse };
   const { shards } = result.value;
   const why = fence.shards.map((held) => whyBroken(held, { shards, fence, now })).find((each) => each !== undefined);
   const roles = fence.shards.map(({ shard }) => roleOf(shard, shards));
   // Writes after the end of a lease say nothing against the count.
-  const breach = ended && why?.brokenBy === 'Count' ? { broken: why.broken } : (why ?? ended);
+  const breach = why?.brokenBy === 'Count' ? (ended ?? why) : (why ?? ended);
   const { demotedAt, ...rest } = broken(fence, breach);
   const since = demotedAt ?? (roles.every((role) => role === 'slave') ? now.toISOString() : undefined);
   return {
     ...rest,
+    ...lapse,
     // On a shard that did not answer, nothing was held back for longer.
     until: roles.includes('unknown') ? fence.until : until,
     // After a failover within its Region, the old node is a replica as well, and another one takes writes.

@@ -51,9 +51,9 @@ const boundLine = ({ verdict, boundMs, recoveryPoint, from = 'the old primary' }
   if (verdict === 'nothing-moved') return 'The primary did not move, so this run lost no writes.';
   if (verdict === 'since-backup') return backupLine(recoveryPoint);
   if (verdict === 'none') return 'No acknowledged write was lost.';
-  return boundMs === undefined
-    ? 'Acknowledged writes may be lost. It is not known how many.'
-    : `About the last ${lengthOf(boundMs)} of writes to ${from} may be lost.`;
+  if (boundMs !== undefined) return `About the last ${lengthOf(boundMs)} of writes to ${from} may be lost.`;
+  const which = recoveryPoint === undefined ? '' : ` to ${from} since ${timeOf(recoveryPoint)}`;
+  return `Acknowledged writes${which} may be lost. It is not known how many.`;
 };
 
 /** The loss as clients counted it, or else as the run estimated it. */

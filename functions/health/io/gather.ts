@@ -24,6 +24,7 @@ import { type ClientAlarm, datastoreOf, type Observation, type Subject } from '.
 import { takesWrites } from '../../state/own-region.ts';
 import { isStandalone, memberIn, onlyPrimary } from '../../state/roles.ts';
 import type { CheckedParameter } from '../../state/targets.ts';
+import { withDemotions } from './read-demotions.ts';
 
 /** The ports through which evidence is read. Reading changes nothing, except for a canary key that expires. */
 export type EvidencePorts = Pick<
@@ -96,7 +97,7 @@ export const observeDatastore = async (ports: EvidencePorts, scope: Scope): Prom
   const journaled = isBehind ? await journal.readIncident(name) : incident;
   const readAt = clock.now();
   const inForce = automationInForce(datastore.policy.automation, { read: flag, now: readAt });
-  return {
+  const observation: Observation = {
     readFrom,
     readAt: readAt.getTime(),
     here,
@@ -119,6 +120,7 @@ export const observeDatastore = async (ports: EvidencePorts, scope: Scope): Prom
     acknowledged,
     replicationLag,
   };
+  return purpose === 'publication' ? withDemotions(ports, observation) : observation;
 };
 
 /** The views with this Region as PRIMARY, if its cache is ahead of them. */

@@ -1,6 +1,6 @@
 import type { ReconcileMemory, Standing } from '../../contract/journal.ts';
 import type { Ports } from '../../ports.ts';
-import { openProblems, review, withPaged } from '../../problems/memory.ts';
+import { pagedProblems, review, withPaged } from '../../problems/memory.ts';
 import { delayOf, isDaily, nameOf, type Problem } from '../../problems/problem.ts';
 import { minuteMs } from '../../shared/time.ts';
 import { canonical } from '../../state/published-parameter.ts';
@@ -39,7 +39,7 @@ export const notifyProblems = async <T extends Problem>(
     await remember(standing);
   }
   const rest = standing.filter((one) => !over.includes(one));
-  const remaining = openProblems(rest).map(({ reason }) => reason);
+  const remaining = pagedProblems(rest).map(({ reason }) => reason);
   // The fault may only have changed its name, and is about to be paged again.
   const isUntold = (one: T): boolean =>
     !isDaily(one) && Number.isFinite(delayOf(one)) && !remaining.includes(nameOf(one));

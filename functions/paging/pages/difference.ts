@@ -1,6 +1,7 @@
 import type { DnsClients } from '../../contract/dns-clients.ts';
 import type { Intent } from '../../contract/journal.ts';
 import type { Region } from '../../contract/region.ts';
+import { isLate } from '../../failover/outcome.ts';
 import type { Availability } from '../../health/availability.ts';
 import { isDaily, nameOf, type Problem, reasonOf, rowOf, sectionOf, wakes } from '../../problems/problem.ts';
 import { dnsTodo } from '../../publication/dns-lines.ts';
@@ -8,9 +9,9 @@ import { rebuilding } from '../../shared/runbook-link.ts';
 import { ended } from '../../shared/sentence.ts';
 import { timeOf } from '../../shared/time.ts';
 import { executionArnOf } from '../../state/claim.ts';
-import type { Subject } from '../../state/observation.ts';
+import type { Observation, Subject } from '../../state/observation.ts';
 import { gdfCommand } from './gdf-command.ts';
-import { clientsLine, fillAgain, ignoreQuestion, rebuildLines } from './lines.ts';
+import { clientsLine, fillAgain, ignoreQuestion, rebuildLines, tellOwners } from './lines.ts';
 import type { Page } from './page.ts';
 
 interface Place extends Pick<Page, 'region' | 'outage'> {
@@ -76,28 +77,35 @@ export const recoveredPage = ({ name, here: region }: Pick<Subject, 'name' | 'he
  * evidence that the new primary came back empty.
  */
 export const finishedPage = (
-  { name, here: region, dns }: Pick<Subject, 'name' | 'here'> & Pick<Availability, 'dns'>,
-  { kind, from, owner, calledAt }: Intent,
+  { name, here: region, dns, readAt }: Pick<Observation, 'name' | 'here' | 'readAt'> & Pick<Availability, 'dns'>,
+  { kind, from, owner, calledAt, fence }: Intent,
   lostKeys?: string,
-): Page => ({
-  kind: kind === 'switchover' ? 'switchedOver' : 'failedOver',
-  datastore: name,
-  region,
-  clients: servedBy(region, dns),
-  todo: lostKeys === undefined ? (dnsTodo(dns) ?? 'Nothing to do now.') : fillAgain,
-  facts: [
-    `The promotion was called at ${timeOf(calledAt)}. Its run ended early, and Reconcile did the rest.`,
-    ...(lostKeys === undefined ? [] : [`The data of the cache is lost: ${lostKeys}.`]),
-    ...(kind === 'switchover'
-      ? ['Acknowledged writes may be lost: the pause of writes ended at most 15 s after that run.']
-      : [
-          `Acknowledged writes may be lost: those that had not arrived from ${from}. How many is unknown.`,
-          ignoreQuestion,
-        ]),
-  ],
-  execution: executionArnOf(owner),
-  about: ['After it is over'],
-});
+): Page => {
+  const mayHaveLost = kind === 'switchover' && (fence !== undefined || isLate(calledAt, readAt));
+  return {
+    kind: kind === 'switchover' ? 'switchedOver' : 'failedOver',
+    datastore: name,
+    region,
+    clients: servedBy(region, dns),
+    todo: lostKeys === undefined ? (dnsTodo(dns) ?? (mayHaveLost ? tellOwners : 'Nothing to do now.')) : fillAgain,
+    facts: [
+      `The promotion was called at ${timeOf(calledAt)}. Its run ended early, and Reconcile did the rest.`,
+      ...(lostKeys === undefined ? [] : [`The data of the cache is lost: ${lostKeys}.`]),
+      ...(kind === 'switchover'
+        ? [
+            `Acknowledged writes may be lost: those that ${from} took since about ${timeOf(fence?.raisedAt ?? calledAt)}.`,
+            ...(fence ? ['The pause of writes ended at most 15 s after that run.'] : []),
+          ]
+        : [
+            `Acknowledged writes may be lost: those that had not arrived from ${from}. How many is unknown.`,
+            ignoreQuestion,
+          ]),
+    ],
+    execution: executionArnOf(owner),
+    about: ['After it is over'],
+    wakes: mayHaveLost,
+  };
+};
 
 /** A run failed although clients were served, and no change is under way any more. The work of that run is not done. */
 export const runFailedPage = ({ failure, availability, ...facts }: Place & { readonly failure: string }): Page => ({
@@ -116,16 +124,19 @@ export const settledPage =
   ({ availability, ...place }: Place) =>
   (names: readonly string[], remaining: readonly string[]): Page => {
     const errors = names.filter((name) => reasonOf(name) === 'ReconcileFailed');
+    const first =
+      remaining.length === 0
+        ? dnsTodo(availability.dns)
+        : `Still open: ${remaining.join(', ')}. Do what ${remaining.length > 1 ? 'their pages say' : 'its page says'}.`;
+    const tasks = [first, ...names.map((reason) => rowOf({ reason }).afterLoss)].filter((each) => each !== undefined);
+    const [todo = 'Nothing to do: the problem is over.', ...later] = tasks;
     return {
       kind: 'over',
       ...place,
       headline: `${names.join(', ')} is over`,
       clients: clientsLine(availability),
-      todo:
-        remaining.length === 0
-          ? (dnsTodo(availability.dns) ?? 'Nothing to do: the problem is over.')
-          : `Still open: ${remaining.join(', ')}. Do what ${remaining.length > 1 ? 'their pages say' : 'its page says'}.`,
-      facts: errors.map((error) => `Reconcile had failed with ${error}. It works again.`),
+      todo,
+      facts: [...later, ...errors.map((error) => `Reconcile had failed with ${error}. It works again.`)],
       about: ['Differences'],
       // After an error of its own, `Reconcile` may have paged `HELP` too.
       ends: [...names.map((name) => `DIFFERENCE/${name}` as const), ...(errors.length > 0 ? (['HELP'] as const) : [])],

@@ -192,3 +192,5 @@ export const overrideRequest = (
   region,
   input,
 });
+
+export const tellOwners = 'Tell the owners of the data that writes may be lost. The facts are below.';

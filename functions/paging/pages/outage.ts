@@ -156,7 +156,7 @@ export const emptiedPage = (
 const whatRemains = (difference: string): string =>
   difference === 'Separated' ? rebuild : `The outage is over, but ${difference} is not. Do what its page says.`;
 
-/** The Region of the old primary follows the new primary. Only that Region knows whether its cache works again. */
+/** The Region of the old primary follows the new primary. Only that Region knows whether data arrives. */
 export const followsPage = (
   facts: Omit<OutageFacts, 'outage'> & {
     /** Undefined if that Region was replaced in an earlier outage than the noted one. */
@@ -175,10 +175,10 @@ export const followsPage = (
     clients: clientsLine(availability),
     todo: dnsTodo(availability.dns) ?? `Nothing to do: ${old} is now a secondary of ${region}.`,
     facts: [
-      `The parameter in ${old} points to ${region}.`,
-      `Writes that only ${old} had are lost.`,
+      `The nodes in ${old} take no writes any more, and its parameter points to ${region}.`,
+      `Writes that only ${old} had are lost. That includes all that it took after the failover.`,
       `The primary stays in ${region} until you move it.`,
-      `If the cache in ${old} is still down or gets no data, ${old} sends its own page.`,
+      `If the cache in ${old} gets no data, ${old} sends its own page.`,
       `If all of ${old} was down, its alarm probe-ran may page once more. That alarm ends by itself.`,
     ],
     about: ['After it is over'],

@@ -6,7 +6,7 @@ import type { PageCommand } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
 import type { Region } from '../../contract/region.ts';
 import { lastCheckOf, type RunState } from '../../contract/run-state.ts';
-import { lossAtCall } from '../../failover/outcome.ts';
+import { hasSignOfLoss, lossAtCall } from '../../failover/outcome.ts';
 import { overrideOfSwitchover } from '../../failover/override.ts';
 import { type Availability, whoCanWrite } from '../../health/availability.ts';
 import { signsOf } from '../../health/signs.ts';
@@ -31,6 +31,7 @@ import {
   overestimateLines,
   rebuildLines,
   riskLines,
+  tellOwners,
 } from './lines.ts';
 import type { Page, PageKind } from './page.ts';
 import { requestsOf, todoOf } from './run-advice.ts';
@@ -70,15 +71,28 @@ export const outcomePage = (facts: OutcomePageInput): Page => {
     clients: clientsLine(
       isDone ? { state: 'served', detail: `${region} is the primary, and takes writes`, dns } : availability,
     ),
-    todo: (outcome.outcome !== 'separated' && dnsTodo(dns)) || todoOf(result, run, { availability, evidence }),
+    todo:
+      (outcome.outcome !== 'separated' && dnsTodo(dns)) ||
+      afterLoss(state) ||
+      todoOf(result, run, { availability, evidence }),
     ...(isDone ? whatWasDone(outcome, state) : whyNot(facts)),
     requests: requestsOf(result, run, { availability, evidence }),
     commands: isSuperseded(state) ? [] : acknowledgement(outcome, { others, mode: run.mode }),
     execution: run.execution.id,
     about: about(outcome),
+    ...(hasSignOfLoss(state) && { wakes: true }),
     // People are asked again later, and that must wake them again.
     ends: outcome.heldBy === 'ApprovalDeclined' ? ['APPROVE'] : [],
   };
+};
+
+/** What to do after a switchover that may have lost writes. An old primary that is not demoted still loses more. */
+const afterLoss = (state: RunState): string | undefined => {
+  if (!hasSignOfLoss(state)) return undefined;
+  const fence = state.verification?.fence;
+  return fence && fence.demotedAt === undefined
+    ? `Restart the applications that are still connected to the cache in ${fence.region}. ${tellOwners}`
+    : tellOwners;
 };
 
 /** "Nothing changed" is true of this run only. So the subject says what else is at work. */
@@ -206,6 +220,9 @@ const figuresOfSwitchover = (result: Outcome, { requestedBy, reason }: Run): str
   result.outcome === 'lossless'
     ? 'No acknowledged write was lost.'
     : 'Acknowledged writes may be lost. The reason is below.',
+  ...(result.recoveryPoint === undefined
+    ? []
+    : [`At risk are the writes that the old primary took since ${timeOf(result.recoveryPoint)}.`]),
   ended(
     `The primary was moved on purpose${requestedBy === undefined ? '' : `, by ${requestedBy}`}${reason === undefined ? '' : `: ${reason}`}`,
   ),

@@ -95,7 +95,8 @@ const touchWith = async (
   return { ...answer, remote: { reach: 'unknown', wrote: false, detail: `no write was tried: ${parameter.doubt}` } };
 };
 
-const hasPath = ({ network }: TouchOrder['datastore'], { from, to }: { from: Region; to: Region }): boolean =>
+/** Whether the functions of one Region can connect to the cache of another. */
+export const hasPath = ({ network }: TouchOrder['datastore'], { from, to }: { from: Region; to: Region }): boolean =>
   from === to || network[from]?.reachesOthers === true;
 
 /**

@@ -212,5 +212,9 @@ export const proveFence = async (
   }
   if (isHere) return fence;
   const broken = isHere === undefined ? 'could not be checked' : 'was not found';
-  return { ...fence, broken: `the last write of the old primary ${broken} on the new one` };
+  return {
+    ...fence,
+    broken: `the last write of the old primary ${broken} on the new one`,
+    ...(isHere === false && { isMarkLost: true }),
+  };
 };

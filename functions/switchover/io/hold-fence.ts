@@ -83,8 +83,9 @@ export const maintainFence = async (
   ports: FencePorts,
   { state, observed, stage, subject }: Moving,
 ): Promise<Fence | undefined> => {
-  const fence = state.check?.fence ?? state.promotion?.fence ?? fenceOf(observed.intent);
-  if (!fence || fence.loweredAt !== undefined) return fence;
+  const known = state.check?.fence ?? state.promotion?.fence ?? fenceOf(observed.intent);
+  if (!known || known.loweredAt !== undefined) return known;
+  const fence: Fence = { ...known, ...(isReplica(observed.touch) && { areRolesTrue: true }) };
   const now = ports.clock.now().getTime();
   // Clients are about to be led here, and should not wait for a renewal as well.
   if (stage === 'moved' && (fence.demotedAt !== undefined || fence.until - now > publishingMs)) return fence;
@@ -93,7 +94,12 @@ export const maintainFence = async (
   if (!isOver || !isReplica(observed.touch)) return renewFence(ports, subject, fence);
   await lowerFence(ports, subject, fence);
   const loweredAt = ports.clock.now().toISOString();
-  return { ...fence, loweredAt, broken: `writes were let through again after ${Math.round(heldMs / 1000)} s` };
+  return {
+    ...fence,
+    loweredAt,
+    hasLapsed: true,
+    broken: `writes were let through again after ${Math.round(heldMs / 1000)} s`,
+  };
 };
 
 /** Whether every shard here is a replica. */

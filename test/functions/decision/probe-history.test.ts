@@ -241,3 +241,15 @@ test('a heartbeat that began again shows a loss of keys, even if they were not c
   const again = shards({ heartbeat: { writtenAt: now, count: 1 }, keys: undefined });
   expect(look(again).shards[0]?.emptiedAt).toBe(now);
 });
+
+test('what clients write to an old primary is no data of the new one, until a heartbeat arrives', () => {
+  const replaced = look(undefined, { before: probeMemory({ role: 'PRIMARY' }), role: 'unknown' });
+  const written = look(shards({ role: 'master', ...offset('a', 9000) }), { before: replaced });
+  expect(written).toMatchObject({ badSince: ago(50), shards: [{ wasPrimary: true, offsetMovedAt: ago(60) }] });
+  const fed = shards({ role: 'master', ...beat(0), ...offset('a', 9100) });
+  expect(look(fed, { before: written }).shards[0]).not.toHaveProperty('wasPrimary');
+  // After a check that did not read the node, that heartbeat may be its own last one.
+  expect(look(fed, { before: { ...replaced, role: 'SECONDARY' } }).shards[0]).toHaveProperty('wasPrimary');
+  expect(look(shards({}), { before: written }).shards[0]).not.toHaveProperty('wasPrimary');
+  expect(look(undefined, { before: written, role: 'PRIMARY' }).shards[0]).not.toHaveProperty('wasPrimary');
+});

@@ -9,9 +9,10 @@ import { decide } from '../../../functions/decision/decide.ts';
 import { outcomeOf } from '../../../functions/failover/outcome.ts';
 import { overrideLosesData } from '../../../functions/failover/override.ts';
 import { assessmentOf, confirmation, justPromotable, policy } from '../../support/evidence.ts';
+import { aFence } from '../../support/fence.ts';
 import { recordOf } from '../../support/readings.ts';
 import { aRun } from '../../support/run.ts';
-import { ago, east, endpointOf, instant, now, west } from '../../support/sessions.ts';
+import { ago, east, instant, now, west } from '../../support/sessions.ts';
 
 fc.configureGlobal({ seed: 1 });
 
@@ -205,19 +206,11 @@ test('the suggested override is a valid request that waives exactly the objectio
   );
 });
 
-const unproven = {
-  region: east,
-  at: { host: endpointOf(east), port: 6379, tls: false, cluster: false },
-  mark: 'm',
-  raisedAt: instant(ago(40)),
-  until: now,
-  shards: [],
-};
-const proven = { ...unproven, demotedAt: instant(ago(5)) };
+const proven = { ...aFence, demotedAt: instant(ago(5)) };
 test.each<[outcome: string, rtoMs: number | undefined, what: string, Fence | undefined, parts?: Partial<RunState>]>([
   ['lossless', 40_000, 'writes were paused until the demotion', proven],
   ['lossless', 40_000, 'the answer to the call was lost', proven, { promotion: undefined }],
-  ['lossy', 40_000, 'the demotion was not seen', unproven],
+  ['lossy', 40_000, 'the demotion was not seen', aFence],
   ['lossy', undefined, 'the pause was broken', { ...proven, broken: 'a node restarted' }],
   ['lossy', 0, 'only the call is known', undefined],
   ['lossy', undefined, 'neither the pause nor the call is known', undefined, { promotion: undefined }],

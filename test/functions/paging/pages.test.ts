@@ -336,7 +336,8 @@ test.each<[words: string, confirmations: Evidence['confirmations'] | undefined]>
 });
 
 test('a promotion that Reconcile finished says if the new primary came back empty', () => {
-  const page = (lost?: string): string => renderPage(finishedPage({ name: datastore, here: west }, called, lost)).body;
+  const page = (lost?: string): string =>
+    renderPage(finishedPage({ name: datastore, here: west, readAt: now }, called, lost)).body;
   expect(page()).toContain('Nothing to do now.');
   expect(page('it holds no keys of clients')).toMatch(/Fill the cache again.*is lost: it holds no keys of clients/s);
 });

@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { Evidence } from '../../../functions/contract/evidence.ts';
 import type { Outcome, Run } from '../../../functions/contract/execution.ts';
+import type { Fence } from '../../../functions/contract/fence.ts';
 import type { RunState } from '../../../functions/contract/run-state.ts';
 import { promotionProposed, requestOf } from '../../../functions/decision/approval.ts';
 import { outcomeOf } from '../../../functions/failover/outcome.ts';
@@ -23,6 +24,7 @@ import { testPage } from '../../../functions/paging/pages/test-page.ts';
 import { reconcileFailsPage, unservedPage } from '../../../functions/paging/pages/unavailable.ts';
 import { unnamed } from '../../../functions/state/principal.ts';
 import { assessmentOf, confirmation } from '../../support/evidence.ts';
+import { aFence } from '../../support/fence.ts';
 import { aProblem } from '../../support/problem.ts';
 import { aRun } from '../../support/run.ts';
 import { ago, east, instant, now, outside, sessions, west } from '../../support/sessions.ts';
@@ -110,8 +112,8 @@ test.each<Row>([
   ['emptied shards with backups', emptiedPage({ ...emptied, isBackedUp: true }), { has: 'backups', lacks: 'failover' }],
   [
     'a switchover that Reconcile finished',
-    finishedPage({ name: 'sessions', here: west }, intent(2, { kind: 'switchover' })),
-    { subject: /^SWITCHED OVER/, has: 'the pause of writes ended', lacks: 'approval' },
+    finishedPage({ name: 'sessions', here: west, readAt: now }, intent(2, { kind: 'switchover', fence: aFence })),
+    { subject: /^SWITCHED OVER/, has: 'took since about 11:59:20 UTC', lacks: 'approval' },
   ],
 ])('the page after an outage: %s', expectWords);
 
@@ -302,4 +304,41 @@ test('outside an outage, a request with overrides is not called a failover', () 
 test('a value of a request that is no text appears as JSON in its gdf command', () => {
   const command = commandOf({ region: west, machine: 'restore', input: { cache: 'catalog', backup: 7 } });
   expect(command).toBe('gdf restore catalog --region us-west-2 --backup 7');
+});
+
+const demoted = { ...aFence, demotedAt: instant(now), broken: 'b' };
+const counted = { ...demoted, brokenBy: 'Count', changes: {} } as const;
+const moved = (fence: Fence | undefined, seconds = 60): Page =>
+  closed({
+    run: aRun({ mode: 'switchover', openedAt: instant(now - seconds * 1000) }),
+    check: { done: true, epoch: intent(2).epoch, detail: 'd', loss: { recoveryPoint: now - 60_000 } },
+    verification: { verifiedAt: instant(now), differences: [], fence },
+  });
+const finished = (fence: Fence | undefined, seconds = 60): Page =>
+  finishedPage(
+    { name: 'sessions', here: west, readAt: now + seconds * 1000 },
+    intent(2, { kind: 'switchover', fence }),
+  );
+
+test.each<[wakes: boolean, what: string, Page]>([
+  [true, 'its pause ended early', moved({ ...demoted, hasLapsed: true })],
+  [true, 'a paused node was replaced', moved({ ...demoted, brokenBy: 'Replaced' })],
+  [true, 'its mark is lost', moved({ ...demoted, isMarkLost: true })],
+  [true, 'the old primary took writes', moved({ ...counted, areRolesTrue: true })],
+  [true, 'the old primary is not demoted', moved({ ...aFence, areRolesTrue: true })],
+  [false, 'secondaries say master', moved({ ...counted, demotedAt: undefined })],
+  [false, 'an earlier release gave no count', moved({ ...counted, areRolesTrue: true, changes: undefined })],
+  [false, 'the demotion restarted a node', moved({ ...demoted, areRolesTrue: true, brokenBy: 'Restarted' })],
+  [false, 'no pause was wanted', moved(undefined)],
+  [true, 'it took ten minutes without a pause', moved(undefined, 600)],
+  [true, 'its run died', finished(aFence)],
+  [false, 'its run died, and no pause was wanted', finished(undefined)],
+  [true, 'its run died, and it took ten minutes without a pause', finished(undefined, 600)],
+])('a lossy switchover wakes people: %s, if %s', (wakes, _, page) => {
+  expect([page.wakes === true, page.todo.includes('Tell the owners')]).toEqual([wakes, wakes]);
+});
+
+test('a lossy switchover says since when writes are at risk, unless older ones may be lost too', () => {
+  expect(moved(demoted).facts.join()).toContain('took since 11:59:00 UTC');
+  expect(moved({ ...demoted, isMarkLost: true }).facts.join()).not.toContain('took since');
 });

@@ -139,6 +139,8 @@ const served = (facts: Facts = {}, parts: Partial<Applied> = {}) => {
   const mine = recordOf(west, 2);
   return passOver(observation({ own: seen(west), other: seen(west), mine, theirs: mine, ...facts }), parts);
 };
+const returned = (isDone: boolean) =>
+  served({ rest: { demotions: new Map([[east, answered({ writable: [], isDone })]]) } });
 
 test.each<[run: string | undefined, what: string, parts: Partial<Incident>, isServed?: false]>([
   ['run-1', 'clients have been served for a minute', { outage: over() }],
@@ -241,8 +243,15 @@ test.each<[what: string, Applied, Outage, news: Partial<DuePage> | undefined]>([
   ['its end waits for no paged difference', served(leadsEast, knowing('X', 100)), over(began), { topic: 'over' }],
   ['a failure alone ends once all is settled', served(), over(paged('failed:X', 600)), { topic: 'over' }],
   ['a failure alone lasts with a difference', served({}, knowing('X', 100)), over(paged('failed:X', 600)), undefined],
-  ['the return of the replaced Region is paged', served(), ended, { topic: 'follows' }],
-  ['so is its return after an earlier outage', served(), { ...ended, since: at(40) }, { topic: 'follows' }],
+  ['the return of the replaced Region is paged', returned(true), ended, { topic: 'follows' }],
+  ['so is its return after an earlier outage', returned(true), { ...ended, since: at(40) }, { topic: 'follows' }],
+  ['its nodes must be replicas', returned(false), ended, undefined],
+  [
+    'its end waits for the page about writes at risk',
+    served({}, { problems: [aProblem('NotDemoted')] }),
+    over(began),
+    undefined,
+  ],
   ['a replaced Region that does not follow is awaited', served({ theirs: recordOf(east, 1) }), ended, undefined],
 ])('after an outage, %s', (_, applied, outage, news) => {
   expect(dueOutagePage(applied, { outage, now })).toEqual(news && expect.objectContaining(news));

@@ -1,0 +1,54 @@
+import type { Region } from '../contract/region.ts';
+import type { ShardReading } from '../contract/touch.ts';
+import { isWritable, memoryOf } from '../decision/heartbeat.ts';
+import { valueIfAnswered } from '../shared/call-result.ts';
+import type { Demotion, Observation } from '../state/observation.ts';
+import { localShards } from '../state/own-region.ts';
+import { memberIn } from '../state/roles.ts';
+import type { MemberView } from '../views.ts';
+
+/*
+ * ElastiCache's API may show an old primary as SECONDARY while its nodes still take writes. Their demotion discards
+ * those writes. `role:master` is only a suspicion, because a true secondary may say that too. A test write decides.
+ */
+
+/** What the nodes of a cluster say. A shard that is missing, paused or full proves nothing. */
+export const demotionOf = (shards: readonly ShardReading[], member: MemberView | undefined): Demotion => {
+  const writable = shards.flatMap(({ shard, wrote }) => (wrote ? shard : []));
+  const replicas = shards.filter(({ role, refusal }) => role === 'slave' || refusal === 'READONLY');
+  return { writable, isDone: member !== undefined && replicas.length >= Math.max(1, member.shards.length) };
+};
+
+/**
+ * Whether a node of this secondary may still be a primary. A secondary that is being promoted takes writes too, and
+ * keeps them. So during a change only a node counts that was the primary before.
+ */
+export const mayBeUndemoted = (
+  observation: Pick<Observation, 'here' | 'datastore' | 'groups' | 'probe' | 'touch'>,
+): boolean => {
+  const { here, groups, probe, touch } = observation;
+  const view = valueIfAnswered(groups.get(here));
+  if (!view || memberIn(view, observation)?.role !== 'SECONDARY') return false;
+  return localShards(touch).some((shard) => {
+    const memory = memoryOf(probe, shard);
+    return (
+      isWritable(memory, shard) && (view.status === 'available' || probe?.role === 'PRIMARY' || memory?.wasPrimary)
+    );
+  });
+};
+
+/** The Region that a failover has replaced, until people are told that it follows. */
+export const awaitedRegion = ({ incident: { outage } }: Pick<Observation, 'incident'>): Region | undefined =>
+  outage?.told.at(-1)?.topic === 'over' ? outage.replaced : undefined;
+
+/** That Region, once it sees itself as SECONDARY and publishes this Region as the primary. */
+export const returnedRegion = (
+  observation: Pick<Observation, 'here' | 'groups' | 'published' | 'incident'>,
+): Region | undefined => {
+  const { here, groups, published } = observation;
+  const region = awaitedRegion(observation);
+  if (region === undefined) return undefined;
+  const member = valueIfAnswered(groups.get(region))?.members.find((each) => each.region === region);
+  const theirs = valueIfAnswered(published.get(region));
+  return member?.role === 'SECONDARY' && theirs?.primaryRegion === here ? region : undefined;
+};

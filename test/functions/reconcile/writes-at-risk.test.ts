@@ -1,0 +1,96 @@
+import { expect, test } from '@jest/globals';
+import type { Intent, ReconcileMemory } from '../../../functions/contract/journal.ts';
+import { assessObservation } from '../../../functions/health/assessed.ts';
+import { obstaclesIn, openProblems, review } from '../../../functions/problems/memory.ts';
+import { problemsOf } from '../../../functions/reconcile/differences.ts';
+import type { Planned } from '../../../functions/reconcile/pass.ts';
+import { notDemoted, promotionPending } from '../../../functions/reconcile/writes-at-risk.ts';
+import type { Observation } from '../../../functions/state/observation.ts';
+import { aFence } from '../../support/fence.ts';
+import { answered, failed, recordOf, touchAnswer } from '../../support/readings.ts';
+import { ago, aloneView, east, groupView, instant, memberView, now, west } from '../../support/sessions.ts';
+import { type Facts, intent, memory, noted, observation, seen, writing } from '../../support/standing.ts';
+
+const pass = (facts: Facts, known: Partial<ReconcileMemory> = {}): Planned => ({
+  observation: observation(facts),
+  assessed: assessObservation(observation(facts), undefined),
+  owner: 'unknown',
+  intentOwner: 'unknown',
+  memory: { ...memory(1), ...known },
+  stored: undefined,
+  isClaimed: false,
+  readiness: { isTtlTooLong: false, obstacles: [{ reason: 'ShardNotReplicated', detail: 'd' }], checkedAt: undefined },
+  inabilities: [],
+  action: { kind: 'settled', parameter: undefined },
+});
+const at = instant(ago(60));
+const paged = (reason: string) => ({
+  standing: [{ reason, detail: 'as before', firstSeenAt: at, lastSeenAt: at, pagedAt: at }],
+});
+const nodes = (writable: string[], isDone = false) => ({
+  demotions: new Map([[west, answered({ writable, isDone })]]),
+});
+const twoShards = { ...memberView(west, 'SECONDARY'), shards: ['1', '2'].map((id) => ({ id, status: 'available' })) };
+const eastWrites = { touch: answered(touchAnswer({ remote: { reach: 'alive', wrote: true } })) };
+const saying = (words: string | undefined) => words && expect.stringContaining(words);
+
+test.each<[what: string, Facts, words: string | undefined]>([
+  ['lasts while the cache takes writes', { rest: nodes(['0']) }, 'the cache in us-west-2'],
+  ['names a single shard', { rest: { ...nodes(['b']), member: answered(twoShards) } }, 'shard b in'],
+  ['lasts while the nodes cannot be read', { rest: { touch: failed('unknown') } }, 'as before'],
+  ['lasts while the API cannot be read', { own: failed('dark'), rest: { member: failed('dark') } }, 'as before'],
+  ['ends once the nodes refuse a write', { rest: nodes([], true) }, undefined],
+  ['ends once they are replicas', { rest: eastWrites }, undefined],
+  ['ends if the Region is the primary again', { own: seen(west) }, undefined],
+  ['ends with a separation', { rest: { member: answered(aloneView(west)) } }, undefined],
+])('NotDemoted %s', (_, facts, words) => {
+  expect(notDemoted(pass(facts, paged('NotDemoted')))?.detail).toEqual(saying(words));
+});
+
+test('gdf shows NotDemoted before its page, and its shard is not paged a second time', () => {
+  const planned = pass({ rest: { ...nodes(['0']), ...eastWrites } });
+  const found = problemsOf(planned, { unsettled: undefined, now: new Date(now) });
+  expect(found).toMatchObject([{ reason: 'NotDemoted' }, { reason: 'ShardNotReplicated', isMuted: true }]);
+  const { standing, due } = review([], { found: found.slice(0, 1), now: new Date(now) });
+  const shown = [{ reason: 'NotDemoted' }];
+  expect([due, openProblems(standing), obstaclesIn({ standing })]).toMatchObject([[], shown, shown]);
+});
+
+/** us-west-2 is the published primary during a change, and us-east-1 is dark. */
+const alone = (rest: Partial<Observation> = {}): Facts => ({
+  own: answered(groupView(west, 'modifying')),
+  other: failed('dark'),
+  mine: recordOf(west, 2),
+  theirs: 'dark',
+  rest,
+});
+const switching = (parts: Partial<Intent>, rest: Partial<Observation> = eastWrites): Facts => ({
+  own: answered(groupView(east, 'modifying')),
+  rest: { ...noted(intent(2, { kind: 'switchover', calledAt: at, fence: aFence, ...parts })), ...rest },
+});
+const outage = { since: at, told: [{ topic: 'over', at }], replaced: east, revision: 1 };
+
+test.each<[what: string, Facts, words: string | undefined]>([
+  ['is found if a secondary is dark during a change', alone(), 'cannot ask us-east-1'],
+  ['is found in a failback', alone(noted(intent(2, { publishedAt: instant(ago(200)) }))), 'cannot ask'],
+  ['is not found while the own promotion settles', alone(noted(intent(2))), undefined],
+  ['is not found for a Region that is still lost', alone({ incident: { datastore: 'sessions', outage } }), undefined],
+  ['is not found if the successor is known', alone({ recordEpoch: answered({ counter: 3, region: east }) }), undefined],
+  ['is not found while the primary takes no writes', alone({ touch: writing(false) }), undefined],
+  ['is not found while all Regions answer', { ...alone(), other: seen(west) }, undefined],
+  ['is found if the pause of a switchover has ended', switching({}), 'us-east-1 takes writes again'],
+  ['is not found while that pause holds', switching({}, {}), undefined],
+  ['is not found by a write from before the call', switching({ calledAt: instant(now) }), undefined],
+  ['is not found if no pause was wanted', switching({ fence: undefined }), undefined],
+])('PromotionPending %s', (_, facts, words) => {
+  expect(promotionPending(pass(facts))?.detail).toEqual(saying(words));
+});
+
+test.each<[lasts: boolean, what: string, Facts]>([
+  [true, 'the secondary answers again', { other: seen(west) }],
+  [true, 'the API cannot be read', { own: failed('unknown') }],
+  [false, 'the change has ended', { own: seen(west) }],
+  [false, 'the primary has moved', { own: answered(groupView(east, 'modifying')) }],
+])('a paged PromotionPending lasts: %s, if %s', (lasts, _, facts) => {
+  expect(promotionPending(pass({ ...alone(), ...facts }, paged('PromotionPending'))) !== undefined).toBe(lasts);
+});

@@ -1,0 +1,60 @@
+import type { Scenario, Stage } from '../stage/stage.ts';
+import { losePrimary, minute, untilPaged, untilPublished } from './moves.ts';
+
+const home = 'us-east-1';
+const standby = 'us-west-2';
+
+const untilCalled = async (stage: Stage): Promise<void> => {
+  await stage.people.start(standby, { mode: 'switchover' });
+  await stage.next('the call', ({ name }) => name === 'elasticache:promotion-accepted', { within: 5 * minute });
+};
+
+/** A cache acknowledges writes that ElastiCache will discard. */
+export const discardedWrites: readonly Scenario[] = [
+  {
+    name: 'old-primary-is-demoted-late',
+    about:
+      'The lost Region returns as SECONDARY, and its nodes take writes: people are paged, and the all-clear waits.',
+    play: async (stage) => {
+      losePrimary(stage);
+      stage.network.route53('up');
+      await untilPublished(stage);
+      await stage.advance(2 * minute);
+      stage.elasticache.delays.resync = 6 * minute;
+      stage.network.heal(home);
+      await untilPaged(stage, 'NotDemoted: the cache in us-east-1 took a test write', 6 * minute);
+      if (stage.see.pages().some(({ detail }) => String(detail?.subject).endsWith(`${home} follows`)))
+        throw new Error('the all-clear came before the demotion');
+      await untilPaged(stage, `${home} follows`, 10 * minute);
+      await untilPaged(stage, 'NotDemoted is over', 10 * minute);
+    },
+    expect: { promotions: 1, primary: standby },
+  },
+  {
+    name: 'switchover-waits-for-a-lost-region',
+    about:
+      'The Region that takes over is lost after the call: people are warned, and read later since when writes are lost.',
+    play: async (stage) => {
+      await untilCalled(stage);
+      await stage.advance(15_000);
+      stage.network.blackout(standby);
+      await untilPaged(stage, `cannot ask ${standby} whether it is being promoted`, 5 * minute);
+      stage.network.heal(standby);
+      await untilPaged(stage, 'took since', 10 * minute);
+    },
+    expect: { promotions: 1, primary: standby },
+  },
+  {
+    name: 'switchover-outlasts-its-pause',
+    about:
+      'A promotion takes far longer than `freeze`: people are warned before it ends, and read of the loss after it.',
+    policy: { freeze: 20 },
+    play: async (stage) => {
+      Object.assign(stage.elasticache.delays, { promotionWritable: 270_000, promotionVisible: 280_000 });
+      await untilCalled(stage);
+      await untilPaged(stage, `is not done, but ${home} takes writes again`, 270_000);
+      await untilPaged(stage, 'took since', 10 * minute);
+    },
+    expect: { promotions: 1, primary: standby },
+  },
+];
