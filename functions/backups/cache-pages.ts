@@ -1,4 +1,5 @@
 import type { BackupReport } from '../contract/backup-run.ts';
+import type { PageRequest } from '../contract/message.ts';
 import { names } from '../contract/names.ts';
 import type { Region } from '../contract/region.ts';
 import type { RestoreFinding } from '../contract/restore-checks.ts';
@@ -245,15 +246,30 @@ export const cacheUnconfirmedPage = ({ name, cache, here, doubted, believed, ava
         : `When it is confirmed, ${here} copies it.`,
       `Until then, ${here} changes neither its parameter nor the DNS record. This page is repeated every hour.`,
     ],
-    requests: (isForPeople ? regions : []).map((region) =>
-      existingRequest(
-        name,
-        region,
-        `To move all clients to ${cache.replicationGroups[region]}, if it has the current data`,
-      ),
-    ),
+    requests: (isForPeople ? regions : []).map((region) => moveOfAll({ name, cache }, region)),
   };
 };
+
+const moveOfAll = ({ name, cache }: Omit<CacheHere, 'here'>, region: Region): PageRequest =>
+  existingRequest(name, region, `To move all clients to ${clusterIn(cache, region)}, if it has the current data`);
+
+/** A Region has lost its parameter, and cannot tell which cluster clients use. */
+export const cacheUnpublishedPage = ({ name, cache, here }: CacheHere, why: string): Page => ({
+  kind: 'difference',
+  datastore: name,
+  region: here,
+  headline: 'Unconfirmed',
+  about: ['Unconfirmed'],
+  opens: 'DIFFERENCE',
+  clients: `Clients that read the parameter in ${here} get no endpoint.`,
+  todo: 'Move all clients to the cluster that has the current data.',
+  facts: [
+    `${names.endpointParameter(name)} is missing or invalid in ${here}, and none can be read in ${refugeOf(cache, here)}.`,
+    `${here} does not publish ${clusterIn(cache, here)}, because clients may have left it: ${why}.`,
+    'This page is repeated every hour.',
+  ],
+  requests: Object.keys(cache.replicationGroups).map((region) => moveOfAll({ name, cache }, region)),
+});
 
 /** A backup failed, or is smaller than expected. */
 export const backupPage = (report: BackupReport, execution: string): Page => {

@@ -2,7 +2,7 @@ import { bus } from '../aws/bus.ts';
 import { journal } from '../aws/journal.ts';
 import { pager } from '../aws/pager.ts';
 import { noteRecordPaged } from '../backups/io/differences.ts';
-import { noteTest } from '../backups/io/notes.ts';
+import { keepLastPublished, noteTest } from '../backups/io/notes.ts';
 import { pageRefused, type Refused } from '../backups/io/page-refused.ts';
 import { restorePage } from '../backups/restore-pages.ts';
 import { restoreReport } from '../backups/restore-report.ts';
@@ -36,7 +36,10 @@ export const closeRestore =
     // First, because it is repeated until it works: without the note, a test that passed counts for nothing.
     if (report.outcome === 'passed') await noteTest(journal, report, { execution, config });
     const isKept = report.endpoint !== undefined || report.outcome === 'passed';
+    const published = state.published?.record;
     const { failed } = await notifyAll(log, {
+      // The parameter may be lost before `WatchCaches` has seen it.
+      ...(published && { parameter: () => keepLastPublished(journal, published) }),
       people: async () => {
         if (restore.dryRun && isGdfDryRun(execution.name)) return;
         if (report.outcome === 'passed' || report.outcome === 'yielded') return;

@@ -1,10 +1,12 @@
 import { functions } from '../aws/functions.ts';
+import { journal } from '../aws/journal.ts';
 import { parameters } from '../aws/parameters.ts';
 import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
 import { isCurrent, makerOf } from '../backups/backup-source.ts';
 import { backupName, type CacheHere, cacheOf } from '../backups/catalog.ts';
 import { judgeParameters, resolveRecord } from '../backups/io/publish.ts';
+import { recallParameter, traceClients } from '../backups/io/recall.ts';
 import { touchCluster } from '../backups/io/touch-cluster.ts';
 import type { Judged } from '../backups/trust.ts';
 import { believedOf, doubtOf, misleadingOf } from '../backups/trust.ts';
@@ -28,7 +30,7 @@ import { minuteMs } from '../shared/time.ts';
 import { readPublished } from '../state/io/read-published.ts';
 import { highestPublished, isGarbled } from '../state/published-parameter.ts';
 
-type Used = Pick<Ports, 'clock' | 'functions' | 'parameters' | 'secrets' | 'topology'>;
+type Used = Pick<Ports, 'clock' | 'functions' | 'journal' | 'parameters' | 'secrets' | 'topology'>;
 
 /** The clocks of the scheduler and of Step Functions differ by less than this. */
 const schedulerSkewMs = minuteMs;
@@ -112,7 +114,9 @@ const readParameters = async (ports: Used, subject: Parameters<typeof readPublis
 };
 
 const placeOfCache = async (ports: Used, { here, name, cache }: CacheHere) => {
-  const published = await readParameters(ports, { here, name, datastore: cache });
+  const stored = await readParameters(ports, { here, name, datastore: cache });
+  const recalled = await recallParameter(ports, { here, name, cache }, stored);
+  const { published } = recalled;
   if (isGarbled(published.get(here))) throw new BackupFailed(`the parameter of ${name} in ${here} cannot be parsed`);
   const judged = await judgeParameters(ports, { name, cache, published });
   // A Region that does not answer may have restored the cache. Then the DNS record can be the only trace.
@@ -121,6 +125,8 @@ const placeOfCache = async (ports: Used, { here, name, cache }: CacheHere) => {
   const believed = believedOf(judged)?.parameter.epoch;
   const isNewer = inDns !== undefined && (believed === undefined || compareEpochs(inDns, believed) > 0);
   const primary = isNewer ? inDns.region : regionOfClients(judged, cache);
+  const doubt = primary === here ? (await traceClients(ports, recalled)).doubt : undefined;
+  if (doubt) throw new BackupFailed(`where clients write is not known: no parameter is found, and ${doubt}`);
   return { maker: primary, primary };
 };
 
@@ -156,5 +162,5 @@ const contentsOf = (shards: readonly ShardReading[]): Contents => {
   };
 };
 
-export const openBackupStep = step(OpenInput, { clock, functions, parameters, secrets, topology }, openBackup);
+export const openBackupStep = step(OpenInput, { clock, functions, journal, parameters, secrets, topology }, openBackup);
 export const handler = deployed(openBackupStep);

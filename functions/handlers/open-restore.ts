@@ -17,6 +17,7 @@ import { readLastCheck, readLastTests, settingsHash } from '../backups/io/notes.
 import { judgeParameters } from '../backups/io/publish.ts';
 import { readBackups } from '../backups/io/read-backups.ts';
 import { findObstacles, tryPassword } from '../backups/io/read-prerequisites.ts';
+import { recallParameter } from '../backups/io/recall.ts';
 import { wasUsed } from '../backups/io/watch-contents.ts';
 import { planRestore } from '../backups/plan-restore.ts';
 import { refugeOf } from '../backups/refuge.ts';
@@ -125,8 +126,8 @@ export const openRestore =
 /** Where the parameters send clients, and whether they can write there. */
 const readClients = async (ports: Used, subject: { here: string; name: string; cache: BackedUpCache }) => {
   const { here, name, cache } = subject;
-  const published = await readPublished(ports, { here, name, datastore: cache });
-  const judged = await judgeParameters(ports, { name, cache, published });
+  const stored = await readPublished(ports, { here, name, datastore: cache });
+  const judged = await judgeParameters(ports, await recallParameter(ports, subject, stored));
   const parameter = believedOf(judged)?.parameter;
   const { state, dns } = (parameter && (await cacheAvailability(ports, { ...subject, parameter }))) ?? {};
   return {

@@ -27,6 +27,7 @@ export const backupTasks = (scope: Construct, { context, may }: Given): Tasks =>
       may.readOtherClusters,
       may.readEndpoints,
       may.readPrimaries,
+      may.readJournal,
       may.touchCaches,
       may.useCredentials,
       may.connectToMembers,

@@ -10,7 +10,7 @@ import { lastPagedAt, withPaged } from '../../problems/memory.ts';
 import type { Problem } from '../../problems/problem.ts';
 import { minuteMs } from '../../shared/time.ts';
 import type { PublishedResult } from '../../state/observation.ts';
-import { cacheUnconfirmedPage, type Unconfirmed } from '../cache-pages.ts';
+import { cacheUnconfirmedPage, cacheUnpublishedPage, type Unconfirmed } from '../cache-pages.ts';
 import type { CacheHere } from '../catalog.ts';
 import { doubtOf } from '../trust.ts';
 
@@ -21,6 +21,8 @@ export interface CachePass extends CacheHere {
   readonly availability: Availability | undefined;
   /** A parameter that is neither confirmed nor repaired. */
   readonly unconfirmed: Pick<Unconfirmed, 'doubted' | 'believed'> | undefined;
+  /** Why this Region, which has lost its parameter, does not publish its own cluster. */
+  readonly unpublished?: string | undefined;
   /** Why the DNS record could not be pointed to this Region's cluster. */
   readonly recordFailure?: string;
   /** What this Region's cluster answers, if it serves the clients and refuses our login or our commands. */
@@ -54,17 +56,21 @@ export const pageDifferences = async (ports: PagingPorts, seen: CachePass): Prom
     found: problemsIn(seen),
     standing: stored.standing?.filter(({ reason }) => !(hasRecordFollowed && reason === 'RecordNotChanged')),
     remember: rememberIn(ports.journal, { stored, rest }),
-    pageOf: (problem) =>
-      unconfirmed && problem.reason === 'Unconfirmed'
+    pageOf: (problem) => {
+      if (problem.reason !== 'Unconfirmed') return { ...differencePage(place, problem), commands: [] };
+      return unconfirmed
         ? cacheUnconfirmedPage({ ...seen, ...unconfirmed })
-        : { ...differencePage(place, problem), commands: [] },
+        : cacheUnpublishedPage(seen, problem.detail);
+    },
     endOf: availability.state === 'served' && !isDoubted ? endOf : undefined,
   });
 };
 
-const problemsIn = ({ here, cache, unconfirmed, recordFailure, published, refusal }: CachePass): readonly Problem[] => {
+const problemsIn = (seen: CachePass): readonly Problem[] => {
+  const { here, cache, unconfirmed, unpublished, recordFailure, published, refusal } = seen;
   const found: Problem[] = [];
-  if (unconfirmed) found.push({ reason: 'Unconfirmed', detail: doubtOf(unconfirmed.doubted), afterMs: repairMs });
+  const doubt = unconfirmed ? doubtOf(unconfirmed.doubted) : unpublished;
+  if (doubt) found.push({ reason: 'Unconfirmed', detail: doubt, afterMs: repairMs });
   if (recordFailure) found.push({ reason: 'RecordNotChanged', detail: recordFailure, afterMs: transientMs });
   if (refusal) {
     const todo =

@@ -3,13 +3,14 @@ import type { BackedUpCache } from '../../contract/backups.ts';
 import type { Config } from '../../contract/config.ts';
 import type { Execution } from '../../contract/execution.ts';
 import { parseJson } from '../../contract/parse-json.ts';
+import { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { RestoreReport } from '../../contract/restore.ts';
 import { LastTests, RestoreCheck } from '../../contract/restore-checks.ts';
 import type { Journal } from '../../ports.ts';
 import { cacheOf } from '../catalog.ts';
 
-/** The notes about restores of a cache. A name with a space cannot be that of an execution. */
-const keys = { tests: 'last tests', check: 'last check' };
+/** The notes about a cache. A name with a space cannot be that of an execution. */
+const keys = { tests: 'last tests', check: 'last check', published: 'last published' };
 
 /** A note that cannot be parsed counts as absent, so that the next one replaces it. */
 export const readLastTests = async (journal: Journal, cache: string): Promise<LastTests> =>
@@ -34,6 +35,15 @@ export const readLastCheck = async (journal: Journal, cache: string): Promise<Re
 
 export const keepLastCheck = (journal: Journal, cache: string, check: RestoreCheck): Promise<void> =>
   journal.keep(cache, keys.check, JSON.stringify(check));
+
+/** The last confirmed value of this Region's parameter. A value of another cache would be written to that one's. */
+export const readLastPublished = async (journal: Journal, cache: string): Promise<PublishedEndpoint | undefined> => {
+  const { data } = PublishedEndpoint.safeParse(parseJson(await journal.readNote(cache, keys.published)));
+  return data?.datastore === cache ? data : undefined;
+};
+
+export const keepLastPublished = (journal: Journal, parameter: PublishedEndpoint): Promise<void> =>
+  journal.keep(parameter.datastore, keys.published, JSON.stringify(parameter));
 
 /** Identifies the settings that a test has proven. `warmUp` and `testSchedule` do not affect a test. */
 export const settingsHash = ({ restore, access, network }: BackedUpCache, region: string): string => {

@@ -41,7 +41,7 @@ export const pageAvailability = async (
 };
 
 /**
- * For a Region whose parameter was deleted, or never copied. It cannot try a write. But if nothing in the other Region
+ * For a Region that has no parameter, and none to put back. It cannot try a write. But if nothing in the other Region
  * answers, no client finds the cache, and only this Region can say so.
  */
 export const pageWithoutParameter = async (

@@ -1,5 +1,6 @@
 import type { BackupPorts } from '../../backup-ports.ts';
 import { groupIdIn } from '../../contract/config-regions.ts';
+import type { Epoch } from '../../contract/epoch.ts';
 import { Superseded } from '../../contract/errors.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
@@ -8,7 +9,7 @@ import type { CallResult, MemberView } from '../../ports.ts';
 import { dnsClientsFollowing } from '../../publication/dns-clients.ts';
 import { areCopiesBehind, publishParameter } from '../../publication/io/parameter.ts';
 import { failureKindOf, valueIfAnswered } from '../../shared/call-result.ts';
-import { compareEpochs } from '../../shared/epoch.ts';
+import { compareEpochs, formatEpoch } from '../../shared/epoch.ts';
 import { describeError } from '../../shared/errors.ts';
 import type { PublishedResult } from '../../state/observation.ts';
 import { samePublished, targetOf } from '../../state/published-parameter.ts';
@@ -19,8 +20,10 @@ import { believedOf, isAbsent, isContradicted, isOriginal } from '../trust.ts';
 import type { CacheAvailability } from './availability.ts';
 import { cacheAvailability } from './availability.ts';
 import { type CachePass, pageDifferences } from './differences.ts';
+import { keepLastPublished } from './notes.ts';
 import { noteMove, pageAvailability, pageMove, pageWithoutParameter } from './notify.ts';
 import { changeOwnRecord, judgeParameters, parameterHere, readParameters } from './publish.ts';
+import { type Recalled, recallParameter, traceClients } from './recall.ts';
 import { forgetContents, pageEmptied } from './watch-contents.ts';
 
 export type WatchPorts = Pick<
@@ -34,27 +37,20 @@ export type WatchPorts = Pick<
  */
 export const watchCache = async (ports: WatchPorts, watched: CacheHere): Promise<string> => {
   const { here, cache } = watched;
-  const [published, cluster] = await Promise.all([
+  const [stored, cluster] = await Promise.all([
     readParameters(ports, watched),
     ports.topology.readMember(here, groupIdIn(cache, here)),
   ]);
-  const subject = { ...watched, published };
+  const subject = await recallParameter(ports, watched, stored);
   const judged = await judgeParameters(ports, subject, new Map([[here, cluster]]));
-  const own = valueIfAnswered(published.get(here));
-  const confirmed = parameterToPublish(subject, { judged, member: valueIfAnswered(cluster), now: ports.clock.now() });
-  if (confirmed && !(own && samePublished(own, confirmed))) {
-    const isLeft = own?.primaryRegion === here && confirmed.primaryRegion !== here && !isAbsent(cluster);
-    await publish(ports, watched, { parameter: confirmed, isLeft });
-  }
-
-  const parameter = confirmed ?? own;
-  const doubted = doubtedOf(judged, { here, confirmed });
+  const { parameter, confirmed, unpublished } = await updateParameter(ports, subject, { judged, cluster });
+  const doubted = unpublished ? undefined : doubtedOf(judged, { here, confirmed });
   const availability = parameter && (await cacheAvailability(ports, { ...watched, parameter, remember: true }));
   const unconfirmed = doubted && { doubted, believed: believedOf(judged)?.parameter.primaryRegion };
   // A write through a wrong parameter says nothing about the cache, and is no reason to restore it.
   if (!parameter || !availability || doubted?.region === here) {
     if (!parameter) await pageWithoutParameter(ports, subject);
-    await pageDifferences(ports, { ...watched, availability, unconfirmed });
+    await pageDifferences(ports, { ...watched, availability, unconfirmed, unpublished });
     return parameter ? 'unconfirmed' : 'nothing to publish';
   }
   const isOwn = !doubted && parameter.primaryRegion === here;
@@ -66,6 +62,52 @@ export const watchCache = async (ports: WatchPorts, watched: CacheHere): Promise
   if (record.failure !== undefined && failureKindOf(record.failure) !== 'dark') throw record.failure;
   // The output of `WatchCaches` has its own word for this state, and people search the logs for it.
   return availability.state === 'unserved' ? 'not-served' : availability.state;
+};
+
+interface Updated extends Pick<CachePass, 'unpublished'> {
+  /** What this Region's parameter holds now. */
+  readonly parameter?: PublishedEndpoint | undefined;
+  /** The same, if this pass has confirmed it. */
+  readonly confirmed?: PublishedEndpoint | undefined;
+}
+
+/** Writes the confirmed value into this Region's parameter, or else the value that the parameter has lost. */
+const updateParameter = async (
+  ports: WatchPorts,
+  subject: Recalled,
+  { judged, cluster }: { readonly judged: readonly Judged[]; readonly cluster: CallResult<MemberView> },
+): Promise<Updated> => {
+  const { here, name, stored, lost } = subject;
+  const facts = { judged, member: valueIfAnswered(cluster), now: ports.clock.now() };
+  const isOwn = (parameterToPublish(subject, facts) ?? lost)?.primaryRegion === here;
+  const traced = isOwn ? await traceClients(ports, subject) : undefined;
+  if (traced?.doubt !== undefined) return { unpublished: traced.doubt };
+
+  const own = valueIfAnswered(stored.get(here));
+  const confirmed = parameterToPublish(subject, { ...facts, floor: traced?.epoch });
+  const parameter = confirmed ?? lost ?? own;
+  if (lost) ports.log.warn('the parameter has lost its value', { name, epoch: formatEpoch(lost.epoch) });
+  if (parameter && !(own && samePublished(own, parameter))) {
+    // The page of a move ends the outage, so it needs a Region that answers.
+    const isLeft = (own ?? lost)?.primaryRegion === here && confirmed !== undefined && !isOwn && !isAbsent(cluster);
+    await publish(ports, subject, { parameter, isLeft });
+  }
+  if (confirmed) await noteConfirmed(ports, subject, confirmed);
+  return { parameter, confirmed };
+};
+
+/** A note that cannot be read may be the higher one, and stays. A failure hides no outage: the next pass tries again. */
+const noteConfirmed = async (
+  { journal, log }: WatchPorts,
+  { name, noted }: Recalled,
+  confirmed: PublishedEndpoint,
+): Promise<void> => {
+  if (noted.outcome !== 'answered' || (noted.value && samePublished(noted.value, confirmed))) return;
+  try {
+    await keepLastPublished(journal, confirmed);
+  } catch (error) {
+    log.warn('the parameter could not be noted', { name, reason: String(error) });
+  }
 };
 
 /** What one pass has found and done. */
@@ -105,6 +147,14 @@ const notify = async (ports: WatchPorts, pass: Pass): Promise<void> => {
   if (!isInUse && (isAbsent(cluster) || member?.status === 'creating')) await forgetContents(ports, watched);
 };
 
+interface Facts {
+  readonly judged: readonly Judged[];
+  readonly member: MemberView | undefined;
+  readonly now: Date;
+  /** An epoch that clients may remember, although no parameter holds it. */
+  readonly floor?: Epoch | undefined;
+}
+
 /**
  * What this Region should publish: the believed parameter, if it is confirmed. If that names this Region's own
  * cluster, it gets the cluster's current endpoints, under an epoch above every edited one. If nothing is
@@ -112,7 +162,7 @@ const notify = async (ports: WatchPorts, pass: Pass): Promise<void> => {
  */
 const parameterToPublish = (
   subject: CacheHere & { readonly published: ReadonlyMap<Region, PublishedResult> },
-  { judged, member, now }: { judged: readonly Judged[]; member: MemberView | undefined; now: Date },
+  { judged, member, now, floor }: Facts,
 ): PublishedEndpoint | undefined => {
   const { here, cache } = subject;
   const believed = believedOf(judged);
@@ -125,7 +175,7 @@ const parameterToPublish = (
   const isOwn = !isContested && (current?.parameter.primaryRegion ?? (judged.length === 0 && cache.home)) === here;
   // A member of a Global Datastore is published as part of that datastore. Here, only its backups matter.
   if (isOwn && member && isUsable(member.status) && member.globalReplicationGroupId === undefined)
-    return parameterHere(subject, { member, now });
+    return parameterHere(subject, { member, now, recordEpoch: floor });
   return believed?.verdict === 'confirmed' && !(own && isAbove(own, believed.parameter))
     ? believed.parameter
     : undefined;

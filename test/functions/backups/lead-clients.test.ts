@@ -113,6 +113,19 @@ test('a Region that is cut off makes no backup if DNS shows that its clients hav
   expect([await sourceWith(`2 ${home}`), await sourceWith(`3 ${away}`)]).toEqual([expect.anything(), undefined]);
 });
 
+test('a Region that has lost its parameter makes no backup of a cluster that clients may have left', async () => {
+  const { ports } = worldOf(away);
+  const noted = Object(await ports.parameters.read(home)).value.value;
+  ports.parameters.read = async (region) => (region === away ? dark : answer(undefined));
+  const openWith = (note?: string) =>
+    openBackup(
+      { ...ports, journal: { ...ports.journal, readNote: async () => note } } as never,
+      { config, region: home } as never,
+    )({ request: { cache: 'catalog' }, execution: { startedAt: '2026-12-22T20:04:00.000Z' } } as never);
+  expect(await openWith(noted)).not.toHaveProperty('source');
+  await expect(openWith()).rejects.toThrow('clients have used us-west-2');
+});
+
 test('a Region that never copied the parameter restores under an epoch above the one in DNS', async () => {
   const { ports, written } = worldOf(home);
   const txt = { type: 'TXT', ttl: 5, values: [`"3 ${home}"`], routed: false };

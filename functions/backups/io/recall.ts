@@ -1,0 +1,80 @@
+import type { Epoch } from '../../contract/epoch.ts';
+import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
+import type { Region } from '../../contract/region.ts';
+import type { CallResult, MemberView, Ports } from '../../ports.ts';
+import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
+import { highestEpoch } from '../../shared/epoch.ts';
+import type { PublishedResult } from '../../state/observation.ts';
+import { highestPublished } from '../../state/published-parameter.ts';
+import type { CacheHere } from '../catalog.ts';
+import { isLost, isObsolete, whyClientsMayHaveLeft } from '../lost-parameter.ts';
+import { refugeOf } from '../refuge.ts';
+import { readLastPublished } from './notes.ts';
+import { resolveRecord } from './publish.ts';
+
+type ByRegion = ReadonlyMap<Region, PublishedResult>;
+
+/** The parameters of a cache, and what this Region remembers of its own. */
+export interface Recalled extends CacheHere {
+  /** What Parameter Store holds. */
+  readonly stored: ByRegion;
+  /** The same, with `lost` as this Region's parameter. */
+  readonly published: ByRegion;
+  readonly noted: CallResult<PublishedEndpoint | undefined>;
+  /** The noted value, if this Region's parameter has lost it. */
+  readonly lost?: PublishedEndpoint;
+}
+
+/** Puts the noted value in the place of a lost parameter. Changes nothing, and never throws. */
+export const recallParameter = async (
+  ports: Pick<Ports, 'journal' | 'topology'>,
+  subject: CacheHere,
+  stored: ByRegion,
+): Promise<Recalled> => {
+  const { here, name, cache } = subject;
+  const noted = await attemptOrUnknown(() => readLastPublished(ports.journal, name));
+  const found = { here, name, cache, stored, published: stored, noted };
+  const value = valueIfAnswered(noted);
+  if (!value || !isLost(stored.get(here), value)) return found;
+  const member = await readCluster(ports, found, value.primaryRegion);
+  if (isObsolete(value, { here, cache, member })) return found;
+  return { ...found, lost: value, published: new Map(stored).set(here, { outcome: 'answered', value }) };
+};
+
+interface Traced {
+  /** The highest epoch that is known without the parameters. */
+  readonly epoch: Epoch | undefined;
+  /** Why clients may use the other Region. */
+  readonly doubt?: string | undefined;
+}
+
+/**
+ * For a Region that takes its own cluster for the one in use. If no stored parameter says so, this looks for other
+ * traces of a move. Changes nothing.
+ */
+export const traceClients = async (
+  ports: Pick<Ports, 'functions' | 'journal' | 'secrets' | 'topology'>,
+  recalled: Recalled,
+): Promise<Traced> => {
+  const { here, name, cache, stored, noted } = recalled;
+  const epoch = valueIfAnswered(noted)?.epoch;
+  if (highestPublished({ published: stored })) return { epoch };
+  const there = refugeOf(cache, here);
+  const [member, address, { epoch: recordEpoch }] = await Promise.all([
+    readCluster(ports, recalled, there),
+    attemptOrUnknown(() => ports.journal.readAddress(name, there)),
+    resolveRecord(ports, recalled),
+  ]);
+  const doubt = whyClientsMayHaveLeft({ there, member, noted, address, recordEpoch });
+  return { epoch: highestEpoch([epoch, recordEpoch]), doubt };
+};
+
+/** A Region that did not answer would cost a second timeout. */
+const readCluster = async (
+  { topology }: Pick<Ports, 'topology'>,
+  { cache, stored }: Recalled,
+  region: Region,
+): Promise<CallResult<MemberView> | undefined> => {
+  const id = cache.replicationGroups[region];
+  return id === undefined || stored.get(region)?.outcome === 'dark' ? undefined : await topology.readMember(region, id);
+};

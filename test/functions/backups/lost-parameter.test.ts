@@ -1,0 +1,64 @@
+import { expect, test } from '@jest/globals';
+import { cacheUnpublishedPage } from '../../../functions/backups/cache-pages.ts';
+import { isLost, isObsolete, whyClientsMayHaveLeft } from '../../../functions/backups/lost-parameter.ts';
+import { aDoubt, answered, away, catalog, denied, home } from './a-backup.ts';
+
+const naming = (region: string, counter = 5) => ({
+  ...aDoubt.parameter,
+  primaryRegion: region,
+  epoch: { counter, region },
+});
+const cluster = (primary = 'host', status = 'available') => answered({ status, cluster: false, primary, port: 6379 });
+const absent = { ...denied, code: 'ReplicationGroupNotFoundFault' };
+
+test.each([
+  ['deleted', true, answered(undefined)],
+  ['garbled', true, { ...denied, garbled: true }],
+  ['rolled back', true, answered(naming(home, 1))],
+  ['unchanged', false, answered(naming(away))],
+  ['newer', false, answered(naming(home, 6))],
+  ['unreadable', false, denied],
+])('a parameter that is %s is lost: %s', (_, expected, own) => {
+  expect(isLost(own as never, naming(away))).toBe(expected);
+});
+
+test.each([
+  ['is unchanged', false, away, cluster()],
+  ['is in a silent Region', false, away, undefined],
+  ['cannot be read', false, away, denied],
+  ['has new endpoints here', false, home, cluster('other')],
+  ['is being created again here', true, home, cluster('other', 'creating')],
+  ['has new endpoints elsewhere', true, away, cluster('other')],
+  ['was deleted', true, away, absent],
+  ['is no longer configured', true, 'eu-west-1', undefined],
+])('a note whose cluster %s is obsolete: %s', (_, expected, region, member) => {
+  expect(isObsolete(naming(region), { here: home, cache: catalog, member } as never)).toBe(expected);
+});
+
+const doubtWith = (traces: object) =>
+  whyClientsMayHaveLeft({ there: away, noted: answered(undefined), address: answered(undefined), ...traces } as never);
+const moved = { recordEpoch: naming(away).epoch, address: answered('host:6379') };
+
+test.each([
+  ['in a first deployment beside a silent Region', {}],
+  ['after clients came home', { ...moved, noted: answered(naming(home, 6)) }],
+  ['if the other cluster is gone', { ...moved, noted: denied, member: absent }],
+])('a Region without parameters publishes itself %s', (_, traces) => {
+  expect(doubtWith(traces)).toBeUndefined();
+});
+
+test.each([
+  ['DNS', moved],
+  ['DNS', { ...moved, noted: answered(naming(home, 1)) }],
+  ['have used', { noted: answered(naming(away)), member: cluster() }],
+  ['have used', { address: moved.address }],
+  ['cannot be read', { noted: denied }],
+  ['cannot be read', { address: denied }],
+])('a Region without parameters waits, and says "%s" (%#)', (words, traces) => {
+  expect(doubtWith(traces)).toContain(words);
+});
+
+test('a Region that waits offers a move to either cluster', () => {
+  const { requests } = cacheUnpublishedPage({ here: home, name: 'catalog', cache: catalog }, 'any words');
+  expect(requests).toMatchObject([home, away].map((region) => ({ region, input: { existing: true } })));
+});
