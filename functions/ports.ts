@@ -1,4 +1,5 @@
 import type { ApprovalRequest } from './contract/approval.ts';
+import type { Nudge } from './contract/between-regions.ts';
 import type { Epoch } from './contract/epoch.ts';
 import type { FenceAnswer, FenceRequest } from './contract/fence.ts';
 import type {
@@ -160,10 +161,7 @@ export interface Functions {
   /** Invokes this Region's `FenceCache` with nothing to do. Does not wait for the result. */
   readonly warmFence: (datastore: DatastoreName) => Promise<void>;
   /** Starts `Reconcile` in a Region now instead of at its next scheduled minute. Does not wait for the result. */
-  readonly nudge: (
-    region: Region,
-    input?: { readonly follow?: true; readonly datastore?: DatastoreName },
-  ) => Promise<void>;
+  readonly nudge: (region: Region, input?: Nudge) => Promise<void>;
   /**
    * Identifies the configuration and the code that another Region's `Reconcile` was deployed with. Undefined if that
    * version does not report it.

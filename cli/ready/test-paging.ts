@@ -1,5 +1,6 @@
 import { CloudWatchClient, SetAlarmStateCommand } from '@aws-sdk/client-cloudwatch';
 import { InvokeCommand, LambdaClient } from '@aws-sdk/client-lambda';
+import type { ReconcileRequest } from '../../functions/contract/between-regions.ts';
 import { type Channel, names } from '../../functions/contract/names.ts';
 import { PagingTest, testAlarm } from '../../functions/contract/paging-test.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
@@ -47,7 +48,7 @@ interface Sender {
 const sendPage = async (session: Session, { region, by }: Sender): Promise<readonly Tested[]> => {
   const command = new InvokeCommand({
     FunctionName: names.reconcile,
-    Payload: JSON.stringify({ about: 'paging', by }),
+    Payload: JSON.stringify({ about: 'paging', by } satisfies ReconcileRequest),
   });
   try {
     const { Payload } = await session.connect(LambdaClient, region).send(command);

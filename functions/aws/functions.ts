@@ -1,8 +1,8 @@
 import { GetAccountSettingsCommand, InvokeCommand, LambdaClient } from '@aws-sdk/client-lambda';
 import * as z from 'zod';
+import { About, type ReconcileRequest } from '../contract/between-regions.ts';
 import { SettingMissing } from '../contract/errors.ts';
 import { FenceAnswer } from '../contract/fence.ts';
-import { Obstacle } from '../contract/journal.ts';
 import { names } from '../contract/names.ts';
 import type { Region } from '../contract/region.ts';
 import { TouchAnswer } from '../contract/touch.ts';
@@ -29,8 +29,10 @@ export const functions: Adapter<Functions> = (runtime) => {
     if (FunctionError !== undefined) throw failureOf(callee.name, answer);
     return schema.parse(answer);
   };
-  const askReconcile = (other: Region, datastore?: string) =>
-    invoke({ in: other, name: names.reconcile }, { about: 'deployment', datastore }, About);
+  const askReconcile = (other: Region, datastore?: string): Promise<About> => {
+    const request: ReconcileRequest = { about: 'deployment', datastore };
+    return invoke({ in: other, name: names.reconcile }, request, About);
+  };
 
   /** When a Region is back, all datastores nudge it at the same moment. One call is enough for all of them. */
   const underWay = new Map<string, Promise<void>>();
@@ -85,13 +87,6 @@ export const functions: Adapter<Functions> = (runtime) => {
     },
   };
 };
-
-const About = z.object({
-  deployment: z.string().optional(),
-  announces: z.array(z.string()).optional(),
-  obstacles: z.array(Obstacle).optional(),
-  inability: z.string().optional(),
-});
 
 /** The error of an invoked function, under the error's own name. Its code tells it from an error of Lambda. */
 const failureOf = (name: string, answer: unknown): Error => {

@@ -1,4 +1,3 @@
-import * as z from 'zod';
 import { clusterSettings } from '../aws/cluster-settings.ts';
 import { executions } from '../aws/executions.ts';
 import { flags } from '../aws/flags.ts';
@@ -11,41 +10,27 @@ import { records } from '../aws/records.ts';
 import { keepingSecrets } from '../aws/secrets.ts';
 import { subscribers } from '../aws/subscribers.ts';
 import { topology } from '../aws/topology.ts';
-import type { Incident, Obstacle } from '../contract/journal.ts';
+import { type About, ReconcileRequest } from '../contract/between-regions.ts';
+import type { Incident } from '../contract/journal.ts';
 import type { PagingTest } from '../contract/paging-test.ts';
-import { DatastoreName, type Region } from '../contract/region.ts';
 import type { Settings } from '../contract/settings.ts';
-import { lastingInability } from '../decision/candidate.ts';
 import { assessObservation } from '../health/assessed.ts';
 import { observeDatastore } from '../health/io/gather.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log, meter } from '../middleware/runtime.ts';
 import { type Invocation, step } from '../middleware/step.ts';
+import { sendTestPage } from '../paging/io/test-page.ts';
 import { renderPage } from '../paging/pages/page.ts';
-import { testPage } from '../paging/pages/test-page.ts';
 import { reconcileFailsPage } from '../paging/pages/unavailable.ts';
-import type { Ports } from '../ports.ts';
-import { isCheckOverdue, obstaclesIn, repeatMs } from '../problems/memory.ts';
+import { repeatMs } from '../problems/memory.ts';
+import { aboutThisRegion } from '../reconcile/about.ts';
 import { logUnsent } from '../reconcile/io/page-outage.ts';
 import { reconcileDatastore } from '../reconcile/io/reconcile.ts';
 import { failedAgain } from '../reconcile/memory.ts';
 import { pagesAfterMs, preferredRegionPagesMs } from '../reconcile/outage-ongoing.ts';
 import type { Failing, Pass, ReconcilePorts } from '../reconcile/pass.ts';
-import { dateOf } from '../shared/time.ts';
 import { forEvery } from '../state/io/for-every.ts';
 import { datastoresIn } from '../state/observation.ts';
-
-/**
- * `about`: only return, for another Region, what was deployed here, the obstacles that are known for `datastore`, and why
- * this Region cannot take it over; or only send a test page, `by` a person. `follow`: a pass that waited for a promotion
- * has seen its end, and `datastore` is to have another pass.
- */
-const Input = z.object({
-  about: z.enum(['deployment', 'paging']).optional(),
-  by: z.string().max(200).optional(),
-  follow: z.boolean().optional(),
-  datastore: DatastoreName.optional(),
-});
 
 /**
  * Runs every minute, when a run has died, and when another Region nudges it. Observes the same things whatever happens.
@@ -73,29 +58,13 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
   };
 
   return async (
-    { about, by, follow: follows, datastore: only }: z.infer<typeof Input>,
+    { about, by, follow: follows, datastore: only }: ReconcileRequest,
     { requestId }: Invocation,
-  ): Promise<Record<string, string | readonly string[] | readonly Obstacle[]> | PagingTest> => {
+  ): Promise<Record<string, string> | About | PagingTest> => {
     if (about === 'paging') return sendTestPage(ports, { region: settings.region, by });
     if (about) {
       const memory = only === undefined ? undefined : await ports.journal.readReconcile(only);
-      const now = ports.clock.now().getTime();
-      const obstacles = obstaclesIn(memory);
-      // No alarm shows that the schedule has stopped. The primary pages it.
-      if (memory?.checkedAheadAt && isCheckOverdue(memory.checkedAheadAt, now)) {
-        const detail = `Reconcile in ${settings.region} has not checked since ${dateOf(memory.checkedAheadAt)}`;
-        obstacles.push({ reason: 'StandbySilent', detail });
-      }
-      const inability = lastingInability(memory, { region: settings.region, now });
-      const announces = datastoresIn(settings.config, settings.region).flatMap(([name, { announcePrimary }]) =>
-        announcePrimary ? name : [],
-      );
-      return {
-        deployment: settings.deployment ?? 'unknown',
-        ...(announces.length > 0 && { announces }),
-        ...(obstacles.length > 0 && { obstacles }),
-        ...(inability && { inability }),
-      };
+      return aboutThisRegion(settings, { memory, now: ports.clock.now().getTime() });
     }
     const own = datastoresIn(settings.config, settings.region).filter(([name]) => only === undefined || name === only);
     return forEvery(own, (name, datastore) => runPass({ settings, name, datastore, requestId, follows }));
@@ -135,21 +104,8 @@ const withoutMemory = ({ journal }: ReconcilePorts): ReconcilePorts['journal'] =
   readReconcile: async () => undefined,
 });
 
-/** Sends a test page through every topic of this Region, as any other page is sent. Never rejects for a topic. */
-const sendTestPage = async (
-  { clock, pager, subscribers }: Pick<Ports, 'clock' | 'pager' | 'subscribers'>,
-  { region, by }: { readonly region: Region; readonly by: string | undefined },
-): Promise<PagingTest> => {
-  const sent = await pager.test(renderPage(testPage({ region, by, now: clock.now() })));
-  const topics = sent.map(async (topic) => ({
-    ...topic,
-    subscriptions: await subscribers.count(topic.channel).catch(() => undefined),
-  }));
-  return { topics: await Promise.all(topics) };
-};
-
 export const reconcileStep = step(
-  Input,
+  ReconcileRequest,
   {
     clock,
     meter,

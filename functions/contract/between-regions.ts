@@ -1,0 +1,42 @@
+import * as z from 'zod';
+import { Obstacle } from './journal.ts';
+import { DatastoreName } from './region.ts';
+
+/*
+ * What a Region asks of `Reconcile` in another Region, and the answer. `touch.ts`, `fence.ts` and `witness.ts` have the
+ * calls of the other functions.
+ *
+ * Either end may run any release that docs/deploy.md lists under "Releases side by side". Both ends ignore an unknown
+ * member. So a member may be added if its absence describes the older releases. No member may be renamed, and `about`
+ * may get no new value.
+ */
+
+/** Starts a pass now. The schedule sends no member. */
+export const Nudge = z.object({
+  /** The pass covers only this datastore. */
+  datastore: DatastoreName.optional(),
+  /** The sender has waited for a promotion, so this pass does not wait for it again. */
+  follow: z.boolean().optional(),
+});
+export type Nudge = z.infer<typeof Nudge>;
+
+export const ReconcileRequest = Nudge.extend({
+  /** Takes the place of a pass. `deployment` returns `About`. `paging` sends a test page, and returns `PagingTest`. */
+  about: z.enum(['deployment', 'paging']).optional(),
+  /** Who asks for the test page. */
+  by: z.string().max(200).optional(),
+});
+export type ReconcileRequest = z.infer<typeof ReconcileRequest>;
+
+/** What a Region says about itself. */
+export const About = z.object({
+  /** Identifies what was deployed there, as `<configuration>/<code>`. */
+  deployment: z.string().optional(),
+  /** The datastores with `announcePrimary`. Absent before 0.3.0. */
+  announces: z.array(z.string()).optional(),
+  /** What its `Reconcile` last found in the way of a failover of the requested datastore. */
+  obstacles: z.array(Obstacle).optional(),
+  /** Why the Region cannot take the requested datastore over. */
+  inability: z.string().optional(),
+});
+export type About = z.infer<typeof About>;

@@ -1,0 +1,18 @@
+import type { PagingTest } from '../../contract/paging-test.ts';
+import type { Region } from '../../contract/region.ts';
+import type { Ports } from '../../ports.ts';
+import { renderPage } from '../pages/page.ts';
+import { testPage } from '../pages/test-page.ts';
+
+/** Sends a test page through every topic of this Region, as any other page is sent. Never rejects for a topic. */
+export const sendTestPage = async (
+  { clock, pager, subscribers }: Pick<Ports, 'clock' | 'pager' | 'subscribers'>,
+  { region, by }: { readonly region: Region; readonly by: string | undefined },
+): Promise<PagingTest> => {
+  const sent = await pager.test(renderPage(testPage({ region, by, now: clock.now() })));
+  const topics = sent.map(async (topic) => ({
+    ...topic,
+    subscriptions: await subscribers.count(topic.channel).catch(() => undefined),
+  }));
+  return { topics: await Promise.all(topics) };
+};

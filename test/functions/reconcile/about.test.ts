@@ -1,0 +1,28 @@
+import { expect, test } from '@jest/globals';
+import { About } from '../../../functions/contract/between-regions.ts';
+import { aboutThisRegion } from '../../../functions/reconcile/about.ts';
+import { ago, config, configWith, instant, now, west } from '../../support/sessions.ts';
+
+const received = (...given: Parameters<typeof aboutThisRegion>) =>
+  About.parse(JSON.parse(JSON.stringify(aboutThisRegion(...given))));
+
+test('a Region without trouble names only its deployment', () => {
+  expect(received({ config, region: west }, { memory: undefined, now })).toEqual({ deployment: 'unknown' });
+});
+
+test('the answer reaches the other Region under the names that the releases read', () => {
+  const settings = { config: configWith({ announcePrimary: true }), region: west, deployment: 'one/two' };
+  const memory = {
+    datastore: 'sessions',
+    sawItselfSecondary: true,
+    attempts: 0,
+    checkedAheadAt: instant(ago(3 * 3600)),
+    inabilities: [{ region: west, detail: 'its cache is down', seenAt: now, countsFrom: now }],
+  };
+  expect(received(settings, { memory, now })).toMatchObject({
+    deployment: 'one/two',
+    announces: ['sessions'],
+    obstacles: [{ reason: 'StandbySilent' }],
+    inability: 'its cache is down',
+  });
+});
