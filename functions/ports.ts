@@ -169,6 +169,8 @@ export interface Functions {
   readonly deploymentIn: (region: Region) => Promise<string | undefined>;
   /** Whether another Region was deployed with `announcePrimary` for this datastore. No earlier version was. */
   readonly isAnnouncingIn: (region: Region, datastore: DatastoreName) => Promise<boolean>;
+  /** Whether another Region takes the epoch of a move from the clock. */
+  readonly isDatingIn: (region: Region) => Promise<boolean>;
   /** What another Region's `Reconcile` last found in the way of a failover. Empty if that version does not report it. */
   readonly obstaclesIn: (region: Region, datastore: DatastoreName) => Promise<readonly Obstacle[]>;
   /** Why another Region cannot take over, by its own `Reconcile`. Undefined if it can, or if that version does not report it. */

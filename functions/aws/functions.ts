@@ -29,13 +29,11 @@ export const functions: Adapter<Functions> = (runtime) => {
     if (FunctionError !== undefined) throw failureOf(callee.name, answer);
     return schema.parse(answer);
   };
+  const [questions, nudges] = [sharedCalls<About>(), sharedCalls<unknown>()];
   const askReconcile = (other: Region, datastore?: string): Promise<About> => {
     const request: ReconcileRequest = { about: 'deployment', datastore };
-    return invoke({ in: other, name: names.reconcile }, request, About);
+    return questions([other, request], () => invoke({ in: other, name: names.reconcile }, request, About));
   };
-
-  /** When a Region is back, all datastores nudge it at the same moment. One call is enough for all of them. */
-  const underWay = new Map<string, Promise<void>>();
 
   return {
     touch: (datastore, request, there) => {
@@ -62,22 +60,14 @@ export const functions: Adapter<Functions> = (runtime) => {
       await client(region, 'here').send(new InvokeCommand({ ...event, Payload: JSON.stringify({ warmUp: true }) }));
     },
 
-    nudge: (other, input = {}) => {
-      const Payload = JSON.stringify(input);
-      const key = `${other} ${Payload}`;
-      const event = { FunctionName: names.reconcile, InvocationType: 'Event', Payload } as const;
-      const sent =
-        underWay.get(key) ??
-        client(other, 'there')
-          .send(new InvokeCommand(event))
-          .then(() => {})
-          .finally(() => underWay.delete(key));
-      underWay.set(key, sent);
-      return sent;
+    nudge: async (other, input = {}) => {
+      const event = { FunctionName: names.reconcile, InvocationType: 'Event', Payload: JSON.stringify(input) } as const;
+      await nudges([other, input], () => client(other, 'there').send(new InvokeCommand(event)));
     },
 
     deploymentIn: async (other) => (await askReconcile(other)).deployment,
     isAnnouncingIn: async (other, datastore) => (await askReconcile(other)).announces?.includes(datastore) ?? false,
+    isDatingIn: async (other) => (await askReconcile(other)).datesMoves ?? false,
     obstaclesIn: async (other, datastore) => (await askReconcile(other, datastore)).obstacles ?? [],
     inabilityIn: async (other, datastore) => (await askReconcile(other, datastore)).inability,
 
@@ -85,6 +75,17 @@ export const functions: Adapter<Functions> = (runtime) => {
       const { AccountLimit } = await client(region, 'here').send(new GetAccountSettingsCommand({}));
       return AccountLimit?.UnreservedConcurrentExecutions;
     },
+  };
+};
+
+/** All datastores of a pass call another Region at the same moment. Equal calls that overlap are made once. */
+const sharedCalls = <T>(): ((identity: unknown, call: () => Promise<T>) => Promise<T>) => {
+  const underWay = new Map<string, Promise<T>>();
+  return (identity, call) => {
+    const key = JSON.stringify(identity);
+    const sent = underWay.get(key) ?? call().finally(() => underWay.delete(key));
+    underWay.set(key, sent);
+    return sent;
   };
 };
 

@@ -13,7 +13,7 @@ export const Asked = z.strictObject({
   /** The Region that would take writes. */
   target: Region,
   /**
-   * The counter of the epoch for this action. Once any Region has taken an epoch with this counter, the answer is void.
+   * The lowest counter that this action can take. Once any Region has taken another epoch, the answer is void.
    */
   epoch: z.number().int().min(1),
   /** The guards that speak against the action. An approval waives them. */

@@ -34,6 +34,8 @@ export const About = z.object({
   deployment: z.string().optional(),
   /** The datastores with `announcePrimary`. Absent before 0.3.0. */
   announces: z.array(z.string()).optional(),
+  /** The Region takes the epoch of a move from the clock. Absent up to 0.3.0. */
+  datesMoves: z.boolean().optional(),
   /** What its `Reconcile` last found in the way of a failover of the requested datastore. */
   obstacles: z.array(Obstacle).optional(),
   /** Why the Region cannot take the requested datastore over. */

@@ -2,9 +2,8 @@ import * as z from 'zod';
 import { Region } from './region.ts';
 
 /**
- * Far above any real counter, which grows by one or a few with each change of the primary. A higher counter was not
- * written by this project, and is rejected, so that it cannot use up the counters. The epoch in a TXT record has at
- * most as many digits.
+ * Far above any real counter, which follows the seconds since 2026. A higher counter was not written by this project,
+ * and is rejected, so that it cannot use up the counters. The epoch in a TXT record has at most as many digits.
  */
 export const highestCounter = 999_999_999_999;
 

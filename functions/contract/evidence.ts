@@ -167,7 +167,7 @@ export const Evidence = z.strictObject({
   /** The highest epoch that could be read. */
   highestEpoch: Epoch.optional(),
   /**
-   * The epoch that this Region would take if it were promoted now. An approval is bound to the counter of this epoch.
+   * The lowest epoch that this Region can take if it is promoted now. An approval is bound to the counter of this epoch.
    */
   proposedEpoch: Epoch.optional(),
 });

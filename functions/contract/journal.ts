@@ -248,6 +248,13 @@ export const ReconcileMemory = z.object({
   /** The highest epoch that could be read when this Region last saw itself as SECONDARY. */
   secondaryAtEpoch: Epoch.optional(),
   sawItselfSecondary: z.boolean(),
+  /**
+   * The epoch under which this Region's parameter still named this Region, when it saw itself as SECONDARY.
+   * `secondaryAtEpoch` cannot show that: it also has this Region's epoch during the promotion that takes that epoch.
+   */
+  demotedUnder: Epoch.optional(),
+  /** When each other Region last said that it dates its moves, as Unix time in milliseconds. See state/releases.ts. */
+  datingSeenAt: z.record(z.string(), z.number()).optional().catch(undefined),
   /** Endpoints that were published, newest last. A DNS record that names one of them is recognised as ours. */
   knownHosts: z.array(z.string()).optional(),
   /**
@@ -283,7 +290,7 @@ export type ReconcileMemory = z.infer<typeof ReconcileMemory>;
  * What `Reconcile` remembers of its Region's role: whether the Region was seen as SECONDARY, and the highest epoch that
  * could be read then.
  */
-export type RoleMemory = Pick<ReconcileMemory, 'sawItselfSecondary' | 'secondaryAtEpoch'>;
+export type RoleMemory = Pick<ReconcileMemory, 'sawItselfSecondary' | 'secondaryAtEpoch' | 'demotedUnder'>;
 
 type Noted = Pick<Intent, 'fence' | 'fenceChanges'>;
 

@@ -82,8 +82,8 @@ export const needsSecondPerson = (
   action: ApprovedAction,
 ): boolean => trigger === 'manual' && (action === 'promote' || !('problem' in principalOf(requestedBy)));
 
-/** The epoch under which this Region would be promoted, according to one assessment. */
-export const proposedEpoch = ({ proposedEpoch, highestEpoch, here }: Evidence): Epoch =>
+/** The lowest epoch that the promotion can take. An approval is bound to it, because it does not depend on the time. */
+const proposedEpoch = ({ proposedEpoch, highestEpoch, here }: Evidence): Epoch =>
   proposedEpoch ?? nextEpoch(highestEpoch, here);
 
 interface Occasion {
@@ -144,8 +144,7 @@ const sameGuards = (a: Pick<Asked, 'waives'>, b: Pick<Asked, 'waives'>): boolean
 const whyOutdated = (asked: Asked, doing: Asked): string | undefined => {
   if (asked.action !== doing.action || asked.target !== doing.target || asked.datastore !== doing.datastore)
     return `the approval is to ${asked.action} ${asked.target}, not to ${doing.action} ${doing.target}`;
-  if (asked.epoch !== doing.epoch)
-    return `the approval is for epoch ${asked.epoch}, and the next one is ${doing.epoch} now`;
+  if (asked.epoch !== doing.epoch) return 'the highest known epoch has changed since the approval was requested';
   if (asked.lossBoundMs === 'unknown') return undefined;
   if (doing.lossBoundMs !== 'unknown' && doing.lossBoundMs <= asked.lossBoundMs) return undefined;
   const now = doing.lossBoundMs === 'unknown' ? 'unknown' : inSeconds(doing.lossBoundMs);

@@ -8,23 +8,25 @@ import type { PlannedDns } from '../publication/cannot-follow.ts';
 import { dnsClientsIn } from '../publication/dns-clients.ts';
 import { wrongEndpoint } from '../publication/flag.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
-import { formatEpoch, nextEpoch } from '../shared/epoch.ts';
-import { highestReadEpoch } from '../state/journal-behind.ts';
+import { formatEpoch } from '../shared/epoch.ts';
+import { epochOfRun } from '../state/next-epoch.ts';
 import type { Observation } from '../state/observation.ts';
-import { canonical, isEncrypted, publishedOf, rivals } from '../state/published-parameter.ts';
+import { canonical, isEncrypted, publishedOf } from '../state/published-parameter.ts';
 import { primaryIn } from '../state/roles.ts';
 
 /** Each call that a run would make now to promote this Region, with the value before and after. */
 export const planCalls = (
   observation: Observation,
   record: PlannedDns,
-  { mode, fence = true }: Pick<Run, 'mode' | 'fence'> = { mode: 'dry-run' },
+  { mode, fence = true, override = [] }: Pick<Run, 'mode' | 'fence'> & Partial<Pick<Run, 'override'>> = {
+    mode: 'dry-run',
+  },
 ): PlannedCall[] => [
   ...(mode === 'switchover' ? holdingBack(observation, fence) : []),
   ...promotion(observation),
   ...(mode === 'switchover' ? [] : lastResort(observation)),
-  ...publication(observation, mode),
-  ...announcement(observation),
+  ...publication(observation, { mode, override }),
+  ...announcement(observation, override),
   ...dnsRecord(observation, record),
   ...plannedFlag(observation),
 ];
@@ -76,14 +78,17 @@ const lastResort = ({ here, groups, datastore }: Observation): PlannedCall[] => 
  * The parameter that a failover would publish now, without the time of the call. Throws if a failover could not publish
  * one.
  */
-export const plannedParameter = (observation: Observation, member: MemberView): PublishedEndpoint => {
+export const plannedParameter = (
+  observation: Observation,
+  { member, override = [] }: { readonly member: MemberView; readonly override?: Run['override'] },
+): PublishedEndpoint => {
   const { here, name, datastore } = observation;
-  const epoch = nextEpoch(highestReadEpoch(observation), here, rivals(observation));
+  const epoch = epochOfRun(observation, override);
   const { tls } = datastore.access;
   return publishedOf(member, { datastore: name, region: here, epoch, tls, promotedAt: undefined });
 };
 
-const publication = (observation: Observation, mode: Run['mode']): PlannedCall[] => {
+const publication = (observation: Observation, { mode, override }: Pick<Run, 'mode' | 'override'>): PlannedCall[] => {
   const { here, name, published } = observation;
   const member = valueIfAnswered(observation.member);
   const before = published.get(here);
@@ -95,7 +100,7 @@ const publication = (observation: Observation, mode: Run['mode']): PlannedCall[]
       after: isEncrypted(before)
         ? 'nothing: delete the parameter, and it is written again as a String'
         : planned(() => {
-            const parameter = canonical(plannedParameter(observation, member));
+            const parameter = canonical(plannedParameter(observation, { member, override }));
             return mode === 'switchover' ? parameter : `${parameter} with promotedAt set to the time of the call`;
           }),
     },
@@ -103,12 +108,15 @@ const publication = (observation: Observation, mode: Run['mode']): PlannedCall[]
 };
 
 /** Only with `announcePrimary` is the key read. */
-const announcement = (observation: Observation): PlannedCall[] => {
+const announcement = (observation: Observation, override: Run['override']): PlannedCall[] => {
   const [found, member] = [announcementIn(observation.touch), valueIfAnswered(observation.member)];
   if (!found || !member) return [];
   const before = found.epoch ? formatEpoch(found.epoch) : 'no epoch';
   const after = planned(() => {
-    const next = nextAnnouncement(found, { published: plannedParameter(observation, member).epoch, isCertain: true });
+    const next = nextAnnouncement(found, {
+      published: plannedParameter(observation, { member, override }).epoch,
+      isCertain: true,
+    });
     if (!next) return before;
     return found.epoch ? formatEpoch(next) : `${formatEpoch(next)}, unless another Region lacks announcePrimary`;
   });

@@ -25,6 +25,7 @@ export const aboutThisRegion = (
   );
   return {
     deployment,
+    datesMoves: true,
     announces: announces.length > 0 ? announces : undefined,
     obstacles: obstacles.length > 0 ? obstacles : undefined,
     inability: lastingInability(memory, { region, now }),

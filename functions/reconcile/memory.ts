@@ -8,7 +8,7 @@ import { rememberAcknowledgements } from '../state/acknowledgement.ts';
 import { isRunOver } from '../state/claim.ts';
 import { highestReadEpoch } from '../state/journal-behind.ts';
 import type { Observation } from '../state/observation.ts';
-import { rememberHosts } from '../state/published-parameter.ts';
+import { publishedHere, rememberHosts } from '../state/published-parameter.ts';
 import { primaryIn } from '../state/roles.ts';
 import type { Failing, Paged, Planned } from './pass.ts';
 
@@ -25,6 +25,7 @@ export const rememberPass = (pass: Paged): ReconcileMemory => {
     ...rememberRole(memory, observation),
     knownHosts: rememberHosts(memory?.knownHosts, observation),
     ...retrigger,
+    ...pass.releases,
     ...(changingSince !== undefined && { changingSince }),
     ...(primaryApiSeenAt !== undefined && { primaryApiSeenAt }),
     ...(emptiedNotedAt !== undefined && { emptiedNotedAt }),
@@ -35,15 +36,18 @@ export const rememberPass = (pass: Paged): ReconcileMemory => {
   };
 };
 
-/** Whether this Region has seen itself as SECONDARY, and the highest epoch that could be read then. */
+/** Whether this Region has seen itself as SECONDARY, and under which epochs. */
 export const rememberRole = (before: RoleMemory | undefined, observation: Observation): RoleMemory => {
   const { here, groups } = observation;
   const members = valueIfAnswered(groups.get(here))?.members ?? [];
   const isSecondary = members.some(({ region, role }) => region === here && role === 'SECONDARY');
   const secondaryAtEpoch = isSecondary ? highestReadEpoch(observation) : before?.secondaryAtEpoch;
+  const own = publishedHere(observation)?.epoch;
+  const demotedUnder = isSecondary && own?.region === here ? own : before?.demotedUnder;
   return {
     sawItselfSecondary: isSecondary || before?.sawItselfSecondary === true,
     ...(secondaryAtEpoch && { secondaryAtEpoch }),
+    ...(demotedUnder && { demotedUnder }),
   };
 };
 

@@ -6,6 +6,7 @@ import type { Topic } from '../paging/outage-log.ts';
 import type { Page } from '../paging/pages/page.ts';
 import type { Ports } from '../ports.ts';
 import type { Problem } from '../problems/problem.ts';
+import type { Releases } from '../state/releases.ts';
 import type { PlanInput, ReconcileAction } from './action.ts';
 
 export type ReconcilePorts = Omit<Ports, 'bus' | 'queue' | 'rehearsal' | 'separation'>;
@@ -46,6 +47,7 @@ export interface Applied extends Planned {
   /** All that is wrong, the most urgent first. */
   readonly problems: readonly Problem[];
   readonly retrigger: Retrigger;
+  readonly releases?: Releases;
 }
 
 /** What a pass knows once it has paged all but its differences. */

@@ -8,6 +8,7 @@ import type { Observation } from '../state/observation.ts';
 import { takesWrites } from '../state/own-region.ts';
 import { highestPublished, namesEndpointsOf, publishedHere } from '../state/published-parameter.ts';
 import { doAllAnswer } from '../state/roles.ts';
+import { wasDemoted } from '../state/successor.ts';
 import type { PlanInput, ReconcileAction } from './action.ts';
 import { hold, holdForWrites } from './action.ts';
 
@@ -16,7 +17,8 @@ export const planPrimary = (input: PlanInput): ReconcileAction => {
   const { observation, assessed, memory } = input;
   const { here } = observation;
   const writes = takesWrites(observation);
-  if (isPublishedRight(observation)) {
+  // After a demotion, clients may hold an epoch that this Region has never read.
+  if (isPublishedRight(observation) && !wasDemoted(memory, publishedHere(observation)?.epoch)) {
     // The DNS record follows only endpoints that ElastiCache confirmed, and only while test writes succeed: a stale view
     // still says PRIMARY after another Region was promoted.
     const parameter = valueIfAnswered(observation.member) && ownOrHighest(observation);
@@ -29,7 +31,7 @@ export const planPrimary = (input: PlanInput): ReconcileAction => {
   }
   if (!writes) return holdForWrites(observation);
   if (isFirst(observation)) return { kind: 'first' };
-  // If it has the highest epoch already, people published this Region by hand, or its endpoints have changed.
+  // If it has the highest epoch already, it was published by hand, has new endpoints, or was demoted in between.
   if (hasHighestEpoch(observation) || wasPromotedSince(input) || outranksEpochs(input)) return { kind: 'adopt' };
   const why = memory?.sawItselfSecondary
     ? 'but was last seen SECONDARY at another epoch'

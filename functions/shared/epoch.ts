@@ -3,6 +3,18 @@ import { highestCounter } from '../contract/epoch.ts';
 import { PlanChanged } from '../contract/errors.ts';
 import type { Region } from '../contract/region.ts';
 
+/*
+ * Invariant: the highest epoch that was ever published names the Region that became the primary last.
+ *
+ * Clients follow the highest epoch that they have ever seen, and a Region knows only those that it can read now. Two
+ * rules close that gap:
+ *
+ * 1. A move of the primary takes `epochOfMove`. The clock lifts it above the epochs that only clients remember.
+ * 2. A Region that publishes itself again adds 1. It may have been replaced unseen, and must stay below its successor.
+ *
+ * docs/safety.md promises this as N31, and names the exceptions.
+ */
+
 /** Negative if `a` is older than `b`, zero if they are equal. The counter is compared first, then the Region's name. */
 export const compareEpochs = (a: Epoch, b: Epoch): number =>
   a.counter - b.counter || (a.region < b.region ? -1 : a.region > b.region ? 1 : 0);
@@ -12,7 +24,7 @@ export const highestEpoch = (epochs: readonly (Epoch | undefined)[]): Epoch | un
   epochs.reduce((high, epoch) => (epoch && (!high || compareEpochs(epoch, high) > 0) ? epoch : high), undefined);
 
 /**
- * The next epoch for a Region: above every epoch that could be read, and never taken from a clock. Each of the `unread`
+ * The next epoch for a Region: above every epoch that could be read. Each of the `unread`
  * Regions may have taken one epoch that could not be read, one after the other, so the new epoch is above those too. If
  * this Region's name sorts after all of theirs, it can share the last of those counters.
  *
@@ -37,6 +49,25 @@ export const nextEpoch = (highest: Epoch | undefined, region: Region, unread: re
   throw new PlanChanged(
     `no epoch is left above ${highest?.counter}, which somebody published or noted: correct that parameter, record or journal item`,
   );
+};
+
+/** The runbook's break glass counts from the same instant. */
+const counterZeroAt = Date.parse('2026-01-01T00:00:00Z');
+/** A client may keep the counter in 32 signed bits, which last until 2094. A clock beyond that dates nothing. */
+const highestDated = 2 ** 31 - 1;
+
+interface Move {
+  readonly region: Region;
+  readonly unread: readonly Region[];
+  /** When the primary moves, as Unix time in milliseconds. Undefined if the move must not be dated. */
+  readonly at: number | undefined;
+}
+
+/** Like `nextEpoch`, but the counter is at least the seconds since 2026, as in a hybrid logical clock. */
+export const epochOfMove = (highest: Epoch | undefined, { region, unread, at = counterZeroAt }: Move): Epoch => {
+  const next = nextEpoch(highest, region, unread);
+  const seconds = Math.floor((at - counterZeroAt) / 1000);
+  return seconds > next.counter && seconds <= highestDated ? { counter: seconds, region } : next;
 };
 
 /** The text form for people and TXT records, for example `7 us-west-2`. */

@@ -54,7 +54,13 @@ export interface Observation extends Subject {
     | (RoleMemory &
         Pick<
           ReconcileMemory,
-          'obstacles' | 'knownHosts' | 'changingSince' | 'primaryApiSeenAt' | 'acknowledgements' | 'inabilities'
+          | 'obstacles'
+          | 'knownHosts'
+          | 'changingSince'
+          | 'primaryApiSeenAt'
+          | 'acknowledgements'
+          | 'inabilities'
+          | 'datingSeenAt'
         >)
     | undefined;
   /** The content of this Region's journal: the claim, the intent, and the highest epoch that was accepted. */

@@ -22,7 +22,11 @@ export const plannedDns = (ports: Pick<Ports, 'records'>, observation: Observati
     const own = valueIfAnswered(observation.member);
     if (datastore.dns === 'none' || !own) return { target: undefined, obstacle: undefined };
     const known = [...publishedHosts(observation), ...(memory?.knownHosts ?? [])];
-    const found = await readDnsRecord(ports, { datastore, parameter: plannedParameter(observation, own), known });
+    const found = await readDnsRecord(ports, {
+      datastore,
+      parameter: plannedParameter(observation, { member: own }),
+      known,
+    });
     if (found?.change.kind === 'superseded') return { target: found.target, obstacle: found.change.detail };
     return { target: found?.target, obstacle: found && (await obstacleTo(ports, { datastore }, found)) };
   });

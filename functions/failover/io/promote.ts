@@ -8,7 +8,6 @@ import type { Promotion } from '../../contract/execution.ts';
 import type { Fence } from '../../contract/fence.ts';
 import { fenceOf, type Intent, isPromotion, toNote } from '../../contract/journal.ts';
 import type { Region } from '../../contract/region.ts';
-import { proposedEpoch } from '../../decision/approval.ts';
 import { expectedLoss } from '../../decision/data-loss.ts';
 import { nowIfFresh, overtakenBy, rivalsOf } from '../../decision/recheck.ts';
 import type { Ports } from '../../ports.ts';
@@ -17,6 +16,7 @@ import { isRefusal, provesSafeToRepeat } from '../../shared/errors.ts';
 import { hourMs, timeOf } from '../../shared/time.ts';
 import { newClaim } from '../../state/claim.ts';
 import { readPublishedIn } from '../../state/io/read-published.ts';
+import { epochOfRun } from '../../state/next-epoch.ts';
 import type { Observation } from '../../state/observation.ts';
 import { publishedHosts } from '../../state/published-parameter.ts';
 
@@ -47,7 +47,7 @@ export const promoteOnce = async (ports: Used, decided: Decided): Promise<Intent
     await stopIfOvertaken(ports, { observation, from });
   }
   const { lossBoundMs } = evidence.target;
-  const epoch = proposedEpoch(evidence);
+  const epoch = epochOfRun(observation, evidence.override);
   const intent: Intent = {
     kind,
     epoch,

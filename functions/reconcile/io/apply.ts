@@ -11,11 +11,11 @@ import { nudge } from '../../publication/io/nudge.ts';
 import { buildOwnParameter } from '../../publication/io/own-parameter.ts';
 import { parameterAheadOfCopies, publishParameter, writePlainCopies } from '../../publication/io/parameter.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
-import { highestEpoch, nextEpoch, sameEpoch } from '../../shared/epoch.ts';
+import { sameEpoch } from '../../shared/epoch.ts';
 import { mayAct } from '../../state/automation-switch.ts';
 import { newClaim, reconcileOwner } from '../../state/claim.ts';
 import { stopWhileOff } from '../../state/io/preconditions.ts';
-import { highestReadEpoch } from '../../state/journal-behind.ts';
+import { epochOfPass } from '../../state/next-epoch.ts';
 import type { Observation } from '../../state/observation.ts';
 import {
   highestPublished,
@@ -26,7 +26,6 @@ import {
   rememberHosts,
   rivals,
   targetOf,
-  unreadParameters,
 } from '../../state/published-parameter.ts';
 import type { Hold, ReconcileAction } from '../action.ts';
 import type { Pass, Planned, ReconcilePorts } from '../pass.ts';
@@ -145,9 +144,8 @@ const acceptIntent = async (
 ): Promise<Intent> => {
   await stopIfConfiguredOtherwise(ports, pass, observation);
   const { here } = observation;
-  const highest = highestEpoch([highestReadEpoch(observation), memory?.secondaryAtEpoch]);
   const intent = {
-    epoch: nextEpoch(highest, here, unreadParameters(observation)),
+    epoch: epochOfPass({ ...observation, memory }),
     owner: reconcileOwner(pass.requestId),
     from: here,
     to: here,

@@ -8,6 +8,7 @@ import { dnsClientsFollowing } from '../../publication/dns-clients.ts';
 import { type FlagInput, flagDifference } from '../../publication/flag.ts';
 import { reconcileFlag } from '../../publication/io/flag.ts';
 import { newClaim, reconcileOwner } from '../../state/claim.ts';
+import { askReleases } from '../../state/io/ask-releases.ts';
 import { problemsOf } from '../differences.ts';
 import { progressOf } from '../memory.ts';
 import type { Applied, Observed, Pass, Planned, ReconcilePorts, Retrigger } from '../pass.ts';
@@ -40,19 +41,22 @@ export const reconcileDatastore = async (ports: ReconcilePorts, pass: Pass): Pro
 };
 
 const apply = async (ports: ReconcilePorts, pass: Pass, planned: Planned): Promise<Applied> => {
+  const { observation, memory } = planned;
   const { kind } = planned.action;
   await noteFindings(ports, planned);
   const left = await settle(ports, pass, planned);
   const retrigger = await startIfDown(ports, planned);
-  const [{ unsettled, ...followed }, unannounced] = await Promise.all([
+  const [{ unsettled, ...followed }, unannounced, releases] = await Promise.all([
     followDns(ports, pass, { ...planned, unsettled: left }),
     keepAnnounced(ports, planned),
+    askReleases(ports.functions.isDatingIn, { ...observation, known: memory, now: observation.readAt }),
   ]);
   return {
     ...followed,
     hasPublished: unsettled === undefined && (kind === 'finish' || kind === 'adopt'),
     problems: problemsOf(planned, { unsettled, unannounced, now: ports.clock.now() }),
     retrigger,
+    releases,
   };
 };
 

@@ -6,8 +6,11 @@ import { ago, config, configWith, instant, now, west } from '../../support/sessi
 const received = (...given: Parameters<typeof aboutThisRegion>) =>
   About.parse(JSON.parse(JSON.stringify(aboutThisRegion(...given))));
 
-test('a Region without trouble names only its deployment', () => {
-  expect(received({ config, region: west }, { memory: undefined, now })).toEqual({ deployment: 'unknown' });
+test('a Region without trouble describes only its deployment', () => {
+  expect(received({ config, region: west }, { memory: undefined, now })).toEqual({
+    deployment: 'unknown',
+    datesMoves: true,
+  });
 });
 
 test('the answer reaches the other Region under the names that the releases read', () => {

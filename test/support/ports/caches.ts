@@ -143,6 +143,7 @@ export const functionsTwin = (hooks: Hooks, reality: Reality, records: RecordsTw
     obstaclesIn: (region) => hooks.around(`functions.obstaclesIn ${region}`, () => []),
     inabilityIn: (region) => hooks.around(`functions.inabilityIn ${region}`, () => undefined),
     isAnnouncingIn: (region) => hooks.around(`functions.isAnnouncingIn ${region}`, () => true),
+    isDatingIn: (region) => hooks.around(`functions.isDatingIn ${region}`, () => true),
     deploymentIn: (region) => hooks.around(`functions.deploymentIn ${region}`, () => 'one/one'),
     nudge: (region) => hooks.around(`functions.nudge ${region}`, () => void hooks.changes.push(`nudge ${region}`)),
   };

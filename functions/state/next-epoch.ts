@@ -1,0 +1,54 @@
+import type { Epoch } from '../contract/epoch.ts';
+import type { Region } from '../contract/region.ts';
+import type { Guard } from '../contract/request.ts';
+import { epochOfMove, highestEpoch, nextEpoch } from '../shared/epoch.ts';
+import { highestReadEpoch, publishedEpochs } from './journal-behind.ts';
+import type { Observation } from './observation.ts';
+import { rivals, unreadParameters } from './published-parameter.ts';
+import { doAllDate } from './releases.ts';
+import { primaryIn } from './roles.ts';
+import { wasDemoted } from './successor.ts';
+
+/** What the choice of an epoch reads. */
+export type EpochFacts = Pick<
+  Observation,
+  'here' | 'readAt' | 'groups' | 'published' | 'recordEpoch' | 'incident' | 'memory'
+>;
+
+/**
+ * The epoch that a run takes for this Region. Whoever overrides `RolesUnclear` declares this Region the primary, whatever
+ * clients have seen, so that run is a move too. Throws `PlanChanged` if no epoch is left.
+ */
+export const epochOfRun = (facts: EpochFacts, override: readonly Guard[]): Epoch => {
+  const isPromotion = primaryIn(facts.groups.get(facts.here)) !== facts.here;
+  const isMove = isPromotion || override.includes('RolesUnclear') || hasMovedHere(facts);
+  return choose(facts, { highest: highestReadEpoch(facts), isMove, unread: rivals(facts) });
+};
+
+/** The epoch under which `Reconcile` publishes a Region that it finds to be the primary. Throws like `epochOfRun`. */
+export const epochOfPass = (facts: EpochFacts): Epoch => {
+  const highest = highestEpoch([highestReadEpoch(facts), facts.memory?.secondaryAtEpoch]);
+  return choose(facts, { highest, isMove: hasMovedHere(facts), unread: unreadParameters(facts) });
+};
+
+interface Choice {
+  readonly highest: Epoch | undefined;
+  readonly isMove: boolean;
+  readonly unread: readonly Region[];
+}
+
+const choose = (facts: EpochFacts, { highest, isMove, unread }: Choice): Epoch => {
+  const { here: region, memory, readAt } = facts;
+  if (!isMove) return nextEpoch(highest, region);
+  return epochOfMove(highest, { region, unread, at: doAllDate(memory, rivals(facts)) ? readAt : undefined });
+};
+
+/** Whether this Region, which is PRIMARY, became so after the last publication that it knows of. */
+const hasMovedHere = (facts: EpochFacts): boolean => {
+  const { epoch, intent } = facts.incident;
+  // No client has seen an epoch that this Region has only accepted.
+  const isOnlyAccepted = epoch?.region === facts.here && intent !== undefined && intent.publishedAt === undefined;
+  const last = highestEpoch([...publishedEpochs(facts), isOnlyAccepted ? undefined : epoch]);
+  if (last === undefined) return facts.memory?.sawItselfSecondary === true;
+  return last.region !== facts.here || wasDemoted(facts.memory, last);
+};
