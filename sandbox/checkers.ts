@@ -39,6 +39,7 @@ import { n27 } from './checkers/n27-sound-backups.ts';
 import { n28 } from './checkers/n28-logins-go-to-elasticache.ts';
 import { n29 } from './checkers/n29-approval-is-kept.ts';
 import { n30 } from './checkers/n30-staged-outages.ts';
+import { n31 } from './checkers/n31-highest-epoch.ts';
 
 export type {
   AcknowledgedWrite,
@@ -82,6 +83,7 @@ export const checkers: readonly Checker[] = [
   n28,
   n29,
   n30,
+  n31,
   l01,
   l02,
   l03,

@@ -56,7 +56,7 @@ export const openQuestions = async (
   const found = await Promise.all(open.map((question) => withToken(session, question)));
   const waiting = found.flatMap((question) => question ?? []);
   if (waiting.length === 0) return { open: [], unread };
-  const clients = await readClients();
+  const { clients } = await readClients();
   return { open: waiting.map((question) => ({ ...question, clients })), unread };
 };
 

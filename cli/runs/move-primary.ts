@@ -6,12 +6,15 @@ import { errorMessage } from '../../functions/shared/errors.ts';
 import { theDatastore } from '../datastores.ts';
 import { gdf } from '../programs.ts';
 import { openSession } from '../session.ts';
-import { beginToReadClients, servedLines } from '../status/clients-now.ts';
+import { beginToReadClients, type Reading, servedLines } from '../status/clients-now.ts';
+import type { Line } from '../text.ts';
+import { UsageError } from '../usage-error.ts';
 import { checkAnswerable } from './dialogue.ts';
 import { failoverPage } from './failover-page.ts';
 import { verdictOf } from './failover-verdict.ts';
 import { asksPeople, type EndedRun, type Step } from './follow-run.ts';
-import { type RunOptions, rehearse, rehearseThenRun } from './rehearse-then-run.ts';
+import { type Plan, type RunOptions, rehearse, rehearseThenRun } from './rehearse-then-run.ts';
+import { successorAmong } from './replaced-target.ts';
 import { allowingStaleDns } from './run-to-end.ts';
 import type { Result, Workflow } from './run-workflow.ts';
 import { targetOf } from './target.ts';
@@ -30,11 +33,27 @@ export const movePrimary = async (
   const allowed = options.allowStaleDns && (await allowingStaleDns(session, { region, request: asked }));
   // The dry run sees the primary from one Region, where a cut link looks like an outage.
   const readClients = options.request.mode === 'switchover' ? undefined : beginToReadClients(session, named);
-  const warnings = readClients && (async () => servedLines({ datastore: name, target: region }, await readClients()));
+  const warnings =
+    readClients && (async () => warningsOf(await readClients(), { name, region, request: options.request }));
   const plan = { workflow: failoverWorkflow, region, request: { ...asked, ...allowed }, warnings };
   if (options.dryRun) return rehearse(session, plan);
   const change = `${region} will become the primary of ${name}.`;
   return rehearseThenRun(session, { ...plan, name, change }, options.yes);
+};
+
+/** What gdf sees and the dry run may not. Throws `UsageError` if the run would publish a replaced primary unknowingly. */
+const warningsOf = (
+  { reports, clients }: Reading,
+  { name, region, request }: Pick<Plan, 'name' | 'region' | 'request'>,
+): readonly Line[] => {
+  const successor = successorAmong(reports, { target: region, now: Date.now() });
+  if (successor === undefined) return servedLines({ datastore: name, target: region }, clients);
+  const fact = `${successor} has taken over from ${region}, and what clients write to ${region} does not reach it`;
+  if ([request.override].flat().includes('RolesUnclear'))
+    return [{ text: `${fact}. Go on only if ${successor} is lost for good.`, style: 'warn' }];
+  throw new UsageError(
+    `${fact}: switch back once the Regions reach each other, or add --override RolesUnclear if ${successor} is lost for good`,
+  );
 };
 
 const State = RunState.partial().extend(Failed.partial().shape);

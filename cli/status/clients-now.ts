@@ -13,6 +13,11 @@ import { asDeployed, readReport } from './read-region.ts';
 /** Whether clients can write. `primary` is set if they can: the Region that takes their writes. */
 export type ClientsNow = Availability & { readonly primary?: string };
 
+export interface Reading {
+  readonly reports: readonly RegionReport[];
+  readonly clients: ClientsNow;
+}
+
 /** A Region that lives has answered by the time that the command needs the result. A lost one must not hold it up. */
 const graceMs = 1000;
 
@@ -20,7 +25,7 @@ const graceMs = 1000;
  * Begins to read whether clients can write, beside the other work of a command that replaces a primary. The returned
  * function waits at most a second for missing answers, and never rejects. Route 53 is not read: runs need its quota.
  */
-export const beginToReadClients = (session: Session, [name, inFile]: Named): (() => Promise<ClientsNow>) => {
+export const beginToReadClients = (session: Session, [name, inFile]: Named): (() => Promise<Reading>) => {
   const { promise: ended, resolve: end } = Promise.withResolvers<void>();
   const inTime: Session['inTime'] = (who, call) =>
     Promise.race([
@@ -35,7 +40,7 @@ export const beginToReadClients = (session: Session, [name, inFile]: Named): (()
   return async () => {
     void pause(session, graceMs).then(end, end);
     const reports = await reading;
-    return clientsNow(reports, { datastore: asDeployed(inFile, reports), now: Date.now() });
+    return { reports, clients: clientsNow(reports, { datastore: asDeployed(inFile, reports), now: Date.now() }) };
   };
 };
 

@@ -5,6 +5,7 @@ import { clientsLine } from '../../functions/paging/pages/lines.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { highestOf, hostsOf, isGarbled, isHostOf } from '../../functions/state/published-parameter.ts';
 import { ofTakeover } from '../takeover/flag-status.ts';
+import { openProblemsIn } from './open-problems.ts';
 import { type RegionReading, roleOf } from './read-region.ts';
 import { regionBehind, type Status } from './read-status.ts';
 
@@ -75,6 +76,8 @@ export const ofRecord = ({ datastore: { dns }, record, regions }: Status): Clien
   return { state: 'unserved', line: `Clients of ${dns.record} do not reach the primary: ${why}.` };
 };
 
-/** Whether `gdf status` exits with 0. With two primaries, the writes to one of them will be lost. */
+/** Whether `gdf status` exits with 0. If two caches take writes, those to one of them will be lost. */
 export const canAllWrite = (status: Status): boolean =>
-  clientsOf(status).state === 'served' && primariesIn(status).length < 2;
+  clientsOf(status).state === 'served' &&
+  primariesIn(status).length < 2 &&
+  !openProblemsIn(status.regions).some(({ reason }) => reason === 'NotDemoted');

@@ -1,5 +1,6 @@
 import { records } from '../../functions/aws/records.ts';
 import type { Datastore } from '../../functions/contract/config.ts';
+import type { Successor } from '../../functions/contract/evidence.ts';
 import type { Intent } from '../../functions/contract/journal.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { Availability } from '../../functions/health/availability.ts';
@@ -39,6 +40,8 @@ export const readStatus = async (session: Session, name: string, inFile: Datasto
   ]);
   const readAt = Date.now();
   const datastore = asDeployed(inFile, regions);
+  const signs = signsOfProbes(regions, { datastore, now: readAt });
+  const successor = unreadSuccessor(regions);
   return {
     name,
     datastore,
@@ -46,7 +49,7 @@ export const readStatus = async (session: Session, name: string, inFile: Datasto
     regions,
     availability: isPausedByGameDay({ regions, readAt })
       ? { state: 'unserved', detail: 'a game day has paused their writes' }
-      : whoCanWrite(signsOfProbes(regions, { datastore, now: readAt })),
+      : whoCanWrite(successor ? { ...signs, here: signs.primary, successor } : signs),
     ...(record && { record }),
     flag,
     lastChange: lastChangeIn(regions),
@@ -59,6 +62,15 @@ export const isPausedByGameDay = ({ regions, readAt }: Pick<Status, 'regions' | 
     const { gameDayPause: pause, intent } = valueIfAnswered(incident) ?? {};
     return pause !== undefined && isPausing(pause, readAt) && (intent?.publishedAt ?? '') < pause.since;
   });
+
+/** The successor that the published primary knows of, although no parameter that gdf can read names it. Pure. */
+export const unreadSuccessor = (regions: readonly RegionReading[]): Successor | undefined => {
+  const lead = highestOf(regions.map(({ published }) => valueIfAnswered(published)));
+  const readingOf = (name: string | undefined) => regions.find(({ region }) => region === name);
+  const successor = valueIfAnswered(readingOf(lead?.primaryRegion)?.memory)?.successor;
+  if (!lead || !successor || compareEpochs(successor.epoch, lead.epoch) <= 0) return undefined;
+  return readingOf(successor.epoch.region)?.published.outcome === 'answered' ? undefined : successor;
+};
 
 const lastChangeIn = (regions: readonly RegionReading[]): Status['lastChange'] => {
   const noted = lastIntentIn(regions);

@@ -3,6 +3,7 @@ import { gameDayLines } from '../../functions/paging/pages/game-day-lines.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import { pendingQuestion } from '../../functions/reconcile/question.ts';
 import { isDenial, valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { sameEpoch } from '../../functions/shared/epoch.ts';
 import { runbookSection, withRunbookUrl } from '../../functions/shared/runbook-link.ts';
 import { mayAct } from '../../functions/state/automation-switch.ts';
 import { isGarbled } from '../../functions/state/published-parameter.ts';
@@ -11,7 +12,7 @@ import { deadlineOf } from '../operator/deadline.ts';
 import { switchText } from '../operator/switch-text.ts';
 import { flagText } from '../takeover/flag-status.ts';
 import { availabilityStyles, columns, hang, indented, type Line, type Piece, table, timeText } from '../text.ts';
-import { clientsOf, primariesIn } from './clients.ts';
+import { clientsOf, highestPublishedIn, primariesIn } from './clients.ts';
 import { lagText } from './lag.ts';
 import { cooldownEnd, openProblemsIn } from './open-problems.ts';
 import { type RegionReading, roleOf } from './read-region.ts';
@@ -86,7 +87,7 @@ const regionRow = (reading: RegionReading, status: Status): Row => {
   if (group.outcome === 'dark' && published.outcome === 'dark')
     return [region, { text: 'does not answer', style: 'bad' }];
   const lag = roleOf(reading) === 'SECONDARY' ? lagText(reading, status) : '';
-  return [region, roleCell(reading), lag, parameterCell(reading), automationCell(reading)];
+  return [region, roleCell(reading), lag, parameterCell(reading, status), automationCell(reading)];
 };
 
 /** The cause of a failure is too long for a cell. It is explained below the table. */
@@ -102,11 +103,12 @@ const roleCell = (reading: RegionReading): Piece => {
   return group.outcome === 'answered' || isAlone ? warning('not a member') : unread(group);
 };
 
-const parameterCell = ({ published }: RegionReading): Piece => {
+const parameterCell = ({ published }: RegionReading, { regions }: Status): Piece => {
   if (published.outcome !== 'answered') return isGarbled(published) ? warning('not valid') : unread(published);
   if (published.value === undefined) return warning('nothing yet');
   const { primaryRegion, epoch, separated } = published.value;
-  return `${primaryRegion} (epoch ${epoch.counter}${separated ? ', separated' : ''})`;
+  const text = `${primaryRegion} (epoch ${epoch.counter}${separated ? ', separated' : ''})`;
+  return sameEpoch(epoch, highestPublishedIn(regions)?.epoch) ? text : warning(`${text}, outdated`);
 };
 
 const automationCell = ({ automation: { automation } }: RegionReading): Piece => {

@@ -10,7 +10,7 @@ import { timeText } from '../text.ts';
 import { clientsOf, highestPublishedIn, primariesIn } from './clients.ts';
 import { cooldownEnd, openProblemsIn, regionInOutage, waitForFirstChecks } from './open-problems.ts';
 import { type RegionReading, roleOf } from './read-region.ts';
-import { isPausedByGameDay, type Status } from './read-status.ts';
+import { isPausedByGameDay, type Status, unreadSuccessor } from './read-status.ts';
 
 export const nothingToDo = 'Nothing to do.';
 
@@ -38,6 +38,9 @@ export const todoOf = (status: Status, { flags, config }: Hints): string => {
   const lead = highestPublishedIn(regions);
   if (lead?.separated)
     return `${lead.primaryRegion} left its Global Datastore. Keep writers away from the old primary, and rebuild: ${section(rebuilding)}`;
+  const successor = unreadSuccessor(regions)?.epoch.region;
+  if (successor)
+    return `If ${successor} is PRIMARY, keep writers away from every other Region. See ${section('RolesUnclear')}`;
   if (primariesIn(status).length > 1)
     return lead
       ? `Keep writers away from every Region but ${lead.primaryRegion}. See ${section('RolesUnclear')}`

@@ -42,6 +42,13 @@ export type FaultCode = z.infer<typeof FaultCode>;
 export const Trigger = z.enum(['automatic', 'manual', 'planned']);
 export type Trigger = z.infer<typeof Trigger>;
 
+/** The Region that has replaced this one, by its epoch. `hearsay`: the source, unless that is the Region's own publication. */
+export const Successor = z.strictObject({
+  epoch: Epoch,
+  hearsay: z.enum(['acknowledgement', 'copy', 'key']).optional(),
+});
+export type Successor = z.infer<typeof Successor>;
+
 /** What a switchover assesses in addition. */
 const Move = z.strictObject({
   /** Member Regions that do not answer. */
@@ -155,6 +162,8 @@ export const Evidence = z.strictObject({
   unjournaled: Epoch.optional(),
   /** The Region that is separated from its Global Datastore, according to the parameter of the highest epoch. */
   separated: Region.optional(),
+  /** Set only while ElastiCache's API or the parameter in this Region still names this Region as the primary. */
+  successor: Successor.optional(),
   /** The newest published `promotedAt`. */
   lastPromotedAt: z.number().optional(),
   /**

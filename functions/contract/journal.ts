@@ -1,6 +1,7 @@
 import * as z from 'zod';
 import { ApprovalRequest } from './approval.ts';
 import { Epoch } from './epoch.ts';
+import { Successor } from './evidence.ts';
 import { Fence, FenceChanges } from './fence.ts';
 import { Acknowledgement } from './operator-parameters.ts';
 import { DatastoreName, Instant, Region } from './region.ts';
@@ -253,6 +254,8 @@ export const ReconcileMemory = z.object({
    * `secondaryAtEpoch` cannot show that: it also has this Region's epoch during the promotion that takes that epoch.
    */
   demotedUnder: Epoch.optional(),
+  /** For `gdf status`, which may not reach that Region either, and reads neither the key nor the epoch in DNS. */
+  successor: Successor.optional().catch(undefined),
   /** When each other Region last said that it dates its moves, as Unix time in milliseconds. See state/releases.ts. */
   datingSeenAt: z.record(z.string(), z.number()).optional().catch(undefined),
   /** Endpoints that were published, newest last. A DNS record that names one of them is recognised as ours. */

@@ -8,6 +8,7 @@ import { highestReadEpoch, unjournaledEpoch } from '../state/journal-behind.ts';
 import type { Observation } from '../state/observation.ts';
 import { newestPromotion, rivals } from '../state/published-parameter.ts';
 import { assessRoles, separatedRegion, standsAlone } from '../state/roles.ts';
+import { successorOf } from '../state/successor.ts';
 import { assessCandidate, preferredTarget, whyUnable } from './candidate.ts';
 import { assessClientAlarms } from './client-alarms.ts';
 import { assessPrimaryApi, assessTestWrite, isUnconfirmable } from './confirmations.ts';
@@ -40,6 +41,7 @@ export const assess = (observation: Observation, context: AssessmentContext): Ev
   const acknowledgement = assessAcknowledgement(observation);
   const proposed = epochAbove(highest, here, rivals(observation));
   const outage = assessOutage(observation, { roles, before: context.badSince });
+  const successor = [roles.primary, parameter?.primaryRegion].includes(here) ? successorOf(observation) : undefined;
   const calledAt = roles.here === 'SECONDARY' ? openCall(observation) : undefined;
   return {
     readFrom: observation.readFrom,
@@ -58,6 +60,7 @@ export const assess = (observation: Observation, context: AssessmentContext): Ev
     ...(preferredUnable && { preferredUnable }),
     ...(unjournaled && { unjournaled }),
     ...(separated && { separated }),
+    ...(successor && { successor }),
     ...(lastPromotedAt !== undefined && { lastPromotedAt }),
     ...(acknowledgement && { acknowledgement }),
     ...(context.trigger === 'planned' && { move: { dark: darkMembers(observation), ...context.trial } }),

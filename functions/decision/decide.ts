@@ -122,10 +122,11 @@ const adoptionObjections = (evidence: Evidence): Objection[] => {
   // If the separated Region is PRIMARY again, people have rebuilt the Global Datastore with it. Any other Region has
   // older data.
   if (separated !== undefined && evidence.separated !== here) found.push({ guard: 'Separated', reason: separated });
-  if (whyContested(evidence) !== undefined)
+  const contested = whyContested(evidence);
+  if (contested !== undefined)
     found.push({
       guard: 'RolesUnclear',
-      reason: `${here} may not be the primary any more: ${roles.disagree.join('; ') || 'it sees two primaries'}`,
+      reason: `${here} may not be the primary any more: ${roles.disagree.join('; ') || contested}`,
     });
   if (roles.requested !== undefined && roles.requested !== here)
     found.push({ guard: 'UnexpectedPrimary', reason: `the primary is ${here}, but ${roles.requested} was expected` });

@@ -4,6 +4,7 @@ import { type Guard, guards, switchoverGuards } from '../contract/request.ts';
 import { durationOf, inSeconds, minuteMs, timeOf } from '../shared/time.ts';
 import { preferredTurnMs } from '../state/claim.ts';
 import { journalBehindBy } from '../state/journal-behind.ts';
+import { describeSuccessor } from '../state/successor.ts';
 import { lacksOnlyUnconfigured } from './confirmations.ts';
 import { reportedLoss } from './data-loss.ts';
 
@@ -26,10 +27,11 @@ export const whyMoving = ({ change, here }: Evidence): string | undefined => {
   return change && `the Global Datastore is ${change.status}${call ?? ''}`;
 };
 
-export const whyContested = ({ roles, here }: Evidence): string | undefined => {
+export const whyContested = ({ roles, here, successor }: Evidence): string | undefined => {
   if (roles.primary === undefined) return `${here} does not see exactly one PRIMARY`;
   if (roles.here === 'unknown') return `${here} does not see its own role`;
-  return roles.disagree.length > 0 ? `other Regions see it differently: ${roles.disagree.join('; ')}` : undefined;
+  if (roles.disagree.length > 0) return `other Regions see it differently: ${roles.disagree.join('; ')}`;
+  return successor?.hearsay && roles.here === 'PRIMARY' ? describeSuccessor(successor) : undefined;
 };
 
 const unexpectedPrimary: GuardCheck = ({ roles }) =>

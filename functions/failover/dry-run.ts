@@ -3,7 +3,7 @@ import { names, redisKeys } from '../contract/names.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import { takeoverOf } from '../contract/takeover.ts';
 import type { MemberView } from '../ports.ts';
-import { announcementIn, nextAnnouncement } from '../publication/announcement.ts';
+import { nextAnnouncement } from '../publication/announcement.ts';
 import type { PlannedDns } from '../publication/cannot-follow.ts';
 import { dnsClientsIn } from '../publication/dns-clients.ts';
 import { wrongEndpoint } from '../publication/flag.ts';
@@ -11,6 +11,7 @@ import { valueIfAnswered } from '../shared/call-result.ts';
 import { formatEpoch } from '../shared/epoch.ts';
 import { epochOfRun } from '../state/next-epoch.ts';
 import type { Observation } from '../state/observation.ts';
+import { announcementIn } from '../state/own-region.ts';
 import { canonical, isEncrypted, publishedOf } from '../state/published-parameter.ts';
 import { primaryIn } from '../state/roles.ts';
 

@@ -80,7 +80,7 @@ export const separationDoubt = (
   if (published.get(here)?.outcome !== 'answered') return `what is published in ${here} cannot be read`;
   const { highestEpoch } = evidence;
   if (highestEpoch && compareEpochs(highestEpoch, intent.epoch) > 0)
-    return `epoch ${formatEpoch(highestEpoch)} is readable by now, this one is ${formatEpoch(intent.epoch)}`;
+    return `epoch ${formatEpoch(highestEpoch)} is readable by now, which is newer than ${formatEpoch(intent.epoch)}`;
   const primary = onlyPrimary(view);
   if (primary !== intent.from) return `the primary is ${primary ?? 'unclear'}, and was ${intent.from}`;
   const second = secondSeparationDoubt(view, observation);

@@ -1,5 +1,7 @@
 import type { DnsClients } from '../contract/dns-clients.ts';
+import type { Successor } from '../contract/evidence.ts';
 import type { Region } from '../contract/region.ts';
+import { describeSuccessor } from '../state/successor.ts';
 
 /**
  * Whether clients can write to the endpoint that is published for them. `served` needs a proof, and `unserved` a
@@ -41,6 +43,8 @@ export interface Signs {
   readonly unclear?: string | undefined;
   /** Why clients may be served by another cluster, although this one takes no writes. */
   readonly elsewhere?: string | undefined;
+  /** The Region that has replaced `here`, or may have. Then a write that passes in `here` serves nobody. */
+  readonly successor?: Successor | undefined;
   readonly misled?: readonly Region[] | undefined;
   readonly dns?: DnsClients | undefined;
   readonly isDnsUnknown?: true | undefined;
@@ -64,11 +68,16 @@ export interface Write {
  * The one judge of who can write: for runs, `Reconcile`, restores and `gdf`. Pure and total.
  *
  * Invariant: without one of its signs, the answer is never more certain, unless that sign contradicted another. A
- * refusal contradicts arriving data, an alarm in ALARM a write made there, and an alarm that is OK a dark API.
+ * refusal contradicts arriving data, an alarm in ALARM a write made there, an alarm that is OK a dark API, and a
+ * successor a write here.
  */
 export const whoCanWrite = (signs: Signs): Availability => {
   const found = byWrite(signs) ?? byData(signs) ?? { state: 'unknown', detail: whatWasSeen(signs) };
-  const { misled = [], dns, isDnsUnknown, elsewhere } = signs;
+  const { here, primary, successor, misled = [], dns, isDnsUnknown, elsewhere } = signs;
+  if (found.state === 'served' && successor && primary === here) {
+    const fate = successor.hearsay ? 'may be lost' : 'will be lost';
+    return { state: 'unknown', detail: `${describeSuccessor(successor)}, so what they write to ${here} ${fate}` };
+  }
   if (found.state === 'unserved' && elsewhere !== undefined)
     return { state: 'unknown', detail: `${found.detail}, but ${elsewhere}` };
   return found.state === 'served'

@@ -22,7 +22,7 @@ export const signsOf = (evidence: Evidence): Signs => {
         primary: published,
         unclear: `the parameter in ${here} points to ${published}, but the primary is ${roles.primary}`,
       }
-    : { ...signsOfPrimary(evidence), dns: evidence.dns };
+    : { ...signsOfPrimary(evidence), dns: evidence.dns, successor: evidence.successor };
 };
 
 const signsOfPrimary = (evidence: Evidence): Signs => {
@@ -98,7 +98,7 @@ const mayBeElsewhere = ({ here, roles, dataArriving, highestEpoch }: Evidence): 
 export const signsSeen = (observation: Observation, evidence: Evidence): Signs => {
   const published = highestPublished(observation)?.primaryRegion;
   const signs = ofPublished(observation, { evidence, published });
-  return { ...signs, misled: misledBy(observation, published), dns: evidence.dns };
+  return { ...signs, misled: misledBy(observation, published), dns: evidence.dns, successor: evidence.successor };
 };
 
 interface PublishedEvidence {

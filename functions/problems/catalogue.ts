@@ -77,7 +77,8 @@ export const differences = {
   PromotionUndone: {
     summary: 'ElastiCache has taken the promotion back, and the writes since then may be lost',
     todo: 'Tell the owners of the data that those writes may be lost. If the old primary is still down, fail over again.',
-    changed: 'If the old primary takes writes, Reconcile leads clients back to it within two minutes.',
+    changed:
+      'If the old primary takes writes and reaches this Region, Reconcile leads clients back to it within two minutes.',
   },
   NotDemoted: {
     summary: 'the old primary still takes writes, and they will be lost',

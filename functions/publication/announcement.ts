@@ -2,12 +2,6 @@ import type { Epoch } from '../contract/epoch.ts';
 import { redisKeys } from '../contract/names.ts';
 import type { Announcement } from '../contract/touch.ts';
 import { compareEpochs, epochAbove, formatEpoch } from '../shared/epoch.ts';
-import type { Observation } from '../state/observation.ts';
-import { localShards } from '../state/own-region.ts';
-
-/** What the key that names the primary holds in this Region's cache. Undefined if its shard was not asked, or not read. */
-export const announcementIn = (touch: Observation['touch']): Announcement | undefined =>
-  localShards(touch).find(({ announcement }) => announcement !== undefined)?.announcement;
 
 /**
  * The epoch that the key must get, if any. Clients follow the highest epoch that they have seen, so the key never gets a
@@ -25,7 +19,8 @@ export const nextAnnouncement = (
 /** Why the key does not lead clients to the published primary. Undefined if it does. */
 export const whyUnannounced = ({ epoch, refusal }: Announcement, published: Epoch): string | undefined => {
   if (epoch?.region === published.region && compareEpochs(epoch, published) >= 0) return undefined;
-  const holds = epoch ? `holds "${formatEpoch(epoch)}"` : 'holds no epoch';
+  const order = epoch && compareEpochs(epoch, published) > 0 ? 'higher' : 'lower';
+  const holds = epoch ? `holds the ${order} epoch "${formatEpoch(epoch)}"` : 'holds no epoch';
   const refused = refusal === undefined ? '' : ` (the cache answers ${refusal})`;
   return `the key ${redisKeys.primary} ${holds} instead of "${formatEpoch(published)}"${refused}`;
 };

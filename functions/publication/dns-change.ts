@@ -42,7 +42,7 @@ export const dnsChange = (wanted: PublishedEndpoint, existing: Existing): DnsCha
   const [txt] = epochSets;
   const published = txt && epochOf(txt);
   if (published && compareEpochs(published, wanted.epoch) > 0)
-    return { kind: 'superseded', detail: `the record is at epoch ${formatEpoch(published)}` };
+    return { kind: 'superseded', detail: `the record is at the higher epoch ${formatEpoch(published)}` };
 
   const ttl = cname && !isTooLong(cname) ? cname.ttl : existing.ttl;
   const newCname: RecordSet = { name: record, type: 'CNAME', ttl, values: [target], routed: false };

@@ -26,6 +26,7 @@ export const rememberPass = (pass: Paged): ReconcileMemory => {
     knownHosts: rememberHosts(memory?.knownHosts, observation),
     ...retrigger,
     ...pass.releases,
+    ...(assessed.evidence.successor && { successor: assessed.evidence.successor }),
     ...(changingSince !== undefined && { changingSince }),
     ...(primaryApiSeenAt !== undefined && { primaryApiSeenAt }),
     ...(emptiedNotedAt !== undefined && { emptiedNotedAt }),

@@ -17,6 +17,7 @@ import { highestPublished } from '../state/published-parameter.ts';
 import { agreedElsewhere, doAllAnswer } from '../state/roles.ts';
 import type { Applied, DuePage } from './pass.ts';
 import { pendingQuestion } from './question.ts';
+import { successorToPage } from './replaced.ts';
 import { isFreshStart } from './retrigger.ts';
 import { runRequest } from './unsettled.ts';
 
@@ -55,7 +56,7 @@ export const whileDown = (applied: Applied, { outage, now }: { outage: Outage; n
   if (now - since < (isHeld ? heldMs : pagesAfterMs(observation, assessed.evidence))) return undefined;
   // A run that has just been started pages people itself, or starts another pass when it holds.
   const isStarted = isOwn ? retrigger.lastAttemptAt !== memory?.lastAttemptAt : isFreshStart(memory, retrigger);
-  if (hasPublished || isStarted || isCoveredByDifference(applied, since)) return undefined;
+  if (hasPublished || isStarted || successorToPage(applied) || isCoveredByDifference(applied, since)) return undefined;
   const due = pageOf(applied, { outage, decision, now });
   if (!due || worse !== undefined) return due && { ...due, wakesAgain: true };
   // The page of a failed run already says what to do. That page still applies while a change is under way, if nothing

@@ -1,39 +1,16 @@
 import { ClaimLost, SwitchedOff } from '../contract/errors.ts';
 import { names } from '../contract/names.ts';
-import type { Region } from '../contract/region.ts';
 import { gdfCommand } from '../paging/pages/gdf-command.ts';
 import type { Page, PageRequest } from '../paging/pages/page.ts';
 import { transientMs } from '../problems/catalogue.ts';
 import { isProblemName, type Problem } from '../problems/problem.ts';
-import { compareEpochs } from '../shared/epoch.ts';
 import { describeSwitch, inForceOf } from '../state/automation-switch.ts';
-import { highestReadEpoch } from '../state/journal-behind.ts';
 import type { Observation } from '../state/observation.ts';
-import { publishedHere } from '../state/published-parameter.ts';
-import { primaryIn } from '../state/roles.ts';
-import type { Hold, PlanInput, ReconcileAction } from './action.ts';
+import type { Hold, ReconcileAction } from './action.ts';
 
 /** The difference that a hold leaves. A run at work is none. */
-export const heldDifference = (
-  input: Pick<PlanInput, 'observation' | 'memory'>,
-  { reason, detail, byRun }: Hold,
-): Problem | undefined => {
-  if (reason === 'RunAtWork') return undefined;
-  const { observation } = input;
-  const { here } = observation;
-  const held = { reason, detail };
-  const successor = reason === 'RolesUnclear' ? successorOf(input) : undefined;
-  if (successor === undefined) return { ...held, requests: byRun ? [runRequest(observation, byRun)] : [] };
-  return {
-    ...held,
-    todo: `Keep writers away from ${here}, and point them to ${successor}. Only ${successor} will keep its data.`,
-    facts: [
-      `${successor} was promoted after ${here}. Once they reach each other, ${here} copies it and loses its own writes.`,
-      `Publish ${here} only if ${successor} is lost for good. The runbook has the command.`,
-    ],
-    requests: [runRequest(observation, { region: successor, override: ['RolesUnclear'] })],
-  };
-};
+export const heldDifference = (observation: Observation, { reason, detail, byRun }: Hold): Problem | undefined =>
+  reason === 'RunAtWork' ? undefined : { reason, detail, requests: byRun ? [runRequest(observation, byRun)] : [] };
 
 /** The difference if the switch forbids an action. `undone` says what the action would do. */
 export const forbiddenDifference = (
@@ -98,20 +75,4 @@ export const runRequest = ({ name, here, groups }: Observation, run?: Hold['byRu
   const input = { datastore: name, ...(override.length > 0 && { override }) };
   const when = groups.get(region)?.outcome === 'dark' ? ', once it answers' : '';
   return { why: `If ${region} is the primary that clients should use${when}`, region, input };
-};
-
-/**
- * The Region that was promoted after this one, which still sees itself as PRIMARY. ElastiCache makes the older primary a
- * copy of the newer one once they meet, so only that Region keeps its data. Undefined if this Region may be the newer one.
- */
-const successorOf = ({ observation, memory }: Pick<PlanInput, 'observation' | 'memory'>): Region | undefined => {
-  const { here, groups, incident } = observation;
-  const highest = highestReadEpoch(observation);
-  if (!highest || highest.region === here || primaryIn(groups.get(here)) !== here) return undefined;
-  const theirs = groups.get(highest.region);
-  const isDenied = theirs?.outcome === 'answered' && primaryIn(theirs) !== highest.region;
-  // A Region that people promoted by hand has no epoch yet. It was never published, or was SECONDARY under that epoch.
-  const wasPublished = publishedHere(observation)?.primaryRegion === here || incident.intent?.publishedAt !== undefined;
-  const wasPromotedSince = memory?.secondaryAtEpoch && compareEpochs(memory.secondaryAtEpoch, highest) >= 0;
-  return wasPublished && !wasPromotedSince && !isDenied ? highest.region : undefined;
 };

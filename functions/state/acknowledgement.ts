@@ -1,3 +1,4 @@
+import type { Epoch } from '../contract/epoch.ts';
 import type { Evidence } from '../contract/evidence.ts';
 import type { ReconcileMemory } from '../contract/journal.ts';
 import { Acknowledgement } from '../contract/operator-parameters.ts';
@@ -9,7 +10,7 @@ import type { Parameter } from '../views.ts';
 import { publishedEpochs } from './journal-behind.ts';
 import type { Observation } from './observation.ts';
 import { principalOf, unnamed } from './principal.ts';
-import { highestPublished, newestPromotion } from './published-parameter.ts';
+import { highestPublished, newestPromotion, unreadParameters } from './published-parameter.ts';
 
 /**
  * An acknowledgement is about one promotion, and names it by its time. A switchover or another publication takes a new
@@ -42,16 +43,27 @@ export const rememberAcknowledgements = (known: Known): NonNullable<ReconcileMem
     return given === undefined || 'problem' in given ? [] : { readIn, given };
   });
 
+/** The epochs that people have acknowledged in any Region. */
+export const acknowledgedEpochs = (known: Known): Epoch[] =>
+  [...known.acknowledged.keys()].flatMap((region) => {
+    const given = givenIn(known, region);
+    return given === undefined || 'problem' in given ? [] : epochOf(given);
+  });
+
 /**
  * What is wrong with this Region's acknowledgement, whose author believes that the cooldown is over. Undefined if that
- * of any Region counts, or if it is of an earlier epoch: then it is out of date, and no mistake.
+ * of any Region counts, or if it is of an earlier epoch: then it is out of date, and no mistake. A later epoch
+ * of a Region whose parameter cannot be read may be news.
  */
 export const mistakenAcknowledgement = (known: Known, assessed: Evidence['acknowledgement']): string | undefined => {
   const read = valueIfAnswered(known.acknowledged.get(known.here));
   const parameter = highestPublished(known);
   if (!read || !parameter || !assessed || 'by' in assessed) return undefined;
   const given = acknowledgementOf(read);
-  if ('epoch' in given && compareEpochs(epochOf(given), parameter.epoch) < 0) return undefined;
+  if ('epoch' in given) {
+    const order = compareEpochs(epochOf(given), parameter.epoch);
+    if (order < 0 || (order > 0 && unreadParameters(known).includes(given.region))) return undefined;
+  }
   const { epoch, promotedAt } = parameter;
   const right = { epoch: epoch.counter, region: epoch.region, promotedAt, by: unnamed };
   const remedy = promotedAt ? `expected ${JSON.stringify(right)}` : 'there is no promotion to acknowledge: delete it';
@@ -80,7 +92,7 @@ const judge = (given: Acknowledgement, known: Known): { readonly by: string } | 
   if (highest === undefined || parameter === undefined || compareEpochs(parameter.epoch, highest) !== 0)
     return { problem: `${names}, and the newest epoch is not published yet` };
   if (compareEpochs(epochOf(given), parameter.epoch) > 0)
-    return { problem: `${names}, and ${formatEpoch(parameter.epoch)} is published` };
+    return { problem: `${names}, which is higher than the published ${formatEpoch(parameter.epoch)}` };
   const { promotedAt } = parameter;
   if (promotedAt && isSameTime(given.promotedAt, promotedAt) && Date.parse(promotedAt) === newestPromotion(known))
     return { by: given.by };

@@ -1,7 +1,7 @@
 import type { Intent } from '../contract/journal.ts';
 import { isPromotion } from '../contract/journal.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
-import type { ShardReading } from '../contract/touch.ts';
+import type { Announcement, ShardReading } from '../contract/touch.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { compareEpochs } from '../shared/epoch.ts';
 import { describeLoginRefusal, describeRefusal, isLoginRefusal } from '../shared/redis-errors.ts';
@@ -51,6 +51,10 @@ export const takesWrites = ({ member, touch }: Pick<Observation, 'member' | 'tou
 /** What `TouchCache` read of this Region's shards. Empty if it gave no result. */
 export const localShards = (touch: Observation['touch']): readonly ShardReading[] =>
   valueIfAnswered(touch)?.local?.shards ?? [];
+
+/** What the key that names the primary holds in this Region's cache. Undefined if its shard was not asked, or not read. */
+export const announcementIn = (touch: Observation['touch']): Announcement | undefined =>
+  localShards(touch).find(({ announcement }) => announcement !== undefined)?.announcement;
 
 /** How this Region's cache refuses our login or one of our commands, to follow its name. Undefined if it does not. */
 export const ownLoginRefusal = (touch: Observation['touch']): string | undefined => {

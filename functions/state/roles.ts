@@ -4,7 +4,7 @@ import type { RoleMemory } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
 import type { CallResult, GroupView, MemberView } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
-import { compareEpochs, formatEpoch, highestEpoch } from '../shared/epoch.ts';
+import { compareEpochs, highestEpoch } from '../shared/epoch.ts';
 import { publishedEpochs } from './journal-behind.ts';
 import type { Observation } from './observation.ts';
 import { highestPublished } from './published-parameter.ts';
@@ -50,7 +50,7 @@ export const assessRoles = (observation: Observation, expected: Region | undefin
     disagree: [
       ...disagree,
       ...(role === 'SECONDARY' ? promotedElsewhere(observation, primary) : []),
-      ...(role === 'PRIMARY' ? unseenSuccessor(observation, observation.memory).map(describeSuccessor) : []),
+      ...(role === 'PRIMARY' ? unseenSuccessor(observation, observation.memory).map(describeUnseen) : []),
     ],
     ...(expected && { expected }),
   };
@@ -63,7 +63,7 @@ export const assessRoles = (observation: Observation, expected: Region | undefin
 const promotedElsewhere = (observation: Observation, primary: Region | undefined): string[] => {
   const highest = highestEpoch(publishedEpochs(observation));
   if (!highest || primary === undefined || [primary, observation.here].includes(highest.region)) return [];
-  return [`${highest.region} has published itself at epoch ${formatEpoch(highest)}`];
+  return [`${highest.region} has published itself at the highest epoch`];
 };
 
 /**
@@ -81,8 +81,8 @@ const unseenSuccessor = (observation: Observation, memory: RoleMemory | undefine
   return wasPromotedSince ? [] : [other];
 };
 
-const describeSuccessor = (epoch: Epoch): string =>
-  `${epoch.region} has published itself at epoch ${formatEpoch(epoch)}, and does not answer`;
+const describeUnseen = (epoch: Epoch): string =>
+  `${epoch.region} has published itself at a higher epoch, and does not answer`;
 
 /**
  * Whether a cluster belongs to no Global Datastore, according to the API of its own Region. This does not prove that

@@ -1,7 +1,91 @@
 import type { Epoch } from '../contract/epoch.ts';
+import type { Successor } from '../contract/evidence.ts';
 import type { RoleMemory } from '../contract/journal.ts';
-import { sameEpoch } from '../shared/epoch.ts';
+import type { Region } from '../contract/region.ts';
+import { valueIfAnswered } from '../shared/call-result.ts';
+import { compareEpochs, highestEpoch, sameEpoch } from '../shared/epoch.ts';
+import { acknowledgedEpochs } from './acknowledgement.ts';
+import type { Observation } from './observation.ts';
+import { announcementIn } from './own-region.ts';
+import { highestPublished, publishedHere, rivals } from './published-parameter.ts';
+import { memberIn } from './roles.ts';
+
+/*
+ * A replaced primary may go on taking writes, and ElastiCache discards them when that cache next reaches its successor.
+ * The successor's own publication proves the replacement. Anything else is hearsay: people may have written it, so it
+ * pages them, and never keeps clients from a primary that may be healthy.
+ */
+
+/** The Region that has replaced this one as the primary, or may have. Undefined for a Region that was never published. */
+export const successorOf = (observation: Observation): Successor | undefined => {
+  const { here, incident } = observation;
+  const wasPublished = publishedHere(observation)?.primaryRegion === here || incident.intent?.publishedAt !== undefined;
+  if (!wasPublished) return undefined;
+  const epoch = highestEpoch(ownPublications(observation));
+  const candidates: readonly Successor[] = [...(epoch ? [{ epoch }] : []), ...hearsay(observation)];
+  return candidates.find((each) => mayHaveReplaced(observation, each.epoch));
+};
 
 /** Whether this Region was a secondary after it had published itself under that epoch. */
 export const wasDemoted = (memory: RoleMemory | undefined, own: Epoch | undefined): boolean =>
   own !== undefined && sameEpoch(memory?.demotedUnder, own);
+
+/** Whether the Region that an epoch names is seen to have published that epoch. */
+export const isOwnPublication = (observation: Observation, epoch: Epoch): boolean =>
+  ownPublications(observation).some((each) => sameEpoch(each, epoch));
+
+const sources: Readonly<Record<NonNullable<Successor['hearsay']>, string>> = {
+  acknowledgement: 'an acknowledgement',
+  copy: "a third Region's parameter",
+  key: 'the key failover:primary',
+};
+
+/** What is known of the successor, for people. */
+export const describeSuccessor = ({ epoch: { region }, hearsay: source }: Successor): string =>
+  source === undefined ? `${region} has taken over` : `${sources[source]} says that ${region} has taken over`;
+
+/** The epochs that come from the Region which they name. The journal notes a copy only after it has read the original. */
+const ownPublications = ({ here, published, recordEpoch, incident }: Observation): (Epoch | undefined)[] => [
+  valueIfAnswered(recordEpoch),
+  incident.epoch?.region === here ? incident.epoch : undefined,
+  ...[...published].map(([region, result]) => {
+    const epoch = valueIfAnswered(result)?.epoch;
+    return epoch?.region === region || sameEpoch(epoch, incident.epoch) ? epoch : undefined;
+  }),
+];
+
+/** News of a later epoch, for a Region that publishes itself. The parameter of the named Region settles it, if it is read. */
+const hearsay = (observation: Observation): Successor[] => {
+  const { here, published, touch, memory, incident } = observation;
+  const own = publishedHere(observation)?.epoch;
+  const isPromotedAgain = wasDemoted(memory, own) && ownRoleOf(observation, here) === 'PRIMARY';
+  if (own?.region !== here || isPromotedAgain) return [];
+  const from = (source: Successor['hearsay'], epochs: readonly (Epoch | undefined)[]): Successor[] =>
+    epochs.flatMap((epoch) => (epoch ? { epoch, hearsay: source } : []));
+  const isNews = ({ epoch }: Successor): boolean =>
+    sameEpoch(epoch, highestEpoch([epoch, own, incident.epoch])) && published.get(epoch.region)?.outcome !== 'answered';
+  return [
+    ...from('key', [announcementIn(touch)?.epoch]),
+    ...from('copy', [highestPublished(observation)?.epoch]),
+    ...from('acknowledgement', acknowledgedEpochs(observation)),
+  ].filter(isNews);
+};
+
+const mayHaveReplaced = (observation: Observation, epoch: Epoch): boolean => {
+  const { here, memory } = observation;
+  // A Region that people have promoted in the console has no epoch yet.
+  const wasSecondary = memory?.secondaryAtEpoch !== undefined && compareEpochs(memory.secondaryAtEpoch, epoch) >= 0;
+  if (wasSecondary && ownRoleOf(observation, here) === 'PRIMARY') return false;
+  return rivals(observation).includes(epoch.region) && !isDeniedBy(observation, epoch.region);
+};
+
+/** Whether a Region's own API calls it a secondary. During the change that promotes it, its cache may be ahead of the API. */
+const isDeniedBy = (observation: Observation, region: Region): boolean => {
+  const own = publishedHere(observation)?.epoch;
+  const isChanging = valueIfAnswered(observation.groups.get(region))?.status === 'modifying';
+  const mayBeAhead = isChanging && own?.region === observation.here && !wasDemoted(observation.memory, own);
+  return ownRoleOf(observation, region) === 'SECONDARY' && !mayBeAhead;
+};
+
+const ownRoleOf = ({ groups, datastore }: Observation, region: Region): string | undefined =>
+  memberIn(valueIfAnswered(groups.get(region)), { here: region, datastore })?.role;

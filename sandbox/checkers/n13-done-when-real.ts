@@ -2,17 +2,21 @@ import { bounds } from './bounds.ts';
 import type { Checker, RunRecord } from './checker.ts';
 import { clock } from './reading/entries.ts';
 import { type IncidentChange, incidentChanges } from './reading/journal.ts';
+import { wasReplacedUnseen } from './reading/replaced.ts';
 import { rolesDuring, wasAhead } from './reading/roles.ts';
 import { wasTouched, writableSince } from './reading/writes.ts';
 
-const missing = (record: RunRecord, { at, region, datastore }: IncidentChange): string | undefined => {
+const missing = (record: RunRecord, { at, region, datastore, after }: IncidentChange): string | undefined => {
   const since = writableSince(record, { region, datastore, at });
   if (since === undefined) return `the cluster of ${region} took no writes`;
   const window = { from: at - bounds.evidence, to: at };
   const isPrimary = rolesDuring(record, datastore, window).some(
     ({ primary, separated }) => primary === region || separated.has(region),
   );
-  if (!isPrimary && !wasAhead(record, { datastore, region }, window)) return `${region} was not PRIMARY`;
+  // Such a run promotes nothing. N31 judges its epoch.
+  const isRepublication = after.intent?.kind === 'adopt' && wasReplacedUnseen(record, { at, region, datastore });
+  if (!isPrimary && !isRepublication && !wasAhead(record, { datastore, region }, window))
+    return `${region} was not PRIMARY`;
   const touched = wasTouched(record, { region, datastore }, { from: since, to: at });
   return touched ? undefined : `not every shard of it took a canary since it took writes (${clock(record, since)})`;
 };

@@ -2,14 +2,17 @@ import { bounds } from './bounds.ts';
 import type { Checker, RunRecord, Violation } from './checker.ts';
 import { clock } from './reading/entries.ts';
 import { acceptedIntents } from './reading/journal.ts';
+import { wasReplacedUnseen } from './reading/replaced.ts';
 import { promotionsOf, rolesDuring, tookEffect } from './reading/roles.ts';
 
 /** A Region may adopt a promotion only if it truly is the primary, or separated. */
 const adoptions = (record: RunRecord): readonly Violation[] =>
-  acceptedIntents(record).flatMap(({ at, region, datastore, intent, entry }) => {
+  acceptedIntents(record).flatMap(({ at, region, datastore, before, intent, entry }) => {
     if (intent.kind !== 'adopt' && intent.kind !== 'first') return [];
     const roles = rolesDuring(record, datastore, { from: at - bounds.news, to: at });
     if (roles.some(({ primary, separated }) => primary === region || separated.has(region))) return [];
+    // A Region that only publishes itself again adopts no promotion. N31 judges its epoch.
+    if (before.epoch?.region === region && wasReplacedUnseen(record, { at, region, datastore })) return [];
     const what = `${region} took an epoch for itself as primary of ${datastore} at ${clock(record, at)} (${intent.kind}), and ${roles.at(-1)?.primary} was the primary`;
     return [{ id: 'N14', at, what, entries: [entry] }];
   });

@@ -12,8 +12,8 @@ import {
   writtenForCaches,
   writtenRecords,
 } from './reading/publications.ts';
+import { wasReplacedUnseen } from './reading/replaced.ts';
 import { rolesDuring, wasAhead } from './reading/roles.ts';
-import { trueStatesDuring } from './reading/true-state.ts';
 import { wasTouched, writableSince } from './reading/writes.ts';
 
 interface Claim {
@@ -30,10 +30,7 @@ const wasPrimary = (record: RunRecord, { at, datastore, by, region }: Claim): bo
   const roles = rolesDuring(record, datastore, window);
   if (roles.some(({ primary, separated }) => primary === region || separated.has(region))) return true;
   if (by === region && wasAhead(record, { datastore, region }, window)) return true;
-  // The publisher cannot reach the new primary, and the old primary still takes writes.
-  const primary = roles.at(-1)?.primary ?? '';
-  const deaf = trueStatesDuring(record, window).every(({ reaches }) => !reaches(by, primary, 'api'));
-  return deaf && roles.some(({ takesWrites }) => takesWrites.has(region));
+  return wasReplacedUnseen(record, { at, datastore, by, region });
 };
 
 const unproven = (record: RunRecord, { at, datastore, region }: Claim): string | undefined => {

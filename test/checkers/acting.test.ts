@@ -176,3 +176,22 @@ accepts([
     [...dryRun, incident(2.9, { epoch: epoch(1) }, { before: { epoch: epoch(1) }, requestId: 'call' })],
   ],
 ]);
+
+const replaced = [...calm(), ...promoted(50), put(60, west, published(5, west))];
+const home = [...replaced, ...promoted(200, east)];
+const overridden = [
+  started(65, { region: east, override: ['RolesUnclear'] }),
+  incident(66, { intent: intent(6, { epoch: epoch(6, east) }) }, { region: east }),
+];
+const republished = (seconds: number, counter: number): Entry => put(seconds, east, published(counter, east));
+
+refuses([
+  ['N31', 'a failover under a lower epoch', [...home, republished(210, 3)], 'below its predecessor'],
+  ['N31', 'a replaced primary that takes clients back', [...replaced, republished(70, 6)], 'above its successor'],
+]);
+
+accepts([
+  ['N31', 'a failback', [...home, republished(210, 6)]],
+  ['N31', 'a replaced primary that stays below', [...replaced, republished(70, 2)]],
+  ['N31', 'an override', [...replaced, ...overridden, republished(70, 6)]],
+]);

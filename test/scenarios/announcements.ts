@@ -1,8 +1,5 @@
-import type { Scenario, Stage } from '../stage/stage.ts';
-import { afterStep, losePrimary, minute, second, untilPaged, untilPublished } from './moves.ts';
-
-const untilKey = (stage: Stage, { region = stage.primary, value = '', within = 0 }): Promise<void> =>
-  stage.until(`the key in ${region} holds ${value}`, () => stage.see.announced(region) === value, { within });
+import type { Scenario } from '../stage/stage.ts';
+import { afterStep, epochIn, losePrimary, minute, second, untilKey, untilPaged, untilPublished } from './moves.ts';
 
 /** The key `failover:primary`, which clients follow. Every other scenario checks it at its end, too. */
 export const announcements: readonly Scenario[] = [
@@ -18,7 +15,7 @@ export const announcements: readonly Scenario[] = [
         stage.network.route53('down');
         losePrimary(stage);
         await untilPublished(stage);
-        await untilKey(stage, { region, value: '2 us-west-2', within: 2 * second });
+        await untilKey(stage, { region, value: epochIn(stage, region), within: 2 * second });
       },
       expect: { promotions: 1 },
     }),
@@ -40,14 +37,14 @@ export const announcements: readonly Scenario[] = [
   {
     name: 'key-ahead-of-the-parameter',
     about:
-      'The key names the secondary under a high epoch: Reconcile overrules it, and the next failover overrules that epoch too.',
+      'The key names the secondary under an epoch ahead of the clock: Reconcile overrules it, and the next failover overrules that epoch too.',
     play: async (stage) => {
-      stage.caches.overwriteKey(stage.primary, '40 us-west-2');
-      await untilKey(stage, { value: '41 us-east-1', within: 90 * second });
+      stage.caches.overwriteKey(stage.primary, '4000000000 us-west-2');
+      await untilKey(stage, { value: '4000000001 us-east-1', within: 90 * second });
       await stage.advance(5 * second);
       losePrimary(stage);
       await untilPublished(stage);
-      await untilKey(stage, { region: stage.preferred, value: '42 us-west-2', within: 2 * second });
+      await untilKey(stage, { region: stage.preferred, value: '4000000002 us-west-2', within: 2 * second });
     },
     expect: { promotions: 1, primary: 'us-west-2' },
   },
@@ -58,7 +55,7 @@ export const announcements: readonly Scenario[] = [
     play: async (stage) => {
       stage.network.blackout(stage.preferred);
       stage.caches.overwriteKey(stage.primary, '2 us-west-2');
-      await untilPaged(stage, 'holds "2 us-west-2" instead of "1 us-east-1"', 5 * minute);
+      await untilPaged(stage, 'holds the higher epoch "2 us-west-2" instead of "1 us-east-1"', 5 * minute);
       await untilKey(stage, { value: '2 us-west-2' });
     },
     expect: { promotions: 0, primary: 'us-east-1', pages: ['PrimaryNotAnnounced'] },
@@ -75,7 +72,7 @@ export const announcements: readonly Scenario[] = [
       );
       losePrimary(stage);
       await untilPublished(stage);
-      await untilKey(stage, { region, value: '2 us-west-2', within: 70 * second });
+      await untilKey(stage, { region, value: epochIn(stage, region), within: 70 * second });
     },
     expect: { promotions: 1, pages: ['so its clients have not moved'] },
   },

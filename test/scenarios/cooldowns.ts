@@ -65,7 +65,7 @@ export const cooldowns: readonly Scenario[] = [
     about: 'The acknowledgement names another promotion: it does not count, and the second loss is held.',
     play: async (stage) => {
       await replaced(stage);
-      await acknowledge(stage, { epoch: 9 });
+      await acknowledge(stage, { epoch: 999_999_999 });
       stage.network.blackout(stage.preferred);
       await staysFor(stage, 8 * minute);
     },

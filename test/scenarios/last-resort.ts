@@ -1,5 +1,5 @@
 import type { Scenario, Stage } from '../stage/stage.ts';
-import { attempt, losePrimary, minute, runningIn, untilPaged, untilPublished } from './moves.ts';
+import { attempt, epochIn, losePrimary, minute, runningIn, untilPaged, untilPublished } from './moves.ts';
 
 const policy = { separation: 'approve', promotion: 60 } as const;
 const question = 'SEPARATE us-west-2';
@@ -29,7 +29,8 @@ export const lastResort: readonly Scenario[] = [
       const led = stage.regions.filter((region) => stage.see.published(region)?.primaryRegion !== stage.preferred);
       if (led.length > 0) throw new Error(`${led.join(', ')} was led back to the old primary`);
       const keys = stage.regions.map(stage.see.announced);
-      if (keys.some((key) => key !== '2 us-west-2')) throw new Error(`the keys of both caches hold ${keys}`);
+      if (keys.some((key) => key !== epochIn(stage, stage.preferred)))
+        throw new Error(`the keys of both caches hold ${keys}`);
     },
     expect: { promotions: 0, separations: 1, converges: false },
   },

@@ -29,6 +29,16 @@ export const losePrimary = (stage: Stage): void => stage.network.blackout(stage.
 export const untilPublished = (stage: Stage, region = stage.preferred, within = hour): Promise<void> =>
   stage.until(`${region} publishes itself`, () => stage.see.published(region)?.primaryRegion === region, { within });
 
+/** The epoch that a Region publishes, as the key holds it. */
+export const epochIn = ({ see }: Stage, region: string): string => {
+  const epoch = see.published(region)?.epoch;
+  return epoch ? `${epoch.counter} ${epoch.region}` : 'no epoch';
+};
+
+/** Waits until the key in a Region's cache holds a value. */
+export const untilKey = (stage: Stage, { region = stage.primary, value = '', within = 0 }): Promise<void> =>
+  stage.until(`the key in ${region} holds ${value}`, () => stage.see.announced(region) === value, { within });
+
 /** Waits until every Region sees the Global Datastore as `available`, which it is some minutes after a promotion. */
 export const untilSettled = ({ until, elasticache, regions }: Stage): Promise<void> =>
   until(

@@ -2,12 +2,12 @@
  * Plays outages while some Regions still run a release and others run this version. Prints a JSON line for each outage
  * with its name and its problems.
  */
-import { untilAsked, untilPaged } from '../scenarios/moves.ts';
+import { epochIn, untilAsked, untilKey, untilPaged, untilPublished, untilSettled } from '../scenarios/moves.ts';
 import type { Code } from '../simulation/functions/handlers.ts';
 import { simulateRun } from '../simulation.ts';
 import type { Scenario, Shape, Stage } from '../stage/stage.ts';
 import { promotionsOf } from '../stage/verdict.ts';
-import { firstRelease, lastRelease, releasedHandlers } from './released.ts';
+import { firstRelease, lastRelease, releasedHandlers, thirdRelease } from './released.ts';
 
 const minute = 60_000;
 
@@ -18,6 +18,8 @@ interface Upgrade {
   /** @default the second one */
   readonly release?: string;
   readonly takeover?: true;
+  /** @default 1 */
+  readonly promotions?: number;
   /** @default two */
   readonly shape?: Shape;
   readonly play: (stage: Stage, upgrade: (region: string) => void) => Promise<void>;
@@ -43,7 +45,34 @@ const approveAfterUpgrade =
     await promoted(stage);
   };
 
+/** Moves the primary on purpose, and returns the counter that the parameter and every key then hold. */
+const switchOver = async (stage: Stage, to: string): Promise<number> => {
+  await stage.advance(3 * minute);
+  await untilSettled(stage);
+  await stage.people.start(to, { mode: 'switchover' });
+  await untilPublished(stage, to, 5 * minute);
+  for (const region of stage.regions) await untilKey(stage, { region, value: epochIn(stage, to), within: 2 * minute });
+  return stage.see.published(to)?.epoch.counter ?? 0;
+};
+
 const upgrades: readonly Upgrade[] = [
+  ...(['home', 'target'] as const).map(
+    (old): Upgrade => ({
+      name: `a failover and a failback while the ${old} Region runs the last release: only a move after the upgrade is dated`,
+      old: [old],
+      release: lastRelease,
+      promotions: 3,
+      play: async (stage, upgrade) => {
+        loseHome(stage);
+        await untilKey(stage, { region: stage.preferred, value: '2 us-west-2', within: 15 * minute });
+        stage.network.heal(stage.primary);
+        const back = await switchOver(stage, stage.primary);
+        for (const region of stage.regions) upgrade(region);
+        const next = await switchOver(stage, stage.preferred);
+        if (back !== 4 || next < 1_000_000) throw new Error(`the counters were ${back} and ${next}`);
+      },
+    }),
+  ),
   {
     name: 'the home Region runs the first release, and is lost',
     old: ['home'],
@@ -78,9 +107,9 @@ const upgrades: readonly Upgrade[] = [
   ),
   ...(['home', 'target'] as const).map(
     (old): Upgrade => ({
-      name: `the home Region is lost, and back before the API shows the roles; the ${old} Region runs the last release`,
+      name: `the home Region is lost, and back before the API shows the roles; the ${old} Region runs the third release`,
       old: [old],
-      release: lastRelease,
+      release: thirdRelease,
       play: async (stage) => {
         stage.elasticache.delays.promotionVisible = 4 * minute;
         loseHome(stage);
@@ -92,9 +121,9 @@ const upgrades: readonly Upgrade[] = [
   ),
   ...(['home', 'target'] as const).map(
     (old): Upgrade => ({
-      name: `the key is not created until the ${old} Region, which runs the last release, is upgraded`,
+      name: `the key is not created until the ${old} Region, which runs the third release, is upgraded`,
       old: [old],
-      release: lastRelease,
+      release: thirdRelease,
       play: async (stage, upgrade) => {
         const expectKey = (value: string | undefined): void => {
           const found = stage.regions.map(stage.see.announced);
@@ -168,7 +197,7 @@ const restarted = [...(await releasedHandlers(firstRelease)).keys()].filter((nam
 
 const playOne = async (
   code: ReadonlyMap<string, Code>,
-  { name, old, play, takeover, shape = 'two' }: Upgrade,
+  { name, old, play, takeover, shape = 'two', promotions = 1 }: Upgrade,
 ): Promise<readonly string[]> => {
   const upgraded = new Set<string>();
   const scenario: Scenario = {
@@ -194,7 +223,7 @@ const playOne = async (
   );
   return [
     ...(run.failure ? [String(run.failure)] : []),
-    ...(made === 1 ? [] : [`${made} promotions`]),
+    ...(made === promotions ? [] : [`${made} promotions`]),
     ...refused.map(({ name: each, region, detail }) => `${each} in ${region}: ${detail?.error}`),
     // No key is created beside a Region that runs a release.
     ...run.differences.filter((each) => !(/^the key .* nothing$/.test(each) && ['us-east-1', 'us-west-2'].some(isOld))),

@@ -8,7 +8,7 @@ const withRelease = hasRelease ? test : test.skip;
 const skipped = hasRelease ? '' : ` (skipped: ${firstRelease} is not in the history here)`;
 
 withRelease(
-  `Regions are upgraded one after the other, also in an outage: it is promoted once, and everything agrees in the end${skipped}`,
+  `Regions are upgraded one after the other, also in an outage: each move is made once, and everything agrees in the end${skipped}`,
   () => {
     const { stdout, stderr } = spawnSync(process.execPath, ['test/upgrade/play.ts'], { encoding: 'utf8' });
     expect(stderr).toBe('');
@@ -16,7 +16,7 @@ withRelease(
       .trim()
       .split('\n')
       .map((line) => JSON.parse(line));
-    expect(results.length).toBe(16);
+    expect(results.length).toBe(18);
     expect(results.filter(({ problems }) => problems.length > 0)).toEqual([]);
   },
 );

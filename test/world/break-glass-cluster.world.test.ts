@@ -30,7 +30,7 @@ const primary = () => cluster.nodesIn(west)[0]?.control;
 /** Pastes the block with a login that has the access string of docs/deploy.md, and with these settings. */
 const breakGlass = (settings: Readonly<Record<string, string>>): Promise<string> =>
   shell.paste(
-    `export REDISCLI_AUTH=${functionsLogin.password}\n${blockOf('Break glass', { user: functionsLogin.username, ...settings })}`,
+    `export REDISCLI_AUTH=${functionsLogin.password}\n${blockOf('Break glass', { user: functionsLogin.username, dated: 'no', ...settings })}`,
   );
 
 /** The tests run one after the other in the same world, so the counter grows. */

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect } from '@jest/globals';
+import { epochOfMove } from '../../functions/shared/epoch.ts';
 import type { World } from '../../sandbox/world.ts';
 import { east, look, published, reconcile, refIn, run, settledWorld, stop, watch, west } from '../support/world.ts';
 import { blockOf, type Shell, shellAt, withTools } from './break-glass-page.ts';
@@ -71,12 +72,16 @@ withTools(
     const seen = watch(world);
     const flags = `failover-flags-${world.account}-${west}`;
     const block = blockOf('Break glass', { announce: 'yes', plain: 'yes', flags });
+    const counterNow = () => epochOfMove(undefined, { region: west, unread: [], at: Date.now() }).counter;
+    const before = counterNow();
     expect(await shell.paste(block)).toMatch(/^PRIMARY$.*^OK$.*^Published/ms);
     expect(seen.promotions()).toEqual([west]);
     expect(world.ssm.value(west, '/failover/sessions/switch')).toBe('off');
     const byHand = published(world, west);
-    expect(byHand).toMatchObject({ epoch: { counter: 2, region: west }, byHand: true, tls: false });
-    expect(await announced()).toBe(`2 ${west}`);
+    expect(byHand).toMatchObject({ epoch: { region: west }, byHand: true, tls: false });
+    expect(byHand?.epoch.counter).toBeGreaterThanOrEqual(before);
+    expect(byHand?.epoch.counter).toBeLessThanOrEqual(counterNow() + 1);
+    expect(await announced()).toBe(`${byHand?.epoch.counter} ${west}`);
     for (const host of ['primary', 'reader'] as const)
       expect(world.ssm.value(west, `/failover/sessions/${host}`)).toBe(byHand?.[host]);
     expect(record()).toMatchObject([{ data: byHand?.primary }]);

@@ -90,7 +90,7 @@ export const observeDatastore = async (ports: EvidencePorts, scope: Scope): Prom
   const isStandby = memberIn(valueIfAnswered(groups.get(here)), scope)?.role === 'SECONDARY';
   const observers = outside ?? (isStandby && hasStopped(facts) ? await askOutside(ports, scope) : undefined);
   const separatedMembers = purpose === 'publication' && (await readSeparated(ports, { here, datastore, published }));
-  const epochs = { here, published, recordEpoch: epochOf(touched, datastore) };
+  const epochs = { here, published, recordEpoch: recordEpochOf(touched, datastore) };
   // The journal and the parameters are read at the same time. In between, an epoch may have been accepted and published.
   // Only a later reading of the journal can tell.
   const isBehind = unjournaledEpoch({ ...epochs, incident }) !== undefined;
@@ -188,7 +188,8 @@ const touch = async (
   });
 };
 
-const epochOf = (touch: CallResult<TouchAnswer>, { dns }: Datastore): Observation['recordEpoch'] => {
+/** The epoch beside the DNS record, among the names that `TouchCache` has resolved. */
+export const recordEpochOf = (touch: CallResult<TouchAnswer>, { dns }: Datastore): Observation['recordEpoch'] => {
   if (dns === 'none') return { outcome: 'answered', value: undefined };
   const found = valueIfAnswered(touch)?.names?.find(({ name }) => name === names.epochRecord(dns.record));
   if (!found || found.outcome === 'unknown') return { outcome: 'unknown', detail: 'the epoch record did not resolve' };

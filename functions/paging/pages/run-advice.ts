@@ -78,6 +78,10 @@ export const requestsOf = (outcome: Ended, run: Asked, { availability, evidence 
   if (isSwitchoverInOutage(outcome, availability))
     return [{ why: `To fail over to ${region}`, region, input: { datastore } }];
   if (overrideWith && run.mode === 'switchover') return [{ why: toMoveAnyway, region, input: overrideWith }];
+  if (overrideWith && evidence?.successor && evidence.roles.here === 'PRIMARY') {
+    const why = `To point clients to ${region}, only if ${evidence.successor.epoch.region} is not the primary, or is lost for good`;
+    return [{ why, region, input: overrideWith }];
+  }
   if (overrideWith) {
     const isOutage = needsFailover(outcome, run, availability);
     return [

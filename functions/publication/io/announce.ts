@@ -8,9 +8,9 @@ import { formatEpoch } from '../../shared/epoch.ts';
 import { readPublishedIn } from '../../state/io/read-published.ts';
 import { type TouchOrder, touchCaches } from '../../state/io/touch-caches.ts';
 import type { Observation, Subject } from '../../state/observation.ts';
-import { localShards } from '../../state/own-region.ts';
+import { announcementIn, localShards } from '../../state/own-region.ts';
 import { asReported } from '../../state/targets.ts';
-import { announcementIn, nextAnnouncement } from '../announcement.ts';
+import { nextAnnouncement } from '../announcement.ts';
 
 type AnnouncePorts = Pick<Ports, 'functions' | 'log' | 'secrets'>;
 

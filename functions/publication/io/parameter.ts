@@ -86,7 +86,9 @@ const restoreHigher = async (
 };
 
 const superseded = (published: PublishedEndpoint, parameter: PublishedEndpoint): Superseded =>
-  new Superseded(`epoch ${formatEpoch(published.epoch)} is published, this one is ${formatEpoch(parameter.epoch)}`);
+  new Superseded(
+    `epoch ${formatEpoch(published.epoch)} is published, which is newer than ${formatEpoch(parameter.epoch)}`,
+  );
 
 /** What is published, if anything. Throws if it cannot be read, or has a higher epoch. */
 const currentVersion = (

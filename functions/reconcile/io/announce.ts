@@ -1,13 +1,38 @@
+import type { Epoch } from '../../contract/epoch.ts';
+import { hasWritableNode } from '../../decision/replication.ts';
 import { findings } from '../../problems/catalogue.ts';
 import type { Problem } from '../../problems/problem.ts';
-import { announcementIn, whyUnannounced } from '../../publication/announcement.ts';
+import { whyUnannounced } from '../../publication/announcement.ts';
 import { announce } from '../../publication/io/announce.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
 import { mayAct } from '../../state/automation-switch.ts';
-import { takesWrites } from '../../state/own-region.ts';
+import { touchCaches } from '../../state/io/touch-caches.ts';
+import { announcementIn, takesWrites } from '../../state/own-region.ts';
 import { doAllAnswer } from '../../state/roles.ts';
+import { isOwnPublication } from '../../state/successor.ts';
 import type { Planned, ReconcilePorts } from '../pass.ts';
 import { isUndisputed } from '../plan-primary.ts';
+import { epochToFenceWith } from '../replaced.ts';
+
+/**
+ * Writes the successor's epoch into the key of a replaced primary that still takes writes. Clients that reach only this
+ * cache then stop writing to it. Returns what the key holds afterwards, if it was read. Never rejects.
+ */
+export const announceSuccessor = async (ports: ReconcilePorts, planned: Planned): Promise<Epoch | undefined> => {
+  const { observation } = planned;
+  const { here, name, datastore, ownParameter, probe } = observation;
+  const published = epochToFenceWith(planned);
+  if (!published) return announcementIn(observation.touch)?.epoch;
+  const member = valueIfAnswered(observation.member);
+  // A Region may get its cache back before ElastiCache's API. Then only its parameter has the cache's address.
+  const isUnread = !member && ownParameter?.primaryRegion === here;
+  const cache = isUnread ? { ownParameter } : { member };
+  const touch = isUnread ? await touchCaches(ports, { here, name, datastore, ...cache }) : observation.touch;
+  const found = announcementIn(touch);
+  if (!found || !hasWritableNode({ touch, probe })) return found?.epoch;
+  const { announcement } = await announce(ports, observation, { cache, found, published, isCertain: false });
+  return announcement.epoch;
+};
 
 /**
  * Keeps the key in this Region's cache equal to the parameter, and returns the problem that is left. A cache that still
@@ -18,6 +43,7 @@ export const keepAnnounced = async (ports: ReconcilePorts, planned: Planned): Pr
   const found = announcementIn(observation.touch);
   if (action.kind !== 'settled' || !action.parameter || !found || !takesWrites(observation)) return undefined;
   const published = action.parameter.epoch;
+  if (published.region !== observation.here && !isOwnPublication(observation, published)) return undefined;
   const { announcement, awaited } = await announce(ports, observation, {
     cache: { member: valueIfAnswered(observation.member) },
     found,

@@ -1,16 +1,20 @@
 import { isPromotion } from '../../contract/journal.ts';
+import { names } from '../../contract/names.ts';
 import type { Region } from '../../contract/region.ts';
 import { mayLag, newestIntent } from '../../decision/promoted.ts';
 import { hadNoEffect } from '../../failover/promotion-status.ts';
+import { recordEpochOf } from '../../health/io/gather.ts';
 import type { Ports } from '../../ports.ts';
 import { nudge } from '../../publication/io/nudge.ts';
-import { valueIfAnswered } from '../../shared/call-result.ts';
+import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
 import { dayMs, minuteMs } from '../../shared/time.ts';
 import { isRunOver } from '../../state/claim.ts';
 import { readPublishedIn } from '../../state/io/read-published.ts';
+import { highestReadEpoch } from '../../state/journal-behind.ts';
 import type { Observation } from '../../state/observation.ts';
 import { primaryIn } from '../../state/roles.ts';
 import type { Observed, ReconcilePorts } from '../pass.ts';
+import { mayBeReplacedUnseen } from '../replaced.ts';
 
 /** How often a pass polls, and until when. Lambda ends it after 60 s, and the next pass goes on. */
 const pollEveryMs = 5000;
@@ -80,5 +84,22 @@ export const nudgeReturned = async (
     const [reached] = theirs.outcome === 'answered' ? await nudge(ports, { regions: [region] }) : [];
     if (reached !== undefined) return;
     await ports.clock.sleep(pollEveryMs);
+  }
+};
+
+/**
+ * Watches the epoch beside the DNS record while this primary may be replaced unseen, and starts another pass when that
+ * epoch names another Region. Two scheduled passes can be two minutes apart, and all writes in between would be lost.
+ */
+export const awaitSuccessor = async (ports: ReconcilePorts, observation: Observation): Promise<void> => {
+  const { here, name, datastore, readFrom } = observation;
+  if (datastore.dns === 'none' || !mayBeReplacedUnseen(observation)) return;
+  const request = { datastore: name, resolve: [names.epochRecord(datastore.dns.record)] };
+  while (ports.clock.now().getTime() - readFrom < pollUntilMs) {
+    await ports.clock.sleep(pollEveryMs);
+    const inDns = recordEpochOf(await attemptOrUnknown(() => ports.functions.touch(name, request)), datastore);
+    if (highestReadEpoch({ ...observation, recordEpoch: inDns })?.region === here) continue;
+    await nudge(ports, { regions: [here], follow: true, datastore: name });
+    return;
   }
 };

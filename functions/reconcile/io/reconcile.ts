@@ -14,11 +14,12 @@ import { progressOf } from '../memory.ts';
 import type { Applied, Observed, Pass, Planned, ReconcilePorts, Retrigger } from '../pass.ts';
 import { planReconcile } from '../plan.ts';
 import { mootQuestionOf } from '../question.ts';
+import { withSuccessor } from '../replaced.ts';
 import { planRetrigger } from '../retrigger.ts';
 import { failedDifference, forbiddenDifference, heldDifference } from '../unsettled.ts';
-import { keepAnnounced } from './announce.ts';
+import { announceSuccessor, keepAnnounced } from './announce.ts';
 import { applyAction } from './apply.ts';
-import { awaitPromotion, nudgeReturned } from './await-regions.ts';
+import { awaitPromotion, awaitSuccessor, nudgeReturned } from './await-regions.ts';
 import { observe } from './observe.ts';
 import { logUnsent, pageFinished, pageOutage } from './page-outage.ts';
 import { pageEmptied, pageProblems } from './page-problems.ts';
@@ -44,17 +45,18 @@ const apply = async (ports: ReconcilePorts, pass: Pass, planned: Planned): Promi
   const { observation, memory } = planned;
   const { kind } = planned.action;
   await noteFindings(ports, planned);
-  const left = await settle(ports, pass, planned);
+  const [left, announced] = await Promise.all([settle(ports, pass, planned), announceSuccessor(ports, planned)]);
   const retrigger = await startIfDown(ports, planned);
   const [{ unsettled, ...followed }, unannounced, releases] = await Promise.all([
     followDns(ports, pass, { ...planned, unsettled: left }),
     keepAnnounced(ports, planned),
     askReleases(ports.functions.isDatingIn, { ...observation, known: memory, now: observation.readAt }),
   ]);
+  const problems = problemsOf(planned, { unsettled, unannounced, now: ports.clock.now() });
   return {
     ...followed,
     hasPublished: unsettled === undefined && (kind === 'finish' || kind === 'adopt'),
-    problems: problemsOf(planned, { unsettled, unannounced, now: ports.clock.now() }),
+    problems: withSuccessor(planned, { problems, announced }),
     retrigger,
     releases,
   };
@@ -72,7 +74,7 @@ const noteFindings = async ({ journal, clock }: ReconcilePorts, planned: Planned
 /** Applies the planned action. Returns the difference that remains: why it was not applied, or a reminder. */
 const settle = async (ports: ReconcilePorts, pass: Pass, planned: Planned): Promise<Problem | undefined> => {
   const { action, observation, memory } = planned;
-  if (action.kind === 'hold') return heldDifference(planned, action);
+  if (action.kind === 'hold') return heldDifference(observation, action);
   try {
     const undone = await applyAction(ports, { ...planned, action, pass });
     if (undone !== undefined) return forbiddenDifference(observation, { kind: action.kind, undone });
@@ -133,6 +135,7 @@ const page = async (ports: ReconcilePorts, pass: Pass, applied: Applied): Promis
 const awaitRegions = async (ports: ReconcilePorts, { follows }: Pass, observed: Observed): Promise<void> => {
   if (!follows) await awaitPromotion(ports, observed);
   await nudgeReturned(ports, observed.observation);
+  if (!follows) await awaitSuccessor(ports, observed.observation);
 };
 
 /** Starts a failover run if one is due, and returns what to remember of the runs. */

@@ -23,8 +23,14 @@ test.each([
 test.each([
   [{ epoch: published }, undefined],
   [{ epoch: parseEpoch('9 us-east-2') }, undefined],
-  [{ epoch: parseEpoch('4 us-east-2') }, 'the key failover:primary holds "4 us-east-2" instead of "5 us-east-2"'],
-  [{ epoch: parseEpoch('9 us-west-2') }, 'the key failover:primary holds "9 us-west-2" instead of "5 us-east-2"'],
+  [
+    { epoch: parseEpoch('4 us-east-2') },
+    'the key failover:primary holds the lower epoch "4 us-east-2" instead of "5 us-east-2"',
+  ],
+  [
+    { epoch: parseEpoch('9 us-west-2') },
+    'the key failover:primary holds the higher epoch "9 us-west-2" instead of "5 us-east-2"',
+  ],
   [
     { refusal: 'NOPERM' },
     'the key failover:primary holds no epoch instead of "5 us-east-2" (the cache answers NOPERM)',

@@ -50,7 +50,11 @@ test.each<[what: string, expected: object, parts: Partial<Observation>]>([
   ],
   ['an unreadable view tells nothing', { primary: undefined, here: 'unknown' }, views(failed('dark'), own)],
   ['another cluster here is not ours', { here: 'unknown' }, { datastore: { ...threeSessions, replicationGroups: {} } }],
-  ['a third Region published itself', { disagree: [expect.stringContaining('7 eu-west-1')] }, publishedAt(7, outside)],
+  [
+    'a third Region published itself',
+    { disagree: [expect.stringContaining('eu-west-1 has published itself')] },
+    publishedAt(7, outside),
+  ],
   ['the lost primary published itself', { disagree: [] }, publishedAt(7, east)],
   ['a dark Region published itself after this primary', disagree, successor],
   [

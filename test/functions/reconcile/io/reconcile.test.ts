@@ -57,6 +57,7 @@ test('without an outage, Reconcile changes nothing, pages nobody, and remembers 
     obstacles: [{ reason: 'PromotionUntried', detail: expect.any(String) }],
     sawItselfSecondary: true,
     secondaryAtEpoch: { counter: 1, region: east },
+    datingSeenAt: { [east]: now },
     knownHosts: [endpointOf(east)],
     attempts: 0,
   });

@@ -1,0 +1,100 @@
+import type { Epoch } from '../contract/epoch.ts';
+import type { Successor } from '../contract/evidence.ts';
+import { redisKeys } from '../contract/names.ts';
+import { hasWritableNode } from '../decision/replication.ts';
+import type { Problem, ProblemName } from '../problems/problem.ts';
+import { valueIfAnswered } from '../shared/call-result.ts';
+import { mayAct } from '../state/automation-switch.ts';
+import { highestReadEpoch } from '../state/journal-behind.ts';
+import type { Observation } from '../state/observation.ts';
+import { publishedHere } from '../state/published-parameter.ts';
+import { describeSuccessor, successorOf } from '../state/successor.ts';
+import type { Planned } from './pass.ts';
+import { whyOff } from './unsettled.ts';
+
+/** The epoch that the key of this Region's cache must get, because another Region has published itself as its successor. */
+export const epochToFenceWith = ({
+  observation,
+  memory,
+}: Pick<Planned, 'observation' | 'memory'>): Epoch | undefined => {
+  if (!mayFence(observation)) return undefined;
+  const successor = successorOf({ ...observation, memory });
+  return successor?.hearsay ? undefined : successor?.epoch;
+};
+
+/** Whether this Region is the published primary, would fence for a successor, and does not reach a Region that could be one. */
+export const mayBeReplacedUnseen = (observation: Observation): boolean => {
+  const { here, published } = observation;
+  const isLeading =
+    publishedHere(observation)?.primaryRegion === here && highestReadEpoch(observation)?.region === here;
+  return mayFence(observation) && isLeading && [...published.values()].some(({ outcome }) => outcome === 'dark');
+};
+
+const mayFence = ({ datastore, automation }: Observation): boolean =>
+  datastore.announcePrimary === true && mayAct(automation);
+
+/** The successor that people must hear of, because this Region's cache may take writes and this pass does not end that. */
+export const successorToPage = ({ action, observation, assessed }: Planned): Successor | undefined => {
+  const { successor, separated } = assessed.evidence;
+  const isLeft = action.kind === 'settled' || (action.kind === 'hold' && action.reason !== 'RunAtWork');
+  const isWritable = hasWritableNode(observation) || valueIfAnswered(observation.touch)?.remote?.wrote === true;
+  // The page about a separation has its own steps.
+  const isTold = separated !== undefined && action.kind === 'settled';
+  return isLeft && isWritable && !isTold ? successor : undefined;
+};
+
+/** What a pass has left. `announced`: the epoch in the key of this Region's cache. */
+interface Left {
+  readonly problems: readonly Problem[];
+  readonly announced: Epoch | undefined;
+}
+
+/** The differences as which a replacement shows, depending on what can be read. */
+const symptoms: readonly ProblemName[] = ['RolesUnclear', 'Unconfirmed', 'PrimaryUnpublished', 'PrimaryNotAnnounced'];
+
+/** The problems of a pass. If this Region has been replaced, or may have been, the first one says what people must do. */
+export const withSuccessor = (planned: Planned, { problems, announced }: Left): readonly Problem[] => {
+  const { observation } = planned;
+  const successor = successorToPage(planned);
+  // `NotDemoted` rests on ElastiCache's own word, and says all that people need.
+  if (!successor || problems.some(({ reason }) => reason === 'NotDemoted')) return problems;
+  const symptom: Problem = problems.find(({ reason }) => symptoms.includes(reason)) ?? {
+    reason: 'RolesUnclear',
+    detail: describeSuccessor(successor),
+  };
+  const told = successor.hearsay ? onHearsay(observation, successor) : onPublication(observation, successor, announced);
+  return [{ ...symptom, ...told, requests: [], isMuted: false }, ...problems.filter((each) => each !== symptom)];
+};
+
+type Told = Pick<Problem, 'todo' | 'facts'>;
+
+const onPublication = (observation: Observation, { epoch }: Successor, announced: Epoch | undefined): Told => {
+  const { here } = observation;
+  const { region: there } = epoch;
+  const isMisleading = publishedHere(observation)?.primaryRegion === here;
+  return {
+    todo: `Keep writers away from ${here}, and point them to ${there}. Only ${there} will keep its data.`,
+    facts: [
+      `${there} was promoted after ${here}. Once they reach each other, ${here} copies it and loses its own writes.`,
+      ...keyLines(observation, announced),
+      ...(isMisleading ? [`The parameter in ${here} still points to ${here}.`] : []),
+      `Publish ${here} only if ${there} is lost for good. The runbook has the command.`,
+    ],
+  };
+};
+
+const keyLines = (observation: Observation, announced: Epoch | undefined): string[] => {
+  const { here, automation } = observation;
+  if (!announced) return [];
+  const key = `The key ${redisKeys.primary} in ${here}`;
+  if (announced.region !== here) return [`${key} names ${announced.region}, so its clients do not write to ${here}.`];
+  return [`${key} still names ${here}${mayAct(automation) ? '' : `, because ${whyOff(observation)}`}.`];
+};
+
+const onHearsay = ({ here }: Observation, { epoch: { region: there }, hearsay }: Successor): Told => ({
+  todo: `Find out whether ${there} is PRIMARY. If it is, keep writers away from ${here}: only ${there} will keep its data.`,
+  facts: [
+    hearsay === 'key' ? `Clients of the key do not write to ${here}.` : `Nothing has stopped the writes to ${here}.`,
+    `If ${there} has not taken over, or is lost for good, the runbook has the steps.`,
+  ],
+});

@@ -1,0 +1,140 @@
+import { expect, test } from '@jest/globals';
+import type { ReconcileMemory } from '../../../functions/contract/journal.ts';
+import { decide } from '../../../functions/decision/decide.ts';
+import { assessObservation } from '../../../functions/health/assessed.ts';
+import { problemsOf } from '../../../functions/reconcile/differences.ts';
+import { rememberPass, rememberRole } from '../../../functions/reconcile/memory.ts';
+import type { Planned } from '../../../functions/reconcile/pass.ts';
+import { epochToFenceWith, mayBeReplacedUnseen, withSuccessor } from '../../../functions/reconcile/replaced.ts';
+import { heldDifference } from '../../../functions/reconcile/unsettled.ts';
+import { answered, failed, recordOf, shardLook, touchAnswer } from '../../support/readings.ts';
+import { east, groupView, instant, now, outside, sessions, west } from '../../support/sessions.ts';
+import { type Facts, intent, memory, observation, promoted, seen, step } from '../../support/standing.ts';
+
+/** us-west-2 was published under epoch 2, and is cut off. Each test adds one sign that us-east-1 has taken over. */
+const [own, later] = [recordOf(west, 2), recordOf(east, 3)];
+const incident = { datastore: 'sessions', epoch: own.epoch, intent: intent(2, { publishedAt: instant(now) }) };
+const datastore = { ...sessions, announcePrimary: true };
+type Given = Facts & { readonly known?: Partial<ReconcileMemory> };
+
+const passOf = ({ known, ...given }: Given): Planned => {
+  const facts = { ...promoted, mine: own, ...given, rest: { datastore, incident, ...given.rest } };
+  const stored = { ...memory(1), ...known };
+  return {
+    observation: observation(facts),
+    assessed: assessObservation(observation(facts), stored),
+    action: step(facts, { memory: stored }),
+    memory: stored,
+    stored,
+    owner: 'unknown',
+    intentOwner: 'unknown',
+    isClaimed: false,
+    readiness: { isTtlTooLong: false, obstacles: [], checkedAt: undefined },
+    inabilities: [],
+  };
+};
+
+const problemsIn = (given: Given, announced?: typeof own.epoch) => {
+  const pass = passOf(given);
+  const unsettled = pass.action.kind === 'hold' ? heldDifference(pass.observation, pass.action) : undefined;
+  return withSuccessor(pass, { problems: problemsOf(pass, { unsettled, now: new Date(now) }), announced });
+};
+
+const inDns = { recordEpoch: answered(later.epoch) };
+const shard = (parts: object) => answered(touchAnswer({ local: { reach: 'alive', shards: [shardLook(parts)] } }));
+const inKey = { touch: shard({ role: 'master', wrote: true, announcement: { epoch: later.epoch } }) };
+const value = JSON.stringify({ epoch: 3, region: east, promotedAt: instant(now), by: 'ada' });
+const acknowledged = new Map([[west, answered({ value, version: 1 })]]);
+const inThird = { published: new Map([...passOf({}).observation.published, [outside, answered(later)]]) };
+const changing = answered(groupView(west, 'modifying'));
+const demotions = new Map([[west, answered({ writable: ['0'], isDone: false })]]);
+const demoted = { demotedUnder: own.epoch };
+
+test.each<[string, Given]>([
+  ['the epoch in DNS', { rest: inDns }],
+  ["the successor's parameter", { theirs: later }],
+  ["the successor's parameter, ahead of its API", { theirs: later, other: changing }],
+  ['a copy that its journal vouches for', { mine: later, rest: { incident: { ...incident, epoch: later.epoch } } }],
+  ['the epoch in DNS, although its API says SECONDARY already', { own: seen(east), rest: inDns, known: memory(3) }],
+  ['the epoch in DNS, while its own API is down', { own: failed('dark'), rest: inDns }],
+])('a replaced primary names its successor in the key and in its page, on %s', (_, given) => {
+  expect(epochToFenceWith(passOf(given))).toEqual(later.epoch);
+  expect(passOf(given).assessed.situation.availability.state).not.toBe('served');
+  expect(problemsIn(given)[0]).toMatchObject({
+    todo: expect.stringMatching(/^Keep writers away from us-west-2/),
+    requests: [],
+    isMuted: false,
+  });
+});
+
+test.each<[string, Given]>([
+  ['an acknowledgement', { rest: { acknowledged } }],
+  ['the key', { rest: inKey }],
+  ["a third Region's copy", { rest: inThird }],
+])('%s is hearsay: it pages and stops a publication, but leaves the key alone', (_, given) => {
+  const pass = passOf(given);
+  const { evidence, situation } = pass.assessed;
+  expect(epochToFenceWith(pass)).toBeUndefined();
+  expect(situation.availability.state).toBe('unknown');
+  expect(problemsIn(given)[0]?.todo).toMatch(/^Find out whether us-east-1 is PRIMARY/);
+  expect(problemsIn(given).map(({ reason }) => reason)).not.toContain('AcknowledgementIgnored');
+  expect(decide({ ...evidence, trigger: 'manual' }, sessions.policy, now).code).toBe('RolesUnclear');
+});
+
+test.each<[string, Given]>([
+  ['the standby is only dark', {}],
+  ["somebody edited this Region's parameter", { mine: later }],
+  ['the other Region calls itself a secondary', { rest: inDns, other: seen(west) }],
+  ["the other Region's parameter refutes an acknowledgement", { rest: { acknowledged }, theirs: own }],
+  ['people promoted this Region again', { rest: inDns, known: memory(3) }],
+  ['people are promoting this Region again', { theirs: later, other: changing, known: demoted }],
+  ['its key is from its time as a secondary', { rest: inKey, known: demoted }],
+  ['it was never published', { mine: later, theirs: later, rest: { incident: { datastore: 'sessions' } } }],
+  ['the epoch is of no member', { rest: { recordEpoch: answered({ counter: 3, region: outside }) } }],
+  ['no epoch can be read', { mine: 'none', rest: { incident: { ...incident, epoch: undefined } } }],
+])('a primary has no successor if %s', (_, given) => {
+  expect(passOf(given).assessed.evidence.successor).toBeUndefined();
+  expect(epochToFenceWith(passOf(given))).toBeUndefined();
+});
+
+test.each<[string, Given]>([
+  ['its nodes are replicas', { own: seen(east), rest: { ...inDns, touch: shard({}) } }],
+  ['NotDemoted says it', { own: seen(east), rest: { ...inDns, demotions } }],
+  ['this pass copies the parameter', { theirs: later, other: seen(east) }],
+  [
+    'the page about a separation says it',
+    { mine: { ...later, separated: true }, theirs: { ...later, separated: true } },
+  ],
+])('a successor needs no page of its own if %s', (_, given) => {
+  expect(problemsIn(given).filter(({ todo }) => todo?.startsWith('Keep writers'))).toEqual([]);
+});
+
+test('the key stays without announcePrimary, and while automation is off', () => {
+  expect(epochToFenceWith(passOf({ rest: { ...inDns, datastore: sessions } }))).toBeUndefined();
+  expect(epochToFenceWith(passOf({ rest: { ...inDns, automation: 'off' } }))).toBeUndefined();
+});
+
+test.each([
+  ['auto', later.epoch, 'names us-east-1, so its clients do not write to us-west-2.'],
+  ['auto', own.epoch, 'still names us-west-2.'],
+  ['off', own.epoch, 'still names us-west-2, because the switch is off.'],
+] as const)('the page says what the key holds after the pass: %s, %j', (automation, announced, words) => {
+  expect(problemsIn({ rest: { ...inDns, automation } }, announced)[0]?.facts).toContain(
+    `The key failover:primary in us-west-2 ${words}`,
+  );
+});
+
+test('the successor is stored for gdf status', () => {
+  const pass = { ...passOf({ rest: inDns }), hasPublished: false, problems: [], retrigger: { attempts: 0 } };
+  expect(rememberPass(pass).successor).toEqual({ epoch: later.epoch });
+});
+
+test('a Region that was a secondary since its publication takes a new epoch, although it has read no other', () => {
+  const known = rememberRole(undefined, passOf({ own: seen(east) }).observation);
+  expect([passOf({}).action.kind, passOf({ known }).action.kind]).toEqual(['settled', 'adopt']);
+});
+
+test('a primary watches for a successor only while a Region is dark, and none is known', () => {
+  const watches = (given: Given) => mayBeReplacedUnseen(passOf(given).observation);
+  expect([{}, { theirs: own }, { rest: inDns }].map(watches)).toEqual([true, false, false]);
+});

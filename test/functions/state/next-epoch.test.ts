@@ -1,0 +1,70 @@
+import { describe, expect, test } from '@jest/globals';
+import { askReleases } from '../../../functions/state/io/ask-releases.ts';
+import { epochOfPass, epochOfRun } from '../../../functions/state/next-epoch.ts';
+import { recordOf } from '../../support/readings.ts';
+import { ago, east, instant, now, outside, west } from '../../support/sessions.ts';
+import { type Facts, intent, noted, observation, promoted } from '../../support/standing.ts';
+import { faults, searchEpochs } from './epoch-model.ts';
+
+describe.each([
+  { regions: [east, west], depth: 9 },
+  { regions: [east, west, outside], depth: 6 },
+] as const)('in every order of $depth events among $regions.length members', (size) => {
+  test.each(faults)('the highest epoch that clients have seen names the primary, also with: %s', (fault) => {
+    const { story, states } = searchEpochs({ ...size, fault, isDated: true });
+    expect(story).toBeUndefined();
+    expect(states).toBeGreaterThan(size.depth);
+  });
+
+  test.each(faults)('that does not hold without the clock, with: %s', (fault) => {
+    expect(searchEpochs({ ...size, fault, isDated: false }).story).toBeDefined();
+  });
+});
+
+/** From 2026-01-01 to noon of 2026-11-23. */
+const dated = 326.5 * 86_400;
+const memory = { sawItselfSecondary: true, datingSeenAt: { [east]: now } };
+const seenWith = (facts: Facts) => observation({ ...facts, rest: { memory, ...facts.rest } });
+const again = { ...promoted, mine: recordOf(west, 7) };
+const lost = { ...promoted, mine: 'none' } as const;
+
+test.each<[number, string, Facts]>([
+  [dated, 'a failover', {}],
+  [2, 'a failover beside a Region that has not said that it dates its moves', { rest: { memory: undefined } }],
+  [dated + 51, 'a failover whose clock is behind the last move', { mine: recordOf(east, dated + 50) }],
+  [2, 'a failover whose clock is before 2026', { rest: { readAt: 0 } }],
+  [2, 'a failover whose clock is beyond 32 bits', { rest: { readAt: Date.parse('2095-01-01') } }],
+  [999_999_999_999, 'a failover after a counter of twelve digits', { mine: recordOf(east, 999_999_999_998) }],
+])('the counter is %i for %s', (counter, _, facts) => {
+  expect(epochOfRun(seenWith(facts), [])).toEqual({ counter, region: west });
+});
+
+test.each<[number, string, Facts]>([
+  [dated, 'was promoted in the console', promoted],
+  [dated, 'was promoted in the console, after a call of its own had failed', { ...promoted, rest: noted(intent(2)) }],
+  [dated, 'was promoted before it had copied anything', lost],
+  [8, 'is published already', again],
+  [8, 'has lost its parameter', { ...lost, rest: noted(intent(7, { publishedAt: instant(now) })) }],
+  [1, 'is published for the first time', { ...lost, rest: { memory: { ...memory, sawItselfSecondary: false } } }],
+])('a run and Reconcile take %i for a primary that %s', (counter, _, facts) => {
+  expect([epochOfRun(seenWith(facts), []), epochOfPass(seenWith(facts))]).toMatchObject([{ counter }, { counter }]);
+});
+
+test('an override of RolesUnclear outranks a successor that cannot be read', () => {
+  expect(epochOfRun(seenWith(again), ['RolesUnclear']).counter).toBe(dated);
+});
+
+const [yes, no, silent] = [async () => true, async () => false, () => Promise.reject(new Error('timeout'))];
+
+test.each([
+  ['an upgrade counts in the next pass', undefined, yes, {}, now],
+  ['an answer is believed for an hour', ago(3599), no, {}, ago(3599)],
+  ['a rollback counts after that hour', ago(3600), no, {}, undefined],
+  ['silence keeps the last answer', ago(3600), silent, {}, ago(3600)],
+  ['silence is no answer', undefined, silent, {}, undefined],
+  ['a lost Region is not asked', ago(3600), no, promoted, ago(3600)],
+])('whether another Region dates its moves: %s', async (_, before, answer, facts, after) => {
+  const known = before === undefined ? undefined : { datingSeenAt: { [east]: before } };
+  const { datingSeenAt } = await askReleases(answer, { ...observation(facts), known, now });
+  expect(datingSeenAt?.[east]).toBe(after);
+});

@@ -1,0 +1,164 @@
+import { openGdf, type Ran } from '../stage/actors/gdf.ts';
+import type { Scenario, Stage } from '../stage/stage.ts';
+import {
+  epochIn,
+  loseAndBeReplaced,
+  minute,
+  second,
+  untilAsked,
+  untilKey,
+  untilPaged,
+  untilPublished,
+  untilSettled,
+} from './moves.ts';
+
+/** The link is cut, and people approve the failover. The old primary goes on taking writes. */
+const failOverInACut = async (stage: Stage): Promise<void> => {
+  stage.network.cut(stage.primary, stage.preferred);
+  await untilAsked(stage);
+  await stage.people.approve(stage.preferred, 'ann');
+  await untilPublished(stage);
+};
+
+/** Waits until the old primary's key names the successor, while that cache still takes writes. */
+const untilFenced = async (stage: Stage, within = 70 * second): Promise<void> => {
+  await untilKey(stage, { value: epochIn(stage, stage.preferred), within });
+  if (!stage.see.takesWrites(stage.primary)) throw new Error('the key came by replication');
+};
+
+const untilInDns = ({ until, see, preferred }: Stage): Promise<void> =>
+  until('the record has followed', () => see.record() === see.host(preferred), { within: 5 * minute });
+
+const mustSay = async (stage: Stage, line: string, { status, words }: { status: number; words: RegExp }) => {
+  const gdf = openGdf(stage);
+  const ran: Ran = await gdf.run(line).finally(gdf.close);
+  if (ran.status !== status || !words.test(ran.text)) throw new Error(`${line} exits with ${ran.status}: ${ran.text}`);
+};
+
+/** A primary goes on taking writes after another Region has taken over. */
+export const replacedPrimaries: readonly Scenario[] = [
+  {
+    name: 'replaced-primary-reads-its-successor-in-dns',
+    about:
+      'Behind a cut link, the old primary writes its successor into its own key, and again after a flush. Its one page says so.',
+    shape: 'default',
+    play: async (stage) => {
+      const { primary, preferred, network, see } = stage;
+      await failOverInACut(stage);
+      await untilInDns(stage);
+      await untilFenced(stage);
+      await untilPaged(stage, `so its clients do not write to ${primary}`, 3 * minute);
+      stage.caches.overwriteKey(primary, undefined);
+      await untilFenced(stage, 130 * second);
+      await mustSay(stage, 'gdf status sessions', { status: 1, words: /us-east-1 \(epoch 1\), outdated/ });
+      network.cut('outside', preferred);
+      await mustSay(stage, 'gdf status sessions', { status: 1, words: /will be lost.\s+If us-west-2 is PRIMARY/ });
+      await stage.advance(4 * minute);
+      const subjects = see.pages(primary).map(({ detail }) => String(detail?.subject));
+      if (subjects.filter((each) => !each.startsWith('ALARM')).length !== 1) throw new Error(`pages: ${subjects}`);
+    },
+    expect: { promotions: 1, primary: 'us-west-2' },
+  },
+  ...[false, true].map(
+    (isApiDown): Scenario => ({
+      name: `replaced-primary-returns${isApiDown ? '-without-its-api' : ''}`,
+      about: `The old primary returns${isApiDown ? " before ElastiCache's API" : ''}, and is demoted late: its key names the successor before that.`,
+      play: async (stage) => {
+        await loseAndBeReplaced(stage);
+        stage.elasticache.delays.resync = 3 * minute;
+        if (isApiDown) stage.faults.add({ service: 'elasticache', region: stage.primary }, { kind: '500-before' });
+        stage.network.heal(stage.primary);
+        await untilFenced(stage);
+      },
+      expect: { promotions: 1, primary: 'us-west-2' },
+    }),
+  ),
+  {
+    name: 'replaced-primary-is-kept-after-all',
+    about:
+      'ElastiCache takes the promotion back after the old primary has named its successor: the key leads back by itself.',
+    shape: 'default',
+    play: async (stage) => {
+      const { primary, see } = stage;
+      stage.elasticache.behaviour.promotion = 'taken-back';
+      await failOverInACut(stage);
+      await untilInDns(stage);
+      await untilFenced(stage);
+      await untilPaged(stage, 'PromotionUndone', 10 * minute);
+      stage.network.mend(primary, stage.preferred);
+      await stage.until('the key leads back', () => see.announced(primary) === epochIn(stage, primary), {
+        within: 2 * minute,
+      });
+    },
+    expect: { promotions: 1, primary: 'us-east-1' },
+  },
+  {
+    name: 'replaced-primary-knows-nothing',
+    about:
+      'Neither DNS nor the link has the news: gdf refuses to publish the old primary, a run from the console stays below the successor, and an acknowledgement only pages.',
+    shape: 'default',
+    play: async (stage) => {
+      const { primary } = stage;
+      stage.network.route53('down');
+      await failOverInACut(stage);
+      await stage.advance(2 * minute);
+      await mustSay(stage, `gdf failover sessions --region ${primary}`, {
+        status: 2,
+        words: /us-west-2 has taken over/,
+      });
+      await stage.people.start(primary);
+      await untilKey(stage, { value: `2 ${primary}`, within: minute });
+      await mustSay(stage, 'gdf acknowledge sessions', { status: 0, words: /acknowledges/ });
+      await untilPaged(stage, 'an acknowledgement says that us-west-2 has taken over', 4 * minute);
+      await untilKey(stage, { value: `2 ${primary}` });
+    },
+    expect: { promotions: 1, primary: 'us-west-2' },
+  },
+  {
+    name: 'edited-parameter-does-not-fence',
+    about:
+      "While the standby is dark, somebody points the primary's parameter to it, also as separated: the key stays.",
+    play: async (stage) => {
+      const { primary, preferred: region, see } = stage;
+      const original = see.published(primary);
+      const put = (value: unknown) =>
+        stage.people.putParameter(primary, '/failover/sessions/endpoint', JSON.stringify(value));
+      stage.network.blackout(region);
+      for (const more of [{}, { separated: true }]) {
+        await put({
+          ...original,
+          epoch: { counter: 9, region },
+          primaryRegion: region,
+          primary: see.host(region),
+          ...more,
+        });
+        await stage.advance(2 * minute);
+        await untilKey(stage, { value: `1 ${primary}` });
+      }
+      await put(original);
+    },
+    expect: { promotions: 0, primary: 'us-east-1' },
+  },
+  {
+    name: 'paused-region-is-promoted-back-in-the-console',
+    about:
+      'A paused Region has never copied its successor, which is then lost: once promoted and resumed, it outranks that epoch.',
+    play: async (stage) => {
+      const { primary, preferred, people, see } = stage;
+      stage.network.route53('down');
+      await people.turnSwitch(primary, 'off');
+      await people.promote(preferred);
+      await untilPublished(stage);
+      await untilSettled(stage);
+      const lost = see.published(preferred)?.epoch.counter ?? 0;
+      stage.network.blackout(preferred);
+      await stage.advance(2 * minute);
+      await people.promote(primary);
+      await people.turnSwitch(primary, undefined);
+      await stage.until('a higher epoch', () => (see.published(primary)?.epoch.counter ?? 0) > lost, {
+        within: 5 * minute,
+      });
+    },
+    expect: { promotions: 0, primary: 'us-east-1' },
+  },
+];
