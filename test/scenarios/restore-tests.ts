@@ -73,8 +73,7 @@ const scenario = ({ play, ...rest }: Scenario): Scenario => ({
   ...rest,
   play: async (stage) => {
     const resume = withoutDatastore(stage);
-    await play(stage);
-    resume();
+    await play(stage).finally(resume);
   },
 });
 

@@ -34,7 +34,7 @@ const failures = plainFaults.filter((kind) => kind !== 'deny' && !kind.startsWit
  */
 export const applySwarm = (stage: Stage, swarm: Swarm, seed: number): (() => Promise<void>) => {
   const { loss = 0, duplicates = 0, staleReads = 0, skewMs = 0 } = swarm;
-  const places = [...stage.regions, stage.witness];
+  const places = [...stage.regions, ...(stage.witness ? [stage.witness] : [])];
   if (loss > 0) for (const a of places) for (const b of places) if (a < b) stage.network.quality(a, b, { loss });
   if (duplicates > 0) stage.events.set({ duplicate: duplicates, delayMs: Math.floor(stage.random() * 2_000) });
   if (duplicates > 0) Object.assign(stage.functions.queue, { duplicate: duplicates, lateMs: 2_000 });
