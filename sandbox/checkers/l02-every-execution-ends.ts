@@ -1,3 +1,4 @@
+import { isGdfDryRun } from '../../functions/contract/execution-name.ts';
 import { gameDayRequester } from '../../functions/contract/request.ts';
 import { bounds } from './bounds.ts';
 import type { Checker, RunRecord } from './checker.ts';
@@ -51,9 +52,11 @@ const wasKnown = (record: RunRecord, { ended, region, trigger }: Run): boolean =
   return lately.some((page) => wordsOf(page).includes(text(ended, 'error')));
 };
 
-/** People who sent an invalid request see the error in its result, and people who stopped a run know. */
-const needsNoPage = ({ ended }: Run): boolean =>
-  ended?.name === 'ABORTED' || /^(InvalidRequest|UnknownDatastore)$/.test(ended ? text(ended, 'error') : '');
+/** People who sent an invalid request or a dry run of gdf see the error in its result, and people who stopped a run know. */
+const needsNoPage = ({ ended, name }: Run): boolean =>
+  isGdfDryRun(name) ||
+  ended?.name === 'ABORTED' ||
+  /^(InvalidRequest|UnknownDatastore)$/.test(ended ? text(ended, 'error') : '');
 
 const silent = (record: RunRecord, run: Run): string | undefined => {
   const { ended, started, region } = run;

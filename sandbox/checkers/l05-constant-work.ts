@@ -81,6 +81,18 @@ const isOverAll = ({ config }: RunRecord, calls: readonly Entry[]): boolean => {
   return length < 2 || groups.size >= length;
 };
 
+/**
+ * Every turn reads all of these. A failed turn may leave some calls unsent, and its frozen process sends them during the
+ * next invocation. If that one only answers another Region, it is no measure for a turn.
+ */
+const sources = [
+  'elasticache:DescribeGlobalReplicationGroups',
+  'elasticache:DescribeReplicationGroups',
+  'ssm:GetParameters',
+];
+const readsAllSources = (calls: readonly Entry[]): boolean =>
+  sources.every((source) => calls.some(({ name }) => name === source));
+
 export const l05: Checker = {
   id: 'L5',
   promise:
@@ -90,7 +102,9 @@ export const l05: Checker = {
     const quiet = turns(record).filter(
       (calls) => calls.every(isFine) && !calls.some((call) => short.has(text(call, 'invocation'))),
     );
-    const whole = quiet.filter((calls) => calls[0] && hadGoodLinks(record, calls[0].at) && isOverAll(record, calls));
+    const whole = quiet
+      .filter(readsAllSources)
+      .filter((calls) => calls[0] && hadGoodLinks(record, calls[0].at) && isOverAll(record, calls));
     const least = Math.min(...whole.map((calls) => calls.filter(isRead).length));
     const limit = Math.min(least + SPREAD * Object.keys(record.config.datastores).length, most(record));
     return turns(record).flatMap((calls) => {

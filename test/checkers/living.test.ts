@@ -35,6 +35,7 @@ const mustPromote = [{ datastore: 'sessions', to: west, by: at(300) }];
 const dark = [...calm(), blackout(20), ...turns(60, 1500, [west])];
 
 const failed = [started(1), ended(5, 'PromotionTimedOut')];
+const dryRun = 'sessions-gdf-20261123T080511488Z-1-dry';
 const mute = [started(1), ended(5, 'HelpFailed')];
 const ownAlarm = page(6, { message: '{"AlarmName":"failover-executions-failed"}' });
 const refusedPage = [
@@ -47,6 +48,7 @@ const held = [
 ];
 
 const quiet = without(({ kind }) => kind === 'page');
+const lateRoles = quiet.map((each) => (each.name === 'elasticache:promoted' ? { ...each, at: at(120) } : each));
 const crash = ran(67.9, 'PublishParameters', { functionError: 'Unhandled', error: 'Runtime.ExitError' });
 const stale = put(900, east, published(1, east), { by: 'people' });
 const leftClaim = [
@@ -60,9 +62,14 @@ const plain = (port: string): Entry[] =>
     put(900, region, port, { parameter: 'port' }),
   ]);
 
+const sources = [
+  'elasticache:DescribeGlobalReplicationGroups',
+  'ssm:GetParameters',
+  'elasticache:DescribeReplicationGroups',
+];
 const turn = (invocation: string, reads: number, outcome = 'OK'): Entry[] =>
-  Array.from({ length: reads }, () =>
-    called(1, 'elasticache:DescribeGlobalReplicationGroups', { by: 'Reconcile', invocation, outcome }),
+  Array.from({ length: reads }, (_, index) =>
+    called(1, sources[index] ?? 'dynamodb:GetItem', { by: 'Reconcile', invocation, outcome }),
   );
 
 const gaveUp = (waitedMs: number): Entry =>
@@ -114,6 +121,7 @@ refuses([
     'says 6380, not 6379',
     { plainParameters: true },
   ],
+  ['L4', 'a page before the new primary took writes', [...lateRoles, page(30), stale], 'with nobody told'],
   ['L4', 'an old page', [...quiet, stale, page(950)], 'with nobody told', { endedAt: at(950 + 75 * 60 + 1) }],
   ['L5', 'a turn that reads more than others', [...turn('a', 11), ...turn('b', 24)], 'at most 99 and 23 are its work'],
   ['L5', 'a wait without an end', [...turn('a', 11), ...turn('b', 21), ...polls('b', 12)], '24 of them reads'],
@@ -138,8 +146,10 @@ accepts([
     [alarm(0.5, 'failover-executions-failed'), { ...ownAlarm, at: at(0.5) }, ...mute],
   ],
   ['L2', 'a page that SNS refused', [...failed, ...refusedPage]],
+  ['L2', 'a failed dry run, which gdf shows', [started(1, { name: dryRun }), ended(5, 'SyntaxError', dryRun)]],
   ['L3', 'a crash after which everything agrees', [...quiet, crash]],
   ['L4', 'a page that names the difference', [...quiet, stale, page(1000)]],
+  ['L4', 'a page before the API shows the new primary', [...lateRoles, page(100), stale]],
   ['L4', 'plain parameters that agree', [...quiet, ...plain('6379')], { plainParameters: true }],
   ['L4', 'a difference soon after the fault', [...quiet, stale], { endedAt: at(950) }],
   [
@@ -153,6 +163,7 @@ accepts([
     'an invocation with one leftover call',
     [...turn('a', 13), ...turn('b', 1).map((call) => ({ ...call, name: 'lambda:Invoke' }))],
   ],
+  ['L5', 'an invocation with the leftover reads of a failed turn', [...turn('a', 16), ...turn('b', 2)]],
   ['L6', 'short waits', [gaveUp(2000), ...assesses(5000)]],
   ['L7', 'a normal end while Route 53 works', [fault(19, 'route53 up'), ...asIfWell]],
   ['L8', 'a page and a run during the outage', [...unserved, page(600), started(4000)], { endedAt }],

@@ -7,7 +7,7 @@ import type { RunRecord } from '../checker.ts';
 import { entriesOf, memberRegions, type Named, recordNames, text, turnsBetween } from './entries.ts';
 import { compareEpochs, incidentAt, said, sameEpoch } from './journal.ts';
 import { heldAt, publishedAt, regionsOfHost, standingAt } from './publications.ts';
-import { rolesAt, rolesOf } from './roles.ts';
+import { promotionsOf, rolesAt, rolesOf } from './roles.ts';
 import { trueStateAt } from './true-state.ts';
 
 /** The subject and the message of a page. */
@@ -147,10 +147,15 @@ export const expectedSince = (record: RunRecord, named: Named): number | undefin
   return alive.every((region) => turnsBetween(record, region, window) >= ENOUGH_TURNS) ? healedAt : undefined;
 };
 
-/** When the last primary became primary. */
+/** When the last primary became primary. Its cache may take writes, and be published, before the API shows that. */
 export const primarySince = (record: RunRecord, { name }: Named): number => {
   const line = rolesOf(record, name);
   const last = line.at(-1);
   const before = line.findLastIndex(({ primary }) => primary !== last?.primary);
-  return Math.max(line[before + 1]?.since ?? 0, record.truth.startedAt);
+  const shownAt = line[before + 1]?.since ?? 0;
+  const call = promotionsOf(record).findLast(
+    ({ named, to, at }) => named.name === name && to === last?.primary && at <= shownAt,
+  );
+  const writable = call && line.find(({ since, takesWrites }) => since >= call.at && takesWrites.has(call.to));
+  return Math.max(Math.min(writable?.since ?? shownAt, shownAt), record.truth.startedAt);
 };
