@@ -143,6 +143,11 @@ export const TouchAnswer = z.strictObject({
     .optional(),
   control: z.strictObject({ reach: Reach }).optional(),
   names: z.array(Resolved).optional(),
+  /**
+   * As in `About`. Only the answer to a request for no names has it. Every release accepts that request, and no release
+   * that would reject this member sends it to another Region.
+   */
+  datesMoves: z.boolean().optional(),
 });
 export type TouchAnswer = z.infer<typeof TouchAnswer>;
 

@@ -9,14 +9,9 @@ import { keysLine } from '../backups/compare-clusters.ts';
 import type { Published } from '../backups/io/availability.ts';
 import { cacheAvailability } from '../backups/io/availability.ts';
 import { countBoth } from '../backups/io/count-keys.ts';
-import {
-  judgeParameters,
-  parameterHere,
-  publishCache,
-  readOwnMember,
-  readParameters,
-  resolveRecord,
-} from '../backups/io/publish.ts';
+import { judgeParameters, publishCache, readOwnMember, readParameters, resolveRecord } from '../backups/io/publish.ts';
+import { readReleases } from '../backups/io/releases.ts';
+import { parameterHere } from '../backups/own-parameter.ts';
 import { believedOf, type Doubted, doubtOf, misleadingOf } from '../backups/trust.ts';
 import { datastoreBehind } from '../contract/backup-clusters.ts';
 import { PublicationFailed, VerificationFailed } from '../contract/errors.ts';
@@ -28,7 +23,7 @@ import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
+import { attemptOrUnknown, valueIfAnswered } from '../shared/call-result.ts';
 import { whyFailed } from '../shared/redis-errors.ts';
 import { touchCaches } from '../state/io/touch-caches.ts';
 import type { PublishedResult } from '../state/observation.ts';
@@ -61,8 +56,14 @@ export const publishCacheHere =
       return { ...stay, notes: [keysLine(to), keysLine(from)], degraded: [] };
     }
 
-    const [member, inDns] = await Promise.all([readOwnMember(ports, subject), resolveRecord(ports, subject)]);
-    const parameter = parameterHere(subject, { member, recordEpoch: inDns.epoch, now: ports.clock.now() });
+    const [member, inDns, releases] = await Promise.all([
+      readOwnMember(ports, subject),
+      resolveRecord(ports, subject),
+      // A restore does not need the journal.
+      attemptOrUnknown(() => readReleases(ports.journal, name)),
+    ]);
+    const move = valueIfAnswered(releases) ?? {};
+    const parameter = parameterHere(subject, { member, move, floor: inDns.epoch, now: ports.clock.now() });
     // People lead clients away from a cluster that serves them. So this cluster has to take writes first.
     const isServed = existing && before !== undefined && before.primaryRegion === servedBy;
     const refusal = isServed ? await whyNotWritten(ports, { ...subject, parameter }) : undefined;

@@ -31,6 +31,7 @@ export const touchCache =
       ...(afar && { remote: afar }),
       ...(controlled && { control: controlled }),
       ...(names && { names }),
+      ...(resolve?.length === 0 && { datesMoves: true }),
     };
   };
 

@@ -1,4 +1,4 @@
-import { strictEqual } from 'node:assert';
+import { ok, strictEqual } from 'node:assert';
 import type { Scenario, Stage } from '../stage/stage.ts';
 import { minute, untilPaged } from './moves.ts';
 
@@ -35,6 +35,7 @@ export const parameterOfACacheLost: Scenario = {
     stage.network.blackout(home);
     await start(stage, away, 'restore');
     await untilPaged(stage, 'RESTORED');
+    ok(JSON.parse(valueIn(stage, away)).epoch.counter > 1_000_000, 'a restore takes its epoch from the clock');
     await loseAndGetBack(stage, away);
     stage.network.heal(home);
     await untilPaged(stage, 'clients use us-west-2');

@@ -9,20 +9,12 @@ import type { CallResult, MemberView, Ports } from '../../ports.ts';
 import { changeDnsRecord, earlierParameters } from '../../publication/io/dns-record.ts';
 import { publishParameter } from '../../publication/io/parameter.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
-import { highestEpoch, nextEpoch, parseEpoch, sameEpoch } from '../../shared/epoch.ts';
+import { highestEpoch, parseEpoch } from '../../shared/epoch.ts';
 import { describeError } from '../../shared/errors.ts';
 import { readPublished } from '../../state/io/read-published.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
 import type { PublishedResult } from '../../state/observation.ts';
-import {
-  highestPublished,
-  hostsOf,
-  isGarbled,
-  namesEndpointsOf,
-  publishedOf,
-  samePublished,
-  unreadParameters,
-} from '../../state/published-parameter.ts';
+import { hostsOf, isGarbled, samePublished } from '../../state/published-parameter.ts';
 import { type CacheHere, isHostOf } from '../catalog.ts';
 import { type Judged, judgeParameter } from '../trust.ts';
 
@@ -88,30 +80,6 @@ export const resolveRecord = async (
   const [beside, record] =
     valueIfAnswered(await touchCaches(ports, { here, name, datastore: cache, resolve }))?.names ?? [];
   return { epoch: highestEpoch(beside?.txt.map(parseEpoch) ?? []), host: record?.cname };
-};
-
-/**
- * The value that points to this Region's cluster. If the published one already does so, and DNS has no higher
- * epoch, it is kept with its epoch. Pure.
- */
-export const parameterHere = (
-  { here, name, cache, published }: CacheToPublish,
-  {
-    member,
-    now,
-    recordEpoch,
-  }: { readonly member: MemberView; readonly now: Date; readonly recordEpoch?: Epoch | undefined },
-): PublishedEndpoint => {
-  const highest = highestPublished({ published });
-  const { tls } = cache.access;
-  const seen = highestEpoch([highest?.epoch, recordEpoch]);
-  if (highest?.primaryRegion === here && sameEpoch(highest.epoch, seen) && namesEndpointsOf(highest, member, tls))
-    return highest;
-  const epoch = nextEpoch(seen, here, unreadParameters({ published }));
-  // New endpoints of the same cluster are no move. Backups are judged by the time since which clients use this Region.
-  const since = highest?.primaryRegion === here && seen?.region === here ? highest.promotedAt : undefined;
-  const promotedAt = since !== undefined && Date.parse(since) < now.getTime() ? since : now.toISOString();
-  return publishedOf(member, { datastore: name, region: here, epoch, tls, promotedAt });
 };
 
 /**

@@ -15,6 +15,7 @@ import type { PublishedResult } from '../../state/observation.ts';
 import { samePublished, targetOf } from '../../state/published-parameter.ts';
 import { recordFollowsPage } from '../cache-pages.ts';
 import { type CacheHere, isUsable } from '../catalog.ts';
+import { parameterHere } from '../own-parameter.ts';
 import type { Doubted, Judged } from '../trust.ts';
 import { believedOf, isAbsent, isContradicted, isOriginal } from '../trust.ts';
 import type { CacheAvailability } from './availability.ts';
@@ -22,8 +23,9 @@ import { cacheAvailability } from './availability.ts';
 import { type CachePass, pageDifferences } from './differences.ts';
 import { keepLastPublished } from './notes.ts';
 import { noteMove, pageAvailability, pageMove, pageWithoutParameter } from './notify.ts';
-import { changeOwnRecord, judgeParameters, parameterHere, readParameters } from './publish.ts';
+import { changeOwnRecord, judgeParameters, readParameters } from './publish.ts';
 import { type Recalled, recallParameter, traceClients } from './recall.ts';
+import { noteReleases } from './releases.ts';
 import { forgetContents, pageEmptied } from './watch-contents.ts';
 
 export type WatchPorts = Pick<
@@ -44,6 +46,7 @@ export const watchCache = async (ports: WatchPorts, watched: CacheHere): Promise
   const subject = await recallParameter(ports, watched, stored);
   const judged = await judgeParameters(ports, subject, new Map([[here, cluster]]));
   const { parameter, confirmed, unpublished } = await updateParameter(ports, subject, { judged, cluster });
+  await noteReleases(ports, subject);
   const doubted = unpublished ? undefined : doubtedOf(judged, { here, confirmed });
   const availability = parameter && (await cacheAvailability(ports, { ...watched, parameter, remember: true }));
   const unconfirmed = doubted && { doubted, believed: believedOf(judged)?.parameter.primaryRegion };
@@ -175,7 +178,7 @@ const parameterToPublish = (
   const isOwn = !isContested && (current?.parameter.primaryRegion ?? (judged.length === 0 && cache.home)) === here;
   // A member of a Global Datastore is published as part of that datastore. Here, only its backups matter.
   if (isOwn && member && isUsable(member.status) && member.globalReplicationGroupId === undefined)
-    return parameterHere(subject, { member, now, recordEpoch: floor });
+    return parameterHere(subject, { member, now, floor });
   return believed?.verdict === 'confirmed' && !(own && isAbove(own, believed.parameter))
     ? believed.parameter
     : undefined;

@@ -218,7 +218,14 @@ test('a record that was overwritten with an older one is published again, becaus
     read: async (region: string, name: string) =>
       region === away && !name.includes(':') ? answer({ value, version: 2 }) : read(region),
   };
-  const journal = { ...ports.journal, readIncident: async () => ({}), readReconcile: async () => undefined };
+  const nothing = async () => undefined;
+  const journal = {
+    ...ports.journal,
+    readIncident: async () => ({}),
+    readReconcile: nothing,
+    readNote: nothing,
+    keep: nothing,
+  };
   await watchCache({ ...ports, parameters, journal } as never, { here: away, name: 'catalog', cache });
   expect(written.map((text) => JSON.parse(text).epoch)).toEqual([{ counter: 2, region: away }]);
 });

@@ -1,0 +1,43 @@
+import type { Epoch } from '../contract/epoch.ts';
+import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
+import type { MemberView } from '../ports.ts';
+import { epochOfMove, highestEpoch, nextEpoch, sameEpoch } from '../shared/epoch.ts';
+import type { Observation } from '../state/observation.ts';
+import {
+  highestPublished,
+  namesEndpointsOf,
+  publishedOf,
+  rivals,
+  unreadParameters,
+} from '../state/published-parameter.ts';
+import { doAllDate, type Releases } from '../state/releases.ts';
+import type { CacheHere } from './catalog.ts';
+
+interface Occasion {
+  readonly member: MemberView;
+  readonly now: Date;
+  /** An epoch that clients may have seen, although no parameter holds it. */
+  readonly floor?: Epoch | undefined;
+  /** Set by a restore. People ask for that, so it outranks a restore in a Region that cannot be read. */
+  readonly move?: Releases;
+}
+
+/** The value that points to this Region's cluster. If the highest known value does so already, it keeps its epoch. */
+export const parameterHere = (
+  subject: CacheHere & Pick<Observation, 'published'>,
+  { member, now, floor, move }: Occasion,
+): PublishedEndpoint => {
+  const { here: region, name: datastore } = subject;
+  const { tls } = subject.cache.access;
+  const [highest, unread] = [highestPublished(subject), unreadParameters(subject)];
+  const seen = highestEpoch([highest?.epoch, floor]);
+  const at = move && doAllDate(move, rivals(subject)) ? now.getTime() : undefined;
+  const isRight =
+    highest?.primaryRegion === region && sameEpoch(highest.epoch, seen) && namesEndpointsOf(highest, member, tls);
+  if (isRight && (at === undefined || unread.length === 0)) return highest;
+  const epoch = move ? epochOfMove(seen, { region, unread, at }) : nextEpoch(seen, region);
+  // New endpoints of the same cluster are no move. Backups are judged by the time since which clients use this Region.
+  const since = highest?.primaryRegion === region && seen?.region === region ? highest.promotedAt : undefined;
+  const promotedAt = since !== undefined && Date.parse(since) < now.getTime() ? since : now.toISOString();
+  return publishedOf(member, { datastore, region, epoch, tls, promotedAt });
+};
