@@ -143,6 +143,14 @@ test('the page of a switchover that only DNS holds offers to move anyway', () =>
   ]);
 });
 
+test('a replaced primary offers its override only for the loss of its successor', () => {
+  const roles: Evidence['roles'] = { primary: west, here: 'PRIMARY', disagree: [] };
+  const evidence = { ...assessmentOf().evidence, roles, successor: { epoch: { counter: 3, region: east } } };
+  expect(
+    requestsOf(heldBy('RolesUnclear', { overrideWith }), manual, { availability: clients('unknown'), evidence }),
+  ).toMatchObject([{ why: expect.stringContaining(`only if ${east}`) }]);
+});
+
 test('each of these holds has its own advice', () => {
   expectDistinct(
     holds.map(([, outcome, run, state]) => todoOf(outcome, run, { availability: clients(state), evidence: undefined })),
