@@ -1,4 +1,5 @@
 import { names } from '../../functions/contract/names.ts';
+import { usualDelays } from '../../sandbox/aws/services/elasticache/settings.ts';
 import type { Entry } from '../../sandbox/history.ts';
 import type { Path } from '../stage/stage.ts';
 import { type Act, fault, outageOf, person, unlessDeleted } from './act.ts';
@@ -46,6 +47,12 @@ const promotionsDiffer: readonly Act[] = [
     behaviour.failoverWhilePrimaryDark = 'sticks';
     return () => {
       behaviour.failoverWhilePrimaryDark = 'succeeds';
+    };
+  }),
+  fault(1, 'promotions are taken back', ({ elasticache: { behaviour } }) => {
+    behaviour.promotion = 'taken-back';
+    return () => {
+      behaviour.promotion = 'completes';
     };
   }),
   fault(1, 'promotions take seven minutes', ({ elasticache: { delays } }) => {
@@ -159,6 +166,19 @@ export const acts: readonly Act[] = [
       behaviour.shownStatus = undefined;
     };
   }),
+  fault(1, 'an old primary is demoted after eight minutes', ({ elasticache: { delays } }) => {
+    delays.resync = 8 * 60_000;
+    return () => {
+      delays.resync = usualDelays.resync;
+    };
+  }),
+  person(1, 'people fail over to @, whatever it loses', (stage, region) =>
+    startAndApprove(stage, region, {
+      ...rehearsal,
+      override: ['TooFewConfirmations', 'LossAboveLimit'],
+      reason: 'lost',
+    }),
+  ),
   person(4, '@ is promoted in the console', ({ people }, region) => people.promote(region)),
   person(4, 'a run is started in @', ({ people }, region) => people.start(region)),
   person(2, 'a run is started in @ with the request of its last page', startOffered),

@@ -1,7 +1,15 @@
 import { expect, test } from '@jest/globals';
 import { findingsIn } from './judge.ts';
 import type { Alert } from './pager.ts';
-import { type Command, type Event, type Group, MINUTE_MS as minute, type SeenPage, type Story } from './story.ts';
+import {
+  type Command,
+  type Event,
+  type Group,
+  MINUTE_MS as minute,
+  type SeenPage,
+  type Snapshot,
+  type Story,
+} from './story.ts';
 
 const [east, west] = ['us-east-1', 'us-west-2'];
 const regions = [east, west];
@@ -18,6 +26,7 @@ const story = ({ down, ...more }: Told): Story => {
     ...{
       promotions: [],
       moves: [],
+      lost: [],
       pages: [],
       alerts: [],
       commands: [],
@@ -29,7 +38,7 @@ const story = ({ down, ...more }: Told): Story => {
       .filter((at) => !isDown(at))
       .flatMap((at) => regions.map((from) => ({ at, from, by: east, tag: `${from}:${at}` }))),
     looks: Array.from({ length: 180 }, (_, n) => ({
-      ...{ at: n * 10_000, writer: east, taking: [east], keys: {}, byDns: [east, east] },
+      ...{ at: n * 10_000, writer: east, taking: [east], keys: {}, byDns: [east, east], informed: regions, astray: [] },
       ...{ canTell: true, isPartitioned: false, hasRefuge: true, down: down && isDown(n * 10_000) ? [down] : [] },
     })),
     ...more,
@@ -38,12 +47,19 @@ const story = ({ down, ...more }: Told): Story => {
 
 const page = (at: number, subject: string, message = '', lossMs = 0): SeenPage => ({
   ...{ at: at * minute, region: west, subject, message },
-  truth: { lossMs, idleMs: 0, running: [], dark: [], keys: 0, leadsRight: false },
+  truth: { lossMs, wholeLossMs: lossMs, idleMs: 0, running: [], dark: [], keys: 0, leadsRight: false },
 });
 
 /** An incident from one minute to another. */
 const incident = (from: number, to?: number, more: Partial<Alert> = {}): Alert[] => {
-  const alert = { region: west, key: `failover/sessions/${west}/HELD`, subject: 'HELD', isForPeople: false, ...more };
+  const alert = {
+    region: west,
+    key: `failover/sessions/${west}/HELD`,
+    subject: 'HELD',
+    text: '',
+    isForPeople: false,
+    ...more,
+  };
   const end = to === undefined ? [] : [{ ...alert, at: to * minute, state: 'OK' }];
   return [{ ...alert, at: from * minute, state: 'ALARM' }, ...end];
 };
@@ -65,6 +81,25 @@ const toEast = (why: string): SeenPage => {
 };
 const held = (why: string) => ({ ...ran(7, 'gdf switchover', { status: 1 }), page: page(7, 'HELD'), why });
 
+/** The snapshots differ from minute 5 to another. */
+const until = (to: number, change: Partial<Snapshot>): Told => ({
+  looks: story({}).looks.map((look) =>
+    look.at >= 5 * minute && look.at <= to * minute ? { ...look, ...change } : look,
+  ),
+});
+const astray = [{ of: 'key', region: west, restarts: false, epoch: { counter: 9, region: west } }] as const;
+const paused: Event = { at: 0, what: 'people pause automation', by: 'person', switchesOff: true };
+
+/** The primary moves in minute 10. us-east-1 took writes in these minutes, and they are lost. */
+const lost = (...minutes: number[]): Told => ({
+  lost: minutes.map((at) => ({ at: at * minute, from: east, by: east, tag: `${at}`, movedAt: 10 * minute })),
+});
+const admits = (more: string, at = 11): Told => ({
+  pages: [page(at, 'SWITCHED OVER', `Acknowledged writes may be lost. ${more}`)],
+});
+const keepAway = { text: 'Keep writers away from us-east-1' };
+const [ofMove, ofReplaced] = ['loss is told: not that of a move', 'loss is told: not that of a replaced primary'];
+
 test.each<[kind: string, what: string, told: Told]>([
   ['nothing', 'clients are served all the time', {}],
   ['nothing', 'an outage wakes people in time', outage],
@@ -78,6 +113,56 @@ test.each<[kind: string, what: string, told: Told]>([
     'nothing',
     'the last Region says what holds it',
     { ...outage, events: [lossAtFive], pages: [page(8, 'HELD, outage of 0:05')] },
+  ],
+  ['clients follow: not those of the key', 'one is astray for four minutes', until(9, { astray })],
+  ['nothing', 'it follows after three', until(8, { astray })],
+  [
+    'clients follow: not those of the key',
+    'automation is only paused',
+    { ...until(9, { astray }), events: [fault, paused] },
+  ],
+  ['nothing', 'a paused Region is cut off', { ...until(9, { astray, isPartitioned: true }), events: [fault, paused] }],
+  [
+    'nothing',
+    'it keeps the epoch of an undone promotion of a lost Region',
+    { ...until(9, { astray, informed: [east] }), promotions: [{ at: 0, to: west, until: minute }] },
+  ],
+  [
+    'nothing',
+    'a promotion in the console loses the last writes',
+    { ...lost(9), events: [{ at: 9.5 * minute, what: `${west} is promoted in the console`, by: 'person' }] },
+  ],
+  [ofMove, 'no page speaks of a loss', lost(9)],
+  [ofMove, 'only the page of an earlier move does', { ...lost(9), ...admits('How many is unknown.', 2) }],
+  [ofMove, 'a page gives no size for a long loss', { ...lost(2, 9), ...admits('') }],
+  [ofMove, 'a page calls a lost write safe', { ...lost(8, 9), ...admits('All writes before 00:08:30 UTC') }],
+  ['nothing', 'a page says since when', { ...lost(2, 9), ...admits('All writes before 00:01:30 UTC') }],
+  ['nothing', 'a replaced primary takes writes briefly', lost(11, 13)],
+  [ofReplaced, 'it goes on beside an unrelated incident', { ...lost(11, 19), alerts: incident(12, 21) }],
+  [
+    ofReplaced,
+    'its page joins that incident',
+    { ...lost(11, 19), alerts: [...incident(11), ...incident(12, 21, keepAway)] },
+  ],
+  [ofReplaced, 'its page comes late', { ...lost(11, 19), alerts: incident(18, 21, keepAway) }],
+  ['nothing', 'its page wakes people', { ...lost(11, 19), alerts: incident(12, 21, keepAway) }],
+  [
+    'nothing',
+    'a restore says to restart its clients',
+    { ...lost(11, 19), pages: [page(10, 'RESTORED', 'Restart the clients that do not follow')] },
+  ],
+  ['nothing', 'its Region cannot know', { ...lost(11, 19), ...until(20, { informed: [west] }) }],
+  [
+    'true: "can write", and those of the parameters cannot',
+    'a page speaks only of them',
+    { ...outage, pages: [page(9, 'DEGRADED', 'Clients that read Parameter Store can write: yes.')] },
+  ],
+  [
+    'true: "can write", to a replaced primary',
+    'its Region could know',
+    {
+      pages: [page(9, 'DEGRADED', `Clients that read Parameter Store can write: every shard of ${west} takes writes.`)],
+    },
   ],
   ['left asleep: HELD', 'all is well, and people are woken', { events: [], alerts: incident(9, 10) }],
   ['nothing', 'a fault is in force then', { alerts: incident(9, 10) }],
@@ -134,6 +219,14 @@ test.each<[kind: string, what: string, told: Told]>([
   ['nothing', 'the page says to wait', { pages: [toEast('To end it, once it is back')] }],
   ['advice works: "To move" holds at once', 'its dry run holds', { tried: [held('To move')] }],
   ['nothing', 'the page names a condition', { tried: [held('To move, if it is well')] }],
+  [
+    'nothing',
+    'another Region is promoted meanwhile',
+    {
+      tried: [{ ...held('To move'), line: `gdf failover --region ${west}` }],
+      promotions: [{ at: 7.5 * minute, to: east, until: 8 * minute }],
+    },
+  ],
   ['served: not after silence', 'clients are never served again', { problems: ['no Region takes writes'] }],
   ['harmless: no writes in perfect health', 'people do it', { ...outage, events: [] }],
   ['pager: HELD stays open', 'nothing resolves an incident', { alerts: incident(0) }],

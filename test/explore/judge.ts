@@ -1,7 +1,9 @@
 import { isLasting, resolved } from './pager.ts';
 import { adviceWorks } from './rules/advice-works.ts';
 import { asked } from './rules/asked.ts';
+import { clientsFollow } from './rules/clients-follow.ts';
 import { leftAsleep } from './rules/left-asleep.ts';
+import { lossIsTold } from './rules/loss-is-told.ts';
 import { readyMeansReady } from './rules/ready-means-ready.ts';
 import { statusIsTrue } from './rules/status-is-true.ts';
 import { woken } from './rules/woken.ts';
@@ -102,6 +104,8 @@ const rules: readonly (readonly [string, (story: Story) => readonly Finding[]])[
   ['served', served],
   ['harmless', harmless],
   ['woken', woken],
+  ['clients follow', clientsFollow],
+  ['loss is told', lossIsTold],
   ['asked', asked],
   ['left asleep', leftAsleep],
   ['status is true', statusIsTrue],

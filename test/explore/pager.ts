@@ -8,6 +8,7 @@ export interface Alert {
   readonly key: string;
   readonly state: string;
   readonly subject: string;
+  readonly text: string;
   /** The text says that a person resolves the incident. */
   readonly isForPeople: boolean;
 }
@@ -15,7 +16,15 @@ export interface Alert {
 export const alertOf = ({ at, region = '', detail = {} }: Entry): Alert => {
   const { AlarmName, NewStateValue, AlarmDescription } = JSON.parse(String(detail.message));
   const isForPeople = AlarmDescription.includes('Resolve it yourself');
-  return { at, region, key: AlarmName, state: NewStateValue, subject: String(detail.subject), isForPeople };
+  return {
+    at,
+    region,
+    key: AlarmName,
+    state: NewStateValue,
+    subject: String(detail.subject),
+    text: AlarmDescription,
+    isForPeople,
+  };
 };
 
 /** An incident of the pager. A message that joins an open incident wakes nobody. */
@@ -56,9 +65,11 @@ export const troubleOf = ({ name }: Story, { key }: Alert): string =>
  * Whether what a page or an incident names outlasts a story. Only people rebuild after a separation, or give a cache its
  * refuge back. The age of a backup is judged over three hours.
  */
-export const isLasting = ({ looks, events }: Story, name: string): boolean => {
+export const isLasting = ({ looks, events, pages }: Story, name: string): boolean => {
   if (name.includes('RestoreWouldFail')) return looks.at(-1)?.hasRefuge === false;
-  const isSeparated = events.some(({ what }) => what.includes('is separated'));
+  const isSeparated =
+    events.some(({ what }) => what.includes('is separated')) ||
+    pages.some(({ subject }) => subject.startsWith('SEPARATED'));
   return name.includes('backup-age') || (isSeparated && /Separated|NoStandby|NotAMember|replication-broken/.test(name));
 };
 

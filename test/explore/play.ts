@@ -3,7 +3,6 @@ import { names } from '../../functions/contract/names.ts';
 import type { Profile } from '../../functions/contract/policy.ts';
 import type { AwsError } from '../../sandbox/aws/service.ts';
 import { configOf, isDefault } from '../simulation/assembly/shapes.ts';
-import { simulateRun } from '../simulation.ts';
 import { openGdf } from '../stage/actors/gdf.ts';
 import { InVain } from '../stage/in-vain.ts';
 import type { Shape, Stage } from '../stage/stage.ts';
@@ -13,9 +12,10 @@ import { openWord } from './judge.ts';
 import { awaited, isLasting } from './pager.ts';
 import { actNamed } from './plots.ts';
 import { type Reader, readerOf } from './reader.ts';
-import { type Recording, record } from './record.ts';
+import { hasDns, type Recording, record } from './record.ts';
 import { type Chapter, chaptersOf, type Sequence, type Step } from './sequence.ts';
 import { type Event, MINUTE_MS, type Story } from './story.ts';
+import { inWorld } from './world.ts';
 
 /** The shapes of seeds, in turn, if none is named. */
 export const shapes: readonly Shape[] = [
@@ -59,29 +59,25 @@ interface Run {
  */
 export const play = async (sequence: Sequence, world: World): Promise<readonly Story[]> => {
   let stories: readonly Story[] = [];
-  const scenario = {
-    ...{ name: 'explore', about: 'What happens in the world, and what people do.', channels: true, ...world },
-    // `auto` needs two confirmations, which the default configuration does not have.
-    policy: isDefault(world.shape) ? {} : { automation: sequence.automation },
-    play: async (stage: Stage) => {
-      // Route 53 fails by an act of its own, unless a takeover or a restore is meant to do without it.
-      const route53 = world.takeover || stage.config.backups ? 'shares-fate' : 'up';
-      stage.network.route53(route53);
-      const gdf = openGdf(stage);
-      const events: Event[] = [];
-      const subjects = (await filled(stage)).map((each) => {
-        const recording = record(each, events);
-        return { ...recording, reader: readerOf(recording, gdf) };
-      });
-      stories = subjects.map(({ story }) => story);
-      await playAll({ stage, subjects, events, route53, ends: new Map(), onCall: undefined }, sequence).finally(
-        gdf.close,
-      );
-      for (const { stop } of subjects) stop();
-    },
-  };
-  const { failure } = await simulateRun({ seed: 1, scenario, patienceMs: 0 });
-  if (failure) throw failure;
+  const { automation, separation, dns } = sequence;
+  // `auto` needs two confirmations, which the default configuration does not have.
+  const policy = { ...(!isDefault(world.shape) && { automation }), ...(separation && { separation }) };
+  await inWorld({ ...world, channels: true, policy, ...(dns && { dns }) }, async (stage, wires) => {
+    // Route 53 fails by an act of its own, unless a takeover or a restore is meant to do without it.
+    const route53 = world.takeover || stage.config.backups ? 'shares-fate' : 'up';
+    stage.network.route53(route53);
+    const gdf = openGdf(stage);
+    const events: Event[] = [];
+    const subjects = (await filled(stage)).map((each) => {
+      const recording = record(each, { events, wires });
+      return { ...recording, reader: readerOf(recording, gdf) };
+    });
+    stories = subjects.map(({ story }) => story);
+    await playAll({ stage, subjects, events, route53, ends: new Map(), onCall: undefined }, sequence).finally(
+      gdf.close,
+    );
+    for (const { stop } of subjects) stop();
+  });
   return stories;
 };
 
@@ -272,7 +268,12 @@ const problemsOf = ({ stage, story }: Subject): readonly string[] => {
   const hostIn = (region: string) => see.published(region)?.configuration ?? see.published(region)?.primary;
   return [
     ...regions.flatMap((region) => leads(`the parameter of ${region}`, hostIn(region))),
-    ...leads('the DNS record', see.record()),
+    ...(hasDns(stage) ? leads('the DNS record', see.record()) : []),
+    ...new Set(
+      story.looks
+        .at(-1)
+        ?.astray.map(({ of, region }) => `a client of the ${of} in ${region} does not follow ${writer}`),
+    ),
     ...(stage.flag.isRaised() ? ['the flag is raised'] : []),
     ...regions
       .filter((region) => !story.isCache && !story.writes.some(({ from, at }) => from === region && at >= since))

@@ -3,12 +3,16 @@ import { isGdfDryRun } from '../../functions/contract/execution-name.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import { isPausing } from '../../functions/paging/pages/game-day-lines.ts';
-import { highestEpoch, parseEpoch } from '../../functions/shared/epoch.ts';
+import { compareEpochs, highestEpoch, parseEpoch } from '../../functions/shared/epoch.ts';
 import { highestOf, targetOf } from '../../functions/state/published-parameter.ts';
 import type { Entry } from '../../sandbox/history.ts';
 import type { Stage } from '../stage/stage.ts';
+import { subjectIn } from '../stage/views.ts';
+import { Applications, publishedEpoch } from './followers.ts';
+import { Ledger } from './ledger.ts';
 import { alertOf } from './pager.ts';
 import { type Event, type Group, lookEveryMs, type SeenPage, type Snapshot, type Story } from './story.ts';
+import type { Wires } from './world.ts';
 
 /** A cache under `backups` has no policy. It is paged after three minutes, and its checks are up to two minutes apart. */
 const ofCaches = { persistence: 240, lossLimit: 0, approval: 0 };
@@ -26,39 +30,66 @@ export const isAtWork = ({ status, name }: { readonly status: string; readonly n
   status === 'RUNNING' && !isGdfDryRun(name);
 
 /** Starts to record what happens to the datastore or cache of a stage, until `stop` is called. */
-export const record = (stage: Stage, events: Event[]): Recording => {
+export const record = (stage: Stage, { events, wires }: { events: Event[]; wires: Wires }): Recording => {
   const { config, datastore: name, regions, history, now } = stage;
   const policy = config.datastores[name]?.policy;
   const story: Story = {
     ...{ name, isCache: !policy, regions, policy: policy ?? ofCaches, beganAt: now(), healedAt: now(), endedAt: now() },
     ...{ events, writes: [], promotions: [], moves: [], looks: [], pages: [], alerts: [], commands: [], tried: [] },
-    ...{ emptiedAt: {}, byPeople: new Set(), problems: [] },
+    ...{ emptiedAt: {}, byPeople: new Set(), problems: [], lost: [] },
   };
   const clients = clientsOf(stage);
+  // Those outside the member Regions reach both sides of a cut link.
+  const applications = [...regions, 'outside'].map((region) => new Applications(stage, wires, region));
+  const ledger = new Ledger(stage.see.holds);
   let isOver = false;
   const look = (): void => {
     const before = story.looks.at(-1);
-    const snapshot = snapshotOf(stage, { story, ...clients.look() });
+    for (const each of applications) each.look();
+    const snapshot = snapshotOf(stage, { story, applications, ...clients.look() });
     story.looks.push(snapshot);
+    ledger.follow(snapshot.writer, now());
+    for (const each of applications) letWrite(stage, story, each);
     if (story.isCache) useCache(stage, { story, before, snapshot });
     if (!isOver) stage.after(lookEveryMs, look);
   };
-  const unfollow = history.follow((entry) => note(stage, story, entry));
+  const unfollow = history.follow((entry) => note(stage, { story, ledger }, entry));
   look();
   const stop = (): void => {
     isOver = true;
+    story.lost = ledger.lost;
     unfollow();
   };
   return { stage, story, stop, inUse: () => clients.look().inUse ?? stage.primary };
 };
 
+export const hasDns = (stage: Stage): boolean => subjectIn(stage, stage.datastore)?.dns !== 'none';
+
+/** The tags of writes that only the ledger counts. */
+const ASIDE = 'aside';
+
+/** One write stands for all applications of a Region that use the same cache, and none is added to those of the stage. */
+const letWrite = (stage: Stage, story: Story, applications: Applications): void => {
+  const { region, byParameters } = applications;
+  const lately = story.writes
+    .slice(-10)
+    .filter(({ from, at }) => from === region && at > stage.now() - lookEveryMs / 2);
+  for (const to of applications.targets()) {
+    if (story.isCache ? to === story.looks.at(-1)?.writer : lately.some(({ by }) => by === to)) continue;
+    // Without a record, the client of the parameters takes the place of the stage's client of DNS.
+    const kind = !hasDns(stage) && story.regions.includes(region) && to === byParameters ? 'write' : ASIDE;
+    applications.write(to, [kind, story.name, region, to, stage.now()].join(':'));
+  }
+};
+
 /**
- * Where each group of clients is led. A client keeps the last endpoint while its parameter is missing or invalid. A
- * client of the key never restarts, and keeps the highest epoch that any cache has shown.
+ * Where each group of clients is led, if they reach every living Region. A client keeps the last endpoint while its
+ * parameter is missing or invalid. Clients of the key and of all parameters keep the highest epoch that they have seen.
  */
 const clientsOf = (stage: Stage) => {
   const { regions, see } = stage;
   const last = new Map<string, PublishedEndpoint>();
+  let remembered: Epoch | undefined;
   let announced: Epoch | undefined;
   const regionOf = (host: string | undefined) => regions.find((region) => see.host(region) === host);
   const look = () => {
@@ -70,22 +101,34 @@ const clientsOf = (stage: Stage) => {
     const highest = highestOf([...last.values()]);
     announced = highestEpoch([announced, ...alive.map((region) => parseEpoch(see.announced(region) ?? ''))]);
     const ledTo = (parameter: PublishedEndpoint | undefined) => regionOf(parameter && targetOf(parameter));
+    remembered = highestEpoch([remembered, ...alive.map((region) => publishedEpoch(stage, region))]);
+    const isBehind = highest && remembered && compareEpochs(highest.epoch, remembered) < 0;
+    const inUse = isBehind ? remembered?.region : ledTo(highest);
     const led = new Map<Group, string | undefined>([
-      ['the parameters', ledTo(highest)],
+      ['the parameters', inUse],
       ...alive.map((region) => [`the parameter of ${region}`, ledTo(last.get(region))] as const),
-      ['DNS', regionOf(stage.flag.leadsTo())],
+      ...(hasDns(stage) ? [['DNS', regionOf(stage.flag.leadsTo())] as const] : []),
       ...(announced ? [['the key', announced.region] as const] : []),
     ]);
-    return { led, inUse: ledTo(highest), byDns: [regionOf(see.record()), led.get('DNS')] };
+    return { led, inUse, byDns: hasDns(stage) ? [regionOf(see.record()), led.get('DNS')] : [] };
   };
   return { look };
 };
 
 type Led = ReturnType<ReturnType<typeof clientsOf>['look']>;
 
-const snapshotOf = (stage: Stage, { story, led, inUse, byDns }: Led & { readonly story: Story }): Snapshot => {
+const snapshotOf = (
+  stage: Stage,
+  {
+    story,
+    applications,
+    led,
+    inUse,
+    byDns,
+  }: Led & { readonly story: Story; readonly applications: readonly Applications[] },
+): Snapshot => {
   const { regions, see } = stage;
-  const writer = story.isCache ? (inUse ?? story.looks.at(-1)?.writer) : see.writer();
+  const writer = story.isCache ? (inUse ?? story.looks.at(-1)?.writer) : writerOf(stage, story);
   // The pause of a switchover is no outage. That of a game day's outage is one.
   const isStaged = () => regions.some((region) => isPausing(see.incident(region).gameDayPause, stage.now()));
   const serves = (region: string): boolean => see.serves(region) && !(see.isPaused(region) && isStaged());
@@ -94,9 +137,21 @@ const snapshotOf = (stage: Stage, { story, led, inUse, byDns }: Led & { readonly
     keys: Object.fromEntries(regions.map((region) => [region, stage.caches.keys(region)])),
     canTell: !regions.every(see.isDark),
     down: [...led].flatMap(([group, region]) => (region !== undefined && serves(region) ? [] : [group])),
+    informed: applications.flatMap((each) => (writer !== undefined && each.couldKnow(writer) ? each.region : [])),
+    astray: writer === undefined ? [] : applications.flatMap((each) => each.astray(writer)),
     isPartitioned: see.isPartitioned(),
     hasRefuge: regions.some((region) => region !== writer && !see.isDark(region) && isRefuge(stage, region)),
   };
+};
+
+/** A cluster that has left its Global Datastore is the writer from its publication on, whatever ElastiCache says of the rest. */
+const writerOf = ({ regions, see, elasticache }: Stage, { looks }: Story): string | undefined => {
+  const hasLeft = (region: string) =>
+    !elasticache.truth(elasticache.id)?.members.some((each) => each.region === region);
+  const isInUse = (region: string) =>
+    looks.at(-1)?.writer === region ||
+    (see.published(region)?.separated && see.published(region)?.primaryRegion === region);
+  return regions.find((region) => isInUse(region) && hasLeft(region)) ?? see.writer();
 };
 
 const isRefuge = ({ config, datastore, elasticache, caches, see }: Stage, region: string): boolean => {
@@ -120,7 +175,7 @@ const useCache = (
   if (story.looks.length % 3 === 0 && see.serves(to)) void caches.write(to, `write:${story.name}:${now()}`);
 };
 
-const note = (stage: Stage, story: Story, entry: Entry): void => {
+const note = (stage: Stage, { story, ledger }: { story: Story; ledger: Ledger }, entry: Entry): void => {
   const { at, kind, name, region = '', detail = {} } = entry;
   const of = (member: string): string => String(detail[member]);
   if (kind === 'page' && concerns(stage, of('subject'))) story.pages.push(seenPage(stage, story, entry));
@@ -129,9 +184,15 @@ const note = (stage: Stage, story: Story, entry: Entry): void => {
   if (kind === 'execution' && of('execution').includes('-gdf-'))
     story.byPeople.add(stage.see.executions(region).find((each) => each.name === detail.execution)?.arn ?? '');
   const isOwn = detail.cluster === stage.caches.clusterIn(String(detail.at ?? region)).id;
-  if (isOwn && (name === 'redis:restarted' || name === 'redis:flushed')) story.emptiedAt[region] = at;
-  if (isOwn && name === 'redis:Write' && detail.outcome === 'acknowledged')
-    story.writes.push({ at, from: region, by: of('at'), tag: of('tag') });
+  if (isOwn && (name === 'redis:restarted' || name === 'redis:flushed')) {
+    story.emptiedAt[region] = at;
+    ledger.emptied(region);
+  }
+  if (isOwn && name === 'redis:Write' && detail.outcome === 'acknowledged') {
+    const write = { at, from: region, by: of('at'), tag: of('tag') };
+    ledger.acknowledged(write);
+    if (!write.tag.startsWith(ASIDE)) story.writes.push(write);
+  }
   if (!name.startsWith('elasticache:') || !JSON.stringify(detail).includes(story.name)) return;
   if (name === 'elasticache:promotion-accepted') story.promotions.push({ at, to: of('to'), until: Infinity });
   if (name === 'elasticache:writable')
@@ -150,6 +211,7 @@ const seenPage = (stage: Stage, story: Story, { at, region = '', detail = {} }: 
     ...{ at, region, subject: String(detail.subject), message: String(detail.message) },
     truth: {
       ...lossOf(stage, story, region),
+      wholeLossMs: lossOf(stage, { ...story, emptiedAt: {} }, region).lossMs,
       running: running.map(({ arn }) => arn),
       dark: stage.regions.filter(see.isDark),
       keys: stage.caches.keys(region),
@@ -158,17 +220,19 @@ const seenPage = (stage: Stage, story: Story, { at, region = '', detail = {} }: 
   };
 };
 
-/** Counts only writes that the old primary took after its own promotion and after its last empty restart. */
+/** Counts only writes that the old primary took since it last became the writer, and since its last empty restart. */
 const lossOf = (
   { see }: Stage,
-  { writes, promotions, emptiedAt }: Story,
+  { writes, emptiedAt, looks }: Story,
   region: string,
 ): Pick<SeenPage['truth'], 'lossMs' | 'idleMs'> => {
   // A primary that was replaced earlier, and is cut off, may still take writes. They are no loss of this promotion.
-  const before = promotions.findLast(({ to, until }) => to !== region && until < Infinity)?.to;
-  const old = before ?? writes.findLast(({ by }) => by !== region)?.by;
-  if (old === undefined) return { lossMs: 0, idleMs: 0 };
-  const since = promotions.findLast(({ to, until }) => to === old && until < Infinity)?.until ?? 0;
+  const last = looks.findLast(({ writer }) => writer !== region);
+  const old = last?.writer;
+  if (!last || old === undefined) return { lossMs: 0, idleMs: 0 };
+  // A promotion that was taken back makes the old primary the writer again, without a promotion of its own.
+  const awayAt = looks.findLast(({ at, writer }) => at < last.at && writer !== old)?.at ?? 0;
+  const since = awayAt + lookEveryMs;
   const theirs = writes.filter(({ by, at }) => by === old && at > Math.max(since, emptiedAt[old] ?? 0));
   const lost = theirs.find(({ tag }) => !see.holds(region, tag));
   const times = lost ? theirs.slice(theirs.indexOf(lost)).map(({ at }) => at) : [];

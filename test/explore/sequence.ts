@@ -2,6 +2,7 @@ import type { Config } from '../../functions/contract/config.ts';
 import { diceFor, oneOf } from '../simulation/dice.ts';
 import type { Act } from './act.ts';
 import { acts, type Moment, moments, takeoverActs } from './acts.ts';
+import { hardMoves, lastResort } from './moves.ts';
 import { ailments, cacheActs, chores, hasGameDays, isDatastore, losses, outageDay } from './plots.ts';
 
 /** One action in a chapter. Each step has its own timing, independent of the other steps. */
@@ -35,6 +36,9 @@ export interface Chapter {
  */
 export interface Sequence extends Chapter {
   readonly automation: 'auto' | 'approve';
+  /** The datastores have no DNS record. */
+  readonly dns?: 'none';
+  readonly separation?: 'approve';
   readonly before?: readonly Chapter[];
   /** After the last chapter, the Region of these clients is lost, if `gdf ready` passes for an hour. */
   readonly readinessOf?: string;
@@ -47,10 +51,18 @@ export const sequenceOf = (seed: number, config: Config): Sequence => {
   const dice = diceFor(seed, 'explore');
   const subjects = Object.keys({ ...config.datastores, ...config.backups });
   const favourite = oneOf(subjects, dice);
+  const isOfDatastore = isDatastore({ config, datastore: favourite });
+  const lacksDns = isOfDatastore && !hasTakeover(config, favourite) && dice() < 0.5;
+  const separates = isOfDatastore && dice() < 0.1;
   const chapters = Array.from({ length: oneOf([2, 3, 3], dice) }, () =>
-    chapterOf({ config, dice, datastore: dice() < 0.75 ? favourite : oneOf(subjects, dice) }),
+    chapterOf({ config, dice, lacksDns, datastore: dice() < 0.75 ? favourite : oneOf(subjects, dice) }),
   );
+  // Nobody rebuilds the Global Datastore in a story, so a separation comes last.
+  if (separates)
+    chapters.splice(-1, 1, { steps: stepsFor(favourite, lastResort), lastsMinutes: 20, onCall: 'follows' });
   return {
+    ...(lacksDns && { dns: 'none' }),
+    ...(separates && { separation: 'approve' }),
     automation: oneOf(['auto', 'approve'], dice),
     before: chapters.slice(0, -1),
     ...(chapters.at(-1) as Chapter),
@@ -58,21 +70,30 @@ export const sequenceOf = (seed: number, config: Config): Sequence => {
   };
 };
 
+const hasTakeover = ({ datastores }: Config, datastore: string): boolean => {
+  const dns = datastores[datastore]?.dns;
+  return typeof dns === 'object' && dns.takeover !== undefined;
+};
+
+const stepsFor = (of: string, steps: readonly Step[]): readonly Step[] => steps.map((step) => ({ ...step, of }));
+
 interface Setting {
+  readonly lacksDns: boolean;
   readonly config: Config;
   readonly datastore: string;
   readonly dice: () => number;
 }
 
 /**
- * A loss, one or two lasting ailments, an ordinary day, a game day with an outage, or a muddle of up to six steps that
- * nobody looks after.
+ * A loss, a hard move, one or two lasting ailments, an ordinary day, a game day with an outage, or a muddle of up to six
+ * steps that nobody looks after.
  */
 const chapterOf = (setting: Setting): Chapter => {
   const { config, datastore, dice } = setting;
-  const dns = config.datastores[datastore]?.dns;
-  const hasTakeover = typeof dns === 'object' && dns.takeover !== undefined;
-  const small = isDatastore(setting) ? [...acts, ...(hasTakeover ? takeoverActs : [])] : cacheActs;
+  const fitting = acts.filter(({ name }) => !setting.lacksDns || !name.includes('DNS record'));
+  const small = isDatastore(setting)
+    ? [...fitting, ...(hasTakeover(config, datastore) ? takeoverActs : [])]
+    : cacheActs;
   const some = (count: number): Step[] => Array.from({ length: count }, () => stepOf(small, setting));
   const first = (table: readonly Act[], more: Partial<Step>): Step => ({
     ...stepOf(table, setting),
@@ -93,6 +114,8 @@ const chapterOf = (setting: Setting): Chapter => {
       onCall,
     };
   }
+  if (isDatastore(setting) && dice() < 0.25)
+    return { steps: [...stepsFor(datastore, oneOf(hardMoves, dice)), ...besides], lastsMinutes: 20, onCall };
   switch (oneOf(['loss', 'loss', 'loss', 'ailment', 'ailment', 'chores', 'chores', 'muddle'] as const, dice)) {
     case 'loss': {
       const minutes = oneOf([0, 0, 0, 0, 10, 'lasting'] as const, dice);
@@ -135,10 +158,12 @@ export const chaptersOf = ({ before = [], steps, lastsMinutes, onCall }: Sequenc
 
 /** Simpler variants that may reproduce the same finding, the simplest first. */
 const simpler = (sequence: Sequence): readonly Sequence[] => {
-  const { automation, readinessOf } = sequence;
+  const { automation, dns, separation, readinessOf } = sequence;
   const chapters = chaptersOf(sequence);
   const told = (those: readonly Chapter[], last = readinessOf && { readinessOf }): Sequence => ({
     ...{ automation, before: those.slice(0, -1), ...(those.at(-1) as Chapter) },
+    ...(dns && { dns }),
+    ...(separation && { separation }),
     ...last,
   });
   const changed = (change: (steps: readonly Step[], at: number) => readonly Step[] | false) =>

@@ -1,3 +1,4 @@
+import type { Epoch } from '../../functions/contract/epoch.ts';
 import type { Policy } from '../../functions/contract/policy.ts';
 import type { Ran } from '../stage/actors/gdf.ts';
 import type { Act } from './act.ts';
@@ -44,11 +45,24 @@ interface Move {
 }
 
 /** A write that the cluster in Region `by` acknowledged to a client in Region `from`. */
-interface Write {
+export interface Write {
   readonly at: number;
   readonly from: string;
   readonly by: string;
   readonly tag: string;
+}
+
+/** A write that the writer lacks. If it is later than the move, a replaced primary took it. */
+export interface LostWrite extends Write {
+  readonly movedAt: number;
+}
+
+/** A client in a Region, with the highest epoch that it has seen since its start. */
+export interface Follower {
+  readonly of: 'key' | 'parameter';
+  readonly region: string;
+  readonly restarts: boolean;
+  readonly epoch: Epoch | undefined;
 }
 
 /** The true state of the world at one moment. */
@@ -56,13 +70,17 @@ export interface Snapshot {
   readonly at: number;
   readonly writer: string | undefined;
   readonly taking: readonly string[];
-  /** The Regions to which the DNS record, and the name in front of it, lead. Undefined for any other host. */
+  /** The Regions to which the DNS record, and the name in front of it, lead. Undefined for any other host. Empty without DNS. */
   readonly byDns: readonly (string | undefined)[];
   readonly keys: Readonly<Record<string, number>>;
   /** Whether any member Region could page people. */
   readonly canTell: boolean;
   /** The groups of clients that cannot write. */
   readonly down: readonly Group[];
+  /** The Regions that can read the writer's own publication. */
+  readonly informed: readonly string[];
+  /** The clients that could have been told of the writer, and do not follow it. */
+  readonly astray: readonly Follower[];
   /** A link between two living Regions is cut. Then who can write depends on where they are. */
   readonly isPartitioned: boolean;
   /** A standby or a refuge is there, whatever else is wrong. */
@@ -83,6 +101,8 @@ export interface SeenPage {
     readonly lossMs: number;
     /** The part of `lossMs` in which the old primary took no writes, for example because its Region was dark. */
     readonly idleMs: number;
+    /** The same as `lossMs`, with the writes from before an empty restart of the old primary. */
+    readonly wholeLossMs: number;
     /** ARNs of the executions that were running. */
     readonly running: readonly string[];
     /** The Regions that were dark. */
@@ -127,7 +147,10 @@ export interface Story {
   endedAt: number;
   /** Of the whole world. */
   readonly events: Event[];
+  /** Of one client in each Region, which follows the parameters or DNS. */
   readonly writes: Write[];
+  /** Of all clients, oldest first. */
+  lost: readonly LostWrite[];
   readonly promotions: { readonly at: number; readonly to: string; until: number }[];
   readonly moves: Move[];
   readonly looks: Snapshot[];
@@ -155,6 +178,16 @@ export const looksIn = ({ looks }: Story, from: number, to: number): readonly Sn
 /** The lasting faults that were in force at some moment from one time to another. */
 export const faultsIn = ({ events }: Story, from: number, to: number): readonly Event[] =>
   events.filter(({ at, until }) => until !== undefined && at <= to && until >= from);
+
+/** Whether a service that `Reconcile` needs is down. How ElastiCache treats promotions hinders only runs. */
+export const isHindered = (story: Story, at: number): boolean =>
+  faultsIn(story, at, at).some(({ hinders, what }) => hinders && !what.includes('promotion'));
+
+/** The instant that a text of the time `at` means by a time of day, such as `21:30:28`. */
+export const instantOf = (time: string, at: number): number => {
+  const today = Date.parse(`${new Date(at).toISOString().slice(0, 10)}T${time}Z`);
+  return today - at > 60 * MINUTE_MS ? today - 24 * 60 * MINUTE_MS : today;
+};
 
 /** Minutes and seconds since the sequence began. */
 export const clockOf = ({ beganAt }: Pick<Story, 'beganAt'>, at: number): string => {

@@ -2,6 +2,7 @@ import { maxUnseenMs } from '../../functions/decision/data-loss.ts';
 import {
   executionIn,
   type Finding,
+  instantOf,
   isAlarm,
   isForgotten,
   isGood,
@@ -47,9 +48,28 @@ const servedWithoutDns: Claim = ({ looks, isCache }, { at, region, message, trut
   if (isCache && around.every(({ byDns }) => byDns[0] === region)) return undefined;
   // A Region that was lost right after its promotion has no clients.
   if (!isCache && truth.dark.includes(around[0]?.writer ?? '')) return undefined;
-  const isAstray = [0, 1].some((name) => around.every(({ byDns, writer }) => byDns[name] !== writer));
+  const isAstray = around[0]?.byDns.some((_, name) => around.every(({ byDns, writer }) => byDns[name] !== writer));
   return saysServed(message) && isSteady && isAstray
     ? { kind: '"served", and those of DNS are not', text: message.split('\n', 1).join() }
+    : undefined;
+};
+
+/** The page says that the clients of the parameters can write, and for minutes they cannot, or write to a replaced primary. */
+const servedInVain: Claim = (story, { at, region, message }) => {
+  if (!saysServed(message) && !/^Clients that read Parameter Store[^:]* can write/.test(message)) return undefined;
+  const around = looksIn(story, at - 1.5 * MINUTE_MS, at + 30_000);
+  const text = message.split('\n', 1).join();
+  // A Region that cannot read the writer's publication speaks of its own clients.
+  const isUnaware = around.some(
+    ({ informed, isPartitioned, writer = region, taking }) =>
+      !informed.includes(region) && (isPartitioned || (writer !== region && taking.includes(region))),
+  );
+  if (isUnaware) return undefined;
+  if (around.every(({ down }) => down.includes('the parameters')))
+    return { kind: '"can write", and those of the parameters cannot', text };
+  const named = /: (?:every shard of )?(\S+) (?:is the primary, and )?takes writes/.exec(text)?.[1];
+  return named === region && around.every(({ writer, informed }) => writer !== region && informed.includes(region))
+    ? { kind: '"can write", to a replaced primary', text }
     : undefined;
 };
 
@@ -60,10 +80,12 @@ const okInVain: Claim = (_, { subject, message }) =>
     : undefined;
 
 /** The page says "OK" as if the old primary were back, but a run promoted this Region and no page has said so. */
-const failoverHidden: Claim = ({ pages, promotions, events }, { at, region, subject }) => {
+const failoverHidden: Claim = ({ pages, promotions, events, looks }, { at, region, subject }) => {
   const ours = promotions.findLast(({ to, until }) => to === region && until <= at);
   if (!/^OK.*outage of/.test(subject) || !ours || events.some(({ what }) => /in the console/.test(what)))
     return undefined;
+  // A promotion that ElastiCache takes back at once is no failover.
+  if (!looks.some((look) => look.at >= ours.until && look.writer === region)) return undefined;
   const isTold = pages.some(
     (page) =>
       page.at > ours.at &&
@@ -120,9 +142,8 @@ const failedNobody: Claim = ({ writes, regions }, { at, message }) => {
 const keptNothing: Claim = (story, { at, message, truth: { keys: here } }) => {
   const { looks, emptiedAt } = story;
   if (isSurprised(story, at)) return undefined;
-  const [, time] = /All writes before (\S+) UTC have reached/.exec(message) ?? [];
-  const today = Date.parse(`${new Date(at).toISOString().slice(0, 10)}T${time}Z`);
-  const heldAt = today - at > MINUTE_MS * 60 ? today - 24 * 60 * MINUTE_MS : today;
+  const [, time = ''] = /All writes before (\S+) UTC have reached/.exec(message) ?? [];
+  const heldAt = instantOf(time, at);
   const then = looks.findLast((look) => look.at <= heldAt);
   if (!then?.writer || (emptiedAt[then.writer] ?? 0) > heldAt) return undefined;
   const held = then.keys[then.writer] ?? 0;
@@ -137,7 +158,7 @@ const keptNothing: Claim = (story, { at, message, truth: { keys: here } }) => {
  * demoted, because it then still delivers its writes. It may also be greater if the journal lost readings, or
  * if the Region was dark itself and the page says that the loss may be far smaller.
  */
-const lossToldWrong: Claim = (story, { at, region, subject, message, truth: { lossMs, idleMs } }) => {
+const lossToldWrong: Claim = (story, { at, region, subject, message, truth: { lossMs, idleMs, wholeLossMs } }) => {
   const { policy, promotions, healedAt, events } = story;
   const toldMs = Number(/about its last ([\d.]+) s/.exec(message)?.[1] ?? Number.NaN) * 1000;
   if (!subject.includes('FAILED OVER') || Number.isNaN(toldMs)) return undefined;
@@ -151,7 +172,8 @@ const lossToldWrong: Claim = (story, { at, region, subject, message, truth: { lo
   );
   if (wasBlind && message.includes('may be far smaller')) return undefined;
   const unseenMs = 2 * MINUTE_MS + (isForgetful ? maxUnseenMs : 0);
-  if (!isBack && toldMs > lossMs + policy.persistence * 1000 + unseenMs) return { kind: 'loss told too great', text };
+  if (!isBack && toldMs > wholeLossMs + policy.persistence * 1000 + unseenMs)
+    return { kind: 'loss told too great', text };
   return undefined;
 };
 
@@ -221,11 +243,9 @@ const holdsNothing: Claim = (_, { message, truth: { keys } }) =>
     ? { kind: '"holds the writes", and it is empty', text: 'the cluster has no key' }
     : undefined;
 
-/** The page says that clients are served, or that they cannot write, and for a minute the opposite was true. */
+/** The page says that clients cannot write, and for a minute they could. */
 const contraryToClients: Claim = (story, { at, message }) => {
   const around = looksIn(story, at - MINUTE_MS, at + 30_000);
-  if (saysServed(message) && around.every(({ down }) => down.includes('the parameters')))
-    return { kind: '"served", and nobody is', text: 'nobody can write' };
   return message.startsWith('Clients cannot write') && around.every((look) => !look.down[0] && !look.isPartitioned)
     ? { kind: '"cannot write", and they can', text: 'all clients can write' }
     : undefined;
@@ -235,6 +255,8 @@ const contraryToClients: Claim = (story, { at, message }) => {
 const askedAgain: Claim = (story, { at, region, subject }) =>
   /^APPROVE.*the primary$/.test(subject) &&
   !story.events.some((each) => each.at < at && each.what.startsWith(`${region} is promoted in the console`)) &&
+  // ElastiCache may have given the role to a Region that takes no writes yet.
+  !story.promotions.some((each) => each.to !== region && each.at < at && each.until > at) &&
   looksIn(story, at - MINUTE_MS, at).every(({ writer }) => writer === region)
     ? { kind: 'asked to promote the primary', text: `${region} takes writes` }
     : undefined;
@@ -249,6 +271,7 @@ const seconds = (ms: number): string => `${Math.round(ms / 1000)} s`;
 
 const claims: readonly Claim[] = [
   servedNobody,
+  servedInVain,
   servedWithoutDns,
   okInVain,
   failedNobody,
@@ -263,4 +286,11 @@ const claims: readonly Claim[] = [
   blamesLogin,
 ];
 
-const ofCaches: readonly Claim[] = [contraryToClients, servedWithoutDns, okInVain, holdsNothing, toldTooOften];
+const ofCaches: readonly Claim[] = [
+  contraryToClients,
+  servedInVain,
+  servedWithoutDns,
+  okInVain,
+  holdsNothing,
+  toldTooOften,
+];

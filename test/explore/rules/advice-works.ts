@@ -1,3 +1,4 @@
+import { awaited } from '../pager.ts';
 import {
   type Command,
   clockOf,
@@ -43,7 +44,10 @@ const toLostRegion = (story: Story, page: SeenPage): readonly Finding[] =>
 const notAtOnce = (story: Story, { page, why, line, status, result, endedAt }: Tried): readonly Finding[] => {
   const mayHold = /\bif |^To (see|check|try it anyway)/i.test(why);
   if (status === 0 || (status === 1 && mayHold) || forLater.test(why)) return [];
-  if (isOvertaken(story, page.at, endedAt)) return [];
+  if (isOvertaken(story, page.at, endedAt) || isMovedElsewhere(story, { line, at: page.at, endedAt })) return [];
+  // The dry run rightly repeats a cause that people were woken for, and have not removed.
+  const isKnown = awaited(story, page.at).some(({ key }) => key.includes('RestoreWouldFail'));
+  if (isKnown && result.includes('The restore would probably fail')) return [];
   const said = result.trim().split('\n').filter(Boolean).slice(0, 5).join(' ');
   const text = `${line} of "${page.subject}" at ${clockOf(story, page.at)}: ${said}`;
   return [{ kind: `"${purposeOf(why)}" ${status === 1 ? 'holds' : 'is refused'} at once`, text }];
@@ -70,6 +74,22 @@ const isOvertaken = (story: Story, from: number, to: number): boolean =>
       !['reader', 'nobody'].includes(by) && [at, until].some((time) => time > from - 30_000 && time <= to),
   );
 
+/** Another Region than that of the command is promoted meanwhile, or its failover ends. The command is then rightly held. */
+const isMovedElsewhere = (
+  { promotions, pages }: Story,
+  { line, at, endedAt }: Pick<Command, 'line' | 'at' | 'endedAt'>,
+): boolean =>
+  [
+    ...promotions.map((each) => ({ at: each.at, region: each.to })),
+    ...pages.filter(({ subject }) => /^FAILED OVER(?!.*follows)/.test(subject)),
+  ].some(
+    (move) =>
+      move.at >= at &&
+      move.at <= endedAt + lookEveryMs &&
+      /--region /.test(line) &&
+      !line.includes(`--region ${move.region}`),
+  );
+
 const refused: Check = (story, command) => {
   const { page, status, endedAt, line } = command;
   // A run that holds was accepted, and so was an answer that came too late.
@@ -89,6 +109,7 @@ const inVain: Check = (story, command) => {
   // gdf follows a run to its end, but not after an approval.
   const dueAt = endedAt + (line.startsWith('gdf approve') ? 5 * MINUTE_MS : 2 * lookEveryMs);
   if (!page || !endsOutage || isOvertaken(story, page.at, dueAt)) return undefined;
+  if (isMovedElsewhere(story, { line, at: page.at, endedAt })) return undefined;
   return looksIn(story, endedAt, dueAt).every(({ down }) => down.includes('the parameters'))
     ? `${verbOf(command)} does not end the outage`
     : undefined;
@@ -137,14 +158,17 @@ const strands: Check = (story, command) => {
 };
 
 /** gdf has said that the cooldown is over, and it holds a run before the next failover. */
-const coolsOn: Check = ({ pages }, { line, at, status }) => {
+const coolsOn: Check = ({ pages, promotions }, { line, at, status }) => {
   if (!line.startsWith('gdf acknowledge') || status !== 0) return undefined;
   const next = pages.find(
     ({ at: sentAt, subject, message }) =>
       sentAt > at + MINUTE_MS &&
       (/^(DEGRADED|ADOPTED|FAILED OVER(?!.*follows))/.test(subject) || message.includes('CoolingDown')),
   );
-  return next?.message.includes('CoolingDown') ? 'an acknowledged cooldown holds a run' : undefined;
+  // A later promotion begins a cooldown of its own, even if no page reports it. So does taking one back.
+  const undone = pages.filter(({ subject }) => /^DIFFERENCE.*PromotionUndone/.test(subject));
+  const isNew = [...promotions, ...undone].some((each) => each.at > at && each.at < (next?.at ?? at));
+  return next?.message.includes('CoolingDown') && !isNew ? 'an acknowledged cooldown holds a run' : undefined;
 };
 
 const checks: readonly Check[] = [refused, lostMore, lessData, inVain, approvedBlindly, strands, coolsOn];

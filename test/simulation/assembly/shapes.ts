@@ -99,6 +99,8 @@ export interface Setting {
   readonly takeover?: true | { readonly endpoint: string };
   readonly channels?: boolean;
   readonly gameDays?: true;
+  /** Datastores have no DNS record. They have no client alarm either, because some of its clients follow that record. */
+  readonly dns?: 'none';
 }
 
 /** The configuration of a simulated world. It is like the demo's: two or three member Regions and a witness Region. */
@@ -170,6 +172,7 @@ const datastoreOf = (
     policy = {},
     takeover,
     gameDays,
+    dns,
   }: Setting & { readonly shape: Shape; readonly home: Member },
 ) => {
   const members = membersOf[shape];
@@ -181,13 +184,13 @@ const datastoreOf = (
     network: Object.fromEntries(
       members.map(({ region }, index) => [region, { ...network(index), reachesOthers: !isDefault(shape) }]),
     ),
-    dns: {
+    dns: dns ?? {
       zone: 'Z0SESSIONS0EXAMPLE',
       record: `${name}.example.internal`,
       ttl: 5,
       ...(takeover && { takeover: takeoverOf(name, takeover) }),
     },
-    clientAlarms: isDefault(shape) ? [] : [{ region: 'eu-west-1', name: `${name}-client-errors` }],
+    clientAlarms: isDefault(shape) || dns ? [] : [{ region: 'eu-west-1', name: `${name}-client-errors` }],
     preference: [...regions.filter((region) => region !== home.region), home.region],
     policy: { ...policyOf[profile], ...(isDefault(shape) && { automation: 'approve' as const }), ...policy },
     profile,

@@ -1,0 +1,21 @@
+import { expect, test } from '@jest/globals';
+import { Ledger } from './ledger.ts';
+
+test('a write is lost while the writer lacks it, unless the writer itself was emptied', () => {
+  const held: Record<string, string[]> = { east: ['copied', 'late', 'stray'], west: ['copied'] };
+  const ledger = new Ledger((region, tag) => held[region]?.includes(tag) === true);
+  const write = (tag: string, at: number) => ledger.acknowledged({ tag, at, from: 'east', by: 'east' });
+  ledger.follow('east', 0);
+  write('flushed', 1);
+  ledger.emptied('east');
+  write('copied', 2);
+  write('late', 3);
+  ledger.follow('west', 4);
+  write('stray', 5);
+  expect(ledger.lost).toMatchObject([
+    { tag: 'late', movedAt: 4 },
+    { tag: 'stray', movedAt: 4 },
+  ]);
+  ledger.follow('east', 6);
+  expect(ledger.lost).toEqual([]);
+});

@@ -1,0 +1,38 @@
+import type { LostWrite, Write } from './story.ts';
+
+/** Keeps account of the acknowledged writes that the writer lacks, because another cluster took them. */
+export class Ledger {
+  readonly #holds: (region: string, tag: string) => boolean;
+  #writer: string | undefined;
+  #movedAt = 0;
+  #kept: Write[] = [];
+  #lost: LostWrite[] = [];
+
+  constructor(holds: (region: string, tag: string) => boolean) {
+    this.#holds = holds;
+  }
+
+  acknowledged(write: Write): void {
+    if (write.by === this.#writer) this.#kept.push(write);
+    else this.#lost.push({ ...write, movedAt: this.#movedAt });
+  }
+
+  /** What the writer itself forgets is no loss of a move. */
+  emptied(region: string): void {
+    if (region === this.#writer) this.#kept = [];
+  }
+
+  /** Notes who the writer is. A move back can bring lost writes back. */
+  follow(writer: string | undefined, at: number): void {
+    if (writer === undefined || writer === this.#writer) return;
+    const all = [...this.#lost, ...this.#kept.map((write) => ({ ...write, movedAt: at }))];
+    this.#kept = all.filter(({ tag }) => this.#holds(writer, tag));
+    this.#lost = all.filter(({ tag }) => !this.#holds(writer, tag));
+    this.#writer = writer;
+    this.#movedAt = at;
+  }
+
+  get lost(): readonly LostWrite[] {
+    return this.#lost.filter(({ tag }) => !this.#holds(this.#writer ?? '', tag)).toSorted((a, b) => a.at - b.at);
+  }
+}

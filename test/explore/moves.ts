@@ -1,0 +1,31 @@
+import type { Step } from './sequence.ts';
+
+const step = (act: string, region: number, more: Partial<Step> = {}): Step => ({
+  ...{ act, region, after: 'the beginning', seconds: 0, minutes: 0 },
+  ...more,
+});
+
+const cutAndMoved = [
+  step('no link leads from @ to other Regions', 0),
+  step('people fail over to @, whatever it loses', 1, { seconds: 240 }),
+];
+
+/** Moves after which two Regions may take writes. Each needs several steps in order, which chance seldom brings together. */
+export const hardMoves: readonly (readonly Step[])[] = [
+  cutAndMoved,
+  [...cutAndMoved, step('a run is started in @', 0, { seconds: 600 })],
+  [step('an old primary is demoted after eight minutes', 0), step('@ is dark', 0, { minutes: 10 })],
+  [step('an old primary is demoted after eight minutes', 0), step('people switch over to @', 1)],
+  [step('promotions are taken back', 0, { minutes: 10 }), step('the cache of @ hangs', 0, { minutes: 5 })],
+  [step('promotions are taken back', 0, { minutes: 5 }), step('two people move the primary to @', 1)],
+  [
+    step('people switch over to @', 1),
+    step('@ is dark', 1, { after: 'a promotion was called', seconds: 15, minutes: 10 }),
+  ],
+];
+
+/** With `separation: 'approve'`, people are then asked whether the standby shall leave its Global Datastore. */
+export const lastResort: readonly Step[] = [
+  step('promotions are refused while the primary is dark', 0),
+  step('@ is dark', 0),
+];

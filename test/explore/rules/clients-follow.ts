@@ -1,0 +1,39 @@
+import { formatEpoch } from '../../../functions/shared/epoch.ts';
+import { clockOf, type Finding, type Follower, isHindered, MINUTE_MS, type Snapshot, type Story } from '../story.ts';
+
+const WITHIN_MS = 3 * MINUTE_MS;
+
+/** A client's highest epoch names the writer within three minutes of when its Region could know. */
+export const clientsFollow = (story: Story): readonly Finding[] => {
+  const findings = new Map<string, Finding>();
+  let since = new Map<string, number>();
+  for (const look of story.looks) {
+    const { at, writer, astray, isPartitioned } = look;
+    const before = since;
+    since = new Map();
+    for (const client of astray.filter((each) => !isExcused(story, each, look))) {
+      const { of, region, restarts, epoch } = client;
+      const id = [of, region, restarts, writer].join();
+      const from = before.get(id) ?? at;
+      since.set(id, from);
+      const kind = `not those of the ${of}${isPartitioned ? ', while a link is cut' : ''}`;
+      if (at - from <= WITHIN_MS || findings.has(kind)) continue;
+      const held = epoch ? `"${formatEpoch(epoch)}"` : 'no epoch';
+      const text = `${region} could know of ${writer} from ${clockOf(story, from)} on, and a client there has ${held} at ${clockOf(story, at)}`;
+      findings.set(kind, { kind, text });
+    }
+  }
+  return [...findings.values()];
+};
+
+/** Nothing is repaired while a switch is off (N9), or without a service. But no move may need a repair of its epoch. */
+const isExcused = (story: Story, { of, epoch }: Follower, { at, isPartitioned, informed }: Snapshot): boolean => {
+  const past = story.events.filter((event) => event.at <= at);
+  const isOff = at < story.healedAt && past.some(({ switchesOff }) => switchesOff);
+  const needsRepair = of === 'key' && (isPartitioned || !epoch || past.some(({ what }) => what.startsWith('the key ')));
+  // An exception of N31: clients keep the epoch of a promotion that was taken back, until the Regions reach each other.
+  const promoted = story.promotions.findLast(({ until }) => until <= at)?.to;
+  if (promoted !== undefined && promoted === epoch?.region && (isPartitioned || !informed.includes(promoted)))
+    return true;
+  return isHindered(story, at) || (isOff && needsRepair);
+};
