@@ -10,6 +10,7 @@ import type { Published } from '../backups/io/availability.ts';
 import { cacheAvailability } from '../backups/io/availability.ts';
 import { countBoth } from '../backups/io/count-keys.ts';
 import { judgeParameters, publishCache, readOwnMember, readParameters, resolveRecord } from '../backups/io/publish.ts';
+import { recallParameter } from '../backups/io/recall.ts';
 import { readReleases } from '../backups/io/releases.ts';
 import { parameterHere } from '../backups/own-parameter.ts';
 import { believedOf, type Doubted, doubtOf, misleadingOf } from '../backups/trust.ts';
@@ -46,8 +47,8 @@ export const publishCacheHere =
     const datastore = datastoreBehind(config, cache);
     if (!existing && datastore !== undefined)
       return { held: `they follow the datastore ${datastore}, whatever is published for ${name}`, degraded: [] };
-    const published = await readParameters(ports, { here, name, cache });
-    const subject = { here, name, cache, published };
+    const stored = await readParameters(ports, { here, name, cache });
+    const subject = await recallParameter(ports, { here, name, cache }, stored);
     const judged = await judgeParameters(ports, subject);
     const [before, misleading] = [believedOf(judged)?.parameter, misleadingOf(judged)];
     const stay = existing ? undefined : await whyToStay(ports, { ...subject, before, misleading, servedBy });

@@ -126,6 +126,15 @@ test('a Region that has lost its parameter makes no backup of a cluster that cli
   await expect(openWith()).rejects.toThrow('clients have used us-west-2');
 });
 
+test('a restore leaves clients with a cluster that serves them, although both parameters are lost', async () => {
+  const world = worldOf(home);
+  const { journal, parameters } = world.ports;
+  const noted = Object(await parameters.read(away)).value.value;
+  Object.assign(journal, { readNote: async () => noted });
+  parameters.read = async () => answer(undefined);
+  expect(await publish(world)).toMatchObject({ held: 'us-east-1 takes writes' });
+});
+
 test('a Region that never copied the parameter restores under an epoch above the one in DNS', async () => {
   const { ports, written } = worldOf(home);
   const txt = { type: 'TXT', ttl: 5, values: [`"3 ${home}"`], routed: false };
