@@ -3,6 +3,7 @@ import { whyContested } from '../decision/guards.ts';
 import { dnsDiffers } from '../publication/dns-change.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { sameEpoch } from '../shared/epoch.ts';
+import { ageOf } from '../shared/time.ts';
 import { highestReadEpoch, isNewName } from '../state/journal-behind.ts';
 import type { Observation } from '../state/observation.ts';
 import { takesWrites } from '../state/own-region.ts';
@@ -64,8 +65,23 @@ export const isUndisputed = (input: PlanInput): boolean => {
   const { observation, assessed } = input;
   const { roles, separated, change } = assessed.evidence;
   const isAgreed = roles.primary === observation.here && whyContested(assessed.evidence) === undefined;
-  const isSettled = separated === undefined && (change === undefined || wasPromotedSince(input));
+  const isSettled =
+    separated === undefined && ((change === undefined && !isRivalNew(observation)) || wasPromotedSince(input));
   return isAgreed && isSettled && takesWrites(observation);
+};
+
+/** For this long after a promotion was called, an answer of ElastiCache is not trusted to show it. */
+const staleViewMs = 90_000;
+
+/** Whether another Region publishes a promotion of its own that may be newer than the views. */
+const isRivalNew = ({ here, published, readAt }: Observation): boolean => {
+  const { primaryRegion = here } = { ...highestPublished({ published }) };
+  const theirs = primaryRegion === here ? undefined : valueIfAnswered(published.get(primaryRegion));
+  return (
+    theirs?.primaryRegion === primaryRegion &&
+    theirs.promotedAt !== undefined &&
+    ageOf(theirs.promotedAt, readAt) < staleViewMs
+  );
 };
 
 /**

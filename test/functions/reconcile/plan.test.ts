@@ -57,6 +57,11 @@ const beside = (owner: string) => ({
   rest: incident({ ...noted(call).incident, claim: claimed(owner, true) }),
 });
 
+const rivalPromoted = (ageMs: number): Facts => ({
+  here: east,
+  ...published([east, answered(east1)], [west, answered({ ...west2, promotedAt: instant(now - ageMs) })]),
+});
+
 const settled: readonly Row[] = [
   ['settled', 'the published primary is the primary', {}],
   [
@@ -176,6 +181,8 @@ const adopted: readonly Row[] = [
     { ...brokenGlass, other: seen(east), theirs: east5 },
   ],
   ['adopt', 'every Region names it, though another is published at a higher epoch', misled],
+  ['PrimaryUnpublished', 'the views may be older than the promotion of another Region', rivalPromoted(41_000)],
+  ['adopt', 'every Region still names it long after the promotion of another Region', rivalPromoted(90_000)],
   [
     'adopt',
     'every Region names it, though no record is left',
