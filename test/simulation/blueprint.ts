@@ -67,10 +67,12 @@ const grantedBy = ({
   takeover,
   channels,
   gameDays,
+  dns,
 }: Setting): Setting => ({
   profile,
   ...(channels && { channels }),
   ...(gameDays && { gameDays }),
+  ...(dns && { dns }),
   ...(separation && { policy: { separation } }),
   ...(takeover && { takeover: true }),
 });
