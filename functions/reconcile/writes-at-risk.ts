@@ -9,7 +9,7 @@ import { dateOf, minuteMs } from '../shared/time.ts';
 import { highestReadEpoch } from '../state/journal-behind.ts';
 import type { Observation } from '../state/observation.ts';
 import { localShards, takesWrites } from '../state/own-region.ts';
-import { highestPublished } from '../state/published-parameter.ts';
+import { highestPublished, publishedHere } from '../state/published-parameter.ts';
 import { standsAlone } from '../state/roles.ts';
 import type { Planned } from './pass.ts';
 
@@ -30,7 +30,11 @@ export const notDemoted = (planned: Planned): Problem | undefined => {
   return {
     reason: 'NotDemoted',
     detail: `${what} in ${here} took a test write, although ElastiCache shows ${here} as a secondary of ${primary}`,
-    todo: `Restart the applications that are still connected to the cache in ${here}, so that they write to ${primary}.`,
+    // A restart helps only once the application finds the new primary.
+    todo:
+      publishedHere(observation)?.primaryRegion === primary
+        ? `Restart the applications that are still connected to the cache in ${here}, so that they write to ${primary}.`
+        : `Keep writers away from ${here}. Its parameter does not point to ${primary} yet.`,
   };
 };
 

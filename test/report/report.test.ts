@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { stepsIn } from '../../report/aws/read-execution.ts';
+import { lossLine } from '../../report/compose/loss.ts';
 import { Report } from '../../report/contract.ts';
 import { whyFailed, whyUnread } from '../../report/failure.ts';
 import { fromNote } from '../../report/find-run.ts';
@@ -278,4 +279,9 @@ test('the report names who approved what', () => {
   const approval = { ...answer, approvedBy: 'bob', reason: 'we lost it' };
   const report = jsonOf({ run: { ...run, state: { ...state, approval } } });
   expect(report.people).toContainEqual({ who: 'bob', did: 'approved the promotion (name not verified): we lost it' });
+});
+
+test('a loss of unknown size says since when writes may be lost', () => {
+  const loss = { verdict: 'possible', from: 'us-east-1', recoveryPoint: '2026-11-23T08:05:07.000Z' } as const;
+  expect(lossLine(loss)).toMatch(/writes to us-east-1 since 08:05:07.* may be lost/);
 });

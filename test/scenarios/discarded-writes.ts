@@ -1,3 +1,4 @@
+import { mustSay } from '../stage/actors/gdf.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
 import { losePrimary, minute, untilPaged, untilPublished } from './moves.ts';
 
@@ -25,6 +26,7 @@ export const discardedWrites: readonly Scenario[] = [
       await untilPaged(stage, 'NotDemoted: the cache in us-east-1 took a test write', 6 * minute);
       if (stage.see.pages().some(({ detail }) => String(detail?.subject).endsWith(`${home} follows`)))
         throw new Error('the all-clear came before the demotion');
+      await mustSay(stage, 'gdf status sessions', { status: 1, words: /NotDemoted/ });
       await untilPaged(stage, `${home} follows`, 10 * minute);
       await untilPaged(stage, 'NotDemoted is over', 10 * minute);
     },
@@ -51,8 +53,13 @@ export const discardedWrites: readonly Scenario[] = [
     policy: { freeze: 20 },
     play: async (stage) => {
       Object.assign(stage.elasticache.delays, { promotionWritable: 270_000, promotionVisible: 280_000 });
-      await untilCalled(stage);
-      await untilPaged(stage, `is not done, but ${home} takes writes again`, 270_000);
+      await Promise.all([
+        mustSay(stage, 'gdf switchover sessions', {
+          status: 0,
+          words: /Writes to the old primary since \S+ UTC may be lost/,
+        }),
+        untilPaged(stage, `is not done, but ${home} takes writes again`, 270_000),
+      ]);
       await untilPaged(stage, 'took since', 10 * minute);
     },
     expect: { promotions: 1, primary: standby },

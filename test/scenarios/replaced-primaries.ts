@@ -1,4 +1,4 @@
-import { openGdf, type Ran } from '../stage/actors/gdf.ts';
+import { mustSay } from '../stage/actors/gdf.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
 import {
   epochIn,
@@ -28,12 +28,6 @@ const untilFenced = async (stage: Stage, within = 70 * second): Promise<void> =>
 
 const untilInDns = ({ until, see, preferred }: Stage): Promise<void> =>
   until('the record has followed', () => see.record() === see.host(preferred), { within: 5 * minute });
-
-const mustSay = async (stage: Stage, line: string, { status, words }: { status: number; words: RegExp }) => {
-  const gdf = openGdf(stage);
-  const ran: Ran = await gdf.run(line).finally(gdf.close);
-  if (ran.status !== status || !words.test(ran.text)) throw new Error(`${line} exits with ${ran.status}: ${ran.text}`);
-};
 
 /** A primary goes on taking writes after another Region has taken over. */
 export const replacedPrimaries: readonly Scenario[] = [

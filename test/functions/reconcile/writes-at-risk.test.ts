@@ -47,6 +47,11 @@ test.each<[what: string, Facts, words: string | undefined]>([
   expect(notDemoted(pass(facts, paged('NotDemoted')))?.detail).toEqual(saying(words));
 });
 
+test('NotDemoted advises a restart only if the parameter here leads to the new primary', () => {
+  const todoWith = (region: string) => notDemoted(pass({ mine: recordOf(region, 1), rest: nodes(['0']) }))?.todo;
+  expect([east, west].map(todoWith)).toEqual([saying('Restart'), saying('Keep writers away')]);
+});
+
 test('gdf shows NotDemoted before its page, and its shard is not paged a second time', () => {
   const planned = pass({ rest: { ...nodes(['0']), ...eastWrites } });
   const found = problemsOf(planned, { unsettled: undefined, now: new Date(now) });

@@ -94,3 +94,15 @@ const statusOf = async (line: string): Promise<number> => {
     process.exitCode = undefined;
   }
 };
+
+/** Runs one command, and throws unless it ends with that status and prints those words. */
+export const mustSay = async (
+  stage: Stage,
+  line: string,
+  expected: { status: number; words: RegExp },
+): Promise<void> => {
+  const gdf = openGdf(stage);
+  const { status, text } = await gdf.run(line).finally(gdf.close);
+  if (status !== expected.status || !expected.words.test(text))
+    throw new Error(`${line} exits with ${status}: ${text}`);
+};
