@@ -81,13 +81,13 @@ await runProgram('explore', async () => {
   return summarise(played);
 });
 
-/** Prints each kind with its first seeds, and returns the exit status. */
+/** Prints each kind with its seeds, and returns the exit status. */
 function summarise(played: readonly Explored[]): number {
   const kinds = [...new Set(played.flatMap((each) => each.kinds))].sort();
   say('');
   for (const kind of kinds) {
     const seeds = played.flatMap((each) => (each.kinds.includes(kind) ? each.seed : []));
-    say(`✗ ${String(seeds.length).padStart(4)} × ${kind} (${seeds.slice(0, 4).join(', ')})`);
+    say(`✗ ${String(seeds.length).padStart(4)} × ${kind} (${seeds.join(', ')})`);
   }
   const bad = played.filter((each) => each.kinds.length > 0).length;
   say(`${played.length} sequences, ${bad} of them end badly`);

@@ -80,7 +80,8 @@ const isMovedElsewhere = (
   { line, at, endedAt }: Pick<Command, 'line' | 'at' | 'endedAt'>,
 ): boolean =>
   [
-    ...promotions.map((each) => ({ at: each.at, region: each.to })),
+    // A promotion that is under way counts like one that begins now.
+    ...promotions.map((each) => ({ at: each.until > at && each.until < Infinity ? Math.max(each.at, at) : each.at, region: each.to })),
     ...pages.filter(({ subject }) => /^FAILED OVER(?!.*follows)/.test(subject)),
   ].some(
     (move) =>

@@ -106,7 +106,7 @@ test.each<[string, Given]>([
     { mine: { ...later, separated: true }, theirs: { ...later, separated: true } },
   ],
 ])('a successor needs no page of its own if %s', (_, given) => {
-  expect(problemsIn(given).filter(({ todo }) => todo?.startsWith('Keep writers'))).toEqual([]);
+  expect(problemsIn(given).filter(({ todo }) => todo?.includes('will keep its data'))).toEqual([]);
 });
 
 test('the key stays without announcePrimary, and while automation is off', () => {
