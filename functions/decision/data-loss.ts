@@ -51,12 +51,12 @@ export const rememberPrimaryApi = (evidence: Evidence, before: number | undefine
 const betweenPassesMs = 120_000;
 
 /**
- * Until when the old primary may have served clients although no data arrived: its Region answered until then. A test
- * write or a client alarm knows better, and is part of `lossBoundMs`.
+ * Until when the old primary may have served clients although no data arrived: its Region answered until then. A client
+ * alarm knows better, and is part of `lossBoundMs`. A failed test write does not, because only the link may be cut.
  */
 const mayHaveServedUntil = ({ confirmations, target }: LossEvidence, badSince: number): number | undefined => {
   const seenAt = target.primaryApiSeenAt;
-  const isWatched = confirmations.some(({ by, verdict }) => by !== 'primaryApi' && verdict === 'down');
+  const isWatched = verdictOf({ confirmations }, 'clientView') === 'down';
   return isWatched || seenAt === undefined || seenAt < badSince ? undefined : seenAt + betweenPassesMs;
 };
 

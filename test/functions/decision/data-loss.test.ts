@@ -11,13 +11,17 @@ const unwatched = (primaryApiSeenAt: number | undefined, parts: Partial<Evidence
   target: { faults: [], lossBoundMs: 500, recoveryPoint: ago(121), primaryApiSeenAt },
   ...parts,
 });
+const alsoDown = (by: 'clientView' | 'ownReach') => ({
+  confirmations: [confirmation('primaryApi', 'down'), confirmation(by, 'down')],
+});
 const longAgo = { faults: [], lossBoundMs: 500, recoveryPoint: ago(421) };
 
 test.each<[what: string, evidence: Evidence, boundMs: number | undefined, isOverestimate?: true]>([
   ['ends with the first bad check', unwatched(undefined), 1000],
   ['ignores an answer of the API before the outage', unwatched(ago(121)), 1000],
   ['lasts until the pass after the last answer of the API', unwatched(ago(120)), 121_000, true],
-  ['ignores the API beside a failed write', unwatched(ago(120), { confirmations: justPromotable.confirmations }), 1000],
+  ['ignores the API beside a client alarm', unwatched(ago(120), alsoDown('clientView')), 1000],
+  ['does not end at a failed write, which may be a cut link', unwatched(ago(120), alsoDown('ownReach')), 121_000, true],
   ['is unknown after five minutes without a check', unwatched(undefined, { target: longAgo }), undefined],
 ])('the reported loss %s', (...[, evidence, boundMs, isOverestimate]) => {
   expect(expectedLoss(evidence)).toEqual({ boundMs, isOverestimate, recoveryPoint: evidence.target.recoveryPoint });
