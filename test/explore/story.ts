@@ -133,7 +133,12 @@ export const isGood = ({ subject }: SeenPage): boolean =>
  * page was sent in the four minutes between a backup of the journal and its restore.
  */
 export const isForgotten = ({ events }: Story, { at, region }: Pick<SeenPage, 'at' | 'region'>): boolean =>
-  events.some((event) => event.what.includes(`journal of ${region}`) && event.at > at - 4 * 60_000);
+  events.some((event) => event.what.includes(`journal of ${region}`) && event.at > at - 4 * 60_000) ||
+  // A journal that fails cannot note the page (docs/safety.md).
+  events.some(
+    ({ what, at: from, until = from }) =>
+      what.startsWith(`DynamoDB of ${region} fails`) && from <= at + 1000 && at <= until,
+  );
 
 /** What truly happened to one datastore or cache in one run, whatever our functions believed. */
 export interface Story {

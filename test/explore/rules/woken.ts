@@ -30,7 +30,13 @@ const unwoken = (story: Story): readonly Finding[] => {
       const from = outage[0]?.at ?? 0;
       // From another Region, a loss after a cut link is the same failure: nothing that it sees changes.
       const cutAt = story.looks.findLast((look) => look.at < from && !look.isPartitioned)?.at ?? from;
-      const own = incidents.filter(({ at }) => at >= Math.min(cutAt, from - SAME_OUTAGE_MS));
+      // A parameter that did not follow is paged even before its clients fail, while the old primary takes their writes.
+      const promotedAt = story.promotions.findLast(({ at }) => at <= from)?.at ?? from;
+      const own = incidents.filter(
+        ({ at, key }) =>
+          at >= Math.min(cutAt, from - SAME_OUTAGE_MS) ||
+          (group.startsWith('the parameter of') && key.endsWith('NotFollowing') && at >= promotedAt),
+      );
       let dueAt = from + withinMs;
       // A record's TTL lets clients follow up to a minute after the page that says so.
       const asleep = outage.slice(0, -6).find((look, index) => {
