@@ -67,7 +67,11 @@ const plannedLoss = ({ run, assessment }: RunState, { outcome }: Outcome): reado
 /** The page of a dry run offers no override. This adds the one that a real run would need. */
 const overrideOfPlan = ({ run, assessment }: RunState, { outcome, region }: Outcome): readonly PageRequest[] =>
   outcome === 'planned' && run.mode !== 'switchover' && assessment?.decision.action === 'hold'
-    ? [overrideRequest(region, overrideOf({ datastore: run.datastore, ...assessment }))]
+    ? [
+        overrideRequest(region, overrideOf({ datastore: run.datastore, ...assessment }), {
+          evidence: assessment.evidence,
+        }),
+      ]
     : [];
 
 const intentOf = async (

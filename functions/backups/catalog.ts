@@ -5,6 +5,7 @@ import { UnknownDatastore } from '../contract/errors.ts';
 import type { Region } from '../contract/region.ts';
 import type { RestoreRequest } from '../contract/restore.ts';
 import type { Settings } from '../contract/settings.ts';
+import { isEndpointOf } from '../shared/host.ts';
 
 /** The names of backups and of their files. A request can choose the time in a name, so names order nothing. */
 
@@ -57,11 +58,8 @@ export const clusterIn = ({ replicationGroups }: BackedUpCache, region: string):
  * follows `master` or `clustercfg`. This needs no answer from a lost Region.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/Endpoints.html
  */
-export const isHostOf = ({ replicationGroups }: Pick<BackedUpCache, 'replicationGroups'>, host: string): boolean => {
-  const [, id] =
-    /^(?:master\.|clustercfg\.)?([^.]+)\..+\.cache\.amazonaws\.com(?:\.cn)?\.?$/.exec(host.toLowerCase()) ?? [];
-  return Object.values(replicationGroups).some((each) => each === id);
-};
+export const isHostOf = ({ replicationGroups }: Pick<BackedUpCache, 'replicationGroups'>, host: string): boolean =>
+  Object.values(replicationGroups).some((id) => isEndpointOf(id, host));
 
 /** The command with which people delete a cluster. */
 export const deletionOf = (region: string, replicationGroupId: string): string =>

@@ -63,7 +63,7 @@ export const differences = {
   },
   RolesUnclear: {
     summary: 'it is not clear which Region is the primary',
-    todo: 'Find out which Region is the primary. If a command for that Region is below, run it.',
+    todo: 'Find out which Region is the primary. Publish only that Region.',
     blocks: true,
     afterMs: transientMs,
   },

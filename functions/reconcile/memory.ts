@@ -3,6 +3,7 @@ import { rememberPrimaryApi } from '../decision/data-loss.ts';
 import { awaitsRoles, isCallOpen, newestIntent } from '../decision/promoted.ts';
 import { hadNoEffect } from '../failover/promotion-status.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
+import { isEndpointOf } from '../shared/host.ts';
 import { minuteMs } from '../shared/time.ts';
 import { rememberAcknowledgements } from '../state/acknowledgement.ts';
 import { isRunOver } from '../state/claim.ts';
@@ -23,7 +24,7 @@ export const rememberPass = (pass: Paged): ReconcileMemory => {
   return {
     datastore: observation.name,
     ...rememberRole(memory, observation),
-    knownHosts: rememberHosts(memory?.knownHosts, observation),
+    knownHosts: rememberHosts([...new Set([...(memory?.knownHosts ?? []), ...successorsHost(pass)])], observation),
     ...retrigger,
     ...pass.releases,
     ...(assessed.evidence.successor && { successor: assessed.evidence.successor }),
@@ -35,6 +36,15 @@ export const rememberPass = (pass: Paged): ReconcileMemory => {
     ...(inabilities.length > 0 && { inabilities: [...inabilities] }),
     ...(acknowledgements.length > 0 && { acknowledgements }),
   };
+};
+
+/** A successor that is known only from DNS has put its endpoint into the record. That record stays ours to change. */
+const successorsHost = ({ observation, assessed: { evidence } }: Planned): string[] => {
+  const { successor, dns } = evidence;
+  const host = dns?.record?.host;
+  return successor && host && isEndpointOf(observation.datastore.replicationGroups[successor.epoch.region], host)
+    ? [host]
+    : [];
 };
 
 /** Whether this Region has seen itself as SECONDARY, and under which epochs. */

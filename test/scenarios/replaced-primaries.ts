@@ -45,6 +45,10 @@ export const replacedPrimaries: readonly Scenario[] = [
       stage.caches.overwriteKey(primary, undefined);
       await untilFenced(stage, 130 * second);
       await mustSay(stage, 'gdf status sessions', { status: 1, words: /us-east-1 \(epoch 1\), outdated/ });
+      await mustSay(stage, `gdf plan sessions --region ${primary}`, {
+        status: 1,
+        words: /only if us-west-2 is not the primary/,
+      });
       network.cut('outside', preferred);
       await mustSay(stage, 'gdf status sessions', { status: 1, words: /will be lost.\s+If us-west-2 is PRIMARY/ });
       await stage.advance(4 * minute);

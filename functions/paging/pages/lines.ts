@@ -142,6 +142,12 @@ export const insteadOfFailover = (evidence: Evidence, availability?: Availabilit
     : undefined;
 };
 
+/** Whether data has stopped, and neither the witness nor a client alarm shows that the primary serves nobody. */
+export const mayBeOnlyCutOff = (evidence: Evidence): boolean =>
+  evidence.dataArriving.verdict === 'stopped' &&
+  verdictOf(evidence, 'primaryApi') !== 'down' &&
+  verdictOf(evidence, 'clientView') !== 'down';
+
 /**
  * What people risk if data has stopped, but the primary's Region may still answer. If only the link is broken, a failover
  * does harm. If the primary's nodes are lost, waiting does harm.
@@ -150,10 +156,9 @@ export const riskLines = (evidence: Evidence): string[] => {
   const { here, roles, dataArriving, target } = evidence;
   if (dataArriving.verdict !== 'stopped' || verdictOf(evidence, 'primaryApi') === 'down') return [];
   const { primary = 'the primary Region' } = roles;
-  const mayServe = verdictOf(evidence, 'clientView') !== 'down';
   const mayHoldLastCopy = verdictOf(evidence, 'ownReach') !== 'up' && target.faults.length === 0;
   return [
-    ...(mayServe
+    ...(mayBeOnlyCutOff(evidence)
       ? [
           `Risk of a failover: if only the link is broken, clients in ${primary} still write. Those writes will be lost.`,
         ]
@@ -186,11 +191,24 @@ export const separationCommand = ({ globalReplicationGroupId, replicationGroups 
 export const overrideRequest = (
   region: Region,
   input: PageRequest['input'],
-  { isOutage = false, condition = '' }: { readonly isOutage?: boolean; readonly condition?: string } = {},
-): PageRequest => ({
-  why: `${isOutage ? `To fail over to ${region}${condition}` : 'To override the guards'}${overrideLosesData(input) ? ' (this may lose data, so somebody else must approve it)' : ''}`,
-  region,
-  input,
-});
+  { isOutage = false, condition = '', evidence }: OverrideContext = {},
+): PageRequest => {
+  const successor = evidence?.roles.here === 'PRIMARY' && evidence.successor?.epoch.region;
+  if (successor)
+    return {
+      why: `To point clients to ${region}, only if ${successor} is not the primary, or is lost for good`,
+      region,
+      input,
+    };
+  const purpose = isOutage ? `To fail over to ${region}${condition}` : 'To override the guards';
+  const warning = overrideLosesData(input) ? ' (this may lose data, so somebody else must approve it)' : '';
+  return { why: `${purpose}${warning}`, region, input };
+};
+
+interface OverrideContext {
+  readonly isOutage?: boolean;
+  readonly condition?: string;
+  readonly evidence?: Evidence | undefined;
+}
 
 export const tellOwners = 'Tell the owners of the data that writes may be lost. The facts are below.';

@@ -4,7 +4,14 @@ import type { Outcome, Run } from '../../contract/execution.ts';
 import type { Availability } from '../../health/availability.ts';
 import { rebuild } from '../../problems/catalogue.ts';
 import { dnsTodo } from '../../publication/dns-lines.ts';
-import { decideOn, deferToPreferred, insteadOfFailover, overrideRequest, waitForChange } from './lines.ts';
+import {
+  decideOn,
+  deferToPreferred,
+  insteadOfFailover,
+  mayBeOnlyCutOff,
+  overrideRequest,
+  waitForChange,
+} from './lines.ts';
 import type { PageRequest } from './page.ts';
 
 /** The outcome of a run, and the code of the error that stopped the run before any change. */
@@ -27,7 +34,7 @@ export const todoOf = (outcome: Ended, run: Asked, { availability, evidence }: K
       ? `Nothing was changed: ${region} is the primary already. To move it, start the switchover in the Region that should take over.`
       : `Check again in a minute. If ${region} is still the primary, point clients to it with the command below.`;
   if (outcome.outcome !== 'held')
-    return degraded.length > 0 ? 'Check what this run left undone. It is named below.' : 'Nothing to do now.';
+    return degraded.length > 0 ? 'Check what this run left undone. It is named below.' : afterMove(outcome, evidence);
   const instead = evidence && insteadOfFailover(evidence, availability);
   if (isSwitchoverInOutage(outcome, availability))
     return instead ?? `${decideOn(region)} A switchover cannot move a lost primary.`;
@@ -62,6 +69,12 @@ const whatToDecide = (outcome: Ended, { trigger }: Asked, evidence: Evidence | u
   return `${decideOn(outcome.region)} If an APPROVE? page is still open, answer that instead.`;
 };
 
+/** Behind a cut link, the old primary's Region may never learn of the failover, so only this page can warn. */
+const afterMove = ({ outcome }: Ended, evidence: Evidence | undefined): string =>
+  outcome === 'lossy' && evidence && mayBeOnlyCutOff(evidence)
+    ? 'Check with `gdf status` whether the old primary still takes writes. If it does, keep writers away from it.'
+    : 'Nothing to do now.';
+
 export const toMoveAnyway = 'To move anyway (clients of DNS cannot write until DNS follows)';
 
 /** What people may start after a run. */
@@ -78,17 +91,13 @@ export const requestsOf = (outcome: Ended, run: Asked, { availability, evidence 
   if (isSwitchoverInOutage(outcome, availability))
     return [{ why: `To fail over to ${region}`, region, input: { datastore } }];
   if (overrideWith && run.mode === 'switchover') return [{ why: toMoveAnyway, region, input: overrideWith }];
-  if (overrideWith && evidence?.successor && evidence.roles.here === 'PRIMARY') {
-    const why = `To point clients to ${region}, only if ${evidence.successor.epoch.region} is not the primary, or is lost for good`;
-    return [{ why, region, input: overrideWith }];
-  }
   if (overrideWith) {
     const isOutage = needsFailover(outcome, run, availability);
     return [
       ...(isMovable(outcome, availability)
         ? [{ why: `To move the primary to ${region}`, region, input: { datastore, mode: 'switchover' } }]
         : []),
-      overrideRequest(region, overrideWith, { isOutage }),
+      overrideRequest(region, overrideWith, { isOutage, evidence }),
     ];
   }
   return isAlreadyPrimary(outcome) && availability.state !== 'served'

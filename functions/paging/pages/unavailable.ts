@@ -73,7 +73,7 @@ export const unservedPage = (facts: UnservedFacts): Page => {
     details: seenLines(evidence),
     requests:
       evidence.roles.here === 'SECONDARY' && !instead && unread === undefined
-        ? [overrideRequest(region, override, { isOutage: true, condition })]
+        ? [overrideRequest(region, override, { isOutage: true, condition, evidence })]
         : [],
     about: [first, ...others],
   };

@@ -143,6 +143,14 @@ test('the page of a switchover that only DNS holds offers to move anyway', () =>
   ]);
 });
 
+test('after a failover, people check the old primary unless it was seen to be gone', () => {
+  const { evidence } = assessmentOf();
+  const todoWith = (seen: Evidence) =>
+    todoOf(heldBy('DataUnknown', { outcome: 'lossy' }), manual, { availability: clients('served'), evidence: seen });
+  expect(todoWith(evidence)).toBe('Nothing to do now.');
+  expect(todoWith({ ...evidence, confirmations: [] })).toContain('keep writers away');
+});
+
 test('a replaced primary offers its override only for the loss of its successor', () => {
   const roles: Evidence['roles'] = { primary: west, here: 'PRIMARY', disagree: [] };
   const evidence = { ...assessmentOf().evidence, roles, successor: { epoch: { counter: 3, region: east } } };

@@ -124,9 +124,10 @@ test.each([
   );
 });
 
-test('the successor is stored for gdf status', () => {
+test('the successor is stored for gdf status, and its endpoint so that an override can change the record', () => {
   const pass = { ...passOf({ rest: inDns }), hasPublished: false, problems: [], retrigger: { attempts: 0 } };
   expect(rememberPass(pass).successor).toEqual({ epoch: later.epoch });
+  expect(rememberPass(pass).knownHosts).toContain(later.primary);
 });
 
 test('a Region that was a secondary since its publication takes a new epoch, although it has read no other', () => {
