@@ -1,6 +1,6 @@
 import type { Checker, RunRecord, Violation } from './checker.ts';
 import { clock, entriesOf, isOurs, text } from './reading/entries.ts';
-import { isRedrive } from './reading/executions.ts';
+import { causeOf, isRedrive } from './reading/executions.ts';
 import { acceptedIntents, compareEpochs, incidentChanges, ownerAt, said } from './reading/journal.ts';
 import { automaticPromotions, rolesAt } from './reading/roles.ts';
 
@@ -16,6 +16,8 @@ const takeovers = (record: RunRecord): readonly Violation[] =>
   incidentChanges(record).flatMap(({ at, region, datastore, before, after, entry }) => {
     const { claim: old } = before;
     if (!isOurs(entry) || !old || !after.claim || old.owner === after.claim.owner || old.yielding) return [];
+    // After a repair, `Reconcile` itself gives the claim back to the run that had yielded it.
+    if (old.owner === `reconcile/${causeOf(record, entry)?.detail?.invocation}`) return [];
     if (ownerAt(record, { region, claim: old, at }) !== 'alive') return [];
     const what = `at ${clock(record, at)} ${after.claim.owner} took the claim on ${datastore} in ${region} from ${old.owner}, which was alive and did not yield`;
     return [of(what, at, [entry])];

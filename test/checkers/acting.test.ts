@@ -34,6 +34,12 @@ import { accepts, refuses } from './judged.ts';
 /** N10 to N20: how a run claims, calls and publishes. */
 const takes = (from: string, yielding = false): Entry =>
   incident(5, { claim: claim(arn('sessions-2')) }, { before: { claim: claim(from, yielding) } });
+const passesOn = (invocation: string): Entry[] => [
+  ran(4, 'Reconcile', { phase: 'start', requestId: 'pass' }),
+  called(5, 'dynamodb:UpdateItem', { invocation, requestId: 'claim' }),
+  incident(5, { claim: claim(arn(), true) }, { before: { claim: claim('reconcile/pass') }, requestId: 'claim' }),
+  ran(6, 'Reconcile', { requestId: 'pass' }),
+];
 const writes = (seconds: number, name: string): Entry => incident(seconds, { intent: intent(2, { owner: arn(name) }) });
 const elsewhere = accepted(65, { to: witness, target: 'sessions-eu' });
 
@@ -89,6 +95,7 @@ refuses([
     [incident(5, { epoch: epoch(3, east) }, { before: { epoch: epoch(3) } })],
     'went back',
   ],
+  ['N10', 'a claim taken from Reconcile at work', passesOn('another'), 'which was alive'],
   ['N10', 'two intents with one epoch', [writes(1, 'sessions-1'), writes(2, 'sessions-2')], 'was accepted twice'],
   ['N10', 'an execution that starts twice', [started(1), started(2)], 'sessions-1 was started twice'],
   ['N10', 'a Region that is not preferred', [elsewhere], 'us-west-2 comes before it'],
@@ -153,6 +160,7 @@ refuses([
 ]);
 
 accepts([
+  ['N10', 'a claim that Reconcile gives back', passesOn('pass')],
   ['N10', 'a claim taken from a run that yields', [started(1), takes(arn(), true)]],
   ['N10', 'a claim taken from a run that ended', [started(1), ended(4, 'HelpFailed'), takes(arn())]],
   ['N11', 'a promotion for another loss', [...failover(), ...promoted(75, east), ...second]],
