@@ -247,7 +247,8 @@ const rows: readonly Scenario[] = [
     about: 'The health checkers get no flag: the canary shows it in calm, and a failover says so within minutes.',
     play: async (stage) => {
       const show = stage.flag.hide();
-      await untilPaged(stage, 'FlagUnseen', 20 * minute);
+      // The hourly check may have passed just before.
+      await untilPaged(stage, 'FlagUnseen', 80 * minute);
       losePrimary(stage);
       await untilPaged(stage, 'the flag is raised, and Route 53 does not follow it', 8 * minute);
       show();

@@ -62,7 +62,9 @@ export const writesBefore = (record: RunRecord, { at, from, to, named }: Promoti
   const takeover = groupEffects(record, name, 'writable').find((effect) => effect.at >= at && effect.region === to);
   const restarts = entriesOf(record, 'fault', 'redis:restarted').filter((fault) => {
     const isOld = regionOf(fault) === from && fault.at >= since && fault.at <= (takeover?.at ?? at);
-    const isNew = regionOf(fault) === to && fault.at >= at;
+    // After a promotion that was taken back, the old primary's data is what remains.
+    const keeper = rolesOf(record, name).some((roles) => roles.since >= at && roles.primary === to) ? to : from;
+    const isNew = [to, keeper].some((region) => regionOf(fault) === region) && fault.at >= at;
     return (isOld || isNew) && (datastoreOfFault(record, fault) ?? name) === name;
   });
   const wasEmptied = (shard: number | undefined): boolean =>

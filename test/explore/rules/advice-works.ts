@@ -81,7 +81,10 @@ const isMovedElsewhere = (
 ): boolean =>
   [
     // A promotion that is under way counts like one that begins now.
-    ...promotions.map((each) => ({ at: each.until > at && each.until < Infinity ? Math.max(each.at, at) : each.at, region: each.to })),
+    ...promotions.map((each) => ({
+      at: each.until > at && each.until < Infinity ? Math.max(each.at, at) : each.at,
+      region: each.to,
+    })),
     ...pages.filter(({ subject }) => /^FAILED OVER(?!.*follows)/.test(subject)),
   ].some(
     (move) =>
