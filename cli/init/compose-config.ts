@@ -69,11 +69,14 @@ export const composeConfig = (
   const witness = witnessAmong(answering.filter((region) => !regions.includes(region)));
   // Deployed Regions may run a release that does not keep the key, and their owner has not asked for a new key.
   const announcing = isDeployed ? {} : { announcePrimary: true };
+  // Nor has the owner asked to change who is woken, or who may approve.
+  const onCall = isDeployed ? {} : { wakeOnCompositeAlarms: false, approveInConsole: true };
   return {
     account,
     regions,
     ...(witness && { witness }),
     pageTo: [],
+    ...onCall,
     datastores: Object.fromEntries(
       found.map((each) => [uniqueName(each, found), { ...datastoreOf(each, records), ...announcing }]),
     ),

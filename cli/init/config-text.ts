@@ -8,6 +8,9 @@ const comments: Readonly<Record<string, string>> = {
   regions: 'Every Region that holds a member of some datastore. Each gets one stack.',
   witness: 'A Region without members, which checks a lost Region from outside.',
   pageTo: 'Who gets the pages: e-mail addresses. Each must confirm its subscription, once per Region.',
+  wakeOnCompositeAlarms: 'A pager gets trouble that lasts, but not the two alarms that routine maintenance can fire.',
+  approveInConsole:
+    'Adds the workflow failover-approval, to approve from the AWS console. Whoever may start it is an approver. See SECURITY.md.',
   access: "How the functions log in: 'none', { secret: { <Region>: <secret ARN> } } or { iam: { user } }.",
   network:
     "Where the functions that connect to the caches run. These are the caches' own subnets and security groups: a group must allow the cache's port from itself (ingress) and to itself (egress). Add `reachesOthers: true` where this network reaches the other Regions' caches.",

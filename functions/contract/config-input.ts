@@ -28,6 +28,12 @@ export type ConfigInput = {
    */
   pager?: boolean | undefined;
   /**
+   * Whether the pager's topic gets the alarms `primary-down` and `replication-broken`, which routine maintenance can
+   * fire. With `false`, the pages about the same trouble wake you once it has lasted.
+   * @default true
+   */
+  wakeOnCompositeAlarms?: boolean | undefined;
+  /**
    * Adds the topic `failover-chat` to each Region, for Slack or Teams through Amazon Q Developer. It gets every page.
    * @default false
    */
@@ -37,6 +43,12 @@ export type ConfigInput = {
    * @default false
    */
   dashboard?: boolean | undefined;
+  /**
+   * Adds the workflow `failover-approval`, which approves or declines a request from the AWS console. Whoever may
+   * start it is an approver, so check who may start every workflow of the account.
+   * @default false
+   */
+  approveInConsole?: boolean | undefined;
   /**
    * The URL of your copy of the runbook, with the same headings, and without `#`. Every page and alarm links to it. Set
    * it: the default is no link in a mail.

@@ -64,8 +64,10 @@ export const Config = z.strictObject({
   witness: Region.optional(),
   pageTo: z.array(z.email()).default([]),
   pager: z.boolean().optional(),
+  wakeOnCompositeAlarms: z.boolean().optional(),
   chat: z.boolean().optional(),
   dashboard: z.boolean().optional(),
+  approveInConsole: z.boolean().optional(),
   runbook: z
     .string()
     .max(300)
