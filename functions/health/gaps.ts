@@ -1,0 +1,63 @@
+import type { Gap, Gaps } from '../contract/gaps.ts';
+import type { ProbeMemory } from '../contract/journal.ts';
+import type { Region } from '../contract/region.ts';
+import type { TouchAnswer } from '../contract/touch.ts';
+import { minuteMs } from '../shared/time.ts';
+
+/*
+ * An outage that is shorter than `persistence` is forgotten at its end, and `Reconcile` may not see it at all. So `Probe`
+ * remembers each as a gap, and their sum is judged.
+ */
+
+const windowMs = 15 * minuteMs;
+const minGaps = 3;
+const minTotalMs = 2 * minuteMs;
+/** Checks are at least about 5 s apart, so this many gaps reach `minTotalMs`. */
+const maxGaps = 30;
+
+interface Check {
+  /** What `Probe` remembers after this check. */
+  readonly memory: ProbeMemory;
+  readonly answer: TouchAnswer | undefined;
+  /** Undefined if the roles could not be read. */
+  readonly primary: Region | undefined;
+}
+
+/** The gaps after a check. A new primary begins without any. Pure. */
+export const rememberGaps = (before: Gaps | undefined, check: Check): { readonly gaps?: Gaps } => {
+  const { primary = before?.primary, memory } = check;
+  const at = memory.lookedAt;
+  const kept = before && before.primary === primary ? before.times.filter(({ to = at }) => at - to < windowMs) : [];
+  const failure = failureIn(check);
+  const isOpen = kept.some(({ to }) => to === undefined);
+  const times = failure
+    ? [...kept, ...(isOpen ? [] : [{ from: at, ...failure }])]
+    : kept.map((gap) => ({ ...gap, to: gap.to ?? at }));
+  return primary === undefined || times.length === 0 ? {} : { gaps: { primary, times: times.slice(-maxGaps) } };
+};
+
+/** The primary's own Region judges by its heartbeat, and a secondary by its test write and the data that arrives. */
+const failureIn = ({ memory, answer }: Check): Pick<Gap, 'shard'> | undefined => {
+  const { local, remote } = answer ?? {};
+  const isOwn = memory.role === 'PRIMARY';
+  const isLostThere = remote?.delegatedTo !== undefined && remote.reach === 'unreachable';
+  if (isOwn ? local?.reach === 'unreachable' : memory.badSince !== undefined || isLostThere) return {};
+  const failed = isOwn ? local?.shards.flatMap(({ shard, beat }) => (beat === false ? shard : [])) : remote?.unwritable;
+  if (!failed?.length) return undefined;
+  return failed.length < memory.shards.length ? { shard: failed[0] } : {};
+};
+
+/** Whether the same keys were out of reach often and for long. Maintenance fails each shard over once, and is not that. */
+export const isFlapping = (times: readonly Gap[]): boolean =>
+  times.some(({ shard }) => {
+    const same = times.filter((gap) => gap.shard === undefined || gap.shard === shard);
+    return same.length >= minGaps && totalMs(same) >= minTotalMs;
+  });
+
+/** A gap that lasts does not count yet: it may become an outage with its own page. */
+export const totalMs = (times: readonly Gap[]): number =>
+  times.reduce((sum, { from, to = from }) => sum + to - from, 0);
+
+/** When the last gap ended. 0 if none has. */
+export const lastGapEnd = (gaps: Gaps | undefined): number =>
+  Math.max(0, ...(gaps?.times ?? []).map(({ to = 0 }) => to));
