@@ -97,7 +97,7 @@ const errorIn = (event: HistoryEvent | undefined): Step['error'] => {
 };
 
 /** The input of the last state. It contains all that the run knew in the end. */
-const lastStateOf = async (client: SFNClient, executionArn: string): Promise<unknown> => {
+export const lastStateOf = async (client: SFNClient, executionArn: string): Promise<unknown> => {
   const command = new GetExecutionHistoryCommand({ executionArn, reverseOrder: true, maxResults: 100 });
   const { events = [] } = await client.send(command);
   return parseJson(events.find(({ stateEnteredEventDetails: entered }) => entered)?.stateEnteredEventDetails?.input);
