@@ -88,7 +88,7 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
     this.journal = new Journal(this, 'Journal');
     const topics = pagingTopics(this, context, props);
     [this.topic, this.pagerTopic, this.chatTopic] = [topics.plain, topics.pager, topics.chat];
-    const page = pageThrough(topics);
+    const page = pageThrough(topics, config);
     const allow = grantsAt(context, { journal: this.journal, topics });
 
     const touchCaches = datastoresAt(context).map(

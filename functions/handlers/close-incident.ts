@@ -17,7 +17,8 @@ import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll, pageOnce } from '../paging/io/notify.ts';
 import { outcomePage, wasServed } from '../paging/pages/run-outcome.ts';
-import { shouldPage } from '../paging/should-page.ts';
+import { whyRunIsSilent } from '../paging/should-page.ts';
+import { logSilence } from '../paging/silence.ts';
 import type { Ports } from '../ports.ts';
 import { dnsClientsAfter } from '../publication/dns-clients.ts';
 import { nudge } from '../publication/io/nudge.ts';
@@ -44,7 +45,9 @@ export const closeIncident =
     const { replicationGroups } = datastore;
     const dns = dnsClientsAfter(state, datastore);
     const others = Object.keys(replicationGroups).filter((other) => other !== region);
-    const isPaged = shouldPage(state, outcome);
+    const silence = whyRunIsSilent(state, outcome);
+    if (silence) logSilence(ports, { datastore: run.datastore, about: 'run', reason: silence });
+    const isPaged = silence === undefined;
     const { notified, failed } = await notifyAll(log, {
       ...(isPaged && { people: () => pageOutcome(ports, { state, outcome, others, dns }) }),
       machines: () => bus.emit({ type: 'Failover Closed', detail: { ...outcome, execution: run.execution.id } }),

@@ -1,17 +1,25 @@
 import { Duration } from 'aws-cdk-lib';
-import { type AlarmBase, Metric, Stats } from 'aws-cdk-lib/aws-cloudwatch';
+import { type AlarmBase, CompositeAlarm, Metric, Stats } from 'aws-cdk-lib/aws-cloudwatch';
 import { SnsAction } from 'aws-cdk-lib/aws-cloudwatch-actions';
+import type { Config } from '../../../functions/contract/config.ts';
 import { metrics } from '../../../functions/contract/names.ts';
 import type { Topics } from '../topic.ts';
 
 /** Makes an alarm page people. `withoutData`: also when it has no data. */
 type PageOn = (alarm: AlarmBase, when?: { readonly withoutData: boolean }) => void;
 
-/** Every topic gets the alarm. The pager and the chat also get its `OK`, which resolves the incident. */
+/**
+ * Every topic gets the alarm, but the pager may be spared the composite ones. The pager and the chat also get its `OK`,
+ * which resolves the incident.
+ */
 export const pageThrough =
-  ({ plain, pager, chat }: Partial<Topics>): PageOn =>
+  (
+    { plain, pager, chat }: Partial<Topics>,
+    { wakeOnCompositeAlarms = true }: Pick<Config, 'wakeOnCompositeAlarms'> = {},
+  ): PageOn =>
   (alarm, when) => {
-    const optional = [pager ?? [], chat ?? []].flat().map((topic) => new SnsAction(topic));
+    const wakes = wakeOnCompositeAlarms || !(alarm instanceof CompositeAlarm);
+    const optional = [wakes && pager ? pager : [], chat ?? []].flat().map((topic) => new SnsAction(topic));
     const all = [...(plain ? [new SnsAction(plain)] : []), ...optional];
     alarm.addAlarmAction(...all);
     if (when?.withoutData) alarm.addInsufficientDataAction(...all);

@@ -4,28 +4,28 @@ import { gdfExecutionName } from '../../../functions/contract/execution-name.ts'
 import { gameDayRequester } from '../../../functions/contract/request.ts';
 import type { RunState } from '../../../functions/contract/run-state.ts';
 import { outcomeOf } from '../../../functions/failover/outcome.ts';
-import { shouldPage } from '../../../functions/paging/should-page.ts';
+import { whyRunIsSilent } from '../../../functions/paging/should-page.ts';
 import { assessmentOf } from '../../support/evidence.ts';
 import { aRun, executionOf } from '../../support/run.ts';
 import { instant, now, west } from '../../support/sessions.ts';
 
 const dryByGdf = executionOf(gdfExecutionName('sessions', { id: '20261123T120000Z-1', isDry: true }));
 
-test.each<[isPaged: boolean, what: string, run: Partial<Run>]>([
-  [true, 'a person started it', { trigger: 'manual' }],
-  [false, 'gdf shows its plan', { trigger: 'manual', mode: 'dry-run', execution: dryByGdf }],
-  [false, 'a game day starts it again', { trigger: 'planned', requestedBy: gameDayRequester }],
-  [false, 'it is automatic, although clients cannot write', {}],
-])('people are paged about a run that changed nothing: %s, where %s', (...[isPaged, , run]) => {
+test.each<[silence: string | undefined, what: string, run: Partial<Run>]>([
+  [undefined, 'a person started it', { trigger: 'manual' }],
+  ['GdfShowsIt', 'gdf shows its plan', { trigger: 'manual', mode: 'dry-run', execution: dryByGdf }],
+  ['GameDayReports', 'a game day starts it again', { trigger: 'planned', requestedBy: gameDayRequester }],
+  ['ReconcilePages', 'it is automatic, although clients cannot write', {}],
+])('the silence of a run that changed nothing: %s, where %s', (...[silence, , run]) => {
   const state = { run: aRun(run), assessment: assessmentOf() };
-  expect(shouldPage(state, outcomeOf(state, { region: west, closedAt: instant(now) }))).toBe(isPaged);
+  expect(whyRunIsSilent(state, outcomeOf(state, { region: west, closedAt: instant(now) }))).toBe(silence);
 });
 
-test.each<[isPaged: boolean, what: string, parts: Partial<RunState>]>([
-  [true, 'people declined it', { unapproved: { Error: 'ApprovalDeclined' } }],
-  [false, 'nobody answered it', { unapproved: { Error: 'States.Timeout' } }],
-  [false, 'its last check stopped it', { stopped: { Error: 'PlanChanged' } }],
-])('people are paged about an automatic run in an outage: %s, where %s', (isPaged, _, parts) => {
+test.each<[silence: string | undefined, what: string, parts: Partial<RunState>]>([
+  [undefined, 'people declined it', { unapproved: { Error: 'ApprovalDeclined' } }],
+  ['ReconcilePages', 'nobody answered it', { unapproved: { Error: 'States.Timeout' } }],
+  ['ReconcilePages', 'its last check stopped it', { stopped: { Error: 'PlanChanged' } }],
+])('the silence of an automatic run in an outage: %s, where %s', (silence, _, parts) => {
   const state = { run: aRun(), assessment: assessmentOf(), ...parts };
-  expect(shouldPage(state, outcomeOf(state, { region: west, closedAt: instant(now) }))).toBe(isPaged);
+  expect(whyRunIsSilent(state, outcomeOf(state, { region: west, closedAt: instant(now) }))).toBe(silence);
 });
