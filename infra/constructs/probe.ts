@@ -31,6 +31,7 @@ export class Probe extends Construct {
         allow.noteInJournal,
         allow.readSwitch,
         allow.startRuns,
+        allow.pagePeople,
         ...(isAnnouncing(context) ? [allow.nudgeOthers] : []),
       ],
     });
