@@ -1,3 +1,6 @@
+import { nextStep } from '../../functions/advice/next-step.ts';
+import type { StepCode } from '../../functions/advice/step.ts';
+import { waitForFirstChecks } from '../../functions/advice/words.ts';
 import type { Obstacle } from '../../functions/contract/journal.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { onDenial } from '../../functions/paging/pages/page.ts';
@@ -9,9 +12,12 @@ import { subjectsNamed } from '../caches/read-cache.ts';
 import { readinessOfCaches } from '../caches/show-caches.ts';
 import type { Named } from '../datastores.ts';
 import { explain } from '../failure.ts';
-import { gdf } from '../programs.ts';
 import { type Connection, openSession, type Session } from '../session.ts';
-import { pagingAlarms, readPaged, waitForFirstChecks } from '../status/open-problems.ts';
+import { canAllWrite, clientsOf } from '../status/clients.ts';
+import { factsOfStatus } from '../status/facts.ts';
+import { type Paged, pagingAlarms, readPaged } from '../status/open-problems.ts';
+import { readStatus, type Status } from '../status/read-status.ts';
+import { type Hints, todoOf } from '../status/todo.ts';
 import { terminal } from '../terminal.ts';
 import { type Line, placesOf, timeText } from '../text.ts';
 
@@ -26,37 +32,43 @@ interface Readiness {
   readonly unwatched?: keyof typeof pagingAlarms;
   /** Why the alarms could not be read. */
   readonly unreadAlarms?: string;
+  /** The verdict of `gdf status`, if that is not that all clients can write. */
+  readonly clients?: string;
 }
 
 /**
  * Prints the obstacles to the next failover that `Reconcile` found in each Region. Returns the exit status: 1 if one of
- * them blocks a failover, or if a Region has not checked lately.
+ * them blocks a failover, if a Region has not checked lately, or in an outage.
  */
 export const showReadiness = async (connection: Connection, name: string | undefined): Promise<number> => {
   const session = await openSession(connection);
   const { datastores, caches } = subjectsNamed(session.config, name, connection);
-  const reads = datastores.flatMap((named) =>
-    Object.keys(named[1].replicationGroups).map((region) => readReadiness(session, named, region)),
-  );
-  const [all, backedUp] = await Promise.all([Promise.all(reads), readinessOfCaches(session, caches)]);
+  const reads = datastores.map(([each, datastore]) => readStatus(session, each, datastore));
+  const [found, backedUp] = await Promise.all([Promise.all(reads), readinessOfCaches(session, caches)]);
+  const all = found.flatMap((status) => readinessOfStatus(session, status));
   const isJson = connection.output === 'json';
   if (isJson) terminal.printData([...all, ...backedUp.data]);
   else terminal.print(...all.flatMap((each) => readinessLines(session, each)), ...backedUp.blocks.flat(), '');
   terminal.say(...backedUp.failures);
-  if (!isJson) terminal.print(...readinessVerdict(session, all), ...backedUp.verdict);
+  if (!isJson)
+    terminal.print(...found.flatMap((each) => nowLines(each, session)), ...readinessVerdict(all), ...backedUp.verdict);
   if (!backedUp.isWell) return 1;
   return all.every(isReady) ? 0 : 1;
 };
 
 /** Whether `gdf ready` exits with 0 for this Region. */
-export const isReady = ({ checkedAt, findings, unwatched }: Readiness): boolean =>
-  checkedAt !== undefined && !isCheckOverdue(checkedAt, Date.now()) && !unwatched && !findings.some(isBlocking);
+export const isReady = ({ checkedAt, findings, unwatched, clients }: Readiness): boolean =>
+  clients === undefined &&
+  checkedAt !== undefined &&
+  !isCheckOverdue(checkedAt, Date.now()) &&
+  !unwatched &&
+  !findings.some(isBlocking);
 
 /**
  * Whether the datastores are ready for a failover. None if there are no datastores. A check may be an hour old, so a
  * good verdict has the time of the oldest check.
  */
-export const readinessVerdict = ({ flags }: Pick<Session, 'flags'>, all: readonly Readiness[]): readonly Line[] => {
+export const readinessVerdict = (all: readonly Readiness[]): readonly Line[] => {
   if (all.length === 0) return [];
   const unready = all.filter((each) => !isReady(each));
   if (unready.length > 0) return [{ text: `Not ready for a failover: ${placesOf(unready)}.`, style: 'bad' }];
@@ -64,15 +76,42 @@ export const readinessVerdict = ({ flags }: Pick<Session, 'flags'>, all: readonl
   const rest = all.some(({ findings }) => findings.length > 0) ? ' No finding above would stop one.' : '';
   const oldest = Math.min(...all.map(({ checkedAt = '' }) => Date.parse(checkedAt)));
   const asOf = timeText(oldest, Date.now());
-  return [
-    { text: `To see whether there is an outage or a cooldown now: ${gdf} status${flags}`, style: 'dim' },
-    { text: `Ready for a failover, as of ${asOf}${unread}.${rest}`, style: unread ? 'warn' : 'good' },
-  ];
+  return [{ text: `Ready for a failover, as of ${asOf}${unread}.${rest}`, style: unread ? 'warn' : 'good' }];
 };
 
 /** What `Reconcile` in a Region last found. Never rejects. */
-export const readReadiness = async (session: Session, [datastore]: Named, region: Region): Promise<Readiness> => {
-  const { memory: read, alarms } = await readPaged(session, region, datastore);
+export const readReadiness = async (session: Session, [datastore]: Named, region: Region): Promise<Readiness> =>
+  readinessOf(session, { datastore, region, ...(await readPaged(session, region, datastore)) });
+
+/** The readiness of each Region. An outage suspends the checks, so their last result does not count then. Pure. */
+export const readinessOfStatus = (session: Pick<Session, 'place'>, status: Status): readonly Readiness[] =>
+  status.regions.map((reading) => ({
+    ...readinessOf(session, { ...reading, datastore: status.name }),
+    ...(isInOutage(status) && { clients: clientsOf(status).line }),
+  }));
+
+/** What only gdf could not read, such as the DNS record, is no outage. */
+const isInOutage = (status: Status): boolean =>
+  !canAllWrite(status) && (clientsOf(status).state !== 'unknown' || isDoubtedByRegions(status));
+
+const isDoubtedByRegions = (status: Status): boolean =>
+  status.availability.state !== 'served' && nextStep(factsOfStatus(status)).code !== 'LookAgain';
+
+/** The lines of each Region say what these steps say. */
+const saidAbove: readonly StepCode[] = ['Nothing', 'Correct', 'WatchObstacle', 'AwaitReadiness', 'CheckReconcile'];
+
+/** What `gdf status` begins with, if it adds to the findings. */
+const nowLines = (status: Status, hints: Hints): readonly Line[] => {
+  const todo = todoOf(status, hints);
+  if (isInOutage(status)) return [{ text: `${status.name}: ${clientsOf(status).line}`, style: 'bad' }, `  ${todo}`];
+  const isSaid = saidAbove.includes(nextStep(factsOfStatus(status)).code);
+  return isSaid ? [] : [{ text: `${status.name}: ${todo}`, style: 'warn' }];
+};
+
+const readinessOf = (
+  session: Pick<Session, 'place'>,
+  { datastore, region, memory: read, alarms }: Paged & Pick<Readiness, 'datastore' | 'region'>,
+): Readiness => {
   const memory = valueIfAnswered(read);
   const failure =
     read.outcome === 'dark'

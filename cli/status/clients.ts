@@ -1,5 +1,7 @@
+import type { DnsClients, DnsName } from '../../functions/contract/dns-clients.ts';
 import type { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import type { Region } from '../../functions/contract/region.ts';
+import type { Availability } from '../../functions/health/availability.ts';
 import { withTrueViews } from '../../functions/health/signs-of-probes.ts';
 import { clientsLine } from '../../functions/paging/pages/lines.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
@@ -22,16 +24,49 @@ export const clientsOf = (status: Status): Clients => {
   const lead = highestPublishedIn(regions)?.primaryRegion;
   if (availability.state !== 'served' || lead === undefined)
     return { state: availability.state, line: clientsLine(availability) };
-  const original = valueIfAnswered(regions.find(({ region }) => region === lead)?.published);
-  const ofParameters = regions.flatMap((reading) => ofParameter(reading, { lead, original }) ?? []);
+  const ofRegions = [...ofParameters(regions), ...ofCutOff(availability)];
   const record = ofRecord(status);
-  const others = [...ofParameters, record ?? [], ofTakeover(status.flag, { lead, record }) ?? []].flat();
+  const others = [...ofRegions, record ?? [], ofTakeover(status.flag, { lead, record }) ?? []].flat();
   if (others.length === 0) return { state: 'served', line: clientsLine(availability) };
-  const served = `Clients ${ofParameters.length > 0 ? `that reach ${lead}` : 'that read Parameter Store'} can write: ${availability.detail}.`;
+  const served = `Clients ${ofRegions.length > 0 ? `that reach ${lead}` : 'that read Parameter Store'} can write: ${availability.detail}.`;
   return {
     state: others.some(({ state }) => state === 'unserved') ? 'unserved' : 'unknown',
     line: [served, ...others.map(({ line }) => line)].join(' '),
   };
+};
+
+/** The clients that are seen not to be led to the primary, as a Region would report them. Pure. */
+export const strandedIn = (status: Status): Pick<Availability, 'misled' | 'dns'> => {
+  const misled = ofParameters(status.regions).flatMap(({ region, state }) => (state === 'unserved' ? region : []));
+  return { ...(misled.length > 0 && { misled }), dns: dnsClientsIn(status) };
+};
+
+const dnsClientsIn = (status: Status): DnsClients | undefined => {
+  const { datastore, flag, regions } = status;
+  const lead = highestPublishedIn(regions);
+  const [endpoint] = hostsOf(lead);
+  if (datastore.dns === 'none' || !lead || !endpoint) return undefined;
+  const record = ofRecord(status);
+  const nameOf = (name: string, clients: Clients | undefined, wrong: DnsName['state']): DnsName | undefined =>
+    clients?.state === 'unknown' ? undefined : { name, state: clients?.state === 'unserved' ? wrong : 'right' };
+  const takeover = ofTakeover(flag, { lead: lead.primaryRegion, record });
+  return {
+    endpoint,
+    record: nameOf(datastore.dns.record, record, 'elsewhere'),
+    takeover: flag && nameOf(flag.name, takeover, valueIfAnswered(flag.isRaised) ? 'flagged' : 'elsewhere'),
+  };
+};
+
+const ofCutOff = ({ cutOff }: Availability): readonly Clients[] =>
+  cutOff ? [{ state: 'unserved', line: `Clients in ${cutOff} cannot write: it does not reach the primary.` }] : [];
+
+const ofParameters = (regions: readonly RegionReading[]): readonly (Clients & { readonly region: Region })[] => {
+  const lead = highestPublishedIn(regions)?.primaryRegion;
+  const original = valueIfAnswered(regions.find(({ region }) => region === lead)?.published);
+  return regions.flatMap((reading) => {
+    const clients = lead && ofParameter(reading, { lead, original });
+    return clients ? { ...clients, region: reading.region } : [];
+  });
 };
 
 /** The published endpoint with the highest epoch. */

@@ -1,11 +1,11 @@
 import { monitoring } from '../../functions/aws/monitoring.ts';
-import type { ReconcileMemory } from '../../functions/contract/journal.ts';
+import type { ReconcileMemory, Standing } from '../../functions/contract/journal.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { pagesSinceEnd } from '../../functions/paging/outage-log.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import { detailOf, openProblems } from '../../functions/problems/memory.ts';
-import { rowOf, sectionOf } from '../../functions/problems/problem.ts';
+import { isDaily, rowOf, sectionOf } from '../../functions/problems/problem.ts';
 import { attempt, valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { assessAcknowledgement } from '../../functions/state/acknowledgement.ts';
 import { newestPromotion } from '../../functions/state/published-parameter.ts';
@@ -29,10 +29,6 @@ export const pagingAlarms = {
   'replication-broken': { nameOf: names.replicationBrokenAlarm, means: 'no data arrives from the primary' },
 } as const;
 type PagingAlarm = keyof typeof pagingAlarms;
-
-/** `probe-ran` also fires for lack of data, until a Region's first health checks have reached CloudWatch. */
-export const waitForFirstChecks = (region: Region): string =>
-  `If ${region} was just deployed or has just come back, wait ten minutes.`;
 
 /** Never rejects, and takes at most `--timeout`. */
 export const readPaged = async (session: Session, region: Region, name: string): Promise<Paged> => {
@@ -64,24 +60,34 @@ export interface OpenProblem {
   readonly section: string;
 }
 
-/** The open problems of all Regions, those that would stop a failover first. Pure. */
+/** The open problems and alarms of all Regions, the most urgent first. Pure. */
 export const openProblemsIn = (regions: readonly RegionReading[]): readonly OpenProblem[] => [
-  ...regions
+  ...pagedProblemsIn(regions),
+  ...raisedAlarmsIn(regions),
+];
+
+export const pagedProblemsIn = (regions: readonly RegionReading[]): readonly OpenProblem[] =>
+  regions
     .flatMap(({ region, memory }) => openProblems(valueIfAnswered(memory)?.standing).map((one) => ({ region, one })))
-    .toSorted((a, b) => Number(rowOf(b.one).blocks ?? false) - Number(rowOf(a.one).blocks ?? false))
+    .toSorted((a, b) => rankOf(a.one) - rankOf(b.one))
     .map(({ region, one }) => {
       const { reason, firstSeenAt: since } = one;
       return { region, reason, detail: detailOf(one), since, section: sectionOf(reason) };
-    }),
-  ...regions.flatMap(({ region, alarms }) =>
+    });
+
+/** First writes at risk, then clients now, then what would stop a failover. */
+const rankOf = (one: Standing): number =>
+  [rowOf(one).afterLoss, !isDaily(one), rowOf(one).blocks, true].findIndex(Boolean);
+
+export const raisedAlarmsIn = (regions: readonly RegionReading[]): readonly OpenProblem[] =>
+  regions.flatMap(({ region, alarms }) =>
     (valueIfAnswered(alarms) ?? []).map((reason) => ({
       region,
       reason,
       detail: pagingAlarms[reason].means,
       section: reason,
     })),
-  ),
-];
+  );
 
 /** A Region that has paged an outage, and has not seen its end. Pure. */
 export const regionInOutage = (regions: readonly RegionReading[]): Region | undefined =>

@@ -21,7 +21,7 @@ interface Report extends RegionReport {
 }
 
 /** The state of a datastore as one Region reports it. Each part can fail separately. */
-export interface RegionReading extends Report, Partial<Paged> {
+export interface RegionReading extends Report, Paged {
   readonly automation: Known;
   readonly switch?: Parameter | undefined;
   readonly acknowledged?: CallResult<Parameter | undefined>;

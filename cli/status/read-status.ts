@@ -1,12 +1,9 @@
 import { records } from '../../functions/aws/records.ts';
 import type { Datastore } from '../../functions/contract/config.ts';
-import type { Successor } from '../../functions/contract/evidence.ts';
 import type { Intent } from '../../functions/contract/journal.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { Availability } from '../../functions/health/availability.ts';
-import { whoCanWrite } from '../../functions/health/availability.ts';
-import { lastIntentIn, signsOfProbes } from '../../functions/health/signs-of-probes.ts';
-import { isPausing } from '../../functions/paging/pages/game-day-lines.ts';
+import { lastIntentIn } from '../../functions/health/signs-of-probes.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import { attempt, valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { compareEpochs } from '../../functions/shared/epoch.ts';
@@ -14,6 +11,7 @@ import { highestOf, isHostOf } from '../../functions/state/published-parameter.t
 import type { Session } from '../session.ts';
 import { type FlagReading, readFlag } from '../takeover/flag-status.ts';
 import { asDeployed, type RegionReading, readRegion } from './read-region.ts';
+import { storedVerdict } from './stored-verdict.ts';
 
 /** The state of a datastore as all its Regions report it. */
 export interface Status {
@@ -40,36 +38,16 @@ export const readStatus = async (session: Session, name: string, inFile: Datasto
   ]);
   const readAt = Date.now();
   const datastore = asDeployed(inFile, regions);
-  const signs = signsOfProbes(regions, { datastore, now: readAt });
-  const successor = unreadSuccessor(regions);
   return {
     name,
     datastore,
     readAt,
     regions,
-    availability: isPausedByGameDay({ regions, readAt })
-      ? { state: 'unserved', detail: 'a game day has paused their writes' }
-      : whoCanWrite(successor ? { ...signs, here: signs.primary, successor } : signs),
+    availability: storedVerdict({ datastore, regions, readAt }),
     ...(record && { record }),
     flag,
     lastChange: lastChangeIn(regions),
   };
-};
-
-/** Whether a game day pauses the primary that clients are led to. The checks notice that only some seconds later. */
-export const isPausedByGameDay = ({ regions, readAt }: Pick<Status, 'regions' | 'readAt'>): boolean =>
-  regions.some(({ incident }) => {
-    const { gameDayPause: pause, intent } = valueIfAnswered(incident) ?? {};
-    return pause !== undefined && isPausing(pause, readAt) && (intent?.publishedAt ?? '') < pause.since;
-  });
-
-/** The successor that the published primary knows of, although no parameter that gdf can read names it. Pure. */
-export const unreadSuccessor = (regions: readonly RegionReading[]): Successor | undefined => {
-  const lead = highestOf(regions.map(({ published }) => valueIfAnswered(published)));
-  const readingOf = (name: string | undefined) => regions.find(({ region }) => region === name);
-  const successor = valueIfAnswered(readingOf(lead?.primaryRegion)?.memory)?.successor;
-  if (!lead || !successor || compareEpochs(successor.epoch, lead.epoch) <= 0) return undefined;
-  return readingOf(successor.epoch.region)?.published.outcome === 'answered' ? undefined : successor;
 };
 
 const lastChangeIn = (regions: readonly RegionReading[]): Status['lastChange'] => {

@@ -1,12 +1,20 @@
 import type { CaughtError } from './run-state.ts';
 
-const errorCodes = ['NoLongerNeeded', 'ChangeInProgress', 'OwnApiUnread', 'SecondSeparation', 'FlagRaised'] as const;
+const errorCodes = [
+  'NoLongerNeeded',
+  'ChangeInProgress',
+  'EvidenceTooOld',
+  'OwnApiUnread',
+  'SecondSeparation',
+  'FlagRaised',
+] as const;
 
 /**
  * What a later state must know about an error, beyond its name.
  *
  * - `NoLongerNeeded`: the last check before the call saw the primary come back, or a Region promoted already.
  * - `ChangeInProgress`: that check saw the Global Datastore changing.
+ * - `EvidenceTooOld`: that check took too long, so another attempt may work.
  * - `OwnApiUnread`: this Region's API does not answer, so nobody sees what became of the call.
  * - `SecondSeparation`: another cluster is leaving the Global Datastore, or has left it.
  * - `FlagRaised`: the DNS record was not changed, and the flag of `dns.takeover` is raised instead.

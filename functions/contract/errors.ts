@@ -124,7 +124,7 @@ export class AnotherRegionPromoted extends FailoverError {
 /** A record of a higher epoch is already published. Nothing was overwritten. */
 export class Superseded extends FailoverError {
   override readonly name = 'Superseded';
-  readonly remedy = 'Nothing to do here. Follow the pages of the run that published the higher epoch.';
+  readonly remedy = 'Check with `gdf status` where clients write: another run has published a higher epoch.';
 }
 
 /** The record could not be published in this Region's Parameter Store. */
@@ -160,7 +160,7 @@ export class RecordUnresolved extends FailoverError {
 /** Route 53 throttles requests, or still applies the zone's previous change batch. The record was not changed. */
 export class RecordBusy extends FailoverError {
   override readonly name = 'RecordBusy';
-  readonly remedy = 'Nothing to do: the workflow tries again, and then Reconcile does every minute.';
+  readonly remedy = 'Change the DNS record by hand if its clients cannot wait.';
 }
 
 /** The published endpoint does not lead to a primary that takes writes. */

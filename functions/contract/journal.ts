@@ -199,6 +199,8 @@ export const ProbeMemory = z.object({
   primaryReachedAt: z.number().optional(),
   /** Set if the primary's own Region made that write. Then it proves no path from this network. */
   wasDelegated: z.boolean().optional(),
+  /** Set if this check saw the cache in the Region `to` take no write. `refusal` is its error code, if it answered. */
+  failedWrite: z.object({ to: Region, refusal: z.string().optional() }).optional().catch(undefined),
   /** When the current, uninterrupted series of bad readings began. */
   badSince: z.number().optional(),
   /** For how much of that series no test write was tried. The primary may have served clients then. */

@@ -120,12 +120,9 @@ const alreadyPrimary: GuardCheck = ({ roles, here }) =>
  */
 const outageInProgress: GuardCheck = ({ badSince, dataArriving, move, roles }) => {
   const dark = move?.dark.find((region) => region === roles.primary) ?? move?.dark[0];
-  if (dark !== undefined)
-    return `${dark} does not answer: ${dark === roles.primary ? 'start a failover if it is lost' : 'wait for it'}`;
-  if (typeof move?.lag === 'number') return undefined;
-  if (badSince !== undefined || dataArriving.verdict === 'stopped')
-    return `${roles.primary} does not answer, and ${dataArriving.detail}: start a failover if it is lost`;
-  return undefined;
+  if (dark !== undefined) return `${dark} does not answer`;
+  const isStopped = typeof move?.lag !== 'number' && (badSince !== undefined || dataArriving.verdict === 'stopped');
+  return isStopped ? `a switchover needs replication from ${roles.primary}, and ${dataArriving.detail}` : undefined;
 };
 
 /**

@@ -40,9 +40,9 @@ const evidenceLimitMs = 20_000;
  */
 export const nowIfFresh = ({ readFrom }: Pick<Evidence, 'readFrom'>, now: Date): Date => {
   const age = now.getTime() - readFrom;
-  if (age > evidenceLimitMs)
-    throw new PlanChanged(`the evidence is ${inSeconds(age)} old, and the limit is ${inSeconds(evidenceLimitMs)}`);
-  return now;
+  if (age <= evidenceLimitMs) return now;
+  const message = `the evidence is ${inSeconds(age)} old, and the limit is ${inSeconds(evidenceLimitMs)}`;
+  throw new PlanChanged(withCode('EvidenceTooOld', message));
 };
 
 /** What a rival Region reports about the group, and what it publishes. `from` is the primary to be replaced. */

@@ -17,6 +17,8 @@ export interface Availability {
    * Regions are not misled.
    */
   readonly misled?: readonly Region[];
+  /** Set by gdf if clients are served: a Region that pages an outage, because it does not reach the primary. */
+  readonly cutOff?: Region;
   /** The finding may be out of date, because it rests on data that arrived earlier, and on no test write. */
   readonly isDoubtful?: boolean;
   /** Set if the clients of the parameter are served, and DNS does not simply lead its clients the same way. */

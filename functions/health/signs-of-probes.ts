@@ -9,6 +9,7 @@ import { discountLocalWrites, quietWindowMs } from '../decision/replication.ts';
 import type { CallResult, GroupView } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { compareEpochs } from '../shared/epoch.ts';
+import { describeRefusal } from '../shared/redis-errors.ts';
 import { durationOf, minuteMs } from '../shared/time.ts';
 import type { PublishedResult } from '../state/observation.ts';
 import { highestOf } from '../state/published-parameter.ts';
@@ -58,7 +59,7 @@ export const signsOfProbes = (read: readonly RegionReport[], context: Context): 
   if (change) return { ...change, primary, api };
   const checks = reports.flatMap((report) => recentCheck(report, context) ?? []);
   const own = checks.find(({ report }) => report.region === primary);
-  const seen = separated ? own && ofSeparated(own, known) : ofMembers(checks, known);
+  const seen = ofFailedWrite(checks, known) ?? (separated ? own && ofSeparated(own, known) : ofMembers(checks, known));
   const signs: Signs = { ...(seen ?? { here: primary, unclear: withoutCheck(reports) }), primary, api };
   const proof = signs.write?.outcome === 'passed' ? signs.write : signs.data?.verdict === 'arriving' && signs.data;
   // A Region that served clients some seconds ago may be lost by now.
@@ -140,6 +141,28 @@ const withoutCheck = (reports: readonly RegionReport[]): string =>
     group.outcome === 'answered' && probe.outcome !== 'answered' ? `the journal of ${region} could not be read` : [],
   )[0] ?? 'no health check ran lately in a Region that answers';
 
+/** A write that the primary did not take, unless a later one has passed. Data may arrive from that primary meanwhile. */
+const ofFailedWrite = (checks: readonly RecentProbe[], { primary, now }: WithPrimary): ProbeSigns | undefined => {
+  const last = checks
+    .filter((check) => check.probe.failedWrite?.to === primary || hasWrittenTo(check, primary))
+    .toSorted((a, b) => b.probe.lookedAt - a.probe.lookedAt)[0];
+  if (!last?.probe.failedWrite) return undefined;
+  const { refusal } = last.probe.failedWrite;
+  const what = refusal
+    ? `${primary} answers ${describeRefusal({ refusal })}`
+    : `not every shard of ${primary} takes writes`;
+  const detail = `${what} ${ago(last.probe, now)}`;
+  return { here: last.report.region, write: { outcome: 'refused', detail, refusal } };
+};
+
+/** Whether a Region's last check shows a write that every shard of the primary took. */
+export const hasWrittenTo = ({ report, probe }: RecentProbe, primary: Region): boolean => {
+  const { role, shards, lookedAt, primaryReachedAt, failedWrite } = probe;
+  return role === 'PRIMARY'
+    ? report.region === primary && !failedWrite && shards.every(({ heartbeatMovedAt }) => heartbeatMovedAt === lookedAt)
+    : valueIfAnswered(report.published)?.primaryRegion === primary && primaryReachedAt === lookedAt;
+};
+
 /** What remains of the Global Datastore shows nothing about a cluster that left it. Only its own `Probe` does. */
 const ofSeparated = ({ probe }: RecentProbe, { datastore, now, primary }: WithPrimary): ProbeSigns =>
   probe.role === 'PRIMARY' && isReached(probe, datastore)
@@ -194,7 +217,7 @@ const ofMember = ({ report, probe }: RecentProbe, { datastore, now, primary }: W
 };
 
 /** `Probe` starts at any second of a minute. So two checks can normally be almost as far apart as after a lost run. */
-const recentCheck = (report: RegionReport, { datastore, now }: Context): RecentProbe | undefined => {
+export const recentCheck = (report: RegionReport, { datastore, now }: Context): RecentProbe | undefined => {
   const probe = valueIfAnswered(report.probe);
   return probe && now - probe.lookedAt <= lostRunMs(probeIntervalMs(datastore)) ? { report, probe } : undefined;
 };

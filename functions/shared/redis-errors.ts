@@ -43,6 +43,7 @@ export const describeRefusal = ({ refusal, detail }: Failed & { readonly refusal
 
 const causes: Readonly<Record<string, string>> = {
   OOM: ', because its memory is full',
+  MAXCLIENTS: ', because it has too many connections',
   NOREPLICAS: `, because it has fewer replicas than ${minReplicas} demands`,
 };
 

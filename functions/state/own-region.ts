@@ -1,7 +1,7 @@
 import type { Intent } from '../contract/journal.ts';
 import { isPromotion } from '../contract/journal.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
-import type { Announcement, ShardReading } from '../contract/touch.ts';
+import type { Announcement, ShardReading, TouchAnswer } from '../contract/touch.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { compareEpochs } from '../shared/epoch.ts';
 import { describeLoginRefusal, describeRefusal, isLoginRefusal } from '../shared/redis-errors.ts';
@@ -87,4 +87,8 @@ export const noWrites = (observation: Observation): string => {
 
 /** The error code with which a shard of this Region refused a command. */
 export const ownRefusal = ({ touch }: Pick<Observation, 'touch'>): string | undefined =>
-  valueIfAnswered(touch)?.local?.shards.find(({ refusal }) => refusal !== undefined)?.refusal;
+  refusalIn(valueIfAnswered(touch)?.local);
+
+/** A cache may refuse even the list of its shards. */
+export const refusalIn = (local: TouchAnswer['local']): string | undefined =>
+  local?.refusal ?? local?.shards.find(({ refusal }) => refusal !== undefined)?.refusal;

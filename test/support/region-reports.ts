@@ -38,6 +38,13 @@ export const reportOf = (region: string, probe: Partial<ProbeMemory> = {}): Regi
     ...probe,
   }),
   incident: answered({ datastore: 'sessions' }),
+  memory: answered({
+    datastore: 'sessions',
+    sawItselfSecondary: true,
+    attempts: 0,
+    checkedAheadAt: new Date(now).toISOString(),
+  }),
+  alarms: answered([]),
   lag: answered(undefined),
 });
 

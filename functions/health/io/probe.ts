@@ -18,6 +18,7 @@ import type { Subject } from '../../state/observation.ts';
 import { isStandalone, memberIn, primaryIn } from '../../state/roles.ts';
 import { blindness } from '../blindness.ts';
 import { isRepeated, rememberTimer, type Timer } from '../check-times.ts';
+import { failedWriteOf } from '../failed-write.ts';
 
 type CheckPorts = Pick<
   Ports,
@@ -51,7 +52,7 @@ export const checkOnce = async (ports: CheckPorts, subject: Subject, timer: Time
   const own = valueIfAnswered(member);
   const role = roleOf(memberIn(valueIfAnswered(group), subject)?.role, own);
   const mayBeUnreadPrimary = role === 'unknown' ? group.outcome !== 'answered' : role === 'PRIMARY' && !own;
-  const [touched] = await Promise.all([
+  const [{ touched, failedWrite }] = await Promise.all([
     touch(ports, subject, { role, own }),
     mayBeUnreadPrimary && beatIfPublished(ports, subject, member),
     role === 'PRIMARY' && rememberAddress(ports, { name, region: here, member: own }),
@@ -69,7 +70,7 @@ export const checkOnce = async (ports: CheckPorts, subject: Subject, timer: Time
     intervalMs,
   });
   await journal.writeProbe(
-    { ...memory, ...rememberTimer(memoryBefore.value, { timer, at: readAt }) },
+    { ...memory, ...(failedWrite && { failedWrite }), ...rememberTimer(memoryBefore.value, { timer, at: readAt }) },
     memoryBefore.value,
   );
 
@@ -130,10 +131,10 @@ const touch = async (
   ports: CheckPorts,
   { here, name, datastore }: Subject,
   { role, own }: { role: ProbeMemory['role']; own: MemberView | undefined },
-): Promise<CallResult<TouchAnswer>> => {
+): Promise<{ touched: CallResult<TouchAnswer> } & Pick<ProbeMemory, 'failedWrite'>> => {
   const parameter =
     role === 'SECONDARY' ? valueIfAnswered(await readPublishedIn(ports, { region: here, name })) : undefined;
-  return touchCaches(ports, {
+  const touched = await touchCaches(ports, {
     here,
     name,
     datastore,
@@ -141,6 +142,8 @@ const touch = async (
     beat: role === 'PRIMARY',
     parameter: parameter && (await checkPublished(ports, { name, datastore, parameter, remember: true })),
   });
+  const to = role === 'PRIMARY' ? here : parameter?.primaryRegion;
+  return { touched, failedWrite: failedWriteOf(valueIfAnswered(touched), { role, to }) };
 };
 
 /**

@@ -1,3 +1,6 @@
+import { factsOfEvidence } from '../../advice/facts-of-evidence.ts';
+import { insteadOfFailover as instead, nextStep } from '../../advice/next-step.ts';
+import { wordsOf } from '../../advice/words.ts';
 import type { Datastore } from '../../contract/config.ts';
 import { groupIdIn } from '../../contract/config-regions.ts';
 import type { Confirmation, Evidence, Objection } from '../../contract/evidence.ts';
@@ -7,9 +10,8 @@ import { isOverestimate, keysGone, reportedLoss } from '../../decision/data-loss
 import { overrideLosesData } from '../../failover/override.ts';
 import type { Availability } from '../../health/availability.ts';
 import { areAnyStranded, followingSentence, strandedLine } from '../../publication/dns-lines.ts';
-import { isFull } from '../../shared/redis-errors.ts';
 import { ended, sentenceOf } from '../../shared/sentence.ts';
-import { inSeconds, minuteMs, timeOf } from '../../shared/time.ts';
+import { inSeconds, timeOf } from '../../shared/time.ts';
 import type { PageRequest } from './page.ts';
 
 /** The first line of a page: who can write to the endpoint that is published for them, and who cannot. */
@@ -29,8 +31,10 @@ export const clientsLine = (availability: Availability): string => {
   return `Clients ${isDoubtful ? 'could write at the last check' : 'are served'}: ${why}`;
 };
 
-export const freeMemory =
-  'Free memory in the cache: delete keys, let it evict keys (maxmemory-policy), or use larger nodes.';
+export { freeMemory } from '../../advice/words.ts';
+
+/** The second line of a page that knows only who can write, such as the page about the end of a problem. */
+export const todoLine = (availability: Availability): string => wordsOf(nextStep({ availability }));
 
 /** A guard and its reason, as one line. */
 export const guardLine = ({ guard, reason }: Objection): string => ended(`${guard}: ${reason}`);
@@ -98,20 +102,11 @@ export const deferToPreferred = ({ here, roles, preferred = here, preferredUnabl
     ? `Check first for a page from ${preferred}, which should take over. Fail over to ${here} only if ${preferred} cannot.`
     : undefined;
 
-/** The advice if nothing happens without people. */
-export const decideOn = (region: Region): string => `Decide whether to fail over to ${region}. The command is below.`;
-
-/** A change that lasts longer may never end while the primary is lost. */
-export const usualChangeMs = 10 * minuteMs;
-
 /** The end of a hold's subject while ElastiCache is at work. Without it, "nothing changed" reads as "nothing happens". */
 export const changeHeadline = ({ change }: Evidence): string | undefined => {
   if (change?.calledAt !== undefined) return 'promotion under way';
   return change?.status === 'modifying' ? 'a change is under way' : undefined;
 };
-
-export const waitForChange =
-  'Wait some minutes: the Global Datastore is changing. If clients cannot write then, decide whether to fail over.';
 
 export const fillAgain = 'Fill the cache again: it came back empty.';
 
@@ -126,20 +121,8 @@ export const comeBackEmpty = (region: Region, copier = 'the other Regions'): str
  * copy does not answer. Such a page offers no promotion. Undefined if a failover may help.
  */
 export const insteadOfFailover = (evidence: Evidence, availability?: Availability): string | undefined => {
-  const { here, roles, target, confirmations, change, dataArriving, readAt } = evidence;
-  if (change?.calledAt !== undefined) {
-    const unfinished = `the promotion of ${here} was called at ${timeOf(change.calledAt)}, and ElastiCache has not finished it`;
-    return readAt - change.calledAt < usualChangeMs
-      ? `Wait: ${unfinished}. After ${timeOf(change.calledAt + usualChangeMs)}, call AWS Support.`
-      : `Call AWS Support: ${unfinished}.`;
-  }
-  if (change && roles.here === 'SECONDARY' && roles.disagree.length > 0 && dataArriving.verdict === 'arriving')
-    return 'Do not fail over: another Region is taking over, and its data arrives. Follow it with `gdf status`.';
-  if (isFull(availability?.refusal) || confirmations.some(({ refusal }) => isFull(refusal)))
-    return `${freeMemory} A failover does not help.`;
-  return roles.here === 'SECONDARY' && target.faultCodes?.includes('CacheDown')
-    ? `Repair the cache in ${here}. It does not answer, so it cannot take over.`
-    : undefined;
+  const step = instead(factsOfEvidence(evidence, { availability }));
+  return step && wordsOf(step);
 };
 
 /** Whether data has stopped, and neither the witness nor a client alarm shows that the primary serves nobody. */

@@ -1,15 +1,15 @@
+import { nothingToDo } from '../../advice/words.ts';
 import type { ApprovalRequest } from '../../contract/approval.ts';
 import type { Evidence } from '../../contract/evidence.ts';
 import type { Region } from '../../contract/region.ts';
 import { type Availability, whoCanWrite } from '../../health/availability.ts';
 import { signsOf } from '../../health/signs.ts';
 import { rebuild } from '../../problems/catalogue.ts';
-import { dnsTodo } from '../../publication/dns-lines.ts';
 import { rebuilding } from '../../shared/runbook-link.ts';
 import { durationOf, timeOf } from '../../shared/time.ts';
 import { whatToAnswer } from './approval.ts';
 import { gdfCommand } from './gdf-command.ts';
-import { clientsLine, evidenceLines, fillAgain, ignoreQuestion, lossLines, rebuildLines } from './lines.ts';
+import { clientsLine, evidenceLines, fillAgain, ignoreQuestion, lossLines, rebuildLines, todoLine } from './lines.ts';
 import type { Page } from './page.ts';
 
 /** The outage that a page is about. */
@@ -32,8 +32,8 @@ export const beganPage = (
     outage,
     headline: `${region} takes over`,
     clients: clientsLine(whoCanWrite(signsOf(evidence))),
-    todo: `Nothing to do: ${region} is taking over. The next page comes within ${minutes} min.`,
-    facts: [`The promotion of ${region} was called at ${timeOf(calledAt)}.`, ...lossLines(evidence), ignoreQuestion],
+    todo: `Stand by: ${region} is taking over. If no further page comes within ${minutes} min, run \`gdf status\`.`,
+    facts: [...lossLines(evidence), `The promotion of ${region} was called at ${timeOf(calledAt)}.`],
     details: evidenceLines(evidence),
     about: ['primary-down'],
   };
@@ -77,7 +77,7 @@ export const overPage = (
   const { datastore, region, outage, availability, until, remains, moved, emptied } = facts;
   // Another difference may hide the reminder of a separation, so this page has the steps itself.
   const isSeparated = remains === 'Separated';
-  const next = remains === undefined ? dnsTodo(availability.dns) : whatRemains(remains);
+  const next = remains === undefined ? todoLine(availability) : whatRemains(remains);
   return {
     kind: 'over',
     datastore,
@@ -85,9 +85,9 @@ export const overPage = (
     outage,
     headline: emptied && `but ${emptied} is empty`,
     clients: clientsLine(availability),
-    todo: emptied ? fillAgain : (next ?? 'Nothing to do: the outage is over.'),
+    todo: emptied ? fillAgain : next,
     facts: [
-      ...(emptied && next !== undefined ? [next] : []),
+      ...(emptied && next !== nothingToDo ? [next] : []),
       `${region} has seen clients served since ${timeOf(until)}, ${durationOf(Date.parse(until) - Date.parse(outage))} after it first saw the outage.`,
       ...(moved
         ? [
@@ -133,16 +133,9 @@ export const emptiedPage = (
       ? 'Nothing to do if your application flushed the cache. Otherwise find out what deleted the keys.'
       : 'Fill the cache again, unless somebody emptied it on purpose.',
     facts: [
-      ...(isFlush
-        ? [
-            `The check at ${timeOf(at)} found that ${where} had lost keys. No node has restarted.`,
-            'The likely cause is FLUSHALL, or FLUSHDB, after which the other databases keep their keys.',
-            'Keys may also have expired, or been evicted.',
-          ]
-        : [
-            `The check at ${timeOf(at)} found that the keys of ${where} were gone.`,
-            'Nodes that restart or are replaced come back empty.',
-          ]),
+      isFlush
+        ? `The check at ${timeOf(at)} found that ${where} had lost keys. No node has restarted.`
+        : `The check at ${timeOf(at)} found that the keys of ${where} were gone.`,
       isBackedUp
         ? 'The backups from before that time still have the keys.'
         : 'The other Regions copy the loss, so a failover does not bring the keys back.',
@@ -173,12 +166,10 @@ export const followsPage = (
     outage,
     headline: `${old} follows`,
     clients: clientsLine(availability),
-    todo: dnsTodo(availability.dns) ?? `Nothing to do: ${old} is now a secondary of ${region}.`,
+    todo: todoLine(availability),
     facts: [
-      `The nodes in ${old} take no writes any more, and its parameter points to ${region}.`,
       `Writes that only ${old} had are lost. That includes all that it took after the failover.`,
-      `The primary stays in ${region} until you move it.`,
-      `If the cache in ${old} gets no data, ${old} sends its own page.`,
+      `${old} is now a secondary: its nodes take no writes, and its parameter points to ${region}.`,
       `If all of ${old} was down, its alarm probe-ran may page once more. That alarm ends by itself.`,
     ],
     about: ['After it is over'],

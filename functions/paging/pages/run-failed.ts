@@ -14,7 +14,7 @@ import { anotherError, runbookSection } from '../../shared/runbook-link.ts';
 import { ended } from '../../shared/sentence.ts';
 import { timeOf } from '../../shared/time.ts';
 import { gdfCommand } from './gdf-command.ts';
-import { clientsLine, comeBackEmpty } from './lines.ts';
+import { clientsLine, comeBackEmpty, todoLine } from './lines.ts';
 import type { Page, PageCommand } from './page.ts';
 
 interface HelpPageInput {
@@ -44,14 +44,15 @@ export const helpPage = (facts: HelpPageInput): Page => {
   const isOver = wasOverBefore(facts);
   // A switchover moves a healthy primary, and the advice for an outage would harm it.
   const isPlanned = state.run?.trigger === 'planned';
+  const availability = availabilityAfter(facts);
   return {
     kind: isOver ? 'over' : 'failed',
     datastore,
     region,
     outage,
     headline: isOver ? `a run ended with ${error.Error}` : error.Error,
-    clients: clientsLine(availabilityAfter(facts)),
-    todo: isOver ? 'Nothing to do: the outage was over before this run ended.' : whatToDo(facts, isPlanned),
+    clients: clientsLine(availability),
+    todo: isOver ? todoLine(availability) : whatToDo(facts, isPlanned),
     facts: [
       ended(
         `The ${isPlanned ? 'switchover' : isAdoption(facts.intent) ? 'run' : 'failover'} failed: ${wasDenied(facts) ? `${error.Error}: IAM denied the call` : describeCaught(error)}`,

@@ -1,3 +1,5 @@
+import { nextStep } from '../../advice/next-step.ts';
+import { wordsOf } from '../../advice/words.ts';
 import type { Epoch } from '../../contract/epoch.ts';
 import { parseCause } from '../../contract/error-code.ts';
 import type { Decision, Evidence, Objection } from '../../contract/evidence.ts';
@@ -12,7 +14,6 @@ import { type Availability, whoCanWrite } from '../../health/availability.ts';
 import { signsOf } from '../../health/signs.ts';
 import { situationIn, situationLines } from '../../health/situation.ts';
 import { describeFinding } from '../../problems/problem.ts';
-import { dnsTodo } from '../../publication/dns-lines.ts';
 import { formatEpoch } from '../../shared/epoch.ts';
 import { rebuilding } from '../../shared/runbook-link.ts';
 import { ended, sentenceOf } from '../../shared/sentence.ts';
@@ -28,13 +29,14 @@ import {
   guardLine,
   insteadOfFailover,
   lossLines,
+  mayBeOnlyCutOff,
   overestimateLines,
   rebuildLines,
   riskLines,
   tellOwners,
 } from './lines.ts';
 import type { Page, PageKind } from './page.ts';
-import { requestsOf, todoOf } from './run-advice.ts';
+import { adviceAfterStop } from './run-advice.ts';
 import { isStandIn, standInLine } from './stand-in.ts';
 
 interface OutcomePageInput {
@@ -54,13 +56,10 @@ interface OutcomePageInput {
  * cooldown.
  */
 export const outcomePage = (facts: OutcomePageInput): Page => {
-  const { outcome, state, availability, others = [], outage, dns } = facts;
+  const { outcome, state, others = [], outage } = facts;
   const { run, assessment } = state;
   const evidence = assessment?.evidence;
   const { datastore, region } = outcome;
-  // The outcome of a dry run has no override, but its page says how a switchover can go on.
-  const overrideWith = outcome.overrideWith ?? overrideOfSwitchover(state);
-  const result = { ...outcome, overrideWith, stoppedBy: parseCause(state.stopped).code };
   const isDone = outcome.outcome !== 'held' && outcome.outcome !== 'planned';
   return {
     kind: kindOf(outcome, run),
@@ -68,15 +67,8 @@ export const outcomePage = (facts: OutcomePageInput): Page => {
     region,
     outage,
     headline: outcome.outcome === 'held' ? headlineOfHold(outcome, evidence) : undefined,
-    clients: clientsLine(
-      isDone ? { state: 'served', detail: `${region} is the primary, and takes writes`, dns } : availability,
-    ),
-    todo:
-      (outcome.outcome !== 'separated' && dnsTodo(dns)) ||
-      afterLoss(state) ||
-      todoOf(result, run, { availability, evidence }),
+    ...(isDone ? leadAfterChange(facts) : leadAfterStop(facts)),
     ...(isDone ? whatWasDone(outcome, state) : whyNot(facts)),
-    requests: requestsOf(result, run, { availability, evidence }),
     commands: isSuperseded(state) ? [] : acknowledgement(outcome, { others, mode: run.mode }),
     execution: run.execution.id,
     about: about(outcome),
@@ -84,6 +76,38 @@ export const outcomePage = (facts: OutcomePageInput): Page => {
     // People are asked again later, and that must wake them again.
     ends: outcome.heldBy === 'ApprovalDeclined' ? ['APPROVE'] : [],
   };
+};
+
+type Lead = Pick<Page, 'clients' | 'todo' | 'requests' | 'wakes'>;
+
+const leadAfterStop = ({ outcome, state, availability }: OutcomePageInput): Lead => {
+  // The outcome of a dry run has no override, but its page says how a switchover can go on.
+  const overrideWith = outcome.overrideWith ?? overrideOfSwitchover(state);
+  const result = { ...outcome, overrideWith, stoppedBy: parseCause(state.stopped).code };
+  const { step, requests } = adviceAfterStop(result, state.run, { availability, evidence: state.assessment?.evidence });
+  const isDryRun = outcome.outcome === 'planned';
+  return {
+    clients: clientsLine(availability),
+    todo: isDryRun ? 'Nothing was changed. This dry run shows what a real run would do.' : wordsOf(step),
+    requests,
+    ...((step.code === 'Nothing' || step.code === 'SeeStatus') && { wakes: false }),
+  };
+};
+
+const leadAfterChange = ({ outcome, state, dns }: OutcomePageInput): Lead => {
+  const { region } = outcome;
+  const availability = { state: 'served', detail: `${region} is the primary, and takes writes`, dns } as const;
+  const step = nextStep({ availability, separated: outcome.outcome === 'separated' ? region : undefined });
+  const left = step.code === 'Nothing' ? (afterLoss(state) ?? leftUndone(outcome, state)) : undefined;
+  return { clients: clientsLine(availability), todo: left ?? wordsOf(step), requests: [] };
+};
+
+const leftUndone = ({ outcome, degraded }: Outcome, { assessment }: RunState): string | undefined => {
+  if (degraded.length > 0) return 'Check what this run left undone. It is named below.';
+  // Behind a cut link, the old primary's Region may never learn of the failover, so only this page can warn.
+  return outcome === 'lossy' && assessment && mayBeOnlyCutOff(assessment.evidence)
+    ? 'Check with `gdf status` whether the old primary still takes writes. If it does, keep writers away from it.'
+    : undefined;
 };
 
 /** What to do after a switchover that may have lost writes. An old primary that is not demoted still loses more. */
@@ -148,9 +172,10 @@ const whyNot = ({ outcome, state, availability }: OutcomePageInput): Pick<Page, 
   const isUnconfirmed = outcome.objections.some(({ guard }) => guard === 'TooFewConfirmations');
   return {
     facts: [
+      ...(isOpen ? lossLines(evidence) : []),
       ...reasonLines(outcome, decision),
       ...outcome.objections.map(guardLine),
-      ...(isOpen ? [...riskLines(evidence), ...lossLines(evidence)] : []),
+      ...(isOpen ? riskLines(evidence) : []),
       ...byPeople(outcome),
       ...(evidence && outcome.outcome === 'planned'
         ? situationLines(situationIn(evidence, availability), insteadOfFailover(evidence, availability))

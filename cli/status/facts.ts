@@ -1,0 +1,138 @@
+import type { Facts, Remark, Standby, UnderWay } from '../../functions/advice/facts.ts';
+import type { Region } from '../../functions/contract/region.ts';
+import { isCallOpen, newestIntent } from '../../functions/decision/promoted.ts';
+import { recentCheck } from '../../functions/health/signs-of-probes.ts';
+import { isCheckOverdue, obstaclesIn } from '../../functions/problems/memory.ts';
+import { isBlocking } from '../../functions/problems/problem.ts';
+import { pendingQuestion } from '../../functions/reconcile/question.ts';
+import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { minuteMs } from '../../functions/shared/time.ts';
+import { isGarbled } from '../../functions/state/published-parameter.ts';
+import { highestPublishedIn, primariesIn, strandedIn } from './clients.ts';
+import { cooldownEnd, pagedProblemsIn, raisedAlarmsIn, regionInOutage } from './open-problems.ts';
+import { type RegionReading, roleOf } from './read-region.ts';
+import type { Status } from './read-status.ts';
+import { isPausedByGameDay, unreadSuccessor } from './stored-verdict.ts';
+
+/** The facts that the Regions have stored, and the one that only gdf has: what it could not read. Pure. */
+export const factsOfStatus = (status: Status): Facts => {
+  const { availability, datastore, regions, readAt: now } = status;
+  const lead = highestPublishedIn(regions);
+  const primaries = primariesIn(status);
+  const isContested = primaries.length > 1;
+  const [primary] = primaries;
+  // An old primary that returns calls itself PRIMARY too, so the published Region must admit that it is replaced.
+  const isReplaced = regions.some((each) => each.region === lead?.primaryRegion && roleOf(each) === 'SECONDARY');
+  return {
+    availability: { ...availability, ...strandedIn(status) },
+    primary,
+    isPrimarySilent: regions.some((each) => recentCheck(each, { datastore, now })?.probe.badSince !== undefined),
+    standby: standbyIn(status),
+    others: regions.some(({ group }) => valueIfAnswered(group)?.status === 'primary-only') ? 'none' : undefined,
+    separated: lead?.separated ? lead.primaryRegion : undefined,
+    successor: unreadSuccessor(regions)?.epoch.region ?? (isContested ? lead?.primaryRegion : undefined),
+    isContested,
+    unpublished: isReplaced && primary !== lead?.primaryRegion ? primary : undefined,
+    asking: where(regions, ({ incident }) => incident.outcome === 'answered' && pendingQuestion(incident.value, now)),
+    underWay: underWayIn(status),
+    problem: pagedProblemsIn(regions)[0],
+    paused: where(regions, isPaused)[0],
+    remark: remarksIn(status)[0],
+    deployed: deployedIn(regions),
+    unread: unreadIn(status),
+  };
+};
+
+const where = (regions: readonly RegionReading[], applies: (reading: RegionReading) => unknown): Region[] =>
+  regions.filter(applies).map(({ region }) => region);
+
+/** The first secondary of the preference whose cache works, or else the first. */
+const standbyIn = ({ regions, datastore: { preference } }: Status): Standby | undefined => {
+  const standbys = regions
+    .filter((each) => roleOf(each) === 'SECONDARY' && each.memory.outcome === 'answered')
+    .toSorted((a, b) => rankOf(a, preference) - rankOf(b, preference))
+    .map(({ region, memory }) => ({
+      region,
+      isDown: (valueIfAnswered(memory)?.standing ?? []).some((one) => one.reason === 'StandbyDown' && one.firstSeenAt),
+    }));
+  return standbys.find(({ isDown }) => !isDown) ?? standbys[0];
+};
+
+const rankOf = ({ region }: RegionReading, preference: readonly Region[]): number =>
+  [...preference, region].indexOf(region);
+
+const underWayIn = (status: Status): UnderWay | undefined => {
+  const { regions, readAt } = status;
+  const [atWork] = where(regions, ({ incident }) => valueIfAnswered(incident)?.claim);
+  if (atWork) return { kind: 'run', region: atWork };
+  if (isPausedByGameDay(status)) return { kind: 'gameDay' };
+  const lead = regions.find(({ region }) => region === highestPublishedIn(regions)?.primaryRegion);
+  if (lead && wasJustPublished(lead, readAt)) return { kind: 'checks', region: lead.region };
+  const changes = regions.flatMap((reading) => changeIn(reading, readAt) ?? []);
+  return changes.find(({ kind }) => kind === 'promotion') ?? changes[0];
+};
+
+/** It takes two checks to see a new primary's heartbeat move. With `economy`, that is up to two minutes. */
+const wasJustPublished = ({ incident }: RegionReading, now: number): boolean => {
+  const publishedAt = valueIfAnswered(incident)?.intent?.publishedAt;
+  return publishedAt !== undefined && now - Date.parse(publishedAt) <= 2 * minuteMs;
+};
+
+const changeIn = ({ region, group, incident, memory }: RegionReading, now: number): UnderWay | undefined => {
+  if (valueIfAnswered(group)?.status !== 'modifying') return undefined;
+  const intent = incident.outcome === 'answered' ? newestIntent(incident.value) : undefined;
+  const since = valueIfAnswered(memory)?.changingSince ?? now;
+  const calledAt = isCallOpen(intent) ? Date.parse(intent.calledAt) : undefined;
+  // A change that began before the call is not its promotion.
+  return calledAt !== undefined && calledAt <= since
+    ? { kind: 'promotion', region, calledAt, ageMs: now - calledAt }
+    : { kind: 'change', ageMs: now - since };
+};
+
+/** `gdf resume` deletes the switch. It does not change the deployed mode. */
+const isPaused = ({ switch: parameter, automation: { automation }, deployed }: RegionReading): boolean =>
+  parameter !== undefined && automation !== 'unknown' && automation !== valueIfAnswered(deployed)?.automation;
+
+/** The most urgent first. All that makes `gdf ready` fail is among them, unless it is an open problem or unread. */
+const remarksIn = (status: Status): readonly Remark[] => {
+  const { regions } = status;
+  const inOutage = regionInOutage(regions);
+  const until = cooldownEnd(status);
+  return [
+    ...raisedAlarmsIn(regions).map(({ reason, region }): Remark => ({ code: 'ReadAlarm', reason, region })),
+    ...(inOutage === undefined ? [] : [{ code: 'AwaitOutageEnd', region: inOutage } as const]),
+    ...regions.flatMap((reading) => remarkOnMemory(reading, status.readAt) ?? []),
+    ...(until === undefined ? [] : [{ code: 'EndCooldown', until } as const]),
+  ];
+};
+
+const remarkOnMemory = ({ region, memory }: RegionReading, now: number): Remark | undefined => {
+  if (memory.outcome !== 'answered') return undefined;
+  const { checkedAheadAt, standing = [] } = memory.value ?? {};
+  if (isCheckOverdue(checkedAheadAt, now)) return { code: 'CheckReconcile', region };
+  const obstacle = obstaclesIn(memory.value).find(isBlocking);
+  if (obstacle) return { code: 'WatchObstacle', reason: obstacle.reason, region };
+  const ended = standing.find(({ pagedAt }) => pagedAt);
+  if (ended) return { code: 'AwaitEnd', reason: ended.reason, region };
+  return checkedAheadAt === undefined ? { code: 'AwaitReadiness', region } : undefined;
+};
+
+const deployedIn = (regions: readonly RegionReading[]): Facts['deployed'] => {
+  if (regions.every(({ deployed }) => valueIfAnswered(deployed)?.isMissing)) return 'nothing';
+  const isEmpty = regions.every(({ published }) => published.outcome === 'answered' && !published.value);
+  return isEmpty ? 'unpublished' : undefined;
+};
+
+const unreadIn = ({ regions, record, flag }: Status): readonly string[] => {
+  const isUnread = (result: { readonly outcome: string } | undefined): boolean =>
+    result !== undefined && result.outcome !== 'answered';
+  const silent = where(
+    regions,
+    ({ region, group, published, probe, incident, memory, alarms }) =>
+      group.outcome === 'dark' ||
+      (isUnread(published) && !isGarbled(published)) ||
+      [probe, incident, memory, alarms].some(isUnread) ||
+      (region === flag?.refuge && isUnread(flag.isRaised)),
+  );
+  return isUnread(record) ? [...silent, 'Route 53'] : silent;
+};

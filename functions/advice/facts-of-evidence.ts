@@ -1,0 +1,58 @@
+import type { Evidence } from '../contract/evidence.ts';
+import { type Availability, whoCanWrite } from '../health/availability.ts';
+import { signsOf } from '../health/signs.ts';
+import type { Facts, Standby, UnderWay } from './facts.ts';
+
+/** What `Reconcile` knows beside its evidence. */
+interface Beside {
+  /** By default, the verdict of the evidence. */
+  readonly availability?: Availability | undefined;
+  /** No other Region answers here. */
+  readonly isAlone?: boolean | undefined;
+  /** This Region's cache could not be read, for example because it refuses our login. */
+  readonly isUnread?: boolean;
+}
+
+/** The facts of one assessment, by a run or by `Reconcile`. Pure. */
+export const factsOfEvidence = (evidence: Evidence, beside: Beside = {}): Facts => {
+  const { here, roles, change, separated, confirmations } = evidence;
+  const { availability = whoCanWrite(signsOf(evidence)), isAlone, isUnread = false } = beside;
+  const { refusal = confirmations.find((each) => each.refusal)?.refusal } = availability;
+  const hasNoOther = change?.status === 'primary-only';
+  return {
+    availability: { ...availability, ...(refusal && { refusal }) },
+    primary: roles.primary,
+    isPrimarySilent: isPrimarySilent(evidence),
+    standby: roles.here === 'SECONDARY' ? standbyIn(evidence, isUnread) : undefined,
+    others: hasNoOther ? 'none' : isAlone ? 'silent' : undefined,
+    blind: roles.here === 'unknown' ? here : undefined,
+    separated,
+    successor: roles.here === 'PRIMARY' ? evidence.successor?.epoch.region : undefined,
+    isContested: roles.disagree.length > 0,
+    underWay: hasNoOther ? undefined : underWayIn(evidence),
+  };
+};
+
+const isPrimarySilent = ({ badSince, dataArriving, confirmations }: Evidence): boolean =>
+  badSince !== undefined ||
+  dataArriving.verdict === 'stopped' ||
+  confirmations.some(({ verdict, code }) => verdict === 'down' || code === 'DarkHere' || code === 'FailsThere');
+
+const standbyIn = (evidence: Evidence, isUnread: boolean): Standby => {
+  const { here, target, trigger, preferred, preferredUnable } = evidence;
+  // Whoever starts a run has chosen the Region already.
+  const isSecond = trigger === 'automatic' && preferred !== here && preferredUnable === undefined;
+  return {
+    region: here,
+    isDown: isUnread || target.faultCodes?.includes('CacheDown') === true,
+    after: isSecond ? preferred : undefined,
+  };
+};
+
+const underWayIn = ({ here, roles, change, dataArriving, readAt }: Evidence): UnderWay | undefined => {
+  if (!change) return undefined;
+  const { calledAt, since } = change;
+  if (calledAt !== undefined) return { kind: 'promotion', region: here, calledAt, ageMs: readAt - calledAt };
+  const isTakenOver = roles.here === 'SECONDARY' && roles.disagree.length > 0 && dataArriving.verdict === 'arriving';
+  return isTakenOver ? { kind: 'takeover' } : { kind: 'change', ageMs: readAt - since };
+};

@@ -1,0 +1,140 @@
+import type { Region } from '../contract/region.ts';
+import { isDaily, rowOf } from '../problems/problem.ts';
+import { areAnyStranded } from '../publication/dns-lines.ts';
+import { isFull } from '../shared/redis-errors.ts';
+import { minuteMs } from '../shared/time.ts';
+import type { Facts, Stopped } from './facts.ts';
+import type { Step } from './step.ts';
+
+/**
+ * The one next step: for pages, stopped runs, `gdf status` and `gdf ready`. Pure and total. The order of the lines is
+ * the order of urgency.
+ *
+ * Invariants, which test/functions/advice/next-step.test.ts holds:
+ *
+ * 1. A step names a failover only if `failoverTarget` allows it.
+ * 2. `Nothing` needs a proof that all clients can write.
+ */
+export const nextStep = (facts: Facts): Step => {
+  const step =
+    beforeFirstUse(facts) ??
+    whileAsking(facts) ??
+    (facts.availability.state === 'served' ? whileServed(facts) : whileNotServed(facts));
+  return facts.stopped ? afterStop(facts.stopped, { step, facts }) : step;
+};
+
+/**
+ * The Region to which people may be advised to fail over. A failover loses data. So it needs a sign that the primary
+ * fails, and a standby that was read. What could not be read is no such sign.
+ */
+export const failoverTarget = (facts: Facts): Region | undefined => {
+  const { availability, isPrimarySilent, standby } = facts;
+  const hasSign = availability.state === 'unserved' || (availability.state === 'unknown' && isPrimarySilent);
+  return hasSign && !insteadOfFailover(facts) ? standby?.region : undefined;
+};
+
+/** A change that lasts longer may never end while the primary is lost. */
+const usualChangeMs = 10 * minuteMs;
+
+/** What to do if a failover cannot help. Undefined if it may. */
+export const insteadOfFailover = ({ availability: { refusal }, underWay, standby }: Facts): Step | undefined => {
+  if (underWay?.kind === 'promotion') {
+    const { region, calledAt, ageMs } = underWay;
+    return ageMs < usualChangeMs
+      ? { code: 'AwaitPromotion', region, calledAt, until: calledAt + usualChangeMs }
+      : { code: 'CallSupport', region, calledAt };
+  }
+  if (underWay?.kind === 'takeover') return { code: 'FollowTakeover' };
+  if (isFull(refusal)) return { code: 'FreeMemory' };
+  if (refusal === 'MAXCLIENTS') return { code: 'CloseConnections' };
+  return standby?.isDown ? { code: 'RepairStandby', region: standby.region } : undefined;
+};
+
+const beforeFirstUse = ({ deployed, problem }: Facts): Step | undefined => {
+  if (deployed === 'nothing') return { code: 'Deploy' };
+  return deployed && (problem ? { code: 'Correct', ...problem } : { code: 'AwaitPublication' });
+};
+
+const whileAsking = ({ asking: [region, another] = [] }: Facts): Step | undefined => {
+  if (another) return { code: 'ChooseRequest' };
+  return region === undefined ? undefined : { code: 'Answer', region };
+};
+
+const whileNotServed = (facts: Facts): Step =>
+  followWork(facts) ?? protectWrites(facts) ?? leadToPrimary(facts) ?? insteadOfFailover(facts) ?? endOutage(facts);
+
+const followWork = ({ underWay, availability }: Facts): Step | undefined => {
+  if (underWay?.kind === 'run') return { code: 'FollowRun', region: underWay.region };
+  if (underWay?.kind === 'gameDay') return { code: 'FollowGameDay' };
+  return underWay?.kind === 'checks' && availability.state === 'unknown'
+    ? { code: 'AwaitChecks', region: underWay.region }
+    : undefined;
+};
+
+/** Writes that will be discarded come before everything that can be repaired later. */
+const protectWrites = ({ problem, successor }: Facts): Step | undefined => {
+  if (problem && rowOf(problem).afterLoss) return { code: 'Correct', ...problem };
+  return successor === undefined ? undefined : { code: 'KeepWritersAway', region: successor };
+};
+
+const leadToPrimary = (facts: Facts): Step | undefined =>
+  facts.unpublished === undefined ? undefined : (knownCause(facts) ?? { code: 'Publish', region: facts.unpublished });
+
+/** `Reconcile` has said why it does not lead clients to the primary. */
+const knownCause = ({ problem }: Facts): Step | undefined =>
+  problem && !isDaily(problem) ? { code: 'Correct', ...problem } : undefined;
+
+const endOutage = (facts: Facts): Step => {
+  const { availability, primary, separated, standby, underWay, others, blind } = facts;
+  const isCertain = availability.state === 'unserved';
+  if (separated) return isCertain ? { code: 'RepairOnlyCluster', region: separated } : findOut(facts);
+  if (blind) return { code: 'AskOtherRegions', region: blind };
+  const region = failoverTarget(facts);
+  if (region && standby?.after) return { code: 'DeferTo', region, preferred: standby.after };
+  if (underWay?.kind === 'change' && underWay.ageMs < usualChangeMs) return { code: 'AwaitChange' };
+  if (facts.isContested) return { code: 'FindPrimary' };
+  if (region) return { code: isCertain ? 'FailOver' : 'FailOverIfLost', region };
+  if (!isCertain || primary === undefined) return findOut(facts);
+  if (others === undefined) return { code: 'RepairPrimary', region: primary };
+  return { code: others === 'none' ? 'RepairOnlyCluster' : 'RepairUnlessCutOff', region: primary };
+};
+
+const findOut = (facts: Facts): Step => lookAgain(facts) ?? knownCause(facts) ?? { code: 'AskClients' };
+
+const lookAgain = ({ unread = [] }: Facts): Step | undefined =>
+  unread.length > 0 ? { code: 'LookAgain', unread } : undefined;
+
+/** The primary takes writes. Do all clients reach it, and would the next failover help them? */
+const whileServed = (facts: Facts): Step => {
+  const { separated, isContested, problem, paused, remark } = facts;
+  if (separated) return { code: 'Rebuild', region: separated };
+  const urgent = protectWrites(facts) ?? (isContested ? { code: 'FindPrimary' } : leadStranded(facts));
+  if (urgent) return urgent;
+  if (problem) return { code: 'Correct', ...problem };
+  if (remark && remark.code !== 'EndCooldown') return remark;
+  return lookAgain(facts) ?? (paused ? { code: 'Resume', region: paused } : (remark ?? { code: 'Nothing' }));
+};
+
+const leadStranded = (facts: Facts): Step | undefined => {
+  const { dns, misled, cutOff } = facts.availability;
+  if (cutOff) return { code: 'RepairLink', region: cutOff };
+  const byHand: Step | undefined = areAnyStranded(dns)
+    ? { code: 'PointDnsClients', dns }
+    : misled && { code: 'PointClients', misled };
+  if (!byHand) return undefined;
+  return followWork(facts) ?? (facts.paused ? { code: 'Resume', region: facts.paused } : byHand);
+};
+
+/** A run that changed nothing gives the datastore's own step in an outage. Otherwise it answers its request. */
+const afterStop = ({ region, request, by }: Stopped, { step, facts }: { step: Step; facts: Facts }): Step => {
+  const { state } = facts.availability;
+  if (state === 'served' && (request === 'automatic' || by === 'people')) return step;
+  if (by === 'otherRun') return { code: 'AwaitOtherRun' };
+  if (by === 'overtaken') return { code: 'SeeStatus' };
+  if (by === 'slow') return { code: 'TryAgain' };
+  if (state === 'unserved' || request === 'automatic' || by === 'people') return step;
+  if (by === 'alreadyPrimary') return { code: state === 'served' ? 'SwitchOverElsewhere' : 'Publish', region };
+  if (request === 'switchover') return { code: by === 'change' ? 'SwitchOverLater' : 'RemoveCause' };
+  if (state === 'unknown') return step.code === 'AskClients' ? { code: 'OverrideIfWrong' } : step;
+  return insteadOfFailover(facts) ?? { code: by === 'arrivingData' ? 'SwitchOverInstead' : 'OverrideIfWrong' };
+};

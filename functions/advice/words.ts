@@ -1,0 +1,89 @@
+import type { Region } from '../contract/region.ts';
+import { rowOf } from '../problems/problem.ts';
+import { dnsTodo } from '../publication/dns-lines.ts';
+import { timeOf } from '../shared/time.ts';
+import type { Step, StepCode } from './step.ts';
+
+/** A step for people. The words are the same on a page and in a terminal. Each of the two adds its own commands. */
+export const wordsOf = <Code extends StepCode>(step: Step<Code>): string => words[step.code](step);
+
+export const nothingToDo = 'Nothing to do.';
+
+export const freeMemory =
+  'Free memory in the cache: delete keys, let it evict keys (maxmemory-policy), or use larger nodes.';
+
+/** `probe-ran` also fires for lack of data, until a Region's first health checks have reached CloudWatch. */
+export const waitForFirstChecks = (region: Region): string =>
+  `If ${region} was just deployed or has just come back, wait ten minutes.`;
+
+const words: { readonly [Code in StepCode]: (step: Step<Code>) => string } = {
+  Nothing: () => nothingToDo,
+  LookAgain: ({ unread }) => `${unread.join(' and ')} could not be read from here.`,
+  Deploy: () => 'Deploy this datastore: npx cdk deploy "failover-*", or apply the export.',
+  AwaitPublication: () => 'After a first deployment, wait for Reconcile, which runs every minute.',
+
+  Answer: ({ region }) => `A run in ${region} waits for approval.`,
+  ChooseRequest: () => 'Runs in several Regions wait for approval. Choose the Region that saw data last.',
+  FollowRun: ({ region }) => `A run is at work in ${region}.`,
+  FollowGameDay: () => 'A game day is at work.',
+  FollowTakeover: () => 'Do not fail over: another Region is taking over, and its data arrives.',
+  AwaitChecks: ({ region }) => `${region} was just made the primary, and its health checks do not show that yet.`,
+  AwaitChange: () => 'Wait some minutes: the Global Datastore is changing.',
+  AwaitPromotion: (step) => `Wait: ${unfinished(step)}. After ${timeOf(step.until)}, call AWS Support.`,
+  CallSupport: (step) => `Call AWS Support: ${unfinished(step)}.`,
+
+  Rebuild: ({ region }) => `Keep writers away from the old primary. Then rebuild the Global Datastore from ${region}.`,
+  KeepWritersAway: ({ region }) => `If ${region} is PRIMARY, keep writers away from every other Region.`,
+  FindPrimary: () => 'Find out first which Region is the primary. Another Region may take writes.',
+  Publish: ({ region }) => `If that lasts for two minutes, point clients to ${region}, which is the primary.`,
+  PointClients: ({ misled }) =>
+    `If that lasts for three minutes, point the clients of the parameter of ${misled.join(' and ')} to the primary by hand.`,
+  PointDnsClients: ({ dns }) => String(dnsTodo(dns)),
+
+  FailOver: ({ region }) => `Decide whether to fail over to ${region}.`,
+  FailOverIfLost: ({ region }) =>
+    `Find out first whether clients can write. If they cannot, decide whether to fail over to ${region}.`,
+  DeferTo: ({ region, preferred }) =>
+    `Check first for a page from ${preferred}, which should take over. Fail over to ${region} only if ${preferred} cannot.`,
+  AskClients: () => 'Find out first whether clients can write. Perhaps only the health checks fail.',
+  AskOtherRegions: ({ region }) =>
+    `Check for a page from another Region, and check the AWS Health Dashboard. ${region} cannot read its own role, so it cannot take over.`,
+  FreeMemory: () => `${freeMemory} A failover does not help.`,
+  CloseConnections: () =>
+    'Close idle or leaked connections to the primary: it accepts no new ones. A failover does not help.',
+  RepairLink: ({ region }) =>
+    `Repair the network between ${region} and the primary. A failover would lose the writes that the primary takes meanwhile.`,
+  RepairStandby: ({ region }) =>
+    `Repair the cache in ${region}, or the access to it. It cannot be read, so it cannot take over.`,
+  RepairPrimary: ({ region }) => `Repair the cluster in ${region}, unless a page from a standby offers to take over.`,
+  RepairOnlyCluster: ({ region }) => `Repair the cluster in ${region}: no other Region can take over.`,
+  RepairUnlessCutOff: ({ region }) =>
+    `Check first for a page from another Region: ${region} may be cut off, and another may take over. If not, repair the cluster in ${region}.`,
+
+  Correct: ({ reason, region }) => `${reason} in ${region}: ${rowOf({ reason }).todo}`,
+  ReadAlarm: ({ reason, region }) =>
+    reason === 'probe-ran'
+      ? `${waitForFirstChecks(region)} Otherwise correct probe-ran there.`
+      : `Correct ${reason} in ${region}.`,
+  WatchObstacle: ({ reason, region }) => `${reason} in ${region} would stop a failover now. It may pass by itself.`,
+  AwaitEnd: ({ reason }) => `The last check did not find ${reason}. If that lasts, a page says so in some minutes.`,
+  AwaitOutageEnd: ({ region }) => `${region} has not seen the end of its outage. If that lasts, read its last page.`,
+  AwaitReadiness: ({ region }) => `${region} has not checked yet whether a failover would work. Wait a minute.`,
+  CheckReconcile: ({ region }) =>
+    `Reconcile in ${region} has not checked for two hours. See whether its schedule is enabled.`,
+  Resume: ({ region }) => `The switch restricts automation in ${region}.`,
+  EndCooldown: ({ until }) => `No failover starts by itself until ${timeOf(until)}.`,
+
+  AwaitOtherRun: () => 'Wait for the other run, which is named below. If it asks for approval, answer it.',
+  SeeStatus: () => 'The situation has changed since this run checked. `gdf status` and later pages say who can write.',
+  TryAgain: () => 'Start the run again: its checks took too long.',
+  SwitchOverElsewhere: ({ region }) =>
+    `${region} is the primary already. To move it, start the switchover in the Region that should take over.`,
+  SwitchOverInstead: () => 'Data still arrives from the primary. To move the primary, start the switchover below.',
+  SwitchOverLater: () => 'Start the switchover again in some minutes, when the Global Datastore is available.',
+  RemoveCause: () => 'The primary was not moved. Start the switchover again when the cause below is gone.',
+  OverrideIfWrong: () => 'This run changed nothing. Override the guards below only if you know that they are wrong.',
+};
+
+const unfinished = ({ region, calledAt }: Step<'AwaitPromotion' | 'CallSupport'>): string =>
+  `the promotion of ${region} was called at ${timeOf(calledAt)}, and ElastiCache has not finished it`;
