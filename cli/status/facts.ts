@@ -98,8 +98,12 @@ const remarksIn = (status: Status): readonly Remark[] => {
   const { regions } = status;
   const inOutage = regionInOutage(regions);
   const until = cooldownEnd(status);
+  // `probe-ran` may end by itself.
+  const alarms = raisedAlarmsIn(regions).toSorted(
+    (a, b) => Number(a.reason === 'probe-ran') - Number(b.reason === 'probe-ran'),
+  );
   return [
-    ...raisedAlarmsIn(regions).map(({ reason, region }): Remark => ({ code: 'ReadAlarm', reason, region })),
+    ...alarms.map(({ reason, region }): Remark => ({ code: 'ReadAlarm', reason, region })),
     ...(inOutage === undefined ? [] : [{ code: 'AwaitOutageEnd', region: inOutage } as const]),
     ...regions.flatMap((reading) => remarkOnMemory(reading, status.readAt) ?? []),
     ...(until === undefined ? [] : [{ code: 'EndCooldown', until } as const]),

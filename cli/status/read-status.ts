@@ -10,6 +10,7 @@ import { compareEpochs } from '../../functions/shared/epoch.ts';
 import { highestOf, isHostOf } from '../../functions/state/published-parameter.ts';
 import type { Session } from '../session.ts';
 import { type FlagReading, readFlag } from '../takeover/flag-status.ts';
+import { type RunningGameDay, readGameDay } from '../under-way/game-day.ts';
 import { asDeployed, type RegionReading, readRegion } from './read-region.ts';
 import { storedVerdict } from './stored-verdict.ts';
 
@@ -23,6 +24,7 @@ export interface Status {
   /** The host to which the DNS record points. Absent if no record is configured. */
   readonly record?: CallResult<string | undefined>;
   readonly flag?: FlagReading | undefined;
+  readonly gameDay?: RunningGameDay | undefined;
   /** The last change of the primary in the journals, or the Region that noted it but does not answer. */
   readonly lastChange: Intent | { readonly unreadIn: Region } | undefined;
 }
@@ -31,10 +33,11 @@ export interface Status {
 export const readStatus = async (session: Session, name: string, inFile: Datastore): Promise<Status> => {
   const { dns, replicationGroups } = inFile;
   const members = Object.keys(replicationGroups);
-  const [regions, record, flag] = await Promise.all([
+  const [regions, record, flag, gameDay] = await Promise.all([
     Promise.all(members.map((region) => readRegion(session, { region, name, datastore: inFile }))),
     dns === 'none' ? undefined : readDnsTarget(session, dns),
     readFlag(session, name, inFile),
+    readGameDay(session, [name, inFile]),
   ]);
   const readAt = Date.now();
   const datastore = asDeployed(inFile, regions);
@@ -46,6 +49,7 @@ export const readStatus = async (session: Session, name: string, inFile: Datasto
     availability: storedVerdict({ datastore, regions, readAt }),
     ...(record && { record }),
     flag,
+    gameDay: valueIfAnswered(gameDay),
     lastChange: lastChangeIn(regions),
   };
 };

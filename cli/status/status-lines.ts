@@ -12,6 +12,7 @@ import { deadlineOf } from '../operator/deadline.ts';
 import { switchText } from '../operator/switch-text.ts';
 import { flagText } from '../takeover/flag-status.ts';
 import { availabilityStyles, columns, hang, indented, type Line, type Piece, table, timeText } from '../text.ts';
+import { gameDayLine } from '../under-way/game-day.ts';
 import { clientsOf, highestPublishedIn, primariesIn } from './clients.ts';
 import { lagText } from './lag.ts';
 import { cooldownEnd, openProblemsIn } from './open-problems.ts';
@@ -49,8 +50,10 @@ export const statusLines = (status: Status, hints: Hints): readonly Line[] => {
 
 const warning = (text: string): Piece => ({ text, style: 'warn' });
 
-const onGameDay = ({ regions, readAt }: Status): readonly string[] =>
-  regions.flatMap(({ incident }) => gameDayLines(valueIfAnswered(incident)?.gameDayPause, readAt));
+const onGameDay = ({ regions, readAt, gameDay }: Status): readonly string[] => [
+  ...regions.flatMap(({ incident }) => gameDayLines(valueIfAnswered(incident)?.gameDayPause, readAt)),
+  ...(gameDay ? [gameDayLine(gameDay, readAt)] : []),
+];
 
 const onPrimaries = (status: Status): readonly string[] => {
   const primaries = primariesIn(status);

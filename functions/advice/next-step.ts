@@ -28,9 +28,9 @@ export const nextStep = (facts: Facts): Step => {
  * fails, and a standby that was read. What could not be read is no such sign.
  */
 export const failoverTarget = (facts: Facts): Region | undefined => {
-  const { availability, isPrimarySilent, standby } = facts;
+  const { availability, isPrimarySilent, standby, separated, unpublished } = facts;
   const hasSign = availability.state === 'unserved' || (availability.state === 'unknown' && isPrimarySilent);
-  return hasSign && !insteadOfFailover(facts) ? standby?.region : undefined;
+  return hasSign && !separated && !unpublished && !insteadOfFailover(facts) ? standby?.region : undefined;
 };
 
 /** A change that lasts longer may never end while the primary is lost. */
@@ -61,7 +61,12 @@ const whileAsking = ({ asking: [region, another] = [] }: Facts): Step | undefine
 };
 
 const whileNotServed = (facts: Facts): Step =>
-  followWork(facts) ?? protectWrites(facts) ?? leadToPrimary(facts) ?? insteadOfFailover(facts) ?? endOutage(facts);
+  followWork(facts) ??
+  whileSeparated(facts) ??
+  protectWrites(facts) ??
+  leadToPrimary(facts) ??
+  insteadOfFailover(facts) ??
+  endOutage(facts);
 
 const followWork = ({ underWay, availability }: Facts): Step | undefined => {
   if (underWay?.kind === 'run') return { code: 'FollowRun', region: underWay.region };
@@ -69,6 +74,12 @@ const followWork = ({ underWay, availability }: Facts): Step | undefined => {
   return underWay?.kind === 'checks' && availability.state === 'unknown'
     ? { code: 'AwaitChecks', region: underWay.region }
     : undefined;
+};
+
+const whileSeparated = ({ separated: region, availability }: Facts): Step | undefined => {
+  if (region === undefined) return undefined;
+  const code = availability.state === 'unserved' ? 'RepairOnlyCluster' : 'CheckSeparated';
+  return insteadOfFailover({ availability }) ?? { code, region };
 };
 
 /** Writes that will be discarded come before everything that can be repaired later. */
@@ -85,9 +96,8 @@ const knownCause = ({ problem }: Facts): Step | undefined =>
   problem && !isDaily(problem) ? { code: 'Correct', ...problem } : undefined;
 
 const endOutage = (facts: Facts): Step => {
-  const { availability, primary, separated, standby, underWay, others, blind } = facts;
+  const { availability, primary, standby, underWay, others, blind } = facts;
   const isCertain = availability.state === 'unserved';
-  if (separated) return isCertain ? { code: 'RepairOnlyCluster', region: separated } : findOut(facts);
   if (blind) return { code: 'AskOtherRegions', region: blind };
   const region = failoverTarget(facts);
   if (region && standby?.after) return { code: 'DeferTo', region, preferred: standby.after };

@@ -33,6 +33,7 @@ export interface StepArguments {
   FailOver: In;
   FailOverIfLost: In;
   DeferTo: In & { readonly preferred: Region };
+  CheckSeparated: In;
   AskClients: object;
   AskOtherRegions: In;
   FreeMemory: object;

@@ -45,6 +45,8 @@ const words: { readonly [Code in StepCode]: (step: Step<Code>) => string } = {
     `Find out first whether clients can write. If they cannot, decide whether to fail over to ${region}.`,
   DeferTo: ({ region, preferred }) =>
     `Check first for a page from ${preferred}, which should take over. Fail over to ${region} only if ${preferred} cannot.`,
+  CheckSeparated: ({ region }) =>
+    `Find out whether clients can write to ${region}. No other Region has the writes since its separation.`,
   AskClients: () => 'Find out first whether clients can write. Perhaps only the health checks fail.',
   AskOtherRegions: ({ region }) =>
     `Check for a page from another Region, and check the AWS Health Dashboard. ${region} cannot read its own role, so it cannot take over.`,

@@ -3,6 +3,7 @@ import { ApprovalRequest } from './approval.ts';
 import { Epoch } from './epoch.ts';
 import { Successor } from './evidence.ts';
 import { Fence, FenceChanges } from './fence.ts';
+import { Gaps } from './gaps.ts';
 import { Acknowledgement } from './operator-parameters.ts';
 import { DatastoreName, Instant, Region } from './region.ts';
 
@@ -119,8 +120,8 @@ export const Outage = z.object({
   servedSince: Instant.optional(),
   /** `servedSince` before the current relapse. It counts again if the relapse ends without a page. */
   servedBefore: Instant.optional(),
-  /** What people were told, newest last. */
-  told: z.array(z.object({ topic: z.string().max(500), at: Instant })),
+  /** What people were told, newest last. `isQuiet`: the page opened no incident in the pager. */
+  told: z.array(z.object({ topic: z.string().max(500), at: Instant, isQuiet: z.boolean().optional() })),
   /** The keys of its incidents that are open in the pager. Absent if release 0.2.0 has sent its pages. */
   incidents: z.array(z.string()).readonly().optional(),
   /** The gravest state of the last minutes, since when it holds, and since when it has eased. See paging/gravity.ts. */
@@ -210,6 +211,7 @@ export const ProbeMemory = z.object({
    * it.
    */
   stoppedSince: z.number().optional(),
+  gaps: Gaps.optional().catch(undefined),
   /** When the last check that a message of the queue started was due. */
   queueDueAt: z.number().optional(),
   /** Since when `Probe` sleeps between checks, because the queue starts none. */
@@ -278,6 +280,8 @@ export const ReconcileMemory = z.object({
   primaryApiSeenAt: z.number().optional(),
   /** When `Reconcile` last dealt with a cache that had lost its keys, as Unix time in milliseconds. */
   emptiedNotedAt: z.number().optional(),
+  /** When it last dealt with a primary that somebody else had promoted, as Unix time in milliseconds. */
+  adoptionNotedAt: z.number().optional(),
   /** When the things that only the next failover needs were last checked, and the obstacles that were found. */
   checkedAheadAt: Instant.optional(),
   obstacles: z.array(Obstacle).optional(),

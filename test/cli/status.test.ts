@@ -61,7 +61,7 @@ const deployedAs = (automation: 'auto' | 'approve' | 'off') =>
 
 test.each([
   [5_000, 'us-west-2 was just made the primary'],
-  [180_000, 'To see what a failover would do'],
+  [180_000, 'Find out first whether clients can write'],
 ])('%i ms after a promotion that no check shows yet, gdf status says: %s', (ageMs, advice) => {
   const publishedAt = new Date(now - ageMs).toISOString();
   const promoted = {
@@ -80,7 +80,11 @@ test('gdf status says what is left to do, and does not promise what automation m
   expect(shown({ regions: [reportOf(east), atWork], availability: unknown })).toContain(
     'A run is at work in us-west-2',
   );
-  const paused = { ...reportOf(east), automation: { automation: 'off' } as const };
+  const paused = {
+    ...reportOf(east),
+    switch: { value: 'off', version: 1 },
+    automation: { automation: 'off' } as const,
+  };
   const stale = { datastore: withRecord, record: answered('elsewhere.example.com') };
   expect(shown({ ...stale, regions: [{ ...paused, deployed: deployedAs('auto') }] })).toContain('gdf resume sessions');
   expect(shown({ ...stale, regions: [{ ...paused, deployed: deployedAs('off') }] })).not.toContain('gdf resume');
@@ -165,6 +169,7 @@ const remembering = (pagedAt?: string, parts = {}): Partial<RegionReading> => ({
     datastore: 'sessions',
     sawItselfSecondary: true,
     attempts: 0,
+    checkedAheadAt: at(60),
     standing: [{ reason: 'StandbyDown', detail: 'it is dead', firstSeenAt: at(600), lastSeenAt: at(0), pagedAt }],
     ...parts,
   }),
@@ -179,7 +184,7 @@ test.each<[what: string, standby: Partial<RegionReading>, says: RegExp]>([
   [
     'a paged problem',
     remembering(at(400)),
-    /Correct StandbyDown in us-west-2.*since 11:50:00 UTC: it is dead.*#standbydown/s,
+    /StandbyDown in us-west-2: Repair.*since 11:50:00 UTC: it is dead.*#standbydown/s,
   ],
   [
     'a problem whose end is not paged yet',
@@ -191,7 +196,7 @@ test.each<[what: string, standby: Partial<RegionReading>, says: RegExp]>([
     remembering(undefined, { checkedAheadAt: at(7201) }),
     /has not checked for two hours/,
   ],
-  ['a problem that may still pass', remembering(), /Nothing to do/],
+  ['a problem that may still pass', remembering(), /StandbyDown in us-west-2 would stop a failover now/],
   ['an alarm', { alarms: answered(['replication-broken']) }, /\n +Correct replication-broken in us-west-2\./],
   [
     'an alarm that may end by itself',
@@ -201,14 +206,14 @@ test.each<[what: string, standby: Partial<RegionReading>, says: RegExp]>([
   [
     'an alarm that may end by itself, and one that will not',
     { alarms: answered(['probe-ran', 'replication-broken']) },
-    /\n +Correct probe-ran in us-west-2, and 1 more/,
+    /\n +Correct replication-broken[\s\S]*probe-ran in us-west-2/,
   ],
   [
     'a paged outage',
     { incident: answered({ datastore: 'sessions', outage }) },
-    /us-west-2 has not seen yet that clients can write/,
+    /us-west-2 has not seen the end of its outage/,
   ],
-  ['a silent standby', { memory: dark }, /us-west-2 cannot be read/],
+  ['a silent standby', { memory: dark }, /us-west-2 could not be read.*--timeout/],
   ['a pause', { switch: { value: 'off', version: 1 }, automation: { automation: 'off' } }, /gdf resume sessions/],
   ['a cooldown', promoted, /gdf acknowledge sessions.*cooldown +until/s],
   ['an acknowledged failover', { ...promoted, acknowledged: answered({ value: given, version: 1 }) }, /Nothing to do/],
@@ -231,11 +236,10 @@ test('gdf ready does not say that all checks passed while none runs', () => {
   expect([isReady(readiness), isReady({ ...readiness, unwatched: 'probe-ran' })]).toEqual([true, false]);
 });
 
-test('a good verdict of gdf ready has the time of the oldest check, and offers gdf status with the same options', () => {
+test('a good verdict of gdf ready has the time of the oldest check', () => {
   const times = [5, 50, 20].map((minutes) => new Date(Date.now() - minutes * 60_000).toISOString());
   const all = times.map((checkedAt) => ({ datastore: 'sessions', region: west, checkedAt, findings: [] }));
-  expect(readinessVerdict({ flags: ' --profile prod' }, all).map((line) => rendered(line, false))).toEqual([
-    expect.stringMatching(/outage or a cooldown now: \S*gdf status --profile prod$/),
+  expect(readinessVerdict(all).map((line) => rendered(line, false))).toEqual([
     expect.stringMatching(`^Ready for a failover, as of .*${times[1]?.slice(11, 19)} UTC\\.$`),
   ]);
 });

@@ -19,6 +19,7 @@ import { isStandalone, memberIn, primaryIn } from '../../state/roles.ts';
 import { blindness } from '../blindness.ts';
 import { isRepeated, rememberTimer, type Timer } from '../check-times.ts';
 import { failedWriteOf } from '../failed-write.ts';
+import { rememberGaps } from '../gaps.ts';
 
 type CheckPorts = Pick<
   Ports,
@@ -69,8 +70,15 @@ export const checkOnce = async (ports: CheckPorts, subject: Subject, timer: Time
     at: readAt,
     intervalMs,
   });
+  const primary = role === 'PRIMARY' ? here : primaryIn(group);
+  const gaps = rememberGaps(memoryBefore.value?.gaps, { memory, answer: valueIfAnswered(touched), primary });
   await journal.writeProbe(
-    { ...memory, ...(failedWrite && { failedWrite }), ...rememberTimer(memoryBefore.value, { timer, at: readAt }) },
+    {
+      ...memory,
+      ...gaps,
+      ...(failedWrite && { failedWrite }),
+      ...rememberTimer(memoryBefore.value, { timer, at: readAt }),
+    },
     memoryBefore.value,
   );
 

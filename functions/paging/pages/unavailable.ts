@@ -102,10 +102,12 @@ export const stakeLines = (evidence: Evidence): string[] =>
 const isRoleUnknown = ({ roles, separated }: Evidence): boolean => roles.here === 'unknown' && separated === undefined;
 
 /** Another Region may hold the last copy of the data, and would lose it once the primary's nodes are replaced. */
-const beforeRepair = ({ code }: Step, region: Region): string[] =>
-  code === 'RepairOnlyCluster'
+const beforeRepair = ({ code }: Step, region: Region): string[] => {
+  if (code === 'CheckSeparated') return [];
+  return code === 'RepairOnlyCluster'
     ? ['Warning: new nodes start empty.']
     : [comeBackEmpty(region), 'If only they have the data, save it from there before you replace nodes.'];
+};
 
 /** Why nothing was promoted, although `Reconcile` finds no guard that objects. */
 const whyNothing = (outage: string, declinedAt: string | undefined): string =>

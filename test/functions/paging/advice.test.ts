@@ -5,8 +5,9 @@ import type { Guard } from '../../../functions/contract/request.ts';
 import type { RunState } from '../../../functions/contract/run-state.ts';
 import type { Availability } from '../../../functions/health/availability.ts';
 import type { Page } from '../../../functions/paging/pages/page.ts';
-import { requestsOf, todoOf, toMoveAnyway } from '../../../functions/paging/pages/run-advice.ts';
+import { adviceAfterStop, toMoveAnyway } from '../../../functions/paging/pages/run-advice.ts';
 import { helpPage } from '../../../functions/paging/pages/run-failed.ts';
+import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
 import { unservedPage } from '../../../functions/paging/pages/unavailable.ts';
 import { assessmentOf } from '../../support/evidence.ts';
 import { aRun } from '../../support/run.ts';
@@ -91,7 +92,7 @@ test('a failed run names the error of each step of the publication', () => {
   expect(page.facts.join()).toMatch(/First.*Second/);
 });
 
-type Ended = Parameters<typeof requestsOf>[0];
+type Ended = Parameters<typeof adviceAfterStop>[0];
 const heldBy = (guard: Guard, parts: Partial<Ended> = {}): Ended => ({
   datastore: 'sessions',
   outcome: 'held',
@@ -107,32 +108,29 @@ const switchover = { mode: 'switchover', trigger: 'planned' } as const;
 const manual = { mode: 'failover', trigger: 'manual' } as const;
 const overrideWith = { datastore: 'sessions' };
 
-const holds: [what: string, Ended, Pick<Run, 'mode' | 'trigger'>, Availability['state'], modes: string[]][] = [
-  ['this Region is the primary', heldBy('AlreadyPrimary'), switchover, 'served', []],
-  ['this primary may be unpublished', heldBy('AlreadyPrimary'), switchover, 'unknown', ['failover']],
-  ['a switchover meets an outage', heldBy('OutageInProgress'), switchover, 'unserved', ['failover']],
-  ['a switchover meets a change', heldBy('ChangeInProgress'), switchover, 'served', []],
-  ['a switchover meets a lag', heldBy('LagTooHigh'), switchover, 'served', []],
-  ['data arrives', heldBy('DataStillArriving', { overrideWith }), manual, 'served', ['switchover', 'failover']],
-  [
-    'nobody approved a needless run',
-    heldBy('DataUnknown', { heldBy: 'Unanswered', overrideWith }),
-    manual,
-    'served',
-    [],
-  ],
-  [
-    'people declined',
-    heldBy('DataUnknown', { heldBy: 'ApprovalDeclined', overrideWith }),
-    manual,
-    'unserved',
-    ['failover'],
-  ],
-  ['another run holds the claim', heldBy('DataUnknown', { heldBy: 'ClaimRefused' }), manual, 'unserved', []],
-  ['another run took the claim', heldBy('DataUnknown', { heldBy: 'ClaimLost' }), manual, 'unserved', []],
-];
-test.each(holds)('the page of a hold offers only what helps if %s', (...[, outcome, run, state, modes]) => {
-  expect(modesOf(requestsOf(outcome, run, { availability: clients(state), evidence: undefined }))).toEqual(modes);
+const automatic = { mode: 'failover', trigger: 'automatic' } as const;
+const requestsOf = (...asked: Parameters<typeof adviceAfterStop>) => adviceAfterStop(...asked).requests;
+const stopped = (parts: Partial<Ended>) => heldBy('DataUnknown', { overrideWith, ...parts });
+
+test.each<[step: string, Ended, Pick<Run, 'mode' | 'trigger'>, Availability['state'], modes: string[]]>([
+  ['SwitchOverElsewhere', heldBy('AlreadyPrimary'), switchover, 'served', []],
+  ['Publish', heldBy('AlreadyPrimary'), switchover, 'unknown', ['failover']],
+  ['FailOver', heldBy('OutageInProgress'), switchover, 'unserved', ['failover']],
+  ['RemoveCause', heldBy('OutageInProgress'), switchover, 'served', []],
+  ['RemoveCause', heldBy('OutageInProgress'), switchover, 'unknown', []],
+  ['SwitchOverLater', heldBy('ChangeInProgress'), switchover, 'served', []],
+  ['TryAgain', heldBy('LagTooHigh', { stoppedBy: 'EvidenceTooOld' }), switchover, 'served', []],
+  ['SwitchOverInstead', heldBy('DataStillArriving', { overrideWith }), manual, 'served', ['switchover', 'failover']],
+  ['OverrideIfWrong', stopped({}), manual, 'served', ['failover']],
+  ['Nothing', stopped({ heldBy: 'Unanswered' }), manual, 'served', []],
+  ['Nothing', stopped({}), automatic, 'served', []],
+  ['FailOver', stopped({ heldBy: 'ApprovalDeclined' }), manual, 'unserved', ['failover']],
+  ['FailOverIfLost', stopped({ heldBy: 'PlanChanged' }), automatic, 'unknown', ['dry-run']],
+  ['AwaitOtherRun', heldBy('DataUnknown', { heldBy: 'ClaimRefused' }), manual, 'unserved', []],
+  ['SeeStatus', stopped({ heldBy: 'ClaimLost' }), manual, 'unserved', []],
+])('a stopped run advises %s, and offers only what helps (row %#)', (...[code, outcome, run, state, modes]) => {
+  const { step, requests } = adviceAfterStop(outcome, run, { availability: clients(state), ...assessmentOf() });
+  expect([step.code, modesOf(requests)]).toEqual([code, modes]);
 });
 
 test('the page of a switchover that only DNS holds offers to move anyway', () => {
@@ -145,9 +143,11 @@ test('the page of a switchover that only DNS holds offers to move anyway', () =>
 
 test('after a failover, people check the old primary unless it was seen to be gone', () => {
   const { evidence } = assessmentOf();
+  const outcome = heldBy('DataUnknown', { outcome: 'lossy' });
   const todoWith = (seen: Evidence) =>
-    todoOf(heldBy('DataUnknown', { outcome: 'lossy' }), manual, { availability: clients('served'), evidence: seen });
-  expect(todoWith(evidence)).toBe('Nothing to do now.');
+    outcomePage({ outcome, state: { run: aRun(), assessment: assessmentOf(seen) }, availability: clients('served') })
+      .todo;
+  expect(todoWith(evidence)).toBe('Nothing to do.');
   expect(todoWith({ ...evidence, confirmations: [] })).toContain('keep writers away');
 });
 
@@ -157,12 +157,6 @@ test('a replaced primary offers its override only for the loss of its successor'
   expect(
     requestsOf(heldBy('RolesUnclear', { overrideWith }), manual, { availability: clients('unknown'), evidence }),
   ).toMatchObject([{ why: expect.stringContaining(`only if ${east}`) }]);
-});
-
-test('each of these holds has its own advice', () => {
-  expectDistinct(
-    holds.map(([, outcome, run, state]) => todoOf(outcome, run, { availability: clients(state), evidence: undefined })),
-  );
 });
 
 test('a primary that serves nobody gets its own advice for each cause, and no request to fail over to itself', () => {
@@ -182,9 +176,8 @@ test('a primary that serves nobody gets its own advice for each cause, and no re
     unserved({}, { isAlone: true }),
     unserved({}, { availability: clients('unknown') }),
     unserved({ change }),
-    unserved({ change }, { isAlone: true }),
     unserved({ change: { ...change, status: 'primary-only' } }),
-    unserved({ separated: west }),
+    unserved({ separated: east }, { availability: clients('unknown') }),
     unserved({ roles: { ...roles, disagree: ['a sees b'] } }),
   ];
   expectDistinct(pages.map(({ todo }) => todo));
