@@ -37,6 +37,9 @@ const trial = (name: string, about: string, { arrange, status, answers, says, ..
             typeof expected === 'number' ? got !== null && Math.abs(got - expected) <= 6 : got === expected;
           return isRight ? [] : `${key} is ${got}, expected ${expected}`;
         }),
+        ...(JSON.parse(text).gameDay !== 'passed' && /4 of 4/.test(ran.text)
+          ? ['it went on after a failed game day']
+          : []),
         ...(ran.status === status ? [] : [`the exit status is ${ran.status}`]),
         ...(/not answered/.test(ran.result) && (says?.test(ran.text) ?? true) ? [] : ['the output lacks something']),
         ...(/sessions|ada|us-(east|west)|\d{12}|amazonaws/.test(text) ? ['the file names something'] : []),
