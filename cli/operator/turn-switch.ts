@@ -15,6 +15,7 @@ import { type ChangeOptions, openSession, type Session } from '../session.ts';
 import { interruptible, terminal } from '../terminal.ts';
 import { columns, type Piece, timeText } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
+import { readPauseWarnings } from './pause-warnings.ts';
 import { automationKnown, type Known, outlasts, switchText } from './switch-text.ts';
 
 /** A new switch of a datastore. Without `to`, the switch is deleted. */
@@ -35,12 +36,14 @@ interface Turned {
 
 /**
  * Writes or deletes the switch of a datastore in every member Region, and reads it back. Returns the exit status: 1
- * unless it is in force in all of them. Throws `UsageError` if a pause would end in more automation than there is now.
+ * unless it is in force in all of them, or if a pause keeps clients from a promotion that is under way.
+ * Throws `UsageError` if a pause would end in more automation than there is now.
  */
 export const turnSwitch = async (options: ChangeOptions, change: Change): Promise<number> => {
   const session = await openSession(options);
   const { name, to } = change;
-  const regions = membersNamed(theDatastore(session.config, name), options.region);
+  const named = theDatastore(session.config, name);
+  const regions = membersNamed(named, options.region);
   // No Region waits for another one unless it must: a pause may be meant to stop a run within seconds.
   const readings = regions.map((region) => startReading(session, { region, name }));
   if (to?.until !== undefined) await refuseLostSwitches(session, { readings, name, until: to.until });
@@ -56,12 +59,19 @@ export const turnSwitch = async (options: ChangeOptions, change: Change): Promis
   const missed = turned.flatMap(({ region, isDone }) => (isDone ? [] : region));
   if (options.dryRun) terminal.say('This was a dry run. Nothing changed.');
   else if (missed.length > 0) terminal.say(`Run the same command again when ${missed.join(' and ')} can be reached.`);
-  if (to && to.until === undefined && !options.dryRun && options.output === 'text' && missed.length < turned.length) {
-    const only = options.region === undefined ? '' : ` --region ${options.region}`;
-    terminal.print(`To end the pause: ${gdf} resume ${name}${only}${session.flags}`);
+  const status = missed.length === 0 ? 0 : 1;
+  const paused = regions.filter((region) => !missed.includes(region));
+  if (!to || paused.length === 0) return status;
+  const only = options.region === undefined ? '' : ` --region ${options.region}`;
+  const resume = options.dryRun ? undefined : `${gdf} resume ${name}${only}${session.flags}`;
+  const { lines, strandsClients } = await readPauseWarnings(session, named, { paused, resume });
+  (options.output === 'text' ? terminal.print : terminal.say)(...lines);
+  if (strandsClients) return 1;
+  if (resume && to.until === undefined && options.output === 'text') {
+    terminal.print(`To end the pause: ${resume}`);
     if (turned.some(({ replaces }) => replaces)) terminal.print('That does not bring the replaced switch back.');
   }
-  return missed.length === 0 ? 0 : 1;
+  return status;
 };
 
 type Reading = ReturnType<typeof startReading>;

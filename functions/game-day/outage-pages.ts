@@ -16,7 +16,7 @@ export const pauseLines = (
 ): readonly string[] => [
   `Writes pause until a failover has made ${away} the primary. If no promotion is called within ${limit} s, they go on about ${drainMs / 1000} s later.`,
   `As in a switchover, writes can be lost if the promotion takes more than ${freeze} s, or if the pause cannot be renewed meanwhile.`,
-  `Do not stop the execution: that can lose writes too. To give up, decline the failover, or run: ${typed(gdfCommand('pause', datastore))}`,
+  `Do not stop the execution: that can lose writes too. Until the promotion is called, you can give up: decline the failover, or run: ${typed(gdfCommand('pause', datastore))}`,
 ];
 
 /** The page before the pause. The journal of home has no note of the game day, so its pages cannot name it. */

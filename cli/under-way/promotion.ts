@@ -1,0 +1,29 @@
+import type { Intent } from '../../functions/contract/journal.ts';
+import { isPromotion } from '../../functions/contract/journal.ts';
+import type { RegionReport } from '../../functions/health/signs-of-probes.ts';
+import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { compareEpochs, highestEpoch } from '../../functions/shared/epoch.ts';
+import { minuteMs } from '../../functions/shared/time.ts';
+import { primaryIn } from '../../functions/state/roles.ts';
+
+type Report = Pick<RegionReport, 'group' | 'incident' | 'published'>;
+
+/** ElastiCache's API may show nothing of a call for this long. */
+const unseenMs = 2 * minuteMs;
+
+/** The promotion, switchover or separation that ElastiCache was asked for, and that no parameter names yet. Pure. */
+export const unpublishedCall = (reports: readonly Report[], now: number): Intent | undefined => {
+  const highest = highestEpoch(reports.map(({ published }) => valueIfAnswered(published)?.epoch));
+  return reports
+    .flatMap((report) => openCallIn(report, now) ?? [])
+    .find(({ epoch }) => !highest || compareEpochs(epoch, highest) > 0);
+};
+
+const openCallIn = ({ incident, group }: Report, now: number): Intent | undefined => {
+  const { intent } = valueIfAnswered(incident) ?? {};
+  if (!intent || !isPromotion(intent) || intent.publishedAt) return undefined;
+  if (intent.separateCalledAt && !intent.separateRefusedAt) return intent;
+  // A call that had no effect stays in the journal until the next one.
+  const isUnmoved = valueIfAnswered(group)?.status === 'available' && primaryIn(group) !== intent.to;
+  return intent.refusedAt || (isUnmoved && now - Date.parse(intent.calledAt) > unseenMs) ? undefined : intent;
+};
