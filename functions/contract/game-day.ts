@@ -139,7 +139,7 @@ export const Move = z.strictObject({
   /** How long clients could not write, in milliseconds. */
   outageMs: z.number().optional(),
   detail: z.string().optional(),
-  /** The rest is only from `HoldOutage`. */
+  /** The rest is only from `HoldOutage`, but `MoveHome` too can end with `PromotedByOthers`. */
   held: HeldOutage.optional(),
   end: OutageEnd.optional(),
   /** Whether a test write passed at the end of an outage that leads to no soak. */

@@ -34,9 +34,22 @@ export const gameDayPage = ({ report, state, region }: GameDayPageInput): Page =
     execution: day.execution.id,
     about: ['Game days'],
     wakes: verdict === 'failed',
+    ...(state.movedHome?.end && overtaken(report)),
   };
   return day.outage ? withOutage(page, { report, state }) : page;
 };
+
+/** Somebody else has moved the primary, and that move has its own pages. Only a fault before it needs people. */
+const overtaken = ({ criteria }: GameDayReport): Partial<Page> => {
+  const wakes = criteria.some(({ passed }) => !passed);
+  return {
+    clients: 'Whether clients can write now was not checked: the game day has ended early, and moves nothing more.',
+    todo: wakes ? repair : 'Hold the game day again when it suits you.',
+    wakes,
+  };
+};
+
+const repair = 'Repair what failed, as listed below. A real failover may have the same problem.';
 
 /**
  * Whether the first move may still take the primary away from home. Either its end was not seen, or `MoveAway` failed
@@ -95,9 +108,7 @@ const todoOf = ({ verdict }: GameDayReport, isHome: boolean): string => {
   if (verdict === 'held') return 'The game day did not start. Remove the cause below, and start it again.';
   if (!isHome)
     return 'Find out why the primary is not back in its home Region. Then move it there with the command below.';
-  return verdict === 'failed'
-    ? 'Repair what failed, as listed below. A real failover may have the same problem.'
-    : 'Nothing to do.';
+  return verdict === 'failed' ? repair : 'Nothing to do.';
 };
 
 /** The switchover that ends a game day which left the primary away. */

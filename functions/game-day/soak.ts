@@ -1,3 +1,6 @@
+import type { GameDay } from '../contract/game-day.ts';
+import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
+import type { Region } from '../contract/region.ts';
 import { freshPoint } from '../decision/client-alarms.ts';
 import type { AlarmView } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
@@ -31,3 +34,9 @@ const isAfterMove = (alarm: AlarmView, { followedAt, now }: Times): boolean => {
   const isRecovering = freshPoint(alarm, now)?.breaches === false;
   return !isRecovering && now - followedAt >= recoveryPeriods * periodSeconds * 1000 + evaluationMs;
 };
+
+/** The Region to which a person or a failover has moved the primary since the move away, by the parameter of `away`. */
+export const movedOnTo = (
+  { away }: Pick<GameDay, 'away'>,
+  parameter: Pick<PublishedEndpoint, 'primaryRegion'> | undefined,
+): Region | undefined => (parameter?.primaryRegion === away ? undefined : parameter?.primaryRegion);

@@ -130,18 +130,21 @@ export const reportOf = (state: GameDayState, facts: VerdictFacts): GameDayRepor
   };
   if (day.held !== undefined) return { ...base, verdict: 'held', reason: day.held, criteria: [] };
   if (day.dryRun) return { ...base, verdict: 'planned', reason: 'it would begin now', criteria: [] };
-  const criteria = judge(state, facts).map(({ value, ...rest }) => ({
-    ...rest,
-    ...(value !== undefined && { value }),
-  }));
+  const criteria = criteriaOf(judge(state, facts));
   if (error) return { ...base, verdict: 'failed', reason: describeCaught(error), criteria };
   // Nothing after such an outage was tried, so the other criteria say nothing.
   if (outage && movedAway?.detail !== undefined) {
     const reason = `${isUnplayed(outage) ? 'the outage could not be played: ' : ''}${movedAway.detail}`;
     return { ...base, verdict: 'failed', reason, criteria: [] };
   }
+  if (movedHome?.end)
+    return { ...base, verdict: 'failed', reason: `${movedHome.detail}`, criteria: criteriaOf(wayAway(state, facts)) };
   const failed = criteria.find(({ passed }) => !passed);
   return failed
     ? { ...base, verdict: 'failed', reason: `not met: ${failed.criterion}`, criteria }
     : { ...base, verdict: 'passed', reason: 'every criterion was met', criteria };
 };
+
+/** Leaves out the values that were not measured. */
+const criteriaOf = (judged: readonly Criterion[]): Criterion[] =>
+  judged.map(({ value, ...rest }) => ({ ...rest, ...(value !== undefined && { value }) }));

@@ -3,15 +3,25 @@ import { rehearsal } from '../aws/rehearsal.ts';
 import { GameDayInput, type Move } from '../contract/game-day.ts';
 import type { Settings } from '../contract/settings.ts';
 import { type MovePorts, movePrimary } from '../game-day/io/move-primary.ts';
+import { movedOnTo } from '../game-day/soak.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
+import { valueIfAnswered } from '../shared/call-result.ts';
+import { readPublishedIn } from '../state/io/read-published.ts';
 
-/** Task state `MoveHome`: moves the primary back home. The workflow polls. May be retried. */
+/** Task state `MoveHome`: moves the primary back home, unless somebody else has moved it. The workflow polls. May be retried. */
 export const moveHome =
   (ports: MovePorts, { config }: Settings) =>
-  ({ state: { day, movedHome } }: GameDayInput): Promise<Move> =>
-    movePrimary(ports, { config, day, from: day.away, to: day.home, before: movedHome });
+  async ({ state: { day, movedHome } }: GameDayInput): Promise<Move> => {
+    // Once a switchover is started, a new primary may be its own work.
+    const read = movedHome ? undefined : await readPublishedIn(ports, { region: day.away, name: day.datastore });
+    const primary = movedOnTo(day, valueIfAnswered(read));
+    if (primary === undefined)
+      return movePrimary(ports, { config, day, from: day.away, to: day.home, before: movedHome });
+    const detail = `a person or a failover moved the primary to ${primary} during the soak`;
+    return { isOver: true, execution: '', attempt: 0, isMoved: false, end: 'PromotedByOthers', detail };
+  };
 
 export const moveHomeStep = step(GameDayInput, { clock, parameters, rehearsal }, moveHome);
 export const handler = deployed(moveHomeStep);

@@ -6,7 +6,7 @@ import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
 import { GameDayInput, type Soak } from '../contract/game-day.ts';
 import type { Settings } from '../contract/settings.ts';
-import { alarmAfterMove } from '../game-day/soak.ts';
+import { alarmAfterMove, movedOnTo } from '../game-day/soak.ts';
 import { readClientAlarms } from '../health/io/gather.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
@@ -26,8 +26,8 @@ const reconnectMs = 30_000;
 
 /**
  * Task state `WatchSoak`: while the primary is away from home, writes through the published endpoint as clients do, and
- * reads the client alarms. An alarm ends the soak early, unless the move raised it. Changes nothing but a key that
- * expires. The workflow polls.
+ * reads the client alarms. An alarm ends the soak early, unless the move raised it. So does a move by somebody else.
+ * Changes nothing but a key that expires. The workflow polls.
  */
 export const watchSoak =
   (ports: Used, { config, region: here }: Settings) =>
@@ -45,7 +45,7 @@ export const watchSoak =
     const raised = alarmAfterMove(await readClientAlarms(ports, datastore), { followedAt, now });
     const alarm = raised && `${raised} is in ALARM`;
     return {
-      isOver: alarm !== undefined || now >= Date.parse(until),
+      isOver: alarm !== undefined || now >= Date.parse(until) || movedOnTo(day, published) !== undefined,
       until,
       pause: Math.max(60, Math.ceil((minutes * 60) / 1000)),
       writes: (soak?.writes ?? 0) + 1,

@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
-import { alarmAfterMove } from '../../../functions/game-day/soak.ts';
+import { alarmAfterMove, movedOnTo } from '../../../functions/game-day/soak.ts';
 import type { AlarmView } from '../../../functions/ports.ts';
 import { answered, failed } from '../../support/readings.ts';
-import { ago, metricAlarm, now, outside } from '../../support/sessions.ts';
+import { ago, east, metricAlarm, now, outside, west } from '../../support/sessions.ts';
 
 const point = (seconds: number, breaches: boolean) => ({ at: new Date(ago(seconds)), value: 1, breaches });
 const raised = (...recent: AlarmView['recent']) => metricAlarm('errors', { state: 'ALARM', periodSeconds: 60, recent });
@@ -31,4 +31,9 @@ test.each([
 ])('an alarm without a period recovers as if it had one of a minute: after %i s', (seconds, name) => {
   const alarms = [{ region: outside, alarm: answered(composite) }];
   expect(alarmAfterMove(alarms, { followedAt: ago(seconds), now })).toBe(name);
+});
+
+test('only a parameter that names another Region ends the soak', () => {
+  const parameters = [{ primaryRegion: east }, { primaryRegion: west }, undefined];
+  expect(parameters.map((each) => movedOnTo({ away: west }, each))).toEqual([east, undefined, undefined]);
 });

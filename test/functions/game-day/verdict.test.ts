@@ -136,3 +136,13 @@ test.each<[verdict: string, what: string, state: Partial<GameDayState>, shown: s
   expect([report.verdict, report.requestedBy]).toEqual([verdict, state.day?.requestedBy]);
   expect(rehearsalsPassed(report, { ...passed, ...state })).toEqual(shown);
 });
+
+test.each([
+  [false, moved],
+  [true, degraded],
+])('after a move by somebody else, a game day wakes people only for its own faults: %s', (wakes, movedAway) => {
+  const movedHome = { ...moved, isMoved: false, end: 'PromotedByOthers', detail: 'somebody moved it' } as const;
+  const state = { ...passed, movedAway, movedHome };
+  const page = gameDayPage({ report: reported(state), state, region: west });
+  expect(page).toMatchObject({ headline: 'failed', wakes, facts: expect.arrayContaining(['Somebody moved it.']) });
+});
