@@ -30,13 +30,19 @@ export const primariesIn = (groups: Iterable<CallResult<GroupView>>): readonly R
 export const hasLeft = (from: Region, primaries: readonly Region[]): boolean =>
   primaries.length > 0 && !primaries.includes(from);
 
-/** The named datastores in their order. Otherwise all that may be in `from`, or are on their way out of it. Pure. */
-export const chosenOf = (states: readonly DatastoreState[], { from, names }: Order): readonly DatastoreState[] =>
+/** The named datastores in their order. Otherwise all that may be in `from`, are on their way out, or are `returning`. Pure. */
+export const chosenOf = (
+  states: readonly DatastoreState[],
+  { from, names }: Order,
+  returning: readonly string[] = [],
+): readonly DatastoreState[] =>
   names.length > 0
     ? [...new Set(names)].flatMap((named) => states.filter(({ name }) => name === named))
     : states.filter(
-        ({ groups, runs }) =>
-          !hasLeft(from, primariesIn(groups.values())) || runs.some(({ movesFrom }) => movesFrom === from),
+        ({ name, groups, runs }) =>
+          returning.includes(name) ||
+          !hasLeft(from, primariesIn(groups.values())) ||
+          runs.some(({ movesFrom }) => movesFrom === from),
       );
 
 /**

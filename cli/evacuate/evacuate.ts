@@ -8,6 +8,7 @@ import { interruptible } from '../terminal.ts';
 import { hasArrived, readArrivals } from './arrival.ts';
 import { chosenOf, losingTheirStandby } from './datastore-state.ts';
 import type { Ending } from './ending.ts';
+import { gameDayLines, readGameDays, returningTo } from './game-days.ts';
 import { atOnce, moveAll, type Progress } from './move-all.ts';
 import { checkOrder, type Order } from './order.ts';
 import { type LeftBehind, leftBehindLines, planLines, remedyLines } from './plan-lines.ts';
@@ -22,7 +23,7 @@ import { progressPieces, type Result, resultLines } from './result-lines.ts';
 export const evacuate = async (session: Session, order: Order, dialogue: Dialogue): Promise<number> => {
   const { flags, output } = session;
   checkOrder(session.config, order);
-  const { plans, left } = await planAll(session, order, dialogue);
+  const { plans, left, gameDays } = await planAll(session, order, dialogue);
   const isHeld = order.failover ? false : plans.some(objects);
   const isNeeded = plans.some(({ step }) => step !== 'hold' && step !== 'fail');
   const goesOn = isNeeded && !isHeld && !order.dryRun;
@@ -30,7 +31,7 @@ export const evacuate = async (session: Session, order: Order, dialogue: Dialogu
   const show = goesOn || output === 'json' ? dialogue.say : dialogue.print;
   if (plans.length === 0) show(`No datastore has its primary in ${order.from}.`);
   else show('', ...planLines(plans, order));
-  show(...leftBehindLines(left, order, flags));
+  show(...gameDayLines(session, order, gameDays), ...leftBehindLines(left, order, flags));
   if (plans.some(objects)) show(...remedyLines(plans, order, flags));
   if (!goesOn) {
     if (plans.length > 0) show('', { text: verdictOfPlans(plans, order), style: 'strong' });
@@ -44,26 +45,37 @@ export const evacuate = async (session: Session, order: Order, dialogue: Dialogu
   const result = await carryOut(session, { order, plans }, dialogue);
   if (output === 'json') dialogue.printData(evacuationData({ order, plans, left, result }));
   else dialogue.print('', ...resultLines(result, order, flags));
-  return result.arrivals.every(hasArrived) ? 0 : 1;
+  // A failover does not wait for a game day, and a schedule may have started one meanwhile.
+  const returning = returningTo(order.from, await readGameDays(session, order));
+  if (returning.length > 0)
+    dialogue.say({
+      text: `But a game day may move ${returning.join(', ')} to ${order.from}. Run this command again.`,
+      style: 'bad',
+    });
+  return result.arrivals.every(hasArrived) && returning.length === 0 ? 0 : 1;
 };
 
 const planAll = async (session: Session, order: Order, { say }: Dialogue) => {
   const { from } = order;
   const members = Object.entries(session.config.datastores).filter(([, each]) => from in each.replicationGroups);
-  const [states, caches] = await Promise.all([
+  const [states, caches, gameDays] = await Promise.all([
     paced(session, { items: members, ms: 100 }, (named) => readDatastoreState(session, named)),
     readCachesIn(session, from),
+    readGameDays(session, order),
   ]);
   refuseBadCredentials(
     session,
     states.flatMap(({ groups }) => [...groups]),
   );
-  const chosen = chosenOf(states, order);
+  const returning = returningTo(from, gameDays);
+  const chosen = chosenOf(states, order, returning);
   if (chosen.length > 0) say(`Dry runs of ${order.failover ? 'failovers' : 'switchovers'}, which change nothing:`);
-  const plans = await atMost(atOnce, chosen, (current) => rehearse(session, order, current));
+  const plans = await atMost(atOnce, chosen, (current) =>
+    rehearse(session, order, { ...current, isReturning: returning.includes(current.name) }),
+  );
   const others = states.filter((current) => !chosen.includes(current));
   const left: LeftBehind = { withoutStandby: losingTheirStandby(others, from), caches };
-  return { plans, left };
+  return { plans, left, gameDays };
 };
 
 const verdictOfPlans = (plans: readonly Plan[], { from, dryRun, failover }: Order): string => {

@@ -38,13 +38,20 @@ interface Rehearsed {
   readonly staleDns?: string | undefined;
 }
 
+interface Candidate extends DatastoreState {
+  /** A running game day has yet to move the primary into the Region to leave. */
+  readonly isReturning: boolean;
+}
+
 /** Makes the dry run of a datastore, if a run is needed. Changes nothing. */
-export const rehearse = async (session: Session, order: Order, current: DatastoreState): Promise<Plan> => {
+export const rehearse = async (session: Session, order: Order, current: Candidate): Promise<Plan> => {
   const { name, groups, runs } = current;
   const primaries = primariesIn(groups.values());
   const to = targetOf(current, order);
   const run = runInTheWay(runs, { ...order, to });
   const isGone = hasLeft(order.from, primaries);
+  if (current.isReturning && (isGone || !order.failover))
+    return { name, step: 'fail', to: undefined, failure: `a game day would move it to ${order.from}` };
   if (run && (!isGone || run.movesFrom === order.from)) return { name, step: 'skip', to: run.region, run };
   if (isGone) return { name, step: 'none', to: primaries.join(' or ') };
   if (to === undefined) return { name, step: 'fail', to, failure: whyNoTarget(session, current) };

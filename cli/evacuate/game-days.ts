@@ -1,0 +1,66 @@
+import { awayOf } from '../../functions/contract/game-day.ts';
+import type { Region } from '../../functions/contract/region.ts';
+import type { CallResult } from '../../functions/ports.ts';
+import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { explain } from '../failure.ts';
+import type { Session } from '../session.ts';
+import { gameDayLine, type RunningGameDay, readGameDay } from '../under-way/game-day.ts';
+import type { Order } from './order.ts';
+
+/** The game days of a datastore, which move its primary through the Region to leave. */
+export interface GameDays {
+  readonly name: string;
+  readonly away: Region;
+  readonly isScheduled: boolean;
+  readonly running: CallResult<RunningGameDay | undefined>;
+}
+
+/** Reads the game days that could undo an evacuation. A lost Region is not asked for its own. Never rejects. */
+export const readGameDays = (session: Session, { from, names, failover }: Order): Promise<readonly GameDays[]> =>
+  Promise.all(
+    Object.entries(session.config.datastores).flatMap(([name, datastore]) => {
+      const away = awayOf(datastore);
+      const isConcerned = from === datastore.gameDays?.home || (from === away && !failover);
+      if (away === undefined || !isConcerned || (names.length > 0 && !names.includes(name))) return [];
+      const isScheduled = datastore.gameDays?.schedule !== undefined;
+      return readGameDay(session, [name, datastore]).then((running) => ({ name, away, isScheduled, running }));
+    }),
+  );
+
+/** The datastores whose running game day has yet to move the primary into `from`. Pure. */
+export const returningTo = (from: Region, all: readonly GameDays[]): readonly string[] =>
+  all.flatMap(({ name, running }) => (valueIfAnswered(running)?.movesTo.includes(from) ? name : []));
+
+/** What game days mean for an evacuation, and what people can do. */
+export const gameDayLines = (session: Session, { from }: Order, all: readonly GameDays[]): readonly string[] => {
+  // A game day begins only while the primary is at home, so a schedule cannot undo the evacuation of home.
+  const scheduled = all.flatMap(({ name, away, isScheduled }) => (isScheduled && away === from ? name : []));
+  const lines = [
+    ...all.flatMap((each) => runningLines(session, from, each)),
+    ...(scheduled.length > 0
+      ? [
+          `Scheduled game days move these datastores into ${from}: ${scheduled.join(', ')}. To prevent that, remove gameDays.schedule, and deploy.`,
+        ]
+      : []),
+  ];
+  return lines.length > 0 ? ['', ...lines] : [];
+};
+
+const runningLines = (session: Session, from: Region, { name, away, running }: GameDays): readonly string[] => {
+  if (running.outcome !== 'answered')
+    return [
+      `${name}: Whether a game day will move the primary to ${from} is not known: ${explain(running.detail, session.place(away))}`,
+    ];
+  const day = running.value;
+  if (!day) return [];
+  const fact = `${name}: ${gameDayLine(day, Date.now())}`;
+  if (!day.movesTo.includes(from)) return [`${fact} An earlier move ends it without a pass.`];
+  const wait = `${fact} Run this command again when it has ended.`;
+  // At any other time, a stop could end a pause of writes, or come after the next move has begun.
+  if (day.soakEndsAt === undefined) return [wait];
+  return [
+    wait,
+    `To keep the primary in ${away}, stop the game day before that time. The alarm game-days-aborted then pages:`,
+    `  aws${session.awsFlags} stepfunctions stop-execution --region ${away} --execution-arn ${day.execution}`,
+  ];
+};

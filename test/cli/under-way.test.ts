@@ -1,0 +1,30 @@
+import { expect, test } from '@jest/globals';
+import { gameDayLines } from '../../cli/evacuate/game-days.ts';
+import type { Session } from '../../cli/session.ts';
+import { unpublishedCall } from '../../cli/under-way/promotion.ts';
+import { answered, dark, east, now, recordOf, reportOf, takingOver, west } from '../support/region-reports.ts';
+
+const earlier = new Date(now - 600_000).toISOString();
+
+test.each<[boolean, string, intent: object, report?: object]>([
+  [true, 'was just called', {}],
+  [true, 'is old, and the roles cannot be read', { calledAt: earlier }, { group: dark }],
+  [true, 'was refused, and a separation followed', { refusedAt: earlier, separateCalledAt: earlier }],
+  [false, 'is old, and has moved nothing', { calledAt: earlier }],
+  [false, 'was refused', { refusedAt: earlier }],
+  [false, 'is in a parameter', {}, { published: answered(recordOf(west)) }],
+  [false, 'cannot be read', {}, { incident: dark }],
+])('gdf pause warns: %s, of a promotion that %s', (...[warns, , intent, report]) => {
+  const incident = answered({ ...takingOver, intent: takingOver.intent && { ...takingOver.intent, ...intent } });
+  expect(unpublishedCall([reportOf(east), { ...reportOf(west), incident, ...report }], now) !== undefined).toBe(warns);
+});
+
+test.each([
+  [west, answered(undefined), /Scheduled game days move these datastores into us-west-2: sessions/],
+  [east, answered(undefined), /^$/],
+  [east, dark, /Whether a game day will move the primary to us-east-1 is not known/],
+])('gdf evacuate %s, beside a schedule and the game day %j, says %s', (from, running, words) => {
+  const session = { place: (region) => ({ region }) } as Session;
+  const days = [{ name: 'sessions', away: west, isScheduled: true, running }];
+  expect(gameDayLines(session, { from, names: [] }, days).join('')).toMatch(words);
+});

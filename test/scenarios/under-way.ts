@@ -1,0 +1,54 @@
+import { mustSay } from '../stage/actors/gdf.ts';
+import type { Scenario, Stage } from '../stage/stage.ts';
+import { losePrimary, minute, second, untilPaged, untilPublished, untilSettled } from './moves.ts';
+
+const home = 'us-east-1';
+const away = 'us-west-2';
+
+const pauseTooLate = async (stage: Stage): Promise<void> => {
+  await stage.until('the call is noted', () => stage.see.incident(away).intent?.to === away, { within: 10 * minute });
+  await stage.advance(5 * second);
+  await mustSay(stage, 'gdf pause sessions', { status: 1, words: /automation is off.*goes on.*gdf resume sessions/s });
+};
+
+/** What people type while a promotion or a game day is under way. */
+export const underWay: readonly Scenario[] = [
+  {
+    name: 'pause-after-the-call-of-a-failover',
+    about: 'gdf pause says that ElastiCache goes on, and its command serves clients although the run has stopped.',
+    play: async (stage) => {
+      losePrimary(stage);
+      await pauseTooLate(stage);
+      await untilPaged(stage, 'SwitchedOff');
+      await mustSay(stage, 'gdf resume sessions', { status: 1, words: /deleted the switch/ });
+      await untilPublished(stage, away, 2 * minute);
+    },
+    expect: { promotions: 1, primary: away },
+  },
+  {
+    name: 'commands-during-a-game-day',
+    about: 'gdf names the move and the game day that are under way, and a move by people ends the game day.',
+    shape: 'game-days',
+    play: async (stage) => {
+      await stage.people.start(away, { soak: 60, requestedBy: 'schedule' }, { workflow: 'game-day' });
+      await mustSay(stage, `gdf evacuate ${away}`, { status: 1, words: /to us-west-2, then to us-east-1/ });
+      await pauseTooLate(stage);
+      await mustSay(stage, 'gdf resume sessions', { status: 0, words: /deleted the switch/ });
+      await untilPublished(stage, away);
+      await untilSettled(stage);
+      await stage.advance(minute);
+      await mustSay(stage, 'gdf pause sessions --dry-run', {
+        status: 0,
+        words: /cannot move the primary to us-east-1/,
+      });
+      for (const flag of ['', '--failover'])
+        await mustSay(stage, `gdf evacuate ${home} ${flag}`, {
+          status: 1,
+          words: /game day is running.*stop-execution/s,
+        });
+      await mustSay(stage, `gdf evacuate ${away}`, { status: 0, words: /ends it without a pass/ });
+      await untilPaged(stage, 'Hold the game day again', 3 * minute);
+    },
+    expect: { promotions: 2, primary: home },
+  },
+];
