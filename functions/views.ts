@@ -85,6 +85,8 @@ export interface AlarmView {
   readonly kind: 'metric' | 'composite';
   /** The longest period among the alarm's metrics, in seconds. Absent for a composite alarm. */
   readonly periodSeconds?: number;
+  /** Its data cannot be checked against a fixed threshold, as with an anomaly band or a PromQL query. */
+  readonly isUnverifiable?: true;
   /** The alarm's actions are disabled. */
   readonly isSilenced?: true;
   /** The names of the alarms in a composite alarm's rule. They are in the same Region. */

@@ -59,6 +59,7 @@ export const metricView = (alarm: MetricAlarm, points: readonly DataPoint[]): Al
       return breaches === undefined ? point : { ...point, breaches };
     }),
     ...(watched && { periodSeconds: periodOf(watched) }),
+    ...((!watched || isBreaching(alarm, 0) === undefined) && { isUnverifiable: true as const }),
     children: [],
   };
 };
@@ -92,12 +93,21 @@ const isBreaching = ({ ComparisonOperator, Threshold }: MetricAlarm, value: numb
   }
 };
 
+const quoted = `"[^"]*"|'[^']*'`;
+/** `ALARM(a)`, or `AT_LEAST(2, NOT OK, (a, b))`. The groups hold the one name, or the list. */
+const mention = new RegExp(
+  String.raw`\b(?:ALARM|OK|INSUFFICIENT_DATA)\s*\(\s*(${quoted}|[^)"']*?)\s*\)|\bAT_LEAST\s*\([^(]*\(((?:${quoted}|[^)"'])*)\)`,
+  'gi',
+);
+const listed = new RegExp(String.raw`${quoted}|[^,\s][^,]*`, 'g');
+
 /**
  * Names in a rule such as `ALARM("a") AND NOT OK(arn:aws:cloudwatch:us-west-2:111122223333:alarm:b)`.
- * https://docs.aws.amazon.com/AmazonCloudWatch/latest/APIReference/API_PutCompositeAlarm.html
+ * https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/alarm-combining.html
  */
 export const childrenOf = (rule: string): readonly string[] => {
-  const mentions = rule.matchAll(/\b(?:ALARM|OK|INSUFFICIENT_DATA)\s*\(\s*(?:"([^"]*)"|'([^']*)'|([^)"']*?))\s*\)/gi);
-  const names = [...mentions].map(([, double, single, bare]) => double ?? single ?? bare ?? '');
+  const names = [...rule.matchAll(mention)]
+    .flatMap(([, one, list]) => one ?? list?.match(listed) ?? [])
+    .map((name) => name.trim().replace(/^(["'])(.*)\1$/, '$2'));
   return [...new Set(names.map((name) => name.replace(/^arn:[\w-]+:cloudwatch:[^:]*:\d*:alarm:/, '')))];
 };

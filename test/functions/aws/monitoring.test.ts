@@ -142,6 +142,8 @@ test.each([
   ["(ALARM('a b') OR INSUFFICIENT_DATA( c-d ))", ['a b', 'c-d']],
   ['OK(arn:aws:cloudwatch:us-west-2:111122223333:alarm:with:colon)', ['with:colon']],
   ['ALARM("(odd) name") OR ALARM("(odd) name")', ['(odd) name']],
+  ['AT_LEAST(2, ALARM, (a, b c ,"d, (e)")) AND OK(f)', ['a', 'b c', 'd, (e)', 'f']],
+  ['AT_LEAST(50%, NOT OK, (arn:aws:cloudwatch:us-west-2:111122223333:alarm:a))', ['a']],
   ['TRUE', []],
 ])('the rule %s names the alarms %j', (rule, expected) => {
   expect(childrenOf(rule)).toEqual(expected);
