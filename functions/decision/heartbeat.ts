@@ -15,6 +15,9 @@ export const probeIntervalMs = ({ profile }: Pick<Datastore, 'profile'>): number
 /** The longest time between two checks if one run of `Probe` was lost. */
 export const lostRunMs = (intervalMs: number): number => minuteMs + maxMissed * intervalMs;
 
+/** Whether a node loads a full copy. Meanwhile it shows an offset, but no key. */
+export const isLoading = ({ refusal }: ShardReading): boolean => refusal === 'LOADING';
+
 /** What `Probe` remembers of a shard. */
 export const memoryOf = (probe: ProbeMemory | undefined, { shard }: ShardReading): ShardMemory | undefined =>
   probe?.shards.find((memory) => memory.shard === shard);

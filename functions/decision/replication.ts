@@ -7,7 +7,7 @@ import { valueIfAnswered } from '../shared/call-result.ts';
 import { durationOf } from '../shared/time.ts';
 import type { Observation } from '../state/observation.ts';
 import { localShards, ownLoginRefusal } from '../state/own-region.ts';
-import { hasMoved, isWritable, memoryOf, probeIntervalMs } from './heartbeat.ts';
+import { hasMoved, isLoading, isWritable, memoryOf, probeIntervalMs } from './heartbeat.ts';
 import { isWithinDay } from './probe-history.ts';
 
 /** A replication lag below this value shows that data arrives, if no better evidence exists. */
@@ -71,6 +71,21 @@ export const copyArriving = ({ touch }: Pick<Observation, 'touch'>): DataArrivin
   valueIfAnswered(touch)?.local?.shards.some(({ copying }) => copying)
     ? { verdict: 'arriving', detail: 'a full copy of the primary is arriving' }
     : undefined;
+
+/**
+ * Whether heartbeats had stopped when this cache began to load a full copy. For the alarm, that stop lasts until the
+ * copy can be read. It is no evidence for a promotion.
+ */
+export const isLoadingAfterStop = ({
+  datastore,
+  probe,
+  touch,
+}: Pick<Observation, 'datastore' | 'probe' | 'touch'>): boolean =>
+  probe !== undefined &&
+  localShards(touch).some(isLoading) &&
+  probe.shards.every(
+    ({ readAt = 0, heartbeatMovedAt = readAt }) => readAt - heartbeatMovedAt > quietWindowMs(datastore),
+  );
 
 /** Whether a node of this Region takes writes itself, whatever role ElastiCache shows. */
 export const hasWritableNode = ({ touch, probe }: Pick<Observation, 'touch' | 'probe'>): boolean =>

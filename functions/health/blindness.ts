@@ -1,5 +1,6 @@
 import type { ProbeMemory } from '../contract/journal.ts';
 import type { ShardReading, TouchAnswer } from '../contract/touch.ts';
+import { isLoading } from '../decision/heartbeat.ts';
 import type { CallResult } from '../ports.ts';
 import { isFull, whyFailed } from '../shared/redis-errors.ts';
 
@@ -9,7 +10,8 @@ import { isFull, whyFailed } from '../shared/redis-errors.ts';
  * shard must accept a heartbeat. With less, `Probe` could not detect an outage, or no run could end it, and nothing
  * else would report that.
  *
- * A cache that is full, is demoted before the API shows that, or cannot be reached at all, is a finding. `Reconcile` pages it, and pages its end too.
+ * A cache that is full, is demoted before the API shows that, loads a copy of the primary, or cannot be reached at all,
+ * is a finding. `Reconcile` pages it, and pages its end too.
  */
 export const blindness = (role: ProbeMemory['role'], touch: CallResult<TouchAnswer>): string | undefined => {
   if (role === 'unknown') return "this Region's own role could not be read";
@@ -31,7 +33,9 @@ export const blindness = (role: ProbeMemory['role'], touch: CallResult<TouchAnsw
 const notTaken = ({ beat, refusal }: ShardReading): string | undefined =>
   beat === true || isFull(refusal) || refusal === 'READONLY' ? undefined : 'took no heartbeat';
 
-const notShown = ({ heartbeat, offset, keys }: ShardReading): string | undefined => {
+const notShown = (shard: ShardReading): string | undefined => {
+  const { heartbeat, offset, keys } = shard;
+  if (isLoading(shard)) return undefined;
   if (heartbeat === undefined) return 'shows no heartbeat';
   if (offset === undefined) return 'shows no offset';
   // Without it, no run promotes this Region (`assessCandidate`).

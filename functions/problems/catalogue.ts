@@ -8,6 +8,7 @@ import { minuteMs } from '../shared/time.ts';
 export interface Row {
   /** What it is, in a few words for the first line of its page. */
   readonly summary: string;
+  /** A task for people, never "nothing". It holds whether automation is on or off. */
   readonly todo: string;
   /** What was changed, or what follows if people do nothing. */
   readonly changed?: string;
@@ -19,8 +20,8 @@ export interface Row {
   readonly wakes?: true;
   /** Set if writes are at risk while it lasts: what to do at its end. gdf shows it even before its page. */
   readonly afterLoss?: string;
-  /** `alarm`: an alarm sends the first page, and the notifier the reminders and the end. `nobody`: it is only listed. */
-  readonly pagedBy?: 'alarm' | 'nobody';
+  /** Set if it is only listed. */
+  readonly pagedBy?: 'nobody';
   /** What it can be the cause of: an outage, a failed change of the DNS record, or DNS that leads elsewhere. */
   readonly explains?: 'outage' | 'record' | 'dns' | 'nothing';
 }
@@ -32,12 +33,19 @@ const awayMs = 10 * minuteMs;
 /** The refuge has had two passes by then, and Route 53 a minute to see their effect. */
 const flagMs = 2.5 * minuteMs;
 
-export const rebuild =
-  'Keep clients away from the old primary. Then rebuild the Global Datastore: the steps are below.';
-const tryAgain = 'Nothing to do now: Reconcile tries again every minute.';
-const removeCause = 'Remove the cause below, unless AWS has a failure. Reconcile tries again every minute.';
-const writesStay = 'What Reconcile wrote before the failure stays.';
+export const rebuild = 'Keep clients away from the old primary. Then rebuild the Global Datastore.';
+const removeCause = 'Remove the cause below. If it lies with AWS, check the AWS Health Dashboard.';
+const findPrimary = 'Find out which Region is the primary. If clients are led elsewhere, start a run in that Region.';
 const recordStays = 'The DNS record was not changed.';
+
+/** Replication keeps the name under which it was first found, so these words must fit a stop and a lag. */
+const replication = {
+  summary: 'a failover to this Region would lose the newest writes',
+  todo: 'Check the events and the replication lag of the Global Datastore in the ElastiCache console.',
+  blocks: true,
+  // A resync or a burst of writes passes by itself.
+  afterMs: 5 * minuteMs,
+} as const satisfies Row;
 
 /** What is published differs from reality. Each wakes people, and is paged every hour. */
 export const differences = {
@@ -48,16 +56,22 @@ export const differences = {
   },
   TakesNoWrites: {
     summary: 'a shard of the primary takes no writes',
-    todo: 'Repair the cluster named below, but save its data first. Clients move there once every shard takes writes.',
+    todo: 'Repair the cluster named below, but save its data first.',
     changed: 'Warning: new nodes start empty, and the other Regions will copy the empty cache.',
     blocks: true,
     // A switchover holds writes back, and a node that was promoted takes writes only after a while.
     afterMs: transientMs,
     explains: 'outage',
   },
+  PrimaryFlapping: {
+    summary: 'the checks of the primary fail again and again',
+    todo: 'Check the errors of your applications, and the events of the primary in ElastiCache. If clients fail too, repair the primary or move it.',
+    changed: 'Only one unbroken outage starts a failover.',
+    explains: 'nothing',
+  },
   PrimaryUnpublished: {
     summary: 'the parameter does not point to the new primary',
-    todo: 'Wait some minutes for the new primary to publish itself. If clients cannot wait, start a run in its Region.',
+    todo: 'If the new primary is the right one, start a run in its Region to publish it.',
     blocks: true,
     afterMs: transientMs,
   },
@@ -69,7 +83,7 @@ export const differences = {
   },
   Unconfirmed: {
     summary: 'a parameter names a primary that its Region does not confirm',
-    todo: 'Wait until the Region named below answers and shows itself as PRIMARY, or find out who wrote the parameter.',
+    todo: 'Check whether the Region named below is the primary. If it is not, find out who wrote the parameter.',
     blocks: true,
     // One late answer of another Region's API after a promotion looks the same.
     afterMs: transientMs,
@@ -77,8 +91,6 @@ export const differences = {
   PromotionUndone: {
     summary: 'ElastiCache has taken the promotion back, and the writes since then may be lost',
     todo: 'Tell the owners of the data that those writes may be lost. If the old primary is still down, fail over again.',
-    changed:
-      'If the old primary takes writes and reaches this Region, Reconcile leads clients back to it within two minutes.',
   },
   NotDemoted: {
     summary: 'the old primary still takes writes, and they will be lost',
@@ -104,7 +116,7 @@ export const differences = {
   CameBackEmpty: {
     summary: 'the new primary has lost its keys',
     todo: 'Decide whether clients should use the empty cache.',
-    changed: 'If you do nothing, it is published after the time for an approval.',
+    changed: 'Unless automation is off, it is published after the time for an approval.',
   },
   JournalBehind: {
     summary: 'the journal is older than the parameter',
@@ -132,7 +144,7 @@ export const differences = {
   },
   PrimaryNotAnnounced: {
     summary: 'the key failover:primary does not name the primary',
-    todo: 'Remove the cause below. Reconcile tries again every minute.',
+    todo: 'Remove the cause below.',
     changed: 'Until then clients that follow the key may be unable to start, or to write.',
     blocks: true,
     afterMs: transientMs,
@@ -165,60 +177,59 @@ export const differences = {
   },
   ParameterEncrypted: {
     summary: 'a parameter has become a SecureString',
-    todo: 'Delete the parameter named below. Reconcile writes it again within a minute.',
+    todo: 'Delete the parameter named below. Unless automation is off, Reconcile writes it again.',
     changed: 'Until then its clients read an old address, or none.',
     blocks: true,
   },
   RecordNotChanged: {
     summary: 'the DNS record could not be changed',
-    todo: 'Change the DNS record by hand if its clients cannot wait. Reconcile tries again every minute.',
+    todo: 'Change the DNS record by hand if its clients cannot wait.',
     changed: 'The parameter is published. The DNS record was not changed.',
     blocks: true,
     explains: 'record',
   },
   RecordBusy: {
     summary: 'Route 53 is too busy to change the DNS record',
-    todo: tryAgain,
+    todo: 'Stop other changes in Route 53. If the clients of DNS cannot wait, point them to the primary by hand.',
     changed: recordStays,
     afterMs: transientMs,
     explains: 'record',
   },
   RecordUnresolved: {
     summary: 'the DNS record is right, but does not resolve to the primary here',
-    todo: 'Associate the hosted zone with the networks of your clients, or correct its id. Until then DNS does not give them the primary.',
+    todo: 'Associate the hosted zone with the networks of your clients, or correct its id.',
     // Resolvers remember the old DNS record for its TTL, which is at most 300 s.
     afterMs: 10 * minuteMs,
   },
   NameLeadsElsewhere: {
     summary: 'the name of dns.takeover does not point to the primary',
-    todo: 'Run the command below, if there is one. Otherwise point the clients of that name to the endpoint below.',
+    todo: 'Run the command in the page, if there is one. Otherwise point the clients of that name to the primary.',
     blocks: true,
     afterMs: flagMs,
   },
   FlagNotDeleted: {
     summary: 'the flag of dns.takeover is still raised',
-    todo: 'Delete the flag with the command below. While it is raised, clients stay in this Region after the next failover.',
+    todo: 'Delete the flag with the command in the page. While it is raised, clients stay in this Region after the next failover.',
     blocks: true,
     afterMs: flagMs,
   },
   Superseded: {
     summary: 'a newer endpoint is published already',
-    todo: tryAgain,
-    changed: writesStay,
+    todo: findPrimary,
+    afterMs: transientMs,
   },
   AnotherRegionPromoted: {
     summary: 'somebody promoted another Region',
-    todo: tryAgain,
-    changed: writesStay,
+    todo: findPrimary,
+    afterMs: transientMs,
   },
   SettingMissing: {
     summary: 'a function lacks a setting',
     todo: 'If the secret lacks a field, add it. Otherwise repair the stack: an ordinary deployment undoes no change by hand.',
-    changed: writesStay,
     blocks: true,
   },
   /** An error without a row. Its own name stands in the page. */
-  ReconcileFailed: { summary: 'Reconcile failed', todo: removeCause, changed: writesStay },
+  ReconcileFailed: { summary: 'Reconcile failed', todo: removeCause },
 } as const satisfies Record<string, Row>;
 
 /** What would hinder the next failover, the most serious first. Each is paged once a day, and wakes people if it blocks. */
@@ -238,75 +249,84 @@ export const findings = {
   },
   RecordConflict: {
     summary: 'something blocks changes of the DNS record',
-    todo: 'Correct or delete the DNS record by hand. If it has a protection, remove that first. Reconcile does the rest.',
+    todo: 'Make the DNS record a plain CNAME to the primary. If it has a protection, remove that first.',
     changed: recordStays,
     blocks: true,
     explains: 'record',
+  },
+  RecordMoved: {
+    summary: 'somebody else changed the DNS record',
+    todo: 'Find out in CloudTrail what changed the DNS record, and stop it. To move clients, start a switchover.',
+    changed: 'Reconcile has pointed it to the primary again.',
+    explains: 'dns',
   },
   NobodyIsPaged: {
     summary: 'nobody is subscribed to the pages of this Region',
     todo: 'Confirm the subscriptions of the topic, or subscribe whatever reaches you.',
     blocks: true,
   },
-  ReplicationStopped: {
-    summary: 'this Region receives no data from the primary',
-    todo: 'Check the Global Datastore in the ElastiCache console. A failover would lose all new writes.',
+  ReconcileStopped: {
+    summary: 'Reconcile does not run in this Region',
+    todo: 'Check the schedule, the throttles and the log of Reconcile. If it is missing, repair the stack.',
+    changed: 'Until then this Region follows no failover, and sends few of its pages.',
     blocks: true,
-    afterMs: 5 * minuteMs,
-    pagedBy: 'alarm',
   },
-  ShardNotReplicated: {
-    summary: 'a shard in this Region receives no data from the primary',
-    todo: 'Check the Global Datastore in the ElastiCache console. A failover would lose the new writes of that shard.',
+  ReplicationStopped: replication,
+  ShardNotReplicated: replication,
+  ReplicationBehind: replication,
+  LoginsDiffer: {
+    summary: 'the Regions have different logins, so a new primary may refuse clients',
+    todo: 'Give the caches and the secrets of all Regions the same login.',
     blocks: true,
-    afterMs: 5 * minuteMs,
+    // A login is changed in one Region after the other.
+    afterMs: 30 * minuteMs,
   },
   StandbyUnfit: {
     summary: 'the standby cluster is not ready to take over',
-    todo: 'Check the standby cluster in the ElastiCache console. Until it is repaired, it cannot take over by itself.',
+    todo: 'Check the standby cluster in the ElastiCache console.',
     blocks: true,
     afterMs: 30 * minuteMs,
   },
   StandbyDiffers: {
     summary: 'after a failover, clients could not write to the standby cluster',
-    todo: 'Correct the standby cluster. Until then it can be promoted, but clients may be unable to write to it.',
+    todo: 'Correct the standby cluster.',
     blocks: true,
     // Logins and replicas are changed in one Region after the other.
     afterMs: 30 * minuteMs,
   },
   CacheTooLarge: {
     summary: 'a check cannot read all shards in time',
-    todo: `Set functionMemory of the datastore to ${wholeCore}, and deploy. If it has that already, see the runbook. A run promotes only a cache that it has read.`,
+    todo: `Set functionMemory of the datastore to ${wholeCore}, and deploy. If it has that already, see the runbook.`,
     blocks: true,
     // One slow invocation proves nothing.
     afterMs: 10 * minuteMs,
   },
   ManyShards: {
     summary: 'the checks have too little memory for so many shards',
-    todo: `Set functionMemory of the datastore to ${wholeCore}, and deploy. Until then each check is slow, and may not end in time.`,
+    todo: `Set functionMemory of the datastore to ${wholeCore}, and deploy.`,
   },
   ClientAlarmMissing: {
-    summary: 'a client alarm cannot be read',
-    todo: 'Create the alarm, or correct clientAlarms in failover.config.ts. Until then it cannot confirm an outage.',
+    summary: 'a client alarm cannot confirm an outage',
+    todo: 'Correct the alarm, or clientAlarms in failover.config.ts.',
   },
   WitnessSilent: {
     summary: 'the witness does not answer',
-    todo: 'Read the log of Witness in its Region. If the function is missing, deploy or repair its stack, as the runbook says.',
+    todo: 'Read the log of Witness in its Region. If the function is missing, deploy or repair its stack.',
     // One answer may be lost. And its stack is deployed last.
     afterMs: 10 * minuteMs,
   },
   PrimaryOutOfReach: {
     summary: 'the test writes of this Region fail',
-    todo: 'Repair the network path, the login or the permission of the test write. If the Regions have no path, set reachesOthers to false.',
+    todo: 'Remove the cause, so that this Region can tell whether the primary takes writes.',
     afterMs: 30 * minuteMs,
   },
   TriggerDisabled: {
     summary: 'the alarm primary-down cannot start a failover',
-    todo: 'Enable the actions of that alarm. If it is missing, repair the stack, as the runbook says.',
+    todo: 'Enable the actions of that alarm. If it is missing, repair the stack.',
   },
   MetricsMissing: {
     summary: 'an alarm that starts a failover gets no data',
-    todo: 'Read the log of Probe. Without data the alarm starts no failover: Reconcile does, up to a minute later.',
+    todo: 'Check that Probe can write its log, which carries the metrics.',
     // After a Region was dark, its first data comes some minutes late.
     afterMs: 10 * minuteMs,
   },
@@ -318,7 +338,7 @@ export const findings = {
   },
   NoStandby: {
     summary: 'no standby Region answers',
-    todo: 'Check first for a page from another Region: if this one is cut off, another may take over. If there is none, check the AWS Health Dashboard: no standby answers.',
+    todo: 'Check first for a page from another Region: if this one is cut off, another may take over. If there is none, check the AWS Health Dashboard.',
     afterMs: awayMs,
   },
   StandbyAway: {
@@ -328,17 +348,17 @@ export const findings = {
   },
   StandbySilent: {
     summary: 'a standby Region may be unable to page you',
-    todo: 'Run `gdf ready`, and repair what it finds in the standby Region. Until then its pages may not reach you.',
+    todo: 'Run `gdf ready`, and repair what it finds in the standby Region.',
     afterMs: 10 * minuteMs,
   },
   AddressNotStored: {
     summary: 'the journal lacks the address of a cluster',
-    todo: 'After a first deployment, wait ten minutes. Otherwise find out why Probe cannot write to the journal. Without the address, no test write is made while that Region is down.',
+    todo: 'Find out why Probe cannot write to the journal. In an outage, test writes need that address.',
     afterMs: 10 * minuteMs,
   },
   CheckFailed: {
     summary: 'a part of the next failover cannot be checked',
-    todo: 'Remove the cause. Until then that part of the next failover is not checked.',
+    todo: 'Remove the cause.',
     afterMs: 30 * minuteMs,
   },
   SecondarySaysMaster: {
@@ -353,14 +373,14 @@ export const findings = {
   },
   FlagUnwritable: {
     summary: 'the flag of dns.takeover cannot be raised',
-    todo: 'Remove the policy that denies the call. If the bucket is missing, repair the stack failover-takeover-<Region>. Until then no flag can be raised.',
+    todo: 'Remove the policy that denies the call. If the bucket is missing, repair the stack failover-takeover-<Region>.',
     // Its stack is deployed last.
     afterMs: 10 * minuteMs,
     explains: 'dns',
   },
   FlagUnseen: {
     summary: 'Route 53 would not follow the flag of dns.takeover',
-    todo: 'After a first deployment, wait ten minutes. If the name is missing, deploy the stack failover-takeover-<Region>. Otherwise read the status of the health check in Route 53. Until it gets the flag, a flag moves no client.',
+    todo: 'After a first deployment, wait ten minutes. If the name is missing, deploy the stack failover-takeover-<Region>. Otherwise read the status of the health check in Route 53.',
     afterMs: 10 * minuteMs,
     explains: 'dns',
   },

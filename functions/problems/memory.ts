@@ -48,7 +48,7 @@ export const review = <T extends Problem>(
     const isAnew = !known || !isRecent(known) || (problem.isMuted && isDaily(problem) && !known.pagedAt);
     const firstSeenAt = (!isAnew && known.firstSeenAt) || at;
     const hasLasted = age(firstSeenAt) >= delayOf(problem);
-    const pagedAt = known?.pagedAt ?? (hasLasted && rowOf(problem).pagedBy === 'alarm' ? at : undefined);
+    const pagedAt = known?.pagedAt;
     const wasPaged = pagedAt !== undefined && age(pagedAt) < (isDaily(problem) ? dayMs : repeatMs);
     const detail = shortLine(problem.detail, longestDetail);
     const entry = { reason, firstSeenAt, lastSeenAt: at, detail, ...(pagedAt && { pagedAt }) };

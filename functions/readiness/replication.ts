@@ -1,44 +1,109 @@
-import type { Obstacle, ShardMemory } from '../contract/journal.ts';
-import { shardMovedAt } from '../decision/heartbeat.ts';
+import type { Obstacle, ProbeMemory, ShardMemory } from '../contract/journal.ts';
+import type { ShardReading } from '../contract/touch.ts';
+import { hasMoved, isLoading, memoryOf, probeIntervalMs, shardMovedAt } from '../decision/heartbeat.ts';
 import { standbyDown } from '../health/standby.ts';
-import type { Finding } from '../problems/problem.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
-import { dateOf, minuteMs } from '../shared/time.ts';
+import type { Finding, ProblemName } from '../problems/problem.ts';
+import { dateOf, durationOf, minuteMs } from '../shared/time.ts';
 import type { Observation } from '../state/observation.ts';
+import { localShards } from '../state/own-region.ts';
 import { highestPublished } from '../state/published-parameter.ts';
 
 /** Two heartbeats may be late before replication counts as stopped. */
 const lateMs = 2 * minuteMs;
 
+const reasons: readonly string[] = [
+  'ReplicationStopped',
+  'ShardNotReplicated',
+  'ReplicationBehind',
+] satisfies ProblemName[];
+
+/** Whether the problem is that a standby lacks the primary's newest writes. */
+export const isOfReplication = ({ reason }: Pick<Obstacle, 'reason'>): boolean => reasons.includes(reason);
+
+interface Beside {
+  /** The obstacles of the last pass. */
+  readonly known: readonly Obstacle[];
+  /** The primary's shards, as far as they were read. */
+  readonly ofPrimary: readonly ShardReading[];
+}
+
 /**
- * Whether data arrives on every shard. While the primary takes writes from here, only the shards themselves show that
- * replication has stopped. If a single shard gets nothing, no alarm shows it. Undefined if the cache was not read.
+ * Whether every shard has the primary's newest writes: at most one finding. Replication that stalls, loads a full copy
+ * and catches up is one problem, and wakes people once. So a finding keeps its first name, and ends only when every shard
+ * is seen to be up to date.
  */
-export const replicationFindings = (observation: Observation): readonly Finding[] | undefined => {
-  const { here, probe, readAt, touch } = observation;
-  const primary = highestPublished(observation)?.primaryRegion ?? 'the primary';
-  if (primary === here) return [];
-  if (!probe || !valueIfAnswered(touch)?.local?.shards.length || standbyDown(observation)) return undefined;
-  const nothing = `${here} has received nothing from ${primary}`;
-  const silent = probe.shards.filter((shard) => probe.lookedAt - shardMovedAt(shard) >= 2 * lateMs);
-  const last = silentSince(silent);
-  const isWhole = silent.length === probe.shards.length;
-  const stoppedAt = probe.stoppedSince ?? (isWhole ? last : undefined);
-  if (stoppedAt !== undefined && readAt - stoppedAt >= lateMs)
-    return [{ reason: 'ReplicationStopped', detail: `${nothing} ${since(stoppedAt)}` }];
-  if (isWhole || silent.length === 0) return [];
-  const which = `on shard ${silent.map(({ shard }) => shard).join(', ')}`;
-  return [{ reason: 'ShardNotReplicated', detail: `${nothing} ${which} ${last === undefined ? 'yet' : since(last)}` }];
+export const replicationFindings = (observation: Observation, { known, ofPrimary }: Beside): readonly Obstacle[] => {
+  const { here, probe, touch } = observation;
+  if (primaryOf(observation) === here) return [];
+  const [shards, before] = [localShards(touch), known.filter(isOfReplication)];
+  if (!probe || shards.length === 0 || standbyDown(observation)) return before;
+  const found = loading(observation) ?? stopped(observation, probe) ?? behind(observation, ofPrimary);
+  if (found) return [{ ...found, reason: before[0]?.reason ?? found.reason }];
+  return shards.every(({ heartbeat }) => heartbeat) ? [] : before;
 };
 
-/** Known obstacles, with those of replication as this observation shows them. That costs no call, so it waits for no check. */
-export const withReplication = (known: readonly Obstacle[], observation: Observation): readonly Obstacle[] => {
-  const found = replicationFindings(observation);
-  const others = known.filter(({ reason }) => reason !== 'ReplicationStopped' && reason !== 'ShardNotReplicated');
-  return found ? [...found, ...others] : known;
-};
+/** Whether a shard is behind by this Region's clock. Only then is it worth a call to read the primary. */
+export const seemsBehind = (observation: Observation): boolean => behind(observation, []) !== undefined;
 
 export const since = (at: number): string => `since ${dateOf(at)}`;
+
+const primaryOf = (observation: Observation): string => highestPublished(observation)?.primaryRegion ?? 'the primary';
+
+/** A node that loads shows no heartbeat, and its offset proves nothing. */
+const loading = ({ here, probe, readAt, touch }: Observation): Finding | undefined => {
+  const late = localShards(touch).filter(
+    (shard) => isLoading(shard) && readAt - (memoryOf(probe, shard)?.heartbeatMovedAt ?? 0) >= lateMs,
+  );
+  const detail = `the cache in ${here} is still loading its data ${onShards(late)}`;
+  return late.length > 0 ? { reason: 'ReplicationStopped', detail } : undefined;
+};
+
+/** Shards that stop together may be seen to stop a check apart, so a single one counts only after twice the time. */
+const stopped = (observation: Observation, probe: ProbeMemory): Finding | undefined => {
+  const { here, readAt } = observation;
+  const nothing = `${here} has received nothing from ${primaryOf(observation)}`;
+  const silentFor = (ms: number): ShardMemory[] =>
+    probe.shards.filter((shard) => probe.lookedAt - shardMovedAt(shard) >= ms);
+  const isWhole = silentFor(lateMs).length === probe.shards.length;
+  const stoppedAt = probe.stoppedSince ?? (isWhole ? silentSince(probe.shards) : undefined);
+  if (stoppedAt !== undefined && readAt - stoppedAt >= lateMs)
+    return { reason: 'ReplicationStopped', detail: `${nothing} ${since(stoppedAt)}` };
+  const silent = silentFor(2 * lateMs);
+  if (isWhole || silent.length === 0) return undefined;
+  const last = silentSince(silent);
+  const detail = `${nothing} ${onShards(silent)} ${last === undefined ? 'yet' : since(last)}`;
+  return { reason: 'ShardNotReplicated', detail };
+};
+
+const behind = (observation: Observation, ofPrimary: readonly ShardReading[]): Finding | undefined => {
+  const { here, touch, datastore } = observation;
+  const { lossLimit } = datastore.policy;
+  const all = localShards(touch).map((own) => ({ ...own, ms: lagMs(observation, { own, ofPrimary }) }));
+  const late = all.filter(({ ms }) => ms > lossLimit * 1000);
+  if (late.length === 0) return undefined;
+  const lag = durationOf(Math.max(...late.map(({ ms }) => ms)));
+  const where = late.length < all.length ? ` ${onShards(late)}` : '';
+  const detail = `${here} is about ${lag} behind ${primaryOf(observation)}${where}, and lossLimit is ${lossLimit} s`;
+  return { reason: 'ReplicationBehind', detail };
+};
+
+/**
+ * How old a shard's heartbeat was when data last arrived. A heartbeat also looks old if the two clocks differ, or if the
+ * primary's `Probe` has stopped. The primary's own heartbeat rules out both, because one clock has dated the two.
+ */
+const lagMs = (
+  { probe, readAt, datastore }: Observation,
+  { own, ofPrimary }: Pick<Beside, 'ofPrimary'> & { readonly own: ShardReading },
+): number => {
+  const memory = memoryOf(probe, own);
+  if (!memory || !own.heartbeat) return 0;
+  const arrivedAt = hasMoved(memory, own, readAt) ? readAt : shardMovedAt(memory);
+  const newestAt = ofPrimary.find(({ shard }) => shard === own.shard)?.heartbeat?.writtenAt ?? arrivedAt;
+  return Math.min(arrivedAt, newestAt + probeIntervalMs(datastore)) - own.heartbeat.writtenAt;
+};
+
+const onShards = (shards: readonly { readonly shard: string }[]): string =>
+  `on shard ${shards.map(({ shard }) => shard).join(', ')}`;
 
 /** Undefined if none of the shards ever received anything. */
 const silentSince = (shards: readonly ShardMemory[]): number | undefined => {

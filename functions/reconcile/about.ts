@@ -15,7 +15,7 @@ export const aboutThisRegion = (
   { memory, now }: { readonly memory: ReconcileMemory | undefined; readonly now: number },
 ): Answer => {
   const obstacles = obstaclesIn(memory);
-  // No alarm shows that the schedule has stopped. The primary pages it.
+  // `Probe` may have stopped too, and then nothing here pages. The primary does.
   if (memory?.checkedAheadAt && isCheckOverdue(memory.checkedAheadAt, now)) {
     const detail = `Reconcile in ${region} has not checked since ${dateOf(memory.checkedAheadAt)}`;
     obstacles.push({ reason: 'StandbySilent', detail });

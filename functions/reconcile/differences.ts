@@ -1,12 +1,15 @@
 import { names } from '../contract/names.ts';
 import { decide } from '../decision/decide.ts';
 import { describeUndone, isUndone, newestIntent } from '../decision/promoted.ts';
+import { hasWritableNode } from '../decision/replication.ts';
 import { overrideOf } from '../failover/override.ts';
 import { noStandby, standbyDown, standbysAway } from '../health/standby.ts';
 import { guardLine, overrideRequest } from '../paging/pages/lines.ts';
 import { seenLines, stakeLines } from '../paging/pages/unavailable.ts';
+import { transientMs } from '../problems/catalogue.ts';
 import { repeatMs } from '../problems/memory.ts';
 import { delayOf, nameOf, type Problem, type ProblemName, reasonOf, rowOf } from '../problems/problem.ts';
+import { isOfReplication } from '../readiness/replication.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { compareEpochs, formatEpoch } from '../shared/epoch.ts';
 import { ageOf, dateOf, timeOf } from '../shared/time.ts';
@@ -45,9 +48,11 @@ export const problemsOf = (planned: Planned, { unsettled, unannounced, now }: Le
       isToldElsewhere(problem, planned) || isSymptom(problem, all) ? { ...problem, isMuted: true } : problem,
     );
 
-/** A shard that is not demoted copies nothing. */
-const isSymptom = ({ reason }: Problem, all: readonly Problem[]): boolean =>
-  reason === 'ShardNotReplicated' && all.some((each) => each.reason === 'NotDemoted');
+/** A cache that is down or not demoted copies nothing. One that copies everything anew is unfit meanwhile. */
+const isSymptom = (problem: Problem, all: readonly Problem[]): boolean =>
+  isOfReplication(problem)
+    ? all.some(({ reason }) => reason === 'NotDemoted' || reason === 'StandbyDown')
+    : problem.reason === 'StandbyUnfit' && all.some(isOfReplication);
 
 /** Whether a page would repeat what people know. */
 const isToldElsewhere = (problem: Problem, { observation, assessed: { situation, evidence } }: Planned): boolean => {
@@ -56,11 +61,10 @@ const isToldElsewhere = (problem: Problem, { observation, assessed: { situation,
   const isCoveredByOutagePage =
     evidence.roles.here !== 'PRIMARY' || (situation.name === 'unserved' && rowOf(problem).explains === 'nothing');
   if (situation.availability.state !== 'served' && isCoveredByOutagePage && delayOf(problem) > 0) return true;
-  // The page about a failover has said that the DNS record did not follow.
+  // The page about a failover has woken people, and said that the DNS record did not follow.
   const last = observation.incident.outage?.told.at(-1);
-  return (
-    problem.reason === 'RecordNotChanged' && last?.topic === 'over' && ageOf(last.at, observation.readAt) < repeatMs
-  );
+  const hasWoken = last?.topic === 'over' && !('isQuiet' in last);
+  return problem.reason === 'RecordNotChanged' && hasWoken && ageOf(last.at, observation.readAt) < repeatMs;
 };
 
 /** This Region was published ahead of the API, and ElastiCache has kept the old primary. */
@@ -72,7 +76,9 @@ const undonePromotion = ({ observation }: Planned): Problem | undefined => {
   const { primaryRegion, promotedAt = '' } = highestPublished(observation) ?? {};
   if (primaryRegion === intent.from && promotedAt < intent.publishedAt) return undefined;
   const detail = `${describeUndone(intent)}. The first write was at about ${timeOf(intent.publishedAt)}`;
-  return { reason: 'PromotionUndone', detail };
+  // One stale view looks the same, until the nodes here are demoted or the old primary has published itself again.
+  const isOnlyView = hasWritableNode(observation) && primaryRegion === here;
+  return { reason: 'PromotionUndone', detail, ...(isOnlyView && { afterMs: transientMs }) };
 };
 
 /** A run that holds the datastore longer than any run needs. It blocks everything else, and only people may end it. */

@@ -6,6 +6,7 @@ import type { Guard } from '../contract/request.ts';
 import { freshInability } from '../decision/candidate.ts';
 import { objections } from '../decision/guards.ts';
 import type { CallResult } from '../ports.ts';
+import { isOfReplication } from '../readiness/replication.ts';
 
 /**
  * Nobody waits for a Region that cannot take over. Only that Region sees its cache, its login and its switch. So it notes
@@ -28,7 +29,7 @@ export const ownInability = (
   const held = against.find(({ guard }) => ownGuards.includes(guard))?.reason;
   // Its replication broke while clients were served, so another standby most likely holds newer data.
   const stale = against.some(({ guard }) => guard === 'LossAboveLimit')
-    ? memory?.obstacles?.find(({ reason }) => reason === 'ReplicationStopped' || reason === 'ShardNotReplicated')
+    ? memory?.obstacles?.find(isOfReplication)
     : undefined;
   const detail = held ?? stale?.detail ?? (dataArriving.isUndated && dataArriving.detail);
   return detail && roles.here !== 'PRIMARY' ? seenAgain(memory, { region, detail, now }) : undefined;

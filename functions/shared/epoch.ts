@@ -70,6 +70,9 @@ export const epochOfMove = (highest: Epoch | undefined, { region, unread, at = c
   return seconds > next.counter && seconds <= highestDated ? { counter: seconds, region } : next;
 };
 
+/** When the move of an epoch was made, as Unix time in milliseconds. One that is not dated gives an earlier time. */
+export const timeOfMove = ({ counter }: Epoch): number => counterZeroAt + counter * 1000;
+
 /** The text form for people and TXT records, for example `7 us-west-2`. */
 export const formatEpoch = ({ counter, region }: Epoch): string => `${counter} ${region}`;
 

@@ -3,24 +3,27 @@ import { noStandby, standbysAway } from '../../health/standby.ts';
 import type { Finding } from '../../problems/problem.ts';
 import { obstacleTo, readDnsRecord } from '../../publication/io/dns-record.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
-import { hourMs } from '../../shared/time.ts';
+import { hourMs, minuteMs } from '../../shared/time.ts';
 import { highestPublished, publishedHosts } from '../../state/published-parameter.ts';
 import { primaryIn } from '../../state/roles.ts';
 import { addressOf } from '../../state/targets.ts';
 import { lacksMemory, memoryInForce, wasTooSlow } from '../function-memory.ts';
-import { replicationFindings, since } from '../replication.ts';
+import { loginFindings } from '../logins.ts';
+import { since } from '../replication.ts';
 import type { ReadinessCheck, ReadinessInput, ReadinessPorts } from './check.ts';
-import { finding, isStandby } from './check.ts';
+import { finding, isStandby, publishedForMs } from './check.ts';
 
 /** Whether this Region's own cache could serve all clients, judged by what was read already. */
 export const checkCaches: ReadinessCheck = async (_, input) => [
   ...size(input),
   ...redundancy(input),
-  ...(replicationFindings(input.observation) ?? []),
   ...fitness(input),
   ...standbys(input),
   ...reportedRole(input),
 ];
+
+export const checkLogins: ReadinessCheck = async (_, { observation, memory }) =>
+  loginFindings(observation, memory?.obstacles ?? []);
 
 /** Longer than an ordinary change takes. To scale out a large cache may take hours. */
 const longChangeMs = 6 * hourMs;
@@ -86,12 +89,16 @@ const fitness = (input: ReadinessInput): readonly Finding[] => {
     : finding('StandbyUnfit', `the cluster in ${observation.here}: ${lasting.join('; ')}`);
 };
 
+/** `Probe` stores an address in its first check after the parameter names it. */
+const firstCheckMs = 3 * minuteMs;
+
 /** While the primary's Region is dark, only the journal can confirm the address to which a test write goes. */
-export const checkAddress: ReadinessCheck = async ({ journal }, input) => {
+export const checkAddress: ReadinessCheck = async (ports, input) => {
   const { here, name, ownParameter } = input.observation;
   if (!ownParameter || ownParameter.doubt !== undefined || ownParameter.primaryRegion === here) return [];
   const { primaryRegion: primary } = ownParameter;
-  if ((await journal.readAddress(name, primary)) === addressOf(ownParameter)) return [];
+  if ((await ports.journal.readAddress(name, primary)) === addressOf(ownParameter)) return [];
+  if ((await publishedForMs(ports, input)) < firstCheckMs) return [];
   return finding('AddressNotStored', `the journal of ${here} lacks the address of the cluster in ${primary}`);
 };
 

@@ -1,13 +1,15 @@
-import type { ReconcileMemory } from '../../contract/journal.ts';
+import type { Obstacle, ReconcileMemory } from '../../contract/journal.ts';
+import { names } from '../../contract/names.ts';
 import type { Settings } from '../../contract/settings.ts';
 import type { Ports } from '../../ports.ts';
 import type { Finding } from '../../problems/problem.ts';
+import { valueIfAnswered } from '../../shared/call-result.ts';
 import type { Observation } from '../../state/observation.ts';
-import { highestPublished } from '../../state/published-parameter.ts';
+import { highestPublished, publishedHere } from '../../state/published-parameter.ts';
 
 export type ReadinessPorts = Pick<
   Ports,
-  'clusterSettings' | 'functions' | 'journal' | 'monitoring' | 'parameters' | 'records' | 'subscribers'
+  'clusterSettings' | 'functions' | 'journal' | 'monitoring' | 'parameters' | 'records' | 'secrets' | 'subscribers'
 >;
 
 export interface ReadinessInput {
@@ -17,7 +19,7 @@ export interface ReadinessInput {
 }
 
 /** Checks one thing that the next failover needs. Rejects if it cannot be read. */
-export type ReadinessCheck = (ports: ReadinessPorts, input: ReadinessInput) => Promise<readonly Finding[]>;
+export type ReadinessCheck = (ports: ReadinessPorts, input: ReadinessInput) => Promise<readonly Obstacle[]>;
 
 /** Whether this Region may have to take over, and so needs the evidence of an outage. */
 export const isStandby = ({ observation }: ReadinessInput): boolean =>
@@ -25,3 +27,14 @@ export const isStandby = ({ observation }: ReadinessInput): boolean =>
 
 /** The result of a check that has one finding. */
 export const finding = (reason: Finding['reason'], detail: string): readonly Finding[] => [{ reason, detail }];
+
+/** For how long this Region's parameter has named the primary. 0 if it names another Region, or cannot be read. */
+export const publishedForMs = async (
+  { parameters }: ReadinessPorts,
+  { observation }: ReadinessInput,
+): Promise<number> => {
+  const { here, name, readAt } = observation;
+  if (publishedHere(observation)?.primaryRegion !== highestPublished(observation)?.primaryRegion) return 0;
+  const changedAt = valueIfAnswered(await parameters.read(here, names.endpointParameter(name)))?.changedAt;
+  return changedAt ? readAt - changedAt.getTime() : 0;
+};

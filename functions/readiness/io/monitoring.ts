@@ -2,14 +2,17 @@ import { groupIdIn } from '../../contract/config-regions.ts';
 import { names } from '../../contract/names.ts';
 import { lastingFallbackSince } from '../../health/check-times.ts';
 import { readClientAlarms } from '../../health/io/gather.ts';
+import { isCutOff } from '../../health/signs.ts';
 import { standbyDown } from '../../health/standby.ts';
 import type { Finding } from '../../problems/problem.ts';
-import { attemptOrUnknown, isDenial, valueIfAnswered } from '../../shared/call-result.ts';
+import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
 import { whyFailed } from '../../shared/redis-errors.ts';
 import { dateOf, minuteMs } from '../../shared/time.ts';
 import { highestPublished } from '../../state/published-parameter.ts';
+import { whyUnusable } from '../client-alarms.ts';
+import { doLoginsDiffer } from '../logins.ts';
 import type { ReadinessCheck } from './check.ts';
-import { finding, isStandby } from './check.ts';
+import { finding, isStandby, publishedForMs } from './check.ts';
 
 /** Whether anybody would receive a page that asks people to decide. */
 export const checkPaging: ReadinessCheck = async ({ subscribers }, { settings }) => {
@@ -20,15 +23,12 @@ export const checkPaging: ReadinessCheck = async ({ subscribers }, { settings })
 /** Client alarms confirm an outage to the Regions that may take over. An alarm in a dark Region is ignored. */
 export const checkClientAlarms: ReadinessCheck = async (ports, input) => {
   const { datastore } = input.observation;
-  if (!isStandby(input)) return [];
-  const found = await readClientAlarms(ports, datastore);
-  return found.flatMap(({ alarm, region }, index) => {
-    const name = `${datastore.clientAlarms[index]?.name} in ${region}`;
-    // A throttled call is refused as well, but says nothing about the alarm.
-    if (alarm.outcome === 'refused' && isDenial(alarm.code))
-      return finding('ClientAlarmMissing', `${name}: ${alarm.detail}`);
-    const isMissing = alarm.outcome === 'answered' && alarm.value === undefined;
-    return isMissing ? finding('ClientAlarmMissing', `there is no alarm ${name}`) : [];
+  if (!isStandby(input) || datastore.clientAlarms.length === 0) return [];
+  const [found, ageMs] = await Promise.all([readClientAlarms(ports, datastore), publishedForMs(ports, input)]);
+  return found.flatMap((alarm, index) => {
+    const name = `${datastore.clientAlarms[index]?.name} in ${alarm.region}`;
+    const detail = whyUnusable(alarm, { name, mayLackData: ageMs <= firstDataMs });
+    return detail === undefined ? [] : finding('ClientAlarmMissing', detail);
   });
 };
 
@@ -53,10 +53,11 @@ export const checkReach: ReadinessCheck = async (_, input) => {
   // The test write went to the primary that is published here. After a failover, that may still be the old one.
   const isCurrent = valueIfAnswered(published.get(here))?.primaryRegion === primary;
   if (!isStandby(input) || !isCurrent) return [];
-  if (!remote || remote.wrote || remote.cutShort === 'working') return [];
+  if (!remote || remote.wrote || remote.cutShort === 'working' || doLoginsDiffer(input.observation)) return [];
+  const hint = isCutOff(remote) ? '. If the Regions have no network path, set reachesOthers to false' : '';
   return finding(
     'PrimaryOutOfReach',
-    `${primary} takes no write from the network in ${remote.delegatedTo ?? here}: ${whyFailed(remote)}`,
+    `${primary} takes no write from the network in ${remote.delegatedTo ?? here}: ${whyFailed(remote)}${hint}`,
   );
 };
 
@@ -67,23 +68,20 @@ export const checkQueue: ReadinessCheck = async (_, { observation: { here, probe
   return finding('QueueSilent', `the queue of Probe in ${here} has started no check since ${dateOf(since)}`);
 };
 
-/**
- * `Probe` publishes data only in a Region that may take over. A Region that became a secondary recently has no data
- * yet.
- */
+/** After a first deployment, or in a Region that has just become a secondary, the alarms have no data yet. */
 const firstDataMs = 15 * minuteMs;
 
 /**
  * Checks the alarm that starts a failover, and the data behind it. The alarm `primary-reachable` may have no data by
  * design.
  */
-export const checkTrigger: ReadinessCheck = async ({ monitoring, parameters }, input) => {
-  const { here, name, readAt } = input.observation;
+export const checkTrigger: ReadinessCheck = async (ports, input) => {
+  const { here, name } = input.observation;
   if (!isStandby(input)) return [];
   const [trigger, data] = [names.primaryDownAlarm(name), names.dataArrivingAlarm(name)];
-  const [alarms, published] = await Promise.all([
-    monitoring.readAlarms(here, [trigger, data]),
-    parameters.read(here, names.endpointParameter(name)),
+  const [alarms, ageMs] = await Promise.all([
+    ports.monitoring.readAlarms(here, [trigger, data]),
+    publishedForMs(ports, input),
   ]);
   const found = valueIfAnswered(alarms);
   if (!found) return [];
@@ -94,9 +92,8 @@ export const checkTrigger: ReadinessCheck = async ({ monitoring, parameters }, i
       reason: 'TriggerDisabled',
       detail: view ? `the actions of ${trigger} are disabled` : `there is no alarm ${trigger}`,
     });
-  const changedAt = valueIfAnswered(published)?.changedAt?.getTime() ?? readAt;
   // A cache that does not answer gives no data, and is paged as `StandbyDown`.
-  const isExpected = readAt - changedAt > firstDataMs && standbyDown(input.observation) === undefined;
+  const isExpected = ageMs > firstDataMs && standbyDown(input.observation) === undefined;
   if (isExpected && found.some((alarm) => alarm.name === data && alarm.recent.length === 0))
     findings.push({ reason: 'MetricsMissing', detail: `CloudWatch has no data behind ${data}` });
   return findings;

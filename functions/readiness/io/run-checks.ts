@@ -2,10 +2,12 @@ import type { Obstacle } from '../../contract/journal.ts';
 import { obstaclesIn } from '../../problems/memory.ts';
 import type { Finding } from '../../problems/problem.ts';
 import { checkTakeover } from '../../publication/io/canary.ts';
+import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
 import { describeError } from '../../shared/errors.ts';
 import { wasTooSlow } from '../function-memory.ts';
+import { isOfReplication } from '../replication.ts';
 import type { RecordReadiness } from './caches.ts';
-import { checkAddress, checkCaches, checkChange, checkDnsRecord } from './caches.ts';
+import { checkAddress, checkCaches, checkChange, checkDnsRecord, checkLogins } from './caches.ts';
 import type { ReadinessCheck, ReadinessInput, ReadinessPorts } from './check.ts';
 import { finding } from './check.ts';
 import {
@@ -19,6 +21,7 @@ import {
 } from './deployment.ts';
 import { checkMembers } from './members.ts';
 import { checkClientAlarms, checkPaging, checkQueue, checkReach, checkTrigger, checkWitness } from './monitoring.ts';
+import { checkReplication } from './replication.ts';
 
 /** In the order in which a page lists them. */
 const checks: readonly ReadinessCheck[] = [
@@ -27,6 +30,8 @@ const checks: readonly ReadinessCheck[] = [
   checkWitness,
   checkTrigger,
   checkQueue,
+  checkReplication,
+  checkLogins,
   checkCaches,
   checkMembers,
   checkSwitch,
@@ -56,20 +61,56 @@ const fallible = new Map<unknown, readonly [Finding['reason'], reads: string]>([
  * Whether a failover would work now. Checks only what a failover needs in addition to normal operation. A check that
  * fails is a finding, and hides no other. What it found last time stays, because nothing shows that it is solved.
  */
-export const checkReadiness = async (ports: ReadinessPorts, input: ReadinessInput): Promise<Checked> => {
+export const checkReadiness = async (
+  ports: ReadinessPorts,
+  { skipsDns, ...input }: ReadinessInput & { readonly skipsDns?: boolean },
+): Promise<Checked> => {
   const failed = (check: unknown, error: unknown): readonly Obstacle[] => {
     const [own, reads = 'what it needs'] = fallible.get(check) ?? [];
     const known = (input.memory?.obstacles ?? []).filter(({ reason }) => reason === own);
     return [...known, ...finding('CheckFailed', `a check could not read ${reads}: ${describeError(error)}`)];
   };
   const [record, ...others] = await Promise.all([
-    checkDnsRecord(ports, input).catch((error) => ({ isTtlTooLong: false, findings: failed(checkDnsRecord, error) })),
+    skipsDns
+      ? { isTtlTooLong: false, findings: [] }
+      : checkDnsRecord(ports, input).catch((error) => ({
+          isTtlTooLong: false,
+          findings: failed(checkDnsRecord, error),
+        })),
     ...checks.map((check) => check(ports, input).catch((error) => failed(check, error))),
   ]);
   return { ...record, findings: [...record.findings, ...others.flat()] };
 };
 
 type Checked = Pick<RecordReadiness, 'isTtlTooLong'> & { readonly findings: readonly Obstacle[] };
+
+/** The findings that a move or a game day may end, if their check costs no more than a read in this Region. */
+const cheap: ReadonlyMap<string, ReadinessCheck> = new Map<Finding['reason'], ReadinessCheck>([
+  ['StandbyUnfit', checkCaches],
+  ['NoStandby', checkCaches],
+  ['StandbyAway', checkCaches],
+  ['SecondarySaysMaster', checkCaches],
+  ['PrimaryOutOfReach', checkReach],
+  ['AwayFromHome', checkHome],
+  ['AddressNotStored', checkAddress],
+  ['PromotionUntried', checkPromotionTried],
+  ['RehearsalOverdue', checkRehearsals],
+]);
+
+/**
+ * For each pass between two full checks. It judges replication and the logins anew, and drops each known finding that
+ * a cheap check no longer finds. If that check fails, the finding stays, and the next full check reports the failure.
+ */
+export const checkCheaply = async (ports: ReadinessPorts, input: ReadinessInput): Promise<readonly Obstacle[]> => {
+  const others = (input.memory?.obstacles ?? []).filter(
+    (one) => !isOfReplication(one) && one.reason !== 'LoginsDiffer',
+  );
+  const kept = [...Map.groupBy(others, ({ reason }) => reason)].map(async ([reason, known]) => {
+    const found = valueIfAnswered(await attemptOrUnknown(async () => cheap.get(reason)?.(ports, input)));
+    return found?.filter((one) => one.reason === reason) ?? known;
+  });
+  return (await Promise.all([checkReplication(ports, input), checkLogins(ports, input), ...kept])).flat();
+};
 
 /**
  * For a dry run. While clients are served, everything is checked anew, so that people see at once whether a problem is

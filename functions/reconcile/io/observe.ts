@@ -1,14 +1,12 @@
 import type { Inability, ReconcileMemory } from '../../contract/journal.ts';
 import { assessObservation } from '../../health/assessed.ts';
 import { observeDatastore } from '../../health/io/gather.ts';
-import { rowOf } from '../../problems/problem.ts';
 import { confirmEndpoints } from '../../publication/io/confirm-endpoints.ts';
+import { checksDue } from '../../readiness/due.ts';
 import { wasTooSlow } from '../../readiness/function-memory.ts';
 import type { ReadinessInput } from '../../readiness/io/check.ts';
-import { checkReadiness } from '../../readiness/io/run-checks.ts';
-import { withReplication } from '../../readiness/replication.ts';
+import { checkCheaply, checkReadiness } from '../../readiness/io/run-checks.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
-import { hourMs, minuteMs } from '../../shared/time.ts';
 import { ownerStateOrUnknown } from '../../state/io/claim-owner.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
 import type { Observation } from '../../state/observation.ts';
@@ -86,10 +84,6 @@ const withWriteToHighest = async (ports: ReconcilePorts, observation: Observatio
   return touched?.remote ? { ...observation, writeToHighest: touched.remote } : observation;
 };
 
-/** Route 53's control plane accepts only five calls per second for the whole account, so the check is rare. */
-const checkEveryMs = hourMs;
-const checkSoonMs = 5 * minuteMs;
-
 interface Input extends ReadinessInput {
   readonly isServed: boolean;
   readonly memory: ReconcileMemory | undefined;
@@ -100,25 +94,17 @@ const refreshReadiness = async (ports: ReconcilePorts, input: Input): Promise<Re
   const { observation, memory, isServed } = input;
   const now = ports.clock.now();
   const known = { isTtlTooLong: false, obstacles: memory?.obstacles ?? [], checkedAt: memory?.checkedAheadAt };
-  const isDue = now.getTime() >= nextCheckAt(known, observation.incident.intent?.publishedAt);
   // In an outage there is no time for this check. If nothing is published yet, this pass has to publish first.
   const isCalm = isServed || wasTooSlow(observation);
   if (!isCalm || !publishedHere(observation)) return known;
-  if (!isDue) return { ...known, obstacles: withReplication(known.obstacles, observation) };
+  const due = checksDue(observation, memory);
+  if (due === 'cheap') return { ...known, obstacles: await checkCheaply(ports, input) };
   const [{ isTtlTooLong, findings }] = await Promise.all([
-    checkReadiness(ports, input),
+    checkReadiness(ports, { ...input, skipsDns: due === 'allButDns' }),
     keepFenceAwake(ports, observation.name),
   ]);
   // Findings that are not paged are kept too, because `gdf ready` shows them.
   return { isTtlTooLong, obstacles: findings, checkedAt: now.toISOString() };
-};
-
-const nextCheckAt = ({ checkedAt, obstacles }: Readiness, publishedAt: string | undefined): number => {
-  if (checkedAt === undefined) return 0;
-  // A promotion changes what this Region needs. But right after one, other runs may need all of Route 53's quota.
-  if (publishedAt && Date.parse(publishedAt) > Date.parse(checkedAt)) return Date.parse(publishedAt) + checkSoonMs;
-  const isObstructed = obstacles.some((obstacle) => rowOf(obstacle).pagedBy !== 'nobody');
-  return Date.parse(checkedAt) + (isObstructed ? checkSoonMs : checkEveryMs);
 };
 
 /**

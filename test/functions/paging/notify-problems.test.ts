@@ -65,7 +65,7 @@ test.each<[rule: string, minutes: string, sent: string, endPagedIn?: number]>([
   ['problems that differ in their Region have a page each', '22', '0 A, 0 A'],
   ['a page that fails is sent in the next pass', '!AA', '1 A'],
   ['a muted problem is not paged, and does not end', 'mmmmAmmmmm', '4 A'],
-  ['an alarm sends the first page, and the notifier the end', 'rrrrrr---', '8 ReplicationStopped is over'],
+  ['stopped replication is paged without an alarm', 'rrrrrr---', '5 ReplicationStopped, 8 ReplicationStopped is over'],
   ['an end waits while clients may be unable to write', `A${'x'.repeat(20)}-`, '0 A, 21 A is over'],
   ['an end is owed even if the problem was back for a moment', `aaa${'x'.repeat(20)}a---`, '2 a, 26 a is over'],
   ['an end waits for a difference that is about to be paged', 'A--bbb', '0 A, 5 b, 5 A is over'],

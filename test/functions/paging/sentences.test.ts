@@ -75,11 +75,7 @@ test.each<Row>([
     difference('StandbyAway', stranded, true),
     { todo: forDns, has: 'To correct that: Check the AWS Health Dashboard' },
   ],
-  [
-    'a reminder of why they cannot',
-    difference('RecordConflict', stranded, true),
-    { todo: 'Correct or delete the DNS' },
-  ],
+  ['a reminder of why they cannot', difference('RecordConflict', stranded, true), { todo: 'Make the DNS record' }],
   ['its end, beside another', settled(['NoStandby'], ['RunAtWork']), { todo: 'Still open: RunAtWork. Do what its' }],
   ['its end, beside two', settled(['NoStandby'], ['RunAtWork', 'ManyShards']), { has: 'their pages say' }],
   ['its end, while DNS clients cannot write', settled(['NoStandby'], [], stranded), { todo: forDns }],

@@ -1,18 +1,64 @@
 import { expect, test } from '@jest/globals';
-import { withReplication } from '../../../functions/readiness/replication.ts';
+import type { ShardMemory } from '../../../functions/contract/journal.ts';
+import type { ShardReading } from '../../../functions/contract/touch.ts';
+import { isLoadingAfterStop } from '../../../functions/decision/replication.ts';
+import { blindness } from '../../../functions/health/blindness.ts';
+import { replicationFindings } from '../../../functions/readiness/replication.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
-import { failed, primaryLost, probeMemory } from '../../support/readings.ts';
-import { ago } from '../../support/sessions.ts';
+import { answered, failed, primaryLost, probeMemory, shardLook, touchAnswer } from '../../support/readings.ts';
+import { ago, now } from '../../support/sessions.ts';
+
+/** A shard whose heartbeat has just arrived, and is so many seconds old. */
+const aged = (seconds: number, shard = '0') => shardLook({ shard, heartbeat: { writtenAt: ago(seconds), count: 8 } });
+const loading = shardLook({ heartbeat: undefined, refusal: 'LOADING' });
+const cache = (shards: ShardReading[], memory: Partial<ShardMemory> = {}): Observation =>
+  primaryLost({
+    touch: answered(touchAnswer({ local: { reach: 'alive', shards } })),
+    probe: probeMemory({ shards: shards.map(({ shard }) => ({ ...probeMemory().shards[0], shard, ...memory })) }),
+  });
+const silentFor = (seconds: number): Observation =>
+  cache([shardLook({ heartbeat: { writtenAt: ago(seconds), count: 7 } })], {
+    heartbeatMovedAt: ago(seconds),
+    offsetMovedAt: ago(seconds),
+  });
+
+test.each<[rule: string, Observation, ofPrimary: ShardReading[], found: RegExp]>([
+  ['a lag of lossLimit is allowed', cache([aged(30)]), [aged(0)], /^$/],
+  ['a longer one is found', cache([aged(31)]), [aged(0)], /^ReplicationBehind: .* 31 s behind us-east-1, and/],
+  ['also on one shard', cache([aged(1), aged(600, 'b')]), [aged(0), aged(0, 'b')], /10 min behind .* on shard b,/],
+  ['also if the primary cannot be read', cache([aged(600)]), [], /^ReplicationBehind/],
+  ['a heartbeat that looks as old on the primary is no lag', cache([aged(600)]), [aged(590)], /^$/],
+  ['a short stop is no lag', silentFor(100), [aged(0)], /^$/],
+  ['a long stop is found', silentFor(130), [], /^ReplicationStopped: .* since/],
+  ['a short load is allowed', cache([loading]), [], /^$/],
+  ['a long load is found', cache([loading], { heartbeatMovedAt: ago(120) }), [], /^ReplicationStopped: .* loading/],
+  ['so is the first load', cache([loading], { heartbeatMovedAt: undefined }), [], /loading/],
+  ['a stop needs no published primary', { ...silentFor(130), published: new Map() }, [], /from the primary/],
+])('%s', (_, observation, ofPrimary, found) => {
+  const findings = replicationFindings(observation, { known: [], ofPrimary });
+  expect(findings.map(({ reason, detail }) => `${reason}: ${detail}`).join()).toMatch(found);
+});
 
 const stopped = { reason: 'ReplicationStopped', detail: 'd' };
-test.each<[what: string, parts: Partial<Observation>, reasons: string[]]>([
-  ['ends when data arrives', {}, []],
-  ['stays while the cache cannot be read', { touch: failed('dark') }, ['ReplicationStopped']],
+test.each<[what: string, Observation, findings: object[]]>([
+  ['ends when the cache is up to date', cache([aged(1)]), []],
+  ['stays while the cache cannot be read', primaryLost({ touch: failed('dark') }), [stopped]],
+  ['stays while a shard shows no heartbeat', cache([loading, aged(1, 'b')]), [stopped]],
   [
-    'needs no published primary',
-    { published: new Map(), probe: probeMemory({ stoppedSince: ago(120) }) },
-    ['ReplicationStopped'],
+    'keeps its name while the cache catches up',
+    cache([aged(600)]),
+    [{ ...stopped, detail: expect.stringContaining('behind') }],
   ],
-])('the finding that replication stopped %s', (_, parts, reasons) => {
-  expect(withReplication([stopped], primaryLost(parts)).map(({ reason }) => reason)).toEqual(reasons);
+])('the finding that replication stopped %s', (_, observation, findings) => {
+  expect(replicationFindings(observation, { known: [stopped], ofPrimary: [] })).toEqual(findings);
+});
+
+test('loading prolongs a stop for the alarm, but begins none', () => {
+  const memories = [{ readAt: now }, { readAt: ago(60) }, { heartbeatMovedAt: undefined }];
+  expect(memories.map((memory) => isLoadingAfterStop(cache([loading], memory)))).toEqual([true, false, false]);
+  expect(isLoadingAfterStop(cache([aged(1)], { readAt: now }))).toBe(false);
+});
+
+test('a secondary that loads does not raise probe-ran as well', () => {
+  expect(blindness('SECONDARY', cache([loading]).touch)).toBeUndefined();
 });

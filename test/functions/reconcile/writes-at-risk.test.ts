@@ -99,3 +99,13 @@ test.each<[lasts: boolean, what: string, Facts]>([
 ])('a paged PromotionPending lasts: %s, if %s', (lasts, _, facts) => {
   expect(promotionPending(pass({ ...alone(), ...facts }, paged('PromotionPending'))) !== undefined).toBe(lasts);
 });
+
+test('a standby that is unfit while it copies everything anew is not paged a second time', () => {
+  const planned = pass({ rest: eastWrites });
+  const obstacles = ['ReplicationStopped', 'StandbyUnfit'].map((reason) => ({ reason, detail: 'd' }));
+  const found = problemsOf(
+    { ...planned, readiness: { ...planned.readiness, obstacles } },
+    { unsettled: undefined, now: new Date(now) },
+  );
+  expect(found.map(({ isMuted }) => isMuted)).toEqual([false, true]);
+});

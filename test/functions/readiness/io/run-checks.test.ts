@@ -3,7 +3,7 @@ import { observeOutage } from '../../../../functions/health/io/gather.ts';
 import type { Parameter } from '../../../../functions/ports.ts';
 import { findings as readiness } from '../../../../functions/problems/catalogue.ts';
 import { describeFinding } from '../../../../functions/problems/problem.ts';
-import { checkReadiness, readinessNow } from '../../../../functions/readiness/io/run-checks.ts';
+import { checkCheaply, checkReadiness, readinessNow } from '../../../../functions/readiness/io/run-checks.ts';
 import type { Stage } from '../../../support/ports.ts';
 import { endpointParameter, switchParameter } from '../../../support/ports.ts';
 import { answered, failed, probeMemory, recordOf } from '../../../support/readings.ts';
@@ -163,10 +163,10 @@ test.each<[reason: keyof typeof readiness, detail: string, spoil: (it: Stage) =>
   ],
   [
     'PrimaryOutOfReach',
-    'us-east-1 takes no write from the network in us-west-2: WRONGPASS',
+    'us-east-1 takes no write from the network in us-west-2: NOPERM',
     ({ ports: { functions } }) => {
       const { touch } = functions;
-      const remote = { reach: 'alive', wrote: false, refusal: 'WRONGPASS' } as const;
+      const remote = { reach: 'alive', wrote: false, refusal: 'NOPERM' } as const;
       Object.assign(functions, {
         touch: async (...asked: Parameters<typeof touch>) => ({ ...(await touch(...asked)), remote }),
       });
@@ -278,4 +278,24 @@ test('a check that fails keeps only its own finding, so a problem that another c
   const memory = { obstacles: [solved, unknown] };
   const input = { settings: it.settings, observation, memory, isServed: true };
   expect(await readinessNow(it.ports, input as never)).toMatchObject([unknown, { reason: 'CheckFailed' }]);
+});
+
+test('an address is not missed before Probe could store it', async () => {
+  const it = ready();
+  changedAt(it, endpointParameter, 60);
+  Object.assign(it.ports.journal, { readAddress: async () => undefined });
+  expect(await findingsOf(it)).toEqual([]);
+});
+
+test('what a game day has proven ends with the next pass, unless the journal cannot be read', async () => {
+  const it = ready();
+  const obstacles = ['NobodyIsPaged', 'PromotionUntried', 'RehearsalOverdue'].map((reason) => ({
+    reason,
+    detail: 'd',
+  }));
+  const observation = await observeOutage(it.ports, it.settings, { datastore: 'sessions', trigger: 'manual' });
+  const input = { settings: it.settings, observation, memory: { obstacles } };
+  expect(await checkCheaply(it.ports, input)).toEqual(obstacles.slice(0, 1));
+  Object.assign(it.ports.journal, { readNote: () => Promise.reject(new Error('denied')) });
+  expect(await checkCheaply(it.ports, input)).toEqual(obstacles);
 });

@@ -19,10 +19,14 @@ export const turn = (it: Stage, parts: Partial<Pass> = {}): Promise<string> => {
   });
 };
 
-/** Lets a minute pass in which `Probe` keeps looking. */
+/** Lets a minute pass in which `Probe` keeps looking. Data that has begun to arrive goes on while no Region is dark. */
 export const minuteLater = ({ reality, ports }: Stage): void => {
   reality.now += 60_000;
-  ports.journal.probes.set('sessions', probeMemory({ lookedAt: reality.now }));
+  const probe = probeMemory({ lookedAt: reality.now });
+  const isArriving = reality.dark.size === 0 && reality.position !== probe.shards[0]?.position;
+  if (isArriving) reality.heartbeat = { ...reality.heartbeat, writtenAt: reality.now };
+  const shards = probe.shards.map((shard) => (isArriving ? { ...shard, offsetMovedAt: reality.now } : shard));
+  ports.journal.probes.set('sessions', { ...probe, shards });
 };
 
 /** Both Regions are healthy, and us-east-1 is the published primary. */

@@ -1,0 +1,28 @@
+import { isDenial, valueIfAnswered } from '../shared/call-result.ts';
+import type { ClientAlarm } from '../state/observation.ts';
+import type { AlarmView } from '../views.ts';
+
+/**
+ * Why a client alarm could not confirm an outage, by the rules of decision/client-alarms.ts. Undefined if it could, or if
+ * its Region gave no answer. `mayLackData`: clients may not have sent their first values yet.
+ */
+export const whyUnusable = (
+  { alarm, children }: ClientAlarm,
+  { name, mayLackData }: { readonly name: string; readonly mayLackData: boolean },
+): string | undefined => {
+  // A throttled call is refused as well, but says nothing about the alarm.
+  for (const read of [alarm, children])
+    if (read?.outcome === 'refused' && isDenial(read.code)) return `${name}: ${read.detail}`;
+  if (alarm.outcome !== 'answered') return undefined;
+  if (!alarm.value) return `there is no alarm ${name}`;
+  const isComposite = alarm.value.kind === 'composite';
+  const sources = isComposite ? valueIfAnswered(children) : [alarm.value];
+  if (!sources) return undefined;
+  const verifiable = sources.filter(({ kind, isUnverifiable }) => kind === 'metric' && !isUnverifiable);
+  if (verifiable.length === 0)
+    return `${name} ${isComposite ? 'names' : 'is'} no alarm that compares a metric with a fixed threshold`;
+  return !mayLackData && verifiable.every(lacksData) ? `${name} gets no data` : undefined;
+};
+
+/** An alarm that is OK without data may watch a metric that clients send only when they fail. */
+const lacksData = ({ state, recent }: AlarmView): boolean => state !== 'OK' && recent.length === 0;

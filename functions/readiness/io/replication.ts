@@ -1,0 +1,29 @@
+import type { ShardReading } from '../../contract/touch.ts';
+import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
+import { hasPath } from '../../state/io/touch-caches.ts';
+import type { Observation } from '../../state/observation.ts';
+import { publishedTarget } from '../../state/targets.ts';
+import { replicationFindings, seemsBehind } from '../replication.ts';
+import { isStandby, type ReadinessCheck, type ReadinessPorts } from './check.ts';
+
+/** Makes no call while replication keeps up. If the primary cannot be read, this Region's clock judges the lag. */
+export const checkReplication: ReadinessCheck = async (ports, input) => {
+  const { observation, memory } = input;
+  const isInDoubt = isStandby(input) && seemsBehind(observation);
+  const read = isInDoubt ? await attemptOrUnknown(() => readPrimary(ports, observation)) : undefined;
+  return replicationFindings(observation, { known: memory?.obstacles ?? [], ofPrimary: valueIfAnswered(read) ?? [] });
+};
+
+const readPrimary = async (
+  { functions, secrets }: ReadinessPorts,
+  { here, name, datastore, ownParameter }: Observation,
+): Promise<readonly ShardReading[]> => {
+  if (!ownParameter || ownParameter.doubt !== undefined) return [];
+  const { primaryRegion: primary } = ownParameter;
+  const credentials = await secrets.credentials(name, primary);
+  const target = publishedTarget(ownParameter, { access: datastore.access, credentials });
+  if (!target) return [];
+  const there = hasPath(datastore, { from: here, to: primary }) ? undefined : primary;
+  const answer = await functions.touch(name, { datastore: name, local: { target, beat: false, canary: false } }, there);
+  return answer.local?.shards ?? [];
+};

@@ -1,0 +1,27 @@
+import type { Obstacle } from '../contract/journal.ts';
+import { valueIfAnswered } from '../shared/call-result.ts';
+import type { Observation } from '../state/observation.ts';
+import { ownLoginRefusal } from '../state/own-region.ts';
+import { publishedHere } from '../state/published-parameter.ts';
+import { doAllAnswer } from '../state/roles.ts';
+
+/**
+ * Whether the primary refuses a login that the cache here accepts. ElastiCache shows no password, so only the test write
+ * can tell. An IAM token is signed for each cache, so its refusal says nothing about the login of clients.
+ */
+export const doLoginsDiffer = ({ touch, datastore: { access } }: Observation): boolean => {
+  const { local, remote } = valueIfAnswered(touch) ?? {};
+  const isSigned = access.auth !== 'none' && 'iam' in access.auth;
+  const isRefusedThere = remote?.refusal === 'WRONGPASS' || remote?.refusal === 'NOAUTH';
+  return !isSigned && isRefusedThere && local?.reach === 'alive' && ownLoginRefusal(touch) === undefined;
+};
+
+/** The finding ends with a test write that passes. A promoted Region keeps it until a standby can compare again. */
+export const loginFindings = (observation: Observation, known: readonly Obstacle[]): readonly Obstacle[] => {
+  const { here, touch } = observation;
+  const primary = publishedHere(observation)?.primaryRegion;
+  if (doLoginsDiffer(observation))
+    return [{ reason: 'LoginsDiffer', detail: `the cache in ${primary} refuses the login that works in ${here}` }];
+  const isOver = primary === here ? doAllAnswer(observation) : valueIfAnswered(touch)?.remote?.wrote;
+  return isOver ? [] : known.filter(({ reason }) => reason === 'LoginsDiffer');
+};

@@ -1,0 +1,47 @@
+import type { MetricAlarm } from '@aws-sdk/client-cloudwatch';
+import { expect, test } from '@jest/globals';
+import { compositeView, metricView } from '../../../functions/aws/alarm-view.ts';
+import { whyUnusable } from '../../../functions/readiness/client-alarms.ts';
+import type { ClientAlarm } from '../../../functions/state/observation.ts';
+import type { AlarmView } from '../../../functions/views.ts';
+import { answered, failed } from '../../support/readings.ts';
+import { outside } from '../../support/sessions.ts';
+
+const named = { AlarmName: 'a', StateValue: 'OK' } as const;
+const metric = (parts: MetricAlarm = {}): AlarmView =>
+  metricView(
+    {
+      ...named,
+      MetricName: 'm',
+      Period: 60,
+      Statistic: 'Minimum',
+      ComparisonOperator: 'GreaterThanThreshold',
+      Threshold: 0,
+      ...parts,
+    },
+    [],
+  );
+const band = metric({ ComparisonOperator: 'GreaterThanUpperThreshold', Threshold: undefined });
+const empty = metric({ StateValue: 'INSUFFICIENT_DATA' });
+const composite = compositeView({ ...named, AlarmRule: 'ALARM(b)' });
+const read = (alarm: AlarmView, children?: ClientAlarm['children']): ClientAlarm => ({
+  region: outside,
+  alarm: answered(alarm),
+  ...(children && { children }),
+});
+
+test.each<[what: string, ClientAlarm, why: RegExp]>([
+  ['has a threshold', read(metric()), /^$/],
+  ['has an anomaly band', read(band), /is no alarm that/],
+  ['has no metric, as with PromQL', read(metricView(named, [])), /is no alarm that/],
+  ['has no data', read(empty), /gets no data/],
+  ['names one usable alarm', read(composite, answered([band, empty, metric()])), /^$/],
+  ['names only a composite and a band', read(composite, answered([composite, band])), /names no alarm that/],
+  ['names alarms that got no answer', read(composite, failed('dark')), /^$/],
+])('whether a client alarm can confirm an outage, if it %s', (_, alarm, why) => {
+  expect(whyUnusable(alarm, { name: 'a', mayLackData: false }) ?? '').toMatch(why);
+});
+
+test('a client alarm needs no data right after a deployment', () => {
+  expect(whyUnusable(read(empty), { name: 'a', mayLackData: true })).toBeUndefined();
+});
