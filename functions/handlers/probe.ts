@@ -2,6 +2,7 @@ import * as z from 'zod';
 import { executions } from '../aws/executions.ts';
 import { functions } from '../aws/functions.ts';
 import { journal } from '../aws/journal.ts';
+import { pager } from '../aws/pager.ts';
 import { parameters } from '../aws/parameters.ts';
 import { queue } from '../aws/queue.ts';
 import { keepingSecrets } from '../aws/secrets.ts';
@@ -16,6 +17,7 @@ import { deployed } from '../middleware/deployed.ts';
 import { clock, log, meter } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
+import { watchPasses } from '../reconcile/io/watch-passes.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../shared/call-result.ts';
 import { messageOf } from '../shared/errors.ts';
 import { minuteMs } from '../shared/time.ts';
@@ -33,7 +35,17 @@ const Input = z.object({
 
 type Used = Pick<
   Ports,
-  'clock' | 'executions' | 'functions' | 'journal' | 'log' | 'meter' | 'parameters' | 'queue' | 'secrets' | 'topology'
+  | 'clock'
+  | 'executions'
+  | 'functions'
+  | 'journal'
+  | 'log'
+  | 'meter'
+  | 'pager'
+  | 'parameters'
+  | 'queue'
+  | 'secrets'
+  | 'topology'
 >;
 
 /**
@@ -49,7 +61,7 @@ const minPauseMs = 1_000;
  * Reads and writes the caches, and publishes the evidence metrics. The schedule starts it every minute. It checks
  * `economy` at once. For `fast` it sends itself one delayed message for each check of the next minute, and sleeps
  * between checks only while no message arrives. A check that fails is logged, and the next one goes on. The missing
- * metric is what pages people.
+ * metric is what pages people. Every minute it also looks whether `Reconcile` still runs.
  */
 export const probe =
   (ports: Used, { config, region, queueUrl }: Settings) =>
@@ -59,13 +71,15 @@ export const probe =
     if (Records) return counted(Records.flatMap(({ body }) => checkOnMessage(ports, fast, body)));
 
     const queueing = queueUrl !== undefined && scheduledAt !== undefined ? queueChecks(ports, scheduledAt) : undefined;
-    return counted(
+    const checked = counted(
       all.map((subject) =>
         queueing && fast.includes(subject)
           ? checkUnlessQueued(ports, subject, queueing)
           : checkOften(ports, subject, { timer: { by: 'probe' }, maxChecks: looks }),
       ),
     );
+    if (scheduledAt !== undefined) await Promise.all(all.map((subject) => watchPasses(ports, subject)));
+    return checked;
   };
 
 const counted = async (checks: readonly Promise<number>[]): Promise<{ looked: number }> => ({
@@ -167,7 +181,7 @@ const startWatching = async (ports: Used, { here, name, datastore }: Subject, si
 
 export const probeStep = step(
   Input,
-  { clock, executions, functions, journal, log, meter, parameters, queue, secrets: keepingSecrets, topology },
+  { clock, executions, functions, journal, log, meter, pager, parameters, queue, secrets: keepingSecrets, topology },
   probe,
 );
 export const handler = deployed(probeStep);

@@ -90,6 +90,7 @@ test('each function may call only the changing actions on this list', () => {
     'sns:Publish FailoverPaging': [
       ...telling,
       'HoldOutage',
+      'Probe',
       'PromoteRegion',
       'Reconcile',
       'RequestApproval',
