@@ -15,7 +15,7 @@ test.each([
   ['another game day pauses', { gameDayPause: { gameDay: 'other', since, until: instant(ago(-10)) } }],
 ])('a game day that has announced its outage pauses no writes if by then %s', async (why, incident) => {
   const world = stage();
-  setIncident(world.incidents, incident);
+  setIncident(world.ports.journal.incidents, incident);
   const move = await holdOutage(world.ports, { config, region: west })({ state: { day, movedAway: announced } });
   expect(move).toMatchObject({ isOver: true, end: 'NotPaused', detail: expect.stringContaining(why) });
 });
