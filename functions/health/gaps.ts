@@ -12,8 +12,9 @@ import { minuteMs } from '../shared/time.ts';
 const windowMs = 15 * minuteMs;
 const minGaps = 3;
 const minTotalMs = 2 * minuteMs;
-/** Checks are at least about 5 s apart, so this many gaps reach `minTotalMs`. */
-const maxGaps = 30;
+/** The checks miss much of a short gap. So this many are enough, whatever their sum. */
+const manyGaps = 8;
+const maxGaps = 2 * manyGaps;
 
 interface Check {
   /** What `Probe` remembers after this check. */
@@ -51,7 +52,7 @@ const failureIn = ({ memory, answer }: Check): Pick<Gap, 'shard'> | undefined =>
 export const isFlapping = (times: readonly Gap[]): boolean =>
   times.some(({ shard }) => {
     const same = times.filter((gap) => gap.shard === undefined || gap.shard === shard);
-    return same.length >= minGaps && totalMs(same) >= minTotalMs;
+    return same.length >= (totalMs(same) >= minTotalMs ? minGaps : manyGaps);
   });
 
 /** A gap that lasts does not count yet: it may become an outage with its own page. */
@@ -61,3 +62,6 @@ export const totalMs = (times: readonly Gap[]): number =>
 /** When the last gap ended. 0 if none has. */
 export const lastGapEnd = (gaps: Gaps | undefined): number =>
   Math.max(0, ...(gaps?.times ?? []).map(({ to = 0 }) => to));
+
+/** When a primary that has failed more than once was last seen to return. Otherwise 0. */
+export const returnedAt = (gaps: Gaps | undefined): number => (gaps && gaps.times.length > 1 ? lastGapEnd(gaps) : 0);

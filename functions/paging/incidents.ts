@@ -63,7 +63,7 @@ export const withTroubles = (page: Page, { topic, before, isNoted, wakesAt }: No
     const separation = open.includes('APPROVE') ? (['SEPARATE'] as const) : [];
     return { ...page, opens, ends: ending(isNoneOpen ? [] : [...outageTroubles, ...separation, ...open]) };
   }
-  if (!isNoted) return { ...page, opens: undefined };
+  if (!isNoted || page.wakes === false) return { ...page, opens: undefined };
   // People have acknowledged the incident of the first question. So a separation needs its own to wake them.
   const trouble = page.opens === 'SEPARATE' ? page.opens : troubleOf(topic);
   const further = open.filter((key) => key.startsWith(`${trouble}/`));

@@ -120,13 +120,18 @@ interface NewPage {
   readonly since?: number | undefined;
   readonly replaced?: string | undefined;
   readonly incidents?: Outage['incidents'];
+  /** The page opened no incident. */
+  readonly isQuiet?: boolean;
 }
 
 /** The outage with one more page. If there is none yet, the page begins one. */
-export const notePaged = (before: Outage | undefined, { topic, now, since, replaced, incidents }: NewPage): Outage => {
+export const notePaged = (
+  before: Outage | undefined,
+  { topic, now, since, replaced, incidents, isQuiet }: NewPage,
+): Outage => {
   const beganAt = since ?? (isFailure(topic) ? now : undefined);
   const outage = before && !isAfter(before, beganAt) ? before : begin(before, { since: beganAt ?? now, now });
-  const told = [...outage.told, { topic, at: instant(now) }].slice(-maxPages);
+  const told = [...outage.told, { topic, at: instant(now), ...(isQuiet && { isQuiet }) }].slice(-maxPages);
   const isOver = topic === 'over';
   // That a Region follows is paged once. A later end of the same outage does not wait for it again.
   const hasFollowed = outage.told.findLast((page) => isEnd(page.topic))?.topic === 'follows';

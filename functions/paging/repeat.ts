@@ -19,6 +19,15 @@ export const isPageDue = (outage: Outage | undefined, topic: Topic, now: number)
 export const wasFailurePaged = (outage: Outage, now: number): boolean =>
   pagesSinceEnd(outage).some(({ topic, at }) => isFailure(topic) && now - Date.parse(at) < repeatMs);
 
+/** A page that wakes nobody expects the outage to end by itself, within this time. */
+const quietMs = 2 * minuteMs;
+
+/** Whether the outage has outlasted a page that woke nobody, and none of its incidents is open. */
+export const isWakeOwed = (outage: Outage, now: number): boolean => {
+  const last = pagesSinceEnd(outage).at(-1);
+  return last?.isQuiet === true && outage.incidents?.length === 0 && ageOf(last.at, now) >= quietMs;
+};
+
 /** Each error is a kind of its own, so that another error is paged at once. All holds are one kind. */
 const kindOf = (topic: string): string => (isFailure(topic) ? topic : topic.split(':', 1).join());
 

@@ -36,8 +36,11 @@ export const followLine = (names: readonly string[]): string =>
   `Clients of ${names.join(' and of ')} follow after about a minute plus the DNS TTL.`;
 
 /** What to do for the clients of DNS that do not reach the primary. Undefined if there are none. */
-export const dnsTodo = (dns: DnsClients | undefined): string | undefined => {
-  if (!areAnyStranded(dns)) return undefined;
+export const dnsTodo = (dns: DnsClients | undefined): string | undefined =>
+  areAnyStranded(dns) ? strandedTodo(dns) : undefined;
+
+/** The same, for a caller that knows of such clients. */
+export const strandedTodo = (dns: DnsClients): string => {
   const { record, takeover, endpoint } = dns;
   if (takeover?.state === 'flagged' && !isStranded(record))
     return 'Wait three minutes: Reconcile deletes the flag. If it cannot, the next page has the command.';

@@ -15,7 +15,7 @@ import type { Failing, Paged, Planned } from './pass.ts';
 
 /** What the next pass must know of this one, except for the differences. */
 export const rememberPass = (pass: Paged): ReconcileMemory => {
-  const { observation, assessed, memory, retrigger, readiness, emptiedNotedAt, inabilities } = pass;
+  const { observation, assessed, memory, retrigger, readiness, emptiedNotedAt, adoptionNotedAt, inabilities } = pass;
   // A pass that cannot read the status does not end a change.
   const isRead = valueIfAnswered(observation.groups.get(observation.here)) !== undefined;
   const changingSince = assessed.evidence.change?.since ?? (isRead ? undefined : memory?.changingSince);
@@ -31,6 +31,7 @@ export const rememberPass = (pass: Paged): ReconcileMemory => {
     ...(changingSince !== undefined && { changingSince }),
     ...(primaryApiSeenAt !== undefined && { primaryApiSeenAt }),
     ...(emptiedNotedAt !== undefined && { emptiedNotedAt }),
+    ...(adoptionNotedAt !== undefined && { adoptionNotedAt }),
     ...(readiness.checkedAt !== undefined && { checkedAheadAt: readiness.checkedAt }),
     ...(readiness.obstacles.length > 0 && { obstacles: [...readiness.obstacles] }),
     ...(inabilities.length > 0 && { inabilities: [...inabilities] }),

@@ -2,18 +2,19 @@ import type { Decision, Evidence } from '../contract/evidence.ts';
 import type { Outage } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
 import { decide } from '../decision/decide.ts';
+import { returnedAt } from '../health/gaps.ts';
 import { isAlone } from '../health/standby.ts';
 import { worseSince } from '../paging/gravity.ts';
 import { differencePage } from '../paging/pages/difference.ts';
 import { reminderPage } from '../paging/pages/outage.ts';
 import { unservedPage } from '../paging/pages/unavailable.ts';
-import { isPageDue, wasFailurePaged } from '../paging/repeat.ts';
+import { isPageDue, isWakeOwed, wasFailurePaged } from '../paging/repeat.ts';
+import type { Silence } from '../paging/silence.ts';
 import { pagedProblems } from '../problems/memory.ts';
 import { delayOf, isDaily, nameOf } from '../problems/problem.ts';
 import { minuteMs } from '../shared/time.ts';
 import type { Observation } from '../state/observation.ts';
 import { untriedWrites } from '../state/own-region.ts';
-import { highestPublished } from '../state/published-parameter.ts';
 import { agreedElsewhere, doAllAnswer } from '../state/roles.ts';
 import type { Applied, DuePage } from './pass.ts';
 import { pendingQuestion } from './question.ts';
@@ -34,13 +35,13 @@ export const pagesAfterMs = (observation: Observation, evidence: Evidence): numb
   (isFirst(observation, evidence) ? preferredRegionPagesMs : otherRegionPagesMs);
 
 /** A preferred Region that is lost or unable gets no time to page first. */
-const isFirst = (observation: Observation, evidence: Evidence): boolean => {
+export const isFirst = (observation: Observation, evidence: Evidence): boolean => {
   const { here, preferred, preferredUnable } = { ...evidence, ...unable(observation, evidence) };
   return [here, undefined].includes(preferred) || preferredUnable !== undefined;
 };
 
-/** The page about an outage that lasts, if nobody else has paged what this pass sees. */
-export const whileDown = (applied: Applied, { outage, now }: { outage: Outage; now: number }): DuePage | undefined => {
+/** The page about an outage that lasts, or why this pass sends none. */
+export const whileDown = (applied: Applied, { outage, now }: { outage: Outage; now: number }): DuePage | Silence => {
   const { observation, assessed, memory, retrigger, hasPublished } = applied;
   const { policy } = observation.datastore;
   const decision = decide(assessed.evidence, policy, now);
@@ -53,18 +54,33 @@ export const whileDown = (applied: Applied, { outage, now }: { outage: Outage; n
     assessed.situation.name === 'moving' && (doAllAnswer(observation) || assessed.evidence.roles.disagree.length > 0);
   // A run that would ask or promote pages that itself, so it gets more time. So does a change that is under way.
   const isHeld = decision.action === 'hold' && (!isMoving || worse !== undefined);
-  if (now - since < (isHeld ? heldMs : pagesAfterMs(observation, assessed.evidence))) return undefined;
+  // Every pass may fall into another short gap, while `Probe` sees the primary return between them.
+  const unbrokenMs = now - Math.max(since, returnedAt(observation.probe?.gaps));
+  if (unbrokenMs < (isHeld ? heldMs : pagesAfterMs(observation, assessed.evidence))) return 'NotLasting';
+  if (isAnotherTakingOver(applied, { outage, now })) return 'ChangeUnderWay';
   // A run that has just been started pages people itself, or starts another pass when it holds.
   const isStarted = isOwn ? retrigger.lastAttemptAt !== memory?.lastAttemptAt : isFreshStart(memory, retrigger);
-  if (hasPublished || isStarted || successorToPage(applied) || isCoveredByDifference(applied, since)) return undefined;
+  if (hasPublished) return 'Publishing';
+  if (isStarted) return 'RunWillPage';
+  if (successorToPage(applied) || isCoveredByDifference(applied, since)) return 'OtherPageTells';
   const due = pageOf(applied, { outage, decision, now });
-  if (!due || worse !== undefined) return due && { ...due, wakesAgain: true };
+  if (typeof due === 'string') return due;
+  if (worse !== undefined || (due.page.wakes !== false && isWakeOwed(outage, now))) return { ...due, wakesAgain: true };
   // The page of a failed run already says what to do. That page still applies while a change is under way, if nothing
   // new speaks against another run, or if this Region cannot see its role.
   const isAsBefore =
     assessed.situation.name === 'moving' || decision.action !== 'hold' || assessed.evidence.roles.here === 'unknown';
-  const isCovered = due.page.kind === 'held' && isAsBefore && wasFailurePaged(outage, now);
-  return !isCovered && isPageDue(outage, due.topic, now) ? due : undefined;
+  if (due.page.kind === 'held' && isAsBefore && wasFailurePaged(outage, now)) return 'FailurePaged';
+  return isPageDue(outage, due.topic, now) ? due : 'AlreadyPaged';
+};
+
+/** Whether a change has just begun in the outage, while another Region is first to take over. That one pages it. */
+const isAnotherTakingOver = (
+  { observation, assessed: { evidence } }: Applied,
+  { outage, now }: { outage: Outage; now: number },
+): boolean => {
+  const { since = 0 } = evidence.change ?? {};
+  return !isFirst(observation, evidence) && since > Date.parse(outage.since) && now - since < otherRegionPagesMs;
 };
 
 /** Whether this secondary should take over: the primary seems lost, and nobody else has since the outage began. */
@@ -81,7 +97,7 @@ const shouldTakeOver = ({ observation, assessed: { evidence, situation } }: Appl
 const pageOf = (
   applied: Applied,
   { outage, decision, now }: { outage: Outage; decision: Decision; now: number },
-): DuePage | undefined => {
+): DuePage | Silence => {
   const { observation } = applied;
   const { evidence, situation } = applied.assessed;
   const { name: datastore, here: region, incident } = observation;
@@ -91,10 +107,11 @@ const pageOf = (
   if (question) return { topic: 'question', page: reminderPage({ ...facts, question }) };
   const { approval, claim } = incident;
   // The question has just expired. Its run is about to end, and the next one asks again.
-  if (decision.action === 'ask' && applied.isClaimed && approval && approval.owner === claim?.owner) return undefined;
+  if (decision.action === 'ask' && applied.isClaimed && approval && approval.owner === claim?.owner)
+    return 'RunWillPage';
   const { primary, here } = evidence.roles;
   // This pass publishes the primary, or reports a difference that says why it does not.
-  if (situation.name === 'unpublished' && primary === region) return undefined;
+  if (situation.name === 'unpublished' && primary === region) return 'Publishing';
   const detail = primary && primary !== region ? whyUnpublished(applied, primary) : undefined;
   if (primary && detail) {
     const requests = [runRequest(observation, { region: primary, override: [] })];
@@ -124,8 +141,8 @@ const isCoveredByDifference = ({ problems, assessed, memory }: Applied, since: n
 
 /** Says that another Region is the primary and is not published. Undefined if a run there is not the remedy. */
 const whyUnpublished = ({ observation, assessed }: Applied, primary: Region): string | undefined => {
-  // Nobody can start a run in a dark Region, and no other Region has a copy of its parameter.
-  if (observation.groups.get(primary)?.outcome === 'dark' && !highestPublished(observation)) return undefined;
+  // Nobody can start a run in a dark Region.
+  if (observation.groups.get(primary)?.outcome === 'dark') return undefined;
   if (assessed.situation.name === 'unpublished') return assessed.situation.detail;
   return assessed.evidence.separated ? undefined : agreedElsewhere(observation, primary);
 };

@@ -5,12 +5,16 @@ import { rememberShard } from '../decision/heartbeat.ts';
 import { errorThatOpenedOutage, wasEndPaged } from '../paging/outage-log.ts';
 import { finishedPage, runFailedPage } from '../paging/pages/difference.ts';
 import { followsPage, overPage } from '../paging/pages/outage.ts';
+import type { Silence } from '../paging/silence.ts';
 import { lastPagedAt } from '../problems/memory.ts';
-import { delayOf, isDaily, nameOf, rowOf } from '../problems/problem.ts';
+import { delayOf, isDaily, nameOf, type Problem, rowOf } from '../problems/problem.ts';
+import { areAnyStranded } from '../publication/dns-lines.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
+import { minuteMs } from '../shared/time.ts';
 import type { Observation } from '../state/observation.ts';
 import { localShards } from '../state/own-region.ts';
 import { highestPublished } from '../state/published-parameter.ts';
+import { doAllAnswer } from '../state/roles.ts';
 import type { Applied, DuePage } from './pass.ts';
 
 /** How long clients must have been served before the end is paged. The next check may fail again. */
@@ -20,22 +24,24 @@ export const lastingMs = 30_000;
 export const onceServed = (
   applied: Applied,
   { outage, until, now }: { outage: Outage; until: string; now: number },
-): DuePage | undefined => {
+): DuePage | Silence => {
+  if (isDnsCatchingUp(applied)) return 'ChangeUnderWay';
   if (wasEndPaged(outage)) return dueFollowsPage(applied, outage);
   const { observation, assessed, action, problems } = applied;
   const { name: datastore, here: region } = observation;
   const { name: situation, availability } = assessed.situation;
+  if (now - Date.parse(until) < lastingMs) return 'NotLasting';
   // After a separation, the published Region may not answer here.
-  if (now - Date.parse(until) < lastingMs || availability.state === 'unserved') return undefined;
-  // No all-clear comes just before the page that writes are at risk.
-  if (problems.some((each) => rowOf(each).afterLoss && !lastPagedAt(applied.memory, nameOf(each)))) return undefined;
+  if (availability.state === 'unserved') return 'NotAllServed';
+  if (problems.some((each) => comesFirst(each) && !lastPagedAt(applied.memory, nameOf(each))))
+    return 'ProblemComesFirst';
   const remains = remainingReason(applied);
   // A difference that keeps this Region's own parameter from being corrected may last for long. People know of it.
-  if (availability.misled?.some((each) => each !== region || remains === undefined)) return undefined;
+  if (availability.misled?.some((each) => each !== region || remains === undefined)) return 'NotAllServed';
   // The promotion that a failed run called for may still take effect, and clients cannot write then.
   const failure = errorThatOpenedOutage(outage);
   const isSettled = action.kind === 'settled' && problems.every(isDaily) && situation !== 'moving';
-  if (failure !== undefined && !isSettled) return undefined;
+  if (failure !== undefined && !isSettled) return 'ChangeUnderWay';
 
   const failover = failoverIn(observation.incident, outage);
   if (failover)
@@ -53,6 +59,22 @@ export const onceServed = (
   };
 };
 
+/** No all-clear comes just before the page that writes are at risk, or that the DNS record does not follow. */
+const comesFirst = (problem: Problem): boolean => {
+  const { afterLoss, explains } = rowOf(problem);
+  return afterLoss !== undefined || (explains === 'record' && !problem.isMuted);
+};
+
+/** After the start of a change, the DNS record has this long to follow. */
+const catchUpMs = 5 * minuteMs;
+
+/** Whether the primary is being moved, and DNS has not followed yet. Good news waits, or it would advise on DNS. */
+export const isDnsCatchingUp = ({ observation, assessed: { evidence, situation } }: Applied): boolean =>
+  areAnyStranded(situation.availability.dns) &&
+  doAllAnswer(observation) &&
+  evidence.change !== undefined &&
+  observation.readAt - evidence.change.since < catchUpMs;
+
 /** What shows that this Region's cache has lost its keys since its promotion. A count that was not read shows nothing. */
 export const emptiedSince = ({ touch, readAt: now }: Observation, { calledAt }: Intent): string | undefined => {
   const shards = localShards(touch);
@@ -60,9 +82,9 @@ export const emptiedSince = ({ touch, readAt: now }: Observation, { calledAt }: 
   return isCounted ? lostKeys(shards, { calledAt, now }) : undefined;
 };
 
-const dueFollowsPage = ({ observation, assessed }: Applied, { replaced, since, told }: Outage): DuePage | undefined => {
-  if (replaced === undefined || told.at(-1)?.topic !== 'over') return undefined;
-  if (!valueIfAnswered(observation.demotions?.get(replaced))?.isDone) return undefined;
+const dueFollowsPage = ({ observation, assessed }: Applied, { replaced, since, told }: Outage): DuePage | Silence => {
+  if (replaced === undefined || told.at(-1)?.topic !== 'over') return 'AlreadyPaged';
+  if (!valueIfAnswered(observation.demotions?.get(replaced))?.isDone) return 'NotDemotedYet';
   // A page that is older than this outage was kept, because the Region had been replaced in an earlier one.
   const outage = told.some(({ at }) => at < since) ? undefined : since;
   const { name: datastore, here: region } = observation;

@@ -1,6 +1,7 @@
 import type { Outage } from '../contract/journal.ts';
 import { followGravity, gravityOf } from '../paging/gravity.ts';
 import { duringMove, followOutage, noteDifference, wasEndPaged } from '../paging/outage-log.ts';
+import type { Silence } from '../paging/silence.ts';
 import { minuteMs } from '../shared/time.ts';
 import type { Observation } from '../state/observation.ts';
 import { highestPublished, publishedHere } from '../state/published-parameter.ts';
@@ -19,9 +20,10 @@ export const nextOutage = (observed: Planned, now: number): Outage | undefined =
   const { situation, evidence } = assessed;
   const { here, incident } = observation;
   const { state } = situation.availability;
-  // Only the separated Region itself can check whether its cluster serves clients.
-  const isLostAlone = evidence.separated === here && state === 'unserved';
-  const isServed = state === 'served' || (situation.name === 'separated' && !isLostAlone);
+  const isDark = observation.groups.get(highestPublished(observation)?.primaryRegion ?? here)?.outcome === 'dark';
+  // A separated Region watches its own cluster, and the others watch that Region.
+  const isWatchedThere = situation.name === 'separated' && evidence.separated !== here && !isDark;
+  const isServed = state === 'served' || isWatchedThere;
   // The role counts too: a primary whose parameter names another Region is about to publish itself again.
   const isReplaced =
     (publishedHere(observation)?.primaryRegion ?? here) !== here && evidence.roles.here === 'SECONDARY';
@@ -29,7 +31,6 @@ export const nextOutage = (observed: Planned, now: number): Outage | undefined =
   const move = isServed ? undefined : plannedMove(observed, now);
   if (move && !move.isOverdue) return duringMove(before, move.since - fenceMs);
   const outage = followOutage(before, { isServed, since: evidence.badSince ?? move?.since ?? now, now, isReplaced });
-  const isDark = observation.groups.get(highestPublished(observation)?.primaryRegion ?? here)?.outcome === 'dark';
   return outage && followGravity(outage, { gravity: gravityOf(situation.availability, { isDark }), now });
 };
 
@@ -64,9 +65,9 @@ const plannedMove = (observed: Observed, now: number): { since: number; isOverdu
   return { since, isOverdue: now - since > moveMs };
 };
 
-/** The page about the outage that this pass should send, if any. */
-export const dueOutagePage = (applied: Applied, at: { outage: Outage; now: number }): DuePage | undefined => {
-  if (runWillPage(applied, at.now)) return undefined;
+/** The page about the outage that this pass should send, or why it sends none. */
+export const dueOutagePage = (applied: Applied, at: { outage: Outage; now: number }): DuePage | Silence => {
+  if (runWillPage(applied, at.now)) return 'RunWillPage';
   const until = at.outage.servedSince;
   return until === undefined ? whileDown(applied, at) : onceServed(applied, { ...at, until });
 };

@@ -51,7 +51,7 @@ export interface Applied extends Planned {
 }
 
 /** What a pass knows once it has paged all but its differences. */
-export type Paged = Applied & Pick<ReconcileMemory, 'emptiedNotedAt'>;
+export type Paged = Applied & Pick<ReconcileMemory, 'emptiedNotedAt' | 'adoptionNotedAt'>;
 
 /** When the outage began, and the runs that were started for it. */
 export type Retrigger = Pick<ReconcileMemory, 'downSince' | 'attempts' | 'lastAttemptAt' | 'prospect'>;

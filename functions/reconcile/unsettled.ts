@@ -4,6 +4,8 @@ import { gdfCommand } from '../paging/pages/gdf-command.ts';
 import type { Page, PageRequest } from '../paging/pages/page.ts';
 import { transientMs } from '../problems/catalogue.ts';
 import { isProblemName, type Problem } from '../problems/problem.ts';
+import { valueIfAnswered } from '../shared/call-result.ts';
+import { normalizeHost } from '../shared/host.ts';
 import { describeSwitch, inForceOf } from '../state/automation-switch.ts';
 import type { Observation } from '../state/observation.ts';
 import type { Hold, ReconcileAction } from './action.ts';
@@ -41,12 +43,21 @@ export const failedDifference = (observation: Observation, error: Error): Proble
   // A call that timed out, or that met a busy Route 53, may pass next time.
   const first = reason === 'RecordNotChanged' && cause instanceof Error ? cause.name : reason;
   const mayPass = first === 'TimeoutError' || first === 'RecordBusy';
+  // Only the epoch beside the record is behind, and no client reads that. A denial would also stop the next failover.
+  if (reason === 'RecordNotChanged' && !first.startsWith('AccessDenied') && doesRecordLeadHere(observation))
+    return undefined;
   const failed = { detail, isDaily: false, ...(mayPass && { afterMs: transientMs }) };
   if (!isProblemName(reason)) return { ...failed, reason: 'ReconcileFailed', error: reason };
   // The Regions are deployed one after the other. The published cluster may be lost, which only people know.
   return reason === 'DeploymentsDiffer'
     ? { ...failed, reason, afterMs: transientMs, requests: [runRequest(observation)] }
     : { ...failed, reason };
+};
+
+const doesRecordLeadHere = ({ datastore: { dns }, touch, member }: Observation): boolean => {
+  const cname = valueIfAnswered(touch)?.names?.find(({ name }) => dns !== 'none' && name === dns.record)?.cname;
+  const { configuration, primary } = valueIfAnswered(member) ?? {};
+  return cname !== undefined && normalizeHost(cname) === (configuration ?? primary);
 };
 
 /** What forbids automatic changes, for people: the configuration or the switch. */

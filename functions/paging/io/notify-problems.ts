@@ -5,6 +5,7 @@ import { delayOf, isDaily, nameOf, type Problem } from '../../problems/problem.t
 import { minuteMs } from '../../shared/time.ts';
 import { canonical } from '../../state/published-parameter.ts';
 import { type Page, renderPage } from '../pages/page.ts';
+import { type Silence, whyNotDue } from '../silence.ts';
 
 /** What one pass of `Reconcile`, `WatchCaches` or `MeasureBackups` hands to the notifier. */
 interface Round<T extends Problem> {
@@ -15,6 +16,8 @@ interface Round<T extends Problem> {
   readonly pageOf: (problem: T) => Page;
   /** The page about problems that are over. Absent while "OK" would mislead, because clients may be unable to write. */
   readonly endOf: ((names: readonly string[], remaining: readonly string[]) => Page) | undefined;
+  /** Gets the reason for each page that is not sent. */
+  readonly onSilence?: (about: string, reason: Silence) => void;
   /** When the end of an outage was paged. That page covers the problems that ended with the outage. */
   readonly endPagedAt?: string | undefined;
 }
@@ -27,12 +30,14 @@ interface Round<T extends Problem> {
  */
 export const notifyProblems = async <T extends Problem>(
   { clock, pager }: Pick<Ports, 'clock' | 'pager'>,
-  { found, standing: before = [], remember, pageOf, endOf, endPagedAt }: Round<T>,
+  { found, standing: before = [], remember, pageOf, endOf, endPagedAt, onSilence }: Round<T>,
 ): Promise<void> => {
   const now = clock.now();
   const { due, over, standing: seen } = review(before, { found, now });
   let standing = seen;
   await remember(standing);
+  for (const problem of found.filter((each) => !due.includes(each)))
+    onSilence?.(nameOf(problem), whyNotDue(problem, seen));
   for (const problem of due) {
     await pager.page(renderPage(pageOf(problem)));
     standing = withPaged(standing, nameOf(problem), now);
@@ -43,7 +48,8 @@ export const notifyProblems = async <T extends Problem>(
   // The fault may only have changed its name, and is about to be paged again.
   const isUntold = (one: T): boolean =>
     !isDaily(one) && Number.isFinite(delayOf(one)) && !remaining.includes(nameOf(one));
-  if (over.length === 0 || !endOf || found.some(isUntold)) return;
+  if (over.length === 0) return;
+  if (!endOf || found.some(isUntold)) return onSilence?.('over', endOf ? 'ProblemComesFirst' : 'NotAllServed');
   const { news, covered } = Object.groupBy(over, (one) => (isCovered(one, endPagedAt) ? 'covered' : 'news'));
   const namesOf = (ended: readonly Standing[]): string[] => ended.map(({ reason }) => reason);
   if (news) await pager.page(renderPage(endOf(namesOf(news), remaining)));

@@ -2,13 +2,14 @@ import type { Incident, Outage } from '../../contract/journal.ts';
 import type { DatastoreName, Region } from '../../contract/region.ts';
 import type { Ports } from '../../ports.ts';
 import { describeError } from '../../shared/errors.ts';
-import { incidentsAfter, withTroubles } from '../incidents.ts';
+import { incidentsAfter, incidentsOf, withTroubles } from '../incidents.ts';
 import type { Topic } from '../outage-log.ts';
-import { hasEnded, isAfter, isEnd, isFailure, notePaged } from '../outage-log.ts';
+import { hasEnded, isAfter, isEnd, isFailure, notePaged, pagesSinceEnd } from '../outage-log.ts';
 import { withGameDay } from '../pages/game-day-lines.ts';
 import type { Page } from '../pages/page.ts';
 import { renderPage } from '../pages/page.ts';
 import { isPageDue } from '../repeat.ts';
+import { logSilence } from '../silence.ts';
 
 export type PagingPorts = Pick<Ports, 'clock' | 'journal' | 'log' | 'pager'>;
 
@@ -35,13 +36,18 @@ export const pageOnce = async (ports: PagingPorts, news: News): Promise<boolean>
   const { datastore, topic, skipsDeduplication, wakesAgain, since, page } = news;
   const now = ports.clock.now().getTime();
   const { outage: before, gameDayPause } = await readNotes(ports, datastore);
-  if (!skipsDeduplication && !wakesAgain && !isPageDue(before, topic, now)) return false;
+  if (!skipsDeduplication && !wakesAgain && !isPageDue(before, topic, now)) {
+    logSilence(ports, { datastore, about: topic, reason: 'AlreadyPaged' });
+    return false;
+  }
   const isOpen = before !== undefined && !hasEnded(before, now);
   const named = since === undefined && !isOpen ? undefined : notePaged(before, { topic, now, since }).since;
   const made = withGameDay(page(named, before?.servedSince), gameDayPause, now);
   // A dry run that somebody asked for is no news about an outage, and must not delay the page of a real hold.
   const isNoted = isWorthNoting(news, before) && !(skipsDeduplication && made.kind === 'dryRun');
-  const sent = withTroubles(made, { topic, before, isNoted, wakesAt: wakesAgain ? new Date(now) : undefined });
+  // An earlier outage whose end was never paged has left its incidents open.
+  const isNew = wakesAgain || (before !== undefined && pagesSinceEnd(before).length === 0);
+  const sent = withTroubles(made, { topic, before, isNoted, wakesAt: isNew ? new Date(now) : undefined });
   await ports.pager.page(renderPage(sent));
   if (isNoted)
     await noteNews(ports, { ...news, sent }, before).catch((error: unknown) => {
@@ -74,10 +80,11 @@ const noteNews = async (
   { datastore, topic, since, replaced, sent }: News & { readonly sent: Page },
   found: Outage | undefined,
 ): Promise<void> => {
+  const isQuiet = incidentsOf(sent).opens === undefined;
   let from = found;
   for (let attempt = 0; attempt < maxAttempts; attempt++) {
     const now = clock.now().getTime();
-    const to = notePaged(from, { topic, now, replaced, since, incidents: incidentsAfter(sent, from) });
+    const to = notePaged(from, { topic, now, replaced, since, isQuiet, incidents: incidentsAfter(sent, from) });
     if (await journal.changeOutage(datastore, { from, to })) return;
     from = (await journal.readIncident(datastore)).outage;
   }

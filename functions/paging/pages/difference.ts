@@ -1,4 +1,5 @@
 import type { DnsClients } from '../../contract/dns-clients.ts';
+import type { Epoch } from '../../contract/epoch.ts';
 import type { Intent } from '../../contract/journal.ts';
 import type { Region } from '../../contract/region.ts';
 import { isLate } from '../../failover/outcome.ts';
@@ -11,8 +12,9 @@ import { timeOf } from '../../shared/time.ts';
 import { executionArnOf } from '../../state/claim.ts';
 import type { Observation, Subject } from '../../state/observation.ts';
 import { gdfCommand } from './gdf-command.ts';
-import { clientsLine, fillAgain, ignoreQuestion, rebuildLines, tellOwners } from './lines.ts';
+import { clientsLine, fillAgain, ignoreQuestion, rebuildLines, tellOwners, todoLine } from './lines.ts';
 import type { Page } from './page.ts';
+import { acknowledgeCommand } from './run-outcome.ts';
 
 interface Place extends Pick<Page, 'region' | 'outage'> {
   readonly datastore: string;
@@ -57,8 +59,11 @@ export const differencePage = ({ availability, ...place }: Place, problem: Probl
 };
 
 /** For a Region that was just published, after every shard had taken a test write. */
-const servedBy = (region: Region, dns?: DnsClients): string =>
-  clientsLine({ state: 'served', detail: `${region} is the primary, and takes writes`, dns });
+const servedBy = (region: Region, dns?: DnsClients): Availability => ({
+  state: 'served',
+  detail: `${region} is the primary, and takes writes`,
+  dns,
+});
 
 /** A journal that was lost or restored from a backup is up to date again. */
 export const recoveredPage = ({ name, here: region }: Pick<Subject, 'name' | 'here'>, detail: string): Page => ({
@@ -66,8 +71,8 @@ export const recoveredPage = ({ name, here: region }: Pick<Subject, 'name' | 'he
   datastore: name,
   region,
   headline: 'JournalBehind is over',
-  clients: servedBy(region),
-  todo: `Nothing to do: all Regions agree that ${region} is the primary.`,
+  clients: clientsLine(servedBy(region)),
+  todo: todoLine(servedBy(region)),
   facts: [ended(`JournalBehind: ${detail}`), `${region} is now published again, under a new epoch.`],
   about: ['JournalBehind'],
 });
@@ -86,8 +91,13 @@ export const finishedPage = (
     kind: kind === 'switchover' ? 'switchedOver' : 'failedOver',
     datastore: name,
     region,
-    clients: servedBy(region, dns),
-    todo: lostKeys === undefined ? (dnsTodo(dns) ?? (mayHaveLost ? tellOwners : 'Nothing to do now.')) : fillAgain,
+    clients: clientsLine(servedBy(region, dns)),
+    todo:
+      lostKeys === undefined
+        ? mayHaveLost
+          ? (dnsTodo(dns) ?? tellOwners)
+          : todoLine(servedBy(region, dns))
+        : fillAgain,
     facts: [
       `The promotion was called at ${timeOf(calledAt)}. Its run ended early, and Reconcile did the rest.`,
       ...(lostKeys === undefined ? [] : [`The data of the cache is lost: ${lostKeys}.`]),
@@ -107,15 +117,36 @@ export const finishedPage = (
   };
 };
 
+/** Somebody else has promoted this Region, and `Reconcile` has published it. */
+export const adoptedPage = (
+  { availability, ...place }: Place,
+  { epoch, promotedAt }: { readonly epoch: Epoch; readonly promotedAt: string },
+): Page => ({
+  kind: 'adopted',
+  ...place,
+  headline: 'the primary was moved',
+  clients: clientsLine(availability),
+  todo: dnsTodo(availability.dns) ?? 'Find out who moved the primary. If the move was right, end the cooldown.',
+  facts: [
+    'The last writes to the old primary may be lost.',
+    `Reconcile published ${place.region} at ${timeOf(promotedAt)}. It knows of no run that promoted that Region.`,
+    'The move has started the cooldown, during which automation does not fail over.',
+  ],
+  commands: [{ why: 'To end the cooldown', ...acknowledgeCommand({ ...place, epoch, promotedAt }) }],
+  about: ['CoolingDown'],
+});
+
 /** A run failed although clients were served, and no change is under way any more. The work of that run is not done. */
 export const runFailedPage = ({ failure, availability, ...facts }: Place & { readonly failure: string }): Page => ({
   kind: 'over',
   ...facts,
   headline: `clients are served after ${failure}`,
   clients: clientsLine(availability),
-  todo:
-    dnsTodo(availability.dns) ?? 'Nothing to do, unless you still want to move the primary. Then start that run again.',
-  facts: [`A run had failed with ${failure}. No change is under way any more.`],
+  todo: todoLine(availability),
+  facts: [
+    `A run had failed with ${failure}. No change is under way any more.`,
+    'If you still want to move the primary, start that run again.',
+  ],
   about: ['Failures'],
 });
 
@@ -129,7 +160,7 @@ export const settledPage =
         ? dnsTodo(availability.dns)
         : `Still open: ${remaining.join(', ')}. Do what ${remaining.length > 1 ? 'their pages say' : 'its page says'}.`;
     const tasks = [first, ...names.map((reason) => rowOf({ reason }).afterLoss)].filter((each) => each !== undefined);
-    const [todo = 'Nothing to do: the problem is over.', ...later] = tasks;
+    const [todo = todoLine(availability), ...later] = tasks;
     return {
       kind: 'over',
       ...place,

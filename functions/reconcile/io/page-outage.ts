@@ -3,6 +3,7 @@ import { pageOnce } from '../../paging/io/notify.ts';
 import { errorThatOpenedOutage, isEndPending, wasEndPaged } from '../../paging/outage-log.ts';
 import { finishedPage } from '../../paging/pages/difference.ts';
 import { renderPage } from '../../paging/pages/page.ts';
+import { logSilence } from '../../paging/silence.ts';
 import type { Observation } from '../../state/observation.ts';
 import { dueOutagePage, nextOutage, recentEndPagedAt } from '../outage.ts';
 import { emptiedSince } from '../outage-over.ts';
@@ -32,7 +33,9 @@ export const pageOutage = async (ports: ReconcilePorts, applied: Applied): Promi
   if (!outage) return status;
   const news = dueOutagePage(applied, { outage, now });
   const since = Date.parse(outage.since);
-  const isSent = news && (await pageOnce(ports, { ...news, datastore, since, page: () => news.page }));
+  if (typeof news === 'string') logSilence(ports, { datastore, about: 'outage', reason: news });
+  const isSent =
+    typeof news !== 'string' && (await pageOnce(ports, { ...news, datastore, since, page: () => news.page }));
   return {
     since: outage.downSince === undefined || errorThatOpenedOutage(outage) !== undefined ? undefined : outage.since,
     isEndPending: isEndPending(outage, now),

@@ -1,10 +1,13 @@
 import { metrics } from '../../contract/names.ts';
 import { notifyProblems, rememberIn } from '../../paging/io/notify-problems.ts';
-import { differencePage, settledPage } from '../../paging/pages/difference.ts';
+import { adoptedPage, differencePage, settledPage } from '../../paging/pages/difference.ts';
 import { emptiedPage } from '../../paging/pages/outage.ts';
 import { renderPage } from '../../paging/pages/page.ts';
+import { logSilence } from '../../paging/silence.ts';
 import { newlyEmptied } from '../emptied.ts';
 import { rememberPass } from '../memory.ts';
+import { newAdoption } from '../moved-by-others.ts';
+import { isDnsCatchingUp } from '../outage-over.ts';
 import type { Applied, Paged, ReconcilePorts } from '../pass.ts';
 import type { OutageStatus } from './page-outage.ts';
 
@@ -29,8 +32,9 @@ export const pageProblems = async (
     standing: memory?.standing,
     remember: rememberIn(ports.journal, { stored, rest: rememberPass(pass) }),
     pageOf: (problem) => differencePage({ ...place, outage }, problem),
-    endOf: isServed && outage === undefined && !isEndPending ? settledPage(place) : undefined,
+    endOf: isServed && outage === undefined && !isEndPending && !isDnsCatchingUp(pass) ? settledPage(place) : undefined,
     endPagedAt,
+    onSilence: (about, reason) => logSilence(ports, { datastore, about, reason }),
   });
 };
 
@@ -55,4 +59,19 @@ export const pageEmptied = async (
     renderPage(emptiedPage({ datastore, region, availability, ...emptied, of: probe?.shards.length ?? 1 })),
   );
   return emptied.notedAt;
+};
+
+/** Pages once that somebody else has moved the primary here. Returns when such a move was last dealt with. */
+export const pageAdopted = async (ports: ReconcilePorts, applied: Applied): Promise<number | undefined> => {
+  const { name: datastore, here: region, readAt } = applied.observation;
+  const { availability } = applied.assessed.situation;
+  const adoption = newAdoption(applied);
+  if (!adoption) return applied.memory?.adoptionNotedAt;
+  if (availability.state !== 'served' || isDnsCatchingUp(applied)) {
+    logSilence(ports, { datastore, about: 'adopted', reason: 'NotAllServed' });
+    return applied.memory?.adoptionNotedAt;
+  }
+  if (adoption.isOfOutage) logSilence(ports, { datastore, about: 'adopted', reason: 'OtherPageTells' });
+  else await ports.pager.page(renderPage(adoptedPage({ datastore, region, availability }, adoption)));
+  return readAt;
 };

@@ -10,7 +10,9 @@ import { reconcileFlag } from '../../publication/io/flag.ts';
 import { newClaim, reconcileOwner } from '../../state/claim.ts';
 import { askReleases } from '../../state/io/ask-releases.ts';
 import { problemsOf } from '../differences.ts';
+import { flappingPrimary } from '../flapping.ts';
 import { progressOf } from '../memory.ts';
+import { movedRecord } from '../moved-by-others.ts';
 import type { Applied, Observed, Pass, Planned, ReconcilePorts, Retrigger } from '../pass.ts';
 import { planReconcile } from '../plan.ts';
 import { mootQuestionOf } from '../question.ts';
@@ -22,7 +24,7 @@ import { applyAction } from './apply.ts';
 import { awaitPromotion, awaitSuccessor, nudgeReturned } from './await-regions.ts';
 import { observe } from './observe.ts';
 import { logUnsent, pageFinished, pageOutage } from './page-outage.ts';
-import { pageEmptied, pageProblems } from './page-problems.ts';
+import { pageAdopted, pageEmptied, pageProblems } from './page-problems.ts';
 
 /**
  * One pass over one datastore. It takes at most one action, and returns its kind, or the reason of a difference. It is
@@ -45,7 +47,10 @@ const apply = async (ports: ReconcilePorts, pass: Pass, planned: Planned): Promi
   const { observation, memory } = planned;
   const { kind } = planned.action;
   await noteFindings(ports, planned);
-  const [left, announced] = await Promise.all([settle(ports, pass, planned), announceSuccessor(ports, planned)]);
+  const [{ left, repaired = [] }, announced] = await Promise.all([
+    settle(ports, pass, planned),
+    announceSuccessor(ports, planned),
+  ]);
   const retrigger = await startIfDown(ports, planned);
   const [{ unsettled, ...followed }, unannounced, releases] = await Promise.all([
     followDns(ports, pass, { ...planned, unsettled: left }),
@@ -56,7 +61,7 @@ const apply = async (ports: ReconcilePorts, pass: Pass, planned: Planned): Promi
   return {
     ...followed,
     hasPublished: unsettled === undefined && (kind === 'finish' || kind === 'adopt'),
-    problems: withSuccessor(planned, { problems, announced }),
+    problems: [...withSuccessor(planned, { problems, announced }), ...flappingPrimary(planned), ...repaired],
     retrigger,
     releases,
   };
@@ -71,22 +76,31 @@ const noteFindings = async ({ journal, clock }: ReconcilePorts, planned: Planned
   if (incident.intent) await journal.noteProgress(name, incident.intent.epoch, progressOf(planned));
 };
 
-/** Applies the planned action. Returns the difference that remains: why it was not applied, or a reminder. */
-const settle = async (ports: ReconcilePorts, pass: Pass, planned: Planned): Promise<Problem | undefined> => {
+interface Settlement {
+  /** The difference that remains: why the action was not applied, or a reminder. */
+  readonly left: Problem | undefined;
+  /** What the action has repaired, and people must hear of. */
+  readonly repaired?: readonly Problem[];
+}
+
+/** Applies the planned action. */
+const settle = async (ports: ReconcilePorts, pass: Pass, planned: Planned): Promise<Settlement> => {
   const { action, observation, memory } = planned;
-  if (action.kind === 'hold') return heldDifference(observation, action);
+  if (action.kind === 'hold') return { left: heldDifference(observation, action) };
   try {
     const undone = await applyAction(ports, { ...planned, action, pass });
-    if (undone !== undefined) return forbiddenDifference(observation, { kind: action.kind, undone });
+    if (undone !== undefined) return { left: forbiddenDifference(observation, { kind: action.kind, undone }) };
     // If `JournalBehind` was paged, its end is paged like that of any other difference.
     if (action.kind === 'adopt' && action.recovered !== undefined && !lastPagedAt(memory, 'JournalBehind'))
       await ports.pager.page(renderPage(recoveredPage(observation, action.recovered))).catch(logUnsent(ports));
     // If the intent was published before, people were paged then, and only the parameter was lost since.
     if (action.kind === 'finish' && !observation.incident.intent?.publishedAt) await pageFinished(ports, observation);
-    return action.kind === 'settled' ? action.notice : undefined;
+    return { left: action.kind === 'settled' ? action.notice : undefined, repaired: movedRecord(planned) };
   } catch (error) {
     if (!(error instanceof Error)) throw error;
-    return failedDifference(observation, error);
+    const left = failedDifference(observation, error);
+    if (!left) ports.log.info('left to the next pass', { datastore: pass.name, reason: String(error) });
+    return { left };
   }
 };
 
@@ -128,7 +142,8 @@ const acceptedBy = ({ action }: Settled): FlagInput['accepted'] => {
 const page = async (ports: ReconcilePorts, pass: Pass, applied: Applied): Promise<void> => {
   const outage = await pageOutage(ports, applied);
   const emptiedNotedAt = await pageEmptied(ports, applied, outage);
-  await pageProblems(ports, { ...applied, emptiedNotedAt }, outage);
+  const adoptionNotedAt = await pageAdopted(ports, applied);
+  await pageProblems(ports, { ...applied, emptiedNotedAt, adoptionNotedAt }, outage);
   await closeDeadRun(ports, pass, applied);
 };
 

@@ -58,3 +58,12 @@ test('a page without a datastore or a run has a key too', () => {
   const { opens } = incidentsOf({ ...words, kind: 'failed', datastore: undefined, region: 'us-west-2' });
   expect(opens).toEqual({ key: 'failover/unknown/us-west-2/FAILED', closedBy: 'person' });
 });
+
+test('a page that wakes nobody leaves no open incident, and still resolves others', () => {
+  const before = paged('question');
+  const sent = withTroubles(
+    { ...page, kind: 'held', wakes: false, ends: ['APPROVE'] },
+    { topic: 'held:', before, isNoted: true },
+  );
+  expect([incidentsOf(sent).opens, incidentsAfter(sent, before)]).toEqual([undefined, []]);
+});

@@ -1,7 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { Incident, Outage } from '../../../functions/contract/journal.ts';
 import { requestOf } from '../../../functions/decision/approval.ts';
-import { assessObservation } from '../../../functions/health/assessed.ts';
 import type { Topic } from '../../../functions/paging/outage-log.ts';
 import { isPageDue } from '../../../functions/paging/repeat.ts';
 import { nameOf } from '../../../functions/problems/problem.ts';
@@ -16,6 +15,7 @@ import { timeOf } from '../../../functions/shared/time.ts';
 import { isQuestionMoot } from '../../../functions/state/claim.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
 import type { CallResult, GroupView } from '../../../functions/views.ts';
+import { passOver } from '../../support/pass.ts';
 import { aProblem } from '../../support/problem.ts';
 import {
   answered,
@@ -39,23 +39,10 @@ const down = (...told: Outage['told']): Outage => ({ since: at(600), downSince: 
 const over = (...told: Outage['told']): Outage => ({ since: at(600), servedSince: at(60), told, revision: 1 });
 const journal = (parts: Partial<Incident>) => ({ incident: { datastore: 'sessions', ...parts } });
 
-/** A pass that has nothing to publish. */
-const passOver = (look: Observation, parts: Partial<Applied> = {}): Applied => ({
-  observation: look,
-  assessed: assessObservation(look, parts.memory),
-  owner: 'unknown',
-  intentOwner: 'unknown',
-  memory: undefined,
-  stored: undefined,
-  isClaimed: false,
-  readiness: { isTtlTooLong: false, obstacles: [], checkedAt: undefined },
-  inabilities: [],
-  action: { kind: 'settled', parameter: undefined },
-  hasPublished: false,
-  problems: [],
-  retrigger: { attempts: 0 },
-  ...parts,
-});
+const duePage = (...given: Parameters<typeof dueOutagePage>): DuePage | undefined => {
+  const due = dueOutagePage(...given);
+  return typeof due === 'string' ? undefined : due;
+};
 const lost = (parts: Partial<Observation> = {}, rest: Partial<Applied> = {}) => passOver(primaryLost(parts), rest);
 const groups = (mine: CallResult<GroupView>, theirs = mine) => ({
   groups: new Map([
@@ -104,7 +91,7 @@ test.each<[topic: string | undefined, what: string, Applied, outage?: Outage]>([
     lost({ ...elsewhere, published: new Map([[west, answered(recordOf(west, 2, { separated: true }))]]) }),
   ],
 ])('during an outage, a pass pages %s if %s', (...[topic, , applied, outage = down()]) => {
-  const found = dueOutagePage(applied, { outage, now })?.topic;
+  const found = duePage(applied, { outage, now })?.topic;
   expect(found === unpublished ? found : found?.split(':')[0]).toBe(topic);
 });
 
@@ -131,7 +118,7 @@ test.each<[page: Partial<DuePage> | undefined, what: string, Applied, Outage]>([
   [{ wakesAgain: true }, 'it is worse during a change', moving, worse(120)],
   [undefined, 'a run has just been started', off({ retrigger: { attempts: 1, lastAttemptAt: at(0) } }), down()],
 ])('a pass pages %j if %s', (page, _, applied, outage) => {
-  expect(dueOutagePage(applied, { outage, now })).toEqual(page && expect.objectContaining(page));
+  expect(duePage(applied, { outage, now })).toEqual(page && expect.objectContaining(page));
 });
 
 /** us-west-2 is the primary, and takes writes. */
@@ -254,7 +241,7 @@ test.each<[what: string, Applied, Outage, news: Partial<DuePage> | undefined]>([
   ],
   ['a replaced Region that does not follow is awaited', served({ theirs: recordOf(east, 1) }), ended, undefined],
 ])('after an outage, %s', (_, applied, outage, news) => {
-  expect(dueOutagePage(applied, { outage, now })).toEqual(news && expect.objectContaining(news));
+  expect(duePage(applied, { outage, now })).toEqual(news && expect.objectContaining(news));
 });
 
 test.each([
@@ -262,7 +249,7 @@ test.each([
   [false, [paged('over', 150), paged('began', 100)]],
 ])('the end of an outage names the time of a promotion that only the parameter shows: %s', (isNamed, told) => {
   const mine = recordOf(west, 2, { promotedAt: at(283) });
-  const news = dueOutagePage(served({ mine, theirs: mine }), { outage: over(...told), now });
+  const news = duePage(served({ mine, theirs: mine }), { outage: over(...told), now });
   expect(JSON.stringify(news?.page).includes(timeOf(at(283)))).toBe(isNamed);
 });
 
@@ -343,8 +330,8 @@ const since = (seconds: number) => ({ outage: { ...down(), since: at(seconds), d
 test('a standby without its cache pages a dark primary as soon as the persistence is over', () => {
   const blind = lost({ touch: failed('unknown'), probe: undefined, witness: new Map(), clientAlarms: [] });
   const { persistence } = blind.observation.datastore.policy;
-  expect(dueOutagePage(blind, since(persistence - 1))).toBeUndefined();
-  expect(dueOutagePage(blind, since(persistence))?.topic).toMatch(/^held:TargetUnfit/);
+  expect(duePage(blind, since(persistence - 1))).toBeUndefined();
+  expect(duePage(blind, since(persistence))?.topic).toMatch(/^held:TargetUnfit/);
 });
 
 test('a third Region gives the Region that is taking over time to page that itself', () => {
@@ -354,10 +341,13 @@ test('a third Region gives the Region that is taking over time to page that itse
     [west, changing(east)],
     [third, changing(third)],
   ]);
-  const applied = lost({ datastore: { ...threeSessions, preference: [third, west, east] }, groups: views });
+  const applied = lost(
+    { datastore: { ...threeSessions, preference: [third, west, east] }, groups: views },
+    { memory: { ...memory(1), changingSince: ago(240) } },
+  );
   const { persistence } = threeSessions.policy;
-  expect(dueOutagePage(applied, since(persistence + 180))).toBeUndefined();
-  expect(dueOutagePage(applied, since(persistence + 240))?.topic).toMatch(/^held:RolesUnclear/);
+  expect(duePage(applied, since(persistence + 180))).toBeUndefined();
+  expect(duePage(applied, since(persistence + 240))?.topic).toMatch(/^held:RolesUnclear/);
 });
 
 test.each([
@@ -370,7 +360,7 @@ test.each([
     touchAnswer({ local: { reach: 'alive', shards: ids.map((shard) => shardLook({ shard, wrote: true })) } }),
   );
   const applied = served({ rest: { touch, probe: probeMemory({ shards }) } });
-  expect(dueOutagePage(applied, { outage: over(began), now })?.page.headline).toBe(`but ${what} is empty`);
+  expect(duePage(applied, { outage: over(began), now })?.page.headline).toBe(`but ${what} is empty`);
 });
 
 test('the next pass learns that a loss of keys was paged', () => {

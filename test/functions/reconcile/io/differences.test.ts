@@ -113,6 +113,7 @@ const asPrimary = async (): Promise<Stage> => {
   really({ primary: west })(it);
   await minutes(it, 2);
   publishedAs(recordOf(west, 2), east)(it);
+  it.pages.length = 0;
   return it;
 };
 

@@ -44,7 +44,7 @@ test('a record that could not follow a failover is paged once a day, and once wh
     [],
   ]);
   it.ports.records.sets.splice(0, 1, cname);
-  expect((await toldIn(it, 10)).slice(1)).toEqual([expect.stringContaining('the problem is over')]);
+  expect((await toldIn(it, 10)).slice(1)).toEqual([expect.stringContaining('Nothing to do')]);
 });
 
 test('a warning that stands wakes nobody, and does not keep the incident of another difference open', async () => {

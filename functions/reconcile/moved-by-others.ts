@@ -1,0 +1,44 @@
+import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
+import { wasEndPaged } from '../paging/outage-log.ts';
+import { lastPagedAt } from '../problems/memory.ts';
+import type { Problem } from '../problems/problem.ts';
+import { dnsDiffers } from '../publication/dns-change.ts';
+import { valueIfAnswered } from '../shared/call-result.ts';
+import { sameEpoch } from '../shared/epoch.ts';
+import { hourMs } from '../shared/time.ts';
+import { isReconcile } from '../state/claim.ts';
+import { publishedHere } from '../state/published-parameter.ts';
+import type { Planned } from './pass.ts';
+
+/* What another tool or a colleague has moved. `Reconcile` has led clients to the primary, and no run tells people. */
+
+export interface Adoption extends Pick<PublishedEndpoint, 'epoch'> {
+  readonly promotedAt: string;
+  /** People were paged about an outage here, and the page about its end names the move. */
+  readonly isOfOutage: boolean;
+}
+
+/** The promotion by somebody else that an earlier pass has published, unless a pass has dealt with it. */
+export const newAdoption = ({ observation, memory }: Planned): Adoption | undefined => {
+  const { intent, outage } = observation.incident;
+  const { promotedAt, separated } = publishedHere(observation) ?? {};
+  // A Region that only publishes itself again keeps the earlier `promotedAt`.
+  if (!intent || !isReconcile(intent.owner) || promotedAt !== intent.calledAt || separated) return undefined;
+  // A Region that was upgraded, or has lost its memory, must not report an old move.
+  if (Date.parse(promotedAt) <= Math.max(memory?.adoptionNotedAt ?? 0, observation.readAt - hourMs)) return undefined;
+  const isOfOutage = outage?.told.some(({ at }) => at >= promotedAt || !wasEndPaged(outage)) ?? false;
+  return { epoch: intent.epoch, promotedAt, isOfOutage };
+};
+
+/**
+ * For a pass that has repaired the DNS record. We change the record and its epoch in one batch, so a wrong record beside
+ * the right epoch is somebody else's work. A tool that keeps changing it keeps clients from writing, and that wakes people.
+ */
+export const movedRecord = ({ action, observation, assessed, memory }: Planned): readonly Problem[] => {
+  const record = assessed.evidence.dns?.record;
+  if (action.kind !== 'settled' || !record || !dnsDiffers(observation, action.parameter)) return [];
+  if (!sameEpoch(valueIfAnswered(observation.recordEpoch), action.parameter?.epoch)) return [];
+  const detail = `${record.name} ${record.host === undefined ? 'was deleted' : `pointed to ${record.host}`}`;
+  const moved: Problem = { reason: 'RecordMoved', detail };
+  return lastPagedAt(memory, 'RecordMoved') ? [moved, { ...moved, of: 'again', isDaily: false }] : [moved];
+};

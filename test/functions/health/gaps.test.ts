@@ -1,0 +1,55 @@
+import { expect, test } from '@jest/globals';
+import type { Gaps } from '../../../functions/contract/gaps.ts';
+import type { ProbeMemory } from '../../../functions/contract/journal.ts';
+import type { TouchAnswer } from '../../../functions/contract/touch.ts';
+import { isFlapping, lastGapEnd, rememberGaps } from '../../../functions/health/gaps.ts';
+import { probeMemory, shardLook } from '../../support/readings.ts';
+import { east, west } from '../../support/sessions.ts';
+
+const refused = (...unwritable: string[]) => ({ remote: { reach: 'alive' as const, wrote: false, unwritable } });
+const own = { role: 'PRIMARY' } as const;
+
+/** Any other letter is a check that did not fail. `W` shows another primary, and `?` none. */
+const checks: Readonly<Record<string, readonly [Partial<ProbeMemory>, Partial<TouchAnswer>?]>> = {
+  x: [{ badSince: 1 }],
+  d: [{}, { remote: { reach: 'unreachable', wrote: false, delegatedTo: east } }],
+  p: [{}, { remote: { reach: 'unreachable', wrote: false } }],
+  a: [{}, refused('a')],
+  b: [{}, refused('b')],
+  f: [{}, refused('a', 'b')],
+  o: [own, { local: { reach: 'unreachable', shards: [] } }],
+  h: [own, { local: { reach: 'alive', shards: [shardLook({ beat: false }), shardLook({ beat: true })] } }],
+};
+
+/** Each letter is a check, ten seconds after the last. */
+const gapsAfter = (story: string): Gaps | undefined =>
+  [...story].reduce<Gaps | undefined>((before, letter, index) => {
+    const [parts, answer] = checks[letter] ?? [];
+    const shards = [{ shard: 'a' }, { shard: 'b' }];
+    const memory = probeMemory({ lookedAt: index * 10_000, shards, badSince: undefined, ...parts });
+    const primary = letter === '?' ? undefined : letter === 'W' ? west : east;
+    return rememberGaps(before, { memory, answer: answer && { seenAt: 0, ...answer }, primary }).gaps;
+  }, undefined);
+
+test.each([
+  [true, 'three gaps last two minutes in all', 'xxxx-dddd?ffff-'],
+  [true, 'its own Region sees them', 'oooo-hhhh-oooo-'],
+  [true, 'there are eight short gaps', 'x-'.repeat(8)],
+  [true, 'one shard fails three times', 'aaaa-'.repeat(3)],
+  [false, 'the shards fail in turn', 'aaaa-bbbb-aaaa-bbbb-'],
+  [false, 'there are two long gaps', 'xxxxxxxxxx-'.repeat(2)],
+  [false, 'two short gaps come before an outage', `x-x-${'x'.repeat(20)}`],
+  [false, 'only the path fails, and data arrives', 'pppp-'.repeat(3)],
+  [false, 'the first gap is 15 minutes old', `xxxx${'-'.repeat(90)}xxxx-xxxx-`],
+  [false, 'the primary has moved', 'xxxx-xxxx-xxxxW'],
+])('a primary flaps: %s, if %s', (expected, _, story) => {
+  expect(isFlapping(gapsAfter(story)?.times ?? [])).toBe(expected);
+});
+
+test('a calm primary adds nothing to the journal', () => {
+  expect(gapsAfter('?--')).toBeUndefined();
+});
+
+test('a gap that lasts has no end', () => {
+  expect(['-', 'x', 'x-x'].map((story) => lastGapEnd(gapsAfter(story)))).toEqual([0, 0, 10_000]);
+});

@@ -1,0 +1,18 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from '@jest/globals';
+import { silences, whyNotDue } from '../../../functions/paging/silence.ts';
+import { aProblem } from '../../support/problem.ts';
+import { instant, now } from '../../support/sessions.ts';
+
+test('the README has a row for each reason of silence', () => {
+  const rows = readFileSync('functions/paging/README.md', 'utf8').match(/(?<=^\| `)\w+(?=` \| [^|]+\|$)/gm);
+  expect(rows?.toSorted()).toEqual(silences.toSorted());
+});
+
+test.each([
+  ['AlreadyPaged', aProblem('A')],
+  ['OtherPageTells', aProblem('B', { isMuted: true })],
+  ['NotLasting', aProblem('B')],
+])('a problem that is not due is silent with %s', (reason, problem) => {
+  expect(whyNotDue(problem, [{ reason: 'A', lastSeenAt: instant(now), pagedAt: instant(now) }])).toBe(reason);
+});

@@ -1,0 +1,154 @@
+import { expect, test } from '@jest/globals';
+import type { Incident, Outage, ReconcileMemory } from '../../../functions/contract/journal.ts';
+import { delayOf, wakes } from '../../../functions/problems/problem.ts';
+import { problemsOf } from '../../../functions/reconcile/differences.ts';
+import { flappingPrimary } from '../../../functions/reconcile/flapping.ts';
+import { movedRecord, newAdoption } from '../../../functions/reconcile/moved-by-others.ts';
+import { dueOutagePage, nextOutage } from '../../../functions/reconcile/outage.ts';
+import type { Applied } from '../../../functions/reconcile/pass.ts';
+import { failedDifference } from '../../../functions/reconcile/unsettled.ts';
+import type { Observation } from '../../../functions/state/observation.ts';
+import { passOver } from '../../support/pass.ts';
+import { aProblem } from '../../support/problem.ts';
+import {
+  answered,
+  failed,
+  primaryLost,
+  probeMemory,
+  recordOf,
+  shardLook,
+  touchAnswer,
+} from '../../support/readings.ts';
+import { ago, east, groupView, instant, now, sessions, west } from '../../support/sessions.ts';
+import { type Facts, intent, memory, noted, observation, seen, writing } from '../../support/standing.ts';
+
+const at = (seconds: number): string => instant(ago(seconds));
+const down = (...told: Outage['told']): Outage => ({ since: at(600), downSince: at(600), told, revision: 1 });
+const journal = (parts: Partial<Incident>) => ({ incident: { datastore: 'sessions', ...parts } });
+const knowing = (parts: Partial<ReconcileMemory>) => ({ memory: { ...memory(1), ...parts } });
+const paged = (reason: string) => knowing({ standing: [{ reason, lastSeenAt: at(60), pagedAt: at(60) }] });
+const lost = (parts: Partial<Observation> = {}, rest: Partial<Applied> = {}) => passOver(primaryLost(parts), rest);
+
+const mine = recordOf(west, 2);
+const separated = recordOf(west, 2, { separated: true });
+/** us-west-2 is the primary. */
+const leading = (facts: Facts, parts: Partial<Applied> = {}) =>
+  passOver(observation({ own: seen(west), other: seen(west), mine, theirs: mine, ...facts }), parts);
+
+/** Gaps of a minute, which ended so many seconds ago. */
+const gaps = (...ends: number[]) => ({
+  probe: probeMemory({ gaps: { primary: east, times: ends.map((end) => ({ from: ago(end + 60), to: ago(end) })) } }),
+});
+const often = gaps(300, 200, 10);
+
+test.each<[boolean, string, Applied]>([
+  [true, 'the preferred standby sees it', lost(often)],
+  [false, 'the primary has a standby', leading({ rest: often })],
+  [true, 'no standby answers the primary', leading({ other: failed('dark'), rest: often })],
+  [true, 'the primary is separated', leading({ mine: separated, theirs: separated, rest: often })],
+  [
+    false,
+    'the gaps have woken people',
+    lost({ ...often, ...journal({ outage: down({ topic: 'question', at: at(210) }) }) }),
+  ],
+  [true, 'it was paged, and one gap is recent', lost(gaps(590), paged('PrimaryFlapping'))],
+  [false, 'it was paged, and ten minutes were calm', lost(gaps(600), paged('PrimaryFlapping'))],
+])('a flapping primary is a problem here: %s, if %s', (expected, _, pass) => {
+  expect(flappingPrimary(pass).length > 0).toBe(expected);
+});
+
+const record = sessions.dns === 'none' ? '' : sessions.dns.record;
+const resolving = (cname: string | undefined, { epoch } = mine): Partial<Observation> => ({
+  recordEpoch: answered(epoch),
+  touch: answered(
+    touchAnswer({
+      local: { reach: 'alive', shards: [shardLook({ role: 'master', wrote: true })] },
+      names: [{ name: record, outcome: cname ? 'found' : 'absent', cname, txt: [] }],
+    }),
+  ),
+});
+const old = recordOf(east, 1);
+const modifying = { own: answered(groupView(west, 'modifying')), other: answered(groupView(west, 'modifying')) };
+const since = (seconds: number) => knowing({ changingSince: ago(seconds) });
+const quiet = (seconds: number, ...incidents: string[]) => ({
+  ...down({ topic: 'held:', at: at(seconds), isQuiet: true }),
+  incidents,
+});
+const over = { ...down({ topic: 'began', at: at(500) }), downSince: undefined, servedSince: at(60) };
+const dead = { ...modifying, rest: { touch: writing(false) } };
+const stranded = { ...modifying, rest: resolving(old.primary) };
+
+test.each<[string, string, Applied, Outage]>([
+  ['NotLasting', 'the primary has returned between two passes', lost(often), down()],
+  ['AlreadyPaged', 'a page has just said that there is nothing to do', lost(), quiet(100)],
+  ['held', 'the outage has outlasted that page', lost(), quiet(120)],
+  ['AlreadyPaged', 'an incident is open beside that page', lost(), quiet(120, 'APPROVE')],
+  ['ChangeUnderWay', 'another Region takes over', leading(dead, since(60)), down()],
+  ['held', 'that takes four minutes', leading(dead, since(240)), down()],
+  ['ChangeUnderWay', 'DNS has not followed a move yet', leading(stranded, since(60)), over],
+  ['over', 'DNS has had five minutes', leading(stranded, since(300)), over],
+  [
+    'ProblemComesFirst',
+    'the record has no incident yet',
+    leading({}, { problems: [aProblem('RecordNotChanged')] }),
+    over,
+  ],
+])('a pass answers %s if %s', (expected, _, pass, outage) => {
+  const due = dueOutagePage(pass, { outage, now });
+  expect(typeof due === 'string' ? due : due.page.kind).toBe(expected);
+});
+
+test.each<[boolean, string, Facts]>([
+  [true, 'its own cache takes no writes', { other: seen(east), rest: { touch: writing(false) } }],
+  [true, 'the separated Region does not answer', { here: east, own: seen(east), other: failed('dark') }],
+  [false, 'the separated Region answers, and so watches itself', { here: east, own: seen(east) }],
+])('after a separation, a Region notes an outage: %s, if %s', (expected, _, facts) => {
+  expect(nextOutage(leading({ mine: separated, theirs: separated, ...facts }), now) !== undefined).toBe(expected);
+});
+
+const adopted = ({ seconds = 60, owner = 'reconcile/1', outage = down() }, parts: Partial<Applied> = {}) =>
+  leading(
+    {
+      mine: { ...mine, promotedAt: at(seconds) },
+      rest: journal({ intent: intent(2, { kind: 'adopt', owner, calledAt: at(seconds) }), outage }),
+    },
+    parts,
+  );
+
+test.each<[string, isOfOutage: boolean | undefined, Applied]>([
+  ['is news', false, adopted({})],
+  ['is news after the end of an outage', false, adopted({ outage: down({ topic: 'over', at: at(300) }) })],
+  ['belongs to an outage that was paged', true, adopted({ outage: over })],
+  ['is told once', undefined, adopted({}, knowing({ adoptionNotedAt: ago(30) }))],
+  ['is no news after an hour', undefined, adopted({ seconds: 3600 })],
+  ['is told by its run', undefined, adopted({ owner: 'run-1' })],
+])('an adoption %s', (_, isOfOutage, pass) => {
+  expect(newAdoption(pass)?.isOfOutage).toBe(isOfOutage);
+});
+
+test.each<[string, wakes: boolean[], Partial<Observation>, Partial<Applied>]>([
+  ['that somebody changed is told', [false], resolving(old.primary), {}],
+  ['that somebody deleted is told', [false], resolving(undefined), {}],
+  ['that is changed again wakes', [false, true], resolving(old.primary), paged('RecordMoved')],
+  ['that had not followed yet is no news', [], resolving(old.primary, old), {}],
+])('a repaired record %s', (_, expected, rest, parts) => {
+  const pass = leading({ rest }, { action: { kind: 'settled', parameter: mine }, ...parts });
+  expect(movedRecord(pass).map(wakes)).toEqual(expected);
+});
+
+test.each([
+  [undefined, 'TimeoutError', mine.primary],
+  ['RecordNotChanged', 'AccessDenied', mine.primary],
+  ['RecordNotChanged', 'TimeoutError', old.primary],
+])('a failed change of DNS leaves %s after %s, if the record points to %s', (reason, name, host) => {
+  const error = Object.assign(new Error(), { name: 'RecordNotChanged', cause: Object.assign(new Error(), { name }) });
+  expect(failedDifference(observation({ rest: resolving(host, old) }), error)?.reason).toBe(reason);
+});
+
+test('one view does not page PromotionUndone while the nodes here take writes', () => {
+  const pass = leading({ own: seen(east), rest: noted(intent(2, { aheadAt: at(30), publishedAt: at(30) })) });
+  const undone = problemsOf(pass, { unsettled: undefined, now: new Date(now) }).filter(
+    ({ reason }) => reason === 'PromotionUndone',
+  );
+  expect(undone.map((problem) => delayOf(problem) > 0)).toEqual([true]);
+});

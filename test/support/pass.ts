@@ -1,0 +1,21 @@
+import { assessObservation } from '../../functions/health/assessed.ts';
+import type { Applied } from '../../functions/reconcile/pass.ts';
+import type { Observation } from '../../functions/state/observation.ts';
+
+/** A pass that has nothing to publish. */
+export const passOver = (look: Observation, parts: Partial<Applied> = {}): Applied => ({
+  observation: look,
+  assessed: assessObservation(look, parts.memory),
+  owner: 'unknown',
+  intentOwner: 'unknown',
+  memory: undefined,
+  stored: undefined,
+  isClaimed: false,
+  readiness: { isTtlTooLong: false, obstacles: [], checkedAt: undefined },
+  inabilities: [],
+  action: { kind: 'settled', parameter: undefined },
+  hasPublished: false,
+  problems: [],
+  retrigger: { attempts: 0 },
+  ...parts,
+});
