@@ -59,25 +59,28 @@ interface Run {
  */
 export const play = async (sequence: Sequence, world: World): Promise<readonly Story[]> => {
   let stories: readonly Story[] = [];
-  const { automation, separation, dns } = sequence;
+  const { automation, separation, dns, wakeOnCompositeAlarms } = sequence;
   // `auto` needs two confirmations, which the default configuration does not have.
   const policy = { ...(!isDefault(world.shape) && { automation }), ...(separation && { separation }) };
-  await inWorld({ ...world, channels: true, policy, ...(dns && { dns }) }, async (stage, wires) => {
-    // Route 53 fails by an act of its own, unless a takeover or a restore is meant to do without it.
-    const route53 = world.takeover || stage.config.backups ? 'shares-fate' : 'up';
-    stage.network.route53(route53);
-    const gdf = openGdf(stage);
-    const events: Event[] = [];
-    const subjects = (await filled(stage)).map((each) => {
-      const recording = record(each, { events, wires });
-      return { ...recording, reader: readerOf(recording, gdf) };
-    });
-    stories = subjects.map(({ story }) => story);
-    await playAll({ stage, subjects, events, route53, ends: new Map(), onCall: undefined }, sequence).finally(
-      gdf.close,
-    );
-    for (const { stop } of subjects) stop();
-  });
+  await inWorld(
+    { ...world, channels: true, wakeOnCompositeAlarms, policy, ...(dns && { dns }) },
+    async (stage, wires) => {
+      // Route 53 fails by an act of its own, unless a takeover or a restore is meant to do without it.
+      const route53 = world.takeover || stage.config.backups ? 'shares-fate' : 'up';
+      stage.network.route53(route53);
+      const gdf = openGdf(stage);
+      const events: Event[] = [];
+      const subjects = (await filled(stage)).map((each) => {
+        const recording = record(each, { events, wires });
+        return { ...recording, reader: readerOf(recording, gdf) };
+      });
+      stories = subjects.map(({ story }) => story);
+      await playAll({ stage, subjects, events, route53, ends: new Map(), onCall: undefined }, sequence).finally(
+        gdf.close,
+      );
+      for (const { stop } of subjects) stop();
+    },
+  );
   return stories;
 };
 

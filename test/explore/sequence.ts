@@ -38,6 +38,7 @@ export interface Sequence extends Chapter {
   readonly automation: 'auto' | 'approve';
   /** The datastores have no DNS record. */
   readonly dns?: 'none';
+  readonly wakeOnCompositeAlarms?: false;
   readonly separation?: 'approve';
   readonly before?: readonly Chapter[];
   /** After the last chapter, the Region of these clients is lost, if `gdf ready` passes for an hour. */
@@ -67,6 +68,7 @@ export const sequenceOf = (seed: number, config: Config): Sequence => {
     before: chapters.slice(0, -1),
     ...(chapters.at(-1) as Chapter),
     ...(dice() < 0.3 && { readinessOf: favourite }),
+    ...(dice() < 0.5 && { wakeOnCompositeAlarms: false }),
   };
 };
 

@@ -66,11 +66,13 @@ const grantedBy = ({
   policy: { separation } = {},
   takeover,
   channels,
+  wakeOnCompositeAlarms,
   gameDays,
   dns,
 }: Setting): Setting => ({
   profile,
   ...(channels && { channels }),
+  ...(wakeOnCompositeAlarms === false && { wakeOnCompositeAlarms }),
   ...(gameDays && { gameDays }),
   ...(dns && { dns }),
   ...(separation && { policy: { separation } }),

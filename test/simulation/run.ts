@@ -32,6 +32,7 @@ export const play = async (options: SimulationOptions): Promise<SimulationRun> =
     ...(policy && { policy }),
     ...(takeover && { takeover }),
     ...(channels && { channels }),
+    ...(scenario.wakeOnCompositeAlarms === false && { wakeOnCompositeAlarms: false }),
     ...(gameDays && { gameDays }),
   });
   const time = installVirtualTime({ start: START, random: diceFor(seed, 'Math.random') });

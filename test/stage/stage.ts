@@ -87,6 +87,8 @@ export interface Scenario {
   readonly takeover?: true | { readonly endpoint: string };
   /** Whether the Regions have the topics for a pager and a chat, and a dashboard. */
   readonly channels?: boolean;
+  /** Keeps the composite alarms from the pager, as `gdf init` does. */
+  readonly wakeOnCompositeAlarms?: false;
   /** Allows game days, also with an outage, as the shape `game-days` does. */
   readonly gameDays?: true;
   /**

@@ -30,6 +30,8 @@ export interface DatastoreAlarmsProps extends Paging {
  * | `primary-down` (composite)           | starts the workflow; pages unless there are game days       |
  * | `replication-broken` (composite)     | pages                                                        |
  * | `probe-ran`                          | pages, also if data is missing                               |
+ *
+ * With `wakeOnCompositeAlarms: false`, the pager's topic does not get the composite alarms.
  */
 export class DatastoreAlarms extends Construct {
   constructor(scope: Construct, id: string, props: DatastoreAlarmsProps) {

@@ -98,6 +98,7 @@ export interface Setting {
   /** Adds `dns.takeover`, with us-west-2 as the refuge. An `endpoint` replaces the right one. */
   readonly takeover?: true | { readonly endpoint: string };
   readonly channels?: boolean;
+  readonly wakeOnCompositeAlarms?: false;
   readonly gameDays?: true;
   /** Datastores have no DNS record. They have no client alarm either, because some of its clients follow that record. */
   readonly dns?: 'none';
@@ -116,6 +117,7 @@ export const configOf = (shape: Shape, setting: Setting = {}): Config => {
     ...(shape !== 'no-witness' && datastores.length > 0 && { witness: 'eu-west-1' }),
     pageTo: ['on-call@example.com'],
     ...(setting.channels && { pager: true, chat: true, dashboard: true }),
+    ...(setting.wakeOnCompositeAlarms === false && { wakeOnCompositeAlarms: false }),
     datastores: Object.fromEntries(datastores),
     ...(backupsOf[shape] && { backups: backupsOf[shape] }),
   });
