@@ -93,10 +93,12 @@ const ownFirst: Help['groupItems'] = (all, visible, groupOf) =>
     ),
   );
 
+export const maxTimeoutSeconds = 600;
+
 const seconds = (text: string): number => {
   const number = Number(text);
-  if (/^[\d.]+$/.test(text) && number > 0 && number <= 600) return number;
-  throw new InvalidArgumentError('Expected a number of seconds, more than 0 and at most 600.');
+  if (/^[\d.]+$/.test(text) && number > 0 && number <= maxTimeoutSeconds) return number;
+  throw new InvalidArgumentError(`Expected a number of seconds, more than 0 and at most ${maxTimeoutSeconds}.`);
 };
 
 /** Parses a whole number within bounds. */

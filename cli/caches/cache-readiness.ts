@@ -4,6 +4,7 @@ import { isTestedIn } from '../../functions/contract/backup-clusters.ts';
 import { intervalMs } from '../../functions/contract/backups.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { LastTests, RestoreFinding } from '../../functions/contract/restore-checks.ts';
+import { gdfCommand } from '../../functions/paging/pages/gdf-command.ts';
 import { isBlocking, nameOf } from '../../functions/problems/problem.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { runbookSection, withRunbookUrl } from '../../functions/shared/runbook-link.ts';
@@ -13,7 +14,9 @@ import { gdf } from '../programs.ts';
 import { reaching } from '../runs/page-lines.ts';
 import type { Session } from '../session.ts';
 import { type Line, placesOf } from '../text.ts';
-import { type CacheReading, type CacheRegion, isUnwatched, regionInUse } from './read-cache.ts';
+import { isCacheServed } from './cache-clients.ts';
+import { lookAgain } from './look-again.ts';
+import { type CacheReading, type CacheRegion, isUnwatched, regionInUse, unreadAmong } from './read-cache.ts';
 
 /** Whether a Region could restore a cache. It has the members of a datastore's readiness, so that scripts can read both. */
 interface CacheReadiness {
@@ -24,6 +27,8 @@ interface CacheReadiness {
   readonly checkedAt: string | undefined;
   readonly findings: readonly (RestoreFinding & { readonly isBlocking: boolean })[];
   readonly failure?: string;
+  /** The failure is that gdf could not read enough to judge. */
+  readonly isUnread?: true;
   /** The time of the data in the newest complete backup. */
   readonly dataFrom: string | undefined;
   readonly lastPass: LastTests['passed'];
@@ -57,13 +62,11 @@ const readinessIn = (read: CacheRegion, reading: CacheReading): CacheReadiness =
     tests && isTestedIn(cache, region) && !isInUse ? testFindings(tests, { name, settings: check?.settings, now }) : [];
   const ofRefuge = refugeFindings({ name, cache, region, inUse, cluster: valueIfAnswered(cluster) });
   const findings = [...ofRefuge, ...onBackup(read, reading), ...noted, ...tested].map((each) => ({
-    ...each,
+    ...withSafeTodo(each, reading),
     isBlocking: isBlocking(each),
   }));
-  const failure =
-    notes.outcome === 'answered'
-      ? (onCheck(check?.checkedAt, now) ?? onLink(region, reading) ?? onWatch(read, reading))
-      : `the journal cannot be read: ${notes.detail}`;
+  const unread = onReads(read);
+  const failure = unread ?? onCheck(check?.checkedAt, now) ?? onLink(region, reading) ?? onWatch(read, reading);
   return {
     datastore: name,
     kind: 'backups',
@@ -71,10 +74,33 @@ const readinessIn = (read: CacheRegion, reading: CacheReading): CacheReadiness =
     checkedAt: check?.checkedAt,
     findings,
     ...(failure && { failure }),
+    ...(unread && { isUnread: true }),
     dataFrom: valueIfAnswered(backup)?.dataFrom,
     lastPass: tests?.passed,
     ...(isInUse && { isInUse }),
     isReady: !failure && !findings.some(({ isBlocking }) => isBlocking),
+  };
+};
+
+const onReads = ({ notes, published, cluster, backup }: CacheRegion): string | undefined => {
+  // The last check stands in for the cluster and the backups.
+  const needed = {
+    journal: notes,
+    parameter: published,
+    ...(!valueIfAnswered(notes)?.check && { cluster, backups: backup }),
+  };
+  return Object.entries(needed).flatMap(([what, read]) =>
+    read && read.outcome !== 'answered' ? `the ${what} cannot be read: ${read.detail}` : [],
+  )[0];
+};
+
+/** The cluster in the way may be the one that clients use, or the last one with data, until gdf has seen otherwise. */
+const withSafeTodo = (finding: RestoreFinding, reading: CacheReading): RestoreFinding => {
+  const isCertain = isCacheServed(reading) && unreadAmong(reading.regions).length === 0;
+  if (isCertain || !subjectsOfRefuge.includes(finding.subject)) return finding;
+  return {
+    ...finding,
+    todo: `Change nothing yet. See first where clients write: ${gdfCommand('status', reading.name)}`,
   };
 };
 
@@ -107,8 +133,11 @@ const onBackup = ({ region, backup }: CacheRegion, { cache, now }: CacheReading)
 
 /** Whether the caches are ready for a restore, in one line. None if there are no caches. Pure. */
 export const cacheReadinessVerdict = (all: readonly CacheReadiness[]): readonly Line[] => {
-  const unready = all.filter(({ isReady }) => !isReady);
+  const unready = all.filter(({ isReady, isUnread }) => !isReady && !isUnread);
   if (unready.length > 0) return [{ text: `Not ready for a restore: ${placesOf(unready)}.`, style: 'bad' }];
+  const unread = all.filter(({ isUnread }) => isUnread);
+  if (unread.length > 0)
+    return [{ text: `Whether a restore would work is not known: ${placesOf(unread)}.`, style: 'bad' }];
   const unchecked = all.filter(({ checkedAt }) => checkedAt === undefined);
   if (unchecked.length > 0) return [{ text: `Not checked yet for a restore: ${placesOf(unchecked)}.`, style: 'warn' }];
   return all.length > 0 ? [{ text: 'Ready for a restore.', style: 'good' }] : [];
@@ -129,6 +158,7 @@ export const cacheReadinessLines = (
     reaching(todo, session).replace(/\bgdf (.*)$/, (_, rest) => `${gdf} ${rest}${session.flags}`);
   return [
     { text: `${datastore} in ${region}: ${failure ?? head}`, style: isReady ? (checkedAt ? 'good' : 'warn') : 'bad' },
+    ...(readiness.isUnread ? [`  ${lookAgain(`ready ${datastore}`, session.flags)}`] : []),
     ...(dataFrom === undefined ? [] : [`  The newest backup is ${ago(dataFrom)} old.`]),
     ...(lastPass ? [`  A restore test ${describePass(lastPass, now)}.`] : []),
     ...findings.flatMap(({ reason, detail, todo, isBlocking }): readonly Line[] => [

@@ -38,8 +38,8 @@ export interface CacheRegion {
   readonly cluster: CallResult<ClusterView | undefined>;
   readonly published: PublishedResult;
   readonly notes: CallResult<Notes>;
-  /** The state of the alarm `caches-unwatched`, if it was read. */
-  readonly watchAlarm?: AlarmView['state'] | undefined;
+  /** The state of the alarm `caches-unwatched`, if it exists. */
+  readonly watchAlarm?: AlarmView['state'] | 'unread' | undefined;
   /** The newest complete backup. Absent in a Region that restores nothing. */
   readonly backup?: CallResult<Manifest | undefined>;
 }
@@ -97,7 +97,7 @@ export const readCache = async (session: Session, [name, cache]: [string, Backed
       published,
       notes,
       backups,
-      watchAlarm: valueIfAnswered(alarms)?.[0]?.state,
+      watchAlarm: alarms.outcome === 'answered' ? alarms.value[0]?.state : ('unread' as const),
     };
   };
   const read = await Promise.all(Object.entries(cache.replicationGroups).map(readRegion));
@@ -113,6 +113,14 @@ export const readCache = async (session: Session, [name, cache]: [string, Backed
 /** The Region to which the highest epoch leads clients. Undefined if no parameter was read. Pure. */
 export const regionInUse = (regions: readonly Pick<CacheRegion, 'published'>[]): Region | undefined =>
   highestOf(regions.map(({ published }) => valueIfAnswered(published)))?.primaryRegion;
+
+/** The Regions of which gdf could not read every part. Pure. */
+export const unreadAmong = (regions: readonly CacheRegion[]): readonly Region[] =>
+  regions.flatMap(({ region, cluster, published, notes, backup, watchAlarm }) =>
+    watchAlarm === 'unread' || [cluster, published, notes, backup].some((read) => read && read.outcome !== 'answered')
+      ? region
+      : [],
+  );
 
 /** A new alarm has no data for some minutes. In that time, the first publication shows that `WatchCaches` runs. Pure. */
 export const isUnwatched = ({ watchAlarm, published }: CacheRegion, now: Date): boolean => {

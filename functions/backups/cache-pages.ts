@@ -96,9 +96,19 @@ const restoreAfterDeletion = (name: string, refuge: Region, id: string) =>
 /** The refuge has a cluster of an earlier restore, or the one that clients left. It blocks a new restore. */
 const besideCluster = ({ name, cache, published }: CacheDownPageInput, held: Counted): Advice => {
   const { region: refuge, id, count } = held;
-  const [canMove, canRestore] = [count.outcome === 'answered', cache.restore[refuge] !== undefined];
+  // It may hold newer data than any backup.
+  if (count.outcome !== 'answered')
+    return {
+      todo: `If ${published} does not return soon, find out first what ${id} holds.`,
+      facts: [
+        keysLine(held),
+        'No restore can begin while it exists.',
+        `To count its keys again, run: ${gdfCommand('restore', name, { region: refuge, existing: true, dryRun: true })}`,
+      ],
+    };
+  const canRestore = cache.restore[refuge] !== undefined;
   const ways = [
-    ...(canMove && !isEmpty(held) ? [`move the clients to ${id}`] : []),
+    ...(isEmpty(held) ? [] : [`move the clients to ${id}`]),
     ...(canRestore ? [`delete ${id} and restore the cache`] : []),
   ];
   return {
@@ -112,15 +122,11 @@ const besideCluster = ({ name, cache, published }: CacheDownPageInput, held: Cou
       canRestore ? notByItself : `To restore the newest backup, ${settingsToAdd(name, cache)}. Then delete ${id}.`,
     ],
     requests: [
-      ...(canMove
-        ? [
-            existingRequest(
-              name,
-              refuge,
-              `To move clients to ${id}, ${isEmpty(held) ? 'if an empty cache is better than none' : ifNoRunWorks}`,
-            ),
-          ]
-        : []),
+      existingRequest(
+        name,
+        refuge,
+        `To move clients to ${id}, ${isEmpty(held) ? 'if an empty cache is better than none' : ifNoRunWorks}`,
+      ),
       ...(canRestore ? [restoreAfterDeletion(name, refuge, id)] : []),
     ],
     commands: canRestore
@@ -333,12 +339,16 @@ export const findingsPage = (place: Place, problem: Lasting): Page => {
 };
 
 /** What was found in calm times is over. */
-export const findingsOverPage = (place: Place, reasons: readonly string[]): Page => ({
+export const findingsOverPage = (
+  place: Place,
+  reasons: readonly string[],
+  remaining: readonly string[] = [],
+): Page => ({
   kind: 'over',
   ...place,
   headline: `${reasons.join(', ')} is over`,
   clients: unaffected,
-  todo: 'Nothing to do.',
+  todo: remaining.length > 0 ? `Correct what is still open: ${remaining.join(', ')}.` : 'Nothing to do.',
   facts: [],
   about: ['Restore findings'],
   ends: reasons.map((reason) => `DIFFERENCE/${reason}` as const),

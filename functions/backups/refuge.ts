@@ -33,7 +33,7 @@ export const refugeFindings = ({ name, cache, region, inUse, cluster }: Place): 
     reason: 'RestoreWouldFail',
     subject: 'refuge',
     detail: `Clients use ${inUse}, and no restore is configured in ${region}. If ${inUse} is lost, no Region can restore the cache`,
-    todo: `Move the clients home, or ${settingsToAdd(name, cache)}`,
+    todo: `${cluster ? 'Move the clients home, or' : 'To change that,'} ${settingsToAdd(name, cache)}`,
   };
   const inTheWay: Finding = {
     reason: 'RestoreWouldFail',

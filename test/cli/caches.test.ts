@@ -1,10 +1,13 @@
 import { expect, test } from '@jest/globals';
+import fc from 'fast-check';
 import { cacheReadiness, cacheReadinessLines } from '../../cli/caches/cache-readiness.ts';
 import { cacheStatusData, cacheStatusLines } from '../../cli/caches/cache-status.ts';
-import { type CacheReading, type CacheRegion, subjectsNamed } from '../../cli/caches/read-cache.ts';
+import { todoOf } from '../../cli/caches/cache-todo.ts';
+import { type CacheReading, type CacheRegion, regionInUse, subjectsNamed } from '../../cli/caches/read-cache.ts';
 import { restoreWorkflow } from '../../cli/runs/restore-cache.ts';
 import { type Line, rendered } from '../../cli/text.ts';
 import config from '../../failover.config.ts';
+import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { dayMs, hourMs, minuteMs } from '../../functions/shared/time.ts';
 import {
   aDoubt,
@@ -69,7 +72,7 @@ test.each([
   [/Nothing to do/, true, reading({}, unwatchedSince(minuteMs))],
   [/DNS record do not.*See RecordNotChanged/s, false, reading({}, notes({ differences: ['RecordNotChanged'] }))],
   [/not known: a parameter.*See Unconfirmed/s, false, reading({}, notes({ outage, differences: ['Unconfirmed'] }))],
-  [/use us-east-1.*A restore would not work.*us-west-2 +does not answer/s, true, reading({ ...lost, backup: dark })],
+  [/use us-east-1.*--timeout 15 --sandbox.*us-west-2 +does not answer/s, true, reading({ ...lost, backup: dark })],
   [
     /not those that read only the parameter of us-east-1/,
     false,
@@ -174,4 +177,63 @@ test('gdf ready fails while WatchCaches does not run in the Region that would re
 test("gdf ready of a datastore's copy does not need WatchCaches, because the datastore has its own health checks", () => {
   const [found] = cacheReadiness({ ...reading({ watchAlarm: 'ALARM' }), follows: 'sessions' });
   expect(found?.isReady).toBe(true);
+});
+
+const parameterOf = (region: string) =>
+  answered({ ...aDoubt.parameter, primaryRegion: region, epoch: { counter: region === home ? 1 : 2, region } });
+/** Most reads succeed, so that many readings lack just one part. */
+const readOf = (...values: unknown[]) =>
+  fc.oneof(
+    { weight: 7, arbitrary: fc.constantFrom(...values) },
+    { weight: 1, arbitrary: fc.constantFrom(dark, denied) },
+  );
+const inTheWay = { ...finding('RestoreWouldFail', 'cluster'), todo: 'delete it' };
+const parts = {
+  cluster: readOf(...[undefined, { status: 'available', backup: 'b' }, { status: 'deleting' }].map(answered)),
+  published: readOf(answered(undefined), parameterOf(home), parameterOf(home), parameterOf(away)),
+  notes: readOf(...[{}, { outage }, { check: { ...check, findings: [inTheWay] } }].map((more) => notes(more).notes)),
+  watchAlarm: fc.constantFrom('OK', 'OK', 'OK', 'OK', 'ALARM', 'unread'),
+};
+const readings = fc
+  .tuple(fc.record({ ...parts, backup: readOf(answered(manifest), answered(undefined)) }), fc.record(parts))
+  .map(([there, here]) => reading(there as Partial<CacheRegion>, here as Partial<CacheRegion>));
+
+const factsOf = ({ regions }: CacheReading) => {
+  const own = regions.find(({ region }) => region === regionInUse(regions));
+  const other = own && regions.find((each) => each !== own);
+  const isAllRead = !/"(dark|refused|unread)"/.test(JSON.stringify(regions));
+  const isUp = valueIfAnswered(own?.cluster)?.status === 'available';
+  const isDown = (isUp ? [own] : regions).some((each) => valueIfAnswered(each?.notes)?.outage);
+  const isOtherRead = other?.cluster.outcome === 'answered' && other.published.outcome === 'answered';
+  return {
+    isAllRead,
+    isServed: isAllRead && isUp && !isDown,
+    mayMove: isDown && isOtherRead,
+    spare: valueIfAnswered(other?.cluster),
+    backup: valueIfAnswered(other?.backup),
+  };
+};
+
+const advised = fc.sample(readings, { seed: 1, numRuns: 3000 }).map((read) => {
+  const session = { config, flags: '', awsFlags: '' };
+  const ready = cacheReadiness(read).flatMap((readiness) => cacheReadinessLines(session, { readiness, now }));
+  return { status: todoOf(read, ''), ready: textOf(ready), ...factsOf(read) };
+});
+
+test.each<['status' | 'ready', RegExp, string, (facts: ReturnType<typeof factsOf>) => unknown]>([
+  ['status', /restore it/, 'an outage, a backup and a free Region', (is) => is.mayMove && is.backup && !is.spare],
+  ['status', /--existing/, 'an outage and another cluster', (is) => is.mayMove && is.spare?.status === 'available'],
+  ['status', /Nothing to do/, 'served clients and a backup', (is) => is.isServed && is.backup],
+  ['status', /--timeout/, 'a failed read', (is) => !is.isAllRead],
+  ['ready', /delete it/, 'that clients are served by another cluster', (is) => is.isServed && is.spare],
+  ['ready', /Move the clients home/, 'a cluster at home', (is) => is.isAllRead && is.spare],
+])('whatever it reads, gdf %s says %s only if it has seen %s', (command, words, _, isShown) => {
+  const saying = advised.filter((each) => words.test(each[command]));
+  expect(saying.length).toBeGreaterThan(0);
+  expect(saying.find((each) => !isShown(each))).toBeUndefined();
+});
+
+test('if gdf reads nothing of a cache, it offers a longer timeout than it had', () => {
+  const text = textOf(cacheStatusLines(reading({ ...lost, backup: dark }, lost), ' --timeout 20'));
+  expect(text).toMatch(/could not read which cluster.*status catalog --timeout 40\n/s);
 });

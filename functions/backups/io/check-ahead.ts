@@ -136,7 +136,7 @@ const pageFindings = (
       last = JSON.stringify(check);
     },
     pageOf: (problem) => findingsPage(place, problem),
-    endOf: (reasons) => findingsOverPage(place, reasons),
+    endOf: (reasons, remaining) => findingsOverPage(place, reasons, remaining),
   });
 };
 

@@ -6,6 +6,7 @@ import {
   cacheFollowsPage,
   cacheUnconfirmedPage,
   cacheUpPage,
+  findingsOverPage,
   findingsPage,
   recordFollowsPage,
 } from '../../../functions/backups/cache-pages.ts';
@@ -129,8 +130,14 @@ test.each<[string, Page]>([
     cacheDownPage({ ...seen, cache: both, published: away }),
   ],
   ['ALARM||Repair.*us-west-2 does not answer|gdf status catalog', cacheDownPage({ ...seen, isRefugeSilent: true })],
-  ['ALARM||soon, delete catalog-usw2 and restore|cannot be counted', cacheDownPage({ ...seen, held: counted(away) })],
-  ['ALARM||Repair the cluster in us-west-2.$|', cacheDownPage({ ...seen, published: away, held: counted(home) })],
+  [
+    'ALARM||find out first what catalog-usw2 holds|^(?!.*delete).*cannot be counted',
+    cacheDownPage({ ...seen, held: counted(away) }),
+  ],
+  [
+    'OK||still open: NoBackup|',
+    findingsOverPage({ datastore: 'catalog', region: away }, ['TestClusterLeft'], ['NoBackup']),
+  ],
   [
     'ALARM||Repair the cluster|if an empty cache is better than none',
     cacheDownPage({ ...seen, published: away, held: counted(home, 1) }),

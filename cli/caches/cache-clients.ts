@@ -1,0 +1,69 @@
+import { isUsable } from '../../functions/backups/catalog.ts';
+import type { Outage } from '../../functions/contract/journal.ts';
+import type { Availability } from '../../functions/health/availability.ts';
+import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { dateOf } from '../../functions/shared/time.ts';
+import { type CacheReading, type CacheRegion, isUnwatched, regionInUse } from './read-cache.ts';
+
+/** Whether the clients of a cache can write, by what `WatchCaches` has noted and ElastiCache says. Pure. */
+export const clientsOfCache = ({ regions, follows, now }: CacheReading): Pick<Availability, 'state' | 'detail'> => {
+  if (follows !== undefined) return { state: 'unknown', detail: `Clients use the datastore ${follows}.` };
+  const there = regionInUse(regions);
+  const own = regions.find(({ region }) => region === there);
+  if (!own) {
+    const isRead = regions.every(({ published }) => published.outcome === 'answered');
+    const why = isRead ? 'no parameter names a cluster' : 'gdf could not read which cluster they use';
+    return { state: 'unknown', detail: `Whether clients can write is not known: ${why}.` };
+  }
+  const outage = outageOf({ regions, now });
+  if (outage)
+    return {
+      state: 'unserved',
+      detail: `Clients cannot write in ${there} since ${dateOf(outage.downSince ?? outage.since)}.`,
+    };
+  if (isUnwatched(own, now))
+    return {
+      state: 'unknown',
+      detail: `Whether clients can write in ${there} is not known: the alarm caches-unwatched is not OK there.`,
+    };
+  const differences = differencesIn(regions);
+  if (differences.includes('RecordNotChanged'))
+    return {
+      state: 'unserved',
+      detail: `Clients that read Parameter Store use ${there}. Clients of the DNS record do not: it could not be changed.`,
+    };
+  if (differences.includes('Unconfirmed'))
+    return { state: 'unknown', detail: 'Whether all clients can write is not known: a parameter is not confirmed.' };
+  const behind = regions.find(({ published }) => (valueIfAnswered(published)?.primaryRegion ?? there) !== there);
+  if (behind)
+    return {
+      state: 'unserved',
+      detail: `Clients use ${there}, but not those that read only the parameter of ${behind.region}.`,
+    };
+  const status = valueIfAnswered(own.cluster)?.status;
+  if (own.notes.outcome === 'answered' && (isUsable(status) || status === 'modifying'))
+    return { state: 'served', detail: `Clients use ${there}. No failed write is noted.` };
+  return { state: 'unknown', detail: `Whether clients can write in ${there} is not known.` };
+};
+
+/** The open outage of the cluster that clients use. A note counts only while `WatchCaches` would close it. Pure. */
+export const outageOf = ({ regions, now }: Pick<CacheReading, 'regions' | 'now'>): Outage | undefined => {
+  const own = regions.find(({ region }) => region === regionInUse(regions));
+  // A Region whose own parameter is wrong does not follow its outage any more.
+  if (!own || differencesIn([own]).includes('Unconfirmed')) return undefined;
+  // The other Region notes only that this one does not answer it. That may be a cut link.
+  const doesAnswer = own.notes.outcome === 'answered' || isUsable(valueIfAnswered(own.cluster)?.status);
+  return (doesAnswer ? [own] : regions)
+    .filter((each) => !isUnwatched(each, now))
+    .flatMap(({ notes }) => valueIfAnswered(notes)?.outage ?? [])
+    .find(({ servedSince, replaced }) => servedSince === undefined && replaced === undefined);
+};
+
+/** What `WatchCaches` finds wrong in these Regions. Pure. */
+export const differencesIn = (regions: readonly CacheRegion[]): readonly string[] => [
+  ...new Set(regions.flatMap(({ notes }) => valueIfAnswered(notes)?.differences ?? [])),
+];
+
+/** For the exit status. The clients of a datastore's copy count with that datastore. */
+export const isCacheServed = (reading: CacheReading): boolean =>
+  reading.follows !== undefined || clientsOfCache(reading).state === 'served';
