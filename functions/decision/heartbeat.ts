@@ -16,7 +16,7 @@ export const probeIntervalMs = ({ profile }: Pick<Datastore, 'profile'>): number
 export const lostRunMs = (intervalMs: number): number => minuteMs + maxMissed * intervalMs;
 
 /** Whether a node loads a full copy. Meanwhile it shows an offset, but no key. */
-export const isLoading = ({ refusal }: ShardReading): boolean => refusal === 'LOADING';
+export const isLoading = ({ refusal }: Pick<ShardReading, 'refusal'>): boolean => refusal === 'LOADING';
 
 /** What `Probe` remembers of a shard. */
 export const memoryOf = (probe: ProbeMemory | undefined, { shard }: ShardReading): ShardMemory | undefined =>

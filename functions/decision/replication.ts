@@ -1,6 +1,6 @@
 import type { Datastore } from '../contract/config.ts';
 import type { Evidence } from '../contract/evidence.ts';
-import type { ProbeMemory } from '../contract/journal.ts';
+import type { ProbeMemory, ShardMemory } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
 import type { ShardReading } from '../contract/touch.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
@@ -72,6 +72,13 @@ export const copyArriving = ({ touch }: Pick<Observation, 'touch'>): DataArrivin
     ? { verdict: 'arriving', detail: 'a full copy of the primary is arriving' }
     : undefined;
 
+/** What `Probe` remembers of the shards that load now. A cluster that loads may refuse to list any shard. */
+export const loadingShards = (touch: Observation['touch'], probe: ProbeMemory): readonly ShardMemory[] => {
+  const local = valueIfAnswered(touch)?.local;
+  if (local && isLoading(local)) return probe.shards;
+  return probe.shards.filter(({ shard }) => local?.shards.some((read) => read.shard === shard && isLoading(read)));
+};
+
 /**
  * Whether heartbeats had stopped when this cache began to load a full copy. For the alarm, that stop lasts until the
  * copy can be read. It is no evidence for a promotion.
@@ -82,7 +89,7 @@ export const isLoadingAfterStop = ({
   touch,
 }: Pick<Observation, 'datastore' | 'probe' | 'touch'>): boolean =>
   probe !== undefined &&
-  localShards(touch).some(isLoading) &&
+  loadingShards(touch, probe).length > 0 &&
   probe.shards.every(
     ({ readAt = 0, heartbeatMovedAt = readAt }) => readAt - heartbeatMovedAt > quietWindowMs(datastore),
   );

@@ -18,7 +18,7 @@ export const blindness = (role: ProbeMemory['role'], touch: CallResult<TouchAnsw
   if (touch.outcome !== 'answered') return `TouchCache: ${touch.detail}`;
   const { local } = touch.value;
   if (!local) return "no address of this Region's own cache is known";
-  if (local.reach === 'unreachable') return undefined;
+  if (local.reach === 'unreachable' || (role === 'SECONDARY' && isLoading(local))) return undefined;
   if (local.reach !== 'alive' || local.shards.length === 0)
     return `this Region's cache does not answer: ${local.detail ?? local.reach}`;
 

@@ -16,6 +16,8 @@ export interface Row {
   readonly blocks?: true;
   /** It may pass by itself, so it is paged only after this time. */
   readonly afterMs?: number;
+  /** It comes and goes. If it returns within this time, it has lasted, and its end is not paged in between. */
+  readonly returnsWithinMs?: number;
   /** It wakes people although it only warns. */
   readonly wakes?: true;
   /** Set if writes are at risk while it lasts: what to do at its end. gdf shows it even before its page. */
@@ -45,6 +47,7 @@ const replication = {
   blocks: true,
   // A resync or a burst of writes passes by itself.
   afterMs: 5 * minuteMs,
+  returnsWithinMs: 5.5 * minuteMs,
 } as const satisfies Row;
 
 /** What is published differs from reality. Each wakes people, and is paged every hour. */

@@ -32,13 +32,15 @@ export const review = <T extends Problem>(
   // The end of a paged problem must be paged too, however long no pass has run.
   const needsEnd = ({ lastSeenAt, pagedAt }: Standing): boolean =>
     pagedAt !== undefined && Number.isFinite(age(lastSeenAt));
+  const mayReturn = (one: Standing): boolean =>
+    age(one.lastSeenAt) < (rowOf(one).returnsWithinMs ?? Number.NEGATIVE_INFINITY);
   // One fault may show as several differences in turn. So an absent one keeps its start while another one is found.
   const isTroubled = found.some((problem) => !isDaily(problem));
   const absent = before
     .filter((one) => !found.some((each) => nameOf(each) === one.reason) && (isRecent(one) || needsEnd(one)))
     .map(({ firstSeenAt, detail: _, ...rest }) => ({
       ...rest,
-      ...(isTroubled && !isDaily(rest) && firstSeenAt && { firstSeenAt }),
+      ...(((isTroubled && !isDaily(rest)) || mayReturn(rest)) && firstSeenAt && { firstSeenAt }),
     }));
   const at = now.toISOString();
   const present = found.map((problem) => {
@@ -57,7 +59,7 @@ export const review = <T extends Problem>(
   return {
     standing: [...absent, ...present.map(({ entry }) => entry)],
     due: present.flatMap(({ problem, isDue }) => (isDue ? [problem] : [])),
-    over: absent.filter(({ pagedAt, lastSeenAt }) => pagedAt && age(lastSeenAt) >= overMs),
+    over: absent.filter((one) => one.pagedAt && age(one.lastSeenAt) >= overMs && !mayReturn(one)),
   };
 };
 
@@ -74,13 +76,17 @@ export const lastPagedAt = (memory: Pick<ReconcileMemory, 'standing'> | undefine
 
 /** The problems that people were paged about, and that go on. */
 export const pagedProblems = (standing: readonly Standing[] = []): readonly Standing[] =>
-  standing.filter(({ pagedAt, firstSeenAt }) => pagedAt && firstSeenAt);
+  standing.filter((one) => one.pagedAt && goesOn(one));
 
 /** The same, and those that put writes at risk now. */
 export const openProblems = (standing: readonly Standing[] = []): readonly Standing[] => standing.filter(isOpen);
 
+/** A problem that may return keeps its start while it is absent. */
+const goesOn = (one: Standing): boolean =>
+  one.firstSeenAt !== undefined && (one.detail !== undefined || rowOf(one).returnsWithinMs === undefined);
+
 const isOpen = (one: Standing): boolean =>
-  Boolean(one.firstSeenAt && (one.pagedAt || (one.detail && rowOf(one).afterLoss)));
+  Boolean(goesOn(one) && (one.pagedAt || (one.detail && rowOf(one).afterLoss)));
 
 /**
  * All that a Region knows against its next failover, for `gdf ready`, dry runs and game days: what its checks of
@@ -93,7 +99,7 @@ export const obstaclesIn = (
 ): Obstacle[] => {
   const known = [...checked, ...(memory?.obstacles ?? [])].map(({ reason }) => reason);
   const others = (memory?.standing ?? [])
-    .filter((one) => isOpen(one) || (one.firstSeenAt && isDaily(one)))
+    .filter((one) => isOpen(one) || (goesOn(one) && isDaily(one)))
     .map((one) => ({ reason: withoutRegion(one.reason), detail: detailOf(one) }))
     .filter(({ reason }) => !known.includes(reason));
   return [...others, ...checked].toSorted((a, b) => Number(isBlocking(b)) - Number(isBlocking(a)));

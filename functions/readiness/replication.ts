@@ -1,6 +1,7 @@
 import type { Obstacle, ProbeMemory, ShardMemory } from '../contract/journal.ts';
 import type { ShardReading } from '../contract/touch.ts';
-import { hasMoved, isLoading, memoryOf, probeIntervalMs, shardMovedAt } from '../decision/heartbeat.ts';
+import { hasMoved, memoryOf, probeIntervalMs, shardMovedAt } from '../decision/heartbeat.ts';
+import { loadingShards } from '../decision/replication.ts';
 import { standbyDown } from '../health/standby.ts';
 import type { Finding, ProblemName } from '../problems/problem.ts';
 import { dateOf, durationOf, minuteMs } from '../shared/time.ts';
@@ -36,10 +37,12 @@ export const replicationFindings = (observation: Observation, { known, ofPrimary
   const { here, probe, touch } = observation;
   if (primaryOf(observation) === here) return [];
   const [shards, before] = [localShards(touch), known.filter(isOfReplication)];
-  if (!probe || shards.length === 0 || standbyDown(observation)) return before;
-  const found = loading(observation) ?? stopped(observation, probe) ?? behind(observation, ofPrimary);
+  if (!probe || standbyDown(observation)) return before;
+  const isRead = shards.length > 0;
+  const found =
+    loading(observation, probe) ?? (isRead && (stopped(observation, probe) ?? behind(observation, ofPrimary)));
   if (found) return [{ ...found, reason: before[0]?.reason ?? found.reason }];
-  return shards.every(({ heartbeat }) => heartbeat) ? [] : before;
+  return isRead && shards.every(({ heartbeat }) => heartbeat) ? [] : before;
 };
 
 /** Whether a shard is behind by this Region's clock. Only then is it worth a call to read the primary. */
@@ -50,11 +53,9 @@ export const since = (at: number): string => `since ${dateOf(at)}`;
 const primaryOf = (observation: Observation): string => highestPublished(observation)?.primaryRegion ?? 'the primary';
 
 /** A node that loads shows no heartbeat, and its offset proves nothing. */
-const loading = ({ here, probe, readAt, touch }: Observation): Finding | undefined => {
-  const late = localShards(touch).filter(
-    (shard) => isLoading(shard) && readAt - (memoryOf(probe, shard)?.heartbeatMovedAt ?? 0) >= lateMs,
-  );
-  const detail = `the cache in ${here} is still loading its data ${onShards(late)}`;
+const loading = ({ here, readAt, touch }: Observation, probe: ProbeMemory): Finding | undefined => {
+  const late = loadingShards(touch, probe).filter(({ heartbeatMovedAt = 0 }) => readAt - heartbeatMovedAt >= lateMs);
+  const detail = `the cache in ${here} is still loading its data`;
   return late.length > 0 ? { reason: 'ReplicationStopped', detail } : undefined;
 };
 

@@ -3,7 +3,7 @@ import type { Standing } from '../../../functions/contract/journal.ts';
 import { notifyProblems } from '../../../functions/paging/io/notify-problems.ts';
 import { differencePage, settledPage } from '../../../functions/paging/pages/difference.ts';
 import type { Message } from '../../../functions/paging/pages/page.ts';
-import { obstaclesIn, review, withPaged } from '../../../functions/problems/memory.ts';
+import { obstaclesIn, openProblems, review, withPaged } from '../../../functions/problems/memory.ts';
 import { describeFinding, type Problem } from '../../../functions/problems/problem.ts';
 import { aProblem } from '../../support/problem.ts';
 import { ago, east, instant, now, west } from '../../support/sessions.ts';
@@ -65,7 +65,13 @@ test.each<[rule: string, minutes: string, sent: string, endPagedIn?: number]>([
   ['problems that differ in their Region have a page each', '22', '0 A, 0 A'],
   ['a page that fails is sent in the next pass', '!AA', '1 A'],
   ['a muted problem is not paged, and does not end', 'mmmmAmmmmm', '4 A'],
-  ['stopped replication is paged without an alarm', 'rrrrrr---', '5 ReplicationStopped, 8 ReplicationStopped is over'],
+  [
+    'stopped replication is paged without an alarm',
+    'rrrrrr------',
+    '5 ReplicationStopped, 11 ReplicationStopped is over',
+  ],
+  ['replication that stops again and again is paged once', 'rr----'.repeat(5), '6 ReplicationStopped'],
+  ['short stops that lie far apart are not', 'rr------'.repeat(5), ''],
   ['an end waits while clients may be unable to write', `A${'x'.repeat(20)}-`, '0 A, 21 A is over'],
   ['an end is owed even if the problem was back for a moment', `aaa${'x'.repeat(20)}a---`, '2 a, 26 a is over'],
   ['an end waits for a difference that is about to be paged', 'A--bbb', '0 A, 5 b, 5 A is over'],
@@ -107,7 +113,7 @@ test('the obstacles are what the checks found and what the notifier remembers, t
   const [down, away] = ['StandbyDown: the standby cache cannot be read', 'StandbyAway: seen'];
   expect(listed()).toEqual([down, 'NobodyIsPaged: checked', away, 'NotRedundant: checked']);
   expect(listed([])).toEqual([down, away]);
-  expect(obstaclesIn(undefined)).toEqual([]);
+  expect([obstaclesIn(undefined), openProblems()]).toEqual([[], []]);
 });
 
 test('a finding that has ended is no obstacle, although a difference goes on', () => {

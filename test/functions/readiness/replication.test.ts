@@ -16,6 +16,10 @@ const cache = (shards: ShardReading[], memory: Partial<ShardMemory> = {}): Obser
     touch: answered(touchAnswer({ local: { reach: 'alive', shards } })),
     probe: probeMemory({ shards: shards.map(({ shard }) => ({ ...probeMemory().shards[0], shard, ...memory })) }),
   });
+const unlisted = {
+  ...cache([loading], { heartbeatMovedAt: ago(120) }),
+  touch: answered(touchAnswer({ local: { reach: 'alive', refusal: 'LOADING', shards: [] } })),
+};
 const silentFor = (seconds: number): Observation =>
   cache([shardLook({ heartbeat: { writtenAt: ago(seconds), count: 7 } })], {
     heartbeatMovedAt: ago(seconds),
@@ -32,6 +36,7 @@ test.each<[rule: string, Observation, ofPrimary: ShardReading[], found: RegExp]>
   ['a long stop is found', silentFor(130), [], /^ReplicationStopped: .* since/],
   ['a short load is allowed', cache([loading]), [], /^$/],
   ['a long load is found', cache([loading], { heartbeatMovedAt: ago(120) }), [], /^ReplicationStopped: .* loading/],
+  ['also if the cluster lists no shard', unlisted, [], /loading/],
   ['so is the first load', cache([loading], { heartbeatMovedAt: undefined }), [], /loading/],
   ['a stop needs no published primary', { ...silentFor(130), published: new Map() }, [], /from the primary/],
 ])('%s', (_, observation, ofPrimary, found) => {
@@ -43,6 +48,7 @@ const stopped = { reason: 'ReplicationStopped', detail: 'd' };
 test.each<[what: string, Observation, findings: object[]]>([
   ['ends when the cache is up to date', cache([aged(1)]), []],
   ['stays while the cache cannot be read', primaryLost({ touch: failed('dark') }), [stopped]],
+  ['stays while Probe has stored nothing', primaryLost({ probe: undefined }), [stopped]],
   ['stays while a shard shows no heartbeat', cache([loading, aged(1, 'b')]), [stopped]],
   [
     'keeps its name while the cache catches up',
@@ -60,5 +66,5 @@ test('loading prolongs a stop for the alarm, but begins none', () => {
 });
 
 test('a secondary that loads does not raise probe-ran as well', () => {
-  expect(blindness('SECONDARY', cache([loading]).touch)).toBeUndefined();
+  for (const { touch } of [cache([loading]), unlisted]) expect(blindness('SECONDARY', touch)).toBeUndefined();
 });
