@@ -11,6 +11,7 @@ export const switchover = command('switchover', {
   .option('--region <region>', 'the Region that takes over (default: the first SECONDARY in `preference` that answers)')
   .option('--no-fence', 'do not pause writes; the newest writes may be lost')
   .option('--allow-stale-dns', 'go on although the clients of DNS could not follow')
+  .option('--wait', 'if the Global Datastore is still changing, wait up to 30 minutes before the real run')
   .addOption(reasonOption())
   .option('--by <name>', 'your name')
   .addOption(dryRunOption())

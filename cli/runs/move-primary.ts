@@ -8,6 +8,7 @@ import { gdf } from '../programs.ts';
 import { openSession } from '../session.ts';
 import { beginToReadClients, type Reading, servedLines } from '../status/clients-now.ts';
 import type { Line } from '../text.ts';
+import { switchoverWarnings } from '../under-way/game-day.ts';
 import { UsageError } from '../usage-error.ts';
 import { checkAnswerable } from './dialogue.ts';
 import { failoverPage } from './failover-page.ts';
@@ -18,10 +19,11 @@ import { successorAmong } from './replaced-target.ts';
 import { allowingStaleDns } from './run-to-end.ts';
 import type { Result, Workflow } from './run-workflow.ts';
 import { targetOf } from './target.ts';
+import { waitForChange } from './wait-for-change.ts';
 
 /** Starts a failover or switchover after a dry run, or makes only the dry run. Returns the exit status. */
 export const movePrimary = async (
-  options: RunOptions & { readonly allowStaleDns?: true | undefined },
+  options: RunOptions & { readonly allowStaleDns?: true | undefined; readonly wait?: true | undefined },
   typed: string | undefined,
 ): Promise<number> => {
   if (!options.dryRun) checkAnswerable(options.yes);
@@ -31,14 +33,21 @@ export const movePrimary = async (
   const region = await targetOf(session, named, options.region);
   const asked = { datastore: name, ...options.request };
   const allowed = options.allowStaleDns && (await allowingStaleDns(session, { region, request: asked }));
+  const isSwitchover = options.request.mode === 'switchover';
   // The dry run sees the primary from one Region, where a cut link looks like an outage.
-  const readClients = options.request.mode === 'switchover' ? undefined : beginToReadClients(session, named);
-  const warnings =
-    readClients && (async () => warningsOf(await readClients(), { name, region, request: options.request }));
+  const readClients = isSwitchover ? undefined : beginToReadClients(session, named);
+  const warnings = async (): Promise<readonly Line[]> =>
+    readClients
+      ? warningsOf(await readClients(), { name, region, request: options.request })
+      : switchoverWarnings(session, named);
   const plan = { workflow: failoverWorkflow, region, request: { ...asked, ...allowed }, warnings };
   if (options.dryRun) return rehearse(session, plan);
   const change = `${region} will become the primary of ${name}.`;
-  return rehearseThenRun(session, { ...plan, name, change }, options.yes);
+  // The run of a failover waits by itself, for the policy's `grace`.
+  const waitOut = isSwitchover
+    ? (output: unknown) => waitForChange(session, { ...options, ...plan }, output)
+    : undefined;
+  return rehearseThenRun(session, { ...plan, name, change, waitOut }, options.yes);
 };
 
 /** What gdf sees and the dry run may not. Throws `UsageError` if the run would publish a replaced primary unknowingly. */

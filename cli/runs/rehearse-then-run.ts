@@ -19,6 +19,8 @@ export interface Plan {
   readonly change: string;
   /** What people must know beside the dry run, before they confirm. */
   readonly warnings?: (() => Promise<readonly Line[]>) | undefined;
+  /** May wait until what holds the dry run with this output has passed. Says whether it did. */
+  readonly waitOut?: ((output: unknown) => Promise<boolean>) | undefined;
 }
 
 /** Shows what a run would do, and changes nothing. Returns the exit status. */
@@ -34,7 +36,9 @@ export const runAndPrint = async (session: Session, plan: Omit<Plan, 'name' | 'c
 /** Shows what a run would do. If nothing holds it and people confirm, starts it. Returns the exit status. */
 export const rehearseThenRun = async (session: Session, plan: Plan, yes: true | undefined): Promise<number> => {
   terminal.say('First a dry run, which changes nothing:');
-  const rehearsed = await dryRun(session, plan);
+  const first = await dryRun(session, plan);
+  const hasWaited = first.result === 'held' && (await plan.waitOut?.(first.output));
+  const rehearsed = hasWaited ? await dryRun(session, plan) : first;
   if (rehearsed.result !== 'done') return conclude(session, rehearsed);
   terminal.say('', ...pageLines(rehearsed.page, session), '', ...((await plan.warnings?.()) ?? []));
   if (!yes) await confirm(plan.change, plan.name);

@@ -1,0 +1,57 @@
+import { Outcome } from '../../functions/contract/execution.ts';
+import { knownParts } from '../../functions/contract/known-parts.ts';
+import type { Guard } from '../../functions/contract/request.ts';
+import { guardLine } from '../../functions/paging/pages/lines.ts';
+import { durationOf, minuteMs } from '../../functions/shared/time.ts';
+import { pause } from '../in-turns.ts';
+import type { Session } from '../session.ts';
+import { interruptible, terminal } from '../terminal.ts';
+import { runToEnd } from './run-to-end.ts';
+import type { Request } from './run-workflow.ts';
+
+const maxWaitMs = 30 * minuteMs;
+const betweenDryRunsMs = 20_000;
+
+/** What a change of the Global Datastore brings with it: the Regions agree late, and the new secondary loads its data. */
+const passing: readonly Guard[] = ['ChangeInProgress', 'RolesUnclear', 'TargetUnfit', 'LagTooHigh'];
+
+interface Waiting {
+  readonly region: string;
+  readonly request: Request;
+  readonly wait?: true | undefined;
+  readonly yes?: true | undefined;
+}
+
+/** Offers to wait if only a change of the Global Datastore holds the dry run with this output. Says whether it waited. */
+export const waitForChange = async (session: Session, waiting: Waiting, output: unknown): Promise<boolean> => {
+  const change = passingIn(output).find(({ guard }) => guard === 'ChangeInProgress');
+  if (!change) return false;
+  terminal.say('', { text: guardLine(change), style: 'warn' });
+  if (!(await agreesToWait(waiting))) return false;
+  terminal.say(`Waiting for the change to end, for up to ${durationOf(maxWaitMs)}. Ctrl-C stops.`);
+  await interruptible('No switchover was started. Nothing changed.', () => repeatDryRun(session, waiting));
+  return true;
+};
+
+/** A script that has not asked to wait gets its answer at once. */
+const agreesToWait = async ({ wait, yes }: Waiting): Promise<boolean> => {
+  if (wait) return true;
+  if (!yes) return /^(y(es)?)?$/i.test(await terminal.ask('Wait for the change to end? You confirm after it. [Y/n] '));
+  terminal.say('To let gdf wait for the change to end, add --wait.');
+  return false;
+};
+
+const repeatDryRun = async (session: Session, { region, request }: Waiting): Promise<void> => {
+  const deadline = Date.now() + maxWaitMs;
+  while (Date.now() < deadline) {
+    await pause(session, betweenDryRunsMs);
+    const { end } = await runToEnd(session, { region, request: { ...request, dryRun: true } });
+    if (passingIn(end.output).length === 0) return;
+  }
+};
+
+/** The objections of a dry run, if all of them may pass with time. */
+const passingIn = (output: unknown): Outcome['objections'] => {
+  const objections = knownParts(Outcome, output)?.objections ?? [];
+  return objections.every(({ guard }) => passing.includes(guard)) ? objections : [];
+};
