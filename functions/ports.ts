@@ -1,3 +1,4 @@
+import type { TaskAnswer } from './contract/answer.ts';
 import type { ApprovalRequest } from './contract/approval.ts';
 import type { Nudge } from './contract/between-regions.ts';
 import type { Epoch } from './contract/epoch.ts';
@@ -102,6 +103,14 @@ export interface Executions {
    * does not prove that the execution has ended.
    */
   readonly status: (arn: string) => Promise<{ state: 'running' | 'gone' } | { state: 'ended'; at: Date }>;
+}
+
+/** The runs that wait for people. */
+export interface Questions {
+  /** The state of a run as it asked, and the task token for the answer. Undefined if the run does not wait for one. */
+  readonly read: (arn: string) => Promise<{ readonly state: unknown; readonly token: string } | undefined>;
+  /** Rejects if the token has had an answer, or has expired. */
+  readonly answer: (token: string, answer: TaskAnswer) => Promise<void>;
 }
 
 /** Used only by game days: forces alarms of this Region, and starts the failover workflow in any member Region. */

@@ -11,6 +11,7 @@ import type { Region } from '../functions/contract/region.ts';
 import { pageIfUnreported } from './constructs/alarms/backups.ts';
 import { OperationAlarms } from './constructs/alarms/operation.ts';
 import { pageThrough } from './constructs/alarms/parts.ts';
+import { addApproval, hasApproval } from './constructs/approval.ts';
 import { Backups } from './constructs/backups.ts';
 import { addDashboard } from './constructs/dashboard.ts';
 import { GameDays, hasGameDays } from './constructs/game-days.ts';
@@ -50,6 +51,8 @@ export type GlobalDatastoreProps = Pick<Required<GlobalDatastoreFailoverProps>, 
 export class GlobalDatastoreFailover extends Construct implements IConnectable {
   /** The workflow `failover`, which people may also start by hand with `{"datastore": "<name>"}`. */
   readonly stateMachine: StateMachine;
+  /** The workflow `failover-approval`, with `approveInConsole`. Whoever may start it is an approver. */
+  readonly approval: StateMachine | undefined;
   /** The workflow `game-day`, in the Region that takes over on the game days of some datastore. */
   readonly gameDay: StateMachine | undefined;
   /** The workflows `backup` and `restore`, if this Region backs up or restores a cache of `backups`. */
@@ -101,6 +104,7 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
       tasks: (workflow) => taskFunctions(workflow, { context, allow }),
     });
     this.stateMachine = stateMachine;
+    this.approval = hasApproval(context) ? addApproval(this, { context, allow }) : undefined;
     this.gameDay = hasGameDays(context) ? new GameDays(this, 'GameDays', { context, allow }).stateMachine : undefined;
     const people = new People(this, 'People', { context, journal: this.journal });
     this.operatorPolicy = people.operatorPolicy;

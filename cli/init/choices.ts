@@ -11,7 +11,7 @@ interface FoundInAccount {
 
 /** One line for each setting that AWS did not dictate, with the reason for its value. Pure. */
 export const choicesIn = (
-  { witness, datastores }: ConfigInput,
+  { witness, datastores, approveInConsole }: ConfigInput,
   { found, records }: FoundInAccount,
 ): readonly string[] => [
   witness === undefined
@@ -30,6 +30,9 @@ export const choicesIn = (
   Object.values(datastores).some(({ announcePrimary }) => announcePrimary)
     ? "announcePrimary: true, so that the key failover:primary in each cache names the primary's Region"
     : 'announcePrimary: not set, because a configuration is deployed already. Turn it on once every Region runs this version',
+  approveInConsole
+    ? 'approveInConsole: true, so that you can approve without a shell. Whoever may start every workflow of the account can then approve too'
+    : 'approveInConsole: not set, because a configuration is deployed already. SECURITY.md says who could approve with it',
   "network: the functions run in the caches' own subnets and security groups. A group must allow the cache's port from itself (ingress) and to itself (egress); a cache's group often has no egress rule",
 ];
 

@@ -1,9 +1,8 @@
-import { SendTaskFailureCommand, SendTaskSuccessCommand } from '@aws-sdk/client-sfn';
-import { needsSecondPerson } from '../../functions/decision/approval.ts';
+import { questionsThrough } from '../../functions/aws/questions.ts';
+import { taskAnswerOf, whyNotSecondPerson } from '../../functions/decision/answer.ts';
 import { questionPage, whatToAnswer } from '../../functions/paging/pages/approval.ts';
 import { gameDayLines } from '../../functions/paging/pages/game-day-lines.ts';
 import { clientsLine } from '../../functions/paging/pages/lines.ts';
-import { notTwoPeople } from '../../functions/state/principal.ts';
 import { membersNamed, theDatastore } from '../datastores.ts';
 import { changed } from '../failure.ts';
 import { gdf } from '../programs.ts';
@@ -111,9 +110,8 @@ const questionLines = (session: Session, { region, request, state, token, gameDa
   return pageLines({ ...page, commands: [], todo }, session);
 };
 
-/** The run would reject an approval by the same person, and the request would be used up. */
-const refuseOnePerson = ({ request, state: { run } }: Question, { by, decline }: Answer): void => {
-  const why = !decline && needsSecondPerson(run, request.asked.action) ? notTwoPeople(run.requestedBy, by) : undefined;
+const refuseOnePerson = ({ request: { asked }, state: { run } }: Question, answer: Answer): void => {
+  const why = whyNotSecondPerson({ run, asked }, answer);
   if (why !== undefined) throw new UsageError(`this takes two people. ${why}`);
 };
 
@@ -123,16 +121,7 @@ export const sendAnswer = async (
   { region, token, request, state }: Question,
   answer: Answer,
 ): Promise<void> => {
-  const { by: approvedBy, reason } = answer;
-  const client = statesIn(session, region);
+  const questions = questionsThrough(statesIn(session, region));
   const warning = `Whether the answer arrived is not known: see ${gdf} status ${state.run.datastore}${session.flags}`;
-  await changed(session.place(region), warning, async () => {
-    if (answer.decline) {
-      const cause = `${approvedBy}${reason === undefined ? '' : `: ${reason}`}`;
-      await client.send(new SendTaskFailureCommand({ taskToken: token, error: 'ApprovalDeclined', cause }));
-      return;
-    }
-    const output = JSON.stringify({ approvedBy, ...request.asked, ...(reason !== undefined && { reason }) });
-    await client.send(new SendTaskSuccessCommand({ taskToken: token, output }));
-  });
+  await changed(session.place(region), warning, () => questions.answer(token, taskAnswerOf(request.asked, answer)));
 };

@@ -2,6 +2,7 @@ import type { Config } from '../../functions/contract/config.ts';
 import { Outcome } from '../../functions/contract/execution.ts';
 import { knownParts } from '../../functions/contract/known-parts.ts';
 import { RunState } from '../../functions/contract/run-state.ts';
+import { summaryOf } from '../../functions/failover/summary.ts';
 import { dnsClientsAfter } from '../../functions/publication/dns-clients.ts';
 import { areAnyStranded } from '../../functions/publication/dns-lines.ts';
 import { timeOf } from '../../functions/shared/time.ts';
@@ -14,20 +15,9 @@ export const verdictOf = (run: EndedRun, config: Config): string | undefined => 
   const result = knownParts(Outcome, run.end.output);
   const state = knownParts(RunState, run.state);
   if (!result || !state) return undefined;
-  const { outcome, datastore, region, objections, heldBy, degraded, recoveryPoint } = result;
-  const codes = [...new Set([heldBy ?? [], objections.map(({ guard }) => guard)].flat())];
-  const why = codes.length > 0 ? ` (${codes.join(', ')})` : '';
-  if (outcome === 'held') return `The run stopped${why}, and changed nothing.`;
-  if (outcome === 'planned') {
-    const would = {
-      promote: `make ${region} the primary`,
-      adopt: `point clients to ${region}`,
-      wait: `wait${why}`,
-      ask: `ask for approval${why}`,
-      hold: `stop${why}`,
-    }[state.assessment?.decision.action ?? 'hold'];
-    return `Dry run: a real run would ${would}. Nothing changed.`;
-  }
+  const { outcome, datastore, region, degraded, recoveryPoint } = result;
+  if (outcome === 'held') return summaryOf(result, state);
+  if (outcome === 'planned') return `${summaryOf(result, state)} Nothing changed.`;
   const since = state.run.mode === 'switchover' ? recoveryPoint : undefined;
   const writes = since === undefined ? 'The newest writes' : `Writes to the old primary since ${timeOf(since)}`;
   const done = {

@@ -76,6 +76,8 @@ export type CloseBackupInput = z.infer<typeof CloseBackupInput>;
 
 /** The result of a backup: the output of the execution, and the detail of the event. */
 export const BackupReport = z.strictObject({
+  /** What happened, in one sentence for people. Only the execution's output has it. */
+  summary: z.string().optional(),
   cache: CacheName,
   outcome: z.enum(['complete', 'doubtful', 'failed', 'elsewhere', 'skipped']),
   reason: z.string(),

@@ -1,3 +1,4 @@
+import { filledIn } from './placeholders.ts';
 import type { CaughtError } from './run-state.ts';
 
 const errorCodes = [
@@ -30,7 +31,8 @@ export const withCode = (code: ErrorCode | undefined, message: string): string =
  * is the message itself.
  */
 export const parseCause = (error: CaughtError | undefined): { readonly code?: ErrorCode; readonly message: string } => {
-  const { Cause = 'no cause was given' } = error ?? {};
+  // The cause of a decline is what people pasted.
+  const Cause = filledIn(error?.Cause) ?? 'no cause was given';
   try {
     const message = String(JSON.parse(Cause).errorMessage ?? Cause);
     const code = errorCodes.find((each) => message.startsWith(withCode(each, '')));

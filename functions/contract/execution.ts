@@ -172,6 +172,8 @@ export type HoldName = z.infer<typeof HoldName>;
 
 /** The result of a run. The output of the execution, the event, the page and the report all contain it. */
 export const Outcome = z.strictObject({
+  /** What happened, in one sentence for people. Only the execution's output has it. */
+  summary: z.string().optional(),
   datastore: DatastoreName,
   /**
    * `lossy`: promoted. Acknowledged writes may be lost, for about `rpoBoundMs` if that is known. `separated`: the

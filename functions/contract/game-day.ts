@@ -219,6 +219,8 @@ export type OutageReport = z.infer<typeof OutageReport>;
  * it.
  */
 export const GameDayReport = z.strictObject({
+  /** What happened, in one sentence for people. Only the execution's output has it. */
+  summary: z.string().optional(),
   version: z.literal(1),
   datastore: DatastoreName,
   verdict: z.enum(['passed', 'failed', 'held', 'planned']),

@@ -7,8 +7,10 @@ export interface Message {
   /** Paragraphs with an empty line between them. The first says who can write, and what to do. */
   readonly body: string;
   readonly chat: {
-    /** The body without task tokens. */
+    /** The body without task tokens and links to the console. */
     readonly body: string;
+    /** Those links. They are apart, because a chat disarms every link in the body, where people's words are too. */
+    readonly links?: readonly string[];
     /** Pages with the same thread belong together. */
     readonly thread: string | undefined;
   };
@@ -37,6 +39,8 @@ export interface PageCommand {
   readonly why: string;
   /** The command of gdf that does the same, if there is one. */
   readonly gdf?: string | undefined;
-  /** The command of the AWS CLI. It may have several lines. */
+  /** The command of the AWS CLI, which may have several lines, or an input for the console. */
   readonly command: string;
+  /** Where that input goes. */
+  readonly link?: string | undefined;
 }

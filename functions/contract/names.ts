@@ -10,6 +10,7 @@ export const names = {
   touchCache: (datastore: DatastoreName): string => `failover-TouchCache-${datastore}`,
   fenceCache: (datastore: DatastoreName): string => `failover-FenceCache-${datastore}`,
   stateMachine: 'failover',
+  approval: 'failover-approval',
   gameDay: 'game-day',
   backup: 'backup',
   restore: 'restore',

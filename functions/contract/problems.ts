@@ -1,6 +1,7 @@
 import type * as z from 'zod';
 import { toDotPath } from 'zod/v4/core';
 import { InvalidRequest } from './errors.ts';
+import { withoutPlaceholders } from './placeholders.ts';
 
 /**
  * All of zod's issues in one line, each with its path. If the value itself is wrong, `whole` takes the place of the
@@ -16,7 +17,7 @@ export const parseRequest = <Schema extends z.ZodObject>(
   ...hints: readonly string[]
 ): z.infer<Schema> => {
   const parsed = schema.safeParse(input);
-  if (parsed.success) return parsed.data;
+  if (parsed.success) return withoutPlaceholders(parsed.data);
   const fields = `known fields: ${Object.keys(schema.shape).join(', ')}`;
   throw new InvalidRequest([problems(parsed.error, 'the input'), fields, ...hints].join('; '));
 };

@@ -139,6 +139,8 @@ export type CloseRestoreInput = z.infer<typeof CloseRestoreInput>;
 
 /** The result of a restore: the output of the execution, and the detail of the event. */
 export const RestoreReport = z.strictObject({
+  /** What happened, in one sentence for people. Only the execution's output has it. */
+  summary: z.string().optional(),
   cache: CacheName,
   /** What was requested, besides the cache. The page of a dry run offers the same request without `dryRun`. */
   asked: RestoreRequest.pick({ backup: true, nodeType: true, existing: true, accept: true, test: true }).optional(),

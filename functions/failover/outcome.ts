@@ -3,6 +3,7 @@ import type { Evidence } from '../contract/evidence.ts';
 import { HoldName, isDryRun, type Outcome } from '../contract/execution.ts';
 import type { Fence } from '../contract/fence.ts';
 import type { ExpectedLoss } from '../contract/journal.ts';
+import { anonymous, filledIn } from '../contract/placeholders.ts';
 import { lastCheckOf, type RunState } from '../contract/run-state.ts';
 import { expectedLoss, maxUnseenMs } from '../decision/data-loss.ts';
 import { describeCaught } from '../shared/errors.ts';
@@ -49,7 +50,7 @@ const byPeople = ({ assessment, approval, promotion, publication, check, separat
   const promotedAt = published && 'record' in published ? published.record.promotedAt : undefined;
   return {
     ...(waived.length > 0 && { waived }),
-    ...(approved && { approvedBy: approved.approvedBy }),
+    ...(approved && { approvedBy: filledIn(approved.approvedBy) ?? anonymous }),
     ...(switchNote !== undefined && { switchNote }),
     ...(promotedAt !== undefined && { promotedAt }),
   };
@@ -158,7 +159,7 @@ const promoted = (state: RunState, base: Base): Outcome => {
 const holdReason = ({ run, assessment, unapproved, stopped }: RunState): string => {
   if (stopped) return describeCaught(stopped);
   if (unapproved?.Error === 'States.Timeout') return 'nobody answered the request for approval in time';
-  if (unapproved) return `the request was declined: ${unapproved.Cause ?? 'no reason was given'}`;
+  if (unapproved) return `the request was declined: ${filledIn(unapproved.Cause) ?? 'no reason was given'}`;
   if (run.claim === 'refused') return `another run holds the datastore: ${run.claimedBy ?? 'unknown'}`;
   return assessment?.decision.reason ?? 'nothing was assessed';
 };

@@ -1,8 +1,8 @@
 import type { Assessment, Run } from '../contract/execution.ts';
+import { unexplained, unnamed } from '../contract/placeholders.ts';
 import type { RunState } from '../contract/run-state.ts';
 import { isHeldOnlyByDns } from '../decision/decide.ts';
 import { appliesTo, dataLosingGuards } from '../decision/guards.ts';
-import { unnamed } from '../state/principal.ts';
 
 /**
  * The execution input with which a person can override the hold. If the override may lose data, a second person must
@@ -20,8 +20,8 @@ export const overrideOf = ({
     datastore,
     ...(binding.length > 0 && { override: binding }),
     ...(primary && primary !== evidence.here && here !== 'PRIMARY' && { expectedPrimary: primary }),
-    reason: 'YOUR REASON',
-    ...(dataLosingGuards.some((guard) => binding.includes(guard)) && { requestedBy: unnamed }),
+    reason: unexplained,
+    requestedBy: unnamed,
   };
 };
 
@@ -37,6 +37,7 @@ export const overrideOfSwitchover = ({
         allowStaleDns: true,
         ...(fence === false && { fence }),
         ...(reason !== undefined && { reason }),
+        requestedBy: unnamed,
       }
     : undefined;
 

@@ -4,10 +4,12 @@ import { snapshots } from '../aws/snapshots.ts';
 import type { BackupPorts } from '../backup-ports.ts';
 import { backupPage } from '../backups/cache-pages.ts';
 import { pageRefused, type Refused } from '../backups/io/page-refused.ts';
+import { backupSummary } from '../backups/summary.ts';
 import { type BackupReport, type BackupState, CloseBackupInput } from '../contract/backup-run.ts';
 import { names } from '../contract/names.ts';
 import type { Region } from '../contract/region.ts';
 import type { Settings } from '../contract/settings.ts';
+import { withSummary } from '../contract/summary.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
@@ -25,7 +27,10 @@ export const closeBackup =
   ({ bus, clock, log, pager, snapshots }: Used, { region }: Settings) =>
   async ({ state, execution }: CloseBackupInput): Promise<BackupReport | Refused> => {
     const { backup, cache = 'a cache', error } = state;
-    if (!backup) return pageRefused({ pager }, { workflow: names.backup, cache, region, execution, error });
+    if (!backup) {
+      const refused = await pageRefused({ pager }, { workflow: names.backup, cache, region, execution, error });
+      return withSummary('The backup could not begin.', refused);
+    }
     const report = reportOf({ ...state, backup }, { region, closedAt: clock.now().toISOString() });
     const isBad = report.outcome === 'failed' || report.outcome === 'doubtful';
     const { failed } = await notifyAll(log, {
@@ -35,7 +40,7 @@ export const closeBackup =
       ...(error && !state.manifest && { leftover: () => snapshots.remove(backup.name) }),
     });
     throwIfNobodyNotified(failed);
-    return report;
+    return withSummary(backupSummary(report), report);
   };
 
 const reportOf = (

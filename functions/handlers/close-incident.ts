@@ -8,8 +8,10 @@ import { rehearsed } from '../contract/game-day.ts';
 import type { Region } from '../contract/region.ts';
 import { type RunState, StepInput } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
+import { withSummary } from '../contract/summary.ts';
 import { isOpenRequest } from '../decision/approval.ts';
 import { outcomeOf } from '../failover/outcome.ts';
+import { summaryOf } from '../failover/summary.ts';
 import { whoCanWrite } from '../health/availability.ts';
 import { servedSinceAssessment, signsAtClose } from '../health/signs-at-close.ts';
 import { deployed } from '../middleware/deployed.ts';
@@ -68,7 +70,8 @@ export const closeIncident =
     if (failed.some(({ way }) => way === 'people') && !notified.includes('machines'))
       throw new Error('neither SNS nor EventBridge took the message');
     const untold = failed.map(({ way, reason }) => `${way} could not be notified: ${reason}`);
-    return { ...outcome, degraded: [...outcome.degraded, ...untold] };
+    const output = { ...outcome, degraded: [...outcome.degraded, ...untold] };
+    return withSummary(summaryOf(output, state), output);
   };
 
 /**

@@ -6,10 +6,12 @@ import { keepLastPublished, noteTest } from '../backups/io/notes.ts';
 import { pageRefused, type Refused } from '../backups/io/page-refused.ts';
 import { restorePage } from '../backups/restore-pages.ts';
 import { restoreReport } from '../backups/restore-report.ts';
+import { restoreSummary } from '../backups/summary.ts';
 import { isGdfDryRun } from '../contract/execution-name.ts';
 import { names } from '../contract/names.ts';
 import { CloseRestoreInput, type RestoreReport } from '../contract/restore.ts';
 import type { Settings } from '../contract/settings.ts';
+import { withSummary } from '../contract/summary.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
@@ -29,7 +31,8 @@ export const closeRestore =
     if (!restore) {
       const { cache = 'a cache', backup, nodeType, existing, accept, test, dryRun } = state;
       const asked = { backup, nodeType, existing, accept, test, dryRun };
-      return pageRefused(ports, { workflow: names.restore, cache, asked, region, execution: id, error });
+      const refused = await pageRefused(ports, { workflow: names.restore, cache, asked, region, execution: id, error });
+      return withSummary('The restore could not begin.', refused);
     }
     const report = restoreReport({ ...state, restore }, clock.now().toISOString());
     const { cache, execution } = restore;
@@ -60,7 +63,7 @@ export const closeRestore =
       ...(restore.test && error && { tests: () => noteTest(journal, report, { execution, config }) }),
     });
     throwIfNobodyNotified(failed);
-    return report;
+    return withSummary(restoreSummary(report), report);
   };
 
 export const closeRestoreStep = step(CloseRestoreInput, { bus, clock, journal, log, pager }, closeRestore);

@@ -8,7 +8,9 @@ import { type GameDayReport, type GameDayState, JudgeGameDayInput } from '../con
 import { names } from '../contract/names.ts';
 import type { Region } from '../contract/region.ts';
 import type { Settings } from '../contract/settings.ts';
+import { withSummary } from '../contract/summary.ts';
 import { gameDayPage } from '../game-day/page.ts';
+import { gameDaySummary } from '../game-day/summary.ts';
 import { rehearsalsPassed, reportOf, unopened } from '../game-day/verdict.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
@@ -56,7 +58,7 @@ export const judgeGameDay =
     });
     if (!notified.includes('people') && !notified.includes('machines'))
       throw new Error('neither SNS nor EventBridge took the message');
-    return report;
+    return withSummary(gameDaySummary(report), report);
   };
 
 /** Where the primary is. The API of this Region may not show the last promotion yet. */

@@ -67,7 +67,17 @@ export const requestApproval =
       wakesAgain: true,
       since: whoCanWrite(signsOf(evidence)).state === 'served' ? undefined : evidence.badSince,
       page: (outage) =>
-        questionPage({ run, assessment, request, region, token, detail: check?.detail, hasOtherStandby, outage }),
+        questionPage({
+          run,
+          assessment,
+          request,
+          region,
+          token,
+          detail: check?.detail,
+          hasOtherStandby,
+          outage,
+          approveInConsole: config.approveInConsole,
+        }),
     });
     return { askedPeople: true };
   };

@@ -1,3 +1,4 @@
+import { unnamed } from '../contract/placeholders.ts';
 import { automaticRequesters } from '../contract/request.ts';
 
 /** A person's name in the form in which names are compared, or what is wrong with the name. */
@@ -6,8 +7,7 @@ export type Principal = { readonly name: string } | { readonly problem: string }
 /** Invisible characters. Names must not contain them, because two names that look the same must be the same. */
 const unseen = /[\p{C}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}]/u;
 
-/** The placeholder for a name in our pages. */
-export const unnamed = 'YOUR NAME';
+export { unnamed };
 
 /** Names that are no person's: those of our own triggers, and the placeholder. */
 const nobody: readonly string[] = [...automaticRequesters, unnamed.toLowerCase()];

@@ -5,12 +5,14 @@ import { Construct } from 'constructs';
 import { names } from '../../functions/contract/names.ts';
 import { testAlarm } from '../../functions/contract/paging-test.ts';
 import { acknowledgeWildcard } from './acknowledge.ts';
+import { hasApproval } from './approval.ts';
 import { hasGameDays } from './game-days.ts';
+import type { Statement } from './grants/grant.ts';
 import { ReaderPolicy } from './reader-policy.ts';
 import type { RegionContext } from './region-context.ts';
 import { arns, cachesAt } from './region-context.ts';
 
-/** The workflows that people can start in this Region. */
+/** The workflows that operators can start in this Region. */
 const workflowsAt = (context: RegionContext): readonly string[] => [
   names.stateMachine,
   ...(hasGameDays(context) ? [names.gameDay] : []),
@@ -61,9 +63,29 @@ export class People extends Construct {
         actions: ['states:SendTaskSuccess', 'states:SendTaskFailure'],
         resources: [arn.stateMachine],
       },
+      ...(hasApproval(context) ? this.answeringInConsole(context) : []),
     ]);
     const reader = new ReaderPolicy(this, 'Reader', { context, journal });
     this.readerPolicy = ManagedPolicy.fromManagedPolicyArn(this, 'ReaderByArn', reader.ref);
+  }
+
+  /** The console reads a state machine before it starts one, and then shows the execution. */
+  private answeringInConsole(context: RegionContext): readonly Statement[] {
+    const arn = arns(context);
+    const executions = [arn.executionsOf(names.approval)];
+    acknowledgeWildcard(this, { resources: executions, because: 'An execution is named when it starts.' });
+    return [
+      {
+        sid: 'AnswerInConsole',
+        actions: ['states:StartExecution', 'states:DescribeStateMachine', 'states:ListExecutions'],
+        resources: [arn.workflow(names.approval)],
+      },
+      {
+        sid: 'ReadAnswers',
+        actions: ['states:DescribeExecution', 'states:DescribeStateMachineForExecution', 'states:GetExecutionHistory'],
+        resources: executions,
+      },
+    ];
   }
 
   private policy(

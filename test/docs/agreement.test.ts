@@ -55,7 +55,7 @@ interface State {
 const workflow = path.join(import.meta.dirname, '../../state-machines/failover.asl.json');
 const { States }: { States: Readonly<Record<string, State>> } = JSON.parse(readFileSync(workflow, 'utf8'));
 /** States that only a failure leads to, which the diagram leaves out. */
-const failures = ['AskForHelp', 'HelpFailed', 'Failed', 'RefuseRequest'];
+const failures = ['AskForHelp', 'HelpFailed', 'Failed', 'ReadRefusal', 'RefuseRequest'];
 
 const drawnIn = (file: string): readonly string[] => {
   const [, picture = ''] = /```mermaid\n(.*?)```/s.exec(pageOf(file).text) ?? [];

@@ -14,6 +14,7 @@ const secret = Object.fromEntries(
 export const everyOption: Config = {
   ...demo,
   backups: undefined,
+  approveInConsole: true,
   tags: { team: 'payments' },
   permissionsBoundary: 'Boundary',
   logRetention: 14,

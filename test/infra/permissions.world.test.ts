@@ -57,6 +57,9 @@ test('each function may call only the changing actions on this list', () => {
     'route53:ChangeResourceRecordSets route53:::hostedzone/Z0SESSIONS0EXAMPLE': ['Reconcile', 'UpdateDns'],
     's3:PutObject s3:::failover-flags--us-west-2/*': ['Reconcile', 'UpdateDns'],
     's3:DeleteObject s3:::failover-flags--us-west-2/*': ['Reconcile'],
+    'lambda:InvokeFunction FailoverApprovalAnswerRequest': ['Approval'],
+    'states:SendTaskSuccess states:us-west-2::stateMachine:failover': ['ApprovalAnswerRequest'],
+    'states:SendTaskFailure states:us-west-2::stateMachine:failover': ['ApprovalAnswerRequest'],
     'states:StartExecution states:us-west-2::stateMachine:failover': ['MoveAway', 'Probe', 'ReceiveAlarm', 'Reconcile'],
     'states:StartExecution states:us-east-1::stateMachine:failover': ['MoveHome'],
     'cloudwatch:SetAlarmState cloudwatch:us-west-2::alarm:failover-sessions-data-arriving': ['TryAlarmPath'],
@@ -241,7 +244,11 @@ test('people who may start runs may not approve them, and the reverse', () => {
       ],
     },
     {
-      Statement: [{ Effect: 'Allow', Action: ['states:SendTaskSuccess', 'states:SendTaskFailure'], Resource: machine }],
+      Statement: [
+        { Effect: 'Allow', Action: ['states:SendTaskSuccess', 'states:SendTaskFailure'], Resource: machine },
+        { Action: expect.arrayContaining(['states:StartExecution']), Resource: `${machine}-approval` },
+        { Sid: 'ReadAnswers' },
+      ],
     },
     { Statement: expect.arrayContaining([expect.objectContaining({ Sid: 'ReadRuns' })]) },
   ]);

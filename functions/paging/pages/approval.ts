@@ -1,14 +1,18 @@
 import type { ApprovalRequest, Asked } from '../../contract/approval.ts';
 import type { Assessment, Run } from '../../contract/execution.ts';
+import { names } from '../../contract/names.ts';
+import { unexplained, unnamed } from '../../contract/placeholders.ts';
 import { askedAbout, needsSecondPerson } from '../../decision/approval.ts';
-import { reportedLoss } from '../../decision/data-loss.ts';
+import { confirmedBy } from '../../decision/guards.ts';
+import { overrideLosesData, overrideOf } from '../../failover/override.ts';
 import { whoCanWrite } from '../../health/availability.ts';
 import { signsOf } from '../../health/signs.ts';
+import { workflowLink } from '../../shared/console-link.ts';
 import { rebuilding } from '../../shared/runbook-link.ts';
 import { ended, sentenceOf } from '../../shared/sentence.ts';
 import { inSeconds, timeOf } from '../../shared/time.ts';
-import { unnamed } from '../../state/principal.ts';
 import { gdfCommand } from './gdf-command.ts';
+import { withConsoleAnswers } from './in-console.ts';
 import {
   clientsLine,
   deferToPreferred,
@@ -16,11 +20,10 @@ import {
   guardLine,
   insteadOfFailover,
   lossLines,
-  rebuildLines,
   riskLines,
 } from './lines.ts';
-import type { Page } from './page.ts';
-import { isStandIn, standInLine } from './stand-in.ts';
+import type { Page, PageCommand } from './page.ts';
+import { isStandIn } from './stand-in.ts';
 
 interface QuestionPageInput {
   readonly run: Run;
@@ -34,6 +37,7 @@ interface QuestionPageInput {
   readonly hasOtherStandby?: boolean;
   /** When the outage began, if there is one. */
   readonly outage?: string | undefined;
+  readonly approveInConsole?: boolean | undefined;
 }
 
 /**
@@ -41,16 +45,14 @@ interface QuestionPageInput {
  * decline.
  */
 export const questionPage = (facts: QuestionPageInput): Page => {
-  const { run, assessment, request, region, token, outage } = facts;
+  const { run, assessment, request, region, outage, approveInConsole } = facts;
   const { asked } = request;
-  const answer = JSON.stringify({ approvedBy: unnamed, ...asked });
-  const decide = whatToAnswer(request);
   const isAutomaticPromotion = run.trigger === 'automatic' && asked.action === 'promote';
   const instead = asked.action === 'promote' ? insteadOfFailover(assessment.evidence) : undefined;
   const first = isAutomaticPromotion
     ? (whenOverdue(assessment.evidence) ?? instead ?? deferToPreferred(assessment.evidence) ?? compareStandbys(facts))
     : instead;
-  return {
+  const page: Page = {
     kind: 'question',
     datastore: run.datastore,
     region,
@@ -58,27 +60,41 @@ export const questionPage = (facts: QuestionPageInput): Page => {
     headline: titles[asked.action](region),
     clients: clientsLine(whoCanWrite(signsOf(assessment.evidence))),
     todo:
-      first === undefined
-        ? `${decide} The commands are below.`
-        : `${first} This request is open until ${timeOf(request.expiresAt)}.`,
+      first === undefined ? whatToAnswer(request) : `${first} This request is open until ${timeOf(request.expiresAt)}.`,
     ...(asked.action === 'promote' ? ofPromotion(facts) : ofSeparation(facts)),
-    commands: [
-      {
-        why: 'To approve',
-        gdf: gdfCommand('approve', run.datastore, { region }),
-        // Mail servers break lines of more than 998 characters. A token has almost 700.
-        command: `aws stepfunctions send-task-success --region ${region} --task-token '${token}' \\\n  --task-output '${answer}'`,
-      },
-      {
-        why: 'To decline',
-        gdf: gdfCommand('approve', run.datastore, { region, decline: true, reason: 'YOUR REASON' }),
-        command: `aws stepfunctions send-task-failure --region ${region} --task-token '${token}' --error ApprovalDeclined --cause 'YOUR REASON'`,
-      },
-    ],
+    commands: [...inShell(facts), ...(isAutomaticPromotion && !approveInConsole && !instead ? byHand(facts) : [])],
     execution: run.execution.id,
     about: about(facts),
     opens: asked.action === 'separate' ? 'SEPARATE' : 'APPROVE',
   };
+  return approveInConsole ? withConsoleAnswers(page, request) : page;
+};
+
+const inShell = ({ run, request, region, token }: QuestionPageInput): readonly PageCommand[] => [
+  {
+    why: 'To approve',
+    gdf: gdfCommand('approve', run.datastore, { region }),
+    // Mail servers break lines of more than 998 characters. A token has almost 700.
+    command: `aws stepfunctions send-task-success --region ${region} --task-token '${token}' \\\n  --task-output '${JSON.stringify({ approvedBy: unnamed, ...request.asked })}'`,
+  },
+  {
+    why: 'To decline',
+    gdf: gdfCommand('approve', run.datastore, { region, decline: true, reason: unexplained }),
+    command: `aws stepfunctions send-task-failure --region ${region} --task-token '${token}' --error ApprovalDeclined --cause '${unexplained}'`,
+  },
+];
+
+/** Without `approveInConsole`, an operator can start the same failover, unless that run would ask for approval too. */
+const byHand = ({ run, assessment, region }: QuestionPageInput): readonly PageCommand[] => {
+  const input = overrideOf({ datastore: run.datastore, ...assessment });
+  if (overrideLosesData(input)) return [];
+  return [
+    {
+      why: `Without a shell, an operator can fail over in the console. Start an execution of "${names.stateMachine}" in ${region} with`,
+      command: JSON.stringify(input),
+      link: workflowLink(names.stateMachine, run.execution.id),
+    },
+  ];
 };
 
 /** A Region knows only its own copy. Its replication may have broken long before the outage. */
@@ -110,39 +126,38 @@ const ofPromotion = (facts: QuestionPageInput): Pick<Page, 'facts' | 'details'> 
   const before = decision.waived.filter((each) => !asked.includes(each)).map(({ guard }) => guard);
   return {
     facts: [
+      ...lossLines(evidence),
+      allowedLoss(facts),
       ...secondPerson(facts),
+      ...riskLines(evidence),
       ...(asked.length > 0
         ? asked.map((each) =>
             isStandIn(each.guard, evidence)
-              ? standInLine(evidence, 'your approval takes its place')
+              ? `The outage is confirmed only by ${confirmedBy(evidence).join(' and ')}.`
               : `Your approval overrides ${guardLine(each)}`,
           )
         : [sentenceOf(decision.reason)]),
-      ...riskLines(evidence),
-      ...lossLines(evidence),
-      allowedLoss(facts),
       ...(before.length > 0 ? [`The request already overrides ${before.join(', ')}.`] : []),
     ],
     details: evidenceLines(evidence),
   };
 };
 
-/** What people must know before they separate a cluster: what happens, what is lost, and the way back. */
+/** What people must know before they separate a cluster: what is lost, and what happens. */
 const ofSeparation = (facts: QuestionPageInput): Pick<Page, 'facts' | 'details'> => {
-  const { run, assessment, region, detail = 'nothing more is known' } = facts;
+  const { assessment, region, detail = 'nothing more is known' } = facts;
   const { primary = 'the old primary' } = assessment.evidence.roles;
   return {
     facts: [
+      ...lossLines(assessment.evidence),
+      allowedLoss(facts),
       ...secondPerson(facts),
       `The promotion of ${region} has not brought writes back. Decline if it may still work.`,
       `If you approve, ${region} should take writes within minutes. It can never join this Global Datastore again.`,
       `If ${primary} is alive, it goes on taking writes. They never reach ${region}.`,
-      ...lossLines(assessment.evidence),
-      allowedLoss(facts),
     ],
     details: [
       ended(`The result of the promotion: ${detail}`),
-      ...rebuildLines({ datastore: run.datastore, region }),
       'The check before the promotion found:',
       ...evidenceLines(assessment.evidence),
     ],
@@ -151,7 +166,7 @@ const ofSeparation = (facts: QuestionPageInput): Pick<Page, 'facts' | 'details'>
 
 const secondPerson = ({ run, request }: QuestionPageInput): string[] =>
   needsSecondPerson(run, request.asked.action)
-    ? [`${run.requestedBy ?? 'Somebody'} started this run. Somebody else must approve it: two people decide this.`]
+    ? [`${run.requestedBy ?? 'Somebody'} started this run. Somebody else must approve it.`]
     : [];
 
 /** An automatic run asks during this Region's own promotion only if it is overdue, and a separation may follow. */
@@ -161,9 +176,5 @@ const whenOverdue = ({ change }: QuestionPageInput['assessment']['evidence']): s
     : `The promotion of ${timeOf(change.calledAt)} is overdue: call AWS Support, or approve a second call. If that fails, you are asked about a separation.`;
 
 /** An approval allows the expected loss, and what the policy accepts without asking. */
-const allowedLoss = ({ request: { asked }, assessment }: QuestionPageInput): string => {
-  const expectedMs = reportedLoss(assessment.evidence);
-  if (asked.lossBoundMs === 'unknown' || expectedMs === undefined) return 'Your approval allows a loss of any size.';
-  const [expected, limit] = [Math.ceil(expectedMs / 1000), Math.round((asked.lossBoundMs - expectedMs) / 1000)];
-  return `Your approval allows a loss of at most ${inSeconds(asked.lossBoundMs)}: ${expected} s expected + ${limit} s lossLimit.`;
-};
+const allowedLoss = ({ request: { asked } }: QuestionPageInput): string =>
+  `Your approval allows a loss of ${asked.lossBoundMs === 'unknown' ? 'any size' : `at most ${inSeconds(asked.lossBoundMs)}`}.`;

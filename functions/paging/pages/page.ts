@@ -3,10 +3,12 @@ import type { Message, PageCommand, PageRequest } from '../../contract/message.t
 import { names } from '../../contract/names.ts';
 import { plainLine } from '../../contract/plain-line.ts';
 import type { Region } from '../../contract/region.ts';
+import { executionLink, workflowsLink } from '../../shared/console-link.ts';
 import { policyInTheWay } from '../../shared/denial.ts';
 import { lowerMinReplicas, minReplicas } from '../../shared/min-replicas.ts';
 import { runbookSection } from '../../shared/runbook-link.ts';
 import { minuteOf } from '../../shared/time.ts';
+import { executionArnOf } from '../../state/claim.ts';
 import { incidentsOf, type Trouble } from '../incidents.ts';
 import { commandOf } from './gdf-command.ts';
 
@@ -88,39 +90,60 @@ export const renderPage = (given: Page): Message => {
   const word = kind === 'question' ? subjectPrefixes[kind] : `${subjectPrefixes[kind]}:`;
   const subject = `${word} ${datastore} in ${region}${name}${headline === undefined ? '' : `: ${headline}`}`;
   const commands = page.commands ?? [];
+  const links = linksOf(page);
   return {
     subject: subject.replace(/[^\x20-\x7e]+/g, ' ').slice(0, 100),
-    body: bodyOf(page, commands.map(commandLines)),
-    chat: { body: bodyOf(page, commands.map(withoutToken)), thread: threadOf(page) },
+    body: bodyOf(page, { commands: commands.map(commandLines), links }),
+    chat: {
+      body: bodyOf(page, { commands: commands.map(forChat), links: [] }),
+      links: [...commands.flatMap(({ link }) => link ?? []), ...links],
+      thread: threadOf(page),
+    },
     pager: incidentsOf(page),
   };
 };
 
-/** More lines of facts would push the commands off the screen of a phone. */
-const maxFacts = 8;
+/** More lines before the commands would push them off the screen of a phone. Two of the lines are empty. */
+const maxLines = 12;
+
+/** The parts of a body that differ by channel. */
+interface Parts {
+  readonly commands: readonly (readonly string[])[];
+  readonly links: readonly string[];
+}
 
 /**
  * First who can write, then what to do, then the rest. Reasons and causes come from people and other services. So each
  * line is cleaned: it stays one line, without control characters.
  */
-const bodyOf = (page: Page, commands: readonly (readonly string[])[]): string => {
+const bodyOf = (page: Page, { commands, links }: Parts): string => {
   const { facts, details = [] } = page;
   const all = [...facts, ...details];
+  const lead = [page.clients, ...onDenial(all), page.todo];
+  const maxFacts = maxLines - 2 - lead.length;
   const room = all.length <= maxFacts ? all.length : Math.min(facts.length, maxFacts);
   return [
-    [page.clients, ...onDenial(all), page.todo],
+    lead,
     all.slice(0, room),
     ...(page.requests ?? []).map(requestLines),
     ...commands,
     room < all.length ? ['More facts:', ...all.slice(room)] : [],
     [
       ...(page.execution === undefined ? [] : [`Execution: ${page.execution}`]),
+      ...links.map((link) => `Console: ${link}`),
       `Runbook: ${page.about.map(runbookSection).join(', ')}`,
     ],
   ]
     .filter((lines) => lines.length > 0)
     .map((lines) => lines.map(plainLine).join('\n'))
     .join('\n\n');
+};
+
+/** The page's execution in the console, and the state machines of each other Region in which it offers a run. */
+const linksOf = ({ execution, region, requests = [] }: Page): readonly string[] => {
+  const own = execution && executionLink(executionArnOf(execution));
+  const others = new Set(requests.map((each) => each.region).filter((each) => !own || each !== region));
+  return [own, ...[...others].map(workflowsLink)].flatMap((link) => link || []);
 };
 
 /** The gdf command, and below it the input for the console. Each has a line of its own, so that it is easy to copy. */
@@ -134,15 +157,16 @@ const requestLines = (request: PageRequest): readonly string[] => {
   ];
 };
 
-const commandLines = ({ why, gdf, command }: PageCommand): readonly string[] => [
+const commandLines = ({ why, gdf, command, link }: PageCommand): readonly string[] => [
   `${why}:`,
   ...(gdf === undefined ? [] : [gdf, 'Without gdf:']),
   ...command.split('\n'),
+  ...(link === undefined ? [] : [link]),
 ];
 
 /** Everybody in a channel can read a chat, so it gets no task token. */
-const withoutToken = (each: PageCommand): readonly string[] => {
-  if (!each.command.includes('--task-token')) return commandLines(each);
+const forChat = (each: PageCommand): readonly string[] => {
+  if (!each.command.includes('--task-token')) return commandLines({ ...each, link: undefined });
   return each.gdf === undefined ? [] : [`${each.why}:`, each.gdf];
 };
 

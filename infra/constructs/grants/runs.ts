@@ -44,6 +44,20 @@ export const executionGrants = (context: RegionContext) => {
           because: 'An execution is named when it starts; these are the executions of our state machine only.',
         }),
       ),
+    /** Read the task token of a waiting run from its history, and answer with it. */
+    answerRuns: together(
+      grant({
+        sid: 'ReadRequests',
+        actions: ['states:GetExecutionHistory'],
+        resources: [arn.executionsOf(names.stateMachine)],
+        because: 'An execution is named when it starts; these are the executions of our state machine only.',
+      }),
+      grant({
+        sid: 'AnswerRequests',
+        actions: ['states:SendTaskSuccess', 'states:SendTaskFailure'],
+        resources: [arn.stateMachine],
+      }),
+    ),
     /** Find out whether the run that holds a claim has ended. */
     describeRuns: grant({
       sid: 'LookAtRuns',

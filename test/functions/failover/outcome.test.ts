@@ -154,6 +154,7 @@ test.each<[what: string, facts: Partial<Evidence>, override: object]>([
 ])('the suggested override names %s', (_, facts, override) => {
   const reason = expect.any(String);
   expect(tell({ assessment: assessmentOf(facts) }).overrideWith).toEqual({
+    requestedBy: 'YOUR NAME',
     datastore: 'sessions',
     reason,
     ...override,
@@ -238,7 +239,7 @@ test('the wait of a switchover that was published ahead of the API ends with its
 });
 
 const stranding = { move: { dark: [], lag: 20, dns: { obstacle: 'r', isAllowed: false } } };
-const anyway = { datastore: 'sessions', mode: 'switchover', allowStaleDns: true };
+const anyway = { datastore: 'sessions', mode: 'switchover', allowStaleDns: true, requestedBy: 'YOUR NAME' };
 test.each<[what: string, facts: Partial<Evidence>, asked: object, override: object | undefined]>([
   ['DNS', {}, {}, anyway],
   ['DNS, with more in its request', {}, { fence: false, reason: 'r' }, { ...anyway, fence: false, reason: 'r' }],

@@ -27,8 +27,10 @@ test('CloseIncident pages people, sends an event, writes a note and releases the
     'journal.readIncident',
   ]);
   expect(it.pages).toMatchObject([{ subject: 'HELD, nothing changed: sessions in us-west-2' }]);
-  expect(it.events).toEqual([{ type: 'Failover Closed', detail: { ...outcome, execution: arnOf('run-1') } }]);
-  expect(it.ports.journal.notes.get('run-1')).toBe(JSON.stringify(outcome));
+  const { summary, ...result } = outcome;
+  expect(summary).toMatch(/^The run stopped.*, and changed nothing\.$/);
+  expect(it.events).toEqual([{ type: 'Failover Closed', detail: { ...result, execution: arnOf('run-1') } }]);
+  expect(JSON.parse(it.ports.journal.notes.get('run-1') ?? '')).toEqual(result);
   expect(incidentOf(it)?.claim).toBeUndefined();
   expect(await close(it, { run: aRun(), ...held })).toMatchObject({ outcome: 'held' });
 });
@@ -107,7 +109,7 @@ test('the note of a run that changed something is kept for good, and any other e
   expect(it.hooks.calls).toContain('journal.keep');
   expect(it.hooks.calls).not.toContain('journal.note');
   expect(JSON.parse(it.ports.journal.notes.get('run-1') ?? '')).toEqual(
-    JSON.parse(JSON.stringify({ ...outcome, state })),
+    JSON.parse(JSON.stringify({ ...outcome, summary: undefined, state })),
   );
 });
 

@@ -157,7 +157,7 @@ test.each<[isOverride: boolean, what: string, facts: Partial<Evidence>]>([
   expect(question.asked.waives).toContain('TooFewConfirmations');
   for (const body of [question.body, afterApproving(facts)]) {
     expect(/(overrides|Overridden:) TooFewConfirmations/.test(body)).toBe(isOverride);
-    expect(body.includes('No other confirmation is configured')).toBe(!isOverride);
+    expect(body.includes('The outage is confirmed')).toBe(!isOverride);
   }
 });
 
@@ -208,7 +208,7 @@ test.each([
     target: { faults: [], lossBoundMs, recoveryPoint: ago(520) },
   };
   for (const body of decisions(facts)) expect(body.includes('may be far smaller')).toBe(isDoubted);
-  expect(ask(facts).body).toMatch(/LossAboveLimit: up to 400 s.*Expected loss: about 400 s \(7 min\)/s);
+  expect(ask(facts).body).toMatch(/Expected loss: about 400 s \(7 min\).*LossAboveLimit: up to 400 s/s);
 });
 
 test('the page of an approved failover lists its objections as overridden', () => {

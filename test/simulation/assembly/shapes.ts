@@ -118,6 +118,7 @@ export const configOf = (shape: Shape, setting: Setting = {}): Config => {
     pageTo: ['on-call@example.com'],
     ...(setting.channels && { pager: true, chat: true, dashboard: true }),
     ...(setting.wakeOnCompositeAlarms === false && { wakeOnCompositeAlarms: false }),
+    ...(shape === 'default' && { approveInConsole: true }),
     datastores: Object.fromEntries(datastores),
     ...(backupsOf[shape] && { backups: backupsOf[shape] }),
   });

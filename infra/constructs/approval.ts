@@ -1,0 +1,22 @@
+import type { StateMachine } from 'aws-cdk-lib/aws-stepfunctions';
+import type { Construct } from 'constructs';
+import { names } from '../../functions/contract/names.ts';
+import type { Granted } from './grants/vocabulary.ts';
+import { datastoresAt, type RegionContext } from './region-context.ts';
+import { tasksIn } from './task-function.ts';
+import { Workflow } from './workflow.ts';
+
+/** Whether people can answer this Region's requests in the console. Only datastores ask. */
+export const hasApproval = (context: RegionContext): boolean =>
+  context.config.approveInConsole === true && datastoresAt(context).length > 0;
+
+/** The state machine `failover-approval`. Its function is the only one that may answer a request. */
+export const addApproval = (scope: Construct, { context, allow }: Granted): StateMachine =>
+  new Workflow(scope, 'Approval', {
+    context,
+    name: names.approval,
+    tasks: (workflow) => {
+      const task = tasksIn(workflow, { config: context.config, isSmall: true });
+      return { AnswerRequest: task('AnswerRequest', [allow.readJournal, allow.answerRuns]) };
+    },
+  }).stateMachine;

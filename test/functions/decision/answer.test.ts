@@ -1,0 +1,73 @@
+import { expect, test } from '@jest/globals';
+import { parseAnswer, requestIdOf } from '../../../functions/contract/answer.ts';
+import type { ApprovalRequest } from '../../../functions/contract/approval.ts';
+import type { Incident } from '../../../functions/contract/journal.ts';
+import { parseRequest } from '../../../functions/contract/problems.ts';
+import { FailoverRequest } from '../../../functions/contract/request.ts';
+import { requestNamed, taskAnswerOf, whyNotSecondPerson } from '../../../functions/decision/answer.ts';
+import { promotionProposed, requestOf } from '../../../functions/decision/approval.ts';
+import { assessmentOf } from '../../support/evidence.ts';
+import { instant, now, west } from '../../support/sessions.ts';
+
+const datastore = 'sessions';
+const asked = promotionProposed(datastore, assessmentOf());
+const request = requestOf(asked, { owner: 'me', now: new Date(now), seconds: 900 });
+const claim = { owner: 'me', since: instant(now), yielding: true };
+const named = (changed: Partial<ApprovalRequest>, rest: Partial<Incident> = {}): ApprovalRequest =>
+  requestNamed(
+    { datastore, claim, approval: { ...request, ...changed }, ...rest },
+    { id: requestIdOf(request), region: west, now },
+  );
+const waitingRun = { claim: { ...claim, owner: 'another' } };
+
+test('an id names its request to promote, also while another run waits', () => {
+  expect([named({}), named({}, waitingRun)]).toEqual([request, request]);
+});
+
+test.each<[string, Partial<ApprovalRequest>, Partial<Incident>, string]>([
+  ['the same run has asked again', { askedAt: instant(now + 1) }, {}, 'not the id of the open request'],
+  ['another run asks', { owner: 'another' }, waitingRun, 'not the id of the open request'],
+  ['nobody asks', {}, { approval: undefined }, 'No run in us-west-2 asks'],
+  ['it was approved', { usedAt: instant(now) }, {}, 'approved already'],
+  ['it was declined', { declinedAt: instant(now) }, {}, 'declined already'],
+  ['it has expired', { expiresAt: instant(now) }, {}, 'ended at'],
+  ['a run is at work', {}, { claim: { ...claim, yielding: false } }, 'takes no answer now'],
+  ['a separation has lost its lock', { asked: { ...asked, action: 'separate' } }, waitingRun, 'takes no answer now'],
+])('an answer is refused if %s', (_, changed, rest, words) => {
+  expect(() => named(changed, rest)).toThrow(words);
+});
+
+test('whoever started a run may decline it, and only somebody else may approve it', () => {
+  const question = { run: { trigger: 'manual', requestedBy: 'ada' }, asked } as const;
+  const answers = [{ by: 'ADA' }, { by: 'ada', decline: true }, { by: 'bob' }];
+  expect(answers.map((answer) => whyNotSecondPerson(question, answer) === undefined)).toEqual([false, true, true]);
+});
+
+test('a placeholder is recorded neither as a reason nor as a name', () => {
+  const [by, reason] = ['ada', 'YOUR REASON'];
+  expect(taskAnswerOf(asked, { by, reason })).toEqual({ output: JSON.stringify({ approvedBy: by, ...asked }) });
+  expect(taskAnswerOf(asked, { by, reason, decline: true })).toMatchObject({ cause: 'ada' });
+  expect(taskAnswerOf(asked, { by, reason: 'it is back', decline: true })).toMatchObject({ cause: 'ada: it is back' });
+  expect(parseRequest(FailoverRequest, { datastore, reason, requestedBy: 'Your name ' })).toEqual(
+    FailoverRequest.parse({ datastore }),
+  );
+});
+
+const line = { datastore, request: '0a1b2c3d', by: 'Ada' };
+
+test('the capitals and blanks of a phone change no answer', () => {
+  const typed = { Datastore: 'Sessions ', 'request ': ' 0A1B2C3D', By: 'Ada ', Decline: 'Yes ' };
+  expect(parseAnswer(typed)).toEqual({ ...line, decline: true });
+});
+
+test.each<[unknown, string]>([
+  [{ Comment: 'Insert your JSON here' }, 'Paste the line'],
+  [null, 'Paste the line'],
+  [{ ...line, by: undefined }, 'by: expected your name'],
+  [{ ...line, approve: false }, '"approve"'],
+  [{ ...line, decline: 'it is back' }, 'decline: expected true or false'],
+  [{ ...line, decline: '' }, 'decline: expected true or false'],
+  [{ ...line, Decline: true, decline: false }, 'decline: it is given twice'],
+])('%j is no answer', (input, words) => {
+  expect(() => parseAnswer(input)).toThrow(words);
+});
