@@ -53,14 +53,14 @@ export const showReadiness = async (connection: Connection, name: string | undef
   if (!isJson)
     terminal.print(...found.flatMap((each) => nowLines(each, session)), ...readinessVerdict(all), ...backedUp.verdict);
   if (!backedUp.isWell) return 1;
-  return all.every(isReady) ? 0 : 1;
+  return all.every((each) => isReady(each, Date.now())) ? 0 : 1;
 };
 
 /** Whether `gdf ready` exits with 0 for this Region. */
-export const isReady = ({ checkedAt, findings, unwatched, clients }: Readiness): boolean =>
+export const isReady = ({ checkedAt, findings, unwatched, clients }: Readiness, now: number): boolean =>
   clients === undefined &&
   checkedAt !== undefined &&
-  !isCheckOverdue(checkedAt, Date.now()) &&
+  !isCheckOverdue(checkedAt, now) &&
   !unwatched &&
   !findings.some(isBlocking);
 
@@ -70,7 +70,7 @@ export const isReady = ({ checkedAt, findings, unwatched, clients }: Readiness):
  */
 export const readinessVerdict = (all: readonly Readiness[]): readonly Line[] => {
   if (all.length === 0) return [];
-  const unready = all.filter((each) => !isReady(each));
+  const unready = all.filter((each) => !isReady(each, Date.now()));
   if (unready.length > 0) return [{ text: `Not ready for a failover: ${placesOf(unready)}.`, style: 'bad' }];
   const unread = all.some(({ unreadAlarms }) => unreadAlarms) ? ', as far as gdf could read' : '';
   const rest = all.some(({ findings }) => findings.length > 0) ? ' No finding above would stop one.' : '';

@@ -72,7 +72,7 @@ export const checkFirst = async (trial: Trial, findings: Findings): Promise<bool
     terminal.say(
       ...readinessLines(session, { ...rest, findings: found.filter(({ reason }) => !endedByTrial.includes(reason)) }),
     );
-  if (!all.every(isReady)) return false;
+  if (!all.every((each) => isReady(each, Date.now()))) return false;
 
   heading(2, 'a dry run of a switchover');
   const request = { datastore: name, mode: 'switchover', dryRun: true };

@@ -233,7 +233,7 @@ test('gdf ready does not say that all checks passed while none runs', () => {
   expect(lines.join('\n')).toMatch(
     /: checked at .*Would stop a failover: no health check is complete.*wait ten minutes/s,
   );
-  expect([isReady(readiness), isReady({ ...readiness, unwatched: 'probe-ran' })]).toEqual([true, false]);
+  expect([isReady(readiness, now), isReady({ ...readiness, unwatched: 'probe-ran' }, now)]).toEqual([true, false]);
 });
 
 test('a good verdict of gdf ready has the time of the oldest check', () => {

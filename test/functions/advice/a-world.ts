@@ -1,0 +1,98 @@
+import fc from 'fast-check';
+import type { RegionReading } from '../../../cli/status/read-region.ts';
+import type { Status } from '../../../cli/status/read-status.ts';
+import { storedVerdict } from '../../../cli/status/stored-verdict.ts';
+import type { ProbeMemory } from '../../../functions/contract/journal.ts';
+import type { TouchAnswer } from '../../../functions/contract/touch.ts';
+import { rememberCheck } from '../../../functions/decision/probe-history.ts';
+import { assessObservation } from '../../../functions/health/assessed.ts';
+import { failedWriteOf } from '../../../functions/health/failed-write.ts';
+import { standbyDown } from '../../../functions/health/standby.ts';
+import { gravityOf } from '../../../functions/paging/gravity.ts';
+import { review } from '../../../functions/problems/memory.ts';
+import { answered, failed, primaryLost, recordOf, shardLook, touchAnswer } from '../../support/readings.ts';
+import { ago, east, groupView, instant, now, sessions, west } from '../../support/sessions.ts';
+import { intent } from '../../support/standing.ts';
+
+const refusals = ['OOM', 'MAXCLIENTS', 'NOREPLICAS', 'LOADING', 'MISCONF', 'CLUSTERDOWN'] as const;
+
+/** What is true of a datastore whose primary is us-east-1. Each fault has lasted for `checks` health checks. */
+export const worlds = fc.record({
+  primary: fc.constantFrom('well', 'nodes lost', 'Region lost', ...refusals),
+  isStandbyDown: fc.boolean(),
+  change: fc.constantFrom('none', 'scaling', 'promotion'),
+  checks: fc.constantFrom(6, 20, 70),
+});
+export type World = typeof worlds extends fc.Arbitrary<infer T> ? T : never;
+
+const datastore = { ...sessions, dns: 'none' as const, clientAlarms: [] };
+
+/** The answer of `TouchCache` in a Region, `left` checks before now. */
+const touchIn = (world: World, region: string, left: number): TouchAnswer => {
+  const isFaulty = left < world.checks;
+  const fault = isFaulty ? world.primary : 'well';
+  const [wrote, isLost] = [fault === 'well', fault.endsWith('lost')];
+  const refusal = wrote || isLost ? undefined : fault;
+  const [beat, moved] = [wrote ? left : world.checks, isLost ? world.checks : left];
+  const shard = shardLook({
+    heartbeat: { count: 100 - beat, writtenAt: ago(beat * 10) },
+    offset: { stream: 'a', position: (100 - moved) * 10_000 },
+    ...(region === east && { role: 'master', beat: wrote, refusal }),
+  });
+  const isDown = region === east ? isLost : isFaulty && world.isStandbyDown;
+  return touchAnswer({
+    local: isDown ? { reach: 'unreachable', shards: [] } : { reach: 'alive', shards: [shard] },
+    remote: region === east ? undefined : { reach: isLost ? 'unreachable' : 'alive', wrote, refusal },
+  });
+};
+
+const probeIn = (world: World, region: string): ProbeMemory | undefined => {
+  const role = region === east ? 'PRIMARY' : 'SECONDARY';
+  let probe: ProbeMemory | undefined;
+  for (let left = world.checks + 3; left >= 0; left--) {
+    const answer = touchIn(world, region, left);
+    const check = { datastore: 'sessions', role, answer, at: ago(left * 10), intervalMs: 10_000 } as const;
+    probe = { ...rememberCheck(probe, check), failedWrite: failedWriteOf(answer, { role, to: east }) };
+  }
+  return probe;
+};
+
+export const parts = ['group', 'published', 'probe', 'incident', 'memory', 'alarms'] as const;
+export type Unread = readonly (readonly [region: string, part: (typeof parts)[number]])[];
+
+/** What the standby's Region assesses in a world, and what gdf then finds stored, but for what it cannot read. */
+export const seenIn = (world: World, unread: Unread = []) => {
+  const since = ago(world.checks * 10);
+  const isLost = world.primary === 'Region lost';
+  const group = answered(groupView(east, world.change === 'none' ? 'available' : 'modifying'));
+  const published = answered(recordOf(east, 1));
+  const call = world.change === 'promotion' ? intent(2, { calledAt: instant(since) }) : undefined;
+  const memory = { datastore: 'sessions', sawItselfSecondary: true, attempts: 0, checkedAheadAt: instant(since), changingSince: since };
+  const observation = primaryLost({
+    datastore,
+    clientAlarms: [],
+    groups: new Map([[east, isLost ? failed('dark') : group], [west, group]]),
+    touch: answered(touchIn(world, west, 0)),
+    probe: probeIn(world, west),
+    incident: { datastore: 'sessions', intent: call, epoch: call?.epoch },
+  });
+  const { evidence, situation: { availability } } = assessObservation(observation, memory);
+
+  const [at, gravity, detail] = [instant(since), gravityOf(availability, { isDark: isLost }), standbyDown(observation)];
+  const outage = { since: at, downSince: at, told: [{ topic: 'held:', at }], worst: { gravity, since: at }, revision: 1 };
+  const { standing } = review([], { found: detail ? [{ reason: 'StandbyDown', detail }] : [], now: new Date(now) });
+  const regions = [east, west].map((region): RegionReading => {
+    const silent = parts.filter((part) => (isLost && region === east) || unread.some(([r, p]) => r === region && p === part));
+    return {
+      ...{ region, group, published, alarms: answered([]), lag: answered(undefined) },
+      automation: { automation: 'auto' },
+      probe: answered(probeIn(world, region)),
+      incident: answered(region === west ? { ...observation.incident, ...(gravity > 0 && { outage }) } : { datastore: 'sessions' }),
+      memory: answered(region === west ? { ...memory, standing } : memory),
+      ...Object.fromEntries(silent.map((part) => [part, failed('dark')])),
+    };
+  });
+  const stored = { datastore, regions, readAt: now };
+  const status: Status = { ...stored, name: 'sessions', availability: storedVerdict(stored), lastChange: undefined };
+  return { evidence, availability, status };
+};

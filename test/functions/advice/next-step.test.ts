@@ -1,0 +1,120 @@
+import { expect, test } from '@jest/globals';
+import fc from 'fast-check';
+import { isReady, readinessOfStatus } from '../../../cli/ready/show-readiness.ts';
+import { canAllWrite } from '../../../cli/status/clients.ts';
+import { factsOfStatus } from '../../../cli/status/facts.ts';
+import type { Status } from '../../../cli/status/read-status.ts';
+import { todoOf } from '../../../cli/status/todo.ts';
+import type { Facts } from '../../../functions/advice/facts.ts';
+import { failoverTarget, nextStep } from '../../../functions/advice/next-step.ts';
+import type { StepCode } from '../../../functions/advice/step.ts';
+import { wordsOf } from '../../../functions/advice/words.ts';
+import { decide } from '../../../functions/decision/decide.ts';
+import { outcomeOf } from '../../../functions/failover/outcome.ts';
+import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
+import { unservedPage } from '../../../functions/paging/pages/unavailable.ts';
+import { assessmentOf } from '../../support/evidence.ts';
+import { aRun } from '../../support/run.ts';
+import { east, instant, now, outside, sessions, west } from '../../support/sessions.ts';
+import { parts, seenIn, worlds } from './a-world.ts';
+
+const always = <T>(values: fc.Arbitrary<T>, rule: (value: T) => void, numRuns = 400): void =>
+  fc.assert(fc.property(values, rule), { seed: Number(process.env.SEED ?? 42), numRuns });
+
+const losingData: readonly StepCode[] = ['FailOver', 'FailOverIfLost', 'DeferTo'];
+const passesReady = (status: Status): boolean =>
+  readinessOfStatus({ place: () => ({}) as never }, status).every((each) => isReady(each, now));
+
+test('a page, a stopped run, gdf status and gdf ready give one verdict and one next step', () =>
+  always(worlds, (world) => {
+    const { evidence, availability, status } = seenIn(world);
+    const isServed = world.primary === 'well';
+    expect([availability.state === 'served', canAllWrite(status)]).toEqual([isServed, isServed]);
+    expect(passesReady(status)).toBe(isServed && !world.isStandbyDown);
+    if (isServed) return;
+    const decision = decide(evidence, sessions.policy, now);
+    const page = unservedPage({ datastore: 'sessions', region: west, outage: instant(now), availability, evidence, decision });
+    const state = { run: aRun({ trigger: 'manual' }), assessment: { ...assessmentOf(), evidence, decision } };
+    const outcome = outcomeOf(state, { region: west, closedAt: instant(now) });
+    expect(status.availability.state).toBe(availability.state);
+    expect(todoOf(status, { flags: '', config: {} }).slice(0, page.todo.length)).toBe(page.todo);
+    expect(outcomePage({ outcome, state, availability }).todo).toBe(page.todo);
+  }));
+
+const unreadParts = fc.array(fc.tuple(fc.constantFrom(east, west), fc.constantFrom(...parts)), { minLength: 1, maxLength: 12 });
+
+test('what gdf cannot read gives no all-clear, and no failover away from a healthy primary or to a dead standby', () =>
+  always(fc.tuple(worlds, unreadParts), ([world, unread]) => {
+    const { status } = seenIn(world, unread);
+    const { code } = nextStep(factsOfStatus(status));
+    expect(code).not.toBe('Nothing');
+    const mayHelp = !['well', 'OOM', 'MAXCLIENTS'].includes(world.primary) && !world.isStandbyDown;
+    if (!mayHelp) expect(losingData).not.toContain(code);
+  }, 1500));
+
+test('if gdf reads nothing, it offers a longer timeout', () => {
+  const all = [east, west].flatMap((region) => parts.map((part) => [region, part] as const));
+  const { status } = seenIn({ primary: 'well', isStandbyDown: false, change: 'none', checks: 6 }, all);
+  expect(todoOf(status, { flags: '', config: {} })).toMatch(/could not be read.*--timeout/);
+});
+
+/** Most facts are absent most of the time, or the first rules would hide the others. */
+const seldom = <const T>(...values: T[]) =>
+  fc.oneof({ arbitrary: fc.constant(undefined), weight: 5 }, fc.constantFrom(...values));
+const region = west;
+const anyFacts: fc.Arbitrary<Facts> = fc.record({
+  availability: fc.record({
+    state: fc.constantFrom('served', 'unserved', 'unknown'),
+    detail: fc.constant('d'),
+    refusal: seldom('OOM', 'MAXCLIENTS', 'LOADING'),
+    misled: seldom([east]),
+    cutOff: seldom(west),
+    dns: seldom({ endpoint: 'e', record: { name: 'n', state: 'elsewhere' } }),
+  }),
+  primary: fc.constantFrom(east, undefined),
+  isPrimarySilent: fc.boolean(),
+  standby: fc.constantFrom(undefined, { region, isDown: false }, { region, isDown: true }, { region, isDown: false, after: outside }),
+  others: fc.constantFrom(undefined, 'none', 'silent'),
+  blind: seldom(west),
+  separated: seldom(west),
+  successor: seldom(west),
+  isContested: seldom(true),
+  unpublished: seldom(west),
+  asking: seldom([west], [west, east]),
+  underWay: seldom<Facts['underWay']>(
+    { kind: 'run', region },
+    { kind: 'checks', region },
+    { kind: 'takeover' },
+    { kind: 'gameDay' },
+    ...[0, 600_000].flatMap((ageMs) => [{ kind: 'change', ageMs }, { kind: 'promotion', region, calledAt: now, ageMs }] as const),
+  ),
+  problem: seldom(...['NotDemoted', 'JournalBehind', 'StandbyDown'].map((reason) => ({ reason, region }))),
+  paused: seldom(west),
+  remark: seldom<Facts['remark']>(
+    { code: 'EndCooldown', until: now },
+    ...['probe-ran', 'primary-down'].map((reason) => ({ code: 'ReadAlarm', reason, region }) as const),
+  ),
+  deployed: seldom('nothing', 'unpublished'),
+  unread: seldom([east]),
+  stopped: fc.option(
+    fc.record({
+      region: fc.constant(region),
+      request: fc.constantFrom('automatic', 'failover', 'switchover'),
+      by: fc.constantFrom('otherRun', 'overtaken', 'slow', 'people', 'alreadyPrimary', 'change', 'arrivingData', 'guard'),
+    }),
+    { nil: undefined, freq: 2 },
+  ),
+});
+
+test('for any facts, a failover needs a sign of an outage and a standby that was read, and an all-clear needs a proof', () =>
+  always(anyFacts, (facts) => {
+    const { availability, standby, isPrimarySilent, separated, unread, problem, paused, remark } = facts;
+    const { state, misled, dns, cutOff } = availability;
+    const step = nextStep(facts);
+    if (losingData.includes(step.code) || failoverTarget(facts)) {
+      expect(state === 'unserved' || (state === 'unknown' && isPrimarySilent)).toBe(true);
+      expect([standby?.isDown, separated]).toEqual([false, undefined]);
+    }
+    if (wordsOf(step).includes('Nothing to do'))
+      expect([state, misled ?? dns ?? cutOff ?? unread ?? problem ?? paused ?? remark]).toEqual(['served', undefined]);
+  }, 10_000));
