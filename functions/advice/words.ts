@@ -77,7 +77,7 @@ const words: { readonly [Code in StepCode]: (step: Step<Code>) => string } = {
   EndCooldown: ({ until }) => `No failover starts by itself until ${timeOf(until)}.`,
 
   AwaitOtherRun: () => 'Wait for the other run, which is named below. If it asks for approval, answer it.',
-  SeeStatus: () => 'The situation has changed since this run checked. `gdf status` and later pages say who can write.',
+  SeeStatus: () => 'The situation has changed since this run checked. To see who can write, run gdf status.',
   TryAgain: () => 'Start the run again: its checks took too long.',
   SwitchOverElsewhere: ({ region }) =>
     `${region} is the primary already. To move it, start the switchover in the Region that should take over.`,

@@ -7,7 +7,7 @@ import { assessTestWrite } from '../../decision/confirmations.ts';
 import { probeIntervalMs } from '../../decision/heartbeat.ts';
 import { hasReached, rememberCheck } from '../../decision/probe-history.ts';
 import { newestIntent, withTrueRoles } from '../../decision/promoted.ts';
-import { assessReplication } from '../../decision/replication.ts';
+import { assessReplication, isLoadingAfterStop } from '../../decision/replication.ts';
 import type { CallResult, GroupView, MemberView, Ports } from '../../ports.ts';
 import { announceIfLost } from '../../publication/io/announce.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
@@ -90,7 +90,7 @@ export const checkOnce = async (ports: CheckPorts, subject: Subject, timer: Time
   const reach = isDelegated && verdict === 'unknown' ? 'down' : verdict;
   const highResolution = intervalMs < 60_000;
   if (role === 'SECONDARY') {
-    const data = verdicts[assessReplication(facts).verdict];
+    const data = isLoadingAfterStop(facts) ? 'down' : verdicts[assessReplication(facts).verdict];
     // After an outage, `replication-broken` would page if the alarm on the primary recovered before the alarm on the
     // data. Data may be seen one check later, and an alarm without datapoints recovers with its first good one.
     const isRecovering = memoryBefore.value?.badSince !== undefined && reach === 'up';

@@ -32,7 +32,7 @@ export const beganPage = (
     outage,
     headline: `${region} takes over`,
     clients: clientsLine(whoCanWrite(signsOf(evidence))),
-    todo: `Stand by: ${region} is taking over. If no further page comes within ${minutes} min, run \`gdf status\`.`,
+    todo: `Stand by: ${region} is taking over. If no further page comes within ${minutes} min, run gdf status.`,
     facts: [...lossLines(evidence), `The promotion of ${region} was called at ${timeOf(calledAt)}.`],
     details: evidenceLines(evidence),
     about: ['primary-down'],

@@ -33,7 +33,8 @@ export const adviceAfterStop = (outcome: Ended, run: Asked, { availability, evid
   const stopped = { region: outcome.region, request: requestOf(run), by: causeOf(outcome) };
   // The end of an outage that the journal noted later makes the run's evidence obsolete.
   const isCurrent = evidence !== undefined && !availability.isDnsUnknown;
-  const facts = { ...(isCurrent ? factsOfEvidence(evidence, { availability }) : { availability }), stopped };
+  const known = isCurrent ? factsOfEvidence({ ...evidence, trigger: run.trigger }, { availability }) : { availability };
+  const facts = { ...known, stopped };
   const step = nextStep(facts);
   return { step, requests: requestsOf(outcome, { step, facts, evidence }) };
 };

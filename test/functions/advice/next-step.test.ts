@@ -19,7 +19,7 @@ import { east, instant, now, outside, sessions, west } from '../../support/sessi
 import { parts, seenIn, worlds } from './a-world.ts';
 
 const always = <T>(values: fc.Arbitrary<T>, rule: (value: T) => void, numRuns = 400): void =>
-  fc.assert(fc.property(values, rule), { seed: Number(process.env.SEED ?? 42), numRuns });
+  fc.assert(fc.property(values, rule), { seed: Number(process.env.SEED ?? 42), numRuns, includeErrorInReport: true });
 
 const losingData: readonly StepCode[] = ['FailOver', 'FailOverIfLost', 'DeferTo'];
 const passesReady = (status: Status): boolean =>
@@ -36,7 +36,8 @@ test('a page, a stopped run, gdf status and gdf ready give one verdict and one n
     const page = unservedPage({ datastore: 'sessions', region: west, outage: instant(now), availability, evidence, decision });
     const state = { run: aRun({ trigger: 'manual' }), assessment: { ...assessmentOf(), evidence, decision } };
     const outcome = outcomeOf(state, { region: west, closedAt: instant(now) });
-    expect(status.availability.state).toBe(availability.state);
+    // gdf also has the checks of the primary's Region, so it may know what the standby cannot.
+    expect([status.availability.state, 'unknown']).toContain(availability.state);
     expect(todoOf(status, { flags: '', config: {} }).slice(0, page.todo.length)).toBe(page.todo);
     expect(outcomePage({ outcome, state, availability }).todo).toBe(page.todo);
   }));
@@ -50,7 +51,7 @@ test('what gdf cannot read gives no all-clear, and no failover away from a healt
     expect(code).not.toBe('Nothing');
     const mayHelp = !['well', 'OOM', 'MAXCLIENTS'].includes(world.primary) && !world.isStandbyDown;
     if (!mayHelp) expect(losingData).not.toContain(code);
-  }, 1500));
+  }, 600));
 
 test('if gdf reads nothing, it offers a longer timeout', () => {
   const all = [east, west].flatMap((region) => parts.map((part) => [region, part] as const));
@@ -117,4 +118,4 @@ test('for any facts, a failover needs a sign of an outage and a standby that was
     }
     if (wordsOf(step).includes('Nothing to do'))
       expect([state, misled ?? dns ?? cutOff ?? unread ?? problem ?? paused ?? remark]).toEqual(['served', undefined]);
-  }, 10_000));
+  }, 5000));

@@ -225,7 +225,7 @@ test('a run that lost its claim does not report the outage that it saw before', 
   const it = stage();
   const stopped = { Error: 'ClaimLost', Cause: 'another run took sessions over' };
   await close(it, { run: aRun({ trigger: 'manual' }), assessment: assessmentOf({}), stopped });
-  expect(it.pages[0]?.body).toMatch(/^Whether clients can write is not known: .*\nFollow the other pages/);
+  expect(it.pages[0]?.body).toMatch(/^Whether clients can write is not known: .*\nThe situation has changed/);
 });
 
 test('a run that was refused the claim sends people to the run at work', async () => {

@@ -45,7 +45,7 @@ const ended = (parts: Partial<Outcome>, others?: string[], state?: Partial<RunSt
   renderPage(
     outcomePage({
       outcome: outcomeWith(parts),
-      state: { run: aRun(), ...state },
+      state: { run: aRun(), ...(parts.outcome === 'held' && { assessment: assessmentOf() }), ...state },
       availability: unserved,
       others,
       outage,
@@ -236,7 +236,7 @@ test('the page of a held run lists each objection, and the request that override
 test('an approval that comes after the Region was promoted by hand does not lead to another decision', () => {
   const stopped = caught(planChanged('hold', { code: 'AlreadyPrimary', reason: 'r' }));
   const page = ended({ outcome: 'held', heldBy: 'PlanChanged', overrideWith: { datastore } }, [], { stopped });
-  expect(page.body).toContain('Nothing to do now: the situation changed');
+  expect(page.body).toContain('The situation has changed');
   expect(requestsIn(page)).toEqual([]);
 });
 
@@ -402,7 +402,7 @@ test('during an outage, people are told to wait for a change, and a primary does
   const roles: Evidence['roles'] = { here: 'PRIMARY', primary: west, disagree: [] };
   expect(page({ roles })).not.toContain('Expected loss');
   expect(page({ roles, change: { status: 'primary-only', since: now } })).toContain(
-    'no other Region that could take over',
+    'no other Region can take over',
   );
 });
 
@@ -414,10 +414,10 @@ test('a Region that cannot read its own role assesses no promotion of itself', (
 });
 
 test.each<[advice: string, state: Availability['state'], preferred: string, published: string]>([
-  ['Fail over by hand if clients cannot wait', 'unserved', west, east],
+  ['Decide whether to fail over', 'unserved', west, east],
   ['Check first for a page from eu-central-1', 'unserved', 'eu-central-1', east],
   ['Find out first whether clients can write', 'unknown', west, east],
-  ['Point clients to us-east-1', 'unserved', west, west],
+  ['point clients to us-east-1', 'unserved', west, west],
 ])(
   'a Region in which Reconcile fails says "%s" (%s, %s preferred, %s published)',
   (advice, ...[state, preferred, published]) => {
@@ -430,7 +430,7 @@ test.each<[advice: string, state: Availability['state'], preferred: string, publ
 
 test('a request that nobody approved is not offered again while clients are served', () => {
   const outcome = outcomeWith({ outcome: 'held', heldBy: 'Unanswered', overrideWith: { datastore } });
-  const page = (availability: Availability) => outcomePage({ outcome, state: { run: byHand }, availability });
+  const page = (availability: Availability) => outcomePage({ outcome, state: { run: byHand, assessment: assessmentOf() }, availability });
   expect(page(served)).toMatchObject({ todo: expect.stringMatching(/^Nothing to do/), requests: [] });
   expect(page(unserved).requests).toHaveLength(1);
 });
@@ -438,7 +438,7 @@ test('a request that nobody approved is not offered again while clients are serv
 test('a switchover that an outage holds offers the failover', () => {
   const outcome = outcomeWith({ outcome: 'held', objections: [{ guard: 'OutageInProgress', reason: 'r' }] });
   const page = (availability: Availability) =>
-    outcomePage({ outcome, state: { run: aRun({ mode: 'switchover' }) }, availability });
+    outcomePage({ outcome, state: { run: aRun({ mode: 'switchover', trigger: 'planned' }), assessment: assessmentOf() }, availability });
   expect(page(unserved)).toMatchObject({
     todo: expect.stringMatching(/^Decide/),
     requests: [{ input: { datastore } }],
@@ -446,8 +446,9 @@ test('a switchover that an outage holds offers the failover', () => {
   expect(page(served)).toMatchObject({ todo: expect.stringMatching(/switchover again/), requests: [] });
   // Clients cannot write during a colleague's promotion either.
   const objections = [...outcome.objections, { guard: 'ChangeInProgress', reason: 'r' } as const];
-  const run = aRun({ mode: 'switchover' });
-  expect(outcomePage({ outcome: { ...outcome, objections }, state: { run }, availability: unserved }).requests).toEqual(
+  const run = aRun({ mode: 'switchover', trigger: 'planned' });
+  const assessment = assessmentOf({ change: { status: 'modifying', since: now } });
+  expect(outcomePage({ outcome: { ...outcome, objections }, state: { run, assessment }, availability: unserved }).requests).toEqual(
     [],
   );
 });
@@ -458,7 +459,7 @@ test('without a confirmation, a page names no limit of the loss, and the risks o
   const { body } = renderPage(
     unservedPage({ ...facts, decision, evidence: { ...evidence, confirmations: [] }, availability }),
   );
-  expect(body).toMatch(/Risk of a failover.*\nRisk of waiting.*\nExpected loss: unknown/);
+  expect(body).toMatch(/Expected loss: unknown.*\nRisk of a failover.*\nRisk of waiting/);
 });
 
 test.each([

@@ -149,7 +149,7 @@ test.each<Row>([
   [
     'the standby cannot read its cache',
     down(cooling, { unread: 'WRONGPASS' }),
-    { todo: 'Repair the access', lacks: 'gdf failover' },
+    { todo: 'Repair the cache', lacks: 'gdf failover' },
   ],
   ['a test write fails in the primary Region', down({ confirmations: [failsThere] }), { has: 'not counted' }],
   [
@@ -160,7 +160,7 @@ test.each<Row>([
   [
     'Reconcile fails in the primary Region',
     failing({ roles: { ...secondary, here: 'PRIMARY', primary: west } }),
-    { todo: 'Check the cluster', lacks: 'To promote' },
+    { todo: 'Repair the cluster', lacks: 'To promote' },
   ],
 ])('the page during an outage: %s', expectWords);
 
@@ -185,11 +185,11 @@ test.each<Row>([
     closed({ ...declined, run: aRun(byHand) }, { availability: stranded }),
     { todo: forDns },
   ],
-  ['nobody knows who can write', held(cooling, {}, { availability: unknown }), { todo: 'Decide whether to fail over' }],
-  ['the same, and a person asked', held(noOutageSeen, byHand, { availability: unknown }), { has: 'only if you know' }],
+  ['nobody knows who can write', held(cooling, {}, { availability: unknown }), { todo: 'Find out first' }],
+  ['the same, and a person asked', held(noOutageSeen, byHand, { availability: unknown }), { todo: 'Find out first' }],
   ['a change is under way', held(changing()), { subject: /a change is under way$/, todo: 'Wait some minutes' }],
   ['another run is at work', closed({ run: aRun({ claim: 'refused' }) }), { subject: /another run is at work$/ }],
-  ['nothing was assessed', closed({}), { has: 'check with `gdf status`' }],
+  ['nothing was assessed', closed({}), { lacks: 'fail over' }],
   ['confirmations are missing', held({ ...arriving, confirmations: [] }, byHand), { has: 'Replication from' }],
   ['it is a dry run', held(cooling, { mode: 'dry-run' }), { has: 'A real run would stop.\nCoolingDown: the last' }],
 ])('the page of a run that changed nothing: %s', expectWords);
@@ -199,8 +199,8 @@ test.each(['CoolingDown: any words', 'other words'])(
   (reason) => {
     const { facts } = closed({ assessment: assessmentOf(cooling) }, {}, { reason });
     expect(facts).toEqual([
-      expect.stringMatching(/^CoolingDown: the last promotion/),
       expect.stringMatching(/^Expected loss/),
+      expect.stringMatching(/^CoolingDown: the last promotion/),
     ]);
   },
 );
