@@ -15,6 +15,7 @@ import { explain } from '../failure.ts';
 import { type Connection, openSession, type Session } from '../session.ts';
 import { canAllWrite, clientsOf } from '../status/clients.ts';
 import { factsOfStatus } from '../status/facts.ts';
+import { obstaclesOf } from '../status/obstacles.ts';
 import { type Paged, pagingAlarms, readPaged } from '../status/open-problems.ts';
 import { readStatus, type Status } from '../status/read-status.ts';
 import { type Hints, todoOf } from '../status/todo.ts';
@@ -87,8 +88,14 @@ export const readReadiness = async (session: Session, [datastore]: Named, region
 export const readinessOfStatus = (session: Pick<Session, 'place'>, status: Status): readonly Readiness[] =>
   status.regions.map((reading) => ({
     ...readinessOf(session, { ...reading, datastore: status.name }),
+    findings: obstaclesOf(reading, status).map(asFinding),
     ...(isInOutage(status) && { clients: clientsOf(status).line }),
   }));
+
+const asFinding = (obstacle: Obstacle): Readiness['findings'][number] => ({
+  ...obstacle,
+  isBlocking: isBlocking(obstacle),
+});
 
 /** What only gdf could not read, such as the DNS record, is no outage. */
 const isInOutage = (status: Status): boolean =>
@@ -123,7 +130,7 @@ const readinessOf = (
     datastore,
     region,
     checkedAt: memory?.checkedAheadAt,
-    findings: obstaclesIn(memory).map((obstacle) => ({ ...obstacle, isBlocking: isBlocking(obstacle) })),
+    findings: obstaclesIn(memory).map(asFinding),
     ...(failure && { failure }),
     ...(unwatched && { unwatched }),
     ...(alarms.outcome !== 'answered' && { unreadAlarms: explain(alarms.detail, session.place(region)) }),

@@ -100,6 +100,13 @@ const ofParameter = (
 export const ofRecord = ({ datastore: { dns }, record, regions }: Status): Clients | undefined => {
   const lead = highestPublishedIn(regions);
   if (dns === 'none' || record === undefined || lead === undefined) return undefined;
+  // Route 53's control plane fails with us-east-1. The primary's Region still resolves the record.
+  const { standing = [] } = valueIfAnswered(regions.find(({ region }) => region === lead.primaryRegion)?.memory) ?? {};
+  if (record.outcome !== 'answered' && standing.some(({ reason, detail }) => reason === 'RecordNotChanged' && detail))
+    return {
+      state: 'unserved',
+      line: `Clients of ${dns.record} do not reach the primary: the record could not be changed.`,
+    };
   if (record.outcome !== 'answered')
     return {
       state: 'unknown',

@@ -2,13 +2,14 @@ import type { Facts, Remark, Standby, UnderWay } from '../../functions/advice/fa
 import type { Region } from '../../functions/contract/region.ts';
 import { isCallOpen, newestIntent } from '../../functions/decision/promoted.ts';
 import { recentCheck } from '../../functions/health/signs-of-probes.ts';
-import { isCheckOverdue, obstaclesIn } from '../../functions/problems/memory.ts';
+import { isCheckOverdue } from '../../functions/problems/memory.ts';
 import { isBlocking } from '../../functions/problems/problem.ts';
 import { pendingQuestion } from '../../functions/reconcile/question.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { minuteMs } from '../../functions/shared/time.ts';
 import { isGarbled } from '../../functions/state/published-parameter.ts';
 import { highestPublishedIn, primariesIn, strandedIn } from './clients.ts';
+import { obstaclesOf } from './obstacles.ts';
 import { cooldownEnd, pagedProblemsIn, raisedAlarmsIn, regionInOutage } from './open-problems.ts';
 import { type RegionReading, roleOf } from './read-region.ts';
 import type { Status } from './read-status.ts';
@@ -105,16 +106,26 @@ const remarksIn = (status: Status): readonly Remark[] => {
   return [
     ...alarms.map(({ reason, region }): Remark => ({ code: 'ReadAlarm', reason, region })),
     ...(inOutage === undefined ? [] : [{ code: 'AwaitOutageEnd', region: inOutage } as const]),
-    ...regions.flatMap((reading) => remarkOnMemory(reading, status.readAt) ?? []),
+    ...regions.flatMap((reading) => remarkOnMemory(reading, status) ?? []),
+    ...replacedAndDark(regions).map((region): Remark => ({ code: 'AwaitRegion', region })),
     ...(until === undefined ? [] : [{ code: 'EndCooldown', until } as const]),
   ];
 };
 
-const remarkOnMemory = ({ region, memory }: RegionReading, now: number): Remark | undefined => {
+const replacedAndDark = (regions: readonly RegionReading[]): readonly Region[] => {
+  const replaced = regions.flatMap(({ incident }) => {
+    const { outage } = valueIfAnswered(incident) ?? {};
+    return outage?.told.at(-1)?.topic === 'over' ? (outage.replaced ?? []) : [];
+  });
+  return where(regions, ({ region, group }) => group.outcome === 'dark' && replaced.includes(region));
+};
+
+const remarkOnMemory = (reading: RegionReading, status: Status): Remark | undefined => {
+  const { region, memory } = reading;
   if (memory.outcome !== 'answered') return undefined;
   const { checkedAheadAt, standing = [] } = memory.value ?? {};
-  if (isCheckOverdue(checkedAheadAt, now)) return { code: 'CheckReconcile', region };
-  const obstacle = obstaclesIn(memory.value).find(isBlocking);
+  if (isCheckOverdue(checkedAheadAt, status.readAt)) return { code: 'CheckReconcile', region };
+  const obstacle = obstaclesOf(reading, status).find(isBlocking);
   if (obstacle) return { code: 'WatchObstacle', reason: obstacle.reason, region };
   const ended = standing.find(({ pagedAt }) => pagedAt);
   if (ended) return { code: 'AwaitEnd', reason: ended.reason, region };

@@ -28,6 +28,7 @@ const howTo = (step: Step, { name, flags, config }: Hints & { readonly name: str
     case 'LookAgain':
       return flags.includes('--timeout') ? undefined : `To look again, and longer: ${typed('status', ' --timeout 15')}`;
     case 'Answer':
+    case 'AnswerThoughServed':
       return `To answer it: ${typed('approve')}`;
     case 'ChooseRequest':
       return `To answer: ${typed('approve', ' --region REGION')}`;

@@ -74,7 +74,7 @@ export interface Located {
 
 export type Remark =
   | ({ readonly code: 'ReadAlarm' | 'WatchObstacle' | 'AwaitEnd' } & Located)
-  | { readonly code: 'AwaitOutageEnd' | 'CheckReconcile' | 'AwaitReadiness'; readonly region: Region }
+  | { readonly code: 'AwaitOutageEnd' | 'AwaitRegion' | 'CheckReconcile' | 'AwaitReadiness'; readonly region: Region }
   | { readonly code: 'EndCooldown'; readonly until: number };
 
 export interface Stopped {

@@ -55,9 +55,11 @@ const beforeFirstUse = ({ deployed, problem }: Facts): Step | undefined => {
   return deployed && (problem ? { code: 'Correct', ...problem } : { code: 'AwaitPublication' });
 };
 
-const whileAsking = ({ asking: [region, another] = [] }: Facts): Step | undefined => {
+const whileAsking = ({ asking: [region, another] = [], availability }: Facts): Step | undefined => {
   if (another) return { code: 'ChooseRequest' };
-  return region === undefined ? undefined : { code: 'Answer', region };
+  if (region === undefined) return undefined;
+  const isServed = availability.state === 'served' && !availability.isDoubtful;
+  return { code: isServed ? 'AnswerThoughServed' : 'Answer', region };
 };
 
 const whileNotServed = (facts: Facts): Step =>

@@ -14,6 +14,7 @@ export interface StepArguments {
   AwaitPublication: object;
 
   Answer: In;
+  AnswerThoughServed: In;
   ChooseRequest: object;
   FollowRun: In;
   FollowGameDay: object;
@@ -49,6 +50,7 @@ export interface StepArguments {
   WatchObstacle: Located;
   AwaitEnd: Located;
   AwaitOutageEnd: In;
+  AwaitRegion: In;
   AwaitReadiness: In;
   CheckReconcile: In;
   Resume: In;

@@ -23,6 +23,8 @@ const words: { readonly [Code in StepCode]: (step: Step<Code>) => string } = {
   AwaitPublication: () => 'After a first deployment, wait for Reconcile, which runs every minute.',
 
   Answer: ({ region }) => `A run in ${region} waits for approval.`,
+  AnswerThoughServed: ({ region }) =>
+    `A run in ${region} waits for approval, but the primary takes writes. Decline, unless you accept losing those that have not reached ${region}.`,
   ChooseRequest: () => 'Runs in several Regions wait for approval. Choose the Region that saw data last.',
   FollowRun: ({ region }) => `A run is at work in ${region}.`,
   FollowGameDay: () => 'A game day is at work.',
@@ -70,6 +72,7 @@ const words: { readonly [Code in StepCode]: (step: Step<Code>) => string } = {
   WatchObstacle: ({ reason, region }) => `${reason} in ${region} would stop a failover now. It may pass by itself.`,
   AwaitEnd: ({ reason }) => `The last check did not find ${reason}. If that lasts, a page says so in some minutes.`,
   AwaitOutageEnd: ({ region }) => `${region} has not seen the end of its outage. If that lasts, read its last page.`,
+  AwaitRegion: ({ region }) => `Wait for ${region}, the old primary. It cannot take over until it is back.`,
   AwaitReadiness: ({ region }) => `${region} has not checked yet whether a failover would work. Wait a minute.`,
   CheckReconcile: ({ region }) =>
     `Reconcile in ${region} has not checked for two hours. See whether its schedule is enabled.`,

@@ -2,7 +2,7 @@ import type { ProbeMemory } from '../contract/journal.ts';
 import type { ShardReading, TouchAnswer } from '../contract/touch.ts';
 import { isLoading } from '../decision/heartbeat.ts';
 import type { CallResult } from '../ports.ts';
-import { isFull, whyFailed } from '../shared/redis-errors.ts';
+import { whyFailed } from '../shared/redis-errors.ts';
 
 /**
  * Why a check of `Probe` was blind, in words. Undefined if the check was complete. While this Region is SECONDARY,
@@ -30,8 +30,10 @@ export const blindness = (role: ProbeMemory['role'], touch: CallResult<TouchAnsw
   return undefined;
 };
 
+const isFinding = (refusal = ''): boolean => ['OOM', 'MAXCLIENTS', 'NOREPLICAS', 'READONLY'].includes(refusal);
+
 const notTaken = ({ beat, refusal }: ShardReading): string | undefined =>
-  beat === true || isFull(refusal) || refusal === 'READONLY' ? undefined : 'took no heartbeat';
+  beat === true || isFinding(refusal) ? undefined : 'took no heartbeat';
 
 const notShown = (shard: ShardReading): string | undefined => {
   const { heartbeat, offset, keys } = shard;

@@ -1,12 +1,13 @@
 import { expect, test } from '@jest/globals';
 import { deployedBy } from '../../cli/deployed.ts';
 import { automationKnown } from '../../cli/operator/switch-text.ts';
-import { isReady, readinessLines, readinessVerdict } from '../../cli/ready/show-readiness.ts';
+import { isReady, readinessLines, readinessOfStatus, readinessVerdict } from '../../cli/ready/show-readiness.ts';
 import { reachableTarget } from '../../cli/runs/target.ts';
 import { canAllWrite } from '../../cli/status/clients.ts';
 import type { RegionReading } from '../../cli/status/read-region.ts';
 import type { Status } from '../../cli/status/read-status.ts';
 import { statusLines } from '../../cli/status/status-lines.ts';
+import { storedVerdict } from '../../cli/status/stored-verdict.ts';
 import { rendered } from '../../cli/text.ts';
 import config from '../../failover.config.ts';
 import { configurationHash } from '../../functions/contract/deployed-settings.ts';
@@ -331,4 +332,55 @@ test('gdf ready says so if it could not read the alarms', () => {
   const readiness = { datastore: 'sessions', region: west, checkedAt: new Date().toISOString(), findings: [] };
   const lines = readinessLines({ config }, { ...readiness, unreadAlarms: 'access is denied' });
   expect(lines.map((line) => rendered(line, false)).join('\n')).toMatch(/checked at .*not known.*access is denied/s);
+});
+
+test('behind a cut link, gdf status gives no all-clear, and gdf ready fails for the standby', () => {
+  const regions = [reportOf(east), reportOf(west, { badSince: now - 60_000 })];
+  expect(shown({ regions })).toContain('ReplicationStopped in us-west-2');
+  const all = readinessOfStatus({ place: () => ({}) as never }, statusOf({ regions }));
+  expect(all.map((each) => isReady(each, now))).toEqual([true, false]);
+});
+
+const refused = { failedWrite: { to: east, refusal: 'READONLY' } };
+const unwritten = { shards: [{ shard: '0', heartbeatMovedAt: now - 600_000 }] };
+const paging = (gravity: number, probe: Partial<ProbeMemory> = {}): RegionReading => ({
+  ...reportOf(west, probe),
+  incident: answered({
+    datastore: 'sessions',
+    outage: { ...outage, downSince: at(600), worst: { gravity, since: at(600) } },
+  }),
+});
+
+test.each<[what: string, RegionReading[], verdict: object]>([
+  [
+    'the last write was refused',
+    [reportOf(east), reportOf(west, { ...refused, lookedAt: now })],
+    { state: 'unserved' },
+  ],
+  [
+    'a later write has passed',
+    [reportOf(east), reportOf(west, { ...refused, lookedAt: now - 9000 })],
+    { state: 'served' },
+  ],
+  [
+    'an old primary refused it',
+    [reportOf(east), reportOf(west, { failedWrite: { to: west }, lookedAt: now })],
+    { state: 'served' },
+  ],
+  ['only a page of an older release shows the outage', [reportOf(east, unwritten), paging(4)], { state: 'unserved' }],
+  ['a page doubts what only arriving data shows', [reportOf(east, unwritten), paging(1)], { state: 'unknown' }],
+  ['one Region pages that it is cut off', [reportOf(east), paging(3)], { state: 'served', cutOff: west }],
+  [
+    'that Region has written since',
+    [reportOf(east, unwritten), paging(4, { primaryReachedAt: now - 5000 })],
+    { state: 'served' },
+  ],
+])('the verdict of gdf status if %s', (_, regions, verdict) => {
+  expect(storedVerdict({ datastore, regions, readAt: now })).toMatchObject(verdict);
+});
+
+test('while Route 53 cannot be read, gdf status repeats what the primary knows of the record', () => {
+  const standing = [{ reason: 'RecordNotChanged', detail: 'd', firstSeenAt: at(60), lastSeenAt: at(0) }];
+  const regions = [{ ...reportOf(east), ...remembering(undefined, { standing }) }];
+  expect(shown({ datastore: withRecord, record: dark, regions })).toContain('Point the clients of cache.example.com');
 });

@@ -139,7 +139,7 @@ test.each<Row>([
   [
     'our login is refused',
     down(cooling, { unread: 'WRONGPASS', availability: unknown }),
-    { todo: 'Find out first', has: 'could not be read: WRONGPASS' },
+    { todo: 'Repair the cache', has: 'could not be read: WRONGPASS' },
   ],
   [
     'nobody outside was asked',

@@ -1,0 +1,23 @@
+import type { Obstacle } from '../../functions/contract/journal.ts';
+import { lastMovedAt } from '../../functions/decision/heartbeat.ts';
+import { recentCheck } from '../../functions/health/signs-of-probes.ts';
+import { obstaclesIn } from '../../functions/problems/memory.ts';
+import { isOfReplication } from '../../functions/readiness/replication.ts';
+import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { durationOf } from '../../functions/shared/time.ts';
+import { type RegionReading, roleOf } from './read-region.ts';
+import type { Status } from './read-status.ts';
+
+/** What hinders the next failover to a Region, for `gdf status` and `gdf ready` alike. Pure. */
+export const obstaclesOf = (reading: RegionReading, status: Status): readonly Obstacle[] => {
+  const stored = obstaclesIn(valueIfAnswered(reading.memory));
+  return stored.some(isOfReplication) ? stored : [...cutLink(reading, status), ...stored];
+};
+
+/** A standby cannot tell a cut link from an outage, and stores no finding then. gdf sees that the primary is well. */
+const cutLink = (reading: RegionReading, { availability, datastore, readAt: now }: Status): readonly Obstacle[] => {
+  const { probe } = recentCheck(reading, { datastore, now }) ?? {};
+  if (availability.state !== 'served' || roleOf(reading) !== 'SECONDARY' || probe?.badSince === undefined) return [];
+  const since = lastMovedAt(probe) || probe.badSince;
+  return [{ reason: 'ReplicationStopped', detail: `no data has arrived for ${durationOf(now - since)}` }];
+};
