@@ -1,6 +1,6 @@
 import type { Region } from '../contract/region.ts';
 import { rowOf } from '../problems/problem.ts';
-import { dnsTodo } from '../publication/dns-lines.ts';
+import { strandedTodo } from '../publication/dns-lines.ts';
 import { timeOf } from '../shared/time.ts';
 import type { Step, StepCode } from './step.ts';
 
@@ -40,7 +40,7 @@ const words: { readonly [Code in StepCode]: (step: Step<Code>) => string } = {
   Publish: ({ region }) => `If that lasts for two minutes, point clients to ${region}, which is the primary.`,
   PointClients: ({ misled }) =>
     `If that lasts for three minutes, point the clients of the parameter of ${misled.join(' and ')} to the primary by hand.`,
-  PointDnsClients: ({ dns }) => String(dnsTodo(dns)),
+  PointDnsClients: ({ dns }) => strandedTodo(dns),
 
   FailOver: ({ region }) => `Decide whether to fail over to ${region}.`,
   FailOverIfLost: ({ region }) =>

@@ -10,7 +10,7 @@ import { whyFailed } from '../shared/redis-errors.ts';
  * shard must accept a heartbeat. With less, `Probe` could not detect an outage, or no run could end it, and nothing
  * else would report that.
  *
- * A cache that is full, is demoted before the API shows that, loads a copy of the primary, or cannot be reached at all,
+ * A cache that refuses all writers, is demoted before the API shows that, loads a copy of the primary, or cannot be reached at all,
  * is a finding. `Reconcile` pages it, and pages its end too.
  */
 export const blindness = (role: ProbeMemory['role'], touch: CallResult<TouchAnswer>): string | undefined => {
@@ -19,6 +19,7 @@ export const blindness = (role: ProbeMemory['role'], touch: CallResult<TouchAnsw
   const { local } = touch.value;
   if (!local) return "no address of this Region's own cache is known";
   if (local.reach === 'unreachable' || (role === 'SECONDARY' && isLoading(local))) return undefined;
+  if (role === 'PRIMARY' && isFinding(local.refusal)) return undefined;
   if (local.reach !== 'alive' || local.shards.length === 0)
     return `this Region's cache does not answer: ${local.detail ?? local.reach}`;
 

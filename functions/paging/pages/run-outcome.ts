@@ -6,6 +6,7 @@ import type { Decision, Evidence, Objection } from '../../contract/evidence.ts';
 import type { Outcome, PromotionCheck, Run } from '../../contract/execution.ts';
 import type { PageCommand } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
+import { anonymous } from '../../contract/placeholders.ts';
 import type { Region } from '../../contract/region.ts';
 import { lastCheckOf, type RunState } from '../../contract/run-state.ts';
 import { hasSignOfLoss, lossAtCall } from '../../failover/outcome.ts';
@@ -283,7 +284,9 @@ const byPeople = ({ waived = [], approvedBy, switchNote, objections }: Outcome):
 ];
 
 const approvalLine = (name: string): string =>
-  name === unnamed ? 'Approved by somebody who gave no name.' : `Approved by ${name} (name not verified).`;
+  name === unnamed || name === anonymous
+    ? 'Approved by somebody who gave no name.'
+    : `Approved by ${name} (name not verified).`;
 
 /** While a higher epoch is published, no acknowledgement of this promotion counts. */
 const isSuperseded = ({ publication }: RunState): boolean =>

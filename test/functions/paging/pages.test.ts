@@ -338,7 +338,7 @@ test.each<[words: string, confirmations: Evidence['confirmations'] | undefined]>
 test('a promotion that Reconcile finished says if the new primary came back empty', () => {
   const page = (lost?: string): string =>
     renderPage(finishedPage({ name: datastore, here: west, readAt: now }, called, lost)).body;
-  expect(page()).toContain('Nothing to do now.');
+  expect(page()).toContain('Nothing to do.');
   expect(page('it holds no keys of clients')).toMatch(/Fill the cache again.*is lost: it holds no keys of clients/s);
 });
 
@@ -401,9 +401,7 @@ test('during an outage, people are told to wait for a change, and a primary does
   expect(page({ change: { status: 'modifying', since: now - 3_600_000 } })).toContain('Decide whether to fail over');
   const roles: Evidence['roles'] = { here: 'PRIMARY', primary: west, disagree: [] };
   expect(page({ roles })).not.toContain('Expected loss');
-  expect(page({ roles, change: { status: 'primary-only', since: now } })).toContain(
-    'no other Region can take over',
-  );
+  expect(page({ roles, change: { status: 'primary-only', since: now } })).toContain('no other Region can take over');
 });
 
 test('a Region that cannot read its own role assesses no promotion of itself', () => {
@@ -430,7 +428,8 @@ test.each<[advice: string, state: Availability['state'], preferred: string, publ
 
 test('a request that nobody approved is not offered again while clients are served', () => {
   const outcome = outcomeWith({ outcome: 'held', heldBy: 'Unanswered', overrideWith: { datastore } });
-  const page = (availability: Availability) => outcomePage({ outcome, state: { run: byHand, assessment: assessmentOf() }, availability });
+  const page = (availability: Availability) =>
+    outcomePage({ outcome, state: { run: byHand, assessment: assessmentOf() }, availability });
   expect(page(served)).toMatchObject({ todo: expect.stringMatching(/^Nothing to do/), requests: [] });
   expect(page(unserved).requests).toHaveLength(1);
 });
@@ -438,7 +437,11 @@ test('a request that nobody approved is not offered again while clients are serv
 test('a switchover that an outage holds offers the failover', () => {
   const outcome = outcomeWith({ outcome: 'held', objections: [{ guard: 'OutageInProgress', reason: 'r' }] });
   const page = (availability: Availability) =>
-    outcomePage({ outcome, state: { run: aRun({ mode: 'switchover', trigger: 'planned' }), assessment: assessmentOf() }, availability });
+    outcomePage({
+      outcome,
+      state: { run: aRun({ mode: 'switchover', trigger: 'planned' }), assessment: assessmentOf() },
+      availability,
+    });
   expect(page(unserved)).toMatchObject({
     todo: expect.stringMatching(/^Decide/),
     requests: [{ input: { datastore } }],
@@ -448,9 +451,9 @@ test('a switchover that an outage holds offers the failover', () => {
   const objections = [...outcome.objections, { guard: 'ChangeInProgress', reason: 'r' } as const];
   const run = aRun({ mode: 'switchover', trigger: 'planned' });
   const assessment = assessmentOf({ change: { status: 'modifying', since: now } });
-  expect(outcomePage({ outcome: { ...outcome, objections }, state: { run, assessment }, availability: unserved }).requests).toEqual(
-    [],
-  );
+  expect(
+    outcomePage({ outcome: { ...outcome, objections }, state: { run, assessment }, availability: unserved }).requests,
+  ).toEqual([]);
 });
 
 test('without a confirmation, a page names no limit of the loss, and the risks of both choices', () => {
