@@ -98,7 +98,7 @@ const fence = '```';
  * The page as a custom notification of Amazon Q Developer in chat applications. Slack and Teams have different markdown
  * and no common escape. So all but the first paragraph is a code block, and `inert` replaces what acts even there.
  */
-export const chatForm = ({ subject, chat: { body, thread } }: Message, runbook: string): Form => {
+export const chatForm = ({ subject, chat: { body, thread, links = [] } }: Message, runbook: string): Form => {
   const [lead = '', ...rest] = withRunbookUrl(runbook, inert(body)).split('\n\n');
   const prose = cut(unstyled(lead).replaceAll('\n', '\n\n'), chatLimits.description / 2);
   const room = chatLimits.description - `${prose}\n\n${fence}\n\n${fence}`.length;
@@ -111,7 +111,10 @@ export const chatForm = ({ subject, chat: { body, thread } }: Message, runbook: 
         textType: 'client-markdown',
         title: cut(unstyled(inert(subject)), chatLimits.title),
         description: `${prose}\n\n${fence}\n${cut(rest.join('\n\n'), room)}\n${fence}`,
-        nextSteps: sections.map((section) => cut(withRunbookUrl(runbook, section), chatLimits.nextStep)),
+        nextSteps: [
+          ...links.filter((link) => link.length <= chatLimits.nextStep),
+          ...sections.map((section) => cut(withRunbookUrl(runbook, section), chatLimits.nextStep)),
+        ],
       },
       ...(thread !== undefined && { metadata: { threadId: thread } }),
     }),

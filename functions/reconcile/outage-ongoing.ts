@@ -104,7 +104,7 @@ const pageOf = (
   const facts = { datastore, region, outage: outage.since, availability: situation.availability };
   // A run that was stopped could not withdraw its question.
   const question = applied.owner === 'dead' ? undefined : pendingQuestion(incident, now);
-  if (question) return { topic: 'question', page: reminderPage({ ...facts, question }) };
+  if (question) return { topic: 'question', question, page: reminderPage({ ...facts, question }) };
   const { approval, claim } = incident;
   // The question has just expired. Its run is about to end, and the next one asks again.
   if (decision.action === 'ask' && applied.isClaimed && approval && approval.owner === claim?.owner)

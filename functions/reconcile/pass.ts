@@ -1,3 +1,4 @@
+import type { ApprovalRequest } from '../contract/approval.ts';
 import type { Datastore } from '../contract/config.ts';
 import type { Inability, Obstacle, ReconcileMemory } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
@@ -68,6 +69,8 @@ export interface Readiness {
 export interface DuePage {
   readonly topic: Topic;
   readonly page: Page;
+  /** The open request of which the page reminds people. */
+  readonly question?: ApprovalRequest;
   readonly replaced?: Region;
   /** The outage has become worse since its last page. */
   readonly wakesAgain?: boolean;

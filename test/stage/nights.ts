@@ -76,10 +76,10 @@ export const flapping =
     await advance(2 * minute);
   };
 
-/** For 15 minutes, data arrives two minutes late. */
+/** For 15 minutes, data arrives a minute later than `lossLimit` allows. */
 export const lag = async ({ network, primary, preferred, advance }: Stage): Promise<void> => {
   // A sudden delay would look like replication that has stopped.
-  for (let delayMs = 5 * second; delayMs <= 2 * minute; delayMs += 5 * second) {
+  for (let delayMs = 5 * second; delayMs <= asInitWrites.policy.lossLimit * second + minute; delayMs += 5 * second) {
     network.quality(primary, preferred, { delayMs }, 'replication');
     await advance(10 * second);
   }

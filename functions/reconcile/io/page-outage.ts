@@ -2,12 +2,13 @@ import type { DnsClients } from '../../contract/dns-clients.ts';
 import { pageOnce } from '../../paging/io/notify.ts';
 import { errorThatOpenedOutage, isEndPending, wasEndPaged } from '../../paging/outage-log.ts';
 import { finishedPage } from '../../paging/pages/difference.ts';
-import { renderPage } from '../../paging/pages/page.ts';
+import { withConsoleAnswers } from '../../paging/pages/in-console.ts';
+import { type Page, renderPage } from '../../paging/pages/page.ts';
 import { logSilence } from '../../paging/silence.ts';
 import type { Observation } from '../../state/observation.ts';
 import { dueOutagePage, nextOutage, recentEndPagedAt } from '../outage.ts';
 import { emptiedSince } from '../outage-over.ts';
-import type { Applied, ReconcilePorts } from '../pass.ts';
+import type { Applied, DuePage, Pass, ReconcilePorts } from '../pass.ts';
 
 /** What the pages about differences must know of the outage. */
 export interface OutageStatus {
@@ -23,7 +24,7 @@ export interface OutageStatus {
  * Follows an outage from minute to minute, and pages what no run has paged: that clients cannot be shown to be served,
  * again while this lasts, once when it is over, and when the replaced Region is back.
  */
-export const pageOutage = async (ports: ReconcilePorts, applied: Applied): Promise<OutageStatus> => {
+export const pageOutage = async (ports: ReconcilePorts, pass: Pass, applied: Applied): Promise<OutageStatus> => {
   const { name: datastore, incident } = applied.observation;
   const now = ports.clock.now().getTime();
   const [before, outage] = [incident.outage, nextOutage(applied, now)];
@@ -35,13 +36,17 @@ export const pageOutage = async (ports: ReconcilePorts, applied: Applied): Promi
   const since = Date.parse(outage.since);
   if (typeof news === 'string') logSilence(ports, { datastore, about: 'outage', reason: news });
   const isSent =
-    typeof news !== 'string' && (await pageOnce(ports, { ...news, datastore, since, page: () => news.page }));
+    typeof news !== 'string' &&
+    (await pageOnce(ports, { ...news, datastore, since, page: () => withAnswers(news, pass) }));
   return {
     since: outage.downSince === undefined || errorThatOpenedOutage(outage) !== undefined ? undefined : outage.since,
     isEndPending: isEndPending(outage, now),
     endPagedAt: isSent && news.topic === 'over' ? new Date(now).toISOString() : status.endPagedAt,
   };
 };
+
+const withAnswers = ({ page, question }: DuePage, { settings }: Pass): Page =>
+  question && settings.config.approveInConsole ? withConsoleAnswers(page, question) : page;
 
 /** Pages the result of a promotion whose own run could not. */
 export const pageFinished = async (

@@ -149,7 +149,7 @@ test.each(['x', '€', '😀', '"', '@'])(
       expect(text).toContain(question.todo);
       expect(text).toMatch(/^\P{Cs}*… \(cut\)(\n```)?$/u);
     }
-    expect(chat.content.nextSteps?.[0]).toBe(`${runbook}#a-request-for-approval`);
+    expect(chat.content.nextSteps).toContain(`${runbook}#a-request-for-approval`);
     expect(formsOf(saying(sign.repeat(300_000))).pager[0]?.AlarmDescription).toContain('resolves this incident');
   },
 );
