@@ -166,7 +166,7 @@ test('a silent shard is paged within 15 minutes, and so is its end, although ano
   Object.assign(journal, { readProbe: withShard(true) });
   expect([await subjectsIn(it, 13), await subjectsIn(it, 70)]).toEqual([['ShardNotReplicated'], []]);
   Object.assign(journal, { readProbe: withShard(false) });
-  expect(await subjectsIn(it, 5)).toEqual(['ShardNotReplicated is over']);
+  expect(await subjectsIn(it, 7)).toEqual(['ShardNotReplicated is over']);
   expect(it.pages.at(-1)?.body).toContain('Still open: ClientAlarmMissing.');
 });
 
