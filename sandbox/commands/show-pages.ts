@@ -43,9 +43,13 @@ export const pageEntryLines = ({ kind, at, region, name, detail }: Entry, reach:
   return [
     '',
     { text: `${heading} page: ${detail?.subject}`, style: 'strong' },
-    ...linesOf(text).map((line) => `  ${pointed(line, reach)}`.trimEnd()),
+    ...linesOf(withoutConsole(text)).map((line) => `  ${pointed(line, reach)}`.trimEnd()),
   ];
 };
+
+/** A link to the console would lead to the real account, where the page's input starts a real run. */
+const withoutConsole = (text: string): string =>
+  text.replace(/^Console: .*\n/gm, '').replace(/^https:\/\/\S+\.console\..*/gm, '(The sandbox has no console.)');
 
 /** A command of gdf stands in a line of its own, in backticks, or after a colon up to the end of the sentence. */
 const pointed = (line: string, reach: Reach): string =>

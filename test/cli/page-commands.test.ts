@@ -96,3 +96,10 @@ test('gdf ready --page names a topic that refuses the page, and one that nobody 
   const shown = testedLines(tested, { config }).map((line) => rendered(line, false));
   expect(shown.join('\n')).toMatch(/text +sent to 2 .*\n.*pager +sent to nobody.*\n.*chat +failed: KMSAccessDenied/);
 });
+
+test('the sandbox shows no link to the real console', () => {
+  const { subject, body: message } = renderPage(question);
+  const entry = { kind: 'page', at: 0, name: 'failover', detail: { subject, message } } as const;
+  expect(message.match(/https:/g)).toHaveLength(2);
+  expect(pageEntryLines(entry, { endpoint: 'http://127.0.0.1:4566' }).join()).not.toContain('https:');
+});
