@@ -10,16 +10,16 @@ const domains: Readonly<Record<string, string>> = {
 
 /** The link to an execution in the AWS console. */
 export const executionLink = (arn: string): string | undefined =>
-  linkTo(arn.split(':')[3] ?? '', `v2/executions/details/${escaped(arn)}`);
+  linkTo(regionOf(arn), `v2/executions/details/${escaped(arn)}`);
 
 /** The link to a state machine in the account and Region of an execution. */
-export const workflowLink = (name: string, execution: string): string | undefined => {
-  const [, partition, , region = '', account] = execution.split(':');
-  return linkTo(region, `statemachines/view/arn:${partition}:states:${region}:${account}:stateMachine:${name}`);
-};
+export const workflowLink = (name: string, execution: string): string | undefined =>
+  linkTo(regionOf(execution), `statemachines/view/${execution.replace(/:execution:.*/, `:stateMachine:${name}`)}`);
 
 /** The link to a Region's list of state machines. */
 export const workflowsLink = (region: string): string | undefined => linkTo(region, 'statemachines');
+
+const regionOf = (arn: string): string => arn.split(':')[3] ?? '';
 
 /** The host is the Region's own, so that the link does not lead through a Region that is lost. */
 const linkTo = (region: string, view: string): string | undefined => {

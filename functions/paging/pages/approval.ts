@@ -9,7 +9,7 @@ import { whoCanWrite } from '../../health/availability.ts';
 import { signsOf } from '../../health/signs.ts';
 import { workflowLink } from '../../shared/console-link.ts';
 import { rebuilding } from '../../shared/runbook-link.ts';
-import { ended, sentenceOf } from '../../shared/sentence.ts';
+import { ended } from '../../shared/sentence.ts';
 import { inSeconds, timeOf } from '../../shared/time.ts';
 import { gdfCommand } from './gdf-command.ts';
 import { withConsoleAnswers } from './in-console.ts';
@@ -130,13 +130,11 @@ const ofPromotion = (facts: QuestionPageInput): Pick<Page, 'facts' | 'details'> 
       allowedLoss(facts),
       ...secondPerson(facts),
       ...riskLines(evidence),
-      ...(asked.length > 0
-        ? asked.map((each) =>
-            isStandIn(each.guard, evidence)
-              ? `The outage is confirmed only by ${confirmedBy(evidence).join(' and ')}.`
-              : `Your approval overrides ${guardLine(each)}`,
-          )
-        : [sentenceOf(decision.reason)]),
+      ...asked.map((each) =>
+        isStandIn(each.guard, evidence)
+          ? `The outage is confirmed only by ${confirmedBy(evidence).join(' and ')}.`
+          : `Your approval overrides ${guardLine(each)}`,
+      ),
       ...(before.length > 0 ? [`The request already overrides ${before.join(', ')}.`] : []),
     ],
     details: evidenceLines(evidence),

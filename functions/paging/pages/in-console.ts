@@ -9,7 +9,7 @@ import type { Page } from './page.ts';
  * Puts the inputs of the workflow of `approveInConsole` before a page's other commands. Both are whole, because a
  * phone types curly quotes, and those are not JSON.
  */
-export const withConsoleAnswers = (page: Page, request: ApprovalRequest): Page => {
+export const withConsoleAnswers = ({ commands = [], ...page }: Page, request: ApprovalRequest): Page => {
   const { datastore, target } = request.asked;
   const answer = { datastore, request: requestIdOf(request), by: unnamed };
   return {
@@ -21,7 +21,7 @@ export const withConsoleAnswers = (page: Page, request: ApprovalRequest): Page =
         link: workflowLink(names.approval, request.owner),
       },
       { why: 'To decline there', command: JSON.stringify({ ...answer, decline: true, reason: unexplained }) },
-      ...(page.commands ?? []),
+      ...commands,
     ],
   };
 };

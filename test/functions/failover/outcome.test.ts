@@ -115,6 +115,7 @@ test('the outcome names the waivers, the approvals and the switch', () => {
     promotedAt: instant(ago(5)),
   });
   expect(tell({ ...state, check: { ...check, separated: true } }).approvedBy).toBe('barbara');
+  expect(tell({ ...state, approval: { ...state.approval, approvedBy: 'YOUR NAME' } }).approvedBy).toMatch(/no name/);
   const failed = { failed: { Error: 'PublicationFailed' } };
   expect(tell({ ...state, publication: [failed, failed] })).not.toHaveProperty('promotedAt');
 });

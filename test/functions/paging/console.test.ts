@@ -3,6 +3,7 @@ import { parseAnswer, requestIdOf } from '../../../functions/contract/answer.ts'
 import type { Evidence } from '../../../functions/contract/evidence.ts';
 import { promotionProposed, requestOf } from '../../../functions/decision/approval.ts';
 import { questionPage } from '../../../functions/paging/pages/approval.ts';
+import { withConsoleAnswers } from '../../../functions/paging/pages/in-console.ts';
 import { type Page, renderPage } from '../../../functions/paging/pages/page.ts';
 import { executionLink } from '../../../functions/shared/console-link.ts';
 import { assessmentOf } from '../../support/evidence.ts';
@@ -45,7 +46,7 @@ const ask = (approveInConsole: boolean, facts: Partial<Evidence> = {}) => {
   const when = { owner: run.execution.id, now: new Date(now), seconds: 900 };
   const request = requestOf(promotionProposed(run.datastore, assessment), when);
   const page = questionPage({ run, assessment, request, region: west, token: 't', approveInConsole });
-  return { id: requestIdOf(request), ...renderPage(page) };
+  return { request, id: requestIdOf(request), ...renderPage(page) };
 };
 const inputsIn = (body: string): unknown[] => (body.match(/^\{.*/gm) ?? []).map((line) => JSON.parse(line));
 
@@ -56,6 +57,13 @@ test('a request begins with the loss, and mail and chat get both answers for the
     expect(inputsIn(text).map(parseAnswer)).toMatchObject([{ request: id }, { request: id, decline: true }]);
   expect(chat.links?.[0]).toMatch(/:us-west-2:111122223333:stateMachine:failover-approval$/);
   expect(body).toContain(`\n${chat.links?.[0]}\n`);
+});
+
+test('a later page about a request offers the same answers', () => {
+  const { request, body } = ask(true);
+  expect(inputsIn(renderPage(withConsoleAnswers({ ...question, commands: undefined }, request)).body)).toEqual(
+    inputsIn(body),
+  );
 });
 
 test('without the workflow, a request offers a failover by hand, unless that would ask again', () => {
