@@ -1,7 +1,7 @@
+import { unexplained, unnamed } from '../../functions/contract/placeholders.ts';
 import { dataLosingGuards } from '../../functions/decision/guards.ts';
 import { toMoveAnyway } from '../../functions/paging/pages/run-advice.ts';
 import { durationOf } from '../../functions/shared/time.ts';
-import { unnamed } from '../../functions/state/principal.ts';
 import { gdf } from '../programs.ts';
 import { type Line, type Piece, table } from '../text.ts';
 import type { OpenRun } from './datastore-state.ts';
@@ -106,7 +106,7 @@ const overrideLines = (plans: readonly Plan[], order: Order, flags: string): str
     return [
       '',
       `To override the guards${mayLose ? ' (it may lose data, so somebody else must approve)' : ''}:`,
-      `  ${commandOf({ ...order, names, override, reason: order.reason ?? 'YOUR REASON', by }, flags)}`,
+      `  ${commandOf({ ...order, names, override, reason: order.reason ?? unexplained, by }, flags)}`,
     ];
   });
 };

@@ -3,6 +3,7 @@ import { topology } from '../../functions/aws/topology.ts';
 import { refugeOf } from '../../functions/backups/refuge.ts';
 import type { Incident } from '../../functions/contract/journal.ts';
 import type { Region } from '../../functions/contract/region.ts';
+import { isOpenQuestion } from '../../functions/decision/answer.ts';
 import { withTrueViews } from '../../functions/health/signs-of-probes.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import { isShownAsMoot } from '../../functions/reconcile/question.ts';
@@ -12,7 +13,6 @@ import { readIncidentIn } from '../aws/journal-in.ts';
 import { askInTime } from '../aws/reach-aws.ts';
 import { readParameters, regionInUse } from '../caches/read-cache.ts';
 import type { Named } from '../datastores.ts';
-import { isOpenQuestion } from '../operator/open-questions.ts';
 import type { Session } from '../session.ts';
 import type { DatastoreState, OpenRun } from './datastore-state.ts';
 

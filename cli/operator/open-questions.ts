@@ -1,12 +1,11 @@
-import { GetExecutionHistoryCommand } from '@aws-sdk/client-sfn';
 import * as z from 'zod';
+import { questionsThrough } from '../../functions/aws/questions.ts';
 import type { ApprovalRequest } from '../../functions/contract/approval.ts';
-import type { GameDayPause, Incident } from '../../functions/contract/journal.ts';
+import type { GameDayPause } from '../../functions/contract/journal.ts';
 import { knownParts } from '../../functions/contract/known-parts.ts';
-import { parseJson } from '../../functions/contract/parse-json.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { RunState } from '../../functions/contract/run-state.ts';
-import { isOpenRequest } from '../../functions/decision/approval.ts';
+import { isOpenQuestion } from '../../functions/decision/answer.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { durationOf } from '../../functions/shared/time.ts';
 import { whileThrottled } from '../../functions/shared/while-throttled.ts';
@@ -35,7 +34,7 @@ export interface Question {
 type Waiting = Omit<Question, 'clients'>;
 
 /** The input of the function that asks people. */
-const Sent = z.object({ Payload: z.object({ state: RunState, token: z.string() }) });
+const Sent = z.object({ state: RunState, token: z.string() });
 
 /** The open requests for approval of a datastore in these Regions, and why some Regions could not be read. */
 export const openQuestions = async (
@@ -64,31 +63,16 @@ export const openQuestions = async (
 export const ageOf = ({ askedAt }: ApprovalRequest, now: number): string =>
   `${durationOf(now - Date.parse(askedAt))} ago`;
 
-/** Whether the journal has a request for approval that an answer would still count for. Pure. */
-export const isOpenQuestion = ({ approval: request, claim }: Incident, now: number): boolean =>
-  isOpenRequest(request, now) &&
-  // While another run that only waits has the claim, an approval counts for a promotion, but not for a separation.
-  claim?.yielding === true &&
-  (claim.owner === request.owner || request.asked.action === 'promote');
-
 /** Reads the token from the history of the execution. Undefined if the run no longer waits. */
 const withToken = async (
   session: Session,
   { region, request, gameDayPause }: Pick<Question, 'region' | 'request' | 'gameDayPause'>,
 ): Promise<Waiting | undefined> => {
-  const executionArn = executionArnOf(request.owner);
-  const read = () =>
-    statesIn(session, region).send(new GetExecutionHistoryCommand({ executionArn, reverseOrder: true }));
-  const { events = [] } = await asked(session.place(region), () => whileThrottled(session.world(region), read));
-  const waiting = events.findIndex(({ type }) => type === 'TaskScheduled');
-  const isOver = events
-    .slice(0, waiting)
-    .some(({ type }) => /^(Execution|TaskStateExited|TaskFailed|TaskTimedOut)/.test(type ?? ''));
-  const parameters = parseJson(events[waiting]?.taskScheduledEventDetails?.parameters);
-  // Only a step that asks people is given a token.
-  if (isOver || Object(Object(parameters).Payload).token === undefined) return undefined;
-  const sent = knownParts(Sent, parameters);
+  const read = () => questionsThrough(statesIn(session, region)).read(executionArnOf(request.owner));
+  const waiting = await asked(session.place(region), () => whileThrottled(session.world(region), read));
+  if (!waiting) return undefined;
+  const sent = knownParts(Sent, waiting);
   if (!sent)
     throw new UsageError(`this version of gdf cannot read what ${region} asks: use the AWS CLI command in the page`);
-  return { region, request, gameDayPause, state: sent.Payload.state, token: sent.Payload.token };
+  return { region, request, gameDayPause, ...sent };
 };

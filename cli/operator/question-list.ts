@@ -1,11 +1,10 @@
-import { needsSecondPerson } from '../../functions/decision/approval.ts';
+import { whyNotSecondPerson } from '../../functions/decision/answer.ts';
 import { whoCanWrite } from '../../functions/health/availability.ts';
 import { signsOf } from '../../functions/health/signs.ts';
 import { gameDayLines } from '../../functions/paging/pages/game-day-lines.ts';
 import { riskLines } from '../../functions/paging/pages/lines.ts';
 import { isStandIn, standInLine } from '../../functions/paging/pages/stand-in.ts';
 import { inSeconds } from '../../functions/shared/time.ts';
-import { notTwoPeople } from '../../functions/state/principal.ts';
 import { gdf } from '../programs.ts';
 import { servedLines } from '../status/clients-now.ts';
 import { canWrite, type Line, table } from '../text.ts';
@@ -34,7 +33,7 @@ const whyLeftOpen = (
   if (asked.action === 'separate') return 'Separation';
   if (questions.filter(({ request }) => request.asked.datastore === asked.datastore).length > 1)
     return 'SeveralRegions';
-  if (needsSecondPerson(run, asked.action) && notTwoPeople(run.requestedBy, by) !== undefined) return 'SamePerson';
+  if (whyNotSecondPerson({ run, asked }, { by }) !== undefined) return 'SamePerson';
   // Whoever overrode arriving data means to replace a primary that takes writes, and the question is about just that.
   const isMeant = assessment?.decision.waived.some(({ guard }) => guard === 'DataStillArriving');
   return clients.state === 'served' && !isMeant ? 'PrimaryTakesWrites' : undefined;
