@@ -36,6 +36,10 @@ export const Wait = z.strictObject({
 });
 export type Wait = z.infer<typeof Wait>;
 
+/** A part of the time in which clients could not write. */
+export const Stage = z.strictObject({ what: z.string(), kind: TimelineEvent.shape.kind, ms: z.number() });
+export type Stage = z.infer<typeof Stage>;
+
 export const Point = z.strictObject({ at: Instant, value: z.number() });
 export type Point = z.infer<typeof Point>;
 
@@ -142,6 +146,8 @@ export const Report = z.strictObject({
   figures: z.array(Figure),
   /** Who could not write, and when. */
   waits: z.array(Wait),
+  /** Where that time went. For a game day, the sum of its moves. */
+  stages: z.array(Stage).optional(),
   happenings: z.array(TimelineEvent),
   plots: z.array(Plot),
   loss: Loss,

@@ -1,3 +1,4 @@
+import { isGdfDryRun } from '../functions/contract/execution-name.ts';
 import { GameDayReport } from '../functions/contract/game-day.ts';
 import { knownParts } from '../functions/contract/known-parts.ts';
 import { failureKindOf } from '../functions/shared/call-result.ts';
@@ -68,7 +69,7 @@ const besides = ({ name, region, startedAt, endedAt, state }: RunRecord, past: r
   const { badSince } = Object(Object(Object(state).assessment).evidence);
   const since = typeof badSince === 'number' ? Math.min(badSince, startedAt) : startedAt;
   return past
-    .filter((other) => other.region === region && other.run !== name)
+    .filter((other) => other.region === region && other.run !== name && !isGdfDryRun(other.run))
     .filter((other) => other.endedAt >= since && other.endedAt <= (endedAt ?? Number.POSITIVE_INFINITY))
     .slice(0, maxBesides);
 };

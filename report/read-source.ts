@@ -4,7 +4,9 @@ import { minuteMs } from '../functions/shared/time.ts';
 import type { ReportedDatastore, Window } from './aws/connect.ts';
 import { readAlarms, readMetrics } from './aws/read-cloudwatch.ts';
 import { readPublished } from './aws/read-published.ts';
+import { knownOf, outageOf } from './compose/known.ts';
 import { whyUnread } from './failure.ts';
+import { askersIn } from './find-askers.ts';
 import { findRun, othersOf } from './find-run.ts';
 import { readHistory } from './read-history.ts';
 import type { PublishedVersion, RunRecord, Source } from './source.ts';
@@ -30,20 +32,22 @@ export const readSource = async (
   };
 
   const main = await findRun(subject, history.runs, run);
-  const others = await attempt('the other runs', [], () => othersOf(subject, main, history.runs));
-  const window = windowOf([main, ...others], now);
+  const noted = await attempt('the other runs', [], () => othersOf(subject, main, history.runs));
+  const window = windowOf([main, ...noted], now);
   const published: Record<string, readonly PublishedVersion[]> = {};
   const read = await Promise.all(
     regions.map(async (region) => {
       const place = { connect, datastore, region };
-      const [versions, alarms] = await Promise.all([
+      const [versions, alarms, askers] = await Promise.all([
         attempt(`the parameter of ${region}`, [], () => readPublished(place)),
         attempt(`the alarms of ${region}`, [], () => readAlarms(place, window)),
+        attempt(`the requests for approval of ${region}`, [], () => askersIn(place, { main, past: history.runs, now })),
       ]);
       published[region] = versions;
       const host = hostOf(versions, region);
       return {
         alarms,
+        askers,
         metrics: host
           ? await attempt(`the metrics of ${region}`, [], () => readMetrics(place, { host, window, now }))
           : [],
@@ -53,7 +57,10 @@ export const readSource = async (
   return {
     datastore,
     run: main,
-    others,
+    others: withAskers(
+      noted,
+      read.flatMap(({ askers }) => askers),
+    ),
     published,
     unread,
     readAt: now,
@@ -62,11 +69,18 @@ export const readSource = async (
   };
 };
 
+/** An execution says more than the note of the same run. */
+const withAskers = (noted: readonly RunRecord[], askers: readonly RunRecord[]): readonly RunRecord[] => {
+  if (askers.length === 0) return noted;
+  const byName = new Map([...noted, ...askers].map((run) => [`${run.region} ${run.name}`, run]));
+  return [...byName.values()].sort((a, b) => b.startedAt - a.startedAt);
+};
+
 /** How much time before and after the runs is shown, for comparison. */
 const marginMs = 10 * minuteMs;
 
 const windowOf = (runs: readonly RunRecord[], now: number): Window => ({
-  from: Math.min(...runs.map(({ startedAt }) => startedAt)) - marginMs,
+  from: Math.min(...runs.map((run) => Math.min(run.startedAt, outageOf(knownOf(run))?.firstBadAt ?? now))) - marginMs,
   to: Math.min(now, Math.max(...runs.map(({ endedAt }) => endedAt ?? now)) + marginMs),
 });
 

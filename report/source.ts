@@ -11,6 +11,8 @@ export interface Source {
   readonly others: readonly RunRecord[];
   /** All stored versions of the published record, by Region, oldest first. */
   readonly published: Readonly<Record<Region, readonly PublishedVersion[]>>;
+  /** The host to which the DNS record points now. It is read only if the run could not change the record. */
+  readonly dnsTarget?: string | undefined;
   readonly alarms: readonly AlarmChange[];
   readonly metrics: readonly Metric[];
   /** What could not be read, and why. */

@@ -1,10 +1,14 @@
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { records } from '../../functions/aws/records.ts';
 import { attempt } from '../../functions/shared/call-result.ts';
 import type { Connect } from '../../report/aws/connect.ts';
+import { dnsFailureOf, knownOf } from '../../report/compose/known.ts';
 import { UnknownRun } from '../../report/find-run.ts';
 import { reportOf } from '../../report/main.ts';
 import { readSource } from '../../report/read-source.ts';
+import type { Source } from '../../report/source.ts';
+import { askInTime } from '../aws/reach-aws.ts';
 import { playedAt, sandboxAddress } from '../aws/sandbox.ts';
 import { subjectNamed } from '../datastores.ts';
 import { asked } from '../failure.ts';
@@ -30,7 +34,10 @@ export const writeReport = async ({ run, to, ...connection }: Wanted, typed: str
       throw new UsageError(`${cause.message}. To see the names of the runs: ${gdf} history${session.flags}`, { cause });
     }),
   );
-  const { html, json } = reportOf({ ...source, endpoint: await sandboxBehind(connection) });
+  const { html, json } = reportOf({
+    ...(await withDnsTarget(session, source)),
+    endpoint: await sandboxBehind(connection),
+  });
   if (connection.output === 'json') {
     terminal.printData(json);
     return 0;
@@ -44,8 +51,22 @@ export const writeReport = async ({ run, to, ...connection }: Wanted, typed: str
     });
   }
   terminal.print(file);
-  for (const missing of source.unread) terminal.say({ text: `Not in the report: ${missing}`, style: 'warn' });
+  for (const missing of json.unread) terminal.say({ text: `Not in the report: ${missing}`, style: 'warn' });
   return 0;
+};
+
+/** `Reconcile` repeats a change of the DNS record that the run could not make. Only the record shows whether it did. */
+const withDnsTarget = async (session: Session, source: Source): Promise<Source> => {
+  const { dns = 'none' } = session.config.datastores[source.datastore] ?? {};
+  if (dns === 'none' || !dnsFailureOf(knownOf(source.run))) return source;
+  const read = await askInTime(session, 'Route 53', () =>
+    records(session.world(source.run.region)).read(dns.zone, dns.record),
+  );
+  if (read.outcome === 'answered') return { ...source, dnsTarget: read.value[0]?.values[0] };
+  return {
+    ...source,
+    unread: [...source.unread, `the DNS record: ${read.outcome === 'dark' ? 'no answer' : read.detail}`],
+  };
 };
 
 /** The address of the sandbox, if `--sandbox` or `AWS_ENDPOINT_URL` led to one. Another endpoint may lead to AWS. */

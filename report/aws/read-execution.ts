@@ -3,6 +3,7 @@ import {
   type DescribeExecutionOutput,
   GetExecutionHistoryCommand,
   type HistoryEvent,
+  ListExecutionsCommand,
   paginateGetExecutionHistory,
   paginateListStateMachines,
   SFNClient,
@@ -11,7 +12,7 @@ import { unless } from '../../functions/aws/given.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { RunRecord, Step } from '../source.ts';
-import type { Connect } from './connect.ts';
+import type { Connect, Place, Window } from './connect.ts';
 
 /**
  * Reads the execution with this name or ARN, from any workflow in the Region. Undefined if Step Functions has deleted
@@ -101,4 +102,22 @@ export const lastStateOf = async (client: SFNClient, executionArn: string): Prom
   const command = new GetExecutionHistoryCommand({ executionArn, reverseOrder: true, maxResults: 100 });
   const { events = [] } = await client.send(command);
   return parseJson(events.find(({ stateEnteredEventDetails: entered }) => entered)?.stateEnteredEventDetails?.input);
+};
+
+/** The names of the runs that have left no note, because they still run or were stopped. */
+export const unnotedRunsIn = async (
+  { connect, datastore, region }: Place,
+  { stateMachineArn, window }: { readonly stateMachineArn: string; readonly window: Window },
+): Promise<readonly string[]> => {
+  const client = connect(SFNClient, region);
+  const found: string[] = [];
+  for (const statusFilter of ['RUNNING', 'ABORTED'] as const) {
+    const { executions = [] } = await client.send(new ListExecutionsCommand({ stateMachineArn, statusFilter }));
+    for (const { executionArn, name = '', startDate, stopDate } of executions) {
+      if (Number(startDate) > window.to || (stopDate && stopDate.getTime() < window.from)) continue;
+      const { input } = await client.send(new DescribeExecutionCommand({ executionArn }));
+      if (Object(parseJson(input)).datastore === datastore) found.push(name);
+    }
+  }
+  return found;
 };

@@ -75,7 +75,7 @@ const ofOutage = ({ evidence, decision }: DecidingCheck): Piece[] => {
       ? []
       : [
           {
-            what: 'Length of the outage',
+            what: 'Has the outage lasted long enough?',
             weight: isShort ? ('against' as const) : ('for' as const),
             seen: `every check failed for ${lengthOf(readAt - badSince)}, since ${timeOf(isoOf(badSince))}`,
           },
@@ -94,7 +94,7 @@ const ofMove = (evidence: Evidence): Piece[] => {
       ? []
       : [
           {
-            what: 'Replication lag',
+            what: 'Does replication keep up?',
             weight: lag === 'late' ? ('against' as const) : ('for' as const),
             seen:
               lag === 'late'
@@ -107,21 +107,23 @@ const ofMove = (evidence: Evidence): Piece[] => {
 };
 
 const rolesIn = ({ roles, here }: Evidence): Piece => ({
-  what: 'Roles of the Regions',
+  what: 'Is it clear which Region is the primary?',
   weight: roles.primary === undefined || roles.disagree.length > 0 ? 'against' : 'for',
   seen: [`${here} sees ${roles.primary ?? 'no single Region'} as the primary`, ...roles.disagree].join('; '),
 });
 
 const targetIn = ({ target, here }: Evidence): Piece => ({
-  what: `${here} as the new primary`,
+  what: `Can ${here} take over?`,
   weight: target.faults.length > 0 ? 'against' : 'for',
   seen: target.faults.join('; ') || 'all its shards are ready',
 });
 
-const questions: Readonly<Record<Confirmation['by'], string>> = {
-  ownReach: 'Test write to the primary',
-  primaryApi: "AWS API of the primary's Region",
-  clientView: 'Client alarm',
+/** Each is worded so that "yes" speaks for the run: a failover needs the primary `down`, and a switchover `up`. */
+const questions: Readonly<Record<Confirmation['by'] | 'data', Readonly<Record<'up' | 'down', string>>>> = {
+  data: { down: 'Has data from the primary stopped?', up: 'Does data from the primary arrive?' },
+  ownReach: { down: 'Does a test write to the primary fail?', up: 'Does the primary take a test write?' },
+  primaryApi: { down: "Does AWS's API confirm an outage?", up: "Does AWS answer in the primary's Region?" },
+  clientView: { down: 'Does a client alarm confirm an outage?', up: 'Are the client alarms quiet?' },
 };
 
 /** What was seen of the primary. A sign speaks for the run if it shows the primary as the run needs it. */
@@ -133,7 +135,7 @@ const signsIn = ({ dataArriving: data, confirmations }: Evidence, needed: 'up' |
   });
   const verdict = ({ arriving: 'up', stopped: 'down', unknown: 'unknown' } as const)[data.verdict];
   return [
-    piece('Data from the primary', { ...data, verdict }),
-    ...confirmations.map((each) => piece(questions[each.by], each)),
+    piece(questions.data[needed], { ...data, verdict }),
+    ...confirmations.map((each) => piece(questions[each.by][needed], each)),
   ];
 };

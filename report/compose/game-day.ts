@@ -5,7 +5,7 @@ import type { Report } from '../contract.ts';
 import type { RunRecord } from '../source.ts';
 import { gameDayOf } from './known.ts';
 import { lossLine } from './loss.ts';
-import { starter } from './people.ts';
+import { answerLines, starter, starterLine } from './people.ts';
 import { unendedVerdict } from './unended.ts';
 import type { Effects } from './verdict.ts';
 import { waitLine } from './waits.ts';
@@ -19,7 +19,7 @@ const headlines: Readonly<Record<GameDayReport['verdict'], string>> = {
 const marks = { passed: 'good', failed: 'bad', held: 'quiet', planned: 'quiet' } as const;
 
 /** The result of a game day. */
-export const gameDayVerdict = (record: RunRecord, { waits, loss }: Effects): Report['verdict'] => {
+export const gameDayVerdict = (record: RunRecord, { waits, loss, requests }: Effects): Report['verdict'] => {
   const { state, report } = gameDayOf(record);
   if (!report) return unendedVerdict(record, { subject: 'The game day', error: state?.error });
   const moved = [state?.movedAway, state?.movedHome].every((move) => move?.isMoved);
@@ -30,15 +30,21 @@ export const gameDayVerdict = (record: RunRecord, { waits, loss }: Effects): Rep
     mark: marks[report.verdict],
     headline: headlines[report.verdict],
     sentences: [
+      [
+        'A game day is a rehearsal.',
+        starterLine(state?.day ?? { requestedBy: report.requestedBy }, 'game day'),
+        ...answerLines(requests),
+      ].join(' '),
+      ...(report.outage && state?.movedAway?.isMoved
+        ? ['The game day paused writes on purpose, until a failover moved the primary.']
+        : []),
       ...(moved && state ? [`The primary moved from ${state.day.home} to ${state.day.away}, and home again.`] : []),
       ...stuck.map(([way, move]) => sentenceOf(`The move ${way} did not succeed: ${move?.detail ?? 'see the runs'}`)),
-      ...(report.outage ? [outageLine(report.outage)] : []),
-      ...(waits.length > 0
-        ? [
-            waitLine(waits),
-            loss.verdict === 'none' && !loss.counted ? 'Its moves lost no acknowledged write.' : lossLine(loss),
-          ]
-        : []),
+      ...(report.outage && !state?.movedAway?.isMoved ? [outageLine(report.outage)] : []),
+      ...(waits.length > 0 ? [waitLine(waits)] : []),
+      ...(loss.verdict === 'nothing-moved'
+        ? []
+        : [loss.verdict === 'none' && !loss.counted ? 'Its moves lost no acknowledged write.' : lossLine(loss)]),
       sentenceOf(report.reason),
       ...(report.primary === undefined ? [] : [`At the end, the primary was in ${report.primary}.`]),
     ],

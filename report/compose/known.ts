@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { Outcome } from '../../functions/contract/execution.ts';
+import { isDryRun, Outcome } from '../../functions/contract/execution.ts';
 import { GameDayReport, GameDayState } from '../../functions/contract/game-day.ts';
 import { knownParts } from '../../functions/contract/known-parts.ts';
 import { type CaughtError, RunState } from '../../functions/contract/run-state.ts';
@@ -62,6 +62,31 @@ export const interruptionOf = (known: Known): { from: number; to: number } | und
   if (outcome?.rtoMs === undefined) return undefined;
   const to = Date.parse(servedAtOf(known) ?? outcome.closedAt);
   return { from: to - outcome.rtoMs, to };
+};
+
+/** An outage began between these two health checks. Pages and `gdf status` name it by the second. */
+export interface OutageStart {
+  readonly lastGoodAt: number | undefined;
+  readonly firstBadAt: number;
+}
+
+/** The outage that a failover saw. Undefined for any other run, and if no health check had failed. */
+export const outageOf = ({ run, assessment }: Known): OutageStart | undefined => {
+  if (run?.mode !== 'failover' || isDryRun(run) || assessment?.evidence.badSince === undefined) return undefined;
+  const { badSince, dataArriving } = assessment.evidence;
+  const { lastMovedAt } = dataArriving;
+  return {
+    firstBadAt: badSince,
+    lastGoodAt: lastMovedAt !== undefined && lastMovedAt < badSince ? lastMovedAt : undefined,
+  };
+};
+
+/** When the run called ElastiCache. If the answer to the call was lost, the outcome still has its time. */
+export const calledAtOf = (known: Known): number | undefined => {
+  const { run, promotion, separation, outcome } = known;
+  const at =
+    promotion?.calledAt ?? separation?.calledAt ?? (run?.mode === 'failover' ? outcome?.promotedAt : undefined);
+  return at === undefined ? undefined : Date.parse(at);
 };
 
 export interface Moved {

@@ -15,8 +15,11 @@ export const lossOf = (runs: readonly Known[], observed: Observed | undefined, i
   );
   // A run that failed after the promotion has no outcome, but its promotion may have lost writes.
   const unended = runs.find(
-    ({ outcome, promotion, check }) =>
-      !outcome && promotion?.outcome !== 'already-primary' && (check?.done || promotion),
+    ({ outcome, promotion, check, run }) =>
+      !(isProven && run?.mode !== 'switchover') &&
+      !outcome &&
+      promotion?.outcome !== 'already-primary' &&
+      (check?.done || promotion),
   );
   return {
     verdict: lossy || unended ? 'possible' : moves.length === 0 ? 'nothing-moved' : 'none',

@@ -8,6 +8,7 @@ import type { Endpoint, Publication, TimelineEvent } from '../contract.ts';
 import { whyFailed } from '../failure.ts';
 import { isoOf } from '../format.ts';
 import type { PublishedVersion, Source } from '../source.ts';
+import { hasRecordFollowed } from './dns.ts';
 import { type Known, knownOf, ownRuns } from './known.ts';
 import { restoreOf } from './restore.ts';
 
@@ -61,11 +62,13 @@ const endpointIn = (version: PublishedVersion): Endpoint => {
   return { endpoint: `${configuration ?? primary}:${port}`, about: `${primaryRegion}, epoch ${epoch.counter}` };
 };
 
-/** The change of the DNS record, as the run reported it. No API shows it afterwards. */
-export const recordChangeOf = (known: Known): Publication | undefined => {
+/** The change of the DNS record, as the run reported it. No API shows its time afterwards. */
+export const recordChangeOf = (known: Known, dnsTarget: string | undefined): Publication | undefined => {
   const [parameters, dns] = known.publication ?? [];
   if (!dns || ('outcome' in dns && dns.outcome === 'not-configured')) return undefined;
   const where = { what: 'DNS record', where: 'Route 53' };
+  if (dnsTarget && hasRecordFollowed(known, dnsTarget))
+    return { ...where, after: { endpoint: dnsTarget, about: 'changed after this run' } };
   if ('failed' in dns)
     return { ...where, after: { endpoint: 'not changed by this run', about: whyFailed(dns.failed) } };
   const record = parameters && 'record' in parameters ? parameters.record : undefined;

@@ -1,30 +1,37 @@
 import * as z from 'zod';
 import type { Figure, Loss, Report, RunLine, Wait } from '../contract.ts';
 import { counted, isoOf, lengthOf, numberOf } from '../format.ts';
-import type { Source } from '../source.ts';
+import type { Observed, Source } from '../source.ts';
 import { decisionOf } from './decision.ts';
 import { criteriaOf, gameDayStarter, gameDayVerdict } from './game-day.ts';
-import { gameDayOf, interruptionOf, type Known, knownOf, movedBy } from './known.ts';
+import { gameDayOf, type Known, knownOf, movedBy, outageOf } from './known.ts';
 import { countedIn, lossOf } from './loss.ts';
-import { peopleIn } from './people.ts';
+import { peopleIn, withoutUnfilled } from './people.ts';
 import { plotsOf } from './plots.ts';
 import { flagOf, publicationsIn, recordChangeOf } from './published.ts';
+import { type Request, requestsAround, requestsOf } from './requests.ts';
 import { restoreParts } from './restore.ts';
+import { stagesOf, stagesOfGameDay } from './stages.ts';
 import { timelineOf } from './timeline-events.ts';
 import { verdictOf } from './verdict.ts';
-import { longestOf, waitsOf } from './waits.ts';
+import { longestMeasured, longestOf, waitsOf } from './waits.ts';
 
 /** Composes the report from what was read. Pure. */
 export const composed = (source: Source): Report => {
-  const { run, others, observed, readAt } = source;
+  const { run, others, observed, readAt, dnsTarget } = source;
   const [main, ...rest] = [run, ...others].map(knownOf);
   if (!main) throw new Error('a report needs a run');
   const isGameDay = run.workflow === 'game-day';
   const runs = isGameDay ? rest : [main];
   const loss = lossOf(runs, observed, gameDayOf(run).report?.outage?.isLossless);
   const origin = originOf(main, source);
-  const waits = [...waitsOf(runs, observed)];
-  const record = observed?.record ?? recordChangeOf(runs.at(-1) ?? main);
+  const waits = [...waitsOf(runs, source)];
+  const record = observed?.record ?? recordChangeOf(runs.at(-1) ?? main, dnsTarget);
+  const requests = isGameDay ? runs.flatMap(requestsOf) : requestsAround(main, rest);
+  const effects = { loss, waits, requests, dnsTarget };
+  const stages = isGameDay
+    ? stagesOfGameDay(run, rest)
+    : stagesOf(main, { requests, others: rest, measured: longestMeasured(waits) });
   return withChecks({
     version: 1,
     kind: kindOf(main),
@@ -34,14 +41,15 @@ export const composed = (source: Source): Report => {
     region: run.region,
     origin: { at: isoOf(origin.at), what: origin.what },
     writtenAt: isoOf(readAt),
-    verdict: isGameDay ? gameDayVerdict(run, { loss, waits }) : verdictOf(main, { loss, waits }),
-    figures: figuresOf(runs, { loss, waits, origin: origin.at }),
+    verdict: isGameDay ? gameDayVerdict(run, effects) : verdictOf(main, effects),
+    figures: figuresOf(runs, { loss, waits, origin: isGameDay && runs[0] ? originOf(runs[0], {}) : origin }),
     waits,
-    happenings: [...timelineOf(source, waits)],
+    stages: [...stages],
+    happenings: [...timelineOf(source, effects)],
     plots: [...plotsOf(source)],
     loss,
     decision: runs[0] && decisionOf(runs[0]),
-    people: [...gameDayStarter(run), ...peopleOf(runs)],
+    people: [...gameDayStarter(run), ...peopleOf(runs, requests)],
     published: [...publicationsIn(source), ...[flagOf(runs.at(-1) ?? main), record].flatMap((each) => each ?? [])],
     criteria: criteriaOf(run),
     checks: [...(observed?.checks ?? [])],
@@ -68,17 +76,20 @@ const kindOf = ({ record, run, outcome }: Known): Report['kind'] => {
   return run?.mode === 'switchover' ? 'switchover' : 'failover';
 };
 
-const originOf = (main: Known, { observed }: Source): { at: number; what: string } => {
+type Origin = Observed['origin'];
+
+const originOf = (main: Known, { observed }: Pick<Source, 'observed'>): Origin => {
   if (observed) return observed.origin;
-  const wait = interruptionOf(main);
-  if (wait && main.run?.mode === 'failover')
-    return { at: wait.from, what: 'the start of the outage as the health checks saw it' };
+  const outage = outageOf(main);
+  if (outage) return { at: outage.firstBadAt, what: 'the first failed health check' };
   return { at: main.record.startedAt, what: 'the start of the run' };
 };
 
 /** The people of all runs, without repetitions: a game day starts several runs, with the same entries. */
-const peopleOf = (runs: readonly Known[]): Report['people'] => {
-  const lines = runs.flatMap(peopleIn).map((each) => [`${each.who} ${each.did}`, each] as const);
+const peopleOf = (runs: readonly Known[], requests: readonly Request[]): Report['people'] => {
+  const lines = runs
+    .flatMap((each) => peopleIn(each, requests))
+    .map((each) => [`${each.who} ${each.did}`, each] as const);
   return [...new Map(lines).values()];
 };
 
@@ -99,14 +110,14 @@ const lineOf = ({ record }: Known): RunLine => {
     startedAt: isoOf(startedAt),
     ...(endedAt !== undefined && { endedAt: isoOf(endedAt) }),
     outcome: result?.outcome ?? result?.verdict ?? status.toLowerCase().replace('_', ' '),
-    reason: (result?.outcome === 'failed' ? undefined : result?.reason) ?? failure?.error ?? '',
+    reason: withoutUnfilled((result?.outcome === 'failed' ? undefined : result?.reason) ?? failure?.error ?? ''),
   };
 };
 
 /** The key figures of the report. */
 const figuresOf = (
   runs: readonly Known[],
-  { loss, waits, origin }: { loss: Loss; waits: readonly Wait[]; origin: number },
+  { loss, waits, origin }: { loss: Loss; waits: readonly Wait[]; origin: Origin },
 ): Report['figures'] => {
   const moves = runs.filter((known) => movedBy(known));
   return moves.length === 0 ? [] : [waitFigure(waits), lossFigure(loss), ...callFigure(moves, origin)];
@@ -114,7 +125,7 @@ const figuresOf = (
 
 const waitFigure = (waits: readonly Wait[]): Figure => {
   const [first] = waits;
-  const name = `${first?.by === 'run' ? first.who : 'Clients'} could not write`;
+  const name = 'Time without writes (RTO)';
   const longest = longestOf(waits);
   if (longest === undefined) return { name, value: 'not known' };
   const source = first?.by === 'clients' ? 'measured by the clients' : 'estimated by the run';
@@ -134,8 +145,8 @@ const lossFigure = (loss: Loss): Figure => {
     : { name, value: `about ${lengthOf(loss.boundMs)}`, note: 'of writes may be lost' };
 };
 
-const callFigure = ([first]: readonly Known[], origin: number): Report['figures'] => {
+const callFigure = ([first]: readonly Known[], origin: Origin): Report['figures'] => {
   if (first?.run?.mode !== 'failover' || first.promotion === undefined) return [];
-  const sinceMs = Date.parse(first.promotion.calledAt) - origin;
-  return [{ name: 'Promotion called after', value: lengthOf(sinceMs), note: 'from the start of the outage' }];
+  const sinceMs = Date.parse(first.promotion.calledAt) - origin.at;
+  return [{ name: 'Promotion called after', value: lengthOf(sinceMs), note: `from ${origin.what}` }];
 };

@@ -1,14 +1,18 @@
 import { minuteMs } from '../../functions/shared/time.ts';
-import type { TimelineEvent, Wait } from '../contract.ts';
+import type { TimelineEvent } from '../contract.ts';
 import { isoOf } from '../format.ts';
 import type { RunRecord, Source } from '../source.ts';
-import { gameDayOf, type Known, knownOf, ownRuns } from './known.ts';
+import { gameDayOf, type Known, knownOf, outageOf, ownRuns } from './known.ts';
+import { answerLine } from './people.ts';
 import { phasesOf } from './phases.ts';
 import { publishingIn } from './published.ts';
+import type { Request } from './requests.ts';
+import type { Effects } from './verdict.ts';
 
-/** All events of the report, oldest first. What other runs did is not among them. */
-export const timelineOf = (source: Source, waits: readonly Wait[]): readonly TimelineEvent[] => {
+/** All events of the report, oldest first. Of other runs, only the requests for approval are among them. */
+export const timelineOf = (source: Source, { waits, requests }: Effects): readonly TimelineEvent[] => {
   const runs = ownRuns(source);
+  const { lastGoodAt } = outageOf(knownOf(source.run)) ?? {};
   const nameOf = ({ region, workflow }: RunRecord): string =>
     workflow === 'game-day' ? 'The game day' : `The run${runs.length === 1 ? '' : ` in ${region}`}`;
   return [
@@ -19,15 +23,28 @@ export const timelineOf = (source: Source, waits: readonly Wait[]): readonly Tim
       ...phasesOf(run, nameOf(run)).filter(({ isFailed }) => run === source.run || isFailed),
       ...callIn(knownOf(run)),
     ]),
-    ...waits.map(({ who, from: at, until }) => ({
+    ...requests.filter(({ run }) => run !== source.run).map(requestEvent),
+    ...waits.map(({ who, from: at, until, by }) => ({
       at,
       what: `${who} cannot write`,
       kind: 'trouble' as const,
+      ...(by === 'run' &&
+        Date.parse(at) === lastGoodAt && {
+          detail: 'Counted from the last good health check. It may have begun one check earlier.',
+        }),
       ...(until === undefined ? { detail: 'This did not end.' } : { until }),
     })),
     ...publishingIn(source),
   ].sort((a, b) => Date.parse(a.at) - Date.parse(b.at));
 };
+
+const requestEvent = (request: Request): TimelineEvent => ({
+  at: isoOf(request.from),
+  ...(request.to !== undefined && { until: isoOf(request.to) }),
+  what: `Another run in ${request.region} waits for approval`,
+  detail: request.answer === 'none' ? 'No answer came in that time.' : answerLine(request),
+  kind: 'people',
+});
 
 /** CloudWatch needs some minutes of metrics, so the alarm of an outage may come after a quick failover has ended. */
 const alarmDelayMs = 3 * minuteMs;

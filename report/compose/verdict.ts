@@ -1,16 +1,23 @@
+import type { HoldName, Outcome } from '../../functions/contract/execution.ts';
+import { wasServed } from '../../functions/paging/pages/run-outcome.ts';
 import { sentenceOf } from '../../functions/shared/sentence.ts';
 import type { Loss, Report, Wait } from '../contract.ts';
 import { whyFailed } from '../failure.ts';
+import { isoOf, timeOf } from '../format.ts';
 import { dnsLines } from './dns.ts';
-import { dnsFailureOf, type Known, type Moved, movedBy } from './known.ts';
+import { dnsFailureOf, type Known, type Moved, movedBy, outageOf } from './known.ts';
 import { lossLine } from './loss.ts';
+import { deciderLines, withoutUnfilled } from './people.ts';
+import type { Request } from './requests.ts';
 import { unendedVerdict } from './unended.ts';
-import { waitLine } from './waits.ts';
+import { elsewhereLines, waitLine } from './waits.ts';
 
-/** The effects of a run on clients. */
+/** The effects of a run on clients, and the requests for approval around it. */
 export interface Effects {
   readonly loss: Loss;
   readonly waits: readonly Wait[];
+  readonly requests: readonly Request[];
+  readonly dnsTarget?: string | undefined;
 }
 
 type Verdict = Report['verdict'];
@@ -21,18 +28,57 @@ export const verdictOf = (known: Known, effects: Effects): Verdict => {
   const moved = movedBy(known);
   if (moved) return ofMove(known, moved, effects);
   if (outcome?.outcome === 'adopted') {
-    const sentences = [...dnsLines(known, []), ...leftToDo(known)];
+    const sentences = [...dnsLines(known, effects), ...leftToDo(known)];
     const headline = `${record.region} was the primary already, and is published`;
     return { mark: isComplete(known) ? 'good' : 'mixed', headline, sentences };
   }
-  if (outcome)
-    return {
-      mark: 'quiet',
-      headline: outcome.outcome === 'planned' ? 'A dry run: nothing was changed' : 'Nothing was changed: the run held',
-      sentences: [sentenceOf(outcome.reason)],
-    };
+  if (outcome?.outcome === 'planned')
+    return { mark: 'quiet', headline: 'A dry run: nothing was changed', sentences: [sentenceOf(outcome.reason)] };
+  if (outcome) return ofHold(known, outcome, effects);
   const { sentences, ...verdict } = unendedVerdict(record, { subject: 'The run', error });
-  return { ...verdict, sentences: [...sentences, ...(record.status === 'RUNNING' ? [] : doneBefore(known))] };
+  const before = paragraph([...causeLines(known), ...deciderLines(known, effects.requests)]);
+  return {
+    ...verdict,
+    sentences: [...before, ...sentences, ...(record.status === 'RUNNING' ? [] : doneBefore(known))],
+  };
+};
+
+const paragraph = (sentences: readonly string[]): readonly string[] =>
+  sentences.length > 0 ? [sentences.join(' ')] : [];
+
+/** The checks are those of the run's own Region, where a cut link looks like an outage. */
+const causeLines = (known: Known): readonly string[] => {
+  const outage = outageOf(known);
+  if (!outage) return [];
+  const { primary } = known.assessment?.evidence.roles ?? {};
+  const cache = primary === undefined ? 'The primary cache' : `The primary cache in ${primary}`;
+  return [`${cache} began to fail its health checks at ${timeOf(isoOf(outage.firstBadAt))}.`];
+};
+
+const holds: Readonly<Record<HoldName, string>> = {
+  Unanswered: 'nobody answered the request for approval',
+  ApprovalDeclined: 'the failover was declined',
+  PlanChanged: 'the last check stopped the run',
+  ClaimLost: 'another run took over',
+  ClaimRefused: 'another run was at work',
+};
+
+const ofHold = (known: Known, { heldBy, reason, objections }: Outcome, { requests }: Effects): Verdict => {
+  const isByPeople = heldBy === 'Unanswered' || heldBy === 'ApprovalDeclined';
+  const reasons = heldBy === undefined && objections.length > 0 ? objections.map((each) => each.reason) : [reason];
+  return {
+    mark: 'quiet',
+    headline: `Nothing was changed: ${heldBy ? holds[heldBy] : 'a safety check stopped the run'}`,
+    sentences: [
+      ...causeLines(known),
+      ...paragraph(deciderLines(known, requests)),
+      ...(wasServed(known.assessment?.evidence) ? ['Clients could write when the run checked.'] : []),
+      ...(isByPeople && requests.length > 0
+        ? []
+        : [sentenceOf(withoutUnfilled(`What stopped it: ${reasons.join('; ')}`))]),
+      ...(outageOf(known) ? ['This run lost no writes. It does not show when the outage ended.'] : []),
+    ],
+  };
 };
 
 const ofMove = (known: Known, { from, to }: Moved, effects: Effects): Verdict => {
@@ -44,11 +90,13 @@ const ofMove = (known: Known, { from, to }: Moved, effects: Effects): Verdict =>
     mark: outcome?.outcome === 'lossless' && isComplete(known) ? 'good' : 'mixed',
     headline: isPlanned ? `The primary moved${origin} to ${to}` : `${to} took over${origin}`,
     sentences: [
+      ...causeLines(known),
       ...(outcome?.outcome === 'separated' ? [`${to} left its Global Datastore. People must rebuild it.`] : []),
-      waitLine(effects.waits),
+      ...paragraph([waitLine(effects.waits), ...elsewhereLines(known, effects.waits)]),
       lossLine(effects.loss),
       ...(doubt === undefined ? [] : [sentenceOf(`The run could not prove that all writes arrived: ${doubt}`)]),
-      ...dnsLines(known, effects.waits),
+      ...paragraph(deciderLines(known, effects.requests)),
+      ...dnsLines(known, effects),
       ...leftToDo(known),
     ],
   };

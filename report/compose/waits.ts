@@ -1,23 +1,41 @@
 import type { Wait } from '../contract.ts';
 import { isoOf, lengthOf } from '../format.ts';
-import type { Observed } from '../source.ts';
-import { dnsFailureOf, interruptionOf, type Known } from './known.ts';
+import type { RunRecord, Source } from '../source.ts';
+import { dnsFailureOf, gameDayOf, interruptionOf, type Known } from './known.ts';
 
 /** When clients could not write: as they measured it themselves, or else by what each run saw. */
-export const waitsOf = (runs: readonly Known[], observed: Observed | undefined): readonly Wait[] =>
-  observed
-    ? observed.clients.flatMap(({ name, waits }) =>
-        waits.map(({ from, to }) => ({ who: `The ${name}`, by: 'clients', ...between(from, to) }) as const),
-      )
-    : runs.flatMap((run) => {
-        const wait = interruptionOf(run);
-        return wait ? [{ who: whoWaited(run), by: 'run', ...between(wait.from, wait.to) } as const] : [];
-      });
+export const waitsOf = (runs: readonly Known[], { run, observed }: Source): readonly Wait[] => {
+  if (observed)
+    return observed.clients.flatMap(({ name, waits }) =>
+      waits.map(({ from, to }) => ({ who: `The ${name}`, by: 'clients', ...between(from, to) }) as const),
+    );
+  const staged = stagedWaitOf(run);
+  const estimated = runs.flatMap((known): Wait[] => {
+    const wait = staged && known.run?.mode !== 'switchover' ? undefined : interruptionOf(known);
+    return wait ? [{ who: whoWaited(known), by: 'run', ...between(wait.from, wait.to) }] : [];
+  });
+  return staged ? [staged, ...estimated] : estimated;
+};
 
-/** The run measures the wait at its own Region's parameter. The other parameters, DNS and the flag may follow later. */
-const whoWaited = (known: Known): string => {
-  if (known.run?.mode === 'switchover' || known.check?.isAhead) return "Clients of the new primary's parameter";
-  return dnsFailureOf(known) ? 'Clients that read Parameter Store' : 'Clients';
+const whoWaited = (known: Known): string => (dnsFailureOf(known) ? 'Clients that read Parameter Store' : 'Clients');
+
+/** The run measures the wait at its own Region's parameter. The other Regions and DNS may follow later. */
+export const elsewhereLines = (known: Known, [wait]: readonly Wait[]): readonly string[] => {
+  const { run, check, record } = known;
+  if (wait?.by !== 'run') return [];
+  const outside = run?.mode === 'switchover' || check?.isAhead ? `outside ${record.region}` : undefined;
+  if (dnsFailureOf(known))
+    return [`Those that use DNS waited longer${outside ? `, and perhaps those ${outside}` : ''}.`];
+  return outside ? [`Those ${outside} may have waited longer.`] : [];
+};
+
+/** For how long a game day paused writes for its outage. Its failover only estimates that, and there may be none. */
+export const stagedWaitOf = (record: RunRecord): Wait | undefined => {
+  const { held, isOver } = gameDayOf(record).state?.movedAway ?? {};
+  if (!held || !isOver) return undefined;
+  const { fence, call, promotingSince } = held;
+  const until = call || promotingSince ? call?.publishedAt : (fence.loweredAt ?? isoOf(fence.until));
+  return until === undefined ? undefined : { who: 'Clients', by: 'run', from: fence.raisedAt, until };
 };
 
 const between = (from: number, to: number | undefined): Pick<Wait, 'from' | 'until'> => ({
@@ -41,7 +59,11 @@ export const waitLine = (waits: readonly Wait[]): string => {
   const stuck = waits.find(({ until }) => until === undefined);
   if (stuck) return `${stuck.who} could not write again.`;
   if (!first || longest === undefined) return 'It is not known how long clients could not write.';
-  return first.by === 'clients'
-    ? `Clients could not write for up to ${lengthOf(longest)}.`
-    : `${first.who} could not write for about ${lengthOf(longest)}.`;
+  if (first.by === 'clients') return `Clients could not write for up to ${lengthOf(longest)}.`;
+  const lengths = waits.map((wait) => `for about ${lengthOf(longestOf([wait]) ?? 0)}`);
+  return `Clients could not write ${lengths.join(', and again ')}.`;
 };
+
+/** The longest wait that clients measured themselves. */
+export const longestMeasured = (waits: readonly Wait[]): Wait | undefined =>
+  waits.find((wait) => wait.by === 'clients' && longestOf([wait]) === longestOf(waits));

@@ -45,10 +45,10 @@ export const breakable = (text: string): ComponentChildren =>
 
 export const headCell = (text: string): JSX.Element => h('th', { scope: 'col' }, text);
 
-/** Prevents line breaks within the name of a Region. */
+/** Prevents line breaks within the name of a Region, or within a duration. */
 export const unbroken = (text: string): ComponentChildren =>
   text
-    .split(/(\b[a-z]{2}(?:-[a-z]+)+-\d\b)/)
+    .split(/(\b[a-z]{2}(?:-[a-z]+)+-\d\b|\b(?:\d+ (?:h|min) )?\d[\d.]* (?:h|min|m?s)\b)/)
     .map((part, index) => (index % 2 === 1 ? h('span', { class: 'name' }, part) : part));
 
 /** Says what each colour means. The key of an entry is its CSS class. */

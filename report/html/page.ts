@@ -6,6 +6,7 @@ import { dateTimeOf, timeOf } from '../format.ts';
 import { list, section, unbroken } from './elements.ts';
 import { plots } from './plot.ts';
 import { checksPart, decisionPart, lossPart, peoplePart, publishedPart, runsPart } from './sections.ts';
+import { stagesPart } from './stages.ts';
 import { style } from './style.ts';
 import { timeline } from './timeline.ts';
 
@@ -55,7 +56,7 @@ const top = (report: Report): JSX.Element => {
     ),
     h('h1', null, unbroken(headingOf(report))),
     rehearsal && h('p', { class: 'soft' }, rehearsals[rehearsal].note),
-    verdict.sentences.map((text) => h('p', null, text)),
+    verdict.sentences.map((text) => h('p', null, unbroken(text))),
     figures.length > 0 && h('dl', null, figures.map(tile)),
   );
 };
@@ -71,6 +72,7 @@ const tile = ({ name, besides, ...first }: Figure): JSX.Element =>
   );
 
 const parts = (report: Report): readonly (JSX.Element | false | undefined)[] => [
+  stagesPart(report),
   checksPart('Criteria of the game day', report.criteria),
   section(
     'What happened',

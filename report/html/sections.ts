@@ -15,7 +15,7 @@ export const decisionPart = ({ decision }: Report): JSX.Element | undefined =>
     list(decision.objections.map(({ guard, reason }) => sentenceOf(`${guard}: ${reason}`))),
     list(decision.waived.map(({ guard, reason }) => sentenceOf(`The request overrode ${guard}: ${reason}`))),
     table(
-      { Evidence: 30, 'For a promotion': 17, 'What was seen': 53 },
+      { Question: 36, Answer: 13, 'What was seen': 51 },
       decision.evidence.map(({ what, weight, seen }) => [what, badge(weights[weight]), unbroken(sentenceOf(seen))]),
     ),
   );
@@ -42,7 +42,7 @@ export const publishedPart = ({ published }: Report): JSX.Element | false | unde
       { Where: 24, Before: 38, After: 38 },
       published.map(({ what, where, before, after, at }) => [
         [where, h('small', null, what)],
-        before ? endpoint(before) : 'not known',
+        before ? endpoint(before) : 'not recorded',
         after ? endpoint(after, at) : 'not changed by this run',
       ]),
     ),

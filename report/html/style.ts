@@ -22,13 +22,17 @@ small{display:block;color:var(--soft);font-size:.8rem}
 code{font-size:.8rem;font-weight:400}
 ul{margin:.3rem 0;padding-left:1.2rem}
 header{border-left:.35rem solid var(--soft);padding-left:1rem}
+header p{margin:.45rem 0}
 header.good{border-color:var(--good)}header.mixed{border-color:var(--mixed)}header.bad{border-color:var(--bad)}
 dl{display:flex;flex-wrap:wrap;gap:.75rem;margin:1.2rem 0 0}
 dl div{flex:1 1 11rem;display:flex;flex-wrap:wrap;align-content:start;gap:0 1rem;background:var(--panel);border:1px solid var(--line);border-radius:.5rem;padding:.7rem .9rem}
 dl .double{flex:2 1 22rem}
 dt{width:100%;color:var(--soft);font-size:.85rem}
 dd{flex:1;margin:0}dd strong{font-size:1.5rem;line-height:1.3}
-.timeline ol{list-style:none;margin:0;padding:0}
+.stages li{display:grid;grid-template-columns:20rem 6.5rem 1fr;gap:0 .8rem;align-items:center;padding:.2rem 0}
+.stages strong{text-align:right}
+.stages i{height:.7rem;min-width:3px;border-radius:2px;background:var(--tone)}
+.stages,.timeline ol{list-style:none;margin:0;padding:0}
 .timeline li{display:grid;grid-template-columns:6rem 1fr 38%;gap:0 .8rem;align-items:center;border-top:1px solid var(--line)}
 .timeline time{text-align:right;white-space:nowrap;font-size:.9rem;font-variant-numeric:tabular-nums;color:var(--soft)}
 .what{padding:.2rem 0;line-height:1.35}
@@ -68,6 +72,8 @@ summary{cursor:pointer;color:var(--soft);font-size:.85rem}
 :focus-visible{outline:3px solid var(--work);outline-offset:2px}
 @media (max-width:46rem){
 h1{font-size:1.5rem}
+.stages li{grid-template-columns:1fr auto}
+.stages i{grid-column:1/-1;height:.45rem}
 .timeline li{grid-template-columns:5.6rem 1fr}
 .timeline time{text-align:left;align-self:start;padding-top:.2rem;font-size:.85rem}
 .track{grid-column:1/-1;min-height:1.1rem}

@@ -1,7 +1,9 @@
 import { expect, test } from '@jest/globals';
+import { stagedWaitOf } from '../../report/compose/waits.ts';
 import { Report } from '../../report/contract.ts';
 import { reportOf } from '../../report/main.ts';
 import type { RunRecord } from '../../report/source.ts';
+import { at, heldAt, promoted } from '../functions/game-day/an-outage.ts';
 import { east, west } from '../support/sessions.ts';
 import { aGameDay, move } from './a-game-day.ts';
 import { aSource } from './a-source.ts';
@@ -14,8 +16,9 @@ test('the report of a game day has the verdict, both moves and the criteria', ()
       mark: 'good',
       headline: 'The game day passed',
       sentences: [
+        'A game day is a rehearsal. Somebody who gave no name started the game day.',
         'The primary moved from us-east-1 to us-west-2, and home again.',
-        "Clients of the new primary's parameter could not write for about 2 s.",
+        'Clients could not write for about 2 s, and again for about 2 s.',
         'Its moves lost no acknowledged write.',
         'Every criterion was met.',
         'At the end, the primary was in us-east-1.',
@@ -49,8 +52,9 @@ test('the report of a switchover says that no write was lost, and who asked for 
       mark: 'good',
       headline: 'The primary moved from us-east-1 to us-west-2',
       sentences: [
-        "Clients of the new primary's parameter could not write for about 2 s.",
+        'Clients could not write for about 2 s. Those outside us-west-2 may have waited longer.',
         'No acknowledged write was lost.',
+        'The game day started the switchover.',
       ],
     },
     people: [{ who: 'The game day' }],
@@ -71,4 +75,14 @@ test.each([
   const day = { ...run, output: { ...Object(run.output), outage: { end: 'Promoted', isLossless } } };
   const { json } = reportOf({ ...rest, run: day, others: [failover, home] });
   expect(json.loss.verdict).toBe(verdict);
+});
+
+test.each([
+  ['is published', promoted(), at(181)],
+  ['is declined', heldAt(150, { fence: { loweredAt: at(160) } }), at(160)],
+  ['has no known end', heldAt(150, { promotingSince: at(140) }), undefined],
+])('if the failover of a staged outage %s, the wait of clients is that of the pause', (_, held, until) => {
+  const { run } = aGameDay();
+  const state = { ...Object(run.state), movedAway: { isOver: true, execution: '', attempt: 1, held } };
+  expect(stagedWaitOf({ ...run, state })?.until).toBe(until);
 });

@@ -9,5 +9,5 @@ test.each([
 ])('a run of a newer stack is not reported as failed if its result has %s', (_, output, headline) => {
   const run = { name: 'one', region: 'us-west-2', workflow: 'failover', status: 'SUCCEEDED', startedAt: 0 } as const;
   const known = knownOf({ ...run, steps: [], state, output });
-  expect(verdictOf(known, { loss: { verdict: 'possible' }, waits: [] }).headline).toBe(headline);
+  expect(verdictOf(known, { loss: { verdict: 'possible' }, waits: [], requests: [] }).headline).toBe(headline);
 });

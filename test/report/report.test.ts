@@ -5,7 +5,7 @@ import { Report } from '../../report/contract.ts';
 import { whyFailed, whyUnread } from '../../report/failure.ts';
 import { fromNote } from '../../report/find-run.ts';
 import { reportOf } from '../../report/main.ts';
-import { west } from '../support/sessions.ts';
+import { east, endpointOf, west } from '../support/sessions.ts';
 import { aSource, at, observed, outcome, run, state } from './a-source.ts';
 
 const jsonOf = (changes: Parameters<typeof aSource>[0] = {}) => reportOf(aSource(changes)).json;
@@ -16,9 +16,11 @@ test('the report of a failover begins with the new primary, the time without wri
   expect(report.verdict).toMatchObject({
     headline: 'us-west-2 took over from us-east-1',
     sentences: [
+      'The primary cache in us-east-1 began to fail its health checks at 12:00:08 UTC.',
       'Clients could not write for about 46 s.',
       'About the last 11 s of writes to us-east-1 may be lost.',
-      "The run changed the DNS record after 45 s. Its clients then still had to wait for Route 53 and for the record's TTL.",
+      'The automation decided on the failover, as its policy allows.',
+      'The run changed the DNS record after 45 s. Its clients waited longer, until the change had reached them.',
     ],
   });
   expect(report.loss).toEqual({
@@ -30,9 +32,9 @@ test('the report of a failover begins with the new primary, the time without wri
   expect(report.simulated).toEqual([]);
 });
 
-test('without measurements of clients, times count from the outage as the health checks saw it', () => {
-  const { origin, waits } = jsonOf();
-  expect(origin).toEqual({ at: waits[0]?.from, what: 'the start of the outage as the health checks saw it' });
+test('without measurements of clients, times count from the first failed check, as on pages', () => {
+  const { origin } = jsonOf();
+  expect(origin).toEqual({ at: '2026-11-23T12:00:08.000Z', what: 'the first failed health check' });
 });
 
 test('the wait in a switchover ends with the publication, though the run went on until the roles showed', () => {
@@ -40,15 +42,17 @@ test('the wait in a switchover ends with the publication, though the run went on
   const switched = { ...state, run: { ...state.run, mode: 'switchover' }, check, branches: [{}, {}, check] };
   const { waits } = jsonOf({ run: { ...run, state: switched, output: { ...outcome, rtoMs: 11_000 } } });
   const [from, until] = [31, 42].map((seconds) => new Date(at(seconds)).toISOString());
-  expect(waits).toEqual([{ who: "Clients of the new primary's parameter", by: 'run', from, until }]);
+  expect(waits).toEqual([{ who: 'Clients', by: 'run', from, until }]);
 });
 
 test('measurements of clients replace the estimates of the run', () => {
   const { verdict, figures, simulated } = jsonOf({ observed, endpoint: 'http://127.0.0.1:4566' });
   expect(verdict.sentences).toEqual([
     'The drill failed 1 check.',
+    'The primary cache in us-east-1 began to fail its health checks at 12:00:08 UTC.',
     'Clients could not write for up to 46 s.',
     'With recommended settings, clients lost 1 acknowledged write. With default settings, clients lost 7 acknowledged writes.',
+    'The automation decided on the failover, as its policy allows.',
   ]);
   expect(figures.map(({ value }) => value)).toEqual(['46 s', '1', '32 s']);
   expect(figures[1]?.besides).toEqual({ value: '7', note: 'of 9, with default client settings' });
@@ -115,9 +119,10 @@ test('if the check before the call stopped the run, the evidence for a promotion
 });
 
 const timedOut = { Error: 'TimeoutError', Cause: JSON.stringify({ errorMessage: '@smithy/node-http-handler - x' }) };
-const withDns = (dns: unknown, error?: typeof timedOut) =>
+const withDns = (dns: unknown, error?: typeof timedOut, dnsTarget?: string) =>
   reportOf(
     aSource({
+      dnsTarget,
       run: {
         ...run,
         state: { ...state, publication: [state.publication[0], dns] },
@@ -131,12 +136,18 @@ test('a failed change of the DNS record is a failed step, and its clients are to
   expect(json.happenings.filter(({ what }) => what.includes('DNS'))).toMatchObject([
     { what: 'The run cannot change the DNS record', detail: 'No answer came in time.', isFailed: true },
   ]);
-  expect(json.verdict.sentences[0]).toBe('Clients that read Parameter Store could not write for about 46 s.');
-  expect(json.verdict.sentences.slice(-2)).toEqual([
-    expect.stringContaining('Its clients still had the old address'),
-    'It is not known when they could write again.',
-  ]);
+  expect(json.verdict.sentences).toContain('Clients could not write for about 46 s. Those that use DNS waited longer.');
   expect(html).not.toContain('smithy');
+});
+
+test.each([
+  [endpointOf(west), /points to us-west-2 now/, 'changed after this run'],
+  [endpointOf(east), /still had the old address/, 'no answer came in time'],
+  [undefined, /still had the old address/, 'no answer came in time'],
+])('if the run left the DNS record, and it now points to %s, the report says %s', (target, words, about) => {
+  const { verdict, published } = withDns({ failed: timedOut }, timedOut, target).json;
+  expect(verdict.sentences.at(-1)).toMatch(words);
+  expect(published.at(-1)?.after?.about).toBe(about);
 });
 
 test('if the run raised the flag, the report says when, and what its clients still waited for', () => {
@@ -208,7 +219,7 @@ test.each([
 });
 
 test.each([
-  ['held', 'Nothing was changed: the run held'],
+  ['held', 'Nothing was changed: a safety check stopped the run'],
   ['planned', 'A dry run: nothing was changed'],
   ['adopted', 'us-west-2 was the primary already, and is published'],
 ])('the report of a run with the outcome %s mentions no lost writes', (word, headline) => {
@@ -223,7 +234,11 @@ test('the report of a failed run names the error and the last step', () => {
   expect(jsonOf({ run: failed }).verdict).toEqual({
     mark: 'bad',
     headline: 'The run failed: VerificationFailed',
-    sentences: ['No shard took a write.', 'By then us-west-2 was the primary and took writes.'],
+    sentences: [
+      expect.stringContaining('began to fail'),
+      'No shard took a write.',
+      'By then us-west-2 was the primary and took writes.',
+    ],
   });
 });
 
@@ -264,7 +279,7 @@ test.each([
     output: undefined,
     state: { ...rest, ...more, error: { Error: 'TimedOut' } },
   };
-  expect(jsonOf({ run: failed }).verdict.sentences[1]).toMatch(expected);
+  expect(jsonOf({ run: failed }).verdict.sentences.at(-1)).toMatch(expected);
 });
 
 test('the report names who approved what', () => {

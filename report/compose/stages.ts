@@ -1,0 +1,100 @@
+import { minuteMs } from '../../functions/shared/time.ts';
+import type { Stage, Wait } from '../contract.ts';
+import type { RunRecord } from '../source.ts';
+import { calledAtOf, interruptionOf, type Known, outageOf } from './known.ts';
+import { type Request, requestsOf } from './requests.ts';
+import { stagedWaitOf } from './waits.ts';
+
+type Span = Omit<Stage, 'ms'> & { readonly from: number; readonly to: number };
+
+interface Context {
+  readonly requests: readonly Request[];
+  /** The other runs of the outage. */
+  readonly others: readonly Known[];
+  /** What a game day or the clients of a drill measured. It replaces the estimate of the run. */
+  readonly measured?: Wait | undefined;
+}
+
+/** Where the time without writes went. Each moment belongs to exactly one stage, so they add up to that time. */
+export const stagesOf = (known: Known, context: Context): readonly Stage[] => {
+  const { measured } = context;
+  const wait = measured?.until
+    ? { from: Date.parse(measured.from), to: Date.parse(measured.until) }
+    : interruptionOf(known);
+  const spans = spansOf(known, context);
+  if (!wait || spans.length === 0) return [];
+  const inner = spans.flatMap(({ from, to }) => [from, to]).filter((at) => at > wait.from && at < wait.to);
+  const starts = [...new Set([wait.from, ...inner])].sort((a, b) => a - b);
+  return summed(
+    starts.flatMap((at, index) => {
+      const span = spans.find(({ from, to }) => from <= at && at < to);
+      return span ? { what: span.what, kind: span.kind, ms: (starts[index + 1] ?? wait.to) - at } : [];
+    }),
+  );
+};
+
+/** The same for all moves of a game day. */
+export const stagesOfGameDay = (day: RunRecord, moves: readonly Known[]): readonly Stage[] =>
+  summed(
+    moves.flatMap((move) => {
+      const measured = move.run?.mode === 'switchover' ? undefined : stagedWaitOf(day);
+      return stagesOf(move, { requests: requestsOf(move), others: [], measured });
+    }),
+  );
+
+/** One entry for each kind of stage, in the order of their first appearance. */
+const summed = (stages: readonly Stage[]): readonly Stage[] => {
+  const sums = new Map<string, Stage>();
+  for (const stage of stages) sums.set(stage.what, { ...stage, ms: stage.ms + (sums.get(stage.what)?.ms ?? 0) });
+  return [...sums.values()];
+};
+
+const ever = Number.POSITIVE_INFINITY;
+
+/** The checks, the alarm or `Reconcile` start a run within this time after the first failed check. */
+const triggersWithinMs = 2 * minuteMs;
+
+/** Where spans overlap, the first one counts. Empty if the run has not recorded its call. */
+const spansOf = (known: Known, { requests, others }: Context): readonly Span[] => {
+  const { run, check, record } = known;
+  const calledAt = calledAtOf(known);
+  if (!run || calledAt === undefined) return [];
+  const asking = (those: readonly Request[]): Span[] =>
+    those.map(({ from, to = ever }) => ({ what: 'Waiting for approval', kind: 'people', from, to }));
+  const move: Span[] = [
+    {
+      what: 'Directing clients to the new primary',
+      kind: 'work',
+      from: check?.visibleAt ? Date.parse(check.visibleAt) : ever,
+      to: ever,
+    },
+    ...asking(requests.filter((request) => request.run === record)),
+    { what: `AWS making ${record.region} the primary`, kind: 'change', from: calledAt, to: ever },
+  ];
+  const outage = outageOf(known);
+  if (!outage) {
+    const what = run.mode === 'switchover' ? 'Copying the last writes' : 'Checking before the move';
+    return [...move, { what, kind: 'work', from: 0, to: ever }];
+  }
+  const confirming = { what: 'Making sure that the outage is real', kind: 'work' } as const;
+  const firstRunAt = Math.min(
+    ...[known, ...others].map((each) => (each.run?.trigger === 'automatic' ? each.record.startedAt : ever)),
+  );
+  const noticedAt = firstRunAt - outage.firstBadAt <= triggersWithinMs ? firstRunAt : outage.firstBadAt;
+  const idle =
+    run.trigger === 'automatic'
+      ? ({ what: 'Until the automation started this failover', kind: 'trouble' } as const)
+      : ({ what: 'Until a person started the failover', kind: 'people' } as const);
+  return [
+    ...move,
+    { ...confirming, from: record.startedAt, to: ever },
+    ...asking(requests),
+    ...others.flatMap((other) =>
+      requestsOf(other)
+        .slice(0, 1)
+        .map(({ from: to }) => ({ ...confirming, from: other.record.startedAt, to })),
+    ),
+    { what: 'Noticing the outage', kind: 'work', from: 0, to: noticedAt },
+    { ...idle, from: 0, to: ever },
+  ];
+};

@@ -1,0 +1,54 @@
+import { names } from '../functions/contract/names.ts';
+import { dayMs } from '../functions/shared/time.ts';
+import type { Place } from './aws/connect.ts';
+import { readExecution, unnotedRunsIn } from './aws/read-execution.ts';
+import { gameDayOf, knownOf, outageOf } from './compose/known.ts';
+import { requestsOf } from './compose/requests.ts';
+import type { PastRun } from './read-history.ts';
+import type { RunRecord } from './source.ts';
+
+/** The longest time for which a policy lets a request wait. Its run may end that long after the outage. */
+const maxWaitMs = dayMs;
+
+/** Each run costs several calls. The first requests of an outage matter most. */
+const maxRead = 30;
+
+/** The other runs of a Region that asked for approval during the outage of `main`, with their steps. */
+export const askersIn = async (
+  place: Place,
+  { main, past, now }: { readonly main: RunRecord; readonly past: readonly PastRun[]; readonly now: number },
+): Promise<readonly RunRecord[]> => {
+  const { connect, region } = place;
+  const from = beginningOf(main);
+  if (from === undefined || main.arn === undefined) return [];
+  const window = { from, to: main.endedAt ?? now };
+  const prefix = main.arn.split(':').slice(0, 5).with(3, region).join(':');
+  const unnoted = await unnotedRunsIn(place, {
+    stateMachineArn: `${prefix}:stateMachine:${names.stateMachine}`,
+    window,
+  });
+  const noted = past
+    .filter((run) => run.region === region && mayHaveAsked(run))
+    .filter(({ endedAt }) => endedAt >= window.from && endedAt <= window.to + maxWaitMs)
+    .slice(-maxRead);
+  const askers: RunRecord[] = [];
+  for (const name of new Set([...noted.map(({ run }) => run), ...unnoted])) {
+    const run = `${prefix}:execution:${names.stateMachine}:${name}`;
+    const record = run === main.arn ? undefined : await readExecution(connect, { region, run });
+    if (record && requestsOf(knownOf(record)).some((asked) => asked.from >= from && asked.from <= window.to))
+      askers.push(record);
+  }
+  return askers;
+};
+
+const beginningOf = (main: RunRecord): number | undefined => {
+  const { held } = gameDayOf(main).state?.movedAway ?? {};
+  // A game day itself names the run that called a promotion.
+  if (held && !held.call) return Date.parse(held.fence.raisedAt);
+  const outage = outageOf(knownOf(main));
+  return outage?.lastGoodAt ?? outage?.firstBadAt;
+};
+
+/** A run that a guard or another run's claim held has asked nobody. */
+const mayHaveAsked = ({ workflow, outcome, kept }: PastRun): boolean =>
+  workflow === 'failover' && (outcome === 'failed' || ![undefined, 'ClaimRefused'].includes(Object(kept).heldBy));

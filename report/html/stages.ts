@@ -1,0 +1,19 @@
+import { h, type JSX } from 'preact';
+import type { Report } from '../contract.ts';
+import { lengthOf } from '../format.ts';
+import { section, unbroken } from './elements.ts';
+
+/** One bar for each stage, as long as its share of the time without writes. */
+export const stagesPart = ({ stages = [] }: Report): JSX.Element | undefined => {
+  const total = stages.reduce((sum, { ms }) => sum + ms, 0);
+  const rows = stages.map(({ what, kind, ms }) =>
+    h(
+      'li',
+      { class: kind },
+      h('span', null, unbroken(what)),
+      h('strong', { class: 'length' }, lengthOf(ms)),
+      h('i', { 'aria-hidden': 'true', style: `width:${((100 * ms) / total).toFixed(1)}%` }),
+    ),
+  );
+  return section('Where the time went', rows.length > 0 && h('ol', { class: 'stages' }, rows));
+};

@@ -1,0 +1,56 @@
+import { expect, test } from '@jest/globals';
+import { reportOf } from '../../report/main.ts';
+import type { Step } from '../../report/source.ts';
+import { aSource, at, run, state } from './a-source.ts';
+
+/** Another run asks after 12 s. Ada starts her own after 25 s, and leaves the reason as the page had it. */
+const reportAfter = (end: Partial<Step>) => {
+  const manual = { ...state.run, trigger: 'manual', requestedBy: 'ada', reason: 'YOUR REASON' };
+  const steps = [{ name: 'RequestApproval', from: at(12), ...end }];
+  const asker = {
+    ...run,
+    region: 'eu-central-1',
+    endedAt: end.to,
+    output: undefined,
+    state: { run: state.run },
+    steps,
+  };
+  return reportOf(aSource({ run: { ...run, startedAt: at(25), state: { ...state, run: manual } }, others: [asker] }));
+};
+const declined = { Error: 'ApprovalDeclined', Cause: 'bob: YOUR REASON' };
+
+test.each<[string, Partial<Step>, string]>([
+  ['is still open', {}, 'A request for approval went unanswered for 13 s.'],
+  ['expired', { to: at(20), error: { Error: 'States.Timeout' } }, 'A request for approval went unanswered for 8 s.'],
+  [
+    'was declined',
+    { to: at(20), error: declined },
+    'bob declined the failover to eu-central-1, 8 s after the request.',
+  ],
+  [
+    'was declined without a name',
+    { to: at(20), error: { ...declined, Cause: 'false alarm' } },
+    'An approver (“false alarm”) declined the failover to eu-central-1, 8 s after the request.',
+  ],
+  ['was declined afterwards', { to: at(300), error: declined }, 'A request for approval went unanswered for 13 s.'],
+])("the report tells of another run's request that %s", (_, end, sentence) => {
+  const { json, html } = reportAfter(end);
+  expect(json.verdict.sentences).toContain(`${sentence} ada started the failover.`);
+  expect(json.happenings.map(({ what }) => what)).toContain('Another run in eu-central-1 waits for approval');
+  expect(html).not.toContain('YOUR REASON');
+});
+
+test('a request that could not be sent is not blamed on people', () => {
+  expect(reportAfter({ to: at(13), error: { Error: 'ClaimLost' } }).html).not.toContain('approval');
+});
+
+test('the stages add up to the 46 s without writes', () => {
+  expect(reportAfter({ to: at(20), error: declined }).json.stages?.map(({ what, ms }) => [what, ms / 1000])).toEqual([
+    ['Noticing the outage', 12],
+    ['Making sure that the outage is real', 9],
+    ['Waiting for approval', 8],
+    ['Until a person started the failover', 5],
+    ['AWS making us-west-2 the primary', 10],
+    ['Directing clients to the new primary', 2],
+  ]);
+});

@@ -1,0 +1,22 @@
+import { mustSay } from '../stage/actors/gdf.ts';
+import type { Scenario } from '../stage/stage.ts';
+import { losePrimary, minute, untilAsked } from './moves.ts';
+
+export const reportOfAnUnansweredRequest: Scenario = {
+  name: 'report-of-an-unanswered-request',
+  about:
+    'Somebody fails over to a Region that did not ask. The report has the request, open or expired, and knows of DNS.',
+  shape: 'three',
+  policy: { automation: 'approve', approval: 240 },
+  play: async (stage) => {
+    losePrimary(stage);
+    await untilAsked(stage);
+    await mustSay(stage, 'gdf failover sessions --region eu-central-1 --reason down', { status: 0, words: /primary/ });
+    const report = (words: RegExp) => mustSay(stage, 'gdf report sessions --json', { status: 0, words });
+    await report(/went unanswered.*us-west-2 waits for approval/s);
+    stage.network.heal(stage.primary);
+    await stage.advance(4 * minute);
+    await report(/went unanswered.*points to eu-central-1 now.*us-west-2 waits for approval/s);
+  },
+  expect: { promotions: 1, primary: 'eu-central-1' },
+};
