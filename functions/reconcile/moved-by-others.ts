@@ -26,7 +26,7 @@ export const newAdoption = ({ observation, memory }: Planned): Adoption | undefi
   if (!intent || !isReconcile(intent.owner) || promotedAt !== intent.calledAt || separated) return undefined;
   // A Region that was upgraded, or has lost its memory, must not report an old move.
   if (Date.parse(promotedAt) <= Math.max(memory?.adoptionNotedAt ?? 0, observation.readAt - hourMs)) return undefined;
-  const isOfOutage = outage?.told.some(({ at }) => at >= promotedAt || !wasEndPaged(outage)) ?? false;
+  const isOfOutage = outage?.told.some(({ at }) => at >= promotedAt || !wasEndPaged(outage)) === true;
   return { epoch: intent.epoch, promotedAt, isOfOutage };
 };
 

@@ -68,8 +68,9 @@ const comesFirst = (problem: Problem): boolean => {
 /** After the start of a change, the DNS record has this long to follow. */
 const catchUpMs = 5 * minuteMs;
 
-/** Whether the primary is being moved, and DNS has not followed yet. Good news waits, or it would advise on DNS. */
-export const isDnsCatchingUp = ({ observation, assessed: { evidence, situation } }: Applied): boolean =>
+/** Whether the primary is being moved, and DNS is about to follow. Good news waits, or it would advise on DNS. */
+export const isDnsCatchingUp = ({ observation, problems, assessed: { evidence, situation } }: Applied): boolean =>
+  !problems.some((problem) => rowOf(problem).explains === 'record') &&
   areAnyStranded(situation.availability.dns) &&
   doAllAnswer(observation) &&
   evidence.change !== undefined &&

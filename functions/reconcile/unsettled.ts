@@ -1,11 +1,13 @@
 import { ClaimLost, SwitchedOff } from '../contract/errors.ts';
 import { names } from '../contract/names.ts';
+import { pagesSinceEnd } from '../paging/outage-log.ts';
 import { gdfCommand } from '../paging/pages/gdf-command.ts';
 import type { Page, PageRequest } from '../paging/pages/page.ts';
 import { transientMs } from '../problems/catalogue.ts';
 import { isProblemName, type Problem } from '../problems/problem.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { normalizeHost } from '../shared/host.ts';
+import { minuteMs } from '../shared/time.ts';
 import { describeSwitch, inForceOf } from '../state/automation-switch.ts';
 import type { Observation } from '../state/observation.ts';
 import type { Hold, ReconcileAction } from './action.ts';
@@ -46,7 +48,10 @@ export const failedDifference = (observation: Observation, error: Error): Proble
   // Only the epoch beside the record is behind, and no client reads that. A denial would also stop the next failover.
   if (reason === 'RecordNotChanged' && !first.startsWith('AccessDenied') && doesRecordLeadHere(observation))
     return undefined;
-  const failed = { detail, isDaily: false, ...(mayPass && { afterMs: transientMs }) };
+  // The page about the end of an outage waits for that of the record, so the second failure is enough then.
+  const { outage } = observation.incident;
+  const isAwaited = reason === 'RecordNotChanged' && outage !== undefined && pagesSinceEnd(outage).length > 0;
+  const failed = { detail, isDaily: false, ...(mayPass && { afterMs: isAwaited ? minuteMs / 2 : transientMs }) };
   if (!isProblemName(reason)) return { ...failed, reason: 'ReconcileFailed', error: reason };
   // The Regions are deployed one after the other. The published cluster may be lost, which only people know.
   return reason === 'DeploymentsDiffer'
@@ -56,7 +61,7 @@ export const failedDifference = (observation: Observation, error: Error): Proble
 
 const doesRecordLeadHere = ({ datastore: { dns }, touch, member }: Observation): boolean => {
   const cname = valueIfAnswered(touch)?.names?.find(({ name }) => dns !== 'none' && name === dns.record)?.cname;
-  const { configuration, primary } = valueIfAnswered(member) ?? {};
+  const { configuration, primary } = { ...valueIfAnswered(member) };
   return cname !== undefined && normalizeHost(cname) === (configuration ?? primary);
 };
 

@@ -1,8 +1,10 @@
 import { expect, test } from '@jest/globals';
 import type { Outage } from '../../../functions/contract/journal.ts';
 import { incidentsAfter, incidentsOf, outageTroubles, withTroubles } from '../../../functions/paging/incidents.ts';
+import { pageOnce } from '../../../functions/paging/io/notify.ts';
 import type { Topic } from '../../../functions/paging/outage-log.ts';
 import type { PageKind } from '../../../functions/paging/pages/page.ts';
+import { stage } from '../../support/ports.ts';
 import { arnOf } from '../../support/run.ts';
 
 const since = '2026-11-23T12:00:00.000Z';
@@ -66,4 +68,11 @@ test('a page that wakes nobody leaves no open incident, and still resolves other
     { topic: 'held:', before, isNoted: true },
   );
   expect([incidentsOf(sent).opens, incidentsAfter(sent, before)]).toEqual([undefined, []]);
+});
+
+test('a new outage does not join an incident that an earlier one has left open', async () => {
+  const { ports, pages } = stage();
+  await ports.journal.changeOutage('sessions', { from: undefined, to: { ...paged(), incidents: ['HELD'] } });
+  await pageOnce(ports, { datastore: 'sessions', topic: 'held:', page: () => ({ ...page, kind: 'held' }) });
+  expect(pages.map(({ pager }) => pager.opens?.key)).toEqual([expect.stringContaining('/HELD/')]);
 });

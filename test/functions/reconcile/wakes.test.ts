@@ -86,6 +86,13 @@ test.each<[string, string, Applied, Outage]>([
   ['ChangeUnderWay', 'another Region takes over', leading(dead, since(60)), down()],
   ['held', 'that takes four minutes', leading(dead, since(240)), down()],
   ['ChangeUnderWay', 'DNS has not followed a move yet', leading(stranded, since(60)), over],
+  ['NotAllServed', 'the last check has failed', lost(), over],
+  [
+    'over',
+    'the change of DNS has failed',
+    leading(stranded, { problems: [aProblem('RecordBusy', { isMuted: true })] }),
+    over,
+  ],
   ['over', 'DNS has had five minutes', leading(stranded, since(300)), over],
   [
     'ProblemComesFirst',
@@ -143,6 +150,12 @@ test.each([
 ])('a failed change of DNS leaves %s after %s, if the record points to %s', (reason, name, host) => {
   const error = Object.assign(new Error(), { name: 'RecordNotChanged', cause: Object.assign(new Error(), { name }) });
   expect(failedDifference(observation({ rest: resolving(host, old) }), error)?.reason).toBe(reason);
+});
+
+test('after a paged outage, the second failed change of DNS is paged', () => {
+  const cause = Object.assign(new Error(), { name: 'TimeoutError' });
+  const error = Object.assign(new Error(), { name: 'RecordNotChanged', cause });
+  expect(failedDifference(observation({ rest: journal({ outage: over }) }), error)?.afterMs).toBe(30_000);
 });
 
 test('one view does not page PromotionUndone while the nodes here take writes', () => {
