@@ -339,11 +339,7 @@ export const findingsPage = (place: Place, problem: Lasting): Page => {
 };
 
 /** What was found in calm times is over. */
-export const findingsOverPage = (
-  place: Place,
-  reasons: readonly string[],
-  remaining: readonly string[] = [],
-): Page => ({
+export const findingsOverPage = (place: Place, reasons: readonly string[], remaining: readonly string[]): Page => ({
   kind: 'over',
   ...place,
   headline: `${reasons.join(', ')} is over`,

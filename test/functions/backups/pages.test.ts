@@ -142,6 +142,7 @@ test.each<[string, Page]>([
     'ALARM||Repair the cluster|if an empty cache is better than none',
     cacheDownPage({ ...seen, published: away, held: counted(home, 1) }),
   ],
+  ['OK||Nothing to do|', findingsOverPage({ datastore: 'catalog', region: away }, ['NoBackup'], [])],
   ['OK|answers again.*not known|correct the login|', cacheUpPage({ ...seen, isLoginRefused: true })],
   ['OK|served again|Nothing|points to us-east-1', cacheUpPage(seen)],
   ['OK|catalog.internal cannot write|to new.host|', cacheUpPage({ ...seen, dns })],
