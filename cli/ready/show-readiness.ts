@@ -72,7 +72,15 @@ export const isReady = ({ checkedAt, findings, unwatched, clients }: Readiness, 
 export const readinessVerdict = (all: readonly Readiness[]): readonly Line[] => {
   if (all.length === 0) return [];
   const unready = all.filter((each) => !isReady(each, Date.now()));
-  if (unready.length > 0) return [{ text: `Not ready for a failover: ${placesOf(unready)}.`, style: 'bad' }];
+  if (unready.length > 0) {
+    const inOutage = new Set(unready.flatMap(({ clients, datastore }) => (clients ? datastore : [])));
+    const others = placesOf(unready.filter(({ clients }) => !clients));
+    const lines = [
+      inOutage.size > 0 && `Not ready: ${[...inOutage].join(', ')} may be in an outage now. The next step is above.`,
+      others && `Not ready for a failover: ${others}.`,
+    ];
+    return lines.flatMap((text) => (text ? { text, style: 'bad' } : []));
+  }
   const unread = all.some(({ unreadAlarms }) => unreadAlarms) ? ', as far as gdf could read' : '';
   const rest = all.some(({ findings }) => findings.length > 0) ? ' No finding above would stop one.' : '';
   const oldest = Math.min(...all.map(({ checkedAt = '' }) => Date.parse(checkedAt)));

@@ -1,3 +1,5 @@
+import { factsOfEvidence } from '../../functions/advice/facts-of-evidence.ts';
+import { insteadOfFailover } from '../../functions/advice/next-step.ts';
 import { Outcome, type PlannedCall } from '../../functions/contract/execution.ts';
 import { knownParts } from '../../functions/contract/known-parts.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
@@ -64,9 +66,12 @@ const plannedLoss = ({ run, assessment }: RunState, { outcome }: Outcome): reado
     ? lossLines(assessment.evidence)
     : [];
 
-/** The page of a dry run offers no override. This adds the one that a real run would need. */
+/** The page of a dry run offers no override. This adds the one that a real run would need, if a failover can help. */
 const overrideOfPlan = ({ run, assessment }: RunState, { outcome, region }: Outcome): readonly PageRequest[] =>
-  outcome === 'planned' && run.mode !== 'switchover' && assessment?.decision.action === 'hold'
+  outcome === 'planned' &&
+  run.mode !== 'switchover' &&
+  assessment?.decision.action === 'hold' &&
+  !insteadOfFailover(factsOfEvidence(assessment.evidence))
     ? [
         overrideRequest(region, overrideOf({ datastore: run.datastore, ...assessment }), {
           evidence: assessment.evidence,

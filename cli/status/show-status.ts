@@ -1,3 +1,4 @@
+import { nothingToDo } from '../../functions/advice/words.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { subjectsNamed } from '../caches/read-cache.ts';
 import { statusOfCaches } from '../caches/show-caches.ts';
@@ -10,7 +11,7 @@ import { openProblemsIn } from './open-problems.ts';
 import { type RegionReading, roleOf } from './read-region.ts';
 import { readStatus, type Status } from './read-status.ts';
 import { statusLines } from './status-lines.ts';
-import { nothingToDo, todoOf } from './todo.ts';
+import { todoOf } from './todo.ts';
 import { type Summary, statusVerdict } from './verdict.ts';
 
 /**

@@ -1,3 +1,4 @@
+import { nothingToDo } from '../../functions/advice/words.ts';
 import { type Incident, type Intent, isPromotion } from '../../functions/contract/journal.ts';
 import { gameDayLines } from '../../functions/paging/pages/game-day-lines.ts';
 import type { CallResult } from '../../functions/ports.ts';
@@ -18,7 +19,7 @@ import { lagText } from './lag.ts';
 import { cooldownEnd, openProblemsIn } from './open-problems.ts';
 import { type RegionReading, roleOf } from './read-region.ts';
 import { regionBehind, type Status } from './read-status.ts';
-import { type Hints, nothingToDo, todoOf } from './todo.ts';
+import { type Hints, todoOf } from './todo.ts';
 
 type Row = readonly Piece[];
 

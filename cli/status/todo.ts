@@ -7,8 +7,6 @@ import { gdf } from '../programs.ts';
 import { factsOfStatus } from './facts.ts';
 import type { Status } from './read-status.ts';
 
-export { nothingToDo } from '../../functions/advice/words.ts';
-
 /** What a hint needs to be of use on this machine: the options of the command, and the address of the runbook. */
 export interface Hints {
   readonly flags: string;

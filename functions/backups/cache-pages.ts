@@ -1,3 +1,4 @@
+import { freeMemory } from '../advice/words.ts';
 import type { BackupReport } from '../contract/backup-run.ts';
 import type { PageRequest } from '../contract/message.ts';
 import { names } from '../contract/names.ts';
@@ -5,7 +6,6 @@ import type { Region } from '../contract/region.ts';
 import type { RestoreFinding } from '../contract/restore-checks.ts';
 import type { Availability } from '../health/availability.ts';
 import { gdfCommand } from '../paging/pages/gdf-command.ts';
-import { freeMemory } from '../paging/pages/lines.ts';
 import type { Page } from '../paging/pages/page.ts';
 import { rowOf, wakes } from '../problems/problem.ts';
 import { areAnyStranded, dnsTodo, followLine, strandedLine } from '../publication/dns-lines.ts';

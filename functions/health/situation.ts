@@ -80,12 +80,8 @@ export const situationIn = (evidence: Evidence, availability: Availability): Sit
   return situationOf({ evidence, availability, published: requested === undefined ? (expected ?? primary) : primary });
 };
 
-/**
- * The situation and what ends it, for a page. `instead`: what to do if a failover cannot end it. A run that could not
- * tell whether clients are served claims no outage.
- */
-export const situationLines = ({ name, detail, availability }: Situation, instead?: string): string[] => {
-  if (name === 'unserved' && availability.state === 'unknown') return [];
-  const { endsBy }: Row = situations[name];
-  return [`Situation: ${name} (${detail}).${endsBy === undefined ? '' : ` ${instead ?? `What ends it: ${endsBy}.`}`}`];
-};
+/** The situation and what ends it, for a page. Its first two lines say that of `served` and `unserved`. */
+export const situationLines = ({ name, detail }: Situation): string[] =>
+  name === 'served' || name === 'unserved'
+    ? []
+    : [`Situation: ${name} (${detail}). What ends it: ${situations[name].endsBy}.`];

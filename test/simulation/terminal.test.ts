@@ -66,7 +66,7 @@ test('in an outage, each command fits 80 columns and ends with its verdict', () 
     stage.network.blackout(stage.primary);
     await stage.advance(60_000);
     await type('gdf status', /^sessions Clients cannot write/);
-    await type('gdf ready', /^Not ready for a failover: sessions in us-east-1\.$/);
+    await type('gdf ready', /^Not ready: sessions may be in an outage now\./);
     await type('gdf plan', /^Dry run: a real run would stop \(TooFewConfirmations\)\./);
     await type('gdf approve --all --dry-run', /^Dry run: you would approve 1 of 1 request\./);
     await type('gdf approve', /^Approved\./);

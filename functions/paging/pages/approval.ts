@@ -1,3 +1,6 @@
+import { factsOfEvidence } from '../../advice/facts-of-evidence.ts';
+import { insteadOfFailover, nextStep } from '../../advice/next-step.ts';
+import { wordsOf } from '../../advice/words.ts';
 import type { ApprovalRequest, Asked } from '../../contract/approval.ts';
 import type { Assessment, Run } from '../../contract/execution.ts';
 import { names } from '../../contract/names.ts';
@@ -13,15 +16,7 @@ import { ended } from '../../shared/sentence.ts';
 import { inSeconds, timeOf } from '../../shared/time.ts';
 import { gdfCommand } from './gdf-command.ts';
 import { withConsoleAnswers } from './in-console.ts';
-import {
-  clientsLine,
-  deferToPreferred,
-  evidenceLines,
-  guardLine,
-  insteadOfFailover,
-  lossLines,
-  riskLines,
-} from './lines.ts';
+import { clientsLine, evidenceLines, guardLine, lossLines, riskLines } from './lines.ts';
 import type { Page, PageCommand } from './page.ts';
 import { isStandIn } from './stand-in.ts';
 
@@ -48,10 +43,13 @@ export const questionPage = (facts: QuestionPageInput): Page => {
   const { run, assessment, request, region, outage, approveInConsole } = facts;
   const { asked } = request;
   const isAutomaticPromotion = run.trigger === 'automatic' && asked.action === 'promote';
-  const instead = asked.action === 'promote' ? insteadOfFailover(assessment.evidence) : undefined;
+  const known = factsOfEvidence({ ...assessment.evidence, trigger: run.trigger });
+  const instead = insteadOfFailover(known);
+  const step = instead ?? nextStep(known);
+  const warning = asked.action === 'promote' && (instead || step.code === 'DeferTo') ? wordsOf(step) : undefined;
   const first = isAutomaticPromotion
-    ? (whenOverdue(assessment.evidence) ?? instead ?? deferToPreferred(assessment.evidence) ?? compareStandbys(facts))
-    : instead;
+    ? (whenOverdue(assessment.evidence) ?? warning ?? compareStandbys(facts))
+    : warning;
   const page: Page = {
     kind: 'question',
     datastore: run.datastore,

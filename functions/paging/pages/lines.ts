@@ -1,5 +1,4 @@
-import { factsOfEvidence } from '../../advice/facts-of-evidence.ts';
-import { insteadOfFailover as instead, nextStep } from '../../advice/next-step.ts';
+import { nextStep } from '../../advice/next-step.ts';
 import { wordsOf } from '../../advice/words.ts';
 import type { Datastore } from '../../contract/config.ts';
 import { groupIdIn } from '../../contract/config-regions.ts';
@@ -30,8 +29,6 @@ export const clientsLine = (availability: Availability): string => {
     return `Clients that read only the parameter of ${misled.join(' or ')} do not reach the primary. The others ${isDoubtful ? 'could write at the last check' : 'can write'}: ${why}`;
   return `Clients ${isDoubtful ? 'could write at the last check' : 'are served'}: ${why}`;
 };
-
-export { freeMemory } from '../../advice/words.ts';
 
 /** The second line of a page that knows only who can write, such as the page about the end of a problem. */
 export const todoLine = (availability: Availability): string => wordsOf(nextStep({ availability }));
@@ -96,12 +93,6 @@ export const arrivedLines = (region: Region, recoveryPoint: number | string | un
 export const overestimateLines = (isAssumed: boolean | undefined): string[] =>
   isAssumed ? ['The loss may be far smaller: it includes a time in which nobody saw the primary.'] : [];
 
-/** The advice of a Region that is not the first to take over. Undefined if no other Region comes before it. */
-export const deferToPreferred = ({ here, roles, preferred = here, preferredUnable }: Evidence): string | undefined =>
-  roles.here !== 'PRIMARY' && preferred !== here && preferredUnable === undefined
-    ? `Check first for a page from ${preferred}, which should take over. Fail over to ${here} only if ${preferred} cannot.`
-    : undefined;
-
 /** The end of a hold's subject while ElastiCache is at work. Without it, "nothing changed" reads as "nothing happens". */
 export const changeHeadline = ({ change }: Evidence): string | undefined => {
   if (change?.calledAt !== undefined) return 'promotion under way';
@@ -115,15 +106,6 @@ export const ignoreQuestion = 'Ignore any open request for approval.';
 /** Replaced nodes come back empty, and a secondary copies its primary even if that is empty. */
 export const comeBackEmpty = (region: Region, copier = 'the other Regions'): string =>
   `Warning: new nodes in ${region} start empty, and ${copier} will copy the empty cache.`;
-
-/**
- * What to do if a failover to this Region cannot help: one is under way already, the cache is full, or this Region's
- * copy does not answer. Such a page offers no promotion. Undefined if a failover may help.
- */
-export const insteadOfFailover = (evidence: Evidence, availability?: Availability): string | undefined => {
-  const step = instead(factsOfEvidence(evidence, { availability }));
-  return step && wordsOf(step);
-};
 
 /** Whether data has stopped, and neither the witness nor a client alarm shows that the primary serves nobody. */
 export const mayBeOnlyCutOff = (evidence: Evidence): boolean =>

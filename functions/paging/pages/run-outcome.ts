@@ -28,7 +28,6 @@ import {
   clientsLine,
   evidenceLines,
   guardLine,
-  insteadOfFailover,
   lossLines,
   mayBeOnlyCutOff,
   overestimateLines,
@@ -89,11 +88,13 @@ const leadAfterStop = ({ outcome, state, availability }: OutcomePageInput): Lead
   const isDryRun = outcome.outcome === 'planned';
   return {
     clients: clientsLine(availability),
-    todo: isDryRun ? 'Nothing was changed. This dry run shows what a real run would do.' : wordsOf(step),
+    todo: isDryRun && availability.state !== 'unserved' ? dryRunLine : wordsOf(step),
     requests,
     ...((step.code === 'Nothing' || step.code === 'SeeStatus') && { wakes: false }),
   };
 };
+
+const dryRunLine = 'Nothing was changed. This dry run shows what a real run would do.';
 
 const leadAfterChange = ({ outcome, state, dns }: OutcomePageInput): Lead => {
   const { region } = outcome;
@@ -178,9 +179,7 @@ const whyNot = ({ outcome, state, availability }: OutcomePageInput): Pick<Page, 
       ...outcome.objections.map(guardLine),
       ...(isOpen ? riskLines(evidence) : []),
       ...byPeople(outcome),
-      ...(evidence && outcome.outcome === 'planned'
-        ? situationLines(situationIn(evidence, availability), insteadOfFailover(evidence, availability))
-        : []),
+      ...(evidence && outcome.outcome === 'planned' ? situationLines(situationIn(evidence, availability)) : []),
       ...(outcome.readiness ?? []).map(describeFinding),
     ],
     details: [

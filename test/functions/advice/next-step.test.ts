@@ -15,7 +15,7 @@ import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
 import { unservedPage } from '../../../functions/paging/pages/unavailable.ts';
 import { assessmentOf } from '../../support/evidence.ts';
 import { aRun } from '../../support/run.ts';
-import { east, instant, now, outside, sessions, west } from '../../support/sessions.ts';
+import { config, east, instant, now, outside, sessions, west } from '../../support/sessions.ts';
 import { parts, seenIn, worlds } from './a-world.ts';
 
 const always = <T>(values: fc.Arbitrary<T>, rule: (value: T) => void, numRuns = 400): void =>
@@ -33,30 +33,44 @@ test('a page, a stopped run, gdf status and gdf ready give one verdict and one n
     expect(passesReady(status)).toBe(isServed && !world.isStandbyDown);
     if (isServed) return;
     const decision = decide(evidence, sessions.policy, now);
-    const page = unservedPage({ datastore: 'sessions', region: west, outage: instant(now), availability, evidence, decision });
+    const page = unservedPage({
+      datastore: 'sessions',
+      region: west,
+      outage: instant(now),
+      availability,
+      evidence,
+      decision,
+    });
     const state = { run: aRun({ trigger: 'manual' }), assessment: { ...assessmentOf(), evidence, decision } };
     const outcome = outcomeOf(state, { region: west, closedAt: instant(now) });
     // gdf also has the checks of the primary's Region, so it may know what the standby cannot.
     expect([status.availability.state, 'unknown']).toContain(availability.state);
-    expect(todoOf(status, { flags: '', config: {} }).slice(0, page.todo.length)).toBe(page.todo);
+    expect(todoOf(status, { flags: '', config }).slice(0, page.todo.length)).toBe(page.todo);
     expect(outcomePage({ outcome, state, availability }).todo).toBe(page.todo);
   }));
 
-const unreadParts = fc.array(fc.tuple(fc.constantFrom(east, west), fc.constantFrom(...parts)), { minLength: 1, maxLength: 12 });
+const unreadParts = fc.array(fc.tuple(fc.constantFrom(east, west), fc.constantFrom(...parts)), {
+  minLength: 1,
+  maxLength: 12,
+});
 
 test('what gdf cannot read gives no all-clear, and no failover away from a healthy primary or to a dead standby', () =>
-  always(fc.tuple(worlds, unreadParts), ([world, unread]) => {
-    const { status } = seenIn(world, unread);
-    const { code } = nextStep(factsOfStatus(status));
-    expect(code).not.toBe('Nothing');
-    const mayHelp = !['well', 'OOM', 'MAXCLIENTS'].includes(world.primary) && !world.isStandbyDown;
-    if (!mayHelp) expect(losingData).not.toContain(code);
-  }, 600));
+  always(
+    fc.tuple(worlds, unreadParts),
+    ([world, unread]) => {
+      const { status } = seenIn(world, unread);
+      const { code } = nextStep(factsOfStatus(status));
+      expect(code).not.toBe('Nothing');
+      const mayHelp = !['well', 'OOM', 'MAXCLIENTS'].includes(world.primary) && !world.isStandbyDown;
+      if (!mayHelp) expect(losingData).not.toContain(code);
+    },
+    600,
+  ));
 
 test('if gdf reads nothing, it offers a longer timeout', () => {
   const all = [east, west].flatMap((region) => parts.map((part) => [region, part] as const));
   const { status } = seenIn({ primary: 'well', isStandbyDown: false, change: 'none', checks: 6 }, all);
-  expect(todoOf(status, { flags: '', config: {} })).toMatch(/could not be read.*--timeout/);
+  expect(todoOf(status, { flags: '', config })).toMatch(/could not be read.*--timeout/);
 });
 
 /** Most facts are absent most of the time, or the first rules would hide the others. */
@@ -74,7 +88,12 @@ const anyFacts: fc.Arbitrary<Facts> = fc.record({
   }),
   primary: fc.constantFrom(east, undefined),
   isPrimarySilent: fc.boolean(),
-  standby: fc.constantFrom(undefined, { region, isDown: false }, { region, isDown: true }, { region, isDown: false, after: outside }),
+  standby: fc.constantFrom(
+    undefined,
+    { region, isDown: false },
+    { region, isDown: true },
+    { region, isDown: false, after: outside },
+  ),
   others: fc.constantFrom(undefined, 'none', 'silent'),
   blind: seldom(west),
   separated: seldom(west),
@@ -87,7 +106,13 @@ const anyFacts: fc.Arbitrary<Facts> = fc.record({
     { kind: 'checks', region },
     { kind: 'takeover' },
     { kind: 'gameDay' },
-    ...[0, 600_000].flatMap((ageMs) => [{ kind: 'change', ageMs }, { kind: 'promotion', region, calledAt: now, ageMs }] as const),
+    ...[0, 600_000].flatMap(
+      (ageMs) =>
+        [
+          { kind: 'change', ageMs },
+          { kind: 'promotion', region, calledAt: now, ageMs },
+        ] as const,
+    ),
   ),
   problem: seldom(...['NotDemoted', 'JournalBehind', 'StandbyDown'].map((reason) => ({ reason, region }))),
   paused: seldom(west),
@@ -101,21 +126,37 @@ const anyFacts: fc.Arbitrary<Facts> = fc.record({
     fc.record({
       region: fc.constant(region),
       request: fc.constantFrom('automatic', 'failover', 'switchover'),
-      by: fc.constantFrom('otherRun', 'overtaken', 'slow', 'people', 'alreadyPrimary', 'change', 'arrivingData', 'guard'),
+      by: fc.constantFrom(
+        'otherRun',
+        'overtaken',
+        'slow',
+        'people',
+        'alreadyPrimary',
+        'change',
+        'arrivingData',
+        'guard',
+      ),
     }),
     { nil: undefined, freq: 2 },
   ),
 });
 
 test('for any facts, a failover needs a sign of an outage and a standby that was read, and an all-clear needs a proof', () =>
-  always(anyFacts, (facts) => {
-    const { availability, standby, isPrimarySilent, separated, unread, problem, paused, remark } = facts;
-    const { state, misled, dns, cutOff } = availability;
-    const step = nextStep(facts);
-    if (losingData.includes(step.code) || failoverTarget(facts)) {
-      expect(state === 'unserved' || (state === 'unknown' && isPrimarySilent)).toBe(true);
-      expect([standby?.isDown, separated]).toEqual([false, undefined]);
-    }
-    if (wordsOf(step).includes('Nothing to do'))
-      expect([state, misled ?? dns ?? cutOff ?? unread ?? problem ?? paused ?? remark]).toEqual(['served', undefined]);
-  }, 5000));
+  always(
+    anyFacts,
+    (facts) => {
+      const { availability, standby, isPrimarySilent, separated, unread, problem, paused, remark } = facts;
+      const { state, misled, dns, cutOff } = availability;
+      const step = nextStep(facts);
+      if (losingData.includes(step.code) || failoverTarget(facts)) {
+        expect(state === 'unserved' || (state === 'unknown' && isPrimarySilent)).toBe(true);
+        expect([standby?.isDown, separated]).toEqual([false, undefined]);
+      }
+      if (wordsOf(step).includes('Nothing to do'))
+        expect([state, misled ?? dns ?? cutOff ?? unread ?? problem ?? paused ?? remark]).toEqual([
+          'served',
+          undefined,
+        ]);
+    },
+    5000,
+  ));
