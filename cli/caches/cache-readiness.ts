@@ -10,12 +10,12 @@ import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { runbookSection, withRunbookUrl } from '../../functions/shared/runbook-link.ts';
 import { ended } from '../../functions/shared/sentence.ts';
 import { durationOf, hourMs } from '../../functions/shared/time.ts';
+import { lookAgain } from '../look-again.ts';
 import { gdf } from '../programs.ts';
 import { reaching } from '../runs/page-lines.ts';
 import type { Session } from '../session.ts';
 import { type Line, placesOf } from '../text.ts';
 import { isCacheServed } from './cache-clients.ts';
-import { lookAgain } from './look-again.ts';
 import { type CacheReading, type CacheRegion, isUnwatched, regionInUse, unreadAmong } from './read-cache.ts';
 
 /** Whether a Region could restore a cache. It has the members of a datastore's readiness, so that scripts can read both. */

@@ -2,10 +2,10 @@ import { nothingToDo } from '../../functions/advice/words.ts';
 import { isUsable } from '../../functions/backups/catalog.ts';
 import { refugeOf } from '../../functions/backups/refuge.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { lookAgain } from '../look-again.ts';
 import { gdf } from '../programs.ts';
 import { clientsOfCache, differencesIn, isCacheServed, outageOf } from './cache-clients.ts';
 import { cacheReadiness } from './cache-readiness.ts';
-import { lookAgain } from './look-again.ts';
 import { type CacheReading, type CacheRegion, isUnwatched, regionInUse, unreadAmong } from './read-cache.ts';
 
 /**

@@ -3,6 +3,7 @@ import type { Step } from '../../functions/advice/step.ts';
 import { wordsOf } from '../../functions/advice/words.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import { rebuilding, runbookSection, withRunbookUrl } from '../../functions/shared/runbook-link.ts';
+import { lookAgain } from '../look-again.ts';
 import { gdf } from '../programs.ts';
 import { factsOfStatus } from './facts.ts';
 import type { Status } from './read-status.ts';
@@ -24,7 +25,7 @@ const howTo = (step: Step, { name, flags, config }: Hints & { readonly name: str
   const see = (heading: string): string => `See ${withRunbookUrl(config.runbook, runbookSection(heading))}`;
   switch (step.code) {
     case 'LookAgain':
-      return flags.includes('--timeout') ? undefined : `To look again, and longer: ${typed('status', ' --timeout 15')}`;
+      return lookAgain(`status ${name}`, flags);
     case 'Answer':
     case 'AnswerThoughServed':
       return `To answer it: ${typed('approve')}`;

@@ -169,7 +169,7 @@ describe('the network', () => {
     const silent = await fakeAws(() => new Promise(() => {}));
     const { out, err } = await gdfOn(silent, 'status sessions --timeout 0.1', { environment: keys });
     expect(err).toMatch(/STS did not answer within 0.1 s\n.*--timeout/);
-    expect(out).toContain('gdf plan sessions --timeout 0.1');
+    expect(out).toContain('gdf status sessions --timeout 15');
     expect(transportOver({}, 9000)(deadlines.there)).toMatchObject({ connectionTimeout: 9000, requestTimeout: 9000 });
   });
 });

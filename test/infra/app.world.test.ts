@@ -11,7 +11,8 @@ import { freshAssembly } from '../../sandbox/world/assembly.ts';
 test('each function is one small bundle, which loads and has the configuration', async () => {
   const deployed = deployedFunctions(readAssembly((await freshAssembly()).directory));
   const bundles = [...new Set(deployed.map(({ code }) => path.join(code, 'index.mjs')))];
-  expect(bundles).toHaveLength(readdirSync('functions/handlers').length);
+  // The demo has no `approveInConsole`.
+  expect(bundles).toHaveLength(readdirSync('functions/handlers').filter((file) => file !== 'answer-request.ts').length);
   for (const { name, code } of deployed) {
     const text = readFileSync(path.join(code, 'index.mjs'), 'utf8');
     expect([name, text.length < sizeLimitKb(name) * 1000, text.includes('ldgnf-sessions')]).toEqual([name, true, true]);

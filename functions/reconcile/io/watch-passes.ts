@@ -21,17 +21,17 @@ const overdueMs = 5 * minuteMs;
 const maxMisses = 3;
 
 /** For `Reconcile`: returns the function to call with each pass. It never rejects. */
-export const notingPasses = ({ clock, journal, log }: Used): ((datastore: string) => Promise<void>) => {
-  const noted = new Map<string, string>();
-  return async (datastore) => {
-    const [now, last] = [clock.now(), noted.get(datastore)];
-    if (last !== undefined && ageOf(last, now.getTime()) < noteEveryMs) return;
-    await journal.note(datastore, notes.ran, now.toISOString()).then(
-      () => noted.set(datastore, now.toISOString()),
-      (error: unknown) => log.warn('pass not noted', { datastore, reason: messageOf(error) }),
-    );
+export const notingPasses =
+  ({ clock, journal, log }: Used) =>
+  async (datastore: string): Promise<void> => {
+    try {
+      const [now, last] = [clock.now(), await journal.readNote(datastore, notes.ran)];
+      if (last === undefined || ageOf(last, now.getTime()) >= noteEveryMs)
+        await journal.note(datastore, notes.ran, now.toISOString());
+    } catch (error) {
+      log.warn('pass not noted', { datastore, reason: messageOf(error) });
+    }
   };
-};
 
 /** For `Probe`, once a minute. Never rejects. */
 export const watchPasses = async (ports: Used, subject: Subject): Promise<void> => {

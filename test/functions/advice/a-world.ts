@@ -67,27 +67,49 @@ export const seenIn = (world: World, unread: Unread = []) => {
   const group = answered(groupView(east, world.change === 'none' ? 'available' : 'modifying'));
   const published = answered(recordOf(east, 1));
   const call = world.change === 'promotion' ? intent(2, { calledAt: instant(since) }) : undefined;
-  const memory = { datastore: 'sessions', sawItselfSecondary: true, attempts: 0, checkedAheadAt: instant(since), changingSince: since };
+  const memory = {
+    datastore: 'sessions',
+    sawItselfSecondary: true,
+    attempts: 0,
+    checkedAheadAt: instant(since),
+    changingSince: since,
+  };
   const observation = primaryLost({
     datastore,
     clientAlarms: [],
-    groups: new Map([[east, isLost ? failed('dark') : group], [west, group]]),
+    groups: new Map([
+      [east, isLost ? failed('dark') : group],
+      [west, group],
+    ]),
     touch: answered(touchIn(world, west, 0)),
     probe: probeIn(world, west),
     incident: { datastore: 'sessions', intent: call, epoch: call?.epoch },
   });
-  const { evidence, situation: { availability } } = assessObservation(observation, memory);
+  const {
+    evidence,
+    situation: { availability },
+  } = assessObservation(observation, memory);
 
   const [at, gravity, detail] = [instant(since), gravityOf(availability, { isDark: isLost }), standbyDown(observation)];
-  const outage = { since: at, downSince: at, told: [{ topic: 'held:', at }], worst: { gravity, since: at }, revision: 1 };
+  const outage = {
+    since: at,
+    downSince: at,
+    told: [{ topic: 'held:', at }],
+    worst: { gravity, since: at },
+    revision: 1,
+  };
   const { standing } = review([], { found: detail ? [{ reason: 'StandbyDown', detail }] : [], now: new Date(now) });
   const regions = [east, west].map((region): RegionReading => {
-    const silent = parts.filter((part) => (isLost && region === east) || unread.some(([r, p]) => r === region && p === part));
+    const silent = parts.filter(
+      (part) => (isLost && region === east) || unread.some(([r, p]) => r === region && p === part),
+    );
     return {
       ...{ region, group, published, alarms: answered([]), lag: answered(undefined) },
       automation: { automation: 'auto' },
       probe: answered(probeIn(world, region)),
-      incident: answered(region === west ? { ...observation.incident, ...(gravity > 0 && { outage }) } : { datastore: 'sessions' }),
+      incident: answered(
+        region === west ? { ...observation.incident, ...(gravity > 0 && { outage }) } : { datastore: 'sessions' },
+      ),
       memory: answered(region === west ? { ...memory, standing } : memory),
       ...Object.fromEntries(silent.map((part) => [part, failed('dark')])),
     };

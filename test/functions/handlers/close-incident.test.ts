@@ -135,12 +135,9 @@ test('the page about a promotion has the command that ends the cooldown in the o
 });
 
 test.each<[line: string, facts: Parameters<typeof assessmentOf>[0]]>([
+  ['no data has arrived for 150 s.\nDecide whether to fail over', {}],
   [
-    'unserved (us-west-2 gets no answer from us-east-1, and no data has arrived for 150 s). What ends it: the return',
-    {},
-  ],
-  [
-    'unserved (it is full). Free memory',
+    'it is full.\nFree memory',
     {
       confirmations: [
         { ...confirmation('ownReach', 'unknown'), code: 'WritesRefused', refusal: 'OOM', detail: 'it is full' },
@@ -156,17 +153,17 @@ test.each<[line: string, facts: Parameters<typeof assessmentOf>[0]]>([
     { roles: { primary: east, here: 'SECONDARY', disagree: [], expected: west } },
   ],
   [
-    'served (us-east-1 takes writes).\n',
+    'Clients are served: us-east-1 takes writes.\n',
     {
       badSince: undefined,
       confirmations: [confirmation('ownReach', 'up')],
       roles: { primary: east, here: 'SECONDARY', disagree: [], expected: west, requested: west },
     },
   ],
-])('a dry run names the situation %s', async (line, facts) => {
+])('a dry run names the situation: %j', async (line, facts) => {
   const it = stage();
   await close(it, { run: aRun({ mode: 'dry-run', claim: 'none' }), assessment: assessmentOf(facts) });
-  expect(it.pages[0]?.body).toContain(`\nSituation: ${line}`);
+  expect(it.pages[0]?.body).toContain(line);
 });
 
 test('a run that people start beside the failover of another Region offers no second one', async () => {

@@ -1,5 +1,5 @@
-import { maxTimeoutSeconds } from '../options.ts';
-import { gdf } from '../programs.ts';
+import { maxTimeoutSeconds } from './options.ts';
+import { gdf } from './programs.ts';
 
 /** The advice after a failed read: the same command, which waits longer than this one did. Pure. */
 export const lookAgain = (command: string, flags: string): string => {
