@@ -253,3 +253,10 @@ test('what clients write to an old primary is no data of the new one, until a he
   expect(look(shards({}), { before: written }).shards[0]).not.toHaveProperty('wasPrimary');
   expect(look(undefined, { before: written, role: 'PRIMARY' }).shards[0]).not.toHaveProperty('wasPrimary');
 });
+
+test('a primary that refuses every connection is a finding, and one that refuses our login blinds the check', () => {
+  const refusing = (refusal: string) =>
+    answered({ seenAt: 0, local: { reach: 'alive' as const, refusal, shards: [] } });
+  expect(blindness('PRIMARY', refusing('MAXCLIENTS'))).toBeUndefined();
+  expect(blindness('PRIMARY', refusing('WRONGPASS'))).toBeDefined();
+});
