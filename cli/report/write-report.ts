@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { records } from '../../functions/aws/records.ts';
+import type { CallResult } from '../../functions/ports.ts';
 import { attempt } from '../../functions/shared/call-result.ts';
 import type { Connect } from '../../report/aws/connect.ts';
 import { dnsFailureOf, knownOf } from '../../report/compose/known.ts';
@@ -28,6 +29,8 @@ export const writeReport = async ({ run, to, ...connection }: Wanted, typed: str
   const { name: datastore, regions } = subjectNamed(session.config, typed);
   const subject = { connect: connectInTime(session), datastore, regions };
   const wanted = { ...(run !== undefined && { run }), now: Date.now() };
+  // Route 53 fails with us-east-1, so its timeout must not follow that of the Region.
+  const target = readDnsTarget(session, datastore);
   const source = await asked(session.place(regions.join(', ')), () =>
     readSource(subject, wanted).catch((cause: unknown) => {
       if (!(cause instanceof UnknownRun)) throw cause;
@@ -35,7 +38,7 @@ export const writeReport = async ({ run, to, ...connection }: Wanted, typed: str
     }),
   );
   const { html, json } = reportOf({
-    ...(await withDnsTarget(session, source)),
+    ...(await withDnsTarget(source, target)),
     endpoint: await sandboxBehind(connection),
   });
   if (connection.output === 'json') {
@@ -55,14 +58,18 @@ export const writeReport = async ({ run, to, ...connection }: Wanted, typed: str
   return 0;
 };
 
+const readDnsTarget = (session: Session, name: string): Promise<CallResult<string | undefined>> | undefined => {
+  const { dns = 'none' } = session.config.datastores[name] ?? {};
+  if (dns === 'none') return undefined;
+  const zone = records(session.world(session.config.regions[0] ?? ''));
+  return askInTime(session, 'Route 53', async () => (await zone.read(dns.zone, dns.record))[0]?.values[0]);
+};
+
 /** `Reconcile` repeats a change of the DNS record that the run could not make. Only the record shows whether it did. */
-const withDnsTarget = async (session: Session, source: Source): Promise<Source> => {
-  const { dns = 'none' } = session.config.datastores[source.datastore] ?? {};
-  if (dns === 'none' || !dnsFailureOf(knownOf(source.run))) return source;
-  const read = await askInTime(session, 'Route 53', () =>
-    records(session.world(source.run.region)).read(dns.zone, dns.record),
-  );
-  if (read.outcome === 'answered') return { ...source, dnsTarget: read.value[0]?.values[0] };
+const withDnsTarget = async (source: Source, target: ReturnType<typeof readDnsTarget>): Promise<Source> => {
+  if (!target || !dnsFailureOf(knownOf(source.run))) return source;
+  const read = await target;
+  if (read.outcome === 'answered') return { ...source, dnsTarget: read.value };
   return {
     ...source,
     unread: [...source.unread, `the DNS record: ${read.outcome === 'dark' ? 'no answer' : read.detail}`],
