@@ -7,6 +7,7 @@ import type { Region } from '../../contract/region.ts';
 import type { Ports } from '../../ports.ts';
 import { attempt, valueIfAnswered } from '../../shared/call-result.ts';
 import { describeError } from '../../shared/errors.ts';
+import type { Observation } from '../../state/observation.ts';
 import { hostsOf, parsePublished, targetOf } from '../../state/published-parameter.ts';
 import type { DnsChange } from '../dns-change.ts';
 import { dnsChange, isTooLong } from '../dns-change.ts';
@@ -16,6 +17,8 @@ interface Wanted {
   readonly parameter: PublishedEndpoint;
   /** Endpoints of members, besides those in `parameter`. A DNS record that names one of them is recognised as ours. */
   readonly known: readonly string[];
+  /** Reads more such endpoints. Called only for a DNS record that would not be recognised without them. */
+  readonly readMore?: () => Promise<readonly string[]>;
 }
 
 /**
@@ -68,19 +71,32 @@ interface DnsRecordState {
 /** Reads the DNS record and the epoch beside it from Route 53. Undefined if no record is configured. */
 export const readDnsRecord = async (
   { records }: Pick<Ports, 'records'>,
-  { datastore: { dns }, parameter, known }: Wanted,
+  { datastore: { dns }, parameter, known, readMore }: Wanted,
 ): Promise<DnsRecordState | undefined> => {
   if (dns === 'none') return undefined;
   const [sets, epochSets] = await Promise.all([
     records.read(dns.zone, dns.record),
     records.read(dns.zone, names.epochRecord(dns.record)),
   ]);
-  const endpoints = [...hostsOf(parameter), ...known];
+  const existing = { record: dns.record, ttl: dns.ttl, sets, epochSets };
+  const changeWith = (more: readonly string[]): DnsChange =>
+    dnsChange(parameter, { ...existing, endpoints: [...hostsOf(parameter), ...known, ...more] });
+  const change = changeWith([]);
   return {
     target: sets.flatMap(({ values }) => values).join(', ') || undefined,
     isTtlTooLong: sets.some((set) => !set.routed && isTooLong(set)),
-    change: dnsChange(parameter, { record: dns.record, ttl: dns.ttl, sets, epochSets, endpoints }),
+    change: change.kind === 'conflict' && readMore ? changeWith(await readMore()) : change,
   };
+};
+
+/** The endpoints of all members that answer. People may point the DNS record to a member that was never published. */
+export const readMemberHosts = async (
+  { topology }: Pick<Ports, 'topology'>,
+  { here, member, datastore }: Observation,
+): Promise<readonly string[]> => {
+  const others = Object.entries(datastore.replicationGroups).filter(([region]) => region !== here);
+  const members = await Promise.all(others.map(([region, id]) => topology.readMember(region, id)));
+  return [member, ...members].flatMap((result) => hostsOf(valueIfAnswered(result)));
 };
 
 /** Why a failover could not change the DNS record: it is not ours to change, or it is protected. */

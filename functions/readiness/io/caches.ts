@@ -1,7 +1,7 @@
 import { assessCandidate } from '../../decision/candidate.ts';
 import { noStandby, standbysAway } from '../../health/standby.ts';
 import type { Finding } from '../../problems/problem.ts';
-import { obstacleTo, readDnsRecord } from '../../publication/io/dns-record.ts';
+import { obstacleTo, readDnsRecord, readMemberHosts } from '../../publication/io/dns-record.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
 import { hourMs, minuteMs } from '../../shared/time.ts';
 import { highestPublished, publishedHosts } from '../../state/published-parameter.ts';
@@ -117,7 +117,12 @@ export const checkDnsRecord = async (
   const parameter = highestPublished(observation);
   if (parameter?.primaryRegion !== here) return { isTtlTooLong: false, findings: [] };
   const known = [...(memory?.knownHosts ?? []), ...publishedHosts(observation)];
-  const found = await readDnsRecord(ports, { datastore, parameter, known });
+  const found = await readDnsRecord(ports, {
+    datastore,
+    parameter,
+    known,
+    readMore: () => readMemberHosts(ports, observation),
+  });
   const obstacle = found && (await obstacleTo(ports, { datastore }, found));
   return {
     isTtlTooLong: found?.isTtlTooLong ?? false,

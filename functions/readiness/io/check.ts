@@ -9,7 +9,15 @@ import { highestPublished, publishedHere } from '../../state/published-parameter
 
 export type ReadinessPorts = Pick<
   Ports,
-  'clusterSettings' | 'functions' | 'journal' | 'monitoring' | 'parameters' | 'records' | 'secrets' | 'subscribers'
+  | 'clusterSettings'
+  | 'functions'
+  | 'journal'
+  | 'monitoring'
+  | 'parameters'
+  | 'records'
+  | 'secrets'
+  | 'subscribers'
+  | 'topology'
 >;
 
 export interface ReadinessInput {

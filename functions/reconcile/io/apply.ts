@@ -6,7 +6,7 @@ import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import { dnsDiffers } from '../../publication/dns-change.ts';
 import { announcePublication } from '../../publication/io/announce.ts';
 import { confirmEndpoints } from '../../publication/io/confirm-endpoints.ts';
-import { changeDnsRecord, RecordNotChanged } from '../../publication/io/dns-record.ts';
+import { changeDnsRecord, RecordNotChanged, readMemberHosts } from '../../publication/io/dns-record.ts';
 import { nudge } from '../../publication/io/nudge.ts';
 import { buildOwnParameter } from '../../publication/io/own-parameter.ts';
 import { parameterAheadOfCopies, publishParameter, writePlainCopies } from '../../publication/io/parameter.ts';
@@ -19,7 +19,6 @@ import { epochOfPass } from '../../state/next-epoch.ts';
 import type { Observation } from '../../state/observation.ts';
 import {
   highestPublished,
-  hostsOf,
   namesEndpointsOf,
   publishedHere,
   publishedHosts,
@@ -106,14 +105,8 @@ const repairDnsRecord = async (
   parameter: PublishedEndpoint,
 ): Promise<DnsUpdated> => {
   const { datastore } = work.observation;
-  const change = (more: readonly string[]) =>
-    changeDnsRecord(ports, { datastore, parameter, known: [...knownHosts(work), ...more] });
   try {
-    return await change([]).catch(async (error: unknown) => {
-      if (!(error instanceof RecordConflict)) throw error;
-      // People may have pointed the record to a member that was never published. ElastiCache knows its endpoint.
-      return change(await memberHosts(ports, work.observation));
-    });
+    return await pointDnsRecord(ports, work, parameter);
   } catch (cause) {
     const isNamed = cause instanceof RecordConflict || cause instanceof RecordBusy || cause instanceof Superseded;
     throw isNamed ? cause : new RecordNotChanged({ datastore, parameter, cause });
@@ -179,26 +172,22 @@ const publish = async (ports: ReconcilePorts, work: Work, intent: Intent | undef
   await nudge(ports, { regions, datastore: name });
   if (datastore.dns === 'none') return;
   await stopWhileOff(ports, observation);
-  await changeDnsRecord(ports, { datastore, parameter, known: knownHosts(work) }).catch((cause: unknown) => {
+  await pointDnsRecord(ports, work, parameter).catch((cause: unknown) => {
     throw new RecordNotChanged({ datastore, parameter, cause });
   });
 };
 
-/** Endpoints by which an existing DNS record is recognised as ours. */
-const knownHosts = ({ observation, memory }: Work): string[] => [
-  ...rememberHosts(memory?.knownHosts, observation),
-  ...(observation.incident.intent?.replaces ?? []),
-];
-
-/** The endpoints of all members that answer. */
-const memberHosts = async (
-  { topology }: ReconcilePorts,
-  { here, member, datastore }: Observation,
-): Promise<string[]> => {
-  const others = Object.entries(datastore.replicationGroups).filter(([region]) => region !== here);
-  const members = await Promise.all(others.map(([region, id]) => topology.readMember(region, id)));
-  return [member, ...members].flatMap((result) => hostsOf(valueIfAnswered(result)));
-};
+const pointDnsRecord = (
+  ports: ReconcilePorts,
+  { observation, memory }: Work,
+  parameter: PublishedEndpoint,
+): Promise<DnsUpdated> =>
+  changeDnsRecord(ports, {
+    datastore: observation.datastore,
+    parameter,
+    known: [...rememberHosts(memory?.knownHosts, observation), ...(observation.incident.intent?.replaces ?? [])],
+    readMore: () => readMemberHosts(ports, observation),
+  });
 
 /** Another Region publishes a cluster that the configuration of this Region does not name. */
 class DeploymentsDiffer extends Error {

@@ -47,6 +47,12 @@ test('a record that could not follow a failover is paged once a day, and once wh
   expect((await toldIn(it, 10)).slice(1)).toEqual([expect.stringContaining('Nothing to do')]);
 });
 
+test('a record that names a member which was never published is no conflict', async () => {
+  const it = served();
+  it.ports.records.sets.splice(0, 1, { ...cname, values: [endpointOf(east)] });
+  expect((await toldIn(it, 10)).filter((body) => body.includes('RecordConflict'))).toEqual([]);
+});
+
 test('a warning that stands wakes nobody, and does not keep the incident of another difference open', async () => {
   const it = calm();
   it.alarms.set(outside, []);
