@@ -1,10 +1,11 @@
 import {
   DescribeExecutionCommand,
   type DescribeExecutionOutput,
+  type ExecutionListItem,
   GetExecutionHistoryCommand,
   type HistoryEvent,
-  ListExecutionsCommand,
   paginateGetExecutionHistory,
+  paginateListExecutions,
   paginateListStateMachines,
   SFNClient,
 } from '@aws-sdk/client-sfn';
@@ -110,14 +111,15 @@ export const unnotedRunsIn = async (
   { stateMachineArn, window }: { readonly stateMachineArn: string; readonly window: Window },
 ): Promise<readonly string[]> => {
   const client = connect(SFNClient, region);
+  const executions: ExecutionListItem[] = [];
+  for (const statusFilter of ['RUNNING', 'ABORTED'] as const)
+    for await (const page of paginateListExecutions({ client }, { stateMachineArn, statusFilter }))
+      executions.push(...(page.executions ?? []));
   const found: string[] = [];
-  for (const statusFilter of ['RUNNING', 'ABORTED'] as const) {
-    const { executions = [] } = await client.send(new ListExecutionsCommand({ stateMachineArn, statusFilter }));
-    for (const { executionArn, name = '', startDate, stopDate } of executions) {
-      if (Number(startDate) > window.to || (stopDate && stopDate.getTime() < window.from)) continue;
-      const { input } = await client.send(new DescribeExecutionCommand({ executionArn }));
-      if (Object(parseJson(input)).datastore === datastore) found.push(name);
-    }
+  for (const { executionArn, name = '', startDate, stopDate } of executions) {
+    if (Number(startDate) > window.to || (stopDate && stopDate.getTime() < window.from)) continue;
+    const { input } = await client.send(new DescribeExecutionCommand({ executionArn }));
+    if (Object(parseJson(input)).datastore === datastore) found.push(name);
   }
   return found;
 };
