@@ -8,11 +8,33 @@ import { deployedFunctions } from '../../bench/deployments.ts';
 import { readAssembly } from '../../sandbox/cloudformation.ts';
 import { freshAssembly } from '../../sandbox/world/assembly.ts';
 
+/** A copy of the app, whose configuration the tests may break. */
+const at = mkdtempSync(path.join(tmpdir(), 'failover-app-'));
+const app = (cwd: string, env: NodeJS.ProcessEnv = {}) =>
+  spawnSync(process.execPath, ['infra/app.ts'], { cwd, encoding: 'utf8', env: { ...process.env, ...env } });
+beforeAll(() => {
+  for (const name of [
+    'infra',
+    'functions',
+    'state-machines',
+    'failover.config.ts',
+    'cdk.json',
+    'tsconfig.json',
+    'package.json',
+    'package-lock.json',
+  ])
+    cpSync(name, path.join(at, name), { recursive: true });
+  symlinkSync(path.resolve('node_modules'), path.join(at, 'node_modules'));
+});
+afterAll(() => rmSync(at, { recursive: true }));
+
 test('each function is one small bundle, which loads and has the configuration', async () => {
-  const deployed = deployedFunctions(readAssembly((await freshAssembly()).directory));
+  // The demo lacks the one optional function.
+  const demo = readFileSync('failover.config.ts', 'utf8');
+  writeFileSync(path.join(at, 'failover.config.ts'), demo.replace('defineConfig({', '$& approveInConsole: true,'));
+  const deployed = deployedFunctions(readAssembly((await freshAssembly({ root: at })).directory));
   const bundles = [...new Set(deployed.map(({ code }) => path.join(code, 'index.mjs')))];
-  // The demo has no `approveInConsole`.
-  expect(bundles).toHaveLength(readdirSync('functions/handlers').filter((file) => file !== 'answer-request.ts').length);
+  expect(bundles).toHaveLength(readdirSync('functions/handlers').length);
   for (const { name, code } of deployed) {
     const text = readFileSync(path.join(code, 'index.mjs'), 'utf8');
     expect([name, text.length < sizeLimitKb(name) * 1000, text.includes('ldgnf-sessions')]).toEqual([name, true, true]);
@@ -27,24 +49,6 @@ test('each function is one small bundle, which loads and has the configuration',
   });
   expect([status, stderr]).toEqual([0, '']);
 });
-
-/** A copy of the app, whose configuration the tests may break. */
-const at = mkdtempSync(path.join(tmpdir(), 'failover-app-'));
-const app = (cwd: string, env: NodeJS.ProcessEnv = {}) =>
-  spawnSync(process.execPath, ['infra/app.ts'], { cwd, encoding: 'utf8', env: { ...process.env, ...env } });
-beforeAll(() => {
-  for (const name of [
-    'infra',
-    'functions',
-    'state-machines',
-    'failover.config.ts',
-    'package.json',
-    'package-lock.json',
-  ])
-    cpSync(name, path.join(at, name), { recursive: true });
-  symlinkSync(path.resolve('node_modules'), path.join(at, 'node_modules'));
-});
-afterAll(() => rmSync(at, { recursive: true }));
 
 test('too many datastores for one stack stop the app with one line and status 2', () => {
   // The one datastore of the demo already exceeds a limit of 50 resources.
