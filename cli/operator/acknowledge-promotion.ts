@@ -1,7 +1,7 @@
 import { parameters } from '../../functions/aws/parameters.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Acknowledgement } from '../../functions/contract/operator-parameters.ts';
-import { unpublishedCall } from '../../functions/health/signs-of-probes.ts';
+import { callOfRunAtWork } from '../../functions/health/signs-of-probes.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { highestOf } from '../../functions/state/published-parameter.ts';
@@ -40,7 +40,7 @@ export const acknowledgePromotion = async (
   }
   const { epoch, promotedAt, primaryRegion } = lead;
   // Until a failover is published, the parameters name an earlier one, or none.
-  const calls = reports.flatMap(({ incident }) => unpublishedCall(incident) ?? []);
+  const calls = reports.flatMap(({ incident }) => callOfRunAtWork(incident) ?? []);
   const call = calls.find((each) => each.kind === 'promote' && each.epoch.counter > epoch.counter);
   if (call) throw new UsageError(`${call.to} is taking over: wait until it is published, then repeat this command`);
   if (promotedAt === undefined)

@@ -1,7 +1,5 @@
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { records } from '../../functions/aws/records.ts';
-import type { CallResult } from '../../functions/ports.ts';
 import { attempt } from '../../functions/shared/call-result.ts';
 import type { Connect } from '../../report/aws/connect.ts';
 import { dnsFailureOf, knownOf } from '../../report/compose/known.ts';
@@ -9,7 +7,7 @@ import { UnknownRun } from '../../report/find-run.ts';
 import { reportOf } from '../../report/main.ts';
 import { readSource } from '../../report/read-source.ts';
 import type { Source } from '../../report/source.ts';
-import { askInTime } from '../aws/reach-aws.ts';
+import { readDnsTarget } from '../aws/dns-target.ts';
 import { playedAt, sandboxAddress } from '../aws/sandbox.ts';
 import { subjectNamed } from '../datastores.ts';
 import { asked } from '../failure.ts';
@@ -29,8 +27,9 @@ export const writeReport = async ({ run, to, ...connection }: Wanted, typed: str
   const { name: datastore, regions } = subjectNamed(session.config, typed);
   const subject = { connect: connectInTime(session), datastore, regions };
   const wanted = { ...(run !== undefined && { run }), now: Date.now() };
+  const { dns = 'none' } = session.config.datastores[datastore] ?? {};
   // Route 53 fails with us-east-1, so its timeout must not follow that of the Region.
-  const target = readDnsTarget(session, datastore);
+  const target = dns === 'none' ? undefined : readDnsTarget(session, dns);
   const source = await asked(session.place(regions.join(', ')), () =>
     readSource(subject, wanted).catch((cause: unknown) => {
       if (!(cause instanceof UnknownRun)) throw cause;
@@ -58,15 +57,8 @@ export const writeReport = async ({ run, to, ...connection }: Wanted, typed: str
   return 0;
 };
 
-const readDnsTarget = (session: Session, name: string): Promise<CallResult<string | undefined>> | undefined => {
-  const { dns = 'none' } = session.config.datastores[name] ?? {};
-  if (dns === 'none') return undefined;
-  const zone = records(session.world(session.config.regions[0] ?? ''));
-  return askInTime(session, 'Route 53', async () => (await zone.read(dns.zone, dns.record))[0]?.values[0]);
-};
-
 /** `Reconcile` repeats a change of the DNS record that the run could not make. Only the record shows whether it did. */
-const withDnsTarget = async (source: Source, target: ReturnType<typeof readDnsTarget>): Promise<Source> => {
+const withDnsTarget = async (source: Source, target: ReturnType<typeof readDnsTarget> | undefined): Promise<Source> => {
   if (!target || !dnsFailureOf(knownOf(source.run))) return source;
   const read = await target;
   if (read.outcome === 'answered') return { ...source, dnsTarget: read.value };

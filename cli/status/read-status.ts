@@ -1,13 +1,13 @@
-import { records } from '../../functions/aws/records.ts';
 import type { Datastore } from '../../functions/contract/config.ts';
 import type { Intent } from '../../functions/contract/journal.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { Availability } from '../../functions/health/availability.ts';
 import { lastIntentIn } from '../../functions/health/signs-of-probes.ts';
 import type { CallResult } from '../../functions/ports.ts';
-import { attempt, valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { compareEpochs } from '../../functions/shared/epoch.ts';
 import { highestOf, isHostOf } from '../../functions/state/published-parameter.ts';
+import { readDnsTarget } from '../aws/dns-target.ts';
 import type { Session } from '../session.ts';
 import { type FlagReading, readFlag } from '../takeover/flag-status.ts';
 import { type RunningGameDay, readGameDay } from '../under-way/game-day.ts';
@@ -62,15 +62,6 @@ const lastChangeIn = (regions: readonly RegionReading[]): Status['lastChange'] =
     ({ region, incident }) => region === published.region && incident.outcome !== 'answered',
   );
   return isUnread ? { unreadIn: published.region } : noted;
-};
-
-const readDnsTarget = (
-  session: Session,
-  { zone, record }: { readonly zone: string; readonly record: string },
-): Promise<CallResult<string | undefined>> => {
-  const world = session.world(session.config.regions[0] ?? '');
-  const read = attempt(async () => (await records(world).read(zone, record)).flatMap(({ values }) => values)[0]);
-  return session.inTime('Route 53', read);
 };
 
 /** The Region whose published endpoint has this host. */

@@ -97,7 +97,7 @@ const isJustShown = (intent: Intent, now: number): boolean => {
 };
 
 /** The call of a run that is at work in this journal's Region, and has not published it yet. */
-export const unpublishedCall = (incident: RegionReport['incident']): Intent | undefined => {
+export const callOfRunAtWork = (incident: RegionReport['incident']): Intent | undefined => {
   const { claim, intent } = valueIfAnswered(incident) ?? {};
   if (!intent || !isPromotion(intent) || claim?.owner !== intent.owner) return undefined;
   return intent.publishedAt === undefined && intent.refusedAt === undefined ? intent : undefined;
@@ -107,7 +107,7 @@ type ProbeSigns = Pick<Signs, 'here' | 'write' | 'data' | 'unclear'>;
 
 /** While a Region takes over, its own writes look like replicated data, as if clients were served. */
 const takingOver = ({ incident }: RegionReport): ProbeSigns | undefined => {
-  const intent = unpublishedCall(incident);
+  const intent = callOfRunAtWork(incident);
   if (!intent) return undefined;
   const outage = valueIfAnswered(incident)?.outage;
   const verdict = outage && outage.servedSince === undefined ? 'stopped' : 'unknown';

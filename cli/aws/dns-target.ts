@@ -1,0 +1,14 @@
+import { records } from '../../functions/aws/records.ts';
+import type { CallResult } from '../../functions/ports.ts';
+import { attempt } from '../../functions/shared/call-result.ts';
+import type { Session } from '../session.ts';
+
+/** Where a DNS record points, by Route 53. Never rejects, and takes at most `--timeout`. */
+export const readDnsTarget = (
+  session: Session,
+  { zone, record }: { readonly zone: string; readonly record: string },
+): Promise<CallResult<string | undefined>> => {
+  const world = session.world(session.config.regions[0] ?? '');
+  const read = attempt(async () => (await records(world).read(zone, record)).flatMap(({ values }) => values)[0]);
+  return session.inTime('Route 53', read);
+};
