@@ -9,7 +9,7 @@ import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { minuteMs } from '../../functions/shared/time.ts';
 import { isGarbled } from '../../functions/state/published-parameter.ts';
 import { highestPublishedIn, primariesIn, strandedIn } from './clients.ts';
-import { obstaclesOf } from './obstacles.ts';
+import { cutLink, obstaclesOf } from './obstacles.ts';
 import { cooldownEnd, pagedProblemsIn, raisedAlarmsIn, regionInOutage } from './open-problems.ts';
 import { type RegionReading, roleOf } from './read-region.ts';
 import type { Status } from './read-status.ts';
@@ -103,7 +103,10 @@ const remarksIn = (status: Status): readonly Remark[] => {
   const alarms = raisedAlarmsIn(regions).toSorted(
     (a, b) => Number(a.reason === 'probe-ran') - Number(b.reason === 'probe-ran'),
   );
+  // The alarms and the outage of a Region behind a cut link are only its symptoms.
+  const cutOff = where(regions, (reading) => cutLink(reading, status).length > 0);
   return [
+    ...cutOff.map((region): Remark => ({ code: 'CheckLink', region })),
     ...alarms.map(({ reason, region }): Remark => ({ code: 'ReadAlarm', reason, region })),
     ...(inOutage === undefined ? [] : [{ code: 'AwaitOutageEnd', region: inOutage } as const]),
     ...regions.flatMap((reading) => remarkOnMemory(reading, status) ?? []),

@@ -15,7 +15,10 @@ export const obstaclesOf = (reading: RegionReading, status: Status): readonly Ob
 };
 
 /** A standby cannot tell a cut link from an outage, and stores no finding then. gdf sees that the primary is well. */
-const cutLink = (reading: RegionReading, { availability, datastore, readAt: now }: Status): readonly Obstacle[] => {
+export const cutLink = (
+  reading: RegionReading,
+  { availability, datastore, readAt: now }: Status,
+): readonly Obstacle[] => {
   const { probe } = recentCheck(reading, { datastore, now }) ?? {};
   if (availability.state !== 'served' || roleOf(reading) !== 'SECONDARY' || probe?.badSince === undefined) return [];
   const since = lastMovedAt(probe) || probe.badSince;

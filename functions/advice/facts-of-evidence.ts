@@ -33,10 +33,15 @@ export const factsOfEvidence = (evidence: Evidence, beside: Beside = {}): Facts 
   };
 };
 
-const isPrimarySilent = ({ badSince, dataArriving, confirmations }: Evidence): boolean =>
-  badSince !== undefined ||
-  dataArriving.verdict === 'stopped' ||
-  confirmations.some(({ verdict, code }) => verdict === 'down' || code === 'DarkHere' || code === 'FailsThere');
+const isPrimarySilent = ({ badSince, change, dataArriving, confirmations }: Evidence): boolean => {
+  // The API may still name the old primary while the data of a new one arrives.
+  if (change && dataArriving.verdict === 'arriving') return false;
+  return (
+    badSince !== undefined ||
+    dataArriving.verdict === 'stopped' ||
+    confirmations.some(({ verdict, code }) => verdict === 'down' || code === 'DarkHere' || code === 'FailsThere')
+  );
+};
 
 const standbyIn = (evidence: Evidence, isUnread: boolean): Standby => {
   const { here, target, trigger, preferred, preferredUnable } = evidence;

@@ -74,7 +74,10 @@ export interface Located {
 
 export type Remark =
   | ({ readonly code: 'ReadAlarm' | 'WatchObstacle' | 'AwaitEnd' } & Located)
-  | { readonly code: 'AwaitOutageEnd' | 'AwaitRegion' | 'CheckReconcile' | 'AwaitReadiness'; readonly region: Region }
+  | {
+      readonly code: 'CheckLink' | 'AwaitOutageEnd' | 'AwaitRegion' | 'CheckReconcile' | 'AwaitReadiness';
+      readonly region: Region;
+    }
   | { readonly code: 'EndCooldown'; readonly until: number };
 
 export interface Stopped {

@@ -46,6 +46,7 @@ export interface StepArguments {
   RepairUnlessCutOff: In;
 
   Correct: Located;
+  CheckLink: In;
   ReadAlarm: Located;
   WatchObstacle: Located;
   AwaitEnd: Located;

@@ -18,7 +18,7 @@ export const waitForFirstChecks = (region: Region): string =>
 
 const words: { readonly [Code in StepCode]: (step: Step<Code>) => string } = {
   Nothing: () => nothingToDo,
-  LookAgain: ({ unread }) => `${unread.join(' and ')} could not be read from here.`,
+  LookAgain: ({ unread }) => `${new Intl.ListFormat('en-GB').format(unread)} could not be read from here.`,
   Deploy: () => 'Deploy this datastore: npx cdk deploy "failover-*", or apply the export.',
   AwaitPublication: () => 'After a first deployment, wait for Reconcile, which runs every minute.',
 
@@ -65,10 +65,12 @@ const words: { readonly [Code in StepCode]: (step: Step<Code>) => string } = {
     `Check first for a page from another Region: ${region} may be cut off, and another may take over. If not, repair the cluster in ${region}.`,
 
   Correct: ({ reason, region }) => `${reason} in ${region}: ${rowOf({ reason }).todo}`,
+  CheckLink: ({ region }) =>
+    `${region} gets no data from the primary. If that lasts, check the events of both clusters, and the AWS Health Dashboard.`,
   ReadAlarm: ({ reason, region }) =>
     reason === 'probe-ran'
-      ? `${waitForFirstChecks(region)} Otherwise correct probe-ran there.`
-      : `Correct ${reason} in ${region}.`,
+      ? `${waitForFirstChecks(region)} Otherwise follow the runbook for probe-ran.`
+      : `The alarm ${reason} fires in ${region}. Follow the runbook for that alarm.`,
   WatchObstacle: ({ reason, region }) => `${reason} in ${region} would stop a failover now. It may pass by itself.`,
   AwaitEnd: ({ reason }) => `The last check did not find ${reason}. If that lasts, a page says so in some minutes.`,
   AwaitOutageEnd: ({ region }) => `${region} has not seen the end of its outage. If that lasts, read its last page.`,

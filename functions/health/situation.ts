@@ -22,53 +22,32 @@ interface SituationInput {
   readonly availability: Availability;
 }
 
-interface Row {
-  /** Why the row applies. Undefined if it does not. */
-  readonly why: (facts: SituationInput) => string | undefined;
-  /** What ends the situation. */
-  readonly endsBy?: string;
-}
+/** Why a situation applies. Undefined if it does not. */
+type Row = (facts: SituationInput) => string | undefined;
 
 /**
  * The first row that applies is the situation. The first three rows depend on the evidence alone, and each of them is
  * also a guard against a promotion. So a run and `Reconcile` never judge the same checks differently.
  */
 export const situations = {
-  separated: {
-    why: ({ evidence }: SituationInput): string | undefined => whySeparated(evidence),
-    endsBy: 'a rebuild of the Global Datastore',
-  },
-  moving: {
-    why: ({ evidence }: SituationInput): string | undefined => whyMoving(evidence),
-    endsBy: 'the end of the change or, if the primary is lost, a manual failover',
-  },
-  contested: {
-    why: ({ evidence }: SituationInput): string | undefined => whyContested(evidence),
-    endsBy: 'Regions that agree again, or an override that names the primary',
-  },
-  unpublished: {
-    why: ({ evidence, published }: SituationInput): string | undefined =>
-      leadsElsewhere(evidence.roles.primary, published),
-    endsBy: 'Reconcile, or a run that you start in the primary Region',
-  },
-  served: {
-    why: ({ availability }: SituationInput): string | undefined =>
-      availability.state === 'served' ? availability.detail : undefined,
-  },
-  unserved: {
-    why: ({ availability }: SituationInput): string => availability.detail,
-    endsBy: 'the return of the primary, or a failover',
-  },
+  separated: ({ evidence }: SituationInput): string | undefined => whySeparated(evidence),
+  moving: ({ evidence }: SituationInput): string | undefined => whyMoving(evidence),
+  contested: ({ evidence }: SituationInput): string | undefined => whyContested(evidence),
+  unpublished: ({ evidence, published }: SituationInput): string | undefined =>
+    leadsElsewhere(evidence.roles.primary, published),
+  served: ({ availability }: SituationInput): string | undefined =>
+    availability.state === 'served' ? availability.detail : undefined,
+  unserved: ({ availability }: SituationInput): string => availability.detail,
 } as const satisfies Record<SituationName, Row>;
 
 /** Pure and total. */
 export const situationOf = (facts: SituationInput): Situation => {
   const { unserved, ...earlier } = situations;
   for (const name of Object.keys(earlier) as SituationName[]) {
-    const detail = situations[name].why(facts);
+    const detail = situations[name](facts);
     if (detail !== undefined) return { name, detail, availability: facts.availability };
   }
-  return { name: 'unserved', detail: unserved.why(facts), availability: facts.availability };
+  return { name: 'unserved', detail: unserved(facts), availability: facts.availability };
 };
 
 /**
@@ -80,8 +59,6 @@ export const situationIn = (evidence: Evidence, availability: Availability): Sit
   return situationOf({ evidence, availability, published: requested === undefined ? (expected ?? primary) : primary });
 };
 
-/** The situation and what ends it, for a page. Its first two lines say that of `served` and `unserved`. */
+/** The situation, for a page. Its first two lines say that of `served` and `unserved`. */
 export const situationLines = ({ name, detail }: Situation): string[] =>
-  name === 'served' || name === 'unserved'
-    ? []
-    : [`Situation: ${name} (${detail}). What ends it: ${situations[name].endsBy}.`];
+  name === 'served' || name === 'unserved' ? [] : [`Situation: ${name} (${detail}).`];

@@ -198,16 +198,16 @@ test.each<[what: string, standby: Partial<RegionReading>, says: RegExp]>([
     /has not checked for two hours/,
   ],
   ['a problem that may still pass', remembering(), /StandbyDown in us-west-2 would stop a failover now/],
-  ['an alarm', { alarms: answered(['replication-broken']) }, /\n +Correct replication-broken in us-west-2\./],
+  ['an alarm', { alarms: answered(['replication-broken']) }, /\n +The alarm replication-broken fires in us-west-2\./],
   [
     'an alarm that may end by itself',
     { alarms: answered(['probe-ran']) },
-    /If us-west-2 was just deployed or has just come back, wait ten minutes\. Otherwise correct probe-ran there/,
+    /If us-west-2 was just deployed or has just come back, wait ten minutes\. Otherwise follow the runbook for probe-ran/,
   ],
   [
     'an alarm that may end by itself, and one that will not',
     { alarms: answered(['probe-ran', 'replication-broken']) },
-    /\n +Correct replication-broken[\s\S]*probe-ran in us-west-2/,
+    /\n +The alarm replication-broken[\s\S]*probe-ran in us-west-2/,
   ],
   [
     'a paged outage',
@@ -336,7 +336,9 @@ test('gdf ready says so if it could not read the alarms', () => {
 
 test('behind a cut link, gdf status gives no all-clear, and gdf ready fails for the standby', () => {
   const regions = [reportOf(east), reportOf(west, { badSince: now - 60_000 })];
-  expect(shown({ regions })).toContain('ReplicationStopped in us-west-2');
+  const alarmed = regions.map((each) => ({ ...each, alarms: answered(['primary-down'] as const) }));
+  for (const each of [regions, alarmed])
+    expect(shown({ regions: each })).toContain('us-west-2 gets no data from the primary');
   const all = readinessOfStatus({ place: () => ({}) as never }, statusOf({ regions }));
   expect(all.map((each) => isReady(each, now))).toEqual([true, false]);
 });

@@ -129,7 +129,8 @@ export const adoptedPage = (
   todo: dnsTodo(availability.dns) ?? 'Find out who moved the primary. If the move was right, end the cooldown.',
   facts: [
     'The last writes to the old primary may be lost.',
-    `Reconcile published ${place.region} at ${timeOf(promotedAt)}. It knows of no run that promoted that Region.`,
+    `The parameters led clients to the old primary until ${timeOf(promotedAt)}, when Reconcile published ${place.region}.`,
+    `Reconcile knows of no run that promoted ${place.region}.`,
     'The move has started the cooldown, during which automation does not fail over.',
   ],
   commands: [{ why: 'To end the cooldown', ...acknowledgeCommand({ ...place, epoch, promotedAt }) }],

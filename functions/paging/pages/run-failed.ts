@@ -69,7 +69,7 @@ export const helpPage = (facts: HelpPageInput): Page => {
             isPlanned && !hasMoved(error) && !isVerified(facts.intent)
               ? { why: 'To try again, if the primary did not move', region, input: { datastore, mode: 'switchover' } }
               : {
-                  why: `To publish ${region} ${wasDenied(facts) ? 'once it is the primary' : 'if it is the primary, or to try again'}`,
+                  why: `To publish ${region} ${wasDenied(facts) || isUnderWay(facts) ? 'once it is the primary' : 'if it is the primary, or to try again'}`,
                   region,
                   input: { datastore },
                 },
@@ -87,7 +87,7 @@ const commandsOf = (facts: HelpPageInput, { isNeeded }: { readonly isNeeded: boo
   const gdf = facts.datastore && gdfCommand('status', facts.datastore);
   const commands: PageCommand[] = [{ why: 'To see the state', gdf, command: read }];
   if (!isNeeded) return commands;
-  if (byHand && !wasNoteLost(facts) && !hasMoved(error) && !isVerified(intent)) {
+  if (byHand && !isUnderWay(facts) && !wasNoteLost(facts) && !hasMoved(error) && !isVerified(intent)) {
     const why = wasDenied(facts)
       ? `To promote ${region} with your own credentials`
       : `Only if ${region} must take over and no run works`;
@@ -122,6 +122,10 @@ const wasDenied = ({ error, state }: HelpPageInput): boolean =>
 /** Whether ElastiCache did not take the promotion call. */
 const wasRefused = ({ Error: name }: CaughtError): boolean =>
   name === 'PromotionRefused' || name === 'PromotionThrottled';
+
+/** Whether ElastiCache has accepted the promotion call, and has not finished it. Another call would not help. */
+const isUnderWay = ({ error, state }: HelpPageInput): boolean =>
+  error.Error === 'PromotionTimedOut' && state.promotion?.outcome === 'requested';
 
 /** Whether the promotion itself worked, and the new primary failed afterwards. */
 const hasMoved = ({ Error: name }: CaughtError): boolean =>

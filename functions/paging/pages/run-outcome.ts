@@ -171,12 +171,13 @@ const whyNot = ({ outcome, state, availability }: OutcomePageInput): Pick<Page, 
   const { decision, evidence } = state.assessment ?? {};
   // People may have to decide about a failover, and need to know what it would lose.
   const isOpen = evidence && isHeldByEvidence(outcome) && state.run.mode !== 'switchover' && mayFailOver(evidence);
-  const isUnconfirmed = outcome.objections.some(({ guard }) => guard === 'TooFewConfirmations');
+  const objections = currentObjections(outcome);
+  const isUnconfirmed = objections.some(({ guard }) => guard === 'TooFewConfirmations');
   return {
     facts: [
       ...(isOpen ? lossLines(evidence) : []),
       ...reasonLines(outcome, decision),
-      ...outcome.objections.map(guardLine),
+      ...objections.map(guardLine),
       ...(isOpen ? riskLines(evidence) : []),
       ...byPeople(outcome),
       ...(evidence && outcome.outcome === 'planned' ? situationLines(situationIn(evidence, availability)) : []),
@@ -199,6 +200,9 @@ const followUpOn = (code: 'RecordNotChanged' | undefined, { assessment }: RunSta
 
 /** After `PlanChanged`, the evidence of the assessment is out of date. */
 const isHeldByEvidence = ({ outcome, heldBy }: Outcome): boolean => outcome === 'held' && heldBy !== 'PlanChanged';
+
+const currentObjections = ({ heldBy, objections }: Pick<Outcome, 'heldBy' | 'objections'>): readonly Objection[] =>
+  heldBy === 'PlanChanged' ? [] : objections;
 
 const mayFailOver = (evidence: Evidence): boolean => evidence.roles.here === 'SECONDARY' && !wasServed(evidence);
 
@@ -228,7 +232,8 @@ const about = ({ outcome, degraded, objections, heldBy }: Outcome): Page['about'
   if (outcome === 'separated') return [rebuilding];
   if (outcome === 'lossless' || outcome === 'lossy' || outcome === 'adopted')
     return degraded.length > 0 ? ['What is left to do', over] : [over];
-  const [first = 'Holds', ...others] = [...(heldBy ? [heldBy] : []), ...objections.map(({ guard }) => guard)];
+  const guards = currentObjections({ heldBy, objections }).map(({ guard }) => guard);
+  const [first = 'Holds', ...others] = [...(heldBy ? [heldBy] : []), ...guards];
   return [first, ...others];
 };
 

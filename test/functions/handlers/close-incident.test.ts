@@ -144,10 +144,7 @@ test.each<[line: string, facts: Parameters<typeof assessmentOf>[0]]>([
       ],
     },
   ],
-  [
-    'moving (the Global Datastore is modifying). What ends it: the end of the change or, if the primary is lost, a',
-    { change: { status: 'modifying', since: now } },
-  ],
+  ['moving (the Global Datastore is modifying).', { change: { status: 'modifying', since: now } }],
   [
     'unpublished (the primary is us-east-1, but the parameter points to us-west-2)',
     { roles: { primary: east, here: 'SECONDARY', disagree: [], expected: west } },

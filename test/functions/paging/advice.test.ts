@@ -63,6 +63,25 @@ test.each(failures)('the page of a failed run offers only what helps if %s', (_,
   expect(page.commands?.slice(1).map(({ command }) => command)).toEqual(commands);
 });
 
+test('no second promotion is offered while ElastiCache works on the first', () => {
+  const { requests, commands } = help('PromotionTimedOut', { state: { promotion } });
+  expect(requests).toMatchObject([{ why: 'To publish us-west-2 once it is the primary' }]);
+  expect(commands?.slice(1)).toMatchObject([{ command: 'separate' }]);
+});
+
+test.each([
+  ['arriving', []],
+  ['stopped', ['failover']],
+] as const)('while the datastore changes and data is %s, a standby offers %j', (verdict, modes) => {
+  const { dataArriving } = assessmentOf().evidence;
+  const assessed = assessmentOf({
+    change: { status: 'modifying', since: now },
+    dataArriving: { ...dataArriving, verdict },
+  });
+  const place = { datastore: 'sessions', region: west, outage: instant(now), availability: clients('unknown') };
+  expect(modesOf(unservedPage({ ...place, ...assessed }).requests)).toEqual(modes);
+});
+
 test('each of these failures has its own advice', () => {
   expectDistinct(failures.map(([, page]) => page.todo));
 });

@@ -242,8 +242,12 @@ test('an approval that comes after the Region was promoted by hand does not lead
 
 test('a run that its last check stopped offers a dry run, and no override of guards that are out of date', () => {
   const stopped = caught(planChanged('hold', { code: 'TargetUnfit', reason: 'r' }));
-  const page = ended({ outcome: 'held', heldBy: 'PlanChanged', overrideWith: { datastore } }, [], { stopped });
+  const objections = [{ guard: 'TooFewConfirmations' as const, reason: 'r' }];
+  const page = ended({ outcome: 'held', heldBy: 'PlanChanged', objections, overrideWith: { datastore } }, [], {
+    stopped,
+  });
   expect(requestsIn(page)).toMatchObject([{ mode: 'dry-run' }]);
+  expect(page.body).not.toMatch(/TooFewConfirmations|Replication from/i);
 });
 
 const epoch = { counter: 2, region: west };
