@@ -97,6 +97,10 @@ const lost = (...minutes: number[]): Told => ({
 const admits = (more: string, at = 11): Told => ({
   pages: [page(at, 'SWITCHED OVER', `Acknowledged writes may be lost. ${more}`)],
 });
+const untold: Told = {
+  promotions: [{ at: 4 * minute, to: west, until: 5 * minute }],
+  pages: [page(9, 'OK: sessions, outage of today')],
+};
 const keepAway = { text: 'Keep writers away from us-east-1' };
 const [ofMove, ofReplaced] = ['loss is told: not that of a move', 'loss is told: not that of a replaced primary'];
 
@@ -227,6 +231,8 @@ test.each<[kind: string, what: string, told: Told]>([
       promotions: [{ at: 7.5 * minute, to: east, until: 8 * minute }],
     },
   ],
+  ['nothing', 'a promotion is taken back before any write', { ...untold, ...until(6, { writer: west }) }],
+  ['true: "OK", and it failed over', 'a promotion lasts', { ...untold, ...until(30, { writer: west }) }],
   ['served: not after silence', 'clients are never served again', { problems: ['no Region takes writes'] }],
   ['harmless: no writes in perfect health', 'people do it', { ...outage, events: [] }],
   ['pager: HELD stays open', 'nothing resolves an incident', { alerts: incident(0) }],

@@ -6,6 +6,7 @@ import {
   isAlarm,
   isForgotten,
   isGood,
+  lookEveryMs,
   looksIn,
   MINUTE_MS,
   type SeenPage,
@@ -80,12 +81,14 @@ const okInVain: Claim = (_, { subject, message }) =>
     : undefined;
 
 /** The page says "OK" as if the old primary were back, but a run promoted this Region and no page has said so. */
-const failoverHidden: Claim = ({ pages, promotions, events, looks }, { at, region, subject }) => {
+const failoverHidden: Claim = ({ pages, promotions, events, looks, writes }, { at, region, subject }) => {
   const ours = promotions.findLast(({ to, until }) => to === region && until <= at);
   if (!/^OK.*outage of/.test(subject) || !ours || events.some(({ what }) => /in the console/.test(what)))
     return undefined;
-  // A promotion that ElastiCache takes back at once is no failover.
-  if (!looks.some((look) => look.at >= ours.until && look.writer === region)) return undefined;
+  // A promotion that ElastiCache takes back before any client has written there is no failover.
+  const isWriter = looks.findLast((look) => look.at <= at + lookEveryMs)?.writer === region;
+  if (!isWriter && !writes.some((write) => write.by === region && write.at >= ours.until && write.at <= at))
+    return undefined;
   const isTold = pages.some(
     (page) =>
       page.at > ours.at &&
