@@ -29,7 +29,7 @@ export const factsOfEvidence = (evidence: Evidence, beside: Beside = {}): Facts 
     separated,
     successor: roles.here === 'PRIMARY' ? evidence.successor?.epoch.region : undefined,
     isContested: roles.disagree.length > 0,
-    underWay: hasNoOther ? undefined : underWayIn(evidence),
+    underWay: hasNoOther ? undefined : underWayIn(evidence, refusal),
   };
 };
 
@@ -54,10 +54,14 @@ const standbyIn = (evidence: Evidence, isUnread: boolean): Standby => {
   };
 };
 
-const underWayIn = ({ here, roles, change, dataArriving, readAt }: Evidence): UnderWay | undefined => {
+const underWayIn = (
+  { here, roles, change, dataArriving, readAt }: Evidence,
+  refusal: string | undefined,
+): UnderWay | undefined => {
   if (!change) return undefined;
   const { calledAt, since } = change;
   if (calledAt !== undefined) return { kind: 'promotion', region: here, calledAt, ageMs: readAt - calledAt };
-  const isTakenOver = roles.here === 'SECONDARY' && roles.disagree.length > 0 && dataArriving.verdict === 'arriving';
+  const isReplaced = roles.disagree.length > 0 || refusal === 'READONLY';
+  const isTakenOver = roles.here === 'SECONDARY' && isReplaced && dataArriving.verdict === 'arriving';
   return isTakenOver ? { kind: 'takeover' } : { kind: 'change', ageMs: readAt - since };
 };

@@ -28,7 +28,7 @@ const words: { readonly [Code in StepCode]: (step: Step<Code>) => string } = {
   ChooseRequest: () => 'Runs in several Regions wait for approval. Choose the Region that saw data last.',
   FollowRun: ({ region }) => `A run is at work in ${region}.`,
   FollowGameDay: () => 'A game day is at work.',
-  FollowTakeover: () => 'Do not fail over: another Region is taking over, and its data arrives.',
+  FollowTakeover: () => 'Do not fail over: a promotion is under way, and data arrives.',
   AwaitChecks: ({ region }) => `${region} was just made the primary, and its health checks do not show that yet.`,
   AwaitChange: () => 'Wait some minutes: the Global Datastore is changing.',
   AwaitPromotion: (step) => `Wait: ${unfinished(step)}. After ${timeOf(step.until)}, call AWS Support.`,

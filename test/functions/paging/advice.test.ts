@@ -70,17 +70,21 @@ test('no second promotion is offered while ElastiCache works on the first', () =
 });
 
 test.each([
-  ['arriving', []],
-  ['stopped', ['failover']],
-] as const)('while the datastore changes and data is %s, a standby offers %j', (verdict, modes) => {
-  const { dataArriving } = assessmentOf().evidence;
-  const assessed = assessmentOf({
-    change: { status: 'modifying', since: now },
-    dataArriving: { ...dataArriving, verdict },
-  });
-  const place = { datastore: 'sessions', region: west, outage: instant(now), availability: clients('unknown') };
-  expect(modesOf(unservedPage({ ...place, ...assessed }).requests)).toEqual(modes);
-});
+  ['arriving', clients('unknown'), []],
+  ['arriving', { ...clients('unserved'), refusal: 'READONLY' }, []],
+  ['stopped', clients('unknown'), ['failover']],
+] as const)(
+  'while the datastore changes and data is %s, a standby that finds %j offers %j',
+  (verdict, availability, modes) => {
+    const { dataArriving } = assessmentOf().evidence;
+    const assessed = assessmentOf({
+      change: { status: 'modifying', since: now },
+      dataArriving: { ...dataArriving, verdict },
+    });
+    const place = { datastore: 'sessions', region: west, outage: instant(now), availability };
+    expect(modesOf(unservedPage({ ...place, ...assessed }).requests)).toEqual(modes);
+  },
+);
 
 test('each of these failures has its own advice', () => {
   expectDistinct(failures.map(([, page]) => page.todo));
