@@ -80,8 +80,8 @@ const silent = (record: RunRecord, run: Run): string | undefined => {
   return offers && !shown ? 'was held, and no page has the JSON that would override it' : undefined;
 };
 
-/** The override, or the words of a page whose cache is down or full. */
-const overrideOrRemedy = /"override"|so it cannot take over|A failover does not help/;
+/** The override, or the words of a page whose cache is down or full, or whose run another Region has overtaken. */
+const overrideOrRemedy = /"override"|so it cannot take over|A failover does not help|another Region was faster/;
 
 export const l02: Checker = {
   id: 'L2',
