@@ -27,8 +27,8 @@ const wouldDo = (result: Outcome, { assessment }: RunState): string =>
     hold: `stop${codesOf(result)}`,
   })[assessment?.decision.action ?? 'hold'];
 
-/** The names under which the runbook explains what speaks against a run. */
+/** The names under which the runbook explains what stops a run. */
 const codesOf = ({ heldBy, objections }: Outcome): string => {
-  const codes = [...new Set([heldBy ?? [], objections.map(({ guard }) => guard)].flat())];
+  const codes = heldBy ? [heldBy] : objections.map(({ guard }) => guard);
   return codes.length > 0 ? ` (${codes.join(', ')})` : '';
 };

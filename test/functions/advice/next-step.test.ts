@@ -6,6 +6,7 @@ import { factsOfStatus } from '../../../cli/status/facts.ts';
 import type { Status } from '../../../cli/status/read-status.ts';
 import { todoOf } from '../../../cli/status/todo.ts';
 import type { Facts } from '../../../functions/advice/facts.ts';
+import { factsOfEvidence } from '../../../functions/advice/facts-of-evidence.ts';
 import { failoverTarget, nextStep } from '../../../functions/advice/next-step.ts';
 import type { StepCode } from '../../../functions/advice/step.ts';
 import { wordsOf } from '../../../functions/advice/words.ts';
@@ -150,7 +151,7 @@ test('for any facts, a failover needs a sign of an outage and a standby that was
       const step = nextStep(facts);
       if (losingData.includes(step.code) || failoverTarget(facts)) {
         expect(state === 'unserved' || (state === 'unknown' && isPrimarySilent)).toBe(true);
-        expect([standby?.isDown, separated]).toEqual([false, undefined]);
+        expect([standby?.isDown, separated ?? facts.unpublished]).toEqual([false, undefined]);
       }
       if (wordsOf(step).includes('Nothing to do'))
         expect([state, misled ?? dns ?? cutOff ?? unread ?? problem ?? paused ?? remark]).toEqual([
@@ -160,3 +161,30 @@ test('for any facts, a failover needs a sign of an outage and a standby that was
     },
     5000,
   ));
+
+const unserved = { state: 'unserved', detail: 'd' } as const;
+const served = { state: 'served', detail: 'd' } as const;
+
+test.each<[StepCode, what: string, Partial<Facts>]>([
+  ['AnswerThoughServed', 'a run asks, and a test write passes', { asking: [west], availability: served }],
+  [
+    'Answer',
+    'a run asks, and only old data speaks against it',
+    { asking: [west], availability: { ...served, isDoubtful: true } },
+  ],
+  ['KeepWritersAway', 'the primary is replaced', { successor: west }],
+  [
+    'Correct',
+    'a problem keeps the primary unpublished',
+    { unpublished: west, problem: { reason: 'JournalBehind', region } },
+  ],
+  ['Publish', 'only a reminder stands beside that', { unpublished: west, problem: { reason: 'NoStandby', region } }],
+])('the next step is %s if %s', (code, _, facts) => {
+  expect(nextStep({ availability: unserved, standby: { region, isDown: false }, ...facts }).code).toBe(code);
+});
+
+test('data that arrives while the Regions name different primaries comes from a takeover', () => {
+  const { evidence } = seenIn({ primary: 'well', isStandbyDown: false, change: 'scaling', checks: 6 });
+  const contested = { ...evidence, roles: { ...evidence.roles, disagree: [outside] } };
+  expect([evidence, contested].map((each) => factsOfEvidence(each).underWay?.kind)).toEqual(['change', 'takeover']);
+});

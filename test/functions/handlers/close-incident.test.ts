@@ -172,7 +172,7 @@ test('a run that people start beside the failover of another Region offers no se
     dataArriving: { verdict: 'arriving', detail: 'the last data arrived 0 s ago' },
   });
   await close(it, { run: aRun({ trigger: 'manual', claim: 'none' }), assessment });
-  expect(it.pages[0]?.body).toContain('Do not fail over: another Region is taking over');
+  expect(it.pages[0]?.body).toContain('Do not fail over: a promotion is under way');
   expect(it.pages[0]?.body).not.toContain('gdf failover');
 });
 

@@ -1,0 +1,40 @@
+import { expect, test } from '@jest/globals';
+import { factsOfStatus } from '../../cli/status/facts.ts';
+import type { RegionReading } from '../../cli/status/read-region.ts';
+import { seenIn, type World } from '../functions/advice/a-world.ts';
+import { answered } from '../support/readings.ts';
+import { ago, east, west } from '../support/sessions.ts';
+import { memory } from '../support/standing.ts';
+import { third, threeSessions, threeView } from '../support/three-regions.ts';
+
+const lost: World = { primary: 'Region lost', isStandbyDown: false, change: 'none', checks: 20 };
+
+test('a paged outage is the verdict while no health check can be read', () => {
+  expect(seenIn(lost, [[west, 'probe']]).status.availability.state).toBe('unserved');
+});
+
+test('a change that began before the call is not its promotion', () => {
+  const { status } = seenIn({ ...lost, change: 'promotion' });
+  const regions = status.regions.map((each) => ({
+    ...each,
+    memory: answered({ ...memory(1), changingSince: ago(500) }),
+  }));
+  expect([status, { ...status, regions }].map((each) => factsOfStatus(each).underWay?.kind)).toEqual([
+    'promotion',
+    'change',
+  ]);
+});
+
+test('a standby whose cache works comes before the preferred one', () => {
+  const standby = (region: string, isStandbyDown: boolean) =>
+    ({
+      ...seenIn({ ...lost, isStandbyDown }).status.regions[1],
+      region,
+      group: answered(threeView(east)),
+    }) as RegionReading;
+  const chosen = [false, true].map((isDown) => {
+    const regions = [standby(third, false), standby(west, isDown)];
+    return factsOfStatus({ ...seenIn(lost).status, datastore: threeSessions, regions }).standby?.region;
+  });
+  expect(chosen).toEqual([west, third]);
+});
