@@ -114,10 +114,14 @@ const apartMs = 120_000;
 
 /**
  * When the outage began: at the last check at which data moved. If replication had stopped well before the outage,
- * the first bad check is closer to the truth.
+ * the first bad check is closer to the truth. A primary that refuses writes may still send data, so the evidence does
+ * not date that outage.
  */
-const lastServedAt = ({ badSince, dataArriving: { lastMovedAt } }: Evidence): number | undefined =>
-  lastMovedAt === undefined || (badSince !== undefined && badSince - lastMovedAt > apartMs) ? badSince : lastMovedAt;
+const lastServedAt = ({ badSince, dataArriving: { lastMovedAt }, confirmations }: Evidence): number | undefined => {
+  if (badSince === undefined)
+    return confirmations.some(({ code }) => code === 'WritesRefused') ? undefined : lastMovedAt;
+  return lastMovedAt === undefined || badSince - lastMovedAt > apartMs ? badSince : lastMovedAt;
+};
 
 /** The loss as of the last check before the call. A run that began before an upgrade has only its assessment. */
 export const lossAtCall = ({ check, assessment }: RunState): ExpectedLoss =>

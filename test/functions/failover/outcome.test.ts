@@ -71,6 +71,14 @@ test('an unknown figure is left out, and a run without a promotion reports no lo
   }
 });
 
+test('data that arrived from a primary with a lost shard does not date its outage', () => {
+  const refused = { ...confirmation('ownReach', 'up'), code: 'WritesRefused' } as const;
+  const times = [confirmation('ownReach', 'up'), refused].map(
+    (write) => tell({ ...done, assessment: assessmentOf({ badSince: undefined, confirmations: [write] }) }).rtoMs,
+  );
+  expect(times).toEqual([150_000, undefined]);
+});
+
 test('the loss is unknown after a slow promotion, even if the answer to its call was lost', () => {
   const late = instant(ago(360));
   const record = recordOf(west, 2, { promotedAt: late });
