@@ -53,6 +53,8 @@ export const writeReport = async ({ run, to, ...connection }: Wanted, typed: str
     });
   }
   terminal.print(file);
+  if (run === undefined && json.verdict.mark === 'quiet')
+    terminal.say('This is the newest run: none was found that changed something. A move without a run has no report.');
   for (const missing of json.unread) terminal.say({ text: `Not in the report: ${missing}`, style: 'warn' });
   return 0;
 };

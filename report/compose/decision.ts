@@ -121,7 +121,7 @@ const targetIn = ({ target, here }: Evidence): Piece => ({
 /** Each is worded so that "yes" speaks for the run: a failover needs the primary `down`, and a switchover `up`. */
 const questions: Readonly<Record<Confirmation['by'] | 'data', Readonly<Record<'up' | 'down', string>>>> = {
   data: { down: 'Has data from the primary stopped?', up: 'Does data from the primary arrive?' },
-  ownReach: { down: 'Does a test write to the primary fail?', up: 'Does the primary take a test write?' },
+  ownReach: { down: 'Does a test write confirm an outage?', up: 'Does the primary take a test write?' },
   primaryApi: { down: "Does AWS's API confirm an outage?", up: "Does AWS answer in the primary's Region?" },
   clientView: { down: 'Does a client alarm confirm an outage?', up: 'Are the client alarms quiet?' },
 };

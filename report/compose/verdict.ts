@@ -58,7 +58,7 @@ const causeLines = (known: Known): readonly string[] => {
 const holds: Readonly<Record<HoldName, string>> = {
   Unanswered: 'nobody answered the request for approval',
   ApprovalDeclined: 'the failover was declined',
-  PlanChanged: 'the last check stopped the run',
+  PlanChanged: 'the last check stopped it',
   ClaimLost: 'another run took over',
   ClaimRefused: 'another run was at work',
 };
@@ -68,7 +68,7 @@ const ofHold = (known: Known, { heldBy, reason, objections }: Outcome, { request
   const reasons = heldBy === undefined && objections.length > 0 ? objections.map((each) => each.reason) : [reason];
   return {
     mark: 'quiet',
-    headline: `Nothing was changed: ${heldBy ? holds[heldBy] : 'a safety check stopped the run'}`,
+    headline: `This run changed nothing: ${heldBy ? holds[heldBy] : 'a safety check stopped it'}`,
     sentences: [
       ...causeLines(known),
       ...paragraph(deciderLines(known, requests)),

@@ -219,7 +219,7 @@ test.each([
 });
 
 test.each([
-  ['held', 'Nothing was changed: a safety check stopped the run'],
+  ['held', 'This run changed nothing: a safety check stopped it'],
   ['planned', 'A dry run: nothing was changed'],
   ['adopted', 'us-west-2 was the primary already, and is published'],
 ])('the report of a run with the outcome %s mentions no lost writes', (word, headline) => {
