@@ -1,5 +1,6 @@
 import { questionsThrough } from '../../functions/aws/questions.ts';
 import { taskAnswerOf, whyNotSecondPerson } from '../../functions/decision/answer.ts';
+import { deadlineOf } from '../../functions/paging/deadline.ts';
 import { questionPage, whatToAnswer } from '../../functions/paging/pages/approval.ts';
 import { gameDayLines } from '../../functions/paging/pages/game-day-lines.ts';
 import { clientsLine } from '../../functions/paging/pages/lines.ts';
@@ -14,7 +15,6 @@ import { servedLines } from '../status/clients-now.ts';
 import { terminal } from '../terminal.ts';
 import type { Line } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
-import { deadlineOf } from './deadline.ts';
 import { followApproved } from './follow-approved.ts';
 import { ageOf, openQuestions, type Question } from './open-questions.ts';
 

@@ -6,6 +6,7 @@ import { isCheckOverdue } from '../../functions/problems/memory.ts';
 import { isBlocking } from '../../functions/problems/problem.ts';
 import { pendingQuestion } from '../../functions/reconcile/question.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { isLoginRefusal } from '../../functions/shared/redis-errors.ts';
 import { minuteMs } from '../../functions/shared/time.ts';
 import { isGarbled } from '../../functions/state/published-parameter.ts';
 import { highestPublishedIn, primariesIn, strandedIn } from './clients.ts';
@@ -22,12 +23,14 @@ export const factsOfStatus = (status: Status): Facts => {
   const primaries = primariesIn(status);
   const isContested = primaries.length > 1;
   const [primary] = primaries;
+  const probes = regions.flatMap((each) => recentCheck(each, { datastore, now })?.probe ?? []);
   // An old primary that returns calls itself PRIMARY too, so the published Region must admit that it is replaced.
   const isReplaced = regions.some((each) => each.region === lead?.primaryRegion && roleOf(each) === 'SECONDARY');
   return {
     availability: { ...availability, ...strandedIn(status) },
     primary,
-    isPrimarySilent: regions.some((each) => recentCheck(each, { datastore, now })?.probe.badSince !== undefined),
+    isPrimarySilent: probes.some(({ badSince }) => badSince !== undefined),
+    isLoginRefused: probes.some(({ failedWrite }) => isLoginRefusal(failedWrite?.refusal)),
     standby: standbyIn(status),
     others: regions.some(({ group }) => valueIfAnswered(group)?.status === 'primary-only') ? 'none' : undefined,
     separated: lead?.separated ? lead.primaryRegion : undefined,

@@ -1,5 +1,6 @@
 import { nothingToDo } from '../../functions/advice/words.ts';
 import { type Incident, type Intent, isPromotion } from '../../functions/contract/journal.ts';
+import { deadlineOf } from '../../functions/paging/deadline.ts';
 import { gameDayLines } from '../../functions/paging/pages/game-day-lines.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import { pendingQuestion } from '../../functions/reconcile/question.ts';
@@ -9,7 +10,6 @@ import { runbookSection, withRunbookUrl } from '../../functions/shared/runbook-l
 import { mayAct } from '../../functions/state/automation-switch.ts';
 import { isGarbled } from '../../functions/state/published-parameter.ts';
 import { onOtherConfiguration } from '../deployed.ts';
-import { deadlineOf } from '../operator/deadline.ts';
 import { switchText } from '../operator/switch-text.ts';
 import { flagText } from '../takeover/flag-status.ts';
 import { availabilityStyles, columns, hang, indented, type Line, type Piece, table, timeText } from '../text.ts';

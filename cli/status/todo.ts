@@ -49,6 +49,8 @@ const howTo = (step: Step, { name, flags, config }: Hints & { readonly name: str
       return `To end that: ${typed('resume')}`;
     case 'EndCooldown':
       return `To end that cooldown: ${typed('acknowledge')}`;
+    case 'CorrectLogin':
+      return see('PrimaryOutOfReach');
     case 'Rebuild':
       return see(rebuilding);
     case 'KeepWritersAway':

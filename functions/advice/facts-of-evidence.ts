@@ -11,6 +11,8 @@ interface Beside {
   readonly isAlone?: boolean | undefined;
   /** This Region's cache could not be read, for example because it refuses our login. */
   readonly isUnread?: boolean;
+  /** This Region is the primary, and its own cache refuses our login. */
+  readonly isLoginRefused?: boolean | undefined;
 }
 
 /** The facts of one assessment, by a run or by `Reconcile`. Pure. */
@@ -23,6 +25,7 @@ export const factsOfEvidence = (evidence: Evidence, beside: Beside = {}): Facts 
     availability: { ...availability, ...(refusal && { refusal }) },
     primary: roles.primary,
     isPrimarySilent: isPrimarySilent(evidence),
+    isLoginRefused: beside.isLoginRefused || confirmations.some(({ code }) => code === 'LoginRefused'),
     standby: roles.here === 'SECONDARY' ? standbyIn(evidence, isUnread) : undefined,
     others: hasNoOther ? 'none' : isAlone ? 'silent' : undefined,
     blind: roles.here === 'unknown' ? here : undefined,

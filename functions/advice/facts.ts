@@ -15,6 +15,8 @@ export interface Facts {
   readonly primary?: Region | undefined;
   /** A member Region has found that the primary sends no data, or does not answer. */
   readonly isPrimarySilent?: boolean;
+  /** The primary refuses the login of the health checks, or one of their commands. */
+  readonly isLoginRefused?: boolean;
   /** The secondary that would take over. Its own Region has confirmed that role. */
   readonly standby?: Standby | undefined;
   /** Set in the primary's Region: the Global Datastore has no secondary, or no other Region answers there. */

@@ -67,6 +67,7 @@ const whileNotServed = (facts: Facts): Step =>
   whileSeparated(facts) ??
   protectWrites(facts) ??
   leadToPrimary(facts) ??
+  whileLockedOut(facts) ??
   insteadOfFailover(facts) ??
   endOutage(facts);
 
@@ -96,6 +97,10 @@ const leadToPrimary = (facts: Facts): Step | undefined =>
 /** `Reconcile` has said why it does not lead clients to the primary. */
 const knownCause = ({ problem }: Facts): Step | undefined =>
   problem && !isDaily(problem) ? { code: 'Correct', ...problem } : undefined;
+
+/** A primary that refuses a login is alive. */
+const whileLockedOut = ({ isLoginRefused, availability }: Facts): Step | undefined =>
+  isLoginRefused && availability.state === 'unknown' ? { code: 'CorrectLogin' } : undefined;
 
 const endOutage = (facts: Facts): Step => {
   const { availability, primary, standby, underWay, others, blind } = facts;

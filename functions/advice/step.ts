@@ -37,6 +37,7 @@ export interface StepArguments {
   CheckSeparated: In;
   AskClients: object;
   AskOtherRegions: In;
+  CorrectLogin: object;
   FreeMemory: object;
   CloseConnections: object;
   RepairLink: In;

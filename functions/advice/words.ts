@@ -52,6 +52,8 @@ const words: { readonly [Code in StepCode]: (step: Step<Code>) => string } = {
   AskClients: () => 'Find out first whether clients can write. Perhaps only the health checks fail.',
   AskOtherRegions: ({ region }) =>
     `Check for a page from another Region, and check the AWS Health Dashboard. ${region} cannot read its own role, so it cannot take over.`,
+  CorrectLogin: () =>
+    'Correct the secret of the health checks, or the permissions of their user: the primary refuses them. Clients with another login may still write.',
   FreeMemory: () => `${freeMemory} A failover does not help.`,
   CloseConnections: () =>
     'Close idle or leaked connections to the primary: it accepts no new ones. A failover does not help.',

@@ -79,7 +79,7 @@ const tooFewConfirmations: GuardCheck = (evidence) => {
 };
 
 const notPersistent: GuardCheck = ({ badSince }, policy, now) => {
-  if (badSince === undefined) return 'the last check from this Region found no outage';
+  if (badSince === undefined) return 'the last check from this Region did not find the whole primary lost';
   const held = now - badSince;
   return held < policy.persistence * 1000
     ? `checks have failed for only ${Math.floor(held / 1000)} s of ${policy.persistence} s`

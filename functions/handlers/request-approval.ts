@@ -17,6 +17,7 @@ import { signsOf } from '../health/signs.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
+import { deadlineOf } from '../paging/deadline.ts';
 import { type PagingPorts, pageOnce } from '../paging/io/notify.ts';
 import { questionPage } from '../paging/pages/approval.ts';
 import { stopIfRedriven } from '../state/claim.ts';
@@ -66,13 +67,14 @@ export const requestApproval =
       skipsDeduplication: true,
       wakesAgain: true,
       since: whoCanWrite(signsOf(evidence)).state === 'served' ? undefined : evidence.badSince,
-      page: (outage) =>
+      page: (outage, _, pause) =>
         questionPage({
           run,
           assessment,
           request,
           region,
           token,
+          deadline: deadlineOf(request, pause, clock.now().getTime()),
           detail: check?.detail,
           hasOtherStandby,
           outage,

@@ -12,14 +12,14 @@ interface Check {
 }
 
 /**
- * What `Probe` stores of a write that shows that clients cannot write, so that gdf gives the verdict of the pages. A
- * refused login, a slow function and the silence of another Region show nothing. Pure.
+ * What `Probe` stores of a write that the primary did not take, so that gdf gives the verdict and the step of the
+ * pages. A slow function and the silence of another Region show nothing. Pure.
  */
 export const failedWriteOf = (answer: TouchAnswer | undefined, { role, to }: Check): ProbeMemory['failedWrite'] => {
   if (!answer || to === undefined) return undefined;
   const refusal = role === 'PRIMARY' ? refusalIn(answer.local) : answer.remote?.refusal;
   const hasFailed = role === 'PRIMARY' ? tookNoHeartbeat(answer) : answerTo(answer.remote, to)?.outcome === 'refused';
-  return hasFailed && !isLoginRefusal(refusal) ? { to, ...(refusal !== undefined && { refusal }) } : undefined;
+  return hasFailed || isLoginRefusal(refusal) ? { to, ...(refusal !== undefined && { refusal }) } : undefined;
 };
 
 const tookNoHeartbeat = ({ local }: TouchAnswer): boolean =>

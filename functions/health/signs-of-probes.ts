@@ -9,7 +9,7 @@ import { discountLocalWrites, quietWindowMs } from '../decision/replication.ts';
 import type { CallResult, GroupView } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { compareEpochs } from '../shared/epoch.ts';
-import { describeRefusal } from '../shared/redis-errors.ts';
+import { describeRefusal, isLoginRefusal } from '../shared/redis-errors.ts';
 import { durationOf, minuteMs } from '../shared/time.ts';
 import type { PublishedResult } from '../state/observation.ts';
 import { highestOf } from '../state/published-parameter.ts';
@@ -144,6 +144,8 @@ const withoutCheck = (reports: readonly RegionReport[]): string =>
 /** A write that the primary did not take, unless a later one has passed. Data may arrive from that primary meanwhile. */
 const ofFailedWrite = (checks: readonly RecentProbe[], { primary, now }: WithPrimary): ProbeSigns | undefined => {
   const last = checks
+    // Clients may use another login than ours.
+    .filter(({ probe }) => !isLoginRefusal(probe.failedWrite?.refusal))
     .filter((check) => check.probe.failedWrite?.to === primary || hasWrittenTo(check, primary))
     .toSorted((a, b) => b.probe.lookedAt - a.probe.lookedAt)[0];
   if (!last?.probe.failedWrite) return undefined;

@@ -4,6 +4,7 @@ import type { Region } from '../contract/region.ts';
 import { decide } from '../decision/decide.ts';
 import { returnedAt } from '../health/gaps.ts';
 import { isAlone } from '../health/standby.ts';
+import { deadlineOf } from '../paging/deadline.ts';
 import { worseSince } from '../paging/gravity.ts';
 import { differencePage } from '../paging/pages/difference.ts';
 import { reminderPage } from '../paging/pages/outage.ts';
@@ -14,7 +15,7 @@ import { pagedProblems } from '../problems/memory.ts';
 import { delayOf, isDaily, nameOf } from '../problems/problem.ts';
 import { minuteMs } from '../shared/time.ts';
 import type { Observation } from '../state/observation.ts';
-import { untriedWrites } from '../state/own-region.ts';
+import { ownLoginRefusal, untriedWrites } from '../state/own-region.ts';
 import { agreedElsewhere, doAllAnswer } from '../state/roles.ts';
 import type { Applied, DuePage } from './pass.ts';
 import { pendingQuestion } from './question.ts';
@@ -104,7 +105,10 @@ const pageOf = (
   const facts = { datastore, region, outage: outage.since, availability: situation.availability };
   // A run that was stopped could not withdraw its question.
   const question = applied.owner === 'dead' ? undefined : pendingQuestion(incident, now);
-  if (question) return { topic: 'question', question, page: reminderPage({ ...facts, question }) };
+  if (question) {
+    const expiresAt = deadlineOf(question, incident.gameDayPause, now);
+    return { topic: 'question', question, page: reminderPage({ ...facts, question: { ...question, expiresAt } }) };
+  }
   const { approval, claim } = incident;
   // The question has just expired. Its run is about to end, and the next one asks again.
   if (decision.action === 'ask' && applied.isClaimed && approval && approval.owner === claim?.owner)
@@ -124,6 +128,7 @@ const pageOf = (
     evidence: { ...evidence, ...unable(observation, evidence) },
     declinedAt: approval?.declinedAt,
     isAlone: isAlone(observation),
+    isLoginRefused: here === 'PRIMARY' && ownLoginRefusal(observation.touch) !== undefined,
     unread: here === 'SECONDARY' ? untriedWrites(observation) : undefined,
   });
   return { topic: `held:${decision.objections.map(({ guard }) => guard).join(',')}`, page };

@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { factsOfStatus } from '../../cli/status/facts.ts';
 import type { RegionReading } from '../../cli/status/read-region.ts';
+import { nextStep } from '../../functions/advice/next-step.ts';
 import { seenIn, type World } from '../functions/advice/a-world.ts';
 import { answered } from '../support/readings.ts';
 import { ago, east, west } from '../support/sessions.ts';
@@ -37,4 +38,9 @@ test('a standby whose cache works comes before the preferred one', () => {
     return factsOfStatus({ ...seenIn(lost).status, datastore: threeSessions, regions }).standby?.region;
   });
   expect(chosen).toEqual([west, third]);
+});
+
+test('a refused login is no proof of an outage, and leads to the secret', () => {
+  const { status } = seenIn({ ...lost, primary: 'WRONGPASS', isStandbyDown: true });
+  expect([status.availability.state, nextStep(factsOfStatus(status)).code]).toEqual(['unknown', 'CorrectLogin']);
 });

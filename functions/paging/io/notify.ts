@@ -1,4 +1,4 @@
-import type { Incident, Outage } from '../../contract/journal.ts';
+import type { GameDayPause, Incident, Outage } from '../../contract/journal.ts';
 import type { DatastoreName, Region } from '../../contract/region.ts';
 import type { Ports } from '../../ports.ts';
 import { describeError } from '../../shared/errors.ts';
@@ -24,8 +24,8 @@ interface News {
   readonly since?: number | undefined;
   /** The Region that was replaced by a failover. */
   readonly replaced?: Region | undefined;
-  /** Makes the page, from the times when the outage began and ended, as far as the journal has them. */
-  readonly page: (outage: string | undefined, servedSince: string | undefined) => Page;
+  /** Makes the page, from the times when the outage began and ended, and a game day's pause, as far as the journal has them. */
+  readonly page: (outage: string | undefined, servedSince: string | undefined, pause?: GameDayPause) => Page;
 }
 
 /**
@@ -42,7 +42,7 @@ export const pageOnce = async (ports: PagingPorts, news: News): Promise<boolean>
   }
   const isOpen = before !== undefined && !hasEnded(before, now);
   const named = since === undefined && !isOpen ? undefined : notePaged(before, { topic, now, since }).since;
-  const made = withGameDay(page(named, before?.servedSince), gameDayPause, now);
+  const made = withGameDay(page(named, before?.servedSince, gameDayPause), gameDayPause, now);
   // A dry run that somebody asked for is no news about an outage, and must not delay the page of a real hold.
   const isNoted = isWorthNoting(news, before) && !(skipsDeduplication && made.kind === 'dryRun');
   // An earlier outage whose end was never paged has left its incidents open.

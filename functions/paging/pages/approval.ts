@@ -26,6 +26,8 @@ interface QuestionPageInput {
   readonly request: ApprovalRequest;
   readonly region: string;
   readonly token: string;
+  /** Until when an answer is of use. By default, until the request expires. */
+  readonly deadline?: string;
   /** The result of the failed promotion, if people are asked about a separation. */
   readonly detail?: string | undefined;
   /** The datastore has more than two members. */
@@ -40,7 +42,7 @@ interface QuestionPageInput {
  * decline.
  */
 export const questionPage = (facts: QuestionPageInput): Page => {
-  const { run, assessment, request, region, outage, approveInConsole } = facts;
+  const { run, assessment, request, region, outage, approveInConsole, deadline = request.expiresAt } = facts;
   const { asked } = request;
   const isAutomaticPromotion = run.trigger === 'automatic' && asked.action === 'promote';
   const known = factsOfEvidence({ ...assessment.evidence, trigger: run.trigger });
@@ -58,7 +60,9 @@ export const questionPage = (facts: QuestionPageInput): Page => {
     headline: titles[asked.action](region),
     clients: clientsLine(whoCanWrite(signsOf(assessment.evidence))),
     todo:
-      first === undefined ? whatToAnswer(request) : `${first} This request is open until ${timeOf(request.expiresAt)}.`,
+      first === undefined
+        ? whatToAnswer({ ...request, expiresAt: deadline })
+        : `${first} This request is open until ${timeOf(deadline)}.`,
     ...(asked.action === 'promote' ? ofPromotion(facts) : ofSeparation(facts)),
     commands: [...inShell(facts), ...(isAutomaticPromotion && !approveInConsole && !instead ? byHand(facts) : [])],
     execution: run.execution.id,

@@ -107,9 +107,10 @@ export const ignoreQuestion = 'Ignore any open request for approval.';
 export const comeBackEmpty = (region: Region, copier = 'the other Regions'): string =>
   `Warning: new nodes in ${region} start empty, and ${copier} will copy the empty cache.`;
 
-/** Whether data has stopped, and neither the witness nor a client alarm shows that the primary serves nobody. */
+/** Whether data has stopped, and nothing shows that the primary itself fails: no witness, client alarm or write there. */
 export const mayBeOnlyCutOff = (evidence: Evidence): boolean =>
   evidence.dataArriving.verdict === 'stopped' &&
+  !evidence.confirmations.some(({ code }) => code === 'FailsThere') &&
   verdictOf(evidence, 'primaryApi') !== 'down' &&
   verdictOf(evidence, 'clientView') !== 'down';
 

@@ -34,6 +34,8 @@ interface UnservedFacts extends OutageFacts {
   readonly declinedAt?: string | undefined;
   /** No other Region answers here. Either they are away, or this one is cut off and another may take over. */
   readonly isAlone?: boolean;
+  /** This Region is the primary, and its own cache refuses our login. */
+  readonly isLoginRefused?: boolean;
   /** Why the cache of this secondary could not be read, for example because it refuses our login. */
   readonly unread?: string | undefined;
 }
@@ -42,7 +44,12 @@ interface UnservedFacts extends OutageFacts {
 export const unservedPage = (facts: UnservedFacts): Page => {
   const { datastore, region, outage, availability, decision, evidence, declinedAt, isAlone = false, unread } = facts;
   const isPrimary = evidence.roles.here === 'PRIMARY';
-  const known = factsOfEvidence(evidence, { availability, isAlone, isUnread: unread !== undefined });
+  const known = factsOfEvidence(evidence, {
+    availability,
+    isAlone,
+    isLoginRefused: facts.isLoginRefused,
+    isUnread: unread !== undefined,
+  });
   const step = nextStep(known);
   const objections = decision.objections.filter(({ guard }) => isAssessed(guard, evidence));
   // A run may ask people although confirmations are missing. Then that guard does not explain the hold.
@@ -52,8 +59,8 @@ export const unservedPage = (facts: UnservedFacts): Page => {
   const override = overrideOf({ datastore, decision, evidence });
   const lead = { headline: changeHeadline(evidence), clients: clientsLine(availability), todo: wordsOf(step) };
   const page = { kind: 'held', datastore, region, outage, ...lead } as const;
-  if (step.code === 'FreeMemory' || step.code === 'CloseConnections')
-    return { ...page, facts: roleLines(evidence), about: ['CacheFull'] };
+  const section = sectionsOfCauses[step.code];
+  if (section) return { ...page, facts: roleLines(evidence), about: [section] };
   return {
     ...page,
     facts: [
@@ -68,6 +75,13 @@ export const unservedPage = (facts: UnservedFacts): Page => {
       : [],
     about: [first, ...others],
   };
+};
+
+/** A failover removes none of these causes, so their pages leave out its guards and its loss. */
+const sectionsOfCauses: Partial<Record<StepCode, string>> = {
+  FreeMemory: 'CacheFull',
+  CloseConnections: 'CacheFull',
+  CorrectLogin: 'PrimaryOutOfReach',
 };
 
 /** People copy a command without the line above it, so its label repeats the condition of the step. */
@@ -103,7 +117,7 @@ const isRoleUnknown = ({ roles, separated }: Evidence): boolean => roles.here ==
 
 /** Another Region may hold the last copy of the data, and would lose it once the primary's nodes are replaced. */
 const beforeRepair = ({ code }: Step, region: Region): string[] => {
-  if (code === 'CheckSeparated') return [];
+  if (code === 'CheckSeparated' || code === 'AskClients') return [];
   return code === 'RepairOnlyCluster'
     ? ['Warning: new nodes start empty.']
     : [comeBackEmpty(region), 'If only they have the data, save it from there before you replace nodes.'];

@@ -96,7 +96,7 @@ const compositeAlarms = (
 
   const replicationBroken = new CompositeAlarm(scope, 'ReplicationBroken', {
     compositeAlarmName: names.replicationBrokenAlarm(name),
-    alarmDescription: `The primary of ${name} took the last test write, but this Region gets no data from it. Repair the replication. Until then a failover would lose more writes every minute. ${whatToDo(runbook, 'replication-broken')}`,
+    alarmDescription: `The primary of ${name} took the last test write, but this Region gets no data from it. Run: gdf status ${name}. While that lasts, a failover would lose more writes every minute. ${whatToDo(runbook, 'replication-broken')}`,
     alarmRule: AlarmRule.fromString(`${noData} AND ${reachable}`),
   });
   page(replicationBroken);

@@ -23,7 +23,9 @@ export const worlds = fc.record({
   change: fc.constantFrom('none', 'scaling', 'promotion'),
   checks: fc.constantFrom(6, 20, 70),
 });
-export type World = typeof worlds extends fc.Arbitrary<infer T> ? T : never;
+type Drawn = typeof worlds extends fc.Arbitrary<infer T> ? T : never;
+/** A refused login is never drawn, because it is no outage of clients. */
+export type World = Omit<Drawn, 'primary'> & { readonly primary: Drawn['primary'] | 'WRONGPASS' };
 
 const datastore = { ...sessions, dns: 'none' as const, clientAlarms: [] };
 

@@ -49,7 +49,7 @@ const rules: readonly (readonly [action: Decision['action'], guard: Guard, told:
     ['wait', 'ChangeInProgress', 'modifying', changing(179.999)],
     ['ask', 'ChangeInProgress', 'modifying', changing(180)],
     ['wait', 'NotPersistent', '119 s of 120 s', { badSince: ago(119.9) }],
-    ['hold', 'NotPersistent', 'found no outage', { badSince: undefined }],
+    ['hold', 'NotPersistent', 'did not find the whole primary lost', { badSince: undefined }],
     ['wait', 'NotPreferred', 'should take over first', { preferred: outside, badSince: ago(599.999) }],
     ['ask', 'NotPreferred', 'has not within 10 min', { preferred: outside, badSince: ago(600) }],
     ['ask', 'NotPreferred', 'it is dark', { preferred: outside, preferredUnable: 'it is dark' }],

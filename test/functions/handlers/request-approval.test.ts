@@ -38,6 +38,15 @@ test('people get the commands for both answers, and the journal keeps the questi
   expect(it.hooks.changes).toEqual([]);
 });
 
+test('in a game day, people are asked to answer before it gives up', async () => {
+  const it = stage();
+  const state = holding(it, aRun(), { assessment });
+  const pause = { gameDay: 'g', since: instant(now), until: instant(now + 15_000), givesUpAt: instant(now + 240_000) };
+  await it.ports.journal.notePause('sessions', pause);
+  await ask(it, state);
+  expect(it.pages[0]?.body).toContain('failover to us-west-2 by 12:04:00 UTC');
+});
+
 test('a newer request replaces the previous one', async () => {
   const it = stage();
   await ask(it);

@@ -9,7 +9,7 @@ import { adviceAfterStop, toMoveAnyway } from '../../../functions/paging/pages/r
 import { helpPage } from '../../../functions/paging/pages/run-failed.ts';
 import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
 import { unservedPage } from '../../../functions/paging/pages/unavailable.ts';
-import { assessmentOf } from '../../support/evidence.ts';
+import { assessmentOf, confirmation } from '../../support/evidence.ts';
 import { aRun } from '../../support/run.ts';
 import { ago, east, instant, now, west } from '../../support/sessions.ts';
 import { intent } from '../../support/standing.ts';
@@ -85,6 +85,22 @@ test.each([
     expect(modesOf(unservedPage({ ...place, ...assessed }).requests)).toEqual(modes);
   },
 );
+
+const heldAfter = (code: Evidence['confirmations'][number]['code']): Page =>
+  unservedPage({
+    ...{ datastore: 'sessions', region: west, outage: instant(now), availability: clients('unknown') },
+    ...assessmentOf({ confirmations: [{ ...confirmation('ownReach', 'unknown'), code }] }),
+  });
+
+test('a refused login leads to the secret, and to no failover', () => {
+  const { todo, requests } = heldAfter('LoginRefused');
+  expect([todo, requests]).toEqual([expect.stringContaining('Correct the secret'), undefined]);
+});
+
+test('a write that fails in the Region of the primary rules out a mere cut link', () => {
+  const warns = [heldAfter(undefined), heldAfter('FailsThere')].map(({ facts }) => /only the link/.test(facts.join()));
+  expect(warns).toEqual([true, false]);
+});
 
 test('each of these failures has its own advice', () => {
   expectDistinct(failures.map(([, page]) => page.todo));
