@@ -75,7 +75,8 @@ test('the page of a failed game day does not deny that the primary may have move
 const failed = { Error: 'TimeoutError' };
 
 test('an error after the soak names the move home', () => {
-  expect(reported({ movedHome: undefined, error: failed }).reason).toMatch(/^the move to us-east-1 failed: /);
+  const soak = { isOver: true, until: instant(now), pause: 60, writes: 3, failed: 0 };
+  expect(reported({ soak, movedHome: undefined, error: failed }).reason).toMatch(/^the move to us-east-1 failed: /);
 });
 
 test.each<[string, Partial<GameDayState>, string, RegExp]>([
