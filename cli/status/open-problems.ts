@@ -1,5 +1,5 @@
 import { monitoring } from '../../functions/aws/monitoring.ts';
-import type { ReconcileMemory, Standing } from '../../functions/contract/journal.ts';
+import type { ProbeMemory, ReconcileMemory, Standing } from '../../functions/contract/journal.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { pagesSinceEnd } from '../../functions/paging/outage-log.ts';
@@ -80,14 +80,18 @@ const rankOf = (one: Standing): number =>
   [rowOf(one).afterLoss, !isDaily(one), rowOf(one).blocks, true].findIndex(Boolean);
 
 export const raisedAlarmsIn = (regions: readonly RegionReading[]): readonly OpenProblem[] =>
-  regions.flatMap(({ region, alarms }) =>
-    (valueIfAnswered(alarms) ?? []).map((reason) => ({
-      region,
-      reason,
-      detail: pagingAlarms[reason].means,
-      section: reason,
-    })),
+  regions.flatMap(({ region, alarms, probe }) =>
+    (valueIfAnswered(alarms) ?? [])
+      .filter((alarm) => !isOutdated(alarm, valueIfAnswered(probe)))
+      .map((reason) => ({ region, reason, detail: pagingAlarms[reason].means, section: reason })),
   );
+
+/** An alarm ends some minutes after its cause. The Region's last health check is newer. */
+const isOutdated = (alarm: PagingAlarm, probe: ProbeMemory | undefined): boolean => {
+  if (!probe) return false;
+  if (probe.role === 'PRIMARY') return alarm === 'primary-down' || alarm === 'replication-broken';
+  return alarm === 'primary-down' && probe.primaryReachedAt === probe.lookedAt;
+};
 
 /** A Region that has paged an outage, and has not seen its end. Pure. */
 export const regionInOutage = (regions: readonly RegionReading[]): Region | undefined =>

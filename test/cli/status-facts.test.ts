@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { factsOfStatus } from '../../cli/status/facts.ts';
+import { raisedAlarmsIn } from '../../cli/status/open-problems.ts';
 import type { RegionReading } from '../../cli/status/read-region.ts';
 import { nextStep } from '../../functions/advice/next-step.ts';
 import { seenIn, type World } from '../functions/advice/a-world.ts';
@@ -43,4 +44,13 @@ test('a standby whose cache works comes before the preferred one', () => {
 test('a refused login is no proof of an outage, and leads to the secret', () => {
   const { status } = seenIn({ ...lost, primary: 'WRONGPASS', isStandbyDown: true });
   expect([status.availability.state, nextStep(factsOfStatus(status)).code]).toEqual(['unknown', 'CorrectLogin']);
+});
+
+test.each([
+  ['well', ['replication-broken in us-west-2']],
+  ['nodes lost', ['primary-down in us-west-2', 'replication-broken in us-west-2']],
+] as const)('an alarm counts only until a health check refutes it (primary: %s)', (primary, raised) => {
+  const alarms = answered(['primary-down', 'replication-broken'] as const);
+  const regions = seenIn({ ...lost, primary }).status.regions.map((each) => ({ ...each, alarms }));
+  expect(raisedAlarmsIn(regions).map(({ reason, region }) => `${reason} in ${region}`)).toEqual(raised);
 });
