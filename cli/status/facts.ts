@@ -8,6 +8,7 @@ import { pendingQuestion } from '../../functions/reconcile/question.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { isLoginRefusal } from '../../functions/shared/redis-errors.ts';
 import { minuteMs } from '../../functions/shared/time.ts';
+import { isReconcile } from '../../functions/state/claim.ts';
 import { isGarbled } from '../../functions/state/published-parameter.ts';
 import { highestPublishedIn, primariesIn, strandedIn } from './clients.ts';
 import { cutLink, obstaclesOf } from './obstacles.ts';
@@ -67,13 +68,19 @@ const rankOf = ({ region }: RegionReading, preference: readonly Region[]): numbe
 
 const underWayIn = (status: Status): UnderWay | undefined => {
   const { regions, readAt } = status;
-  const [atWork] = where(regions, ({ incident }) => valueIfAnswered(incident)?.claim);
+  const [atWork] = where(regions, isClaimedByRun);
   if (atWork) return { kind: 'run', region: atWork };
   if (isPausedByGameDay(status)) return { kind: 'gameDay' };
   const lead = regions.find(({ region }) => region === highestPublishedIn(regions)?.primaryRegion);
   if (lead && wasJustPublished(lead, readAt)) return { kind: 'checks', region: lead.region };
   const changes = regions.flatMap((reading) => changeIn(reading, readAt) ?? []);
   return changes.find(({ kind }) => kind === 'promotion') ?? changes[0];
+};
+
+/** `Reconcile` also takes the claim, for some seconds of a pass. */
+const isClaimedByRun = ({ incident }: RegionReading): boolean => {
+  const { claim } = valueIfAnswered(incident) ?? {};
+  return claim !== undefined && !isReconcile(claim.owner);
 };
 
 /** It takes two checks to see a new primary's heartbeat move. With `economy`, that is up to two minutes. */
@@ -106,13 +113,15 @@ const remarksIn = (status: Status): readonly Remark[] => {
   const alarms = raisedAlarmsIn(regions).toSorted(
     (a, b) => Number(a.reason === 'probe-ran') - Number(b.reason === 'probe-ran'),
   );
-  // The alarms and the outage of a Region behind a cut link are only its symptoms.
+  // A cut link or an obstacle names a cause. Alarms and outages are only symptoms.
+  const noted = regions.flatMap((reading) => remarkOnMemory(reading, status) ?? []);
   const cutOff = where(regions, (reading) => cutLink(reading, status).length > 0);
   return [
     ...cutOff.map((region): Remark => ({ code: 'CheckLink', region })),
+    ...noted.filter(({ code }) => code === 'WatchObstacle'),
     ...alarms.map(({ reason, region }): Remark => ({ code: 'ReadAlarm', reason, region })),
     ...(inOutage === undefined ? [] : [{ code: 'AwaitOutageEnd', region: inOutage } as const]),
-    ...regions.flatMap((reading) => remarkOnMemory(reading, status) ?? []),
+    ...noted,
     ...replacedAndDark(regions).map((region): Remark => ({ code: 'AwaitRegion', region })),
     ...(until === undefined ? [] : [{ code: 'EndCooldown', until } as const]),
   ];

@@ -3,8 +3,10 @@ import { factsOfStatus } from '../../cli/status/facts.ts';
 import { raisedAlarmsIn } from '../../cli/status/open-problems.ts';
 import type { RegionReading } from '../../cli/status/read-region.ts';
 import { nextStep } from '../../functions/advice/next-step.ts';
+import { reconcileOwner } from '../../functions/state/claim.ts';
 import { seenIn, type World } from '../functions/advice/a-world.ts';
-import { answered } from '../support/readings.ts';
+import { answered, recordOf } from '../support/readings.ts';
+import { claimBy } from '../support/run.ts';
 import { ago, east, west } from '../support/sessions.ts';
 import { memory } from '../support/standing.ts';
 import { third, threeSessions, threeView } from '../support/three-regions.ts';
@@ -53,4 +55,31 @@ test.each([
   const alarms = answered(['primary-down', 'replication-broken'] as const);
   const regions = seenIn({ ...lost, primary }).status.regions.map((each) => ({ ...each, alarms }));
   expect(raisedAlarmsIn(regions).map(({ reason, region }) => `${reason} in ${region}`)).toEqual(raised);
+});
+
+/** The facts of a healthy primary, if the standby's Region has stored this. */
+const factsWith = (standby: Partial<RegionReading>, isStandbyDown = false) => {
+  const { status } = seenIn({ ...lost, primary: 'well', isStandbyDown });
+  const regions = status.regions.map((each) => (each.region === west ? { ...each, ...standby } : each));
+  return factsOfStatus({ ...status, regions });
+};
+
+test('a pass of Reconcile is no run to follow', () => {
+  const kinds = ['run-1', reconcileOwner('1')].map((owner) => {
+    const claim = { ...claimBy('run-1'), owner };
+    return factsWith({ incident: answered({ datastore: 'sessions', claim }) }).underWay?.kind;
+  });
+  expect(kinds).toEqual(['run', undefined]);
+});
+
+test('an obstacle comes before the alarm that it raises', () => {
+  expect(factsWith({ alarms: answered(['probe-ran']) }, true).remark).toMatchObject({ reason: 'StandbyDown' });
+});
+
+test('a failed check shows no cut link while the standby still publishes itself', () => {
+  const probe = seenIn(lost).status.regions[1]?.probe;
+  const codes = [east, west].map(
+    (region) => factsWith({ probe, published: answered(recordOf(region, 1)) }).remark?.code,
+  );
+  expect(codes).toEqual(['CheckLink', undefined]);
 });
