@@ -7,7 +7,7 @@ import { RunState } from '../../functions/contract/run-state.ts';
 import { overrideOf } from '../../functions/failover/override.ts';
 import { whoCanWrite } from '../../functions/health/availability.ts';
 import { signsAtClose } from '../../functions/health/signs-at-close.ts';
-import { lossLines, overrideRequest, separationCommand } from '../../functions/paging/pages/lines.ts';
+import { lossLines, overrideRequest, riskLines, separationCommand } from '../../functions/paging/pages/lines.ts';
 import type { Page, PageRequest } from '../../functions/paging/pages/page.ts';
 import { helpPage, promotionCommand } from '../../functions/paging/pages/run-failed.ts';
 import { outcomePage } from '../../functions/paging/pages/run-outcome.ts';
@@ -60,10 +60,10 @@ export const failoverPage = async (session: Session, { arn, end, state }: EndedR
   });
 };
 
-/** People confirm a failover after its dry run, so that must tell what they would lose. */
+/** People confirm a failover after its dry run, so that must tell what they would lose and risk. */
 const plannedLoss = ({ run, assessment }: RunState, { outcome }: Outcome): readonly string[] =>
   outcome === 'planned' && run.mode !== 'switchover' && assessment?.evidence.roles.here === 'SECONDARY'
-    ? lossLines(assessment.evidence)
+    ? [...lossLines(assessment.evidence), ...riskLines(assessment.evidence)]
     : [];
 
 /** The page of a dry run offers no override. This adds the one that a real run would need, if a failover can help. */

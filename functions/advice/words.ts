@@ -53,7 +53,7 @@ const words: { readonly [Code in StepCode]: (step: Step<Code>) => string } = {
   AskOtherRegions: ({ region }) =>
     `Check for a page from another Region, and check the AWS Health Dashboard. ${region} cannot read its own role, so it cannot take over.`,
   CorrectLogin: () =>
-    'Correct the secret of the health checks, or the permissions of their user: the primary refuses them. Clients with another login may still write.',
+    'The primary refuses the health checks. Check their secret in each Region, and the permissions of their user. Clients with another login may still write.',
   FreeMemory: () => `${freeMemory} A failover does not help.`,
   CloseConnections: () =>
     'Close idle or leaked connections to the primary: it accepts no new ones. A failover does not help.',

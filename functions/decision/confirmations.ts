@@ -119,6 +119,10 @@ const unwritten = (write: TestWrite): Confirmation => {
     : ownReach('up', 'the published primary answers');
 };
 
+/** Whether the primary answers, and one of its shards does not. The other shards still send data. */
+export const isShardLost = ({ confirmations }: Pick<Evidence, 'confirmations'>): boolean =>
+  confirmations.some(({ code, refusal }) => code === 'WritesRefused' && [undefined, 'CLUSTERDOWN'].includes(refusal));
+
 const primaryApi = (verdict: Verdict, detail: string): Confirmation => ({
   by: 'primaryApi',
   verdict,

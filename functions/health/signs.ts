@@ -1,6 +1,7 @@
 import type { Confirmation, Evidence } from '../contract/evidence.ts';
 import type { Region } from '../contract/region.ts';
 import type { TestWrite } from '../contract/touch.ts';
+import { isShardLost } from '../decision/confirmations.ts';
 import { hasWritableNode } from '../decision/replication.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { describeRefusal, isLoginRefusal } from '../shared/redis-errors.ts';
@@ -84,13 +85,14 @@ const clientsIn = (seen: Confirmation | undefined): Signs['clients'] => {
   return seen?.verdict === 'up' ? 'fine' : undefined;
 };
 
-const mayBeElsewhere = ({ here, roles, dataArriving, highestEpoch }: Evidence): string | undefined => {
+const mayBeElsewhere = (evidence: Evidence): string | undefined => {
+  const { here, roles, dataArriving, highestEpoch } = evidence;
   if (roles.primary === undefined) return `${here} cannot see whether another Region has taken over`;
   // The test write used this Region's parameter, which follows a new primary only once ElastiCache shows the roles.
   const newest = roles.requested === undefined ? highestEpoch?.region : undefined;
   if (newest !== undefined && newest !== here && newest !== roles.primary)
     return `${newest} has published itself since`;
-  const isOtherLive = roles.requested !== undefined && dataArriving.verdict === 'arriving';
+  const isOtherLive = roles.requested !== undefined && dataArriving.verdict === 'arriving' && !isShardLost(evidence);
   return isOtherLive ? 'a Region that sends data may serve clients' : undefined;
 };
 

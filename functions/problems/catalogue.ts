@@ -186,7 +186,7 @@ export const differences = {
   },
   RecordNotChanged: {
     summary: 'the DNS record could not be changed',
-    todo: 'Change the DNS record by hand if its clients cannot wait.',
+    todo: 'If the clients of the DNS record cannot wait, point them to the primary by hand.',
     changed: 'The parameter is published. The DNS record was not changed.',
     blocks: true,
     explains: 'record',

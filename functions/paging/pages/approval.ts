@@ -4,7 +4,7 @@ import { wordsOf } from '../../advice/words.ts';
 import type { ApprovalRequest, Asked } from '../../contract/approval.ts';
 import type { Assessment, Run } from '../../contract/execution.ts';
 import { names } from '../../contract/names.ts';
-import { unexplained, unnamed } from '../../contract/placeholders.ts';
+import { filledIn, unexplained, unnamed } from '../../contract/placeholders.ts';
 import { askedAbout, needsSecondPerson } from '../../decision/approval.ts';
 import { confirmedBy } from '../../decision/guards.ts';
 import { overrideLosesData, overrideOf } from '../../failover/override.ts';
@@ -166,8 +166,10 @@ const ofSeparation = (facts: QuestionPageInput): Pick<Page, 'facts' | 'details'>
 
 const secondPerson = ({ run, request }: QuestionPageInput): string[] =>
   needsSecondPerson(run, request.asked.action)
-    ? [`${run.requestedBy ?? 'Somebody'} started this run. Somebody else must approve it.`]
+    ? [`${run.requestedBy ?? 'Somebody'} started this run. Somebody else must approve it.${reasonOf(run)}`]
     : [];
+
+const reasonOf = ({ reason }: Run): string => (filledIn(reason) ? ended(` Their reason: ${reason}`) : '');
 
 /** An automatic run asks during this Region's own promotion only if it is overdue, and a separation may follow. */
 const whenOverdue = ({ change }: QuestionPageInput['assessment']['evidence']): string | undefined =>

@@ -83,7 +83,7 @@ export const recoveredPage = ({ name, here: region }: Pick<Subject, 'name' | 'he
  */
 export const finishedPage = (
   { name, here: region, dns, readAt }: Pick<Observation, 'name' | 'here' | 'readAt'> & Pick<Availability, 'dns'>,
-  { kind, from, owner, calledAt, fence }: Intent,
+  { kind, from, owner, calledAt, fence, epoch }: Intent,
   lostKeys?: string,
 ): Page => {
   const mayHaveLost = kind === 'switchover' && (fence !== undefined || isLate(calledAt, readAt));
@@ -111,6 +111,15 @@ export const finishedPage = (
             ignoreQuestion,
           ]),
     ],
+    commands:
+      kind === 'promote'
+        ? [
+            {
+              why: 'If this failover was right, you can end the cooldown',
+              ...acknowledgeCommand({ datastore: name, region, epoch, promotedAt: calledAt }),
+            },
+          ]
+        : [],
     execution: executionArnOf(owner),
     about: ['After it is over'],
     wakes: mayHaveLost,

@@ -4,7 +4,7 @@ import type { Datastore } from '../../contract/config.ts';
 import { groupIdIn } from '../../contract/config-regions.ts';
 import type { Confirmation, Evidence, Objection } from '../../contract/evidence.ts';
 import type { Region } from '../../contract/region.ts';
-import { verdictOf } from '../../decision/confirmations.ts';
+import { isShardLost, verdictOf } from '../../decision/confirmations.ts';
 import { isOverestimate, keysGone, reportedLoss } from '../../decision/data-loss.ts';
 import { overrideLosesData } from '../../failover/override.ts';
 import type { Availability } from '../../health/availability.ts';
@@ -115,13 +115,17 @@ export const mayBeOnlyCutOff = (evidence: Evidence): boolean =>
   verdictOf(evidence, 'clientView') !== 'down';
 
 /**
- * What people risk if data has stopped, but the primary's Region may still answer. If only the link is broken, a failover
+ * What people risk if data has stopped or a shard is lost, but the primary's Region may still answer. If only the link is broken, a failover
  * does harm. If the primary's nodes are lost, waiting does harm.
  */
 export const riskLines = (evidence: Evidence): string[] => {
   const { here, roles, dataArriving, target } = evidence;
-  if (dataArriving.verdict !== 'stopped' || verdictOf(evidence, 'primaryApi') === 'down') return [];
   const { primary = 'the primary Region' } = roles;
+  if (isShardLost(evidence) && target.faults.length === 0)
+    return [
+      `Risk of waiting: if all nodes of a shard in ${primary} are replaced, they start empty, and ${here} copies the empty shard.`,
+    ];
+  if (dataArriving.verdict !== 'stopped' || verdictOf(evidence, 'primaryApi') === 'down') return [];
   const mayHoldLastCopy = verdictOf(evidence, 'ownReach') !== 'up' && target.faults.length === 0;
   return [
     ...(mayBeOnlyCutOff(evidence)

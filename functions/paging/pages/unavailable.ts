@@ -6,6 +6,7 @@ import type { Datastore } from '../../contract/config.ts';
 import type { Decision, Evidence } from '../../contract/evidence.ts';
 import type { Region } from '../../contract/region.ts';
 import type { Guard } from '../../contract/request.ts';
+import { isShardLost } from '../../decision/confirmations.ts';
 import { overrideOf } from '../../failover/override.ts';
 import type { Assessed } from '../../health/assessed.ts';
 import type { Availability } from '../../health/availability.ts';
@@ -111,7 +112,7 @@ export const seenLines = (evidence: Evidence): string[] => {
 export const stakeLines = (evidence: Evidence): string[] =>
   isRoleUnknown(evidence) || evidence.roles.here === 'PRIMARY'
     ? []
-    : [...lossLines(evidence), ...(hasAskedOutside(evidence) ? riskLines(evidence) : [])];
+    : [...lossLines(evidence), ...(hasAskedOutside(evidence) || isShardLost(evidence) ? riskLines(evidence) : [])];
 
 const isRoleUnknown = ({ roles, separated }: Evidence): boolean => roles.here === 'unknown' && separated === undefined;
 

@@ -47,6 +47,15 @@ test('in a game day, people are asked to answer before it gives up', async () =>
   expect(it.pages[0]?.body).toContain('failover to us-west-2 by 12:04:00 UTC');
 });
 
+test.each([
+  ['shard 1 is dead', 'approve it. Their reason: shard 1 is dead.\n'],
+  ['YOUR REASON', 'approve it.\n'],
+])('the second person reads the reason "%s" only if it is one', async (reason, line) => {
+  const it = stage();
+  await ask(it, holding(it, aRun({ trigger: 'manual', requestedBy: 'ada', reason }), { assessment }));
+  expect(it.pages[0]?.body).toContain(line);
+});
+
 test('a newer request replaces the previous one', async () => {
   const it = stage();
   await ask(it);

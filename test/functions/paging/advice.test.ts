@@ -94,12 +94,26 @@ const heldAfter = (code: Evidence['confirmations'][number]['code']): Page =>
 
 test('a refused login leads to the secret, and to no failover', () => {
   const { todo, requests } = heldAfter('LoginRefused');
-  expect([todo, requests]).toEqual([expect.stringContaining('Correct the secret'), undefined]);
+  expect([todo, requests]).toEqual([expect.stringContaining('Check their secret'), undefined]);
 });
 
 test('a write that fails in the Region of the primary rules out a mere cut link', () => {
   const warns = [heldAfter(undefined), heldAfter('FailsThere')].map(({ facts }) => /only the link/.test(facts.join()));
   expect(warns).toEqual([true, false]);
+});
+
+test.each([
+  [undefined, true],
+  ['CLUSTERDOWN', true],
+  ['NOREPLICAS', false],
+])('while data arrives and a write fails with %s, people are warned of an empty shard: %s', (refusal, isWarned) => {
+  const assessed = assessmentOf({
+    badSince: undefined,
+    dataArriving: { verdict: 'arriving', detail: 'd' },
+    confirmations: [{ ...confirmation('ownReach', 'up'), code: 'WritesRefused', refusal }],
+  });
+  const place = { datastore: 'sessions', region: west, outage: instant(now), availability: clients('unserved') };
+  expect(/Risk of waiting/.test(unservedPage({ ...place, ...assessed }).facts.join())).toBe(isWarned);
 });
 
 test('each of these failures has its own advice', () => {
