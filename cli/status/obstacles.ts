@@ -21,7 +21,7 @@ export const cutLink = (
 ): readonly Obstacle[] => {
   const { probe } = recentCheck(reading, { datastore, now }) ?? {};
   if (availability.state !== 'served' || roleOf(reading) !== 'SECONDARY' || probe?.badSince === undefined) return [];
-  // A Region that still publishes itself sends no test write to the primary, so a short silence fails its check.
+  // A check follows its Region's own parameter. While that names the standby itself, the check does not test the primary.
   if (valueIfAnswered(reading.published)?.primaryRegion === reading.region) return [];
   const since = lastMovedAt(probe) || probe.badSince;
   return [{ reason: 'ReplicationStopped', detail: `no data has arrived for ${durationOf(now - since)}` }];

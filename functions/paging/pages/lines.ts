@@ -115,8 +115,8 @@ export const mayBeOnlyCutOff = (evidence: Evidence): boolean =>
   verdictOf(evidence, 'clientView') !== 'down';
 
 /**
- * What people risk if data has stopped or a shard is lost, but the primary's Region may still answer. If only the link is broken, a failover
- * does harm. If the primary's nodes are lost, waiting does harm.
+ * What people risk if data has stopped or a shard is lost, but the primary's Region may still answer. If only the link
+ * is broken, a failover does harm. If the primary's nodes are lost, waiting does harm.
  */
 export const riskLines = (evidence: Evidence): string[] => {
   const { here, roles, dataArriving, target } = evidence;
