@@ -122,4 +122,4 @@ export const ofRecord = ({ datastore: { dns }, record, regions }: Status): Clien
 export const canAllWrite = (status: Status): boolean =>
   clientsOf(status).state === 'served' &&
   primariesIn(status).length < 2 &&
-  !openProblemsIn(status.regions).some(({ reason }) => reason === 'NotDemoted');
+  !openProblemsIn(status).some(({ reason }) => reason === 'NotDemoted');

@@ -110,7 +110,7 @@ const remarksIn = (status: Status): readonly Remark[] => {
   const inOutage = regionInOutage(regions);
   const until = cooldownEnd(status);
   // `probe-ran` may end by itself.
-  const alarms = raisedAlarmsIn(regions).toSorted(
+  const alarms = raisedAlarmsIn(status).toSorted(
     (a, b) => Number(a.reason === 'probe-ran') - Number(b.reason === 'probe-ran'),
   );
   // A cut link or an obstacle names a cause. Alarms and outages are only symptoms.

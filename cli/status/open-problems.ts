@@ -2,6 +2,7 @@ import { monitoring } from '../../functions/aws/monitoring.ts';
 import type { ProbeMemory, ReconcileMemory, Standing } from '../../functions/contract/journal.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
+import { recentCheck } from '../../functions/health/signs-of-probes.ts';
 import { pagesSinceEnd } from '../../functions/paging/outage-log.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import { detailOf, openProblems } from '../../functions/problems/memory.ts';
@@ -61,9 +62,9 @@ export interface OpenProblem {
 }
 
 /** The open problems and alarms of all Regions, the most urgent first. Pure. */
-export const openProblemsIn = (regions: readonly RegionReading[]): readonly OpenProblem[] => [
-  ...pagedProblemsIn(regions),
-  ...raisedAlarmsIn(regions),
+export const openProblemsIn = (status: Status): readonly OpenProblem[] => [
+  ...pagedProblemsIn(status.regions),
+  ...raisedAlarmsIn(status),
 ];
 
 export const pagedProblemsIn = (regions: readonly RegionReading[]): readonly OpenProblem[] =>
@@ -79,14 +80,14 @@ export const pagedProblemsIn = (regions: readonly RegionReading[]): readonly Ope
 const rankOf = (one: Standing): number =>
   [rowOf(one).afterLoss, !isDaily(one), rowOf(one).blocks, true].findIndex(Boolean);
 
-export const raisedAlarmsIn = (regions: readonly RegionReading[]): readonly OpenProblem[] =>
-  regions.flatMap(({ region, alarms, probe }) =>
-    (valueIfAnswered(alarms) ?? [])
-      .filter((alarm) => !isOutdated(alarm, valueIfAnswered(probe)))
-      .map((reason) => ({ region, reason, detail: pagingAlarms[reason].means, section: reason })),
+export const raisedAlarmsIn = ({ regions, datastore, readAt: now }: Status): readonly OpenProblem[] =>
+  regions.flatMap((reading) =>
+    (valueIfAnswered(reading.alarms) ?? [])
+      .filter((alarm) => !isOutdated(alarm, recentCheck(reading, { datastore, now })?.probe))
+      .map((reason) => ({ region: reading.region, reason, detail: pagingAlarms[reason].means, section: reason })),
   );
 
-/** An alarm ends some minutes after its cause. The Region's last health check is newer. */
+/** An alarm ends some minutes after its cause, so a recent health check can refute it. */
 const isOutdated = (alarm: PagingAlarm, probe: ProbeMemory | undefined): boolean => {
   if (!probe) return false;
   if (probe.role === 'PRIMARY') return alarm === 'primary-down' || alarm === 'replication-broken';

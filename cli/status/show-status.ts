@@ -72,7 +72,7 @@ const statusData = (status: Status) => {
     record: record && (record.outcome === 'answered' ? record : { outcome: record.outcome, detail: record.detail }),
     flag: status.flag,
     lastChange,
-    problems: openProblemsIn(regions).map(({ section: _, ...problem }) => problem),
+    problems: openProblemsIn(status).map(({ section: _, ...problem }) => problem),
   };
 };
 

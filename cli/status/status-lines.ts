@@ -167,9 +167,12 @@ const cooldownRow = (status: Status): readonly Row[] => {
   return end === undefined ? [] : [['cooldown', `until ${timeText(end, status.readAt)}`]];
 };
 
-const problemRows = ({ regions, readAt }: Status, { config }: Hints): readonly Row[] =>
-  openProblemsIn(regions).flatMap(({ region, reason, detail, since, section }) => [
-    ['problem', warning(`${reason} in ${region}${since ? `, since ${timeText(since, readAt)}` : ''}: ${detail}`)],
+const problemRows = (status: Status, { config }: Hints): readonly Row[] =>
+  openProblemsIn(status).flatMap(({ region, reason, detail, since, section }) => [
+    [
+      'problem',
+      warning(`${reason} in ${region}${since ? `, since ${timeText(since, status.readAt)}` : ''}: ${detail}`),
+    ],
     ['', { text: withRunbookUrl(config.runbook, runbookSection(section)), style: 'dim' }],
   ]);
 

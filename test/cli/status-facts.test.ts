@@ -53,8 +53,11 @@ test.each([
   ['nodes lost', ['primary-down in us-west-2', 'replication-broken in us-west-2']],
 ] as const)('an alarm counts only until a health check refutes it (primary: %s)', (primary, raised) => {
   const alarms = answered(['primary-down', 'replication-broken'] as const);
-  const regions = seenIn({ ...lost, primary }).status.regions.map((each) => ({ ...each, alarms }));
-  expect(raisedAlarmsIn(regions).map(({ reason, region }) => `${reason} in ${region}`)).toEqual(raised);
+  const { status } = seenIn({ ...lost, primary });
+  const alarmed = { ...status, regions: status.regions.map((each) => ({ ...each, alarms })) };
+  expect(raisedAlarmsIn(alarmed).map(({ reason, region }) => `${reason} in ${region}`)).toEqual(raised);
+  // The journal may have stopped taking checks before the outage.
+  expect(raisedAlarmsIn({ ...alarmed, readAt: status.readAt + 600_000 })).toHaveLength(4);
 });
 
 /** The facts of a healthy primary, if the standby's Region has stored this. */
