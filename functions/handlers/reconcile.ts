@@ -26,7 +26,7 @@ import { repeatMs } from '../problems/memory.ts';
 import { aboutThisRegion } from '../reconcile/about.ts';
 import { logUnsent } from '../reconcile/io/page-outage.ts';
 import { reconcileDatastore } from '../reconcile/io/reconcile.ts';
-import { notingPasses } from '../reconcile/io/watch-passes.ts';
+import { notePass } from '../reconcile/io/watch-passes.ts';
 import { failedAgain } from '../reconcile/memory.ts';
 import { pagesAfterMs, preferredRegionPagesMs } from '../reconcile/outage-ongoing.ts';
 import type { Failing, Pass, ReconcilePorts } from '../reconcile/pass.ts';
@@ -42,11 +42,10 @@ import { datastoresIn } from '../state/observation.ts';
  */
 export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
   const failures = new Map<string, Failing>();
-  const notePass = notingPasses(ports);
   const runPass = async (pass: Pass): Promise<string> => {
     const { name } = pass;
     const failing = failures.get(name);
-    const noted = notePass(name);
+    const noted = notePass(ports, name);
     try {
       const result = await reconcileDatastore(ports, { ...pass, failing });
       failures.delete(name);

@@ -20,18 +20,16 @@ const overdueMs = 5 * minuteMs;
 /** `Probe` counts its own minutes, because the note is also old when the whole Region has been away. */
 const maxMisses = 3;
 
-/** For `Reconcile`: returns the function to call with each pass. It never rejects. */
-export const notingPasses =
-  ({ clock, journal, log }: Used) =>
-  async (datastore: string): Promise<void> => {
-    try {
-      const [now, last] = [clock.now(), await journal.readNote(datastore, notes.ran)];
-      if (last === undefined || ageOf(last, now.getTime()) >= noteEveryMs)
-        await journal.note(datastore, notes.ran, now.toISOString());
-    } catch (error) {
-      log.warn('pass not noted', { datastore, reason: messageOf(error) });
-    }
-  };
+/** For `Reconcile`, with each pass. Never rejects. */
+export const notePass = async ({ clock, journal, log }: Used, datastore: string): Promise<void> => {
+  try {
+    const [now, last] = [clock.now(), await journal.readNote(datastore, notes.ran)];
+    if (last === undefined || ageOf(last, now.getTime()) >= noteEveryMs)
+      await journal.note(datastore, notes.ran, now.toISOString());
+  } catch (error) {
+    log.warn('pass not noted', { datastore, reason: messageOf(error) });
+  }
+};
 
 /** For `Probe`, once a minute. Never rejects. */
 export const watchPasses = async (ports: Used, subject: Subject): Promise<void> => {

@@ -1,16 +1,15 @@
 import { expect, test } from '@jest/globals';
-import { notingPasses, watchPasses } from '../../../../functions/reconcile/io/watch-passes.ts';
+import { notePass, watchPasses } from '../../../../functions/reconcile/io/watch-passes.ts';
 import { sessions, west } from '../../../support/sessions.ts';
 import { calm, minuteLater, turn } from './a-pass.ts';
 
 /** Each character is a minute: in `r` both functions run, in `p` only `Probe`, and in `-` neither. */
 const told = async (minutes: string): Promise<string> => {
   const it = calm();
-  const notePass = notingPasses(it.ports);
   const sent: string[] = [];
   for (const [minute, letter] of [...minutes].entries()) {
     if (letter !== '-') await watchPasses(it.ports, { here: west, name: 'sessions', datastore: sessions });
-    if (letter === 'r') await Promise.all([notePass('sessions'), turn(it)]);
+    if (letter === 'r') await Promise.all([notePass(it.ports, 'sessions'), turn(it)]);
     sent.push(...it.pages.splice(0).map(({ subject }) => `${minute} ${subject.split(': ').at(-1)}`));
     minuteLater(it);
   }
