@@ -131,7 +131,7 @@ export const reportOf = (state: GameDayState, facts: VerdictFacts): GameDayRepor
   if (day.held !== undefined) return { ...base, verdict: 'held', reason: day.held, criteria: [] };
   if (day.dryRun) return { ...base, verdict: 'planned', reason: 'it would begin now', criteria: [] };
   const criteria = criteriaOf(judge(state, facts));
-  const during = state.soak?.isOver ? `the move to ${day.home} failed: ` : '';
+  const during = state.soak?.isOver ? `during the move to ${day.home}: ` : '';
   if (error) return { ...base, verdict: 'failed', reason: `${during}${describeCaught(error)}`, criteria };
   // Nothing after such an outage was tried, so the other criteria say nothing.
   if (outage && movedAway?.detail !== undefined) {

@@ -76,7 +76,7 @@ const failed = { Error: 'TimeoutError' };
 
 test('an error after the soak names the move home', () => {
   const soak = { isOver: true, until: instant(now), pause: 60, writes: 3, failed: 0 };
-  expect(reported({ soak, movedHome: undefined, error: failed }).reason).toMatch(/^the move to us-east-1 failed: /);
+  expect(reported({ soak, movedHome: undefined, error: failed }).reason).toMatch(/^during the move to us-east-1: /);
 });
 
 test.each<[string, Partial<GameDayState>, string, RegExp]>([
