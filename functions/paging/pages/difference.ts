@@ -138,7 +138,7 @@ export const adoptedPage = (
   todo: dnsTodo(availability.dns) ?? 'Find out who moved the primary. If the move was right, end the cooldown.',
   facts: [
     'The last writes to the old primary may be lost.',
-    `The parameters led clients to the old primary until ${timeOf(promotedAt)}, when Reconcile published ${place.region}.`,
+    `Reconcile published ${place.region} at ${timeOf(promotedAt)}. Before that, its parameter led clients to the old primary.`,
     `Reconcile knows of no run that promoted ${place.region}.`,
     'The move has started the cooldown, during which automation does not fail over.',
   ],
