@@ -8,6 +8,7 @@ import { hold } from '../../../functions/reconcile/action.ts';
 import { problemsOf, remindersOf } from '../../../functions/reconcile/differences.ts';
 import { progressOf, rememberPass } from '../../../functions/reconcile/memory.ts';
 import { dueOutagePage, nextOutage } from '../../../functions/reconcile/outage.ts';
+import { whileDown } from '../../../functions/reconcile/outage-ongoing.ts';
 import { emptiedSince } from '../../../functions/reconcile/outage-over.ts';
 import type { Applied, DuePage } from '../../../functions/reconcile/pass.ts';
 import { mootQuestionOf } from '../../../functions/reconcile/question.ts';
@@ -365,4 +366,12 @@ test.each([
 
 test('the next pass learns that a loss of keys was paged', () => {
   expect(rememberPass({ ...served(), emptiedNotedAt: now })).toMatchObject({ emptiedNotedAt: now });
+});
+
+test('in a game day, the reminder of a request names the time at which the game day gives up', () => {
+  const gameDayPause = { gameDay: 'g', since: at(600), until: at(-15), givesUpAt: at(-120) };
+  const pass = lost(journal({ ...asking.incident, gameDayPause }));
+  expect(whileDown(pass, { outage: down(), now })).toMatchObject({
+    page: { todo: expect.stringContaining('by 12:02:00 UTC') },
+  });
 });

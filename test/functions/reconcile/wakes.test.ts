@@ -5,6 +5,7 @@ import { problemsOf } from '../../../functions/reconcile/differences.ts';
 import { flappingPrimary } from '../../../functions/reconcile/flapping.ts';
 import { movedRecord, newAdoption } from '../../../functions/reconcile/moved-by-others.ts';
 import { dueOutagePage, nextOutage } from '../../../functions/reconcile/outage.ts';
+import { whileDown } from '../../../functions/reconcile/outage-ongoing.ts';
 import type { Applied } from '../../../functions/reconcile/pass.ts';
 import { failedDifference } from '../../../functions/reconcile/unsettled.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
@@ -164,4 +165,11 @@ test('one view does not page PromotionUndone while the nodes here take writes', 
     ({ reason }) => reason === 'PromotionUndone',
   );
   expect(undone.map((problem) => delayOf(problem) > 0)).toEqual([true]);
+});
+
+test('a primary that refuses our login pages about the secret, and not about its nodes', () => {
+  const touch = answered(touchAnswer({ local: { reach: 'alive', refusal: 'WRONGPASS', shards: [] } }));
+  expect(whileDown(leading({ rest: { touch } }), { outage: down(), now })).toMatchObject({
+    page: { todo: expect.stringContaining('Check their secret'), about: ['PrimaryOutOfReach'] },
+  });
 });
