@@ -17,7 +17,7 @@ interface Wanted {
   readonly parameter: PublishedEndpoint;
   /** Endpoints of members, besides those in `parameter`. A DNS record that names one of them is recognised as ours. */
   readonly known: readonly string[];
-  /** Reads more such endpoints. Called only for a DNS record that would not be recognised without them. */
+  /** Reads more such endpoints. Called only after a conflict, because it asks other Regions. */
   readonly readMore?: () => Promise<readonly string[]>;
 }
 
