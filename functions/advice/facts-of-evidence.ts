@@ -1,6 +1,7 @@
 import type { Evidence } from '../contract/evidence.ts';
 import { type Availability, whoCanWrite } from '../health/availability.ts';
 import { signsOf } from '../health/signs.ts';
+import { leadsElsewhere } from '../state/roles.ts';
 import type { Facts, Standby, UnderWay } from './facts.ts';
 
 /** What `Reconcile` knows beside its evidence. */
@@ -64,7 +65,9 @@ const underWayIn = (
   if (!change) return undefined;
   const { calledAt, since } = change;
   if (calledAt !== undefined) return { kind: 'promotion', region: here, calledAt, ageMs: readAt - calledAt };
-  const isReplaced = roles.disagree.length > 0 || refusal === 'READONLY';
+  // A test write follows the parameter. If that is outdated, READONLY says nothing about the primary.
+  const isDemoted = refusal === 'READONLY' && !leadsElsewhere(roles.primary, roles.expected);
+  const isReplaced = roles.disagree.length > 0 || isDemoted;
   const isTakenOver = roles.here === 'SECONDARY' && isReplaced && dataArriving.verdict === 'arriving';
   return isTakenOver ? { kind: 'takeover' } : { kind: 'change', ageMs: readAt - since };
 };

@@ -188,3 +188,13 @@ test('data that arrives while the Regions name different primaries comes from a 
   const contested = { ...evidence, roles: { ...evidence.roles, disagree: [outside] } };
   expect([evidence, contested].map((each) => factsOfEvidence(each).underWay?.kind)).toEqual(['change', 'takeover']);
 });
+
+test('READONLY shows a takeover only if the parameter names the primary', () => {
+  const { evidence } = seenIn({ primary: 'well', isStandbyDown: false, change: 'scaling', checks: 6 });
+  const availability = { ...unserved, refusal: 'READONLY' };
+  const kinds = [east, west].map(
+    (expected) =>
+      factsOfEvidence({ ...evidence, roles: { ...evidence.roles, expected } }, { availability }).underWay?.kind,
+  );
+  expect(kinds).toEqual(['takeover', 'change']);
+});
