@@ -8,7 +8,7 @@ import type { RestoreFacts, TestFacts } from './restore-facts.ts';
 export interface InTheWay {
   readonly obstacle: string;
   /** The obstacle is the cluster in use. Only the page of a rollback may offer its deletion. */
-  readonly isRollback?: true;
+  readonly isInPlace?: true;
 }
 
 /** Why a cluster prevents the restore of a backup. Undefined if the run can continue with that cluster. */
@@ -30,7 +30,7 @@ export const inTheWay = (cluster: ClusterView, backup: string, facts: RestoreFac
   if (facts.run?.region === region) return { obstacle: `another restore works on ${id}. Wait for its end` };
   if (!isPublished) return { obstacle: leftover(cluster, backup, facts) };
   const same = origin === backup ? ', which was restored from this backup' : '';
-  return { obstacle: `clients already use ${id} in ${region}${same}`, isRollback: true };
+  return { obstacle: `clients already use ${id} in ${region}${same}`, isInPlace: true };
 };
 
 /** A cluster to which the parameter leads no clients. */

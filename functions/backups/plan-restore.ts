@@ -16,7 +16,7 @@ export interface Plan {
   readonly obstacles: readonly string[];
   readonly notes: readonly string[];
   readonly needsAccept?: true;
-  readonly isRollback?: true;
+  readonly isInPlace?: true;
   readonly backup?: CompleteBackup;
 }
 
@@ -58,7 +58,7 @@ const planOf: typeof planRestore = (facts, orderOf) => {
   const lost = lostSettings(backup.manifest, order);
   return {
     obstacles: obstacle === undefined ? [] : [obstacle],
-    ...(blocked?.isRollback && { isRollback: true }),
+    ...(blocked?.isInPlace && { isInPlace: true }),
     notes: [
       ...notesOn(backup.manifest, facts),
       ...(lost.length > 0 ? [`The restored cluster lacks what the cache had: ${lost.join(', ')}.`] : []),

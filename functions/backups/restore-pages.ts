@@ -61,7 +61,7 @@ export const restorePage = (report: RestoreReport, { execution, error, published
     isDown,
     refusal: published?.refusal,
   };
-  const rollback = report.isRollback && configured && rollbackAdvice(report, configured);
+  const rollback = report.isInPlace && configured && rollbackAdvice(report, configured);
   const isTest = asked?.test === true && outcome !== 'planned';
   return {
     kind: isTest && outcome === 'held' ? 'held' : kinds[outcome],

@@ -25,7 +25,7 @@ export const restoreReport = (
     replicationGroupId,
     obstacles,
     ...(restore.needsAccept && { needsAccept: true }),
-    ...(restore.isRollback && { isRollback: true }),
+    ...(restore.isInPlace && { isInPlace: true }),
     notes: [...(published?.notes ?? []), ...notes],
     openedAt,
     closedAt,

@@ -86,7 +86,7 @@ export const Restoration = RestoreRequest.extend({
   /** The only obstacle is one that `accept` removes. */
   needsAccept: z.boolean().optional(),
   /** The first obstacle is that the cluster in use has the id that the backup needs. */
-  isRollback: z.boolean().optional(),
+  isInPlace: z.boolean().optional(),
   /** What people should know before the restore. */
   notes: z.array(z.string()),
   /** What a dry run found in the resources that a restore needs. It never holds a real run. */
@@ -189,7 +189,7 @@ export const RestoreReport = z.strictObject({
   /** The only obstacle is one that `accept` removes. */
   needsAccept: z.boolean().optional(),
   /** The first obstacle is that the cluster in use has the id that the backup needs. */
-  isRollback: z.boolean().optional(),
+  isInPlace: z.boolean().optional(),
   notes: z.array(z.string()),
   /** Of a dry run. Those that would make the restore fail are among the `obstacles` too. */
   findings: z.array(RestoreFinding).optional(),

@@ -88,7 +88,7 @@ const withFindings = async (
   const now = ports.clock.now();
   const [read, password, last] = await Promise.all([
     findObstacles(ports, { name, region, access: cache.access, settings, manifest }),
-    restoration.isRollback
+    restoration.isInPlace
       ? tryOwnPassword(ports, { here: region, name, cache })
       : tryPassword(ports, { here: region, name, cache, inUse }),
     attempt(() => readLastCheck(ports.journal, name)).then(valueIfAnswered),

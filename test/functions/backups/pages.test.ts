@@ -48,7 +48,7 @@ const answering = (more: object) => ({ ...seen, availability: { ...seen.availabi
 const inUse = (condition: InUse['condition'], refusal?: string) => ({
   inUse: { region: home, condition, detail: 'd', refusal },
 });
-const rollback = { ...dryRun, backup: 'b', isRollback: true, obstacles: ['in use'], servedBy: away };
+const rollback = { ...dryRun, backup: 'b', isInPlace: true, obstacles: ['in use'], servedBy: away };
 const both = { ...catalog, restore: { ...catalog.restore, [home]: catalog.restore[away] } } as typeof catalog;
 const left = (keys: number, used: number) => ({
   ...seen,
