@@ -12,7 +12,7 @@ import type { CacheOutage, CacheStep } from './advice/next-step.ts';
 import { nextCacheStep } from './advice/next-step.ts';
 import { awaitCluster, cutLinkLine, endRefusal, runLine } from './advice/words.ts';
 import type { CacheHere } from './catalog.ts';
-import { clusterIn, deletionOf, isUsable } from './catalog.ts';
+import { clusterIn, deletionOf, deletionWithSnapshot, isUsable } from './catalog.ts';
 import type { Counted } from './compare-clusters.ts';
 import { isEmpty, keysLine } from './compare-clusters.ts';
 import { describe } from './findings.ts';
@@ -41,6 +41,7 @@ export interface CacheOutageSeen extends CacheHere, WaysOut {
   readonly published: Region;
   readonly availability: CacheAvailability;
   readonly outage: string | undefined;
+  readonly now: Date;
 }
 
 /** A cache without a standby takes no writes. */
@@ -111,13 +112,8 @@ const adviceFor: Readonly<Record<CacheStep, (seen: Advised) => Advice>> = {
       'If it was deleted for a rollback, name the backup that was chosen. The newest one may hold the bad data.',
       `To see the backups, run: ${gdfCommand('backups', name)}`,
     ],
-    requests: [
-      restoreRequest(
-        name,
-        published,
-        `To restore the newest backup, if this is no rollback, once ${clusterIn(cache, published)} is gone`,
-      ),
-    ],
+    // A colleague may be waiting to restore an older backup, so the page starts no restore.
+    requests: [dryRunRequest(name, published, `To choose a backup, once ${clusterIn(cache, published)} is gone`)],
   }),
   ReadRefuge: ({ name, published, refuge }) => ({
     todo: `Repair the cluster in ${published}. ${refuge} does not answer, so it may be unable to take over.`,
@@ -162,7 +158,7 @@ const restoreAfterDeletion = ({ name, refuge, id }: Advised): PageRequest =>
 
 /** The refuge has a cluster of an earlier restore, or the one that clients left. It blocks a new restore. */
 const besideCluster = (seen: Advised): Advice => {
-  const { name, cache, published, refuge, id, held, unused, ifItLasts } = seen;
+  const { name, cache, published, refuge, id, held, unused, ifItLasts, now } = seen;
   const compare = gdfCommand('restore', name, { region: refuge, existing: true, dryRun: true });
   const canRestore = cache.restore[refuge] !== undefined;
   // It may hold newer data than any backup.
@@ -180,6 +176,7 @@ const besideCluster = (seen: Advised): Advice => {
           : []),
       ],
     };
+  const deletion = isEmpty(held) ? deletionOf(refuge, id) : deletionWithSnapshot(refuge, id, now);
   const ways = [
     ...(isEmpty(held) ? [] : [`move the clients to ${id}`]),
     ...(canRestore ? [`delete ${id} and restore the cache`] : []),
@@ -199,9 +196,7 @@ const besideCluster = (seen: Advised): Advice => {
       ),
       ...(canRestore ? [restoreAfterDeletion(seen)] : []),
     ],
-    commands: canRestore
-      ? [{ why: `If you need nothing that ${id} holds, delete it`, command: deletionOf(refuge, id) }]
-      : [],
+    commands: canRestore ? [{ why: `If you need nothing that ${id} holds, delete it`, command: deletion }] : [],
   };
 };
 
@@ -233,7 +228,9 @@ export const cacheUpPage = (seen: CacheOutageSeen): Page => {
       `The parameter points to ${published}.`,
       ...(unused ? [`The cluster in ${refuge} is ${unused.status}, and clients do not use it.`] : []),
       ...runLines(seen),
-      ...(run?.region === refuge ? ['The restore will not move clients. At its end, it asks you.'] : []),
+      ...(run?.region === refuge && !run.asked.existing
+        ? ['The restore will not move clients. At its end, it asks you.']
+        : []),
     ],
   };
 };

@@ -50,7 +50,7 @@ const purposes: readonly (readonly [why: RegExp, when: (known: Known) => boolean
     true,
   ],
   [
-    /^To (fail over|restore the newest|continue|start it again|move clients to(?!.*can do without))/,
+    /^To (fail over|restore the newest|choose a backup|continue|start it again|move clients to(?!.*can do without))/,
     ({ isDown, isBusy, onCall }) => isDown && !isBusy && onCall !== 'declines',
     true,
   ],
@@ -99,7 +99,9 @@ export const readerOf = (recording: Recording, gdf: Gdf): Reader => {
         () => false,
       );
     }
-    for (const { why, line } of offersIn(page)) {
+    for (const { why, line: offered } of offersIn(page)) {
+      // Nobody is rolling back, so people choose the newest backup.
+      const line = why.startsWith('To choose a backup') ? offered.replace(' --dry-run', '') : offered;
       const known = { ...knownOf(recording, { page, line }), onCall };
       const [purpose, , endsOutage] = purposes.find(([words, when]) => words.test(why) && when(known)) ?? [];
       if (!purpose) continue;

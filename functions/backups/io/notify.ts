@@ -16,7 +16,7 @@ import type { CacheAvailability } from '../watch/observation.ts';
 import { planOutage } from '../watch/plan-outage.ts';
 import { countBoth, countKeys } from './count-keys.ts';
 import { readLastCheck } from './notes.ts';
-import { readRuns } from './runs.ts';
+import { readRunOrStopped } from './runs.ts';
 import type { WatchPorts } from './watch.ts';
 
 /**
@@ -28,16 +28,18 @@ export const pageAvailability = async (
   watched: CacheHere,
   { availability, published }: { readonly availability: CacheAvailability; readonly published: Region },
 ): Promise<void> => {
-  const { here, name } = watched;
+  const { here, name, cache } = watched;
   const { outage: from } = await ports.journal.readIncident(name);
   if (from?.replaced === here && published !== here) return await pageMoveOnce(ports, watched, { published, from });
-  const runs = from?.downSince ? await readRestores(ports, { ...watched, availability }) : {};
-  const { to, page } = planOutage(from, { here, published, availability, ...runs, now: ports.clock.now().getTime() });
+  const regions = availability.isRegionSilent ? [here] : Object.keys(cache.replicationGroups);
+  const runs = from?.downSince ? await readRunOrStopped(ports.restores, { name, regions }) : {};
+  const now = ports.clock.now();
+  const { to, page } = planOutage(from, { here, published, availability, ...runs, now: now.getTime() });
   const isNoted = to === from || (await ports.journal.changeOutage(name, { from, to }));
   if (isNoted && page) {
     const facts = { ...watched, published, availability, ...runs, ...(await readClusters(ports, watched, published)) };
     const pageOf = page.topic === 'over' ? cacheUpPage : cacheDownPage;
-    await pageOnce(ports, { datastore: name, ...page, page: (outage) => pageOf({ ...facts, outage }) });
+    await pageOnce(ports, { datastore: name, ...page, page: (outage) => pageOf({ ...facts, outage, now }) });
   }
   // This Region cannot see its own cache. The error raises the alarm `caches-unwatched`, which pages people.
   if (availability.state === 'unknown' && published === here) throw new Error(`${name}: ${availability.detail}`);
@@ -60,20 +62,7 @@ export const pageWithoutParameter = async (
   await pageAvailability(ports, watched, { availability, published: there });
 };
 
-/** The restore that runs, or else the last one that somebody has stopped. */
-const readRestores = async (
-  { restores }: WatchPorts,
-  { here, name, cache, availability }: CacheHere & { readonly availability: CacheAvailability },
-): Promise<Pick<WaysOut, 'run' | 'stopped'>> => {
-  const regions = availability.isRegionSilent ? [here] : Object.keys(cache.replicationGroups);
-  const [[run], stopped] = await Promise.all([
-    readRuns(restores, { name, regions }),
-    readRuns(restores, { name, regions, status: 'ABORTED' }),
-  ]);
-  return run ? { run } : { stopped: stopped.at(-1) };
-};
-
-/** The clusters of the cache. A page without their status is better than no page. */
+/** The clusters of the cache. If the refuge refuses the read, the page still offers a restore: the run reads again. */
 const readClusters = async (ports: WatchPorts, watched: CacheHere, published: Region): Promise<WaysOut> => {
   const { here, name, cache } = watched;
   const refuge = refugeOf(cache, published);

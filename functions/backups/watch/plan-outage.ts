@@ -2,7 +2,7 @@ import type { RestoreExecution } from '../../backup-ports.ts';
 import type { Outage } from '../../contract/journal.ts';
 import type { Region } from '../../contract/region.ts';
 import type { InUse } from '../../contract/restore.ts';
-import { followOutage, wasEndPaged } from '../../paging/outage-log.ts';
+import { followOutage, pagesSinceEnd, wasEndPaged } from '../../paging/outage-log.ts';
 import { isPageDue } from '../../paging/repeat.ts';
 import { minuteMs } from '../../shared/time.ts';
 import { inUseOf } from '../advice/condition.ts';
@@ -66,9 +66,10 @@ const planDown = (to: Outage, { stopped, now }: Pick<OutageCheck, 'stopped' | 'n
   const since = Date.parse(String(downSince));
   // People believe that the cache has its data, or wait for a restore. A stopped execution sends no page itself.
   const changes = cause?.refusal === undefined ? [cause?.since, stopped?.stoppedAt] : [];
-  const wakesAgain = changes.some(
-    (time) => time !== undefined && now - Date.parse(time) >= unavailableForMs && told.every(({ at }) => at < time),
-  );
-  const isDue = now - since >= unavailableForMs && (wakesAgain || isPageDue(to, 'began', now));
+  const news = changes.filter((time) => time !== undefined).filter((time) => told.every(({ at }) => at < time));
+  const wakesAgain = news.some((time) => now - Date.parse(time) >= unavailableForMs);
+  // The hourly page would bring the news before it has lasted, and would wake nobody.
+  const awaitsNews = news.length > 0 && pagesSinceEnd(to).some(({ topic }) => topic === 'began');
+  const isDue = now - since >= unavailableForMs && (wakesAgain || (!awaitsNews && isPageDue(to, 'began', now)));
   return isDue ? { to, page: { topic: 'began', since, wakesAgain } } : { to };
 };

@@ -43,6 +43,7 @@ const seen = {
   published: home,
   availability: { state: 'unserved' as const, detail: 'd', isRegionSilent: false, isLoginRefused: false },
   outage: undefined,
+  now,
 };
 const answering = (more: object) => ({ ...seen, availability: { ...seen.availability, ...more } });
 const inUse = (condition: InUse['condition'], refusal?: string) => ({
@@ -152,7 +153,7 @@ test.each<[string, Page]>([
   ['ALARM||^Wait for the restore|^(?!.*gdf restore).*running in us-west-2', cacheDownPage({ ...seen, run: aRun })],
   ['ALARM||why the cache answers MISCONF|^(?!.*gdf restore)', cacheDownPage(answering({ refusal: 'MISCONF' }))],
   [
-    'ALARM||who deleted catalog-use1|for a rollback',
+    'ALARM||who deleted catalog-use1|^(?!.*--region us-east-1\\n).*for a rollback.*--region us-east-1 --dry-run',
     cacheDownPage({ ...seen, used: answered(undefined), cache: both }),
   ],
   [
@@ -179,7 +180,7 @@ test.each<[string, Page]>([
     cacheDownPage({ ...seen, unused: { status: 'deleting' } }),
   ],
   [
-    'ALARM||move the clients to catalog-usw2, or delete|--existing.*once catalog-usw2 is deleted.*delete-replication',
+    'ALARM||move the clients to catalog-usw2, or delete|--existing.*once catalog-usw2 is deleted.*delete-replication.*--final-snapshot',
     cacheDownPage({ ...seen, unused: { status: 'available' }, held: counted(away, 9) }),
   ],
   [
@@ -208,6 +209,11 @@ test.each<[string, Page]>([
   ['OK|answers again.*not known|correct the login|', cacheUpPage(answering({ isLoginRefused: true }))],
   ['OK|served again|Nothing|points to us-east-1', cacheUpPage(seen)],
   ['OK|catalog.internal cannot write|to new.host|', cacheUpPage(answering({ dns }))],
+  [
+    'ALARM||soon, delete catalog-usw2|^(?!.*--final-snapshot).*delete-replication',
+    cacheDownPage({ ...seen, unused: { status: 'available' }, held: counted(away, 1) }),
+  ],
+  ['OK|||^(?!.*will not move)', cacheUpPage({ ...seen, run: { ...aRun, asked: { existing: true } } })],
   ['OK|||will not move clients', cacheUpPage({ ...seen, run: aRun, unused: { status: 'creating' } })],
   [
     'OK|old connection|Decide|use1 in us-east-1 holds 90 keys.*holds 100 keys.*no Region can restore.*add this to.*--existing',

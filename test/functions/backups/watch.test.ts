@@ -162,6 +162,9 @@ test.each([
   ['an outage that ends with a refused login', home, 'xxxxl', '   AO'],
   ['a full cache that dies', home, 'fffffxxxxxx', '   A    W'],
   ['a full cache that misses a check', home, 'fffffxfffff', '   A'],
+  ['a full cache that dies before its first page', home, 'ffxxxxxx', '   A'],
+  ['one that dies just before its hourly page', home, `${'f'.repeat(62)}xxxxx`, `   A${' '.repeat(61)}W`],
+  ['one that misses the check of that page', home, `${'f'.repeat(63)}xff`, `   A${' '.repeat(60)}A`],
   ['an outage that its own Region can page', away, 'xxxxx', ''],
   ['a silent Region', away, 'sssss.', '   A O'],
 ])('%s, seen from %s', (_, here, minutes, pages) => {

@@ -119,6 +119,7 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
         cache,
         here: west,
         published: east,
+        now: new Date(inOutage.outage),
         outage: inOutage.outage,
         availability: {
           state: 'unknown',
