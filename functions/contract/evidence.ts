@@ -123,6 +123,8 @@ export const Evidence = z.strictObject({
      * added.
      */
     lossBoundMs: z.number().optional(),
+    /** The part of `lossBoundMs` in which nothing shows that the primary took writes. */
+    assumedMs: z.number().optional(),
     /** Whether the possible loss grows every second, because clients are served at this moment and no data arrives. */
     lossGrows: z.boolean().optional(),
     /**

@@ -23,6 +23,7 @@ export const assessCandidate = (observation: Observation): Evidence['target'] =>
     faults: faults.map(({ detail }) => detail),
     ...(faults.length > 0 && { faultCodes: faults.map(({ code }) => code) }),
     ...(loss && { lossBoundMs: loss.boundMs }),
+    ...(loss?.assumedMs && { assumedMs: loss.assumedMs }),
     ...(loss?.grows && { lossGrows: true }),
     ...(point !== undefined && { recoveryPoint: point }),
     ...(idleMs > 0 && { unwritableMs: idleMs }),

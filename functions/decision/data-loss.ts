@@ -64,8 +64,10 @@ const mayHaveServedUntil = ({ confirmations, target }: LossEvidence, badSince: n
  * Whether more than a minute of the reported loss is only assumed. That happens if heartbeats stopped before the data
  * did, or if this Region checked late.
  */
-export const isOverestimate = (evidence: Evidence): boolean =>
-  (reportedLoss(evidence) ?? 0) - (evidence.target.lossBoundMs ?? 0) > minuteMs;
+export const isOverestimate = (evidence: Evidence): boolean => {
+  const { lossBoundMs = 0, assumedMs = 0 } = evidence.target;
+  return (reportedLoss(evidence) ?? 0) - (lossBoundMs - assumedMs) > minuteMs;
+};
 
 /**
  * The fault by which the target, or a shard of it, has lost its keys. The replication lag does not show such a loss.

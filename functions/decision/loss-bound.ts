@@ -53,6 +53,8 @@ interface Loss {
   readonly grows: boolean;
   /** The time after the first bad check in which nothing watched the primary. */
   readonly untestedMs?: number;
+  /** The part of `boundMs` in which nothing shows that the primary took writes. */
+  readonly assumedMs?: number;
 }
 
 /**
@@ -96,8 +98,10 @@ export const lossBound = (observation: Observation): Loss | undefined => {
     probe.lastDelayMs,
     beyond(probe.lastDelayMs + oneRunMs, largestDelayMs(observation, goneAt)),
   );
+  const seenMs = Math.max(reachedMs, served.beforeMs, served.nowMs);
   return {
-    boundMs: delayMs + Math.max(reachedMs, unseenMs, served.beforeMs, served.nowMs),
+    boundMs: delayMs + Math.max(seenMs, unseenMs),
+    ...(unseenMs > seenMs && { assumedMs: unseenMs - seenMs }),
     grows: served.nowMs > 0,
     ...(untestedMs > 0 && { untestedMs }),
   };

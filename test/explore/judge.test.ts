@@ -35,6 +35,10 @@ const untold: Told = {
 const keepAway = { text: 'Keep writers away from us-east-1' };
 const [ofMove, ofReplaced] = ['loss is told: not that of a move', 'loss is told: not that of a replaced primary'];
 
+const heldLate = {
+  pages: [{ ...page(5, 'FAILED OVER'), region: east }, page(9, 'HELD', 'Whether clients can write is not known')],
+};
+
 test.each<[kind: string, what: string, told: Told]>([
   ['nothing', 'clients are served all the time', {}],
   ['nothing', 'an outage wakes people in time', outage],
@@ -198,6 +202,8 @@ test.each<[kind: string, what: string, told: Told]>([
   ],
   ['nothing', 'a promotion is taken back before any write', { ...untold, ...until(6, { writer: west }) }],
   ['true: "OK", and it failed over', 'a promotion lasts', { ...untold, ...until(30, { writer: west }) }],
+  ['true: HELD after FAILED OVER elsewhere', 'the new primary serves', heldLate],
+  ['nothing', 'its API fails', { ...heldLate, events: [{ ...fault, what: `ElastiCache of ${east} fails` }] }],
   ['served: not after silence', 'clients are never served again', { problems: ['no Region takes writes'] }],
   ['harmless: no writes in perfect health', 'people do it', { ...outage, events: [] }],
   ['pager: HELD stays open', 'nothing resolves an incident', { alerts: incident(0) }],

@@ -2,6 +2,7 @@ import { maxUnseenMs } from '../../functions/decision/data-loss.ts';
 import {
   executionIn,
   type Finding,
+  faultsIn,
   instantOf,
   isAlarm,
   isForgotten,
@@ -199,7 +200,8 @@ const outageToldTooLong: Claim = ({ writes }, { at, region, message }) => {
  * The page says "HELD, nothing changed" shortly after a successful failover, or while a request for approval is open.
  * Runs that people started or just answered may say so. A run that people start later replaces the run that asks.
  */
-const heldBesides: Claim = ({ pages, looks, events, writes, byPeople, policy }, page) => {
+const heldBesides: Claim = (story, page) => {
+  const { pages, looks, events, writes, byPeople, policy } = story;
   const { at, region, subject, message, truth } = page;
   const execution = executionIn(page);
   if (!subject.startsWith('HELD') || (execution && byPeople.has(execution))) return undefined;
@@ -216,8 +218,11 @@ const heldBesides: Claim = ({ pages, looks, events, writes, byPeople, policy }, 
   const isServing = writes.some(
     (write) => write.by === elsewhere?.region && write.from === region && write.at <= at && write.at > at - 15_000,
   );
-  // A Region whose cache refuses our login says truly that it does not know.
-  const isBlind = /^Whether .* refuses the login/.test(message);
+  // A Region says truly that it does not know if our login is refused, or if no API confirms the new primary's address.
+  const isUnconfirmed = faultsIn(story, at, at).some(({ what }) =>
+    what.startsWith(`ElastiCache of ${elsewhere?.region} fails`),
+  );
+  const isBlind = /^Whether .* refuses the login/.test(message) || (isUnconfirmed && message.startsWith('Whether'));
   if (elsewhere && isServing && !isBlind && at - elsewhere.at < 15 * MINUTE_MS && !message.startsWith('Clients in '))
     return {
       kind: 'HELD after FAILED OVER elsewhere',

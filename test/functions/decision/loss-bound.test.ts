@@ -1,11 +1,12 @@
 import { expect, test } from '@jest/globals';
 import type { ProbeMemory } from '../../../functions/contract/journal.ts';
+import { assessCandidate } from '../../../functions/decision/candidate.ts';
 import { servedAfter } from '../../../functions/decision/client-alarms.ts';
-import { reportedLoss } from '../../../functions/decision/data-loss.ts';
+import { isOverestimate, reportedLoss } from '../../../functions/decision/data-loss.ts';
 import { lossBound, recoveryPoint, unwritableMs } from '../../../functions/decision/loss-bound.ts';
 import type { AlarmPoint, AlarmView } from '../../../functions/ports.ts';
 import type { ClientAlarm, Observation } from '../../../functions/state/observation.ts';
-import { confirmation } from '../../support/evidence.ts';
+import { confirmation, justPromotable } from '../../support/evidence.ts';
 import { answered, failed, primaryLost, probeMemory, shardLook, touchAnswer } from '../../support/readings.ts';
 import { ago, memberView, metricAlarm, now, outside, sessions, west } from '../../support/sessions.ts';
 
@@ -85,6 +86,16 @@ test.each<[bound: number | undefined, why: string, probe: Partial<ProbeMemory> |
     probe: probe === 'none' ? undefined : probeMemory(probe),
   });
   expect(lossBound(observation)?.boundMs).toBe(bound);
+});
+
+test.each([
+  [true, 'this Region made no checks', 600],
+  [false, 'the primary took test writes', 10],
+])('that ten minutes of loss are only assumed is %s if %s in that time', (isAssumed, _, reachedAgo) => {
+  const probe = probeMemory({ ...beaten([600], reachedAgo), badSince: ago(0) });
+  const target = { ...assessCandidate(primaryLost({ clientAlarms: [], probe })), recoveryPoint: ago(600) };
+  const evidence = { ...justPromotable, badSince: ago(0), target };
+  expect([reportedLoss(evidence), isOverestimate(evidence)]).toEqual([600_800, isAssumed]);
 });
 
 test.each<[point: number | undefined, why: string, written: readonly (number | undefined)[], shards?: number]>([
