@@ -35,6 +35,7 @@ export const dataActs: readonly Act[] = [
   person(1, 'a restore is started in the console of @', ({ people, datastore: cache, now }, region) =>
     people.start(region, { datastore: undefined, cache }, { workflow: names.restore, name: `${cache}-${now()}` }),
   ),
+  person(1, 'people only create a cluster in @', typed('restore', '--keep-clients --region @')),
   person(2, 'people roll back in @', (stage, region, { carryOut }) =>
     carryOut(`gdf restore ${stage.datastore} --backup ${goodBackup(stage)} --region ${region}`),
   ),

@@ -37,7 +37,7 @@ export interface Chapter {
  */
 export interface Sequence extends Chapter {
   readonly automation: 'auto' | 'approve';
-  /** The datastores have no DNS record. */
+  /** No datastore or cache has a DNS record. */
   readonly dns?: 'none';
   readonly wakeOnCompositeAlarms?: false;
   readonly separation?: 'approve';
@@ -54,7 +54,7 @@ export const sequenceOf = (seed: number, config: Config): Sequence => {
   const subjects = Object.keys({ ...config.datastores, ...config.backups });
   const favourite = oneOf(subjects, dice);
   const isOfDatastore = isDatastore({ config, datastore: favourite });
-  const lacksDns = isOfDatastore && !hasTakeover(config, favourite) && dice() < 0.5;
+  const lacksDns = !hasTakeover(config, favourite) && dice() < 0.5;
   const separates = isOfDatastore && dice() < 0.1;
   const chapters = Array.from({ length: oneOf([2, 3, 3], dice) }, () =>
     episodeOf({ config, dice, lacksDns, datastore: dice() < 0.75 ? favourite : oneOf(subjects, dice) }),
@@ -110,10 +110,7 @@ const episodeOf = (setting: Setting): readonly Chapter[] => {
  */
 const chapterOf = (setting: Setting): Chapter => {
   const { config, datastore, dice } = setting;
-  const fitting = acts.filter(({ name }) => !setting.lacksDns || !name.includes('DNS record'));
-  const small = isDatastore(setting)
-    ? [...fitting, ...(hasTakeover(config, datastore) ? takeoverActs : [])]
-    : cacheActs;
+  const small = isDatastore(setting) ? [...acts, ...(hasTakeover(config, datastore) ? takeoverActs : [])] : cacheActs;
   const some = (count: number): Step[] => Array.from({ length: count }, () => stepOf(small, setting));
   const first = (table: readonly Act[], more: Partial<Step>): Step => ({
     ...stepOf(table, setting),
@@ -158,8 +155,11 @@ const chapterOf = (setting: Setting): Chapter => {
 };
 
 const stepOf = (table: readonly Act[], setting: Setting): Step => {
-  const { config, datastore, dice } = setting;
-  const weighted = table.filter(({ fits }) => fits?.(setting) ?? true).flatMap((act) => Array(act.weight).fill(act));
+  const { config, datastore, dice, lacksDns } = setting;
+  const weighted = table
+    .filter(({ name }) => !lacksDns || !name.includes('DNS record'))
+    .filter(({ fits }) => fits?.(setting) ?? true)
+    .flatMap((act) => Array(act.weight).fill(act));
   const { name, by }: Act = oneOf(weighted, dice);
   return {
     act: name,

@@ -100,7 +100,7 @@ export interface Setting {
   readonly channels?: boolean;
   readonly wakeOnCompositeAlarms?: false;
   readonly gameDays?: true;
-  /** Datastores have no DNS record. They have no client alarm either, because some of its clients follow that record. */
+  /** Nothing has a DNS record. Datastores have no client alarm either, because some of its clients follow that record. */
   readonly dns?: 'none';
 }
 
@@ -111,6 +111,10 @@ export const configOf = (shape: Shape, setting: Setting = {}): Config => {
     name,
     datastoreOf(name, { shape, home, ...setting }),
   ]);
+  const caches = Object.entries(backupsOf[shape] ?? {}).map(([name, cache]) => [
+    name,
+    { ...cache, dns: setting.dns ?? cache.dns },
+  ]);
   return defineConfig({
     account,
     regions,
@@ -120,7 +124,7 @@ export const configOf = (shape: Shape, setting: Setting = {}): Config => {
     ...(setting.wakeOnCompositeAlarms === false && { wakeOnCompositeAlarms: false }),
     ...(shape === 'default' && { approveInConsole: true }),
     datastores: Object.fromEntries(datastores),
-    ...(backupsOf[shape] && { backups: backupsOf[shape] }),
+    ...(caches.length > 0 && { backups: Object.fromEntries(caches) }),
   });
 };
 
