@@ -17,6 +17,9 @@ const untilEnded = ({ until, see }: Stage, arn: string): Promise<void> =>
 
 /** An outage needs a plain game day that has passed. */
 export const passPlainGameDay = async (stage: Stage): Promise<void> => {
+  // The first pass of `Reconcile` may find no parameter yet. The outage that it notes holds a game day until its next pass.
+  const isServed = () => stage.see.incident(away).outage?.downSince === undefined;
+  await stage.until('no outage is noted', isServed, { within: 2 * minute, every: second });
   const { delays } = stage.elasticache;
   const usual = { ...delays };
   Object.assign(delays, { promotionWritable: 5 * second, promotionVisible: 8 * second, promotionSettled: 0 });
