@@ -54,8 +54,12 @@ const symptoms: readonly ProblemName[] = ['RolesUnclear', 'Unconfirmed', 'Primar
 
 /** The problems of a pass. If this Region has been replaced, or may have been, the first one says what people must do. */
 export const withSuccessor = (planned: Planned, { problems, announced }: Left): readonly Problem[] => {
-  const { observation } = planned;
-  const successor = successorToPage(planned);
+  const { observation, assessed } = planned;
+  // A cache that is down may return and take writes, and a problem that was paged is not paged again then.
+  const isUnclear =
+    assessed.evidence.roles.here === 'PRIMARY' &&
+    problems.some(({ reason, isMuted }) => reason === 'RolesUnclear' && !isMuted);
+  const successor = isUnclear ? assessed.evidence.successor : successorToPage(planned);
   // `NotDemoted` rests on ElastiCache's own word, and says all that people need.
   if (!successor || problems.some(({ reason }) => reason === 'NotDemoted')) return problems;
   const symptom: Problem = problems.find(({ reason }) => symptoms.includes(reason)) ?? {

@@ -109,6 +109,15 @@ test.each<[string, Given]>([
   expect(problemsIn(given).filter(({ todo }) => todo?.includes('will keep its data'))).toEqual([]);
 });
 
+test('a replaced primary whose cache is down keeps writers away too, and does not offer to publish itself', () => {
+  const touch = answered(touchAnswer({ local: { reach: 'unreachable', shards: [] } }));
+  expect(problemsIn({ rest: { ...inDns, touch } })[0]).toMatchObject({
+    reason: 'RolesUnclear',
+    todo: expect.stringMatching(/^Keep writers away from us-west-2/),
+    requests: [],
+  });
+});
+
 test('the key stays without announcePrimary, and while automation is off', () => {
   expect(epochToFenceWith(passOf({ rest: { ...inDns, datastore: sessions } }))).toBeUndefined();
   expect(epochToFenceWith(passOf({ rest: { ...inDns, automation: 'off' } }))).toBeUndefined();
