@@ -75,7 +75,9 @@ await runProgram('explore', async () => {
         say(`${played.length} of ${runs} sequences`);
       for (const { kind, course, text: why, sequence, world: where } of news) {
         say(`\n✗ ${kind} (seed ${explored.seed})\n${course.join('\n')}\n  => ${why}`);
-        say(`  npm run explore -- --sequence '${JSON.stringify(sequence)}'${flagsOf(where)}`);
+        // The name of an act may have an apostrophe, which would end the shell's quotes.
+        const json = JSON.stringify(sequence).replaceAll("'", '\\u0027');
+        say(`  npm run explore -- --sequence '${json}'${flagsOf(where)}`);
       }
     },
   });

@@ -45,6 +45,11 @@ test.each<[kind: string, what: string, told: Told]>([
   ['woken: nobody, for clients of DNS', 'only the clients of DNS are down', { down: 'DNS' }],
   [`woken: up to five minutes late, for clients of ${all}`, 'it wakes late', { down: all, alerts: incident(11, 21) }],
   [`woken: only an older incident, for clients of ${all}`, 'it joins one', { down: all, alerts: incident(0, 21) }],
+  [
+    'nothing',
+    'it joins that of a link that is still cut',
+    { down: all, alerts: incident(1, 21), events: [{ ...fault, what: `no link leads from ${east} to other Regions` }] },
+  ],
   [`woken: resolved too early, for clients of ${all}`, 'it goes on', { down: all, alerts: incident(7, 12) }],
   ['nothing', 'the journal fails meanwhile', { down: all, events: [{ ...fault, hinders: true }] }],
   ['asked: the last Region waits for a lost one', 'only an alarm comes', { ...outage, events: [lossAtFive] }],

@@ -38,7 +38,9 @@ const unwoken = (story: Story): readonly Finding[] => {
     outagesOf(story, group).flatMap((outage) => {
       const from = outage[0]?.at ?? 0;
       // From another Region, a loss after a cut link is the same failure: nothing that it sees changes.
-      const cutAt = story.looks.findLast((look) => look.at < from && !look.isPartitioned)?.at ?? from;
+      const cut = faultsIn(story, from, from).find(({ what }) => what.startsWith('no link leads'));
+      const wholeAt = story.looks.findLast((look) => look.at < from && !look.isPartitioned)?.at ?? from;
+      const cutAt = Math.min(wholeAt, cut?.at ?? from);
       // A parameter that did not follow is paged even before its clients fail, while the old primary takes their writes.
       const promotedAt = story.promotions.findLast(({ at }) => at <= from)?.at ?? from;
       const leftAt = story.moves.findLast(({ at }) => at <= from)?.at ?? Infinity;
