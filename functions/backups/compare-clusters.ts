@@ -2,6 +2,7 @@ import type { Manifest } from '../contract/manifest.ts';
 import type { Region } from '../contract/region.ts';
 import type { CallResult } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
+import { describeRefusal } from '../shared/redis-errors.ts';
 import { dateOf, hourMs, minuteMs } from '../shared/time.ts';
 import type { FoundBackup } from './choose-backup.ts';
 import { ownKeysPerShard } from './contents.ts';
@@ -13,13 +14,17 @@ export interface Counted {
   readonly region: Region;
   readonly id: string;
   readonly count: CallResult<{ readonly keys: number; readonly shards: number }>;
+  /** What it answered to a test write, if one was tried and refused. */
+  readonly refusal?: string | undefined;
 }
 
 /** One sentence for people. */
-export const keysLine = ({ region, id, count }: Counted): string =>
-  count.outcome === 'answered'
-    ? `${id} in ${region} holds ${count.value.keys} ${count.value.keys === 1 ? 'key' : 'keys'} now.`
-    : `The keys of ${id} in ${region} cannot be counted now: ${count.detail.replace(/\.$/, '')}.`;
+export const keysLine = ({ region, id, count, refusal }: Counted): string => {
+  if (count.outcome !== 'answered')
+    return `The keys of ${id} in ${region} cannot be counted now: ${count.detail.replace(/\.$/, '')}.`;
+  const but = refusal === undefined ? '' : `, but answers ${describeRefusal({ refusal })}`;
+  return `${id} in ${region} holds ${count.value.keys} ${count.value.keys === 1 ? 'key' : 'keys'} now${but}.`;
+};
 
 /** Whether a cluster is known to hold less than half the keys of another. */
 export const holdsFarLess = (cluster: Counted, other: Counted): boolean => {

@@ -177,8 +177,9 @@ const besideCluster = (seen: Advised): Advice => {
       ],
     };
   const deletion = isEmpty(held) ? deletionOf(refuge, id) : deletionWithSnapshot(refuge, id, now);
+  const target = held.refusal === undefined ? id : `${id} once it takes writes`;
   const ways = [
-    ...(isEmpty(held) ? [] : [`move the clients to ${id}`]),
+    ...(isEmpty(held) ? [] : [`move the clients to ${target}`]),
     ...(canRestore ? [`delete ${id} and restore the cache`] : []),
   ];
   return {
@@ -192,7 +193,7 @@ const besideCluster = (seen: Advised): Advice => {
       existingRequest(
         name,
         refuge,
-        `To move clients to ${id}, if ${isEmpty(held) ? 'an empty cache is better than none' : 'its data is recent enough, and not damaged'}`,
+        `To move clients to ${target}, if ${isEmpty(held) ? 'an empty cache is better than none' : 'its data is recent enough, and not damaged'}`,
       ),
       ...(canRestore ? [restoreAfterDeletion(seen)] : []),
     ],

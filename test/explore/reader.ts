@@ -50,7 +50,7 @@ const purposes: readonly (readonly [why: RegExp, when: (known: Known) => boolean
     true,
   ],
   [
-    /^To (fail over|restore the newest|choose a backup|continue|start it again|move clients to(?!.*can do without))/,
+    /^To (fail over|restore the newest|choose a backup|continue|start it again|move clients to(?!.*(can do without|once it takes writes)))/,
     ({ isDown, isBusy, onCall }) => isDown && !isBusy && onCall !== 'declines',
     true,
   ],

@@ -25,6 +25,17 @@ test('a full cache keeps its clients, whoever starts a restore', () =>
     expect(inUse(stage)).toBe(home);
   }));
 
+test('whoever would move clients back to a full cluster reads that first', () =>
+  told('cache', async (stage, gdf) => {
+    const warning = /catalog-use1 in us-east-1 holds \d+ keys? now, but answers OOM/;
+    stage.caches.nemesis.ail({ ...stage.caches.clusterIn(home), nodes: 'all' }, 'oom');
+    await gdf('gdf restore --fresh');
+    stage.caches.kill(away);
+    await stage.advance(6 * minuteMs);
+    expect(pagesOf(stage)).toMatch(/move the clients to catalog-use1 once it takes writes/);
+    expect(await gdf(`gdf restore --existing --region ${home} --dry-run`)).toMatchObject(saying(0, warning));
+  }));
+
 test('behind a cut link, gdf moves clients only with --existing, and says what it sees', () =>
   told('cache', async (stage, gdf) => {
     await backUp(stage, gdf);

@@ -8,13 +8,18 @@ import type { Counted, Move } from '../compare-clusters.ts';
 import { refugeOf } from '../refuge.ts';
 import { isAbsent } from '../trust.ts';
 
+interface Counting extends CacheHere {
+  /** Also tries a write, because clients may be moved there. They may have left that cluster because it was full. */
+  readonly canary?: boolean;
+}
+
 /**
  * Has the `TouchCache` of a Region count the keys of the cache's cluster there, with this Region's login. If the cluster
- * refuses, the result has its error code. Changes nothing, and never rejects.
+ * refuses, the result has its error code. Changes no data, and never rejects.
  */
 export const countKeys = async (
   { functions, secrets, topology }: Pick<Ports, 'functions' | 'secrets' | 'topology'>,
-  { here, name, cache }: CacheHere,
+  { here, name, cache, canary = false }: Counting,
   region: Region,
 ): Promise<Counted> => {
   const id = clusterIn(cache, region);
@@ -28,7 +33,7 @@ export const countKeys = async (
       access: cache.access,
       credentials: await secrets.credentials(name, region),
     });
-    const request = { datastore: name, ...(target && { local: { target, beat: false, canary: false } }) };
+    const request = { datastore: name, ...(target && { local: { target, beat: false, canary } }) };
     return functions.touch(name, request, region === here ? undefined : region);
   });
   if (touched.outcome !== 'answered') return touched.outcome === 'dark' ? silent : uncounted(touched.detail);
@@ -36,7 +41,8 @@ export const countKeys = async (
   const counts = shards.flatMap(({ keys }) => keys ?? []);
   if (counts.length > 0 && counts.length === shards.length) {
     const keys = counts.reduce((sum, each) => sum + each, 0);
-    return { region, id, count: { outcome: 'answered', value: { keys, shards: shards.length } } };
+    const count = { outcome: 'answered', value: { keys, shards: shards.length } } as const;
+    return { region, id, count, refusal: shards.find(({ wrote }) => wrote === false)?.refusal };
   }
   const code = refusal ?? shards.find((shard) => shard.refusal)?.refusal;
   return code === undefined
@@ -55,7 +61,7 @@ export const countBoth = async (
 ): Promise<Pick<Move, 'from' | 'to'>> => {
   const { cache, here } = subject;
   const [to, from] = await Promise.all([
-    countKeys(ports, subject, here),
+    countKeys(ports, { ...subject, canary: true }, here),
     countKeys(ports, subject, refugeOf(cache, here)),
   ]);
   return { from, to };

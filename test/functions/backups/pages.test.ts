@@ -214,6 +214,10 @@ test.each<[string, Page]>([
     cacheDownPage({ ...seen, unused: { status: 'available' }, held: counted(away, 1) }),
   ],
   ['OK|||^(?!.*will not move)', cacheUpPage({ ...seen, run: { ...aRun, asked: { existing: true } } })],
+  [
+    'ALARM||to catalog-usw2 once it takes writes|9 keys now, but answers OOM',
+    cacheDownPage({ ...seen, unused: { status: 'available' }, held: { ...counted(away, 9), refusal: 'OOM' } }),
+  ],
   ['OK|||will not move clients', cacheUpPage({ ...seen, run: aRun, unused: { status: 'creating' } })],
   [
     'OK|old connection|Decide|use1 in us-east-1 holds 90 keys.*holds 100 keys.*no Region can restore.*add this to.*--existing',
