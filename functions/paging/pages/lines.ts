@@ -1,4 +1,5 @@
 import { nextStep } from '../../advice/next-step.ts';
+import type { StepCode } from '../../advice/step.ts';
 import { wordsOf } from '../../advice/words.ts';
 import type { Datastore } from '../../contract/config.ts';
 import { groupIdIn } from '../../contract/config-regions.ts';
@@ -161,7 +162,7 @@ export const separationCommand = ({ globalReplicationGroupId, replicationGroups 
 export const overrideRequest = (
   region: Region,
   input: PageRequest['input'],
-  { isOutage = false, condition = '', evidence }: OverrideContext = {},
+  { isOutage = false, step, evidence }: OverrideContext = {},
 ): PageRequest => {
   const successor = evidence?.roles.here === 'PRIMARY' && evidence.successor?.epoch.region;
   if (successor)
@@ -170,14 +171,22 @@ export const overrideRequest = (
       region,
       input,
     };
+  const condition = (step && conditions[step]) ?? '';
   const purpose = isOutage ? `To fail over to ${region}${condition}` : 'To override the guards';
   const warning = overrideLosesData(input) ? ' (this may lose data, so somebody else must approve it)' : '';
   return { why: `${purpose}${warning}`, region, input };
 };
 
+/** People copy a command without the line above it, so its label repeats the condition of the step. */
+const conditions: Partial<Record<StepCode, string>> = {
+  AwaitChange: ' if clients still cannot write in some minutes',
+  FailOverIfLost: ' if the primary is lost',
+  FindPrimary: ' if the primary is lost',
+};
+
 interface OverrideContext {
   readonly isOutage?: boolean;
-  readonly condition?: string;
+  readonly step?: StepCode;
   readonly evidence?: Evidence | undefined;
 }
 

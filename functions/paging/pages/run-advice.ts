@@ -75,6 +75,6 @@ const requestsOf = (
   const switchover = { why: `To move the primary to ${region}`, region, input: { datastore, mode: 'switchover' } };
   return [
     ...(step.code === 'SwitchOverInstead' ? [switchover] : []),
-    overrideRequest(region, overrideWith, { isOutage, evidence }),
+    overrideRequest(region, overrideWith, { isOutage, step: step.code, evidence }),
   ];
 };

@@ -72,7 +72,7 @@ export const unservedPage = (facts: UnservedFacts): Page => {
     ],
     details: seenLines(evidence),
     requests: failoverTarget(known)
-      ? [overrideRequest(region, override, { isOutage: true, condition: conditions[step.code], evidence })]
+      ? [overrideRequest(region, override, { isOutage: true, step: step.code, evidence })]
       : [],
     about: [first, ...others],
   };
@@ -83,13 +83,6 @@ const sectionsOfCauses: Partial<Record<StepCode, string>> = {
   FreeMemory: 'CacheFull',
   CloseConnections: 'CacheFull',
   CorrectLogin: 'PrimaryOutOfReach',
-};
-
-/** People copy a command without the line above it, so its label repeats the condition of the step. */
-const conditions: Partial<Record<StepCode, string>> = {
-  AwaitChange: ' if clients still cannot write in some minutes',
-  FailOverIfLost: ' if the primary is lost',
-  FindPrimary: ' if the primary is lost',
 };
 
 /** A Region that cannot see its own role may be the primary itself, so its promotion is not assessed. */
