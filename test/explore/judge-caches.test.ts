@@ -31,6 +31,8 @@ const inUse = until(30, { cluster: 'one' });
 const advice = `gdf restore catalog --region ${west}`;
 const cutOff = until(30, { contents: whole, isPartitioned: true });
 const recordPaged: Told = { down: 'DNS', alerts: incident(0, 21, { key: 'RecordNotChanged' }) };
+const stopped = ran(9, advice, { status: 1, result: 'gdf starts no restore' });
+const heldByGdf: Told = { tried: [{ ...stopped, page: page(9, 'ALARM'), why: 'To restore' }] };
 
 test.each<[kind: string, what: string, ...told: Told[]]>([
   ['clients are moved from a cache that has its data', 'a plain restore does it', hasData, moved('gdf restore')],
@@ -92,6 +94,8 @@ test.each<[kind: string, what: string, ...told: Told[]]>([
     saying(advice),
   ],
   ['nothing', 'it would join that one', until(30, { restoring: west }), saying(advice)],
+  ['nothing', 'gdf stops a restore because it sees the data behind a cut link', cutOff, heldByGdf],
+  ['"To restore" holds at once', 'that cache is dead', until(30, { isPartitioned: true }), heldByGdf],
   [
     'a page says "outage of"',
     'it is about a copy',

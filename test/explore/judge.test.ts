@@ -38,6 +38,10 @@ const [ofMove, ofReplaced] = ['loss is told: not that of a move', 'loss is told:
 const heldLate = {
   pages: [{ ...page(5, 'FAILED OVER'), region: east }, page(9, 'HELD', 'Whether clients can write is not known')],
 };
+const servedBeside = (problem: string): Told => ({
+  ...until(30, { writer: west }),
+  pages: [page(9, `DIFFERENCE: ${problem}`, 'Clients are served'), page(10, 'OK')],
+});
 
 test.each<[kind: string, what: string, told: Told]>([
   ['nothing', 'clients are served all the time', {}],
@@ -209,6 +213,8 @@ test.each<[kind: string, what: string, told: Told]>([
   ['true: "OK", and it failed over', 'a promotion lasts', { ...untold, ...until(30, { writer: west }) }],
   ['true: HELD after FAILED OVER elsewhere', 'the new primary serves', heldLate],
   ['nothing', 'its API fails', { ...heldLate, events: [{ ...fault, what: `ElastiCache of ${east} fails` }] }],
+  ['true: "served", and those of DNS are not', 'DNS leads to the old primary', servedBeside('NoStandby')],
+  ['nothing', 'the page warns of those writes', servedBeside('PromotionPending')],
   ['served: not after silence', 'clients are never served again', { problems: ['no Region takes writes'] }],
   ['harmless: no writes in perfect health', 'people do it', { ...outage, events: [] }],
   ['pager: HELD stays open', 'nothing resolves an incident', { alerts: incident(0) }],

@@ -25,6 +25,7 @@ const cooling = page(25, 'HELD', 'CoolingDown');
 const refused = page(1, 'DIFFERENCE: PrimaryOutOfReach');
 const forbidden = during('INFO and ROLE are forbidden');
 const expiring = during('the application stores keys that expire');
+const [edited, dark] = [during(`the key gets a high epoch of ${west}`), during(`${west} is dark`)];
 
 const examples: Readonly<Record<string, Example>> = {
   'a restore that only a lost Region knows of': {
@@ -78,6 +79,14 @@ const examples: Readonly<Record<string, Example>> = {
       promotions: [{ at: 0, to: west, until: minute }],
     },
     nearMisses: [{ events: [] }, { promotions: [{ at: 0, to: east, until: minute }] }],
+  },
+  'an edited key that names a silent Region': {
+    kind: 'clients follow: not those of the key',
+    told: {
+      events: [edited, dark].flatMap(({ events = [] }) => events),
+      pages: [page(19, 'DIFFERENCE', `Find out whether ${west} is PRIMARY.`)],
+    },
+    nearMisses: [edited, dark, { pages: [] }],
   },
   'a promotion that ElastiCache does not finish': {
     kind: 'advice works: gdf approve does not end the outage',

@@ -124,6 +124,24 @@ export const limits: readonly Limit[] = [
     },
   },
   {
+    name: 'an edited key that names a silent Region',
+    place: 'docs/safety.md#a-replaced-primary',
+    words: 'It pages, and leaves the key alone.',
+    kinds: /^clients follow: not those of the key/,
+    applies: (story, at) => {
+      const edit = story.events.findLast((each) => each.at < at && each.what.startsWith('the key gets a high epoch'));
+      const named = story.regions.find((region) => edit?.what.includes(region));
+      const isDark = faultsIn(story, at, at).some(({ what }) => what.startsWith(`${named} is dark`));
+      const isPaged = story.pages.some(
+        (page) =>
+          page.at > Number(edit?.at) &&
+          page.at < at + MINUTE_MS &&
+          page.message.includes(`whether ${named} is PRIMARY`),
+      );
+      return isPaged && (isDark || looksIn(story, 0, at).at(-1)?.isPartitioned === true);
+    },
+  },
+  {
     name: 'a promotion that ElastiCache does not finish',
     place: 'docs/safety.md#what-is-not-known',
     words: 'whether a promotion works while the primary Region is lost',

@@ -44,13 +44,16 @@ const servedNobody: Claim = (story, { at, region, message, truth: { leadsRight }
 };
 
 /** The page says "Clients are served", but a DNS name led elsewhere before it, and still does two minutes later. */
-const servedWithoutDns: Claim = ({ looks, isCache }, { at, region, message, truth }) => {
+const servedWithoutDns: Claim = ({ looks, isCache }, { at, region, subject, message, truth }) => {
   const around = looks.filter((look) => look.at > at - 15_000 && look.at < at + 2 * MINUTE_MS);
   const isSteady = around.length > 12 && around.every(({ writer }) => writer === around[0]?.writer);
   // DNS leads to this Region, which cannot know of a restore in a Region that does not answer it.
   if (isCache && around.every(({ byDns }) => byDns[0] === region)) return undefined;
   // A Region that was lost right after its promotion has no clients.
   if (!isCache && truth.dark.includes(around[0]?.writer ?? '')) return undefined;
+  // The old primary takes the writes of these clients, and the page warns that a promotion will discard them.
+  const isTaken = around.slice(0, 2).every(({ byDns, taking }) => byDns.every((each) => taking.includes(each ?? '')));
+  if (isTaken && /^DIFFERENCE.*PromotionPending/.test(subject)) return undefined;
   const isAstray = around[0]?.byDns.some((_, name) => around.every(({ byDns, writer }) => byDns[name] !== writer));
   return saysServed(message) && isSteady && isAstray
     ? { kind: '"served", and those of DNS are not', text: message.split('\n', 1).join() }

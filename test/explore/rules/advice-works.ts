@@ -49,6 +49,7 @@ const notAtOnce = (story: Story, { page, why, line, status, result, endedAt }: T
   if (story.moves.some(({ at }) => at > page.at && at <= endedAt + lookEveryMs) && line.includes('--existing'))
     return [];
   if (isNeedless(story, { page, why, endedAt })) return [];
+  if (keepsData(story, { page, result, endedAt })) return [];
   // The dry run rightly repeats a cause that people were woken for, and have not removed.
   const isKnown = awaited(story, page.at).some(({ key }) => key.includes('RestoreWouldFail'));
   if (isKnown && result.includes('The restore would probably fail')) return [];
@@ -65,6 +66,11 @@ const isNeedless = (story: Story, { page, why, endedAt }: Pick<Tried, 'page' | '
     ({ writer, down }) => !down.includes('the parameters') && (successor ? writer === successor : isForOutage),
   );
 };
+
+/** The page comes from behind a cut link. gdf sees that the cache is only full, and rightly starts no restore. */
+const keepsData = (story: Story, { page, result, endedAt }: Pick<Tried, 'page' | 'result' | 'endedAt'>): boolean =>
+  result.includes('gdf starts no restore') &&
+  looksIn(story, page.at - lookEveryMs, endedAt).every(({ contents, isPartitioned }) => contents && isPartitioned);
 
 const followed = (story: Story): readonly Finding[] =>
   story.commands.flatMap((command) => {
@@ -127,7 +133,8 @@ const inVain: Check = (story, command) => {
   // gdf follows a run to its end, but not after an approval.
   const dueAt = endedAt + (line.startsWith('gdf approve') ? 5 * MINUTE_MS : 2 * lookEveryMs);
   if (!page || !endsOutage || isOvertaken(story, page.at, dueAt)) return undefined;
-  if (isMovedElsewhere(story, { line, at: page.at, endedAt })) return undefined;
+  if (isMovedElsewhere(story, { line, at: page.at, endedAt }) || keepsData(story, { ...command, page }))
+    return undefined;
   return looksIn(story, endedAt, dueAt).every(({ down }) => down.includes('the parameters'))
     ? `${verbOf(command)} does not end the outage`
     : undefined;
