@@ -438,6 +438,16 @@ test('a request that nobody approved is not offered again while clients are serv
   expect(page(unserved).requests).toHaveLength(1);
 });
 
+test('a run that tells people to wait offers its override only for later', () => {
+  const objections = [{ guard: 'ChangeInProgress', reason: 'r' } as const];
+  const outcome = outcomeWith({ outcome: 'held', objections, overrideWith: { datastore } });
+  const assessment = assessmentOf({ change: { status: 'modifying', since: now } });
+  expect(outcomePage({ outcome, state: { run: byHand, assessment }, availability: unserved })).toMatchObject({
+    todo: expect.stringMatching(/^Wait/),
+    requests: [{ why: expect.stringContaining('if clients still cannot write') }],
+  });
+});
+
 test('a switchover that an outage holds offers the failover', () => {
   const outcome = outcomeWith({ outcome: 'held', objections: [{ guard: 'OutageInProgress', reason: 'r' }] });
   const page = (availability: Availability) =>
