@@ -68,12 +68,22 @@ export const cacheDownPage = (seen: CacheOutageSeen): Page => {
     // Another Region sees only that ElastiCache does not answer. The caches may serve all the same.
     clients: `Clients ${isOwn ? '' : 'probably '}cannot write: ${ended(availability.detail)}`,
     ...advice,
-    facts: [...runLines(seen), ...(isOwn ? [] : [cutLinkLine(here, published)]), ...advice.facts],
+    facts: [
+      ...runLines(seen),
+      ...shardLines(availability),
+      ...(isOwn ? [] : [cutLinkLine(here, published)]),
+      ...advice.facts,
+    ],
     execution: (seen.run ?? seen.stopped)?.arn,
   };
 };
 
 const runLines = ({ run }: WaysOut): readonly string[] => (run ? [runLine(run)] : []);
+
+const shardLines = (availability: CacheAvailability): readonly string[] =>
+  availability.hasLivingShard && conditionOf(availability) === 'dead'
+    ? ['Other shards still answer. Clients that move to another cluster lose the recent writes of those shards too.']
+    : [];
 
 const stepOf = (seen: CacheOutageSeen, refuge: Region): CacheStep => {
   const { cache, published, availability, run, unused, isRefugeSilent, obstacles = [] } = seen;
@@ -223,7 +233,7 @@ export const cacheUpPage = (seen: CacheOutageSeen): Page => {
             dnsTodo(dns) ??
             (isBlocked
               ? `When it suits you, run ${gdfCommand('ready', name)}: ${refuge} is not ready for the next restore.`
-              : 'Nothing to do.'),
+              : 'Nothing to do, unless you get the page DATA LOST.'),
         }),
     facts: [
       `The parameter points to ${published}.`,

@@ -35,10 +35,14 @@ export const wouldMove = (result: Result): boolean => {
   return inUse ? !whyToStay({ ...result, ...asked }, inUse) : servedBy === undefined && follows === undefined;
 };
 
+/** Whether a dry run shows a restore that would only work beside a running one, on the same cluster. */
+export const wouldJoin = ({ outcome, isBesideRun, asked }: Result): boolean =>
+  outcome === 'planned' && isBesideRun === true && !asked?.existing;
+
 /** The commands that are no run of `restore`. */
 export const commandsAfter = (result: Result, config: Config): readonly PageCommand[] => {
   const { cache, region, outcome, obstacles, asked, inUse, isDown, follows, replicationGroupId: id } = result;
-  if (obstacles.length > 0 || asked?.test || asked?.existing) return [];
+  if (obstacles.length > 0 || asked?.test || asked?.existing || wouldJoin(result)) return [];
   if (outcome === 'planned' && asked?.backup === undefined && inUse?.condition === 'served' && !asked?.keepClients)
     return [
       {
@@ -68,7 +72,7 @@ export const requestsAfter = (result: Result, canRestore: boolean): readonly Pag
         : []),
       { why: 'To move them all the same', region, machine, input: { ...input, accept: true } },
     ];
-  if (obstacles.length > 0) return [];
+  if (obstacles.length > 0 || wouldJoin(result)) return [];
   if (outcome === 'planned') {
     const restore = wouldMove(result) ? 'To restore it' : 'To restore it beside the cache';
     const why = asked?.existing ? 'To move them there' : asked?.test ? 'To test it' : restore;

@@ -9,7 +9,7 @@ import { ended } from '../shared/sentence.ts';
 import { dateOf, durationOf } from '../shared/time.ts';
 import { cutLinkLine, endRefusal } from './advice/words.ts';
 import type { Result } from './restore-offers.ts';
-import { commandsAfter, requestsAfter, wouldMove, wouldOnlyFail } from './restore-offers.ts';
+import { commandsAfter, requestsAfter, wouldJoin, wouldMove, wouldOnlyFail } from './restore-offers.ts';
 import { rollbackAdvice } from './rollback-advice.ts';
 
 const about = ['Restore a cache'] as const;
@@ -172,6 +172,7 @@ const afterDryRun = (result: Result): string => {
   const { obstacles, asked, inUse, replicationGroupId: id } = result;
   if (wouldOnlyFail(result)) return 'The restore would probably fail. Correct the cause below first.';
   if (obstacles.length > 0) return 'The restore would not start. Correct the cause below first.';
+  if (wouldJoin(result)) return 'Wait for the restore that is running. A page reports its end.';
   if (asked?.existing) return `The run would move clients to ${id} at once.`;
   if (asked?.test) return `The test would create ${id}, check it, and delete it.`;
   if (wouldMove(result)) return 'To restore it, use the command below.';

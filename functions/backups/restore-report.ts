@@ -26,6 +26,7 @@ export const restoreReport = (
     obstacles,
     ...(restore.needsAccept && { needsAccept: true }),
     ...(restore.isInPlace && { isInPlace: true }),
+    ...(restore.isBesideRun && { isBesideRun: true }),
     notes: [...(published?.notes ?? []), ...notes],
     openedAt,
     closedAt,

@@ -87,6 +87,8 @@ export const Restoration = RestoreRequest.extend({
   needsAccept: z.boolean().optional(),
   /** The first obstacle is that the cluster in use has the id that the backup needs. */
   isInPlace: z.boolean().optional(),
+  /** An earlier restore of the cache was running when this run began. */
+  isBesideRun: z.boolean().optional(),
   /** What people should know before the restore. */
   notes: z.array(z.string()),
   /** What a dry run found in the resources that a restore needs. It never holds a real run. */
@@ -190,6 +192,8 @@ export const RestoreReport = z.strictObject({
   needsAccept: z.boolean().optional(),
   /** The first obstacle is that the cluster in use has the id that the backup needs. */
   isInPlace: z.boolean().optional(),
+  /** An earlier restore of the cache was running when this run began. */
+  isBesideRun: z.boolean().optional(),
   notes: z.array(z.string()),
   /** Of a dry run. Those that would make the restore fail are among the `obstacles` too. */
   findings: z.array(RestoreFinding).optional(),

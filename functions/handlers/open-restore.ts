@@ -61,6 +61,7 @@ export const openRestore =
       obstacles: [...obstacles],
       ...plan,
       notes: [...notes],
+      ...(facts.run && { isBesideRun: true }),
       ...(tests?.passed && { lastPass: tests.passed }),
       ...(facts.servedBy !== undefined && { servedBy: facts.servedBy }),
       ...(clients && { inUse: clients.inUse }),

@@ -36,6 +36,16 @@ test('whoever would move clients back to a full cluster reads that first', () =>
     expect(await gdf(`gdf restore --existing --region ${home} --dry-run`)).toMatchObject(saying(0, warning));
   }));
 
+test('with one dead shard, pages say that the others still have their data', () =>
+  told('cache-both-ways', async (stage, gdf) => {
+    await backUp(stage, gdf);
+    stage.caches.nemesis.kill({ ...stage.caches.clusterIn(home), shard: 1, nodes: 'all' });
+    await stage.advance(5 * minuteMs);
+    await gdf('gdf restore');
+    await stage.advance(2 * minuteMs);
+    expect(pagesOf(stage)).toMatch(/Other shards still answer.*not every shard answers/s);
+  }));
+
 test('behind a cut link, gdf moves clients only with --existing, and says what it sees', () =>
   told('cache', async (stage, gdf) => {
     await backUp(stage, gdf);
@@ -61,6 +71,8 @@ test('while a rollback runs, nothing advises or starts a second restore', () =>
     await stage.advance(minuteMs);
     expect(await gdf('gdf status')).toMatchObject(saying(1, /has been running in us-east-1.*Wait for it/));
     expect(await gdf('gdf restore')).toMatchObject(saying(1, /a restore is under way in us-east-1/));
+    const dryRun = await gdf(`gdf restore --region ${home} --dry-run`);
+    expect(dryRun).toMatchObject(saying(0, /Wait for the restore that is running(?!.*gdf restore)/s));
     await stage.advance(6 * minuteMs);
     expect(pagesOf(stage)).toMatch(/^(?!.*gdf restore).*Wait for the restore.*RESTORED/s);
   }));

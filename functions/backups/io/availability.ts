@@ -41,6 +41,8 @@ export const cacheAvailability = async (
     ...whoCanWrite({ ...signs, dns }),
     isRegionSilent: member.outcome === 'dark' && write?.reach !== 'alive',
     isLoginRefused: isLoginRefusal(write?.refusal),
+    hasLivingShard:
+      write?.unwritable !== undefined && write.unwritable.length < (valueIfAnswered(member)?.shards.length ?? 0),
     name: answer?.names?.[0],
   };
 };

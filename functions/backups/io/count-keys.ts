@@ -46,7 +46,7 @@ export const countKeys = async (
   }
   const code = refusal ?? shards.find((shard) => shard.refusal)?.refusal;
   return code === undefined
-    ? uncounted('the cluster does not answer')
+    ? uncounted(counts.length > 0 ? 'not every shard answers' : 'the cluster does not answer')
     : {
         region,
         id,

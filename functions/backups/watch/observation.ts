@@ -45,6 +45,8 @@ export interface CacheAvailability extends Availability {
   readonly isRegionSilent: boolean;
   /** The cluster answers, and refuses this Region's login. Clients may have another one. */
   readonly isLoginRefused: boolean;
+  /** Some shards take no writes, but not all. */
+  readonly hasLivingShard?: boolean;
   /** What the cache's DNS name resolves to, if it has one. */
   readonly name?: Resolved | undefined;
 }

@@ -207,7 +207,7 @@ test.each<[string, Page]>([
   ],
   ['OK||Nothing to do|', findingsOverPage({ datastore: 'catalog', region: away }, ['NoBackup'], [])],
   ['OK|answers again.*not known|correct the login|', cacheUpPage(answering({ isLoginRefused: true }))],
-  ['OK|served again|Nothing|points to us-east-1', cacheUpPage(seen)],
+  ['OK|served again|Nothing to do, unless.*DATA LOST|points to us-east-1', cacheUpPage(seen)],
   ['OK|catalog.internal cannot write|to new.host|', cacheUpPage(answering({ dns }))],
   [
     'ALARM||soon, delete catalog-usw2|^(?!.*--final-snapshot).*delete-replication',
@@ -218,6 +218,9 @@ test.each<[string, Page]>([
     'ALARM||to catalog-usw2 once it takes writes|9 keys now, but answers OOM',
     cacheDownPage({ ...seen, unused: { status: 'available' }, held: { ...counted(away, 9), refusal: 'OOM' } }),
   ],
+  ['DRY RUN||^Wait for the restore|^(?!.*gdf restore)', ending({ ...dryRun, isBesideRun: true })],
+  ['ALARM|||Other shards still answer', cacheDownPage(answering({ hasLivingShard: true }))],
+  ['ALARM||Free memory|^(?!.*Other shards)', cacheDownPage(answering({ hasLivingShard: true, refusal: 'OOM' }))],
   ['OK|||will not move clients', cacheUpPage({ ...seen, run: aRun, unused: { status: 'creating' } })],
   [
     'OK|old connection|Decide|use1 in us-east-1 holds 90 keys.*holds 100 keys.*no Region can restore.*add this to.*--existing',
