@@ -212,6 +212,7 @@ test.each<[kind: string, what: string, told: Told]>([
   ['nothing', 'a promotion is taken back before any write', { ...untold, ...until(6, { writer: west }) }],
   ['true: "OK", and it failed over', 'a promotion lasts', { ...untold, ...until(30, { writer: west }) }],
   ['true: HELD after FAILED OVER elsewhere', 'the new primary serves', heldLate],
+  ['nothing', 'it has just lost a shard', { ...heldLate, ...until(9, { down: [all] }) }],
   ['nothing', 'its API fails', { ...heldLate, events: [{ ...fault, what: `ElastiCache of ${east} fails` }] }],
   ['true: "served", and those of DNS are not', 'DNS leads to the old primary', servedBeside('NoStandby')],
   ['nothing', 'the page warns of those writes', servedBeside('PromotionPending')],

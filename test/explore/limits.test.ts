@@ -21,6 +21,7 @@ const unknownMove = {
   nearMisses: [{ events: [] }, moved({ informed: [east] }), moved({ taking: [] })],
 };
 
+const wholeAtFirst = until(15, { contents: { isWhole: true, corruption: undefined } });
 const cooling = page(25, 'HELD', 'CoolingDown');
 const refused = page(1, 'DIFFERENCE: PrimaryOutOfReach');
 const forbidden = during('INFO and ROLE are forbidden');
@@ -34,12 +35,17 @@ const examples: Readonly<Record<string, Example>> = {
   },
   'a loss of keys while the cache refuses our login': {
     kind: 'cache, data is kept: a restore brings a loss that nobody accepted',
-    told: { ...until(15, { contents: { isWhole: true, corruption: undefined } }), pages: [refused] },
+    told: { ...wholeAtFirst, pages: [refused] },
     nearMisses: [
       { pages: [] },
       { pages: [refused, page(2, 'OK: PrimaryOutOfReach is over')] },
       { pages: [refused, page(19, 'DATA LOST')] },
     ],
+  },
+  'a loss of keys while no check runs': {
+    kind: 'cache, data is kept: a restore brings a loss that nobody accepted',
+    told: { ...wholeAtFirst, ...during(`WatchCaches stops in ${east}`) },
+    nearMisses: [during(`WatchCaches stops in ${west}`), { pages: [page(19, 'DATA LOST')] }],
   },
   'expiry while INFO is forbidden': {
     kind: 'cache, true: a loss or a doubt, and nothing is lost',

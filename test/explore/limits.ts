@@ -54,6 +54,22 @@ export const limits: readonly Limit[] = [
     },
   },
   {
+    name: 'a loss of keys while no check runs',
+    place: 'docs/backups.md#backups-in-doubt',
+    words: 'or `WatchCaches` does not run',
+    kinds: /^cache, data is kept: a restore brings a loss that nobody accepted/,
+    applies: (story, at) => {
+      const { at: wholeAt = 0, writer } = looksIn(story, 0, at).findLast(({ contents }) => contents?.isWhole) ?? {};
+      const isPaged = story.pages.some(
+        (page) => page.at > wholeAt && page.at < at && page.subject.startsWith('DATA LOST'),
+      );
+      return (
+        !isPaged &&
+        faultsIn(story, wholeAt, wholeAt).some(({ what }) => what.startsWith(`WatchCaches stops in ${writer}`))
+      );
+    },
+  },
+  {
     name: 'expiry while INFO is forbidden',
     place: 'docs/backups.md#backups-in-doubt',
     words: 'If our user may not run `INFO`',

@@ -226,7 +226,16 @@ const heldBesides: Claim = (story, page) => {
     what.startsWith(`ElastiCache of ${elsewhere?.region} fails`),
   );
   const isBlind = /^Whether .* refuses the login/.test(message) || (isUnconfirmed && message.startsWith('Whether'));
-  if (elsewhere && isServing && !isBlind && at - elsewhere.at < 15 * MINUTE_MS && !message.startsWith('Clients in '))
+  // A primary that has lost a shard still takes some writes.
+  const isWhole = !lately.at(-1)?.down.includes('the parameters');
+  if (
+    elsewhere &&
+    isServing &&
+    isWhole &&
+    !isBlind &&
+    at - elsewhere.at < 15 * MINUTE_MS &&
+    !message.startsWith('Clients in ')
+  )
     return {
       kind: 'HELD after FAILED OVER elsewhere',
       text: `${seconds(at - elsewhere.at)} after "${elsewhere.subject}"`,
