@@ -611,4 +611,16 @@ export const found: readonly {
       lastsMinutes: 8,
     },
   },
+  {
+    fault: 'After the promotion of a standby that is far behind, a page gives up only the last writes.',
+    profile: 'economy',
+    sequence: {
+      automation: 'approve',
+      steps: [
+        { act: 'replication between @ and others is cut', region: 1, after: 'the beginning', seconds: 0, minutes: 0 },
+        { act: '@ is promoted in the console', region: 1, after: 'the beginning', seconds: 300, minutes: 0 },
+      ],
+      lastsMinutes: 5,
+    },
+  },
 ];

@@ -137,7 +137,7 @@ export const adoptedPage = (
   clients: clientsLine(availability),
   todo: dnsTodo(availability.dns) ?? 'Find out who moved the primary. If the move was right, end the cooldown.',
   facts: [
-    'The last writes to the old primary may be lost.',
+    'Acknowledged writes may be lost: those that had not arrived from the old primary. How many is unknown.',
     `Reconcile published ${place.region} at ${timeOf(promotedAt)}. Before that, its parameter led clients to the old primary.`,
     `Reconcile knows of no run that promoted ${place.region}.`,
     'The move has started the cooldown, during which automation does not fail over.',

@@ -94,7 +94,7 @@ export const overPage = (
       ...(moved
         ? [
             `The newest parameter points to ${moved.to}.`,
-            `The last failover, or promotion by hand, was at ${timeOf(moved.at)}. The last writes before it may be lost.`,
+            `The last failover, or promotion by hand, was at ${timeOf(moved.at)}. Writes that were not replicated by then may be lost.`,
           ]
         : []),
       ignoreQuestion,
