@@ -31,6 +31,7 @@ export const factsOfEvidence = (evidence: Evidence, beside: Beside = {}): Facts 
     others: hasNoOther ? 'none' : isAlone ? 'silent' : undefined,
     blind: roles.here === 'unknown' ? here : undefined,
     separated,
+    leaving: evidence.isLeaving && roles.expected !== here ? here : undefined,
     successor: roles.here === 'PRIMARY' ? evidence.successor?.epoch.region : undefined,
     isContested: roles.disagree.length > 0,
     underWay: hasNoOther ? undefined : underWayIn(evidence, refusal),

@@ -26,6 +26,8 @@ export interface Facts {
 
   /** The Region that clients are led to, if its cluster has left the Global Datastore. */
   readonly separated?: Region | undefined;
+  /** The observer's Region, if people take its cluster out of the Global Datastore, and clients use another one. */
+  readonly leaving?: Region | undefined;
   /** The Region that has replaced the published primary, or may have. */
   readonly successor?: Region | undefined;
   /** The Regions name different primaries. */

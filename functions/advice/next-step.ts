@@ -37,7 +37,12 @@ export const failoverTarget = (facts: Facts): Region | undefined => {
 const usualChangeMs = 10 * minuteMs;
 
 /** What to do if a failover cannot help. Undefined if it may. */
-export const insteadOfFailover = ({ availability: { refusal }, underWay, standby }: Facts): Step | undefined => {
+export const insteadOfFailover = ({
+  availability: { refusal },
+  underWay,
+  standby,
+  leaving,
+}: Facts): Step | undefined => {
   if (underWay?.kind === 'promotion') {
     const { region, calledAt, ageMs } = underWay;
     return ageMs < usualChangeMs
@@ -47,6 +52,7 @@ export const insteadOfFailover = ({ availability: { refusal }, underWay, standby
   if (underWay?.kind === 'takeover') return { code: 'FollowTakeover' };
   if (isFull(refusal)) return { code: 'FreeMemory' };
   if (refusal === 'MAXCLIENTS') return { code: 'CloseConnections' };
+  if (leaving) return { code: 'PublishByHand', region: leaving };
   return standby?.isDown ? { code: 'RepairStandby', region: standby.region } : undefined;
 };
 

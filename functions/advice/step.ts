@@ -42,6 +42,7 @@ export interface StepArguments {
   CloseConnections: object;
   RepairLink: In;
   RepairStandby: In;
+  PublishByHand: In;
   RepairPrimary: In;
   RepairOnlyCluster: In;
   RepairUnlessCutOff: In;

@@ -61,6 +61,8 @@ const words: { readonly [Code in StepCode]: (step: Step<Code>) => string } = {
     `Repair the network between ${region} and the primary. A failover would lose the writes that the primary takes meanwhile.`,
   RepairStandby: ({ region }) =>
     `Repair the cache in ${region}, or the access to it. It cannot be read, so it cannot take over.`,
+  PublishByHand: ({ region }) =>
+    `No run can promote ${region}: its cluster is leaving the Global Datastore, or has left. If clients should use it, see NotAMember in the runbook.`,
   RepairPrimary: ({ region }) => `Repair the cluster in ${region}, unless a page from a standby offers to take over.`,
   RepairOnlyCluster: ({ region }) => `Repair the cluster in ${region}: no other Region can take over.`,
   RepairUnlessCutOff: ({ region }) =>

@@ -164,6 +164,8 @@ export const Evidence = z.strictObject({
   unjournaled: Epoch.optional(),
   /** The Region that is separated from its Global Datastore, according to the parameter of the highest epoch. */
   separated: Region.optional(),
+  /** This Region's cluster is leaving its Global Datastore or has left, and no run has separated it. */
+  isLeaving: z.boolean().optional(),
   /** Set only while ElastiCache's API or the parameter in this Region still names this Region as the primary. */
   successor: Successor.optional(),
   /** The newest published `promotedAt`. */

@@ -7,7 +7,7 @@ import { assessAcknowledgement } from '../state/acknowledgement.ts';
 import { highestReadEpoch, unjournaledEpoch } from '../state/journal-behind.ts';
 import type { Observation } from '../state/observation.ts';
 import { newestPromotion, rivals } from '../state/published-parameter.ts';
-import { assessRoles, separatedRegion, standsAlone } from '../state/roles.ts';
+import { assessRoles, isLeaving, separatedRegion, standsAlone } from '../state/roles.ts';
 import { successorOf } from '../state/successor.ts';
 import { assessCandidate, preferredTarget, whyUnable } from './candidate.ts';
 import { assessClientAlarms } from './client-alarms.ts';
@@ -60,6 +60,7 @@ export const assess = (observation: Observation, context: AssessmentContext): Ev
     ...(preferredUnable && { preferredUnable }),
     ...(unjournaled && { unjournaled }),
     ...(separated && { separated }),
+    ...(isLeaving(observation) && { isLeaving: true }),
     ...(successor && { successor }),
     ...(lastPromotedAt !== undefined && { lastPromotedAt }),
     ...(acknowledgement && { acknowledgement }),

@@ -81,8 +81,7 @@ const unseenSuccessor = (observation: Observation, memory: RoleMemory | undefine
   return wasPromotedSince ? [] : [other];
 };
 
-const describeUnseen = (epoch: Epoch): string =>
-  `${epoch.region} has published itself at a higher epoch, and does not answer`;
+const describeUnseen = (epoch: Epoch): string => `${epoch.region} has the highest published epoch, and does not answer`;
 
 /**
  * Whether a cluster belongs to no Global Datastore, according to the API of its own Region. This does not prove that
@@ -95,6 +94,15 @@ export const isStandalone = ({ role, globalReplicationGroupId }: MemberView): bo
 export const standsAlone = ({ member }: Pick<Observation, 'member'>): boolean => {
   const own = valueIfAnswered(member);
   return own !== undefined && isStandalone(own);
+};
+
+/** Whether this Region's cluster is leaving its Global Datastore or has left, and no run will publish it as separated. */
+export const isLeaving = (observation: Observation): boolean => {
+  const { here, groups, incident } = observation;
+  if (separatedRegion(observation) || incident.intent?.separateCalledAt) return false;
+  return (
+    standsAlone(observation) || memberIn(valueIfAnswered(groups.get(here)), observation)?.status === 'disassociating'
+  );
 };
 
 /** The Region that the highest epoch publishes as separated from its Global Datastore. */

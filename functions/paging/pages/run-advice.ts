@@ -62,7 +62,7 @@ const requestsOf = (
   const { request, by } = facts.stopped;
   const isOutage = failoverTarget(facts) !== undefined;
   if (step.code === 'Publish') return [{ why: `To point clients to ${region}`, region, input: { datastore } }];
-  if (by === 'overtaken' || (facts.standby && insteadOfFailover(facts))) return [];
+  if (by === 'overtaken' || facts.leaving || (facts.standby && insteadOfFailover(facts))) return [];
   // Without a sign of an outage, only a person who has just asked for this run gets its override.
   if (!isOutage && (request === 'automatic' || by === 'people')) return [];
   // The guards of the assessment are out of date, so an override of them would hold.

@@ -3,6 +3,7 @@ import type { Evidence } from '../../../functions/contract/evidence.ts';
 import type { Run } from '../../../functions/contract/execution.ts';
 import type { Guard } from '../../../functions/contract/request.ts';
 import type { RunState } from '../../../functions/contract/run-state.ts';
+import { assessObservation } from '../../../functions/health/assessed.ts';
 import type { Availability } from '../../../functions/health/availability.ts';
 import type { Page } from '../../../functions/paging/pages/page.ts';
 import { adviceAfterStop, toMoveAnyway } from '../../../functions/paging/pages/run-advice.ts';
@@ -10,8 +11,9 @@ import { helpPage } from '../../../functions/paging/pages/run-failed.ts';
 import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
 import { unservedPage } from '../../../functions/paging/pages/unavailable.ts';
 import { assessmentOf, confirmation } from '../../support/evidence.ts';
+import { answered, primaryLost } from '../../support/readings.ts';
 import { aRun } from '../../support/run.ts';
-import { ago, east, instant, now, west } from '../../support/sessions.ts';
+import { ago, east, groupView, instant, memberView, now, west } from '../../support/sessions.ts';
 import { intent } from '../../support/standing.ts';
 
 /** The wording is free. A situation has advice of its own if it differs from that of every other row. */
@@ -184,6 +186,23 @@ test.each<[step: string, Ended, Pick<Run, 'mode' | 'trigger'>, Availability['sta
 ])('a stopped run advises %s, and offers only what helps (row %#)', (...[code, outcome, run, state, modes]) => {
   const { step, requests } = adviceAfterStop(outcome, run, { availability: clients(state), ...assessmentOf() });
   expect([step.code, modesOf(requests)]).toEqual([code, modes]);
+});
+
+const members = groupView(east).members.map((it) => (it.region === west ? { ...it, status: 'disassociating' } : it));
+const leaving = { groups: new Map([[west, answered({ status: 'modifying', members })]]) };
+const alone = {
+  member: answered({ ...memberView(west, 'SECONDARY'), role: undefined, globalReplicationGroupId: undefined }),
+};
+const byRun = { incident: { datastore: 'sessions', intent: intent(2, { separateCalledAt: instant(now) }) } };
+
+test.each([
+  ['is leaving', true, leaving],
+  ['has left', true, alone],
+  ['is separated by a run from', false, { ...alone, ...byRun }],
+])('a cluster that %s its Global Datastore is left to people, with no override: %s', (_, isLeft, seen) => {
+  const { evidence } = assessObservation(primaryLost(seen), undefined);
+  const { step, requests } = adviceAfterStop(stopped({}), manual, { availability: clients('unserved'), evidence });
+  expect([step.code === 'PublishByHand', requests.length === 0]).toEqual([isLeft, isLeft]);
 });
 
 test('the page of a switchover that only DNS holds offers to move anyway', () => {
