@@ -94,6 +94,15 @@ const examples: Readonly<Record<string, Example>> = {
     },
     nearMisses: [edited, dark, { pages: [] }],
   },
+  'an edited parameter that names a silent Region': {
+    kind: 'true: HELD after FAILED OVER',
+    told: {
+      ...moved(),
+      ...during(`the parameter of ${west} is restored from another Region`),
+      pages: [page(19, 'DIFFERENCE: RolesUnclear'), page(20, 'HELD')],
+    },
+    nearMisses: [{ events: [] }, moved({ isPartitioned: false }), { pages: [page(20, 'HELD')] }],
+  },
   'a promotion that ElastiCache does not finish': {
     kind: 'advice works: gdf approve does not end the outage',
     told: { ...during('promotions hang'), promotions: [{ at: minute, to: west, until: Infinity }] },

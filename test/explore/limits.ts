@@ -158,6 +158,23 @@ export const limits: readonly Limit[] = [
     },
   },
   {
+    name: 'an edited parameter that names a silent Region',
+    place: 'docs/safety.md#limits',
+    words: 'A primary may not repair a parameter that names a silent Region',
+    kinds: /^true: HELD after FAILED OVER$/,
+    applies: (story, at) => {
+      const { region, truth } = story.pages.find((page) => page.at === at) ?? {};
+      const edit = story.events.findLast((each) => each.at < at && each.what.startsWith(`the parameter of ${region} `));
+      const isSilent = Boolean(truth?.dark.length || looksIn(story, 0, at).at(-1)?.isPartitioned);
+      return (
+        isSilent &&
+        story.pages.some(
+          (page) => page.at > Number(edit?.at) && page.at <= at && /^DIFFERENCE.*RolesUnclear/.test(page.subject),
+        )
+      );
+    },
+  },
+  {
     name: 'a promotion that ElastiCache does not finish',
     place: 'docs/safety.md#what-is-not-known',
     words: 'whether a promotion works while the primary Region is lost',
