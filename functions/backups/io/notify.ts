@@ -69,7 +69,10 @@ const readClusters = async (ports: WatchPorts, watched: CacheHere, published: Re
   const readIn = (region: Region) => attempt(() => ports.clusters.read(groupIdIn(cache, region), region));
   const [other, used] = await Promise.all([readIn(refuge), published === here ? readIn(here) : undefined]);
   const unused = valueIfAnswered(other);
-  const held = isUsable(unused?.status) ? await countKeys(ports, { ...watched, canary: true }, refuge) : undefined;
+  // A cluster with that id may be somebody else's, and then gets no test write.
+  const canary =
+    unused?.globalReplicationGroupId === undefined && (unused?.backup !== undefined || refuge === cache.home);
+  const held = isUsable(unused?.status) ? await countKeys(ports, { ...watched, canary }, refuge) : undefined;
   // Only its own Region knows what a restore lacks.
   const check = refuge === here ? await attempt(() => readLastCheck(ports.journal, name)) : undefined;
   const obstacles = lastingObstacles(valueIfAnswered(check));
