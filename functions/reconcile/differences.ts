@@ -114,7 +114,8 @@ const ignoredOutage = ({ observation, assessed, isClaimed }: Planned, now: Date)
   const { objections } = decided;
   const override = overrideOf({ datastore, decision: decided, evidence });
   // A cache that could only not be read may be well, so people can still override that.
-  const instead = evidence.target.faultCodes?.includes('CacheDown') && insteadOfFailover(factsOfEvidence(evidence));
+  const isUnable = evidence.isLeaving || evidence.target.faultCodes?.includes('CacheDown');
+  const instead = isUnable && insteadOfFailover(factsOfEvidence(evidence));
   return {
     reason: 'OutageIgnored',
     detail: `${situation.detail}, but ${whyOff(observation)}`,

@@ -160,7 +160,7 @@ export const limits: readonly Limit[] = [
   {
     name: 'an edited parameter that names a silent Region',
     place: 'docs/safety.md#limits',
-    words: 'A primary may not repair a parameter that names a silent Region',
+    words: 'An edited parameter may stay if it names a silent Region',
     kinds: /^true: HELD after FAILED OVER$/,
     applies: (story, at) => {
       const { region, truth } = story.pages.find((page) => page.at === at) ?? {};

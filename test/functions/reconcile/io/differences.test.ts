@@ -148,6 +148,24 @@ test('while the switch is off, no failover is offered to a cache that does not a
   expect(it.pages[0]?.body).toMatch(/^(?!.*gdf failover).*Repair.*OutageIgnored/s);
 });
 
+test('the page about an ignored outage offers no failover to a cluster that is being separated', async () => {
+  const it = stage();
+  turnSwitch('off')(it);
+  const { readGroup } = it.ports.topology;
+  Object.assign(it.ports.topology, {
+    readGroup: async (...call: Parameters<typeof readGroup>) => {
+      const read = await readGroup(...call);
+      if (read.outcome !== 'answered') return read;
+      const members = read.value.members.map((each) =>
+        each.region === west ? { ...each, status: 'disassociating' } : each,
+      );
+      return { ...read, value: { ...read.value, members } };
+    },
+  });
+  await minutes(it, 1);
+  expect(it.pages[0]?.body).toMatch(/^(?!.*gdf failover).*No run can promote.*OutageIgnored/s);
+});
+
 test('while the switch is off, an outage is paged at once and every hour, with the name of who turned it off', async () => {
   const it = stage();
   const until = instant(now + 86_400_000);
