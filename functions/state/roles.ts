@@ -81,7 +81,8 @@ const unseenSuccessor = (observation: Observation, memory: RoleMemory | undefine
   return wasPromotedSince ? [] : [other];
 };
 
-const describeUnseen = (epoch: Epoch): string => `${epoch.region} has the highest published epoch, and does not answer`;
+const describeUnseen = (epoch: Epoch): string =>
+  `${epoch.region} has published itself at the highest epoch that can be read, and does not answer`;
 
 /**
  * Whether a cluster belongs to no Global Datastore, according to the API of its own Region. This does not prove that
