@@ -175,6 +175,24 @@ export const limits: readonly Limit[] = [
     },
   },
   {
+    name: 'a Parameter Store that does not answer gdf',
+    place: 'docs/safety.md#limits',
+    words: 'does not count the clients of a Parameter Store that does not answer',
+    kinds: /^(cache, )?status is true: it exits with 0, and clients of one parameter/,
+    applies: (story, at) => {
+      const unread = story.regions
+        .filter((region) =>
+          faultsIn(story, at, at).some(({ what }) => what.startsWith(`Parameter Store of ${region} fails`)),
+        )
+        .map((region) => `the parameter of ${region}`);
+      return (
+        looksIn(story, 0, at)
+          .at(-1)
+          ?.down.every((group) => unread.includes(group)) === true
+      );
+    },
+  },
+  {
     name: 'a promotion that ElastiCache does not finish',
     place: 'docs/safety.md#what-is-not-known',
     words: 'whether a promotion works while the primary Region is lost',
