@@ -106,7 +106,11 @@ const examples: Readonly<Record<string, Example>> = {
   'a Parameter Store that does not answer gdf': {
     kind: 'status is true: it exits with 0, and clients of one parameter cannot write',
     told: { ...until(30, { down: [`the parameter of ${west}`] }), ...during(`Parameter Store of ${west} fails`) },
-    nearMisses: [during(`Parameter Store of ${east} fails`), until(30, { down: [`the parameter of ${west}`, 'DNS'] })],
+    nearMisses: [
+      until(30, { down: [] }),
+      during(`Parameter Store of ${east} fails`),
+      until(30, { down: [`the parameter of ${west}`, 'DNS'] }),
+    ],
   },
   'a promotion that ElastiCache does not finish': {
     kind: 'advice works: gdf approve does not end the outage',

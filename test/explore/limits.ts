@@ -185,11 +185,8 @@ export const limits: readonly Limit[] = [
           faultsIn(story, at, at).some(({ what }) => what.startsWith(`Parameter Store of ${region} fails`)),
         )
         .map((region) => `the parameter of ${region}`);
-      return (
-        looksIn(story, 0, at)
-          .at(-1)
-          ?.down.every((group) => unread.includes(group)) === true
-      );
+      const { down = [] } = looksIn(story, 0, at).at(-1) ?? {};
+      return down.length > 0 && down.every((group) => unread.includes(group));
     },
   },
   {
