@@ -118,6 +118,12 @@ test('a replaced primary whose cache is down keeps writers away too, and does no
   });
 });
 
+test('a muted problem stays muted while the cache of a replaced primary is down', () => {
+  const touch = answered(touchAnswer({ local: { reach: 'unreachable', shards: [] } }));
+  const problems = [{ reason: 'RolesUnclear', detail: 'd', isMuted: true }] as const;
+  expect(withSuccessor(passOf({ rest: { ...inDns, touch } }), { problems, announced: undefined })).toEqual(problems);
+});
+
 test('the key stays without announcePrimary, and while automation is off', () => {
   expect(epochToFenceWith(passOf({ rest: { ...inDns, datastore: sessions } }))).toBeUndefined();
   expect(epochToFenceWith(passOf({ rest: { ...inDns, automation: 'off' } }))).toBeUndefined();
