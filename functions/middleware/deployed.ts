@@ -1,11 +1,10 @@
 import { setTimeout } from 'node:timers/promises';
 import { Logger } from '@aws-lambda-powertools/logger';
-import { MetricResolution, Metrics, MetricUnit } from '@aws-lambda-powertools/metrics';
 import { Config } from '../contract/config.ts';
 import { SettingMissing } from '../contract/errors.ts';
-import { metrics } from '../contract/names.ts';
 import { problems } from '../contract/problems.ts';
-import type { Clock, Dimensions, Log, Meter } from '../ports.ts';
+import type { Clock, Log } from '../ports.ts';
+import { embeddedMeter } from './embedded-meter.ts';
 import { readSettings } from './settings.ts';
 import type { LambdaHandler, Step } from './step.ts';
 import { summary } from './summary.ts';
@@ -61,40 +60,3 @@ const structuredLog = (service: string): Log => {
     warn: (message, fields = {}) => logger.warn(message, clean(fields)),
   };
 };
-
-/**
- * CloudWatch accepts printable ASCII, at least 1 and at most 1024 characters. The name of an error may contain
- * anything.
- * https://docs.aws.amazon.com/AmazonCloudWatch/latest/APIReference/API_Dimension.html
- */
-const dimension = (text: string): string => text.replace(/[^\x21-\x7e]+/g, '-').slice(0, 250) || 'none';
-
-/** Only the given dimensions, because an alarm looks for exactly that set. */
-const metricsWith = (dimensions: Dimensions): Metrics => {
-  const line = new Metrics({ namespace: metrics.namespace });
-  line.clearDefaultDimensions();
-  line.addDimensions(Object.fromEntries(Object.entries(dimensions).map(([key, text]) => [key, dimension(text)])));
-  return line;
-};
-
-/**
- * Writes metrics into the function's own log, in CloudWatch's embedded metric format. So there is no call that could
- * fail or cost money. The values reach CloudWatch a few seconds later than through `PutMetricData`.
- * https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/CloudWatch_Embedded_Metric_Format_Alarms.html
- */
-export const embeddedMeter = (): Meter => ({
-  count: (name, dimensions) => {
-    const line = metricsWith(dimensions);
-    line.addMetric(name, MetricUnit.Count, 1);
-    line.publishStoredMetrics();
-  },
-  record: (values, dimensions) => {
-    if (values.length === 0) return;
-    const line = metricsWith(dimensions);
-    for (const { name, value, highResolution } of values) {
-      const resolution = highResolution ? MetricResolution.High : MetricResolution.Standard;
-      line.addMetric(name, MetricUnit.NoUnit, value, resolution);
-    }
-    line.publishStoredMetrics();
-  },
-});

@@ -1,9 +1,7 @@
-import type { BackupPorts, ClusterView } from '../../backup-ports.ts';
-import { partitionOf } from '../../contract/aws-regions.ts';
-import { isTestedIn, testClusterOf } from '../../contract/backup-clusters.ts';
+import type { BackupPorts } from '../../backup-ports.ts';
+import { isTestedIn } from '../../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
-import { namesIn } from '../../contract/deployment.ts';
-import { metrics, names } from '../../contract/names.ts';
+import { metrics } from '../../contract/names.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { RestoreCheck } from '../../contract/restore-checks.ts';
 import type { Settings } from '../../contract/settings.ts';
@@ -13,7 +11,7 @@ import { attempt, valueIfAnswered } from '../../shared/call-result.ts';
 import { hourMs, minuteMs } from '../../shared/time.ts';
 import { readPublishedIn } from '../../state/io/read-published.ts';
 import type { PublishedResult } from '../../state/observation.ts';
-import { clusterIn, deletionOf } from '../catalog.ts';
+import { clusterIn } from '../catalog.ts';
 import { doubtingLeftClusters, newestBackup } from '../choose-backup.ts';
 import { type Finding, followFindings, lastingOf, noBackup, standingOf, withPages } from '../findings.ts';
 import { findingsOverPage, findingsPage } from '../findings-pages.ts';
@@ -23,6 +21,7 @@ import { shareRestore } from './lineage.ts';
 import { keepLastCheck, readLastCheck, settingsHash } from './notes.ts';
 import { readBackups } from './read-backups.ts';
 import { findObstacles, tryPassword } from './read-prerequisites.ts';
+import { removeTest } from './remove-test.ts';
 
 export type AheadPorts = Pick<
   BackupPorts,
@@ -151,57 +150,4 @@ const pageFindings = (
     pageOf: (problem) => findingsPage(place, problem),
     endOf: (reasons, remaining) => findingsOverPage(place, reasons, remaining),
   });
-};
-
-type Used = Pick<BackupPorts, 'clusters' | 'executions'>;
-
-/**
- * Deletes the cluster of a restore test once its execution has ended, however it ended. Returns a finding while such a
- * cluster is there. A cluster whose description names no test of this cache is never deleted. Never rejects.
- */
-const removeTest = async (ports: Used, settings: Settings, cache: string): Promise<readonly Finding[]> => {
-  const { region, config } = settings;
-  const id = testClusterOf(config, cache);
-  const read = await attempt(() => ports.clusters.read(id));
-  if (read.outcome !== 'answered') {
-    const detail = `Whether ${id} exists could not be read: ${read.detail}`;
-    return [{ reason: 'NotChecked', subject: 'testCluster', detail, todo: 'See the log of MeasureBackups.' }];
-  }
-  const cluster = read.value;
-  if (!cluster) return [];
-  if (cluster.globalReplicationGroupId !== undefined) {
-    const detail = `${id} in ${region} is a member of a Global Datastore. It is not deleted, and no test can run`;
-    const todo = 'Add it under datastores, and deploy. Tests then use another name.';
-    return [{ reason: 'TestClusterLeft', subject: 'foreignCluster', detail, todo }];
-  }
-  if (!isTestOf(cluster, cache)) {
-    const detail = `${id} exists in ${region}, and no restore test made it. It is not deleted, and no test can run`;
-    const todo = 'Find its owner. Move its data to a cluster of another name, and delete it.';
-    return [{ reason: 'TestClusterLeft', subject: 'foreignCluster', detail, todo }];
-  }
-  const left = await attempt(() => removeIfEnded(ports, { id, cluster, run: executionOf(settings, cluster) }));
-  const why = left.outcome === 'answered' ? left.value : left.detail;
-  if (why === undefined) return [];
-  const detail = `${id} is still there after its test. It holds real data, and AWS bills it: ${why}`;
-  return [{ reason: 'TestClusterLeft', subject: 'testCluster', detail, todo: `Delete it: ${deletionOf(region, id)}` }];
-};
-
-const isTestOf = ({ testedBy, backup }: ClusterView, cache: string): boolean =>
-  testedBy !== undefined && backup?.startsWith(`${cache}-`) === true;
-
-const executionOf = ({ region, config }: Settings, { testedBy }: ClusterView): string =>
-  `arn:${partitionOf(region) ?? 'aws'}:states:${region}:${config.account}:execution:${namesIn(config).machine(names.restore)}:${testedBy}`;
-
-/**
- * Says why the cluster is still there; undefined while its test runs. Step Functions may not know a very new execution,
- * but its cluster is `creating` for minutes.
- */
-const removeIfEnded = async (
-  { clusters, executions }: Used,
-  { id, cluster, run }: { readonly id: string; readonly cluster: ClusterView; readonly run: string },
-): Promise<string | undefined> => {
-  if ((await executions.status(run)).state === 'running') return undefined;
-  if (cluster.status === 'creating') return 'ElastiCache deletes no cluster that is creating';
-  if (cluster.status !== 'deleting') await clusters.remove(id);
-  return 'ElastiCache has not finished deleting it';
 };

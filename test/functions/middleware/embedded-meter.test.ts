@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
-import { embeddedMeter } from '../../../functions/middleware/deployed.ts';
+import { embeddedMeter } from '../../../functions/middleware/embedded-meter.ts';
 import type { Meter } from '../../../functions/ports.ts';
 import { embeddedMetrics } from '../../../sandbox/aws/services/cloudwatch/put-metric-data.ts';
 import { meterLines } from '../../simulation/functions/lines.ts';

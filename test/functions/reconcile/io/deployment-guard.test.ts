@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { stopIfConfiguredOtherwise } from '../../../../functions/reconcile/io/apply.ts';
+import { stopIfConfiguredOtherwise } from '../../../../functions/reconcile/io/deployment-guard.ts';
 import { answered, recordOf } from '../../../support/readings.ts';
 import { east, memberView, sessions, west } from '../../../support/sessions.ts';
 import { observation } from '../../../support/standing.ts';
