@@ -1,6 +1,6 @@
-import { usualDelays } from '../../sandbox/aws/services/elasticache/settings.ts';
 import { type Line, type Piece, table } from '../text.ts';
 import type { Answers } from './answers.ts';
+import { assumedDelays } from './assumed-delays.ts';
 
 type Unknowns = {
   readonly [Key in keyof Answers]: readonly [question: string, assumed: NonNullable<Answers[Key]>];
@@ -16,10 +16,10 @@ const unknowns: Unknowns = {
   clusterSecondaryReads: ['a secondary in cluster mode answers reads', true],
   pauseStopsReplication: ['a paused secondary stops replicating', true],
   stoppedOffsetIsStill: ['its offset stands still then', true],
-  writableSeconds: ['from the call until writes are taken', usualDelays.promotionWritable / 1000],
-  rolesShownSeconds: ['from the call until the API shows it', usualDelays.promotionVisible / 1000],
-  otherRegionSeconds: ['until the other Region shows it too', usualDelays.viewConvergence / 1000],
-  modifyingSeconds: ['the status stays modifying after that', usualDelays.promotionSettled / 1000],
+  writableSeconds: ['from the call until writes are taken', assumedDelays.promotionWritable / 1000],
+  rolesShownSeconds: ['from the call until the API shows it', assumedDelays.promotionVisible / 1000],
+  otherRegionSeconds: ['until the other Region shows it too', assumedDelays.viewConvergence / 1000],
+  modifyingSeconds: ['the status stays modifying after that', assumedDelays.promotionSettled / 1000],
 };
 
 type Answer = Answers[keyof Answers];

@@ -24,7 +24,7 @@ export const bounds = {
   alarm: 3 * 60_000,
   /**
    * The longest duration of a step on the critical path, whichever Region is dark: the sum of the deadlines in
-   * functions/aws/clients.ts.
+   * functions/aws/deadlines.ts.
    */
   step: 25_000,
   /** The longest time to wait for one request to another Region: Lambda's deadline, then the API's. */

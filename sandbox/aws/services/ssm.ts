@@ -17,15 +17,8 @@ import type { Clock } from '../../clock.ts';
 import type { History } from '../../history.ts';
 import { AwsError, type Call, type Service } from '../service.ts';
 import { constraint, isUnder, notFound, refuseBadPath } from './ssm/put.ts';
-import {
-  currentVersion,
-  ParameterStore,
-  type StoredParameter,
-  toHistory,
-  toMetadata,
-  toParameter,
-  type Version,
-} from './ssm/store.ts';
+import { ParameterStore, toHistory, toMetadata, toParameter } from './ssm/store.ts';
+import { currentVersion, type StoredParameter, type Version } from './ssm/versions.ts';
 
 export interface Ssm extends Service {
   /**

@@ -1,3 +1,5 @@
+import { assumedDelays } from '../../../../cli/trial/assumed-delays.ts';
+
 /** How long the simulated AWS takes, in milliseconds. A change at run time applies to requests accepted after it. */
 export interface Delays {
   /** Failover accepted → the new primary takes writes. */
@@ -29,15 +31,11 @@ export interface Delays {
 }
 
 /**
- * The defaults. AWS documents none of them. Writable: under a minute (AWS disaster recovery workshop). Visible: one to
- * two minutes (observed by users). Settled: some minutes in one live drill, so the number is a guess
- * (https://github.com/ramirezh84/fo-orchestrator/pull/95). Create, of a datastore or a cluster: five minutes (AWS
- * workshop). The others are guesses, and reports say so.
+ * The defaults. AWS documents none of them. `assumedDelays` names its sources. Create, of a datastore or a cluster: five
+ * minutes (AWS workshop). The others are guesses, and reports say so.
  */
 export const usualDelays: Readonly<Delays> = {
-  promotionWritable: 40_000,
-  promotionVisible: 90_000,
-  promotionSettled: 150_000,
+  ...assumedDelays,
   resync: 5_000,
   disassociate: 120_000,
   disassociateSettled: 0,
@@ -47,7 +45,6 @@ export const usualDelays: Readonly<Delays> = {
   exportSnapshot: 60_000,
   createCluster: 300_000,
   deleteCluster: 300_000,
-  viewConvergence: 5_000,
 };
 
 /** No delays, for tests. */

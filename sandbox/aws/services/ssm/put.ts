@@ -1,6 +1,6 @@
 import type { ParameterTier, ParameterType, PutParameterRequest } from '@aws-sdk/client-ssm';
 import { AwsError } from '../../service.ts';
-import { currentVersion, type StoredParameter, VERSIONS_KEPT, type Version } from './store.ts';
+import { currentVersion, type StoredParameter, VERSIONS_KEPT, type Version } from './versions.ts';
 
 /** https://docs.aws.amazon.com/systems-manager/latest/userguide/parameter-store-advanced-parameters.html */
 const STANDARD_BYTES = 4096;

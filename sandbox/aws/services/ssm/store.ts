@@ -1,48 +1,10 @@
 import { createHash } from 'node:crypto';
-import type {
-  Parameter,
-  ParameterHistory,
-  ParameterMetadata,
-  ParameterTier,
-  ParameterType,
-  PutParameterRequest,
-} from '@aws-sdk/client-ssm';
+import type { Parameter, ParameterHistory, ParameterMetadata, PutParameterRequest } from '@aws-sdk/client-ssm';
 import type { Clock } from '../../../clock.ts';
 import type { History } from '../../../history.ts';
 import { type Call, causeOf } from '../../service.ts';
 import { notFound, parseReference, putVersion, versionNotFound } from './put.ts';
-
-/** One stored version of a parameter: everything that an overwrite replaces. */
-export interface Version {
-  readonly number: number;
-  readonly value: string;
-  readonly type: ParameterType;
-  readonly tier: ParameterTier;
-  readonly dataType: string;
-  readonly modifiedAt: number;
-  readonly modifiedBy: string;
-  readonly description?: string | undefined;
-  readonly keyId?: string | undefined;
-}
-
-/** A parameter with its versions, oldest first; the last one is the current one. */
-export interface StoredParameter {
-  readonly name: string;
-  readonly arn: string;
-  readonly versions: readonly [...Version[], Version];
-}
-
-/**
- * How many versions are kept:
- * https://docs.aws.amazon.com/systems-manager/latest/userguide/sysman-paramstore-versions.html
- */
-export const VERSIONS_KEPT = 100;
-
-export const currentVersion = ({ versions }: StoredParameter): Version => {
-  const last = versions.at(-1);
-  if (!last) throw new Error('a stored parameter has at least one version');
-  return last;
-};
+import { currentVersion, type StoredParameter, type Version } from './versions.ts';
 
 /** `arn:aws:ssm:<region>:<account>:parameter/<name>`, with one slash between the two whatever the name begins with. */
 const parameterArn = (name: string, place: { region: string; account: string }): string =>

@@ -1,7 +1,7 @@
 import { maximumPayloadBytes, tooLarge } from '../../../workflow/dataflow.ts';
 import { type Execution, type Outcome, runExecution, type TaskTokens, type WorkflowPorts } from '../../../workflow.ts';
 import { type Machine, noteAnswers, type StatesDependencies } from './machines.ts';
-import { refuse } from './views.ts';
+import { refuse } from './refusals.ts';
 
 export interface Started {
   readonly arn: string;

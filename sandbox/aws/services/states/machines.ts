@@ -4,7 +4,7 @@ import type { History } from '../../../history.ts';
 import type { Network } from '../../../network.ts';
 import { type Definition, parseDefinition, type WorkflowPorts } from '../../../workflow.ts';
 import type { Events } from '../events.ts';
-import { refuse } from './views.ts';
+import { refuse } from './refusals.ts';
 
 export interface Machine extends MachineSpec {
   readonly arn: string;
