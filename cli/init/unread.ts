@@ -9,22 +9,43 @@ export interface Unread {
   readonly detail: string;
 }
 
-/** One line for each failure. Regions that fail alike share a line, because a policy may deny dozens of them. Pure. */
-export const describeUnread = (all: readonly Unread[], place: Omit<Place, 'region'>): readonly string[] => {
-  const alike = Map.groupBy(
-    all,
-    ({ what, region, detail }) => `${what} ${region ? detail.replaceAll(region, '') : detail}`,
-  );
-  return [...alike.values()].flatMap((those) =>
-    those.slice(0, 1).map(({ what, region, detail }) => {
-      const where = region === undefined ? '' : ` in ${those.map((each) => each.region).join(', ')}`;
-      const why =
-        region !== undefined && isRejected(detail)
-          ? 'the credentials are not accepted there, as in a Region that the account has not enabled'
-          : explain(detail, { ...place, region: those.length > 1 ? 'these Regions' : (region ?? 'Route 53') });
-      return `Could not read ${what}${where}: ${why}`;
-    }),
-  );
+/** More Regions are counted, not named: a policy may deny dozens of them. */
+const maxNamed = 5;
+
+/**
+ * One line for each thing that could not be read, with each cause once. If the line only counts Regions that may have
+ * caches, it names those among `reached` that were read. Pure.
+ */
+export const describeUnread = (
+  all: readonly Unread[],
+  place: Omit<Place, 'region'>,
+  reached: readonly Region[] = [],
+): readonly string[] =>
+  [...Map.groupBy(all, ({ what }) => what)].map(([what, failures]) => {
+    const causes = [...Map.groupBy(failures, (failure) => causeOf(failure, place))];
+    const isHiding = causes.some(([why, { length }]) => length > maxNamed && why !== notEnabled);
+    const read = reached.filter((region) => !failures.some((failure) => failure.region === region));
+    const listed = causes.map(([why, those]) => `${placeOf(those)}: ${why}`).join('; nor');
+    return `Could not read ${what}${listed}${isHiding && read.length > 0 ? `. Read only in ${read.join(', ')}` : ''}`;
+  });
+
+const notEnabled = 'the credentials are not accepted there, as in a Region that the account has not enabled';
+
+/** Names no Region, not even in an ARN, so that Regions that fail alike have the same words. */
+const causeOf = ({ region, detail }: Unread, place: Omit<Place, 'region'>): string => {
+  if (region === undefined) return explain(detail, { ...place, region: 'Route 53' });
+  if (isRejected(detail)) return notEnabled;
+  return explain(detail, { ...place, region })
+    .replaceAll(` in ${region}`, '')
+    .replace(new RegExp(`(?<=^| )${region}(?= )`, 'g'), 'AWS')
+    .replaceAll(region, '*')
+    .replace(/\.$/, '');
+};
+
+const placeOf = (failures: readonly Unread[]): string => {
+  const regions = failures.flatMap(({ region }) => region ?? []);
+  if (regions.length === 0) return '';
+  return ` in ${regions.length > maxNamed ? `${regions.length} Regions` : regions.join(', ')}`;
 };
 
 /**

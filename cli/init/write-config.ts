@@ -98,10 +98,11 @@ const search = async (
   const read = await Promise.all(regions.map((each) => readEstate(aws, each)));
   const estates = read.flatMap(({ estate }) => estate ?? []);
   const unread = read.flatMap((each) => each.unread);
-  warn([...describeUnread(unread, place), ...unreadMembersIn(estates)]);
+  const answering = estates.map(({ region }) => region);
+  warn([...describeUnread(unread, place, answering), ...unreadMembersIn(estates)]);
   sayList('Left out:', leftOutOf(estates));
   const found = foundIn(estates);
-  if (found.length > 0) return { found, answering: estates.map(({ region }) => region) };
+  if (found.length > 0) return { found, answering };
   const searched = estates.filter(({ globals }) => globals !== undefined).length;
   throw new UsageError(
     `no Global Datastore with a standby was found in ${whose}; ${searched} of ${regions.length} Regions could be searched`,

@@ -1,0 +1,31 @@
+import { expect, test } from '@jest/globals';
+import { describeUnread } from '../../cli/init/unread.ts';
+import { awsRegions } from '../../functions/contract/aws-regions.ts';
+
+const regions = awsRegions.aws ?? [];
+const linesFor = (details: readonly string[], reached: readonly string[] = regions): readonly string[] =>
+  describeUnread(
+    details.map((detail, index) => ({ what: 'the caches', region: regions[index], detail })),
+    { account: 'unknown' },
+    reached,
+  );
+const timeouts = (length: number): string[] =>
+  Array.from({ length }, (_, index) => `Error: connect ETIMEDOUT 192.0.2.${index}:443`);
+
+test('failures with one explanation share it, and a few Regions are named', () => {
+  expect(linesFor(timeouts(2))).toEqual([
+    `Could not read the caches in ${regions[0]}, ${regions[1]}: AWS does not answer`,
+  ]);
+});
+
+test('different causes share the line, and many Regions that are not enabled are only counted', () => {
+  expect(linesFor([...timeouts(1), ...Array(17).fill('InvalidClientTokenId: no')])).toEqual([
+    `Could not read the caches in ${regions[0]}: AWS does not answer; nor in 17 Regions: the credentials are not accepted there, as in a Region that the account has not enabled`,
+  ]);
+});
+
+test('if many other Regions fail, the line names those that were read', () => {
+  expect(linesFor(timeouts(30), regions.slice(0, 31))).toEqual([
+    `Could not read the caches in 30 Regions: AWS does not answer. Read only in ${regions[30]}`,
+  ]);
+});
