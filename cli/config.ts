@@ -29,14 +29,32 @@ export interface ConfigChoice {
   readonly deployment?: string | undefined;
 }
 
+/** A file that exists, but holds no valid configuration. Each problem is one line. */
+export class UnusableConfig extends UsageError {
+  readonly problems: readonly string[];
+
+  constructor(heading: string, problems: readonly string[], options?: ErrorOptions) {
+    super(`${heading}: ${problems.join('\n')}`, options);
+    this.problems = problems;
+  }
+}
+
+/** Gets a line for each key that a file repeats. */
+type OnRepeatedKey = (line: string, file: string) => void;
+
+const warnOfKey: OnRepeatedKey = (line, file) => terminal.say({ text: `${file}: ${line}`, style: 'warn' });
+
 /** Reads the chosen configuration. Throws `UsageError` if it is not valid, or of another deployment than the named one. */
-export const chosenConfig = async ({ config: named, deployment }: ConfigChoice): Promise<Config> => {
-  if (deployment === undefined) return readConfig(named);
+export const chosenConfig = async (
+  { config: named, deployment }: ConfigChoice,
+  onRepeatedKey: OnRepeatedKey = warnOfKey,
+): Promise<Config> => {
+  if (deployment === undefined) return readConfig(named, onRepeatedKey);
   const file = named ?? configInFolder(deployment);
   const refuse = (line: string) => new UsageError(`--deployment ${deployment}: ${line}`);
   const missing = `there is no ${configFileOf(deployment)} in ${process.cwd()}`;
   if (file === undefined) throw refuse(`${missing}: change to its folder, or name the file with --config`);
-  const config = await readConfig(file);
+  const config = await readConfig(file, onRepeatedKey);
   if (config.name === deployment) return config;
   const found = `${file} is of ${deploymentText(config.name)}`;
   if (named !== undefined) throw refuse(`${found}: name another file with --config`);
@@ -75,7 +93,10 @@ const withoutDefault = (): string => {
  * Reads the named configuration, or the one in the current folder, and warns of keys that it repeats. Throws `UsageError`
  * if there is no valid one.
  */
-export const readConfig = async (named: string | undefined): Promise<Config> => {
+export const readConfig = async (
+  named: string | undefined,
+  onRepeatedKey: OnRepeatedKey = warnOfKey,
+): Promise<Config> => {
   const found = named ?? configInFolder();
   if (found === undefined || !existsSync(found))
     throw new UsageError(
@@ -86,27 +107,27 @@ export const readConfig = async (named: string | undefined): Promise<Config> => 
   const file = resolve(found);
   try {
     // `defineConfig` checks whatever people wrote.
-    return defineConfig((await writtenIn(file)) as ConfigInput);
+    return defineConfig((await writtenIn(file, onRepeatedKey)) as ConfigInput);
   } catch (error) {
     if (error instanceof UsageError) throw error;
-    throw new UsageError(`${file} cannot be used: ${whyOf(error, file)}`, { cause: error });
+    throw new UnusableConfig(`${file} cannot be used`, whyOf(error, file).split('\n'), { cause: error });
   }
 };
 
 /** The configuration of this repository, which is also bundled into the package. */
 export const demoConfig = async (): Promise<Config> => (await import('../failover.config.ts')).default;
 
-const writtenIn = async (file: string): Promise<unknown> => {
+const writtenIn = async (file: string, onRepeatedKey: OnRepeatedKey): Promise<unknown> => {
   const isJson = /^\.jsonc?$/i.test(extname(file));
   if (!isJson && !/^\.[cm]?[jt]s$/i.test(extname(file)))
     throw new UsageError(`${file}: expected a file of TypeScript, JavaScript or JSON, such as ${configFileOf()}`);
   const text = textOf(file);
   const { repeatedKeys } = await import('./repeated-keys.ts');
   for (const line of firstOf(repeatedKeys(text, { isJson }), 'repeated keys'))
-    terminal.say({ text: `${file}: ${shortLine(line, 2000)}`, style: 'warn' });
+    onRepeatedKey(shortLine(line, 2000), file);
   if (isJson) return parseJson(file, text);
   const { default: written } = await load(file);
-  if (written === undefined) throw new UsageError(`${file}: expected \`export default defineConfig({ … })\``);
+  if (written === undefined) throw new UnusableConfig(file, ['expected `export default defineConfig({ … })`']);
   return written;
 };
 
@@ -160,7 +181,7 @@ const parseJson = async (file: string, text: string): Promise<unknown> => {
     .replace(/\B[A-Z]/g, ' $&')
     .toLowerCase();
   const line = text.slice(0, first.offset).split(/\r\n?|\n/).length;
-  throw new UsageError(`${file} cannot be used: this is no JSON: ${what} (${basename(file)}:${line})`);
+  throw new UnusableConfig(`${file} cannot be used`, [`this is no JSON: ${what} (${basename(file)}:${line})`]);
 };
 
 /** By its name, because the configuration may import another copy of the class than gdf's own. */

@@ -33,6 +33,7 @@ const synonyms: Readonly<Record<string, readonly string[]>> = {
   pause: ['disable', 'suspend', 'stop', 'off'],
   resume: ['unpause', 'un-pause', 'enable', 'continue', 'on'],
   history: ['log', 'logs', 'runs'],
+  validate: ['lint', 'verify'],
 };
 
 /** The message for a word that is no command but names one. Undefined for any other word. Pure. */

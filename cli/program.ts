@@ -22,6 +22,7 @@ import { sandbox } from './commands/sandbox.ts';
 import { status } from './commands/status.ts';
 import { switchover } from './commands/switchover.ts';
 import { trial } from './commands/trial.ts';
+import { validate } from './commands/validate.ts';
 import { version } from './programs.ts';
 
 /** In the order of the help text: the most needed commands come first. */
@@ -44,6 +45,7 @@ export const commands = [
   history,
   report,
   init,
+  validate,
   exportStacks,
   proxy,
   drill,

@@ -2,7 +2,7 @@ import { type Deployment, prefixOf } from './deployment.ts';
 
 /** The commands of gdf. They tell `gdf status` from a sentence about gdf. */
 export const gdfVerbs: readonly string[] =
-  'status ready plan failover switchover evacuate game-day trial restore backup backups approve acknowledge pause resume history report init export proxy drill sandbox'.split(
+  'status ready plan failover switchover evacuate game-day trial restore backup backups approve acknowledge pause resume history report init validate export proxy drill sandbox'.split(
     ' ',
   );
 

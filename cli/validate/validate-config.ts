@@ -1,0 +1,103 @@
+import type { Config, Datastore } from '../../functions/contract/config.ts';
+import { loadCdk } from '../../infra/load-cdk.ts';
+import { NotSynthesised } from '../../infra/not-synthesised.ts';
+import { synthesise } from '../../infra/synthesise.ts';
+import { type ConfigChoice, chosenConfig, configInFolder, deploymentNotice, UnusableConfig } from '../config.ts';
+import { capital } from '../options.ts';
+import { gdf } from '../programs.ts';
+import type { Connection } from '../session.ts';
+import { terminal } from '../terminal.ts';
+
+interface Findings {
+  readonly synthesised: boolean;
+  readonly problems: readonly string[];
+  /** Settings that are valid, but that not every way of deploying accepts. */
+  readonly warnings: readonly string[];
+  readonly notChecked: readonly string[];
+}
+
+/**
+ * Checks the chosen configuration, and returns the exit status. Calls no AWS API. Throws `UsageError` if the options lead
+ * to no configuration.
+ */
+export const validateConfig = async ({
+  output,
+  ...choice
+}: ConfigChoice & Pick<Connection, 'output'>): Promise<number> => {
+  const { config, mistakes } = await read(choice);
+  if (config) terminal.say(...deploymentNotice(config, choice));
+  const found =
+    config && mistakes.length === 0
+      ? await checkStacks(config)
+      : { ...withoutStacks('Correct the mistakes first.'), problems: mistakes };
+  const file = choice.config ?? configInFolder(choice.deployment);
+  const valid = found.problems.length === 0;
+  if (output === 'json') terminal.printData({ file, valid, ...found });
+  else if (!valid) terminal.print(...found.problems.map((problem) => `${file}: ${problem}`));
+  else
+    terminal.print(
+      `${file} is valid${found.synthesised ? ', and its stacks synthesise' : ''}.`,
+      ...found.warnings.map((warning) => ({ text: `Warning: ${warning}`, style: 'warn' as const })),
+      ...found.notChecked.map((what) => `Not checked: ${what}`),
+    );
+  return valid ? 0 : 1;
+};
+
+/** Other commands only warn of a repeated key. Here it is a mistake, because nobody reads a pipeline that passes. */
+const read = async (
+  choice: ConfigChoice,
+): Promise<{ readonly config?: Config; readonly mistakes: readonly string[] }> => {
+  const repeated: string[] = [];
+  try {
+    return { config: await chosenConfig(choice, (line) => repeated.push(line)), mistakes: repeated };
+  } catch (error) {
+    if (!(error instanceof UnusableConfig)) throw error;
+    return { mistakes: [...repeated, ...error.problems] };
+  }
+};
+
+const checkStacks = async (config: Config): Promise<Findings> => {
+  const warnings = networksWithoutIds(config);
+  if (warnings.length > 0)
+    return { ...withoutStacks('Only your CDK app has their VPC, so run cdk synth there.'), warnings };
+  const missingCdk = await whyNot(loadCdk());
+  if (missingCdk !== undefined) return withoutStacks(capital(missingCdk));
+  const problem = await whyNot(synthesise(config));
+  return {
+    synthesised: problem === undefined,
+    problems: problem === undefined ? [] : [problem],
+    warnings,
+    notChecked: [theAccount],
+  };
+};
+
+const whyNot = async (work: Promise<unknown>): Promise<string | undefined> => {
+  try {
+    await work;
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof NotSynthesised)) throw error;
+    return error.message;
+  }
+};
+
+const theAccount = `whether the clusters, networks, secrets and DNS records exist in AWS. After you deploy, run ${gdf} ready.`;
+
+const withoutStacks = (remedy: string): Findings => ({
+  synthesised: false,
+  problems: [],
+  warnings: [],
+  notChecked: [`whether the stacks synthesise and fit AWS's size limits. ${remedy}`, theAccount],
+});
+
+const networksWithoutIds = (config: Config): readonly string[] =>
+  (['datastores', 'backups'] as const).flatMap((kind) =>
+    Object.entries<Pick<Datastore, 'network'>>(config[kind] ?? {}).flatMap(([name, { network }]) =>
+      Object.entries(network)
+        .filter(([, { vpc }]) => vpc === undefined)
+        .map(
+          ([region]) =>
+            `${kind}.${name}.network.${region}: has no ids, so ${gdf} export and addFailoverStacks refuse it. Add vpc, subnets and securityGroups, unless you pass a vpc to the construct.`,
+        ),
+    ),
+  );
