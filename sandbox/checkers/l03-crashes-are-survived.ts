@@ -17,7 +17,8 @@ const toldBefore = (record: RunRecord, named: Named, at: number): readonly strin
 
 export const l03: Checker = {
   id: 'L3',
-  promise: 'After a crash at any point, the system converges or pages you.',
+  promise:
+    'If a function crashes at any point, the parameters and DNS still end up pointing to the real primary, or you are paged.',
   check: (record) => {
     const crashes = crashesOf(record);
     const [first] = crashes;

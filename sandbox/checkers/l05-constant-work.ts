@@ -96,7 +96,7 @@ const readsAllSources = (calls: readonly Entry[]): boolean =>
 export const l05: Checker = {
   id: 'L5',
   promise:
-    '`Reconcile` repairs every state in which it may act, and pages you in the others. An outage adds no work to it, except one read every 5 s while it waits for a promotion or a Region.',
+    '`Reconcile` repairs what it is allowed to, and pages you about the rest. The number of its calls to AWS in one invocation is bounded, also in an outage.',
   check: (record) => {
     const short = cutShort(record);
     const quiet = turns(record).filter(

@@ -58,7 +58,7 @@ const leadsThere = (record: RunRecord, { named, record: published }: Written, at
 export const l10: Checker = {
   id: 'L10',
   promise:
-    "While Route 53's control plane is down, clients of `dns.takeover` follow a refuge that has published itself.",
+    "While Route 53's control plane is down, clients of `dns.takeover` still follow a failover to the refuge Region.",
   check: (record) =>
     writtenRecords(record)
       .filter(isTakeover)

@@ -34,7 +34,7 @@ const missing = (
 
 export const n04: Checker = {
   id: 'N4',
-  promise: 'Evidence is read again right before the promotion call, and does not count if it is too old.',
+  promise: 'Evidence is read again right before the promotion call, and does not count if it is older than 20 s.',
   check: (record) =>
     automaticPromotions(record).flatMap((promotion) => {
       const { at, to, named, entry } = promotion;

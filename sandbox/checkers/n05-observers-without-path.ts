@@ -22,7 +22,8 @@ const blind = (record: RunRecord, { evidence, region }: Decided): readonly strin
 
 export const n05: Checker = {
   id: 'N5',
-  promise: 'An observer that fails its self-test, or never had a network path, counts as unknown.',
+  promise:
+    'A failed test write or API call confirms no outage if the function cannot reach its own Region either, or never had a network path to the primary.',
   check: (record) =>
     automaticDecisions(record).flatMap((decided) => {
       const { at, region, entry } = decided;

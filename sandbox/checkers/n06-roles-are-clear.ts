@@ -7,7 +7,7 @@ import { trueStatesDuring } from './reading/true-state.ts';
 export const n06: Checker = {
   id: 'N6',
   promise:
-    'A run stops unless exactly one Region is PRIMARY, that is the expected one, and all reachable Regions agree.',
+    'A run stops unless ElastiCache shows the expected Region as the only PRIMARY, in every Region that answers.',
   check: (record) =>
     automaticPromotions(record).flatMap(({ at, to, named, intent, run, entry }) => {
       if (!intent) return [];

@@ -130,6 +130,6 @@ const steps = (record: RunRecord): readonly Violation[] =>
 export const n09: Checker = {
   id: 'N9',
   promise:
-    'Nothing changes automatically while the switch is `off`, `observe` or unreadable. The switch is read before every change.',
+    "While a Region's switch is `off`, `observe` or unreadable, its automation promotes and separates no cluster, and changes neither the parameter nor DNS. It reads the switch before each such change.",
   check: (record) => [...promotions(record), ...steps(record)],
 };

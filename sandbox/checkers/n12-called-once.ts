@@ -61,6 +61,6 @@ const violationsOf = (record: RunRecord, { name, noted }: (typeof kinds)[number]
 export const n12: Checker = {
   id: 'N12',
   promise:
-    'The promotion is called at most once per epoch. A call whose outcome is unknown is looked up, not repeated.',
+    'The promotion is called at most once per epoch. If the answer is lost, the run reads the result from ElastiCache, and does not call again.',
   check: (record) => kinds.flatMap((kind) => violationsOf(record, kind)),
 };

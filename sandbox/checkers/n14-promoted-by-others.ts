@@ -39,6 +39,6 @@ const promotedBack = (record: RunRecord): readonly Violation[] =>
 export const n14: Checker = {
   id: 'N14',
   promise:
-    'A promotion by somebody else is adopted only in the promoted Region, under the rule of ARCHITECTURE.md. A run in another Region stops, pages you, and never promotes back.',
+    'If somebody else promotes a Region, only that Region adopts the promotion, and only if it really is the primary. A run in another Region stops, pages you, and never promotes back.',
   check: (record) => [...adoptions(record), ...promotedBack(record)],
 };

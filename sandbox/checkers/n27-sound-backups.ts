@@ -19,7 +19,8 @@ const isAskedFor = (record: RunRecord, backup: string, at: number): boolean =>
 
 export const n27: Checker = {
   id: 'N27',
-  promise: 'No incomplete, foreign or suspiciously small backup is restored unless you ask for it.',
+  promise:
+    'A backup that is incomplete or in doubt, for example because it is suspiciously small, is never chosen for a restore by default.',
   check: (record) =>
     entriesOf(record, 'call', 'elasticache:CreateReplicationGroup').flatMap((call) => {
       const { SnapshotArns, ReplicationGroupId } = object(call.detail?.input);

@@ -22,7 +22,7 @@ const lostMs = (record: RunRecord, promotion: Promotion): number => {
 
 export const n29: Checker = {
   id: 'N29',
-  promise: 'An approval never covers a greater loss than it allows, within the limits of the estimate.',
+  promise: 'An approved failover loses no more than the approval allows, unless the estimate of the loss is too small.',
   check: (record) =>
     promotionsOf(record).flatMap((promotion) => {
       const { at, to, named, entry } = promotion;

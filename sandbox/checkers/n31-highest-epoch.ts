@@ -61,6 +61,6 @@ const violationsOf = (record: RunRecord, datastore: string): readonly Violation[
 export const n31: Checker = {
   id: 'N31',
   promise:
-    'A new primary is published above every earlier epoch, even one that it cannot read. A replaced primary never publishes itself above its successor.',
+    'A new primary gets a higher epoch than every earlier one, even if it cannot read them. A replaced primary never gives itself a higher epoch than its successor has.',
   check: (record) => datastoresOf(record).flatMap(({ name }) => violationsOf(record, name)),
 };

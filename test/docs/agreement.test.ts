@@ -26,6 +26,8 @@ test('each example of a request or of the parameter is valid', () => {
       .replace("'$separated'", ',"separated":true')
       .replace(/'\$\w+'/g, 'cache.example.com');
     const example = JSON.parse(filled);
+    // An answer in the sample page: test/simulation/sample-page.test.ts compares it with a real one.
+    if ('request' in example) continue;
     const schema = 'epoch' in example ? PublishedEndpoint : FailoverRequest;
     expect({ file, json, problems: schema.safeParse(example).error?.issues }).toMatchObject({ problems: undefined });
   }
