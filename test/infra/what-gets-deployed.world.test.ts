@@ -5,10 +5,17 @@ import { pageOf } from '../docs/markdown.ts';
 import { synthesise } from './synthesised.ts';
 import { type Synthesised, stackOf } from './templates.ts';
 
-/** One datastore with only the required settings, a witness, and one address to page. */
+/** One datastore with the settings of `gdf init` that add resources, and one address to page. */
 const { globalReplicationGroupId, replicationGroups, access, network, preference } = Object(demo.datastores.sessions);
 const sessions = { globalReplicationGroupId, replicationGroups, access, network, preference, dns: 'none' as const };
-const stacks = synthesise(defineConfig({ ...demo, datastores: { sessions }, backups: undefined }));
+const stacks = synthesise(
+  defineConfig({
+    ...demo,
+    datastores: { sessions: { ...sessions, profile: 'fast' } },
+    approveInConsole: true,
+    backups: undefined,
+  }),
+);
 
 const columns = [/./, /Lambda::Function$/, /IAM::Role$/, /Alarm$/];
 const countsOf = (...some: Synthesised[]) =>
@@ -23,4 +30,11 @@ test('the table "What gets deployed" of docs/deploy.md has the numbers of the te
     ['`failover-witness-eu-west-1`', countsOf(stackOf(stacks, 'failover-witness-eu-west-1'))],
     ['together', countsOf(...stacks.values())],
   ]);
+});
+
+test('only TouchCache and FenceCache run in a VPC, as "The network" of docs/deploy.md says', () => {
+  const inVpc = stackOf(stacks, 'failover-us-west-2')
+    .ofType('AWS::Lambda::Function')
+    .flatMap(({ Properties }) => (Properties.VpcConfig ? [Properties.FunctionName] : []));
+  expect(inVpc).toEqual(['failover-TouchCache-sessions', 'failover-FenceCache-sessions']);
 });
