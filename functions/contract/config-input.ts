@@ -9,8 +9,8 @@
 export type ConfigInput = {
   /**
    * Makes this one of several deployments in its account, such as `'staging'`: up to 12 lower-case letters and digits.
-   * It stands before the names of the stacks,
-   * workflows, topics and buckets. A new name makes a new deployment, and does not rename a running one.
+   * It prefixes the names of the stacks, workflows, topics and buckets. A new name makes a new deployment, and does not
+   * rename a running one.
    */
   name?: string | undefined;
   /** The 12-digit id of the AWS account that has the caches. */
@@ -35,7 +35,7 @@ export type ConfigInput = {
   pager?: boolean | undefined;
   /**
    * Whether the pager's topic gets the alarms `primary-down` and `replication-broken`, which routine maintenance can
-   * fire. With `false`, the pages about the same trouble wake you once it has lasted.
+   * fire. With `false`, you are woken only if the outage or the broken replication lasts.
    * @default true
    */
   wakeOnCompositeAlarms?: boolean | undefined;
@@ -57,7 +57,7 @@ export type ConfigInput = {
   approveInConsole?: boolean | undefined;
   /**
    * The URL of your copy of the runbook, with the same headings, and without `#`. Every page and alarm links to it. Set
-   * it: the default is no link in a mail.
+   * it: the default is a file path, which nobody can open from a mail.
    * @default 'docs/runbook.md'
    */
   runbook?: string | undefined;
@@ -83,8 +83,8 @@ export type ConfigInput = {
    */
   datastores: Record<string, DatastoreInput>;
   /**
-   * Caches without a standby, each under a name such as `catalog`. That must not be a datastore's name, or begin with
-   * another cache's name and a hyphen.
+   * Caches without a standby, each under a name such as `catalog`. That must not be a datastore's name. Nor may it
+   * begin with another cache's name and a hyphen, as `catalog-eu` would.
    */
   backups?: Record<string, BackedUpCacheInput> | undefined;
 };
@@ -114,8 +114,8 @@ type DatastoreInput = {
    */
   clientAlarms?: ClientAlarmInput[] | undefined;
   /**
-   * Each member Region once, in the order of taking over. Only the first secondary promotes itself automatically. Put
-   * the usual primary last.
+   * Each member Region once, in the order in which they should take over. Only the first secondary in this list
+   * promotes itself automatically. Put the usual primary last.
    */
   preference: string[];
   /**
@@ -166,8 +166,8 @@ type PolicyInput = {
   grace?: number | undefined;
   /**
    * How many seconds of writes a failover may lose without an approval. That is the replication lag, plus any time in
-   * which the primary was seen to take writes without replicating. The minimum is three checks, so that one failed
-   * check does not exceed it.
+   * which the primary was seen to take writes without replicating. The minimum is three check intervals of the
+   * `profile`, so that one missed check does not force an approval.
    * @default 180
    */
   lossLimit?: number | undefined;
@@ -196,8 +196,9 @@ type PolicyInput = {
    */
   freeze?: number | undefined;
   /**
-   * With `'approve'`, a run whose promotion brings no writes back asks you for the last resort: the cluster leaves its
-   * Global Datastore for good. With `'never'`, no function has that permission.
+   * What happens if ElastiCache does not complete a promotion. With `'approve'`, the run asks you whether to remove the
+   * secondary from its Global Datastore, which makes it writable and cannot be undone. With `'never'`, no function has
+   * that permission.
    * @default 'never'
    */
   separation?: 'never' | 'approve' | undefined;
@@ -257,13 +258,15 @@ type NetworkInput = {
   securityGroups?: string[] | undefined;
   /**
    * Whether this network also reaches the other Regions' caches, by peering or a transit gateway. Only then does a
-   * failed test write confirm an outage. Otherwise the primary's own Region makes the test write.
+   * failed test write confirm an outage. Otherwise the primary's own Region makes the test write. The setting creates
+   * no route.
    * @default false
    */
   reachesOthers?: boolean | undefined;
   /**
-   * A TCP service outside the other member Regions, on the same route as their caches. If it is unreachable too, this
-   * network is at fault, so failed test writes are ignored.
+   * With `reachesOthers`, a TCP service that tells a broken route from a lost primary, such as a host in a third Region
+   * behind the same transit gateway. It must not be in another member Region. While it is unreachable, a failed test
+   * write confirms no outage.
    */
   control?: ControlInput | undefined;
 };
@@ -322,7 +325,10 @@ type ClientAlarmInput = {
 
 /** Rehearsals in AWS: the primary moves away from `home` and back while everything is healthy. */
 type GameDaysInput = {
-  /** The Region in which the primary belongs. It moves to the first other Region of `preference`. */
+  /**
+   * The Region in which the primary normally runs. A game day moves it to the first other Region of `preference`, and
+   * back.
+   */
   home: string;
   /**
    * When game days start by themselves, as a cron expression of EventBridge Scheduler, in UTC. `'cron(0 10 ? * TUE#1
@@ -336,7 +342,8 @@ type GameDaysInput = {
   soak?: number | undefined;
   /**
    * Allows game days with an outage, for a datastore with two members. It says for how many seconds writes may pause
-   * before the promotion is called. Choose `persistence` plus your time to approve, which must be at least 180 s.
+   * before the promotion is called. Choose `persistence` plus at least 180 s for your approval: 300 or more with the
+   * default policy.
    */
   outageLimit?: number | undefined;
   /**
@@ -372,14 +379,15 @@ type BackedUpCacheInput = {
    */
   at?: string | undefined;
   /**
-   * How many complete backups are kept at least. None younger than `keep` × `every` is deleted. Choose enough to undo
-   * damage that you notice late.
+   * How many complete backups are kept at least. None younger than `keep` × `every` is deleted: two days by default.
+   * Choose enough to undo damage that you notice late.
    * @default 2
    */
   keep?: number | undefined;
   /**
-   * Set it if your application flushes the cache. Then neither a flush nor fewer keys put a backup in doubt, even after a
-   * mistake. A node that comes back empty still does.
+   * Set it if your application flushes the cache. Normally, a backup after a flush or a sharp drop in keys is marked as
+   * doubtful. With `true` it is not, even if the flush was a mistake. A backup after a node has restarted empty is
+   * still marked.
    * @default false
    */
   flushedOnPurpose?: boolean | undefined;
