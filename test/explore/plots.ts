@@ -48,8 +48,9 @@ export const losses: readonly Act[] = [
 const rotation =
   (isForgotten: boolean): Act['begin'] =>
   ({ caches, elasticache, people, regions, now }, forgotten) => {
-    // ElastiCache changes no password of a cluster that it is creating or modifying.
-    const isBusy = (region: string) => /creating|modifying/.test(String(elasticache.status(caches.clusterIn(region))));
+    // ElastiCache changes no password of a cluster that is busy.
+    const isBusy = (region: string) =>
+      /creating|modifying|snapshotting/.test(String(elasticache.status(caches.clusterIn(region))));
     if (regions.some(isBusy)) return undefined;
     const store = (region: string) => people.putSecret(region, JSON.stringify({ password: caches.password }));
     caches.rotate(`a-new-password-${now()}`);
