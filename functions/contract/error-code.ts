@@ -6,6 +6,7 @@ const errorCodes = [
   'ChangeInProgress',
   'EvidenceTooOld',
   'OwnApiUnread',
+  'TakesWrites',
   'SecondSeparation',
   'FlagRaised',
 ] as const;
@@ -17,6 +18,7 @@ const errorCodes = [
  * - `ChangeInProgress`: that check saw the Global Datastore changing.
  * - `EvidenceTooOld`: that check took too long, so another attempt may work.
  * - `OwnApiUnread`: this Region's API does not answer, so nobody sees what became of the call.
+ * - `TakesWrites`: every shard here takes writes, and the API does not show this Region as the primary.
  * - `SecondSeparation`: another cluster is leaving the Global Datastore, or has left it.
  * - `FlagRaised`: the DNS record was not changed, and the flag of `dns.takeover` is raised instead.
  */

@@ -144,8 +144,10 @@ export const Evidence = z.strictObject({
     .strictObject({
       status: z.string(),
       since: z.number(),
-      /** When a run called the promotion of this Region, if the change began after that call and may be its effect. */
+      /** When a run called the promotion of this Region, if the change may be the effect of that call. */
       calledAt: z.number().optional(),
+      /** No further call can help: the cache here is promoted already, or its separation may have been called. */
+      needsNoCall: z.boolean().optional(),
     })
     .optional(),
   /**

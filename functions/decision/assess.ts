@@ -13,8 +13,14 @@ import { assessCandidate, preferredTarget, whyUnable } from './candidate.ts';
 import { assessClientAlarms } from './client-alarms.ts';
 import { assessPrimaryApi, assessTestWrite, isUnconfirmable } from './confirmations.ts';
 import { badSinceOf, hasUnwritableShard } from './probe-history.ts';
-import { isCallOpen, newestIntent } from './promoted.ts';
-import { assessReplication, copyArriving, discountLocalWrites, hasWritableNode } from './replication.ts';
+import { isCallOpen, isSeparating, newestIntent } from './promoted.ts';
+import {
+  assessReplication,
+  copyArriving,
+  discountLocalWrites,
+  hasWritableNode,
+  isEveryShardWritable,
+} from './replication.ts';
 
 /** The context of an assessment: the trigger, the waived guards, and the expected primary. */
 export type AssessmentContext = Pick<Run, 'trigger' | 'override' | 'expectedPrimary'> & {
@@ -42,7 +48,7 @@ export const assess = (observation: Observation, context: AssessmentContext): Ev
   const proposed = epochAbove(highest, here, rivals(observation));
   const outage = assessOutage(observation, { roles, before: context.badSince });
   const successor = [roles.primary, parameter?.primaryRegion].includes(here) ? successorOf(observation) : undefined;
-  const calledAt = roles.here === 'SECONDARY' ? openCall(observation) : undefined;
+  const call = roles.here === 'SECONDARY' ? openCall(observation) : undefined;
   return {
     readFrom: observation.readFrom,
     readAt,
@@ -54,7 +60,7 @@ export const assess = (observation: Observation, context: AssessmentContext): Ev
     roles: { ...roles, ...(context.expectedPrimary && { requested: context.expectedPrimary }) },
     ...outage,
     ...(change !== undefined && {
-      change: { status: change, since: context.changeSince ?? readAt, ...(calledAt !== undefined && { calledAt }) },
+      change: { status: change, since: context.changeSince ?? readAt, ...call },
     }),
     ...(preferred && { preferred }),
     ...(preferredUnable && { preferredUnable }),
@@ -71,14 +77,16 @@ export const assess = (observation: Observation, context: AssessmentContext): Ev
 };
 
 /**
- * When the promotion of this Region was called that is still under way. Undefined if the Global Datastore was changing
- * before: then that change is not the promotion. `Reconcile` closes a call that had no effect.
+ * The promotion of this Region that is still under way. If the Global Datastore was changing before the call, that change
+ * is not the promotion, unless the cache here is promoted. `Reconcile` closes a call that had no effect.
  */
-const openCall = ({ incident, memory }: Observation): number | undefined => {
+const openCall = (observation: Observation): { readonly calledAt: number; readonly needsNoCall?: true } | undefined => {
+  const { incident, memory, readAt } = observation;
   const intent = newestIntent(incident);
   if (!isCallOpen(intent)) return undefined;
   const calledAt = Date.parse(intent.calledAt);
-  return calledAt <= (memory?.changingSince ?? calledAt) ? calledAt : undefined;
+  if (isEveryShardWritable(observation) || isSeparating(intent, readAt)) return { calledAt, needsNoCall: true };
+  return calledAt <= (memory?.changingSince ?? calledAt) ? { calledAt } : undefined;
 };
 
 /** The evidence of an outage, and what a promotion would lose. `before`: when this run's series of bad checks began. */

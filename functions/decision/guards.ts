@@ -208,10 +208,12 @@ const isWithinGrace: GuardRow['waitWhile'] = ({ change }, { grace }, now) =>
 
 /**
  * Nobody is asked to approve a promotion that is under way. But only a run that has called one may ask about a
- * separation. So if the policy allows that, people are asked again once the promotion is overdue.
+ * separation. So if the policy allows that, people are asked again once the promotion is overdue, unless no call
+ * can help.
  */
 const isAwaited: GuardRow['holdWhile'] = ({ change }, { separation, promotion }, now) =>
-  change?.calledAt !== undefined && (separation !== 'approve' || now - change.calledAt < promotion * 1000);
+  change?.needsNoCall === true ||
+  (change?.calledAt !== undefined && (separation !== 'approve' || now - change.calledAt < promotion * 1000));
 
 const isPreferredsTurn: GuardRow['waitWhile'] = ({ preferred, preferredUnable, badSince }, policy, now) =>
   preferred !== undefined &&

@@ -22,6 +22,16 @@ export const newestIntent = ({ intent, epoch }: Incident): Intent | undefined =>
 export const isCallOpen = (intent: Intent | undefined): intent is Intent =>
   intent !== undefined && isPromotion(intent) && !intent.verifiedAt && !intent.publishedAt && !intent.refusedAt;
 
+/** Whether a separation may have been called within the last hour, and has been neither refused nor published. */
+export const isSeparating = (
+  intent: Intent | undefined,
+  now: number,
+): intent is Intent & { readonly separateCalledAt: string } =>
+  intent?.separateCalledAt !== undefined &&
+  intent.separateRefusedAt === undefined &&
+  intent.publishedAt === undefined &&
+  now - Date.parse(intent.separateCalledAt) < hourMs;
+
 /** Whether the cache was seen to be ahead of the API, and the API was not seen to catch up. */
 export const awaitsRoles = (intent: Intent | undefined): intent is Intent & { readonly aheadAt: string } =>
   intent?.aheadAt !== undefined && intent.rolesShownAt === undefined;

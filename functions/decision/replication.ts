@@ -98,6 +98,10 @@ export const isLoadingAfterStop = ({
 export const hasWritableNode = ({ touch, probe }: Pick<Observation, 'touch' | 'probe'>): boolean =>
   localShards(touch).some((shard) => isWritable(memoryOf(probe, shard), shard));
 
+/** The same for every shard. */
+export const isEveryShardWritable = ({ touch, probe }: Pick<Observation, 'touch' | 'probe'>): boolean =>
+  hasWritableNode({ touch, probe }) && localShards(touch).every((shard) => isWritable(memoryOf(probe, shard), shard));
+
 /**
  * The verdict for a Region that has a writable node and is not shown as PRIMARY, as during its promotion. Its own
  * writes move its offsets, so what moves there is no sign of a primary elsewhere.

@@ -63,7 +63,8 @@ export const promotionProgress = ({ intent, group, member, touch, readAt }: Prom
   if (primary !== intent.to) {
     const roles = `the primary is ${primary ?? 'unclear'}, and the Global Datastore is ${view.status}`;
     // People who read only the roles would separate a cluster that is promoted.
-    if (doubt === undefined) return { state: 'pending', detail: `${roles}; ${intent.to} takes writes already` };
+    if (doubt === undefined)
+      return { state: 'pending', code: 'TakesWrites', detail: `${roles}; ${intent.to} takes writes already` };
     // A replica refuses every write. Why a promoted node does may be what people must correct.
     const isRefusing = localShards(touch).some(
       ({ role, refusal = 'READONLY' }) => role === 'master' && refusal !== 'READONLY',

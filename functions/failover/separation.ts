@@ -1,4 +1,5 @@
 import type { Datastore } from '../contract/config.ts';
+import type { ErrorCode } from '../contract/error-code.ts';
 import { PromotionRefused, PromotionTimedOut } from '../contract/errors.ts';
 import type { Evidence } from '../contract/evidence.ts';
 import type { Intent } from '../contract/journal.ts';
@@ -12,6 +13,8 @@ import { isStandalone, memberIn, onlyPrimary } from '../state/roles.ts';
 
 interface Failed {
   readonly failure: Error;
+  /** The code of the promotion's progress. */
+  readonly code?: ErrorCode | undefined;
   readonly state: RunState;
   readonly intent: Intent;
   readonly datastore: Datastore;
@@ -21,10 +24,10 @@ interface Failed {
 /**
  * Whether to ask people about a separation after a failed promotion. The policy must allow the question, and this run
  * must not have asked it before. The promotion must have timed out, or have been refused while the primary Region was
- * dark. And this Region's cluster must be a SECONDARY that can leave.
+ * dark. And this Region's cluster must be a SECONDARY that can leave, and that does not take writes yet.
  */
-export const mayAskForSeparation = ({ failure, state, intent, datastore, group }: Failed): boolean => {
-  if (datastore.policy.separation !== 'approve' || intent.kind !== 'promote') return false;
+export const mayAskForSeparation = ({ failure, code, state, intent, datastore, group }: Failed): boolean => {
+  if (datastore.policy.separation !== 'approve' || intent.kind !== 'promote' || code === 'TakesWrites') return false;
   if (intent.separateCalledAt || state.separation || state.separationError) return false;
   // Only our role lacks a permission. People can still promote the Region, which keeps the Global Datastore whole.
   if (isDenial(state.promotionError?.Error)) return false;

@@ -87,8 +87,9 @@ export const checkPromotion =
     if (state.separationError?.Error === 'ApprovalDeclined')
       await ports.journal.noteDecline(run.datastore, run.execution.id, now.toISOString());
     const wasDeclined = wasSeparationDeclined(incident.approval, { seconds: datastore.policy.approval, now });
+    const code = progress.state === 'pending' ? progress.code : undefined;
     const lastResort =
-      failure !== undefined && !wasDeclined && mayAskForSeparation({ failure, state, intent, datastore, group });
+      failure !== undefined && !wasDeclined && mayAskForSeparation({ failure, code, state, intent, datastore, group });
     if (failure && !lastResort) throw failure;
     // `SeparateRegion` would refuse the call, so people are not asked.
     const second = lastResort ? secondSeparationDoubt(valueIfAnswered(group), subject) : undefined;

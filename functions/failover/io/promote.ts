@@ -9,11 +9,12 @@ import type { Fence } from '../../contract/fence.ts';
 import { fenceOf, type Intent, isPromotion, toNote } from '../../contract/journal.ts';
 import type { Region } from '../../contract/region.ts';
 import { expectedLoss } from '../../decision/data-loss.ts';
+import { isSeparating } from '../../decision/promoted.ts';
 import { nowIfFresh, overtakenBy, rivalsOf } from '../../decision/recheck.ts';
 import type { Ports } from '../../ports.ts';
 import { attempt } from '../../shared/call-result.ts';
 import { isRefusal, provesSafeToRepeat } from '../../shared/errors.ts';
-import { hourMs, timeOf } from '../../shared/time.ts';
+import { timeOf } from '../../shared/time.ts';
 import { newClaim } from '../../state/claim.ts';
 import { readPublishedIn } from '../../state/io/read-published.ts';
 import { epochOfRun } from '../../state/next-epoch.ts';
@@ -89,12 +90,10 @@ const claimExclusively = ({ journal, clock }: Used, { observation, owner, approv
  * decide. The member's status proves nothing: ElastiCache may show `associated` until the cluster has left.
  */
 const stopWhileSeparating = ({ observation: { here, incident }, evidence: { change } }: Decided, now: Date): void => {
-  const { to, separateCalledAt, separateRefusedAt, publishedAt } = incident.intent ?? {};
-  if (to !== here || separateCalledAt === undefined || separateRefusedAt !== undefined) return;
-  if (publishedAt !== undefined || !change) return;
-  if (now.getTime() - Date.parse(separateCalledAt) < hourMs)
+  const { intent } = incident;
+  if (change && isSeparating(intent, now.getTime()) && intent.to === here)
     throw new PlanChanged(
-      `${here} may be leaving its Global Datastore: that was called at ${timeOf(separateCalledAt)}, and no run promotes it within an hour`,
+      `${here} may be leaving its Global Datastore: that was called at ${timeOf(intent.separateCalledAt)}, and no run promotes it within an hour`,
     );
 };
 

@@ -112,8 +112,13 @@ const whatToDo = (facts: HelpPageInput, isPlanned: boolean): string => {
     return `Fill the cache again: the data is gone in ${region}, and the old primary copies that. Reconcile moves the clients there now.`;
   if (wasNoteLost(facts) && error.Error === 'PromotionNotCalled')
     return `Wait until \`gdf status\` shows ${region} as the primary. Then run the first command below, unless a page says that clients are served.`;
+  if (isOnlyApiLate(error))
+    return `Wait: ${region} takes writes, and Reconcile publishes it when ElastiCache shows the new roles. If clients cannot wait, and nobody has promoted another Region, point them to ${region} by hand.`;
   return remedy ?? 'Read the cause below, and check the state with `gdf status`.';
 };
+
+const isOnlyApiLate = (error: CaughtError): boolean =>
+  error.Error === 'PromotionTimedOut' && parseCause(error).code === 'TakesWrites';
 
 /** Whether IAM denied the promotion call. */
 const wasDenied = ({ error, state }: HelpPageInput): boolean =>
@@ -210,7 +215,7 @@ const mayNeedSeparation = (
   { promotionError, separationError }: HelpPageInput['state'],
 ): boolean => {
   const { code } = parseCause(error);
-  if (code === 'OwnApiUnread' || code === 'SecondSeparation') return false;
+  if (code === 'OwnApiUnread' || code === 'TakesWrites' || code === 'SecondSeparation') return false;
   if (error.Error === 'PromotionTimedOut') return true;
   if (error.Error === 'PromotionRefused') return !provesSafeToRepeat(promotionError?.Error);
   if (error.Error !== 'SeparationNotCalled' && error.Error !== 'SeparationRefused') return false;
@@ -245,6 +250,7 @@ const done = (facts: HelpPageInput): string[] => {
   const [parameters, dns] = state.publication ?? [];
   const unpublished = parameters && 'failed' in parameters ? `failed (${parameters.failed.Error})` : 'not changed';
   const epoch = `epoch ${formatEpoch(intent.epoch)}`;
+  const unverified = isOnlyApiLate(facts.error) ? 'passed' : 'none has passed yet';
   return [
     intent.kind === 'adopt'
       ? `${to} was the primary already. This run took ${epoch}.`
@@ -252,7 +258,7 @@ const done = (facts: HelpPageInput): string[] => {
     ...(separateCalledAt
       ? [`Separation of ${to}: the call at ${timeOf(separateCalledAt)} may or may not have been sent.`]
       : []),
-    `Test write in ${to}: ${verifiedAt ? `passed at ${timeOf(verifiedAt)}` : 'none has passed yet'}.`,
+    `Test write in ${to}: ${verifiedAt ? `passed at ${timeOf(verifiedAt)}` : unverified}.`,
     `Parameter: ${publishedAt ? `published at ${timeOf(publishedAt)}` : unpublished}.`,
     `DNS record: ${!dns ? 'not changed' : 'failed' in dns ? `failed (${dns.failed.Error})` : dnsOutcomes[dns.outcome]}.`,
   ];

@@ -193,6 +193,29 @@ test.each<[action: string, what: string, parts: Partial<Observation>]>([
   expect(decision.reason.includes('was called at 11:59:50 UTC')).toBe(action === 'hold');
 });
 
+const nodes = (...roles: ('master' | 'slave')[]) => ({
+  touch: answered(touchAnswer({ local: { reach: 'alive', shards: roles.map((role) => shardLook({ role })) } })),
+});
+const overdue = (parts: Parameters<typeof intent>[1] = {}) => called({ calledAt: instant(ago(4000)), ...parts });
+const separating = { separateCalledAt: instant(ago(60)) };
+test.each<[action: string, what: string, parts: Partial<Observation>]>([
+  ['ask', 'the nodes are still replicas', overdue()],
+  ['ask', 'only one shard is promoted', { ...overdue(), ...nodes('master', 'slave') }],
+  ['hold', 'the cache is promoted', { ...overdue(), ...nodes('master') }],
+  [
+    'hold',
+    'the cache is promoted, and the change is older than our call',
+    { ...overdue(), ...nodes('master'), memory: { ...memory(1), changingSince: ago(5000) } },
+  ],
+  ['hold', 'a separation may have been called', overdue(separating)],
+  ['ask', 'that separation was refused', overdue({ ...separating, separateRefusedAt: instant(now) })],
+  ['ask', 'that separation is an hour old', overdue({ separateCalledAt: instant(ago(3600)) })],
+])('if the policy allows a separation, an overdue promotion comes to %s if %s', (action, _, parts) => {
+  const evidence = weighed({ ...views(modifying), ...parts }, { changeSince: ago(600) });
+  const decision = decide(evidence, { ...sessions.policy, separation: 'approve' }, now);
+  expect(decision).toMatchObject({ action, code: 'ChangeInProgress' });
+});
+
 test('the evidence of a switchover names the dark members, and the result of the trial', () => {
   expect(assess(primaryLost(), { trigger: 'planned', override: [], trial: { lag: 20 } }).move).toEqual({
     dark: [east],

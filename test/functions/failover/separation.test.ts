@@ -37,6 +37,7 @@ test.each<[asked: boolean, where: string, change: Partial<Parameters<typeof mayA
   [false, 'another Region was promoted', { failure: new AnotherRegionPromoted('eu-west-1') }],
   [false, 'this Region was only adopted', { intent: intent(2, { kind: 'adopt' }) }],
   [false, 'people declined it in this run', { state: { ...state, separationError: { Error: 'ApprovalDeclined' } } }],
+  [false, 'every shard takes writes, and only the API is late', { code: 'TakesWrites' }],
   [false, 'it was called already', { intent: intent(2, { separateCalledAt: instant(now) }) }],
   [false, 'this Region is PRIMARY, and only its writes fail', { group: answered(groupView(west)) }],
   [false, 'its membership is ending', { group: answered(member(west, { status: 'disassociating' })) }],

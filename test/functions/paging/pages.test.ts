@@ -381,6 +381,7 @@ test.each([
 
 test.each<[offered: boolean, what: string, name: string, message: string, state: Partial<RunState>]>([
   [false, 'the own API does not answer', 'PromotionTimedOut', withCode('OwnApiUnread', 'm'), {}],
+  [false, 'the cluster takes writes', 'PromotionTimedOut', withCode('TakesWrites', 'm'), {}],
   [false, 'another cluster has left', 'SeparationNotCalled', withCode('SecondSeparation', 'm'), {}],
   [false, 'the promotion was throttled', 'PromotionRefused', 'm', { promotionError: { Error: 'PromotionThrottled' } }],
   [false, 'the separation was throttled', 'SeparationRefused', 'm', { separationError: { Error: 'Throttling' } }],
@@ -390,6 +391,13 @@ test.each<[offered: boolean, what: string, name: string, message: string, state:
   const { body } = help({ error: caught({ name, message }), state, lastResort: separate });
   expect(body.includes(separate)).toBe(offered);
   expect(body).not.toContain('[');
+});
+
+test('a call for help says that the test write passed, and advises no separation, if only the API is late', () => {
+  const error = caught({ name: 'PromotionTimedOut', message: withCode('TakesWrites', 'm') });
+  const { body } = help({ error, remedy: 'Consider a separation.', intent: intent(2) });
+  expect(body).toContain(`Test write in ${west}: passed.`);
+  expect(body).not.toContain('separation');
 });
 
 test('the page of a separated datastore leads to the rebuild steps, and offers no other run', () => {
