@@ -3,7 +3,7 @@ import { command, dryRunOption, reasonOption } from '../options.ts';
 export const pause = command('pause', {
   summary: 'stop automatic changes of a datastore',
   about:
-    'Sets the switch of a datastore to off in every member Region. During the pause, no automatic run and no switchover changes anything, and an outage is paged every hour. A failover that you start still works. A Region has one switch, so gdf names the switch that it replaces. It refuses --until if that switch would restrict automation for longer.',
+    'Sets the switch of a datastore to off in every member Region. During the pause, no automatic run moves clients, no switchover begins, and an outage is paged every hour. A failover that you start still works. A Region has one switch, so gdf names the switch that it replaces. It refuses --until if that switch would restrict automation for longer.',
   task: 'operations.md#pause-automation',
   examples: [
     "gdf pause sessions --until 2h --reason 'maintenance of us-east-1'",

@@ -142,6 +142,10 @@ const ofPublished = (observation: Observation, seen: PublishedEvidence): Signs =
   const isBehind =
     published !== undefined && published !== valueIfAnswered(observation.published.get(here))?.primaryRegion;
   const write = isBehind ? writeToHighest : valueIfAnswered(observation.touch)?.remote;
+  if (published !== undefined && published !== here && write?.wrote && hasTakenOver(observation, evidence)) {
+    const unclear = `${here} is the primary and is not published, so what they write to ${published} may be lost`;
+    return { here, primary: published, unclear };
+  }
   // This Region's view of the roles may be stale. A write to the published primary is newer evidence.
   if (unread !== undefined && !write?.wrote) {
     const unclear = `ElastiCache here shows ${unread} as the primary, and its parameter is missing or cannot be read`;
@@ -150,6 +154,10 @@ const ofPublished = (observation: Observation, seen: PublishedEvidence): Signs =
   if (published === here) return ofOwnCache(observation, evidence);
   return isBehind ? ofNewerParameter(observation, { evidence, published }) : ofOtherRegion(observation, seen);
 };
+
+/** Whether this Region is the primary, and nothing says that it was replaced. An old primary may still take writes. */
+const hasTakenOver = (observation: Observation, { roles, successor, separated }: Evidence): boolean =>
+  roles.here === 'PRIMARY' && takesWrites(observation) && successor === undefined && separated === undefined;
 
 /** Clients are led to this Region. */
 const ofOwnCache = (observation: Observation, { here, roles }: Evidence): Signs => {

@@ -139,7 +139,7 @@ export const differences = {
     blocks: true,
   },
   NotFollowing: {
-    summary: 'the parameter of another Region does not point to the primary',
+    summary: 'the parameter of a Region does not point to the primary',
     todo: 'Find out why Reconcile does not update the parameter named below. If its clients cannot wait, point them to the primary by hand.',
     blocks: true,
     // A Region that was replaced, or that was away, needs up to two passes to copy the parameter.
@@ -155,7 +155,7 @@ export const differences = {
   },
   AutomationOff: {
     summary: 'a change is due, but automation is off',
-    todo: 'Turn automation on again, by the switch or in failover.config.ts. Until then this Region changes nothing.',
+    todo: 'Turn automation on again, by the switch or in failover.config.ts. Until then this Region does not move clients.',
     blocks: true,
     explains: 'dns',
   },

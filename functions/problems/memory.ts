@@ -74,6 +74,16 @@ export const withPaged = (standing: readonly Standing[], name: string, now: Date
 export const lastPagedAt = (memory: Pick<ReconcileMemory, 'standing'> | undefined, name: string): string | undefined =>
   memory?.standing?.find(({ reason }) => reason === name)?.pagedAt;
 
+/** Whether a problem had its incident before an instant. People have acknowledged that, so its next page wakes nobody. */
+export const isKnownFromBefore = (
+  memory: Pick<ReconcileMemory, 'standing'> | undefined,
+  name: string,
+  at: number,
+): boolean => {
+  const { pagedAt, firstSeenAt } = { ...memory?.standing?.find(({ reason }) => reason === name) };
+  return pagedAt !== undefined && [firstSeenAt, pagedAt].some((instant) => instant && Date.parse(instant) < at);
+};
+
 /** The problems that people were paged about, and that go on. */
 export const pagedProblems = (standing: readonly Standing[] = []): readonly Standing[] =>
   standing.filter((one) => one.pagedAt && goesOn(one));

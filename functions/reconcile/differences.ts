@@ -9,7 +9,7 @@ import { noStandby, standbyDown, standbysAway } from '../health/standby.ts';
 import { guardLine, overrideRequest } from '../paging/pages/lines.ts';
 import { seenLines, stakeLines } from '../paging/pages/unavailable.ts';
 import { transientMs } from '../problems/catalogue.ts';
-import { repeatMs } from '../problems/memory.ts';
+import { isKnownFromBefore, repeatMs } from '../problems/memory.ts';
 import { delayOf, nameOf, type Problem, type ProblemName, reasonOf, rowOf } from '../problems/problem.ts';
 import { isOfReplication } from '../readiness/replication.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
@@ -17,7 +17,7 @@ import { compareEpochs, formatEpoch } from '../shared/epoch.ts';
 import { ageOf, dateOf, timeOf } from '../shared/time.ts';
 import { mistakenAcknowledgement } from '../state/acknowledgement.ts';
 import { isOverdue } from '../state/claim.ts';
-import { highestPublished } from '../state/published-parameter.ts';
+import { highestPublished, publishedHere } from '../state/published-parameter.ts';
 import type { Planned } from './pass.ts';
 import { switchOn, whyOff } from './unsettled.ts';
 import { notDemoted, promotionPending } from './writes-at-risk.ts';
@@ -42,6 +42,7 @@ export const problemsOf = (planned: Planned, { unsettled, unannounced, now }: Le
     unreadableSwitch(planned),
     ignoredOutage(planned, now),
     notFollowing(planned),
+    strandedByPause(planned, unsettled),
     ...remindersOf(planned),
   ]
     .filter((problem) => problem !== undefined)
@@ -147,6 +148,28 @@ const notFollowing = ({ observation }: Planned): Problem | undefined => {
     reason: 'NotFollowing',
     detail: `${behind.join('; ')}; the primary is ${here}`,
   };
+};
+
+/**
+ * The switch keeps clients from a new primary. If `AutomationOff` was paged before the move, for something smaller, that
+ * incident wakes nobody again. So the stranded clients are a problem of their own.
+ */
+const strandedByPause = (planned: Planned, unsettled: Problem | undefined): Problem | undefined => {
+  const move = dueMove(planned);
+  if (unsettled?.reason !== 'AutomationOff' || move?.since === undefined) return undefined;
+  return isKnownFromBefore(planned.memory, unsettled.reason, Date.parse(move.since))
+    ? { ...unsettled, reason: move.reason, todo: rowOf(unsettled).todo }
+    : undefined;
+};
+
+/** Set if the planned action would move clients: the problem without that action, and since when it exists. */
+const dueMove = ({ action, observation }: Planned): { reason: ProblemName; since: string | undefined } | undefined => {
+  if (action.kind === 'copy' && action.parameter.primaryRegion !== publishedHere(observation)?.primaryRegion)
+    return { reason: 'NotFollowing', since: action.parameter.promotedAt };
+  const isPublication = action.kind === 'adopt' || action.kind === 'finish';
+  return isPublication && highestPublished(observation)?.primaryRegion !== observation.here
+    ? { reason: 'PrimaryUnpublished', since: observation.incident.outage?.downSince }
+    : undefined;
 };
 
 /** All that would hinder the next failover. People learn it now, and not from that failover. */

@@ -11,7 +11,7 @@ import { reminderPage } from '../paging/pages/outage.ts';
 import { unservedPage } from '../paging/pages/unavailable.ts';
 import { isPageDue, isWakeOwed, wasFailurePaged } from '../paging/repeat.ts';
 import type { Silence } from '../paging/silence.ts';
-import { pagedProblems } from '../problems/memory.ts';
+import { isKnownFromBefore } from '../problems/memory.ts';
 import { delayOf, isDaily, nameOf } from '../problems/problem.ts';
 import { minuteMs } from '../shared/time.ts';
 import type { Observation } from '../state/observation.ts';
@@ -142,9 +142,7 @@ const pageOf = (
 /** Whether the page about a difference says all that a page about the outage would say. */
 const isCoveredByDifference = ({ problems, assessed, memory }: Applied, since: number): boolean =>
   problems.some((problem) => {
-    // People have acknowledged the incident of an older problem, so its next page wakes nobody.
-    const { firstSeenAt } = { ...pagedProblems(memory?.standing).find(({ reason }) => reason === nameOf(problem)) };
-    if (firstSeenAt !== undefined && Date.parse(firstSeenAt) < since) return false;
+    if (isKnownFromBefore(memory, nameOf(problem), since)) return false;
     const isCause = assessed.evidence.roles.here === 'PRIMARY' && delayOf(problem) === 0 && !isDaily(problem);
     return isCause || problem.reason === 'NotAMember' || problem.reason === 'OutageIgnored';
   });

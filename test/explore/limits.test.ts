@@ -64,6 +64,11 @@ const examples: Readonly<Record<string, Example>> = {
       { pages: [page(17, 'FAILED OVER'), page(23, 'DIFFERENCE: NotFollowing')] },
     ],
   },
+  'a publication that the switch forbids': {
+    kind: 'clients follow: not those of the key',
+    told: { ...moved(), pages: [page(17, 'DIFFERENCE', `${west} is to be published, but the switch is off`)] },
+    nearMisses: [{ pages: [] }, moved({ writer: east })],
+  },
   'a replaced primary that cannot know': {
     kind: 'true: "served", and those of DNS are not',
     told: { ...moved(), pages: [{ ...page(20, 'OK'), region: east }] },

@@ -102,6 +102,17 @@ export const limits: readonly Limit[] = [
     },
   },
   {
+    name: 'a publication that the switch forbids',
+    place: 'docs/safety.md#limits',
+    words: 'While automation is paused, only you can publish a new primary',
+    kinds: /^clients follow: not those of the (key|parameter)$/,
+    applies: (story, at) => {
+      const { writer } = looksIn(story, 0, at).at(-1) ?? {};
+      const recent = story.pages.filter((page) => page.at <= at && page.at > at - 5 * MINUTE_MS);
+      return recent.some(({ message }) => message.includes(`${writer} is to be published, but the switch is off`));
+    },
+  },
+  {
     name: 'a replaced primary that cannot know',
     place: 'docs/safety.md#a-replaced-primary',
     words: 'It cannot know, and its clients write on.',

@@ -190,3 +190,16 @@ test('data from a newer primary is doubted while its API is dark', () => {
   const signs = signsSeen(primaryLost({ published }), { ...justPromotable, ...arriving });
   expect(whoCanWrite(signs)).toMatchObject({ state: 'served', isDoubtful: true });
 });
+
+test.each<[state: Availability['state'], what: string, parts: Partial<Evidence>]>([
+  ['unknown', 'this Region has replaced it', {}],
+  ['served', 'it is the successor of this Region', { successor: { epoch: { counter: 2, region: east } } }],
+  ['served', 'it is separated', { separated: east }],
+])('if this Region is PRIMARY, the clients of another Region that takes writes are %s if %s', (state, _, parts) => {
+  const published = new Map([east, west].map((region) => [region, answered(recordOf(east, 2))]));
+  const local = { reach: 'alive' as const, shards: [shardLook({ role: 'master', wrote: true })] };
+  const touch = answered(touchAnswer({ local, remote: { reach: 'alive', wrote: true } }));
+  const roles = { ...justPromotable.roles, here: 'PRIMARY', primary: west } as const;
+  const signs = signsSeen(primaryLost({ published, touch }), { ...justPromotable, roles, ...parts });
+  expect(whoCanWrite(signs).state).toBe(state);
+});

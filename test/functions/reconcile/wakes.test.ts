@@ -186,3 +186,19 @@ test('a primary that refuses our login pages about the secret, and not about its
     page: { todo: expect.stringContaining('Check their secret'), about: ['PrimaryOutOfReach'] },
   });
 });
+
+const offSince = (seconds: number) =>
+  knowing({ standing: [{ reason: 'AutomationOff', firstSeenAt: at(5), lastSeenAt: at(5), pagedAt: at(seconds) }] });
+const copying = (region: string) =>
+  ({ kind: 'copy', parameter: recordOf(region, 3, { promotedAt: at(600) }) }) as const;
+test.each<[problem: string | undefined, what: string, parts: Partial<Applied>]>([
+  ['PrimaryUnpublished', 'this Region was promoted later', { action: { kind: 'adopt' }, ...offSince(900) }],
+  ['NotFollowing', 'another Region was promoted later', { action: copying('eu-central-1'), ...offSince(900) }],
+  [undefined, 'it was paged for this promotion', { action: { kind: 'adopt' }, ...offSince(5) }],
+  [undefined, 'the change moves no clients', { action: copying(east), ...offSince(900) }],
+])('beside a paged AutomationOff, %s is paged at once if %s', (problem, _, parts) => {
+  const pass = leading({ mine: old, theirs: old, rest: journal({ outage: down() }) }, parts);
+  const unsettled = { reason: 'AutomationOff', detail: 'the switch is off', afterMs: 0 } as const;
+  const due = problemsOf(pass, { unsettled, now: new Date(now) }).filter((each) => delayOf(each) === 0);
+  expect(due.map(({ reason }) => reason)).toEqual(['AutomationOff', ...(problem ? [problem] : [])]);
+});
