@@ -1,6 +1,4 @@
-import path from 'node:path';
 import type { Metafile } from 'esbuild';
-import { requireForDependencies } from '../infra/bundle-functions.ts';
 import { codeVersion } from '../infra/constructs/files.ts';
 import { instead } from './instead.ts';
 import { written } from './written.ts';
@@ -17,21 +15,6 @@ export const bundleLibrary = (entry: string, outfile: string): Promise<Metafile>
     external: ['aws-cdk-lib', 'constructs', 'zod'],
     define: { 'import.meta.dirname': '__dirname', CODE_VERSION: JSON.stringify(codeVersion()) },
     plugins: [instead('files', 'packaged-files')],
-  });
-
-/** Bundles a command as an executable ES module. Code that only some commands need goes into files of its own. */
-export const bundleCommand = (entry: string, outdir: string): Promise<Metafile> =>
-  written({
-    entryPoints: [entry],
-    outdir,
-    outExtension: { '.js': '.mjs' },
-    splitting: true,
-    format: 'esm',
-    minify: true,
-    mainFields: ['module', 'main'],
-    banner: { js: requireForDependencies },
-    inject: [path.join(import.meta.dirname, 'node-20.ts')],
-    plugins: [instead('checkout', 'packaged-programs'), instead('load-cdk', 'packaged-cdk')],
   });
 
 /**

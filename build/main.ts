@@ -1,30 +1,26 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { cpSync, globSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { bundleFunctions } from '../infra/bundle-functions.ts';
 import { packagesIn } from './bundled-packages.ts';
-import { bundleCommand, bundleEndpoint, bundleLibrary } from './bundles.ts';
+import { bundleEndpoint, bundleLibrary } from './bundles.ts';
+import { writeDeclarations } from './declarations.ts';
 import { demoAssembly } from './demo-assembly.ts';
 import { archiveFunctions } from './function-archive.ts';
 import { licencesOf } from './licences.ts';
-import { bundleSandbox } from './sandbox.ts';
+import { bundlePrograms } from './programs.ts';
 import { sbomOf } from './sbom.ts';
 
 /**
- * `npm run build` writes everything that the package ships into `dist/`. npm runs it before packing, and when it
- * installs from a git URL.
+ * `npm run build` writes everything that the package ships into `dist/`. `prepare.mjs` runs it whenever npm
+ * packs or installs this folder.
  */
 const root = path.join(import.meta.dirname, '..');
 const dist = path.join(root, 'dist');
 const source = (name: string): string => path.join(root, name);
 const inDist = (name: string): string => path.join(dist, name);
 
-const declareTypes = async (): Promise<void> => {
-  const tsc = source('node_modules/typescript/bin/tsc');
-  const [status] = await once(spawn(process.execPath, [tsc, '-p', import.meta.dirname], { stdio: 'inherit' }), 'close');
-  if (status !== 0) throw new Error('tsc could not write the declarations, see above');
-};
+// esbuild and tsc are Go programs. With fewer garbage collections, they take more memory and less time.
+process.env.GOGC ??= '400';
 
 rmSync(dist, { recursive: true, force: true });
 mkdirSync(dist);
@@ -40,10 +36,9 @@ const [bundles] = await Promise.all([
     bundleLibrary(source('infra/index.ts'), inDist('index.js')),
     bundleEndpoint(source('client/endpoint.ts'), inDist('endpoint.js')),
     bundleEndpoint(source('client/endpoint.ts'), inDist('endpoint.mjs')),
-    bundleCommand(source('cli/main.ts'), inDist('cli')),
-    bundleSandbox(dist),
+    bundlePrograms(dist),
   ]),
-  declareTypes(),
+  writeDeclarations(inDist('types')),
 ]);
 const packages = packagesIn(bundles, root);
 writeFileSync(inDist('LICENSES.txt'), licencesOf(packages));

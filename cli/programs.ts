@@ -14,7 +14,7 @@ export const { gdf, drillProgram, sandboxProgram } = isCheckout
 /** The port of the sandbox, unless `--port` or `GDF_PORT` names another. */
 export const sandboxPort = 4566;
 
-/** The version of the package. There, gdf is in `dist/cli/`. */
+/** The version of the package. There, the code of gdf lies two folders deep. */
 export const version = (): string =>
   JSON.parse(readFileSync(new URL(isCheckout ? '../package.json' : '../../package.json', import.meta.url), 'utf8'))
     .version;

@@ -7,8 +7,9 @@ import { written } from './written.ts';
 
 const root = path.join(import.meta.dirname, '..');
 
-/** The entry points: the two programs, and the threads that they start. */
+/** The entry points: gdf, the drill, the sandbox, and the threads that they start. */
 const programs = [
+  'cli/main.ts',
   ...['drill', 'main', 'redis/silent-listener'].map((name) => `sandbox/${name}.ts`),
   ...['main', 'preload'].map((name) => `sandbox/lambda/worker/${name}.ts`),
 ];
@@ -20,8 +21,8 @@ const bundledThreads: Plugin = {
     onLoad({ filter: /[\\/]sandbox[\\/].*\.ts$/ }, async ({ path: file }) => {
       const source = await readFile(file, 'utf8');
       const contents = source.replace(/new URL\('(\.[^']*)\.ts', import\.meta\.url\)/g, (_, name) => {
-        const program = path.relative(path.join(root, 'sandbox'), path.resolve(path.dirname(file), name));
-        return `new URL('./${program}.mjs', import.meta.url)`;
+        const program = path.relative(root, path.resolve(path.dirname(file), name));
+        return `new URL('../${program}.mjs', import.meta.url)`;
       });
       return { contents, loader: 'ts' };
     });
@@ -29,15 +30,16 @@ const bundledThreads: Plugin = {
 };
 
 /**
- * Bundles the drill and the sandbox into the folders of their sources. They need a Redis or Valkey server.
+ * Bundles the programs into the folders of their sources. What they share, or load only on demand, goes into `chunks/`.
+ * Code finds files by relative paths, so that folder must lie as deep as `cli/` and `sandbox/`.
  */
-export const bundleSandbox = (outdir: string): Promise<Metafile> =>
+export const bundlePrograms = (outdir: string): Promise<Metafile> =>
   written({
     entryPoints: programs.map((name) => path.join(root, name)),
     outdir,
     outbase: root,
     outExtension: { '.js': '.mjs' },
-    chunkNames: 'sandbox/[name]-[hash]',
+    chunkNames: 'chunks/[name]-[hash]',
     splitting: true,
     format: 'esm',
     minify: true,
@@ -45,5 +47,10 @@ export const bundleSandbox = (outdir: string): Promise<Metafile> =>
     banner: { js: requireForDependencies },
     // The functions are written for Lambda's Node. Their threads get the polyfills with `preload`.
     inject: [path.join(import.meta.dirname, 'node-20.ts')],
-    plugins: [instead('assembly', 'packaged-assembly'), instead('load-cdk', 'packaged-cdk'), bundledThreads],
+    plugins: [
+      instead('checkout', 'packaged-programs'),
+      instead('assembly', 'packaged-assembly'),
+      instead('load-cdk', 'packaged-cdk'),
+      bundledThreads,
+    ],
   });
