@@ -30,16 +30,15 @@ for (const definition of globSync('state-machines/*.json', { cwd: root }))
   cpSync(source(definition), inDist(definition));
 cpSync(source('cli/proxy/lua'), inDist('proxy/lua'), { recursive: true });
 
-const [bundles] = await Promise.all([
-  Promise.all([
-    bundleFunctions(inDist('functions')),
-    bundleLibrary(source('infra/index.ts'), inDist('index.js')),
-    bundleEndpoint(source('client/endpoint.ts'), inDist('endpoint.js')),
-    bundleEndpoint(source('client/endpoint.ts'), inDist('endpoint.mjs')),
-    bundlePrograms(dist),
-  ]),
-  writeDeclarations(inDist('types')),
-]);
+// One after the other, so that esbuild holds only one of them in memory.
+await writeDeclarations(inDist('types'));
+const bundles = [
+  await bundleFunctions(inDist('functions')),
+  await bundlePrograms(dist),
+  await bundleLibrary(source('infra/index.ts'), inDist('index.js')),
+  await bundleEndpoint(source('client/endpoint.ts'), inDist('endpoint.js')),
+  await bundleEndpoint(source('client/endpoint.ts'), inDist('endpoint.mjs')),
+];
 const packages = packagesIn(bundles, root);
 writeFileSync(inDist('LICENSES.txt'), licencesOf(packages));
 writeFileSync(inDist('sbom.cdx.json'), sbomOf(packages, root));
