@@ -1,0 +1,41 @@
+name: Test
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+# A new push cancels the run of its pull request. Each push to main is tested.
+concurrency:
+  group: test-${{ github.event.pull_request.number || github.run_id }}
+  cancel-in-progress: true
+
+env:
+  AWS_EC2_METADATA_DISABLED: 'true'
+
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          # The upgrade tests take earlier releases from the history.
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          # The installed package is tested on this Node, the oldest that it supports. `npm ci` brings the tests' own.
+          node-version: 20
+          cache: npm
+      # The runner has the AWS CLI. script/bootstrap installs Redis and HAProxy with sudo. OpenTofu's test stays skipped.
+      - name: Install the tools without which tests are skipped
+        run: |
+          python3 -m venv "$RUNNER_TEMP/python"
+          "$RUNNER_TEMP/python/bin/pip" install --quiet boto3==1.45.8 cfn-lint==1.64.0 redis==8.2.1
+          echo "$RUNNER_TEMP/python/bin" >>"$GITHUB_PATH"
+      - run: .ci/run

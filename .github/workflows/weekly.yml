@@ -1,0 +1,45 @@
+name: Scenarios and search
+
+on:
+  schedule:
+    - cron: '17 3 * * 1'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+env:
+  AWS_EC2_METADATA_DISABLED: 'true'
+
+jobs:
+  play:
+    name: ${{ matrix.name }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      # Each search plays fresh stories. Its log has the command that replays a finding: see CONTRIBUTING.md.
+      matrix:
+        include:
+          - name: all scenarios
+            script: simulate -- --all --plain
+          - name: search
+            script: explore -- --runs 9999 --minutes 20
+          - name: search with backups
+            script: explore -- --runs 9999 --minutes 20 --shape cache,cache-both-ways,backups,sharded-backups
+          - name: search with the fast profile
+            script: explore -- --runs 9999 --minutes 10 --shape default,two,three --profile fast
+          - name: search with dns.takeover
+            script: explore -- --runs 9999 --minutes 10 --shape default,two --takeover
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          # The simulation takes earlier releases from the history.
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version-file: .nvmrc
+          cache: npm
+      - run: npm ci
+      - run: npm run ${{ matrix.script }}
