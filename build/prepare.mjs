@@ -50,6 +50,11 @@ const isOwnInstall =
 // script again. If npm ever renames the variable, the package is merely built twice.
 const isBuiltNext = Boolean(env._PACOTE_NO_PREPARE_ ?? env.GDF_BUILDS_NEXT);
 
+// npm would report success, and leave a link to the clone, which it then deletes.
+if (env._PACOTE_NO_PREPARE_ && env.npm_config_global === 'true' && env.npm_config_install_links !== 'true') {
+  console.error('npm cannot install this git URL globally. Run `npm pack <git URL>`, and install that tarball.');
+  process.exit(1);
+}
 if (isOwnInstall && isBuiltNext) process.exit();
 // Other package managers lay the packages out in their own way, so only npm's installation is judged.
 if (env.npm_config_user_agent?.startsWith('npm/') && !hasTools()) {

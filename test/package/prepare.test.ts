@@ -61,3 +61,7 @@ test('a failed installation or build fails the packing', () => {
   write('bin/npm', '#!/bin/sh\nexit 1\n');
   expect(() => prepare(pack)).toThrow('The package was not built');
 });
+
+test('a global install from a git URL fails, instead of leaving a dead link', () => {
+  expect(() => prepare({ ...inGitClone, npm_config_global: 'true' })).toThrow('install that tarball');
+});
