@@ -34,8 +34,6 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          # The simulation takes earlier releases from the history.
-          fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
