@@ -15,7 +15,7 @@ concurrency:
   cancel-in-progress: true
 
 env:
-  AWS_EC2_METADATA_DISABLED: 'true'
+  AWS_EC2_METADATA_DISABLED: "true"
 
 jobs:
   test:

@@ -2,14 +2,14 @@ name: Scenarios and search
 
 on:
   schedule:
-    - cron: '17 3 * * 1'
+    - cron: "17 3 * * 1"
   workflow_dispatch:
 
 permissions:
   contents: read
 
 env:
-  AWS_EC2_METADATA_DISABLED: 'true'
+  AWS_EC2_METADATA_DISABLED: "true"
 
 jobs:
   play:
