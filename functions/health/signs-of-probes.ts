@@ -176,10 +176,13 @@ const ofSeparated = ({ probe }: RecentProbe, { datastore, now, primary }: WithPr
 
 /** The check that shows most: a refusal, else a write, else data that arrives, else data that stopped. */
 const ofMembers = (checks: readonly RecentProbe[], known: WithPrimary): ProbeSigns | undefined => {
+  const own = checks.find(({ report }) => report.region === known.primary);
+  const publishedAt = Date.parse(valueIfAnswered(own?.report.incident)?.intent?.publishedAt ?? '');
+  const isOfOldPrimary = (check: RecentProbe): boolean => check !== own && check.probe.lookedAt < publishedAt;
   const seen = checks
+    .filter((check) => !isOfOldPrimary(check))
     .toSorted((a, b) => Number(b.report.region === known.primary) - Number(a.report.region === known.primary))
     .flatMap((check) => ofMember(check, known) ?? []);
-  const own = checks.find(({ report }) => report.region === known.primary);
   const withWrite = (outcome: string) => seen.find(({ write }) => write?.outcome === outcome);
   const withData = (verdict: string) => seen.find(({ data }) => data?.verdict === verdict);
   const bad = withWrite('refused') ?? (own && takingNoWrites(own, known));
@@ -197,6 +200,7 @@ const ofMember = ({ report, probe }: RecentProbe, { datastore, now, primary }: W
   const tested = valueIfAnswered(report.published)?.primaryRegion ?? primary;
   if (tested !== primary)
     return { here, unclear: `the parameter of ${here} points to ${tested}, but the primary is ${primary}` };
+  if (here === primary && probe.role !== 'PRIMARY') return ofNewPrimary({ report, probe }, now);
   if (probe.badSince === undefined && !hasUnwritableShard(probe) && isReached(probe, datastore))
     return { here, write: { outcome: 'passed', detail: `${primary} takes writes ${ago(probe, now)}` } };
   if (probe.role === 'PRIMARY') return { here, unclear: `no test write passed in ${here} ${ago(probe, now)}` };
@@ -216,6 +220,14 @@ const ofMember = ({ report, probe }: RecentProbe, { datastore, now, primary }: W
     data: dataIn({ dataArriving, hasUnwritableShard: hasUnwritableShard(probe), change: group }),
     write: isCutOff ? { outcome: 'cutOff', detail: `a test write from ${here} fails` } : undefined,
   };
+};
+
+/** The primary made its last check as a secondary, so that check was of the old primary. The run's test write may be newer. */
+const ofNewPrimary = ({ report: { region: here, incident }, probe }: RecentProbe, now: number): ProbeSigns => {
+  const lookedAt = Date.parse(valueIfAnswered(incident)?.intent?.verifiedAt ?? '');
+  return lookedAt >= probe.lookedAt
+    ? { here, write: { outcome: 'passed', detail: `${here} takes writes ${ago({ lookedAt }, now)}` } }
+    : { here, unclear: `${here} is the new primary, and its first health check has not run yet` };
 };
 
 /** `Probe` starts at any second of a minute. So two checks can normally be almost as far apart as after a lost run. */
@@ -240,4 +252,5 @@ const arrivingBy = (probe: ProbeMemory, { datastore, now }: Context): Evidence['
     : { verdict: 'unknown', detail: `no data has arrived for ${since}` };
 };
 
-const ago = ({ lookedAt }: ProbeMemory, now: number): string => `(seen ${durationOf(now - lookedAt)} ago)`;
+const ago = ({ lookedAt }: Pick<ProbeMemory, 'lookedAt'>, now: number): string =>
+  `(seen ${durationOf(now - lookedAt)} ago)`;

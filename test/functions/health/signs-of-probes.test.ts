@@ -108,7 +108,7 @@ test.each([
       { ...reportOf(west), published: dark },
     ],
   ],
-  ['served', 'is published, and was a secondary then', [reportOf(east, { ...full, role: 'SECONDARY' })]],
+  ['unknown', 'is published, and was a secondary then', [reportOf(east, { ...full, role: 'SECONDARY' })]],
   [
     'unknown',
     'tests an older primary',
@@ -165,4 +165,18 @@ test.each<[string, string, Partial<Intent>, object?]>([
     { ...reportOf(west), group: viewOf(west), incident },
   ];
   expect(withTrueViews(reports, now).map(({ group }) => primaryIn(group))).toEqual([primary, west]);
+});
+
+test.each([
+  ['served', 'the run has verified the new primary', { verifiedAt: instant, publishedAt: instant }],
+  ['unknown', 'the journal has no test write', { publishedAt: instant }],
+])('checks from before a failover say nothing of the new primary: clients are %s if %s', (state, _, progress) => {
+  const members = [{ region: west, replicationGroupId: west, role: 'PRIMARY', status: 'associated' }];
+  const following = (region: string) => ({
+    ...reportOf(west, { ...stopped, primaryReachedAt: now - 55_000 }),
+    ...{ region, group: answered({ status: 'modifying', members }), published: answered(recordOf(west)) },
+  });
+  const promoted = { ...following(west), incident: answered({ ...takingOver, intent: { ...intent, ...progress } }) };
+  const signs = signsOfProbes([lost, promoted, following('eu-central-1')], { datastore, now });
+  expect(whoCanWrite(signs).state).toBe(state);
 });
