@@ -23,7 +23,7 @@ export interface Flags extends ConfigFlags {
   readonly proxy?: true;
   readonly keys: number;
   readonly seed: number;
-  readonly timeoutMs: number;
+  readonly timeoutMs?: number;
   readonly ports: { readonly port?: number; readonly redisPort?: number; readonly dnsPort?: number };
 }
 
@@ -47,7 +47,10 @@ export const help: readonly Line[] = [
     ['--exported DIR', 'deploy the export of that configuration'],
     ['--keys N', 'with --restore: how many keys the cache holds (default: 1000000)'],
     ['--seed N', 'the seed of all random numbers, to repeat a run (default: 1)'],
-    ['--timeout N', 'fail if the drill takes more seconds after its set-up (default: 180; 480 with --outage)'],
+    [
+      '--timeout N',
+      'fail if the drill takes more seconds after its set-up (default: 180, or 480 with --outage, plus the persistence)',
+    ],
     ['--keep', 'leave the sandbox running at the end; Ctrl-C ends it'],
     ['--json', 'print only the report, as JSON'],
     ['--port N', 'the port of the AWS endpoint (default: a free one)'],
@@ -106,6 +109,7 @@ export const readFlags = (args: readonly string[]): Flags => {
   const numberOf = (flag: 'port' | 'redis-port' | 'dns-port'): number | undefined =>
     wholeNumber(`--${flag}`, values[flag], { least: 1, most: 65_535 });
   const [port, redisPort, dnsPort] = [numberOf('port'), numberOf('redis-port'), numberOf('dns-port')];
+  const timeout = wholeNumber('--timeout', values.timeout, { least: 30, most: 3600 });
   return {
     help: values.help ?? false,
     json: values.json ?? false,
@@ -122,8 +126,11 @@ export const readFlags = (args: readonly string[]): Flags => {
     ...(values.test && { test: true }),
     keys: wholeNumber('--keys', values.keys, { least: 10, most: 10_000_000 }) ?? 1_000_000,
     seed: wholeNumber('--seed', values.seed, { least: 0, most: 4_294_967_295 }) ?? 1,
-    timeoutMs:
-      (wholeNumber('--timeout', values.timeout, { least: 30, most: 3600 }) ?? (values.outage ? 480 : 180)) * 1000,
+    ...(timeout && { timeoutMs: timeout * 1000 }),
     ports: { ...(port && { port }), ...(redisPort && { redisPort }), ...(dnsPort && { dnsPort }) },
   };
 };
+
+/** How long a drill may take after its set-up. No run acts before the outage has lasted for the policy's `persistence`. */
+export const timeLimitMs = ({ timeoutMs, outage }: Pick<Flags, 'timeoutMs' | 'outage'>, persistence = 0): number =>
+  timeoutMs ?? ((outage ? 480 : 180) + persistence) * 1000;

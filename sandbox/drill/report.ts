@@ -81,6 +81,7 @@ interface Circumstances extends ConfigFlags {
   readonly arranged: readonly string[];
   readonly peakMemoryMb: number;
   readonly route53Up?: true;
+  readonly exported?: string;
 }
 
 /** The report of a drill. Pure. */
@@ -97,6 +98,7 @@ export const reportOf = (
     peakMemoryMb,
     config,
     deployment,
+    exported,
     tls,
     route53Up,
   }: Circumstances,
@@ -118,6 +120,7 @@ export const reportOf = (
       scene.proxy && '--proxy',
       deployment && `--deployment ${deployment}`,
       config && `--config ${shellWord(config)}`,
+      exported && `--exported ${shellWord(exported)}`,
       `--seed ${seed}`,
     ]
       .filter(Boolean)
@@ -175,8 +178,8 @@ const milestoneNames: Readonly<Record<keyof Observation['milestones'], string>> 
   toldFollowing: 'people read that it follows',
 };
 
-const timelineOf = ({ milestones, clients, scene }: Observation): DrillReport['timeline'] => {
-  const { began } = milestones;
+const timelineOf = ({ milestones, clients, byDefault, scene }: Observation): DrillReport['timeline'] => {
+  const { began, promotionWritable = Number.POSITIVE_INFINITY } = milestones;
   if (began === undefined) return [];
   const labels = {
     ...milestoneNames,
@@ -186,6 +189,7 @@ const timelineOf = ({ milestones, clients, scene }: Observation): DrillReport['t
   const events = [
     ...Object.entries(labels).map(([name, milestone]) => ({ milestone, at: Reflect.get(milestones, name) })),
     ...clients.map((client) => ({ milestone: `${client.name} client back`, at: outageOf(client, scene).backAt })),
+    { milestone: 'proxy client back', at: scene.proxy && byDefault.find(({ at }) => at >= promotionWritable)?.at },
   ];
   return events
     .filter((event): event is { milestone: string; at: number } => typeof event.at === 'number')

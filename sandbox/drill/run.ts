@@ -7,7 +7,7 @@ import { assemblyOf, SandboxError, startWorld, type World, type WorldOptions } f
 import { judge, type Verdict } from './checks.ts';
 import { startProxyIn } from './clients/proxy.ts';
 import { startClients } from './clients/start-clients.ts';
-import type { Flags } from './flags.ts';
+import { type Flags, timeLimitMs } from './flags.ts';
 import { descendants, isAlive, residentMb, versionsOf } from './machine.ts';
 import type { Observation } from './observation.ts';
 import { observe } from './observe.ts';
@@ -114,17 +114,17 @@ const startDrillWorld = async ({ config, written, flags }: Setting): Promise<Wor
 };
 
 const playAndObserve = async (
-  { flags, screen, now }: Setting,
+  { config, flags, screen, now }: Setting,
   { world, scene }: { world: World; scene: Scene },
 ): Promise<Observation> => {
   const show = new Show({ screen, scene, now });
   const proxy = scene.proxy && (await startProxyIn(world, scene));
   const clients = startClients(world, { ...scene, proxyPort: proxy?.port }, seededRandom(flags.seed));
   // On a slow machine, setting up can take as long as the failover itself. So the time limit counts from here.
-  const readyAt = now();
+  const deadline = now() + timeLimitMs(flags, config.datastores[scene.datastore]?.policy.persistence);
   show.follow(world, clients.all);
   try {
-    await play({ world, scene, show, clients: clients.all, isOver: () => now() - readyAt > flags.timeoutMs });
+    await play({ world, scene, show, clients: clients.all, isOver: () => now() > deadline });
     const clientsStoppedAt = now();
     await clients.stop();
     show.phase('Checking the result');

@@ -78,6 +78,7 @@ const sentencesOf = ({
   "old primary's parameter follows": `the parameter in ${lost} points to the new primary`,
   'people read that it follows': `a page says that ${lost} follows`,
   'people read that it moved': 'a page says that the primary moved',
+  'proxy client back': 'the client behind the proxy writes again',
   ...Object.fromEntries(clients.map(({ client }) => [`${client} client back`, `the ${client} client writes again`])),
 });
 

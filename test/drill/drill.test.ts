@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import { rendered } from '../../cli/text.ts';
 import { UsageError } from '../../sandbox/commands/command-line.ts';
 import { checks, judge } from '../../sandbox/drill/checks.ts';
-import { readFlags } from '../../sandbox/drill/flags.ts';
+import { readFlags, timeLimitMs } from '../../sandbox/drill/flags.ts';
 import type { Observation } from '../../sandbox/drill/observation.ts';
 import { observedIn } from '../../sandbox/drill/observed.ts';
 import { DrillReport, reportOf } from '../../sandbox/drill/report.ts';
@@ -181,6 +181,14 @@ test('the drill loses the home Region, promotes the preferred one, and runs the 
   expect(() => sceneOf(configWith({ policy: { ...sessions.policy, automation: 'approve' } }))).toThrow(SandboxError);
 });
 
+test.each([
+  [[], 300],
+  [['--game-day', '--outage'], 600],
+  [['--timeout', '60'], 60],
+])('with %j and a persistence of 120 s, a drill may take %d s', (args, seconds) => {
+  expect(timeLimitMs(readFlags(args), 120)).toBe(seconds * 1000);
+});
+
 test('the drill reads every flag, and each flag has a default', () => {
   const defaults = {
     help: false,
@@ -188,7 +196,6 @@ test('the drill reads every flag, and each flag has a default', () => {
     keep: false,
     kind: 'loss',
     seed: 1,
-    timeoutMs: 180_000,
     ports: {},
     restore: false,
     keys: 1_000_000,
@@ -199,7 +206,7 @@ test('the drill reads every flag, and each flag has a default', () => {
   expect(readFlags(args)).toEqual({ ...defaults, json: true, keep: true, seed: 0, timeoutMs: 60_000, ports });
   expect(readFlags(['--switchover']).kind).toBe('switchover');
   expect(readFlags(['--game-day']).kind).toBe('game-day');
-  expect(readFlags(['--game-day', '--outage'])).toMatchObject({ outage: true, timeoutMs: 480_000 });
+  expect(readFlags(['--game-day', '--outage'])).toMatchObject({ outage: true });
   expect(() => readFlags(['--outage'])).toThrow('add --game-day');
 });
 
