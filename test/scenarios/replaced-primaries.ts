@@ -1,3 +1,4 @@
+import { transientMs } from '../../functions/problems/catalogue.ts';
 import { mustSay } from '../stage/actors/gdf.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
 import {
@@ -41,7 +42,8 @@ export const replacedPrimaries: readonly Scenario[] = [
       await failOverInACut(stage);
       await untilInDns(stage);
       await untilFenced(stage);
-      await untilPaged(stage, `so its clients do not write to ${primary}`, 3 * minute);
+      // The schedule fires at any second of its minute, so two passes can be two minutes apart.
+      await untilPaged(stage, `so its clients do not write to ${primary}`, transientMs + 2 * minute);
       stage.caches.overwriteKey(primary, undefined);
       await untilFenced(stage, 130 * second);
       await mustSay(stage, 'gdf status sessions', { status: 1, words: /us-east-1 \(epoch 1\), outdated/ });
