@@ -78,7 +78,7 @@ const writable = (named: string): string => {
 const warningLines = ({ name, home, away, limit, datastore: { policy } }: Trial): readonly Line[] => [
   `The trial moves ${name} from ${home} to ${away} and back, twice.`,
   'It takes about 20 minutes, and writes pause four times:',
-  '  three times for a promotion, which others report to take 20 to 120 s',
+  '  three times for a promotion, which can take a minute or two',
   `  once for an outage of ${policy.persistence} to ${limit} s, and the promotion after it`,
   { text: 'Stopping the execution of a game day can lose writes. Ctrl-C stops only gdf.', style: 'warn' },
 ];

@@ -32,7 +32,7 @@ export const planCalls = (
   ...plannedFlag(observation),
 ];
 
-/** People must know in advance that clients will wait. AWS promises no duration; 20 to 120 s have been reported. */
+/** People must know in advance that clients will wait. AWS promises no duration: see docs/measurements.md#promotion. */
 const holdingBack = (observation: Observation, isFenced: boolean): PlannedCall[] => {
   const { here, name, datastore } = observation;
   const primary = primaryIn(observation.groups.get(here)) ?? 'the primary Region';
@@ -41,7 +41,7 @@ const holdingBack = (observation: Observation, isFenced: boolean): PlannedCall[]
       call: `lambda:Invoke ${names.fenceCache(name)} in ${primary}`,
       before: 'clients write',
       after: isFenced
-        ? `their writes wait until ${here} is the primary, and on shared connections their reads too. Users report 20 to 120 s, and the limit is ${datastore.policy.freeze} s. No write is lost`
+        ? `their writes wait until ${here} is the primary, and on shared connections their reads too. That can take a minute or two, and the limit is ${datastore.policy.freeze} s. No write is lost`
         : 'nothing: the request has "fence": false, and what has not arrived when the primary moves is lost',
     },
   ];
