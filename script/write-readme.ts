@@ -1,9 +1,10 @@
 /**
- * Plays a drill, and rewrites what the README shows of it: docs/report.webp, a page, and `gdf status`. It needs Chromium
- * or Chrome, and changes nothing unless every check of the drill passes. It takes the flags of script/drill.
+ * Plays a drill with the proxy, and rewrites what the README shows of it: some lines, and docs/report.webp. It needs
+ * Chromium or Chrome, and changes nothing unless every check of the drill passes. It takes the flags of script/drill.
  *
  *     node script/write-readme.ts
  */
+
 import { execFile, spawnSync } from 'node:child_process';
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -11,7 +12,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { terminal } from '../cli/terminal.ts';
-import { isByFunction } from '../sandbox/checkers/reading/agreement.ts';
+import { type Line, rendered } from '../cli/text.ts';
 import { realClock } from '../sandbox/clock.ts';
 import { runProgram, UsageError } from '../sandbox/commands/command-line.ts';
 import { onSignals } from '../sandbox/commands/on-signals.ts';
@@ -20,7 +21,7 @@ import { readFlags } from '../sandbox/drill/flags.ts';
 import { runDrill } from '../sandbox/drill/run.ts';
 import { screenFor } from '../sandbox/drill/show.ts';
 import { summaryOf } from '../sandbox/drill/summary.ts';
-import { SandboxError, type World } from '../sandbox/world.ts';
+import type { World } from '../sandbox/world.ts';
 
 const root = join(import.meta.dirname, '..');
 const run = promisify(execFile);
@@ -66,38 +67,20 @@ const photograph = async (browser: string, html: string): Promise<void> => {
   }
 };
 
-const linesShown = 7;
+/** The lines of the summary that need no knowledge of this project. */
+const shown =
+  /is cut off$|is asked to promote|s {2}\S+ takes writes$|proxy writes again$|is back$|replicates the new primary$|^A client with/;
 
-/** The beginning of the first page that a function sent. */
-const pageIn = ({ history }: World): string => {
-  const { detail } = history.entries.find((entry) => entry.kind === 'page' && isByFunction(entry)) ?? {};
-  if (!detail) throw new SandboxError('the drill sent no page');
-  return [`Subject: ${detail.subject}`, ...String(detail.message).split('\n').slice(0, linesShown), '…'].join('\n');
-};
-
-const statusOf = async ({ endpoint }: World, datastore: string): Promise<string> => {
-  const flags = ['--sandbox', '--port', new URL(endpoint).port, '--timeout', '20'];
-  const { stdout } = await run(process.execPath, [join(root, 'cli/main.ts'), 'status', datastore, ...flags], {
-    cwd: root,
-  });
-  // Its hints repeat the options that reach this one sandbox.
-  const text = stdout
-    .trim()
-    .replaceAll(` ${flags.join(' ')}`, '')
-    .replaceAll('script/gdf ', 'gdf ');
-  return `$ gdf status ${datastore}\n${text}`;
-};
-
-/** Replaces the code block after the comment that has this name. */
-const withBlock = (readme: string, name: string, text: string): string => {
-  const block = new RegExp(`(?<=<!-- ${name}: node script/write-readme.ts -->\n\`\`\`text\n).*?(?=\n\`\`\`)`, 's');
-  if (!block.test(readme)) throw new UsageError(`README.md has no block for the ${name}`);
-  return readme.replace(block, () => text);
+const withExcerpt = (readme: string, summary: readonly Line[]): string => {
+  const block = /(?<=<!-- node script\/write-readme.ts -->\n```text\n).*?(?=\n```)/s;
+  if (!block.test(readme)) throw new UsageError('README.md has no block for the drill');
+  const lines = summary.map((line) => rendered(line, false)).filter((line) => shown.test(line));
+  return readme.replace(block, () => lines.join('\n'));
 };
 
 await runProgram('script/write-readme.ts', async () => {
   const browser = findBrowser();
-  const flags = { ...readFlags(process.argv.slice(2)), keep: true };
+  const flags = { ...readFlags(process.argv.slice(2)), proxy: true as const };
   const config = await playedConfig(flags);
   let world: World | undefined;
   const off = onSignals(async () => world?.stop());
@@ -113,13 +96,12 @@ await runProgram('script/write-readme.ts', async () => {
       onWorld,
     });
     terminal.print(...summaryOf(report));
-    if (!world || html === undefined || !report.held) {
+    if (html === undefined || !report.held) {
       console.error('The drill failed, so README.md was not changed.');
       return 1;
     }
-    const status = await statusOf(world, report.scene.datastore);
     const file = join(root, 'README.md');
-    const readme = withBlock(withBlock(readFileSync(file, 'utf8'), 'page', pageIn(world)), 'status', status);
+    const readme = withExcerpt(readFileSync(file, 'utf8'), summaryOf(report));
     await photograph(browser, html);
     writeFileSync(file, readme);
     console.log('Wrote README.md and docs/report.webp.');

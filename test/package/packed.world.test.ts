@@ -5,23 +5,28 @@ import type { AddressInfo } from 'node:net';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { build } from 'esbuild';
+import { Redis } from 'ioredis';
 import { exportOf } from '../../cli/export/export-files.ts';
 import { changesIn } from '../../cli/export/write-export.ts';
 import { proxyFiles } from '../../cli/proxy/proxy-files.ts';
 import config from '../../failover.config.ts';
+import { theHaproxy } from '../../sandbox/proxy.ts';
 import { freshAssembly } from '../../sandbox/world/assembly.ts';
 import { freePort } from '../../sandbox/world/datastores.ts';
 import { parseOnly } from '../cli/parse-only.ts';
 import { linksOf, pageOf } from '../docs/markdown.ts';
 import { eventually } from '../support/eventually.ts';
-import { code, commands } from './readme-path.ts';
+import { code, commands, url } from './readme-path.ts';
 import { app, install, removeApp, run, start, write } from './user-app.ts';
 
 // The numbered tests walk the README's path with the README's own commands, and each builds on the one before. The
-// other tests stand where the path waits.
+// other tests, and steps 6 to 8, stand where the path waits.
 
 beforeAll(() => install((tarball) => commands.install.replace('<git URL or tarball>', tarball)));
-afterAll(removeApp);
+afterAll(() => {
+  application.disconnect();
+  return removeApp();
+});
 
 const read = (name: string): string => readFileSync(path.join(app, name), 'utf8');
 const gdf = path.join(app, 'node_modules/.bin/gdf');
@@ -56,6 +61,12 @@ test('in a folder without a configuration, the sandbox plays the demo and prints
     expect(card.commands).toContainEqual(expect.stringContaining(shown));
 });
 
+test('1. the example is a valid configuration', async () => {
+  await run(commands.example);
+  expect(await start(commands.validate).ended).toMatchObject({ status: 0, err: '' });
+  await run('rm failover.config.ts');
+});
+
 test('1. gdf init writes a configuration from the account', async () => {
   expect(await run(commands.init, inAccount)).toContain('Wrote failover.config.ts with sessions.');
 });
@@ -85,14 +96,30 @@ let written: string;
 test('2. the sandbox plays that file at once and without a warning, and its banner has the next command', async () => {
   await account.stop();
   written = read('failover.config.ts');
-  // The one change to the path: a user waits for 120 s.
-  write('failover.config.ts', written.replace("automation: 'approve'", '$&, persistence: 5'));
-  sandbox = start(commands.up, onPort);
+  // A user waits for 120 s. And a user's cache has TLS and a password, which the demo's lacks.
+  write('failover.config.ts', read('proxy.config.ts').replace("automation: 'approve'", '$&, persistence: 5'));
+  sandbox = start(`${commands.up} --tls`, onPort);
   const { out, err } = await sandbox.prints('Ctrl-C');
   expect(err).toBe('');
   expect(out).toContain('plays failover.config.ts');
   expect(out.split('\n').slice(0, 4)).toContainEqual(expect.stringContaining(commands.blackout));
+});
 
+const proxyPort = String(await freePort());
+/** An unchanged application: its client has the default settings. */
+const application = new Redis(url.replace('6379', proxyPort), { lazyConnect: true }).on('error', () => {});
+
+test('2. the application writes through the proxy, with the command and the URL that gdf prints', async () => {
+  const out = await run(commands.proxy, onPort);
+  for (const line of [commands.haproxy, url]) expect(out).toContain(line);
+  const env = { PROXY_LISTEN: `127.0.0.1:${proxyPort}`, PROXY_STATUS: `127.0.0.1:${await freePort()}` };
+  await start(`${commands.haproxy.replace(' haproxy ', ` '${theHaproxy()}' `)} 2>&1`, { env }).prints(
+    'connections go to',
+  );
+  expect(await application.set('before', 'the outage')).toBe('OK');
+});
+
+test('3. the Region is lost', async () => {
   expect(await run(commands.blackout, onPort)).toBe('us-east-1 is dark\n');
 });
 
@@ -202,8 +229,7 @@ test('the package has its changelog and its security page, and every file that o
   expect(dead).toEqual([]);
 });
 
-/** The walk does not wait the 40 s of the simulated promotion. The tests in test/world follow a run to its end. */
-test('2. the outage asks for an approval that overrides nothing, and the approval leads to the promotion', async () => {
+test('3. the outage asks for an approval that overrides nothing, and the approval leads to the promotion', async () => {
   const { out: page } = await sandbox.prints('To decline');
   expect(page).toMatch(/page: APPROVE\? sessions/);
   expect(page).not.toContain('overrides');
@@ -220,11 +246,10 @@ test('2. the outage asks for an approval that overrides nothing, and the approva
     expect(out).toMatch(/us-west-2 .* approve$/m);
     expect(out + err).not.toMatch(/differs|catalog/);
   });
-  await sandbox.stop();
 });
 
 /** `cdk synth` stands in for `cdk deploy`. `cdk bootstrap` needs AWS, so only its Regions are compared. */
-test('3. the code for the app gives a stack in each Region that was bootstrapped', async () => {
+test('6. the code for the app gives a stack in each Region that was bootstrapped', async () => {
   write('failover.config.ts', written);
   write('bin/app.ts', `import { App } from 'aws-cdk-lib';\n${newApp}\n${code.stacks}`);
   write('cdk.json', JSON.stringify({ app: 'jiti bin/app.ts', notices: false }));
@@ -236,13 +261,13 @@ test('3. the code for the app gives a stack in each Region that was bootstrapped
 });
 
 /** They are only parsed, because they need a deployment, and the trial takes 20 minutes. */
-test('4. gdf accepts the commands after the deployment, the last of which is the trial', async () => {
+test('7. gdf accepts the commands after the deployment, the last of which is the trial', async () => {
   for (const line of commands.deployed.filter((each) => !each.startsWith('npx cdk')))
     await parseOnly(line.replace('npx ', ''));
   expect(commands.deployed.at(-1)).toMatch(/^npx gdf trial /);
 });
 
-test("4. the trial's pattern takes the stacks of the deployment that gdf init names, and no others", async () => {
+test("7. the trial's pattern takes the stacks of the deployment that gdf init names, and no others", async () => {
   const [, name] = /init .*--deployment (\w+)/.exec(commands.deployed.join('\n')) ?? [];
   const trial = written.replaceAll('sessions', 'test').replace('defineConfig({', `$& name: '${name}',`);
   write('failover.trial.config.ts', trial);
@@ -255,9 +280,21 @@ test("4. the trial's pattern takes the stacks of the deployment that gdf init na
   expect(listed).toMatch(/^(trial-failover-\S+\n){3}$/);
 });
 
-test('5. the settings for automatic failover are accepted in the file that gdf init wrote', async () => {
+test('8. the settings for automatic failover are accepted in the file that gdf init wrote', async () => {
   write('failover.config.ts', written.replace(/^ *policy: \{.*?\},$/ms, code.automatic));
   const policy = `import config from './failover.config'; console.log(config.datastores.sessions.policy.automation);`;
   write('policy.ts', policy);
   expect(await run('jiti policy.ts', { env: { JITI_FS_CACHE: 'false' } })).toBe('auto\n');
+});
+
+test('3. the application writes again, and its data is there', async () => {
+  await sandbox.prints('FAILED OVER');
+  await eventually(() => application.set('after', 'the failover'));
+  expect(await application.get('before')).toBe('the outage');
+});
+
+/** The failback is only parsed, because it waits for minutes. The tests in test/world play switchovers. */
+test('4. and 5. the Region comes back, and gdf accepts the failback', async () => {
+  expect(await run(commands.heal, onPort)).toBe('us-east-1 is back\n');
+  await parseOnly(commands.failBack.replace('npx ', ''));
 });

@@ -4,11 +4,19 @@ const [, section = ''] = /^## From install to automatic failover$(.*?)^## /ms.ex
 
 const lines = [...section.matchAll(/^ {4}(.+?)(?: +#.*)?$/gm)].map(([, line = '']) => line);
 
-const [install = '', init = '', up = '', blackout = '', approve = '', status = '', ...inAws] = lines;
-const [bootstrap = '', deploy = '', ...deployed] = inAws;
+const [install = '', init = '', example = '', validate = '', ...rehearsal] = lines;
+const [up = '', proxy = '', haproxy = '', _application, blackout = '', approve = '', status = '', ...rest] = rehearsal;
+const [heal = '', failBack = '', bootstrap = '', deploy = '', ...deployed] = rest;
 
 /** The commands of the README's path, in their order. `deployed` are those that need a deployment in AWS. */
-export const commands = { install, init, up, blackout, approve, status, bootstrap, deploy, deployed };
+export const commands = {
+  ...{ install, init, example, validate },
+  ...{ up, proxy, haproxy, blackout, approve, status, heal, failBack },
+  ...{ bootstrap, deploy, deployed },
+};
+
+/** The URL that the application gets. */
+export const [url = ''] = /redis:\/\/[^`]+/.exec(section) ?? [];
 
 const [stacks = '', automatic = ''] = [...section.matchAll(/^```ts\n(.*?)^```$/gms)].map(([, code]) => code);
 

@@ -35,6 +35,13 @@ const withoutChance = (page: string): string =>
     .replace(/(--task-token '|"request":")[^'"]+/g, '$1…')
     .replace(/\d+(?= s\b| UTC)|(?<="lossBoundMs":|\dT)\d+/g, '…');
 
+test('the README quotes the beginning of that page', () => {
+  const [quote] = codeUnder(pageOf('README.md'), '3. Lose a Region, and approve the failover').filter((code) =>
+    code.startsWith('APPROVE?'),
+  );
+  expect(sample.replaceAll('\n\n', '\n')).toContain(quote);
+});
+
 const marginOf = (page: string): number =>
   Number(/at most (\d+) s/.exec(page)?.[1]) - Number(/about (\d+) s/.exec(page)?.[1]);
 
