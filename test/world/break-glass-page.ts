@@ -1,4 +1,4 @@
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -54,14 +54,13 @@ interface Cache {
 export const shellAt = async (world: World, cache: Cache = { ip: '127.0.2.1' }): Promise<Shell> => {
   const tools = mkdtempSync(path.join(tmpdir(), 'break-glass-'));
   putNamesInReach(tools, cache);
-  const aws = await warmAws(tools);
+  warm ??= warmAws();
+  const aws = await warm;
+  if (aws) writeTool(tools, 'aws', aws);
   return {
     paste: (commands) => runScript(commands, environment(world, `${tools}:${process.env.PATH}`)),
     pasteWith: (installed, commands) => runScript(commands, environment(world, bareHost(tools, installed))),
-    close: () => {
-      aws.kill();
-      rmSync(tools, { recursive: true, force: true });
-    },
+    close: () => rmSync(tools, { recursive: true, force: true }),
   };
 };
 
@@ -85,14 +84,24 @@ const bareHost = (tools: string, installed: readonly Client[]): string => {
   return folder;
 };
 
-/** Has `aws` start from a process that has imported it. Where Python cannot import it, as with version 2, `aws` stays. */
-const warmAws = async (tools: string): Promise<ChildProcess> => {
-  const program = [path.join(import.meta.dirname, 'warm-aws.py'), path.join(tools, 'aws.socket')];
+/** All shells of this process share one server. */
+let warm: Promise<string | undefined> | undefined;
+
+/**
+ * A script that starts `aws` from a process that has imported it. Undefined where Python cannot import it, as with
+ * version 2.
+ */
+const warmAws = async (): Promise<string | undefined> => {
+  const folder = mkdtempSync(path.join(tmpdir(), 'warm-aws-'));
+  const program = [path.join(import.meta.dirname, 'warm-aws.py'), path.join(folder, 'aws.socket')];
   const server = spawn('python3', program, { stdio: ['ignore', 'pipe', 'ignore'] }).on('error', () => {});
+  process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
   const lines = createInterface(server.stdout);
   const [python] = await Promise.race([once(lines, 'line'), once(lines, 'close')]);
-  if (python) writeTool(tools, 'aws', `exec "${python}" -S "${program.join('" "')}" "$@"`);
-  return server;
+  // The server must not keep this process alive. It ends by itself after it.
+  server.stdout.destroy();
+  server.unref();
+  return python && `exec "${python}" -S "${program.join('" "')}" "$@"`;
 };
 
 const writeTool = (tools: string, name: string, script: string): void =>
