@@ -27,8 +27,16 @@ export const simulatedHandlers = (): Promise<ReadonlyMap<string, Code>> => {
     hideSharedConfig();
     interceptSdkClients();
   }
-  handlers ??= loadHandlers();
+  handlers ??= loadHandlers().finally(restoreFastStrings);
   return handlers;
+};
+
+/**
+ * ioredis has a class that extends `String`. V8 then looks up each method of each string the slow way, until an object
+ * that inherits from `String.prototype` gets a member. Source: `RESP/verbatim-string.js` of `@redis/client`.
+ */
+const restoreFastStrings = (): void => {
+  Object.create(String.prototype).member = true;
 };
 
 /**
