@@ -23,7 +23,7 @@ interface TestFile {
   readonly assertionResults: readonly { readonly fullName: string; readonly status: string }[];
 }
 
-const limitSeconds = 360;
+const limitSeconds = 300;
 
 const readResults = (file: string): Results | undefined => {
   try {

@@ -1,10 +1,19 @@
 import TestSequencer from '@jest/test-sequencer';
 
-/** The files that take longest. They run first, so that the run does not end with one slow file. */
-const slowest = [/\/test\/scenarios/, /\.world\.test\.ts$/, /\/test\/(explore|faults|simulation)\//];
+/** A file that waits runs beside one that computes, and the run ends with short files. So no core stands idle. */
+const slowest = [
+  /\/test\/scenarios/,
+  // These wait for minutes in real time, while the scenarios keep two cores busy.
+  /\/(break-glass|blackout|backup-tasks)\.world\.test\.ts$/,
+  /\/test\/(proxy|clients)\/.*\.world\.test\.ts$/,
+  /\/(explore|packed\.world|break-glass-trouble\.world)\.test\.ts$/,
+  /\.world\.test\.ts$/,
+  /\/test\/upgrade\//,
+  /\/test\/(explore|faults|simulation)\//,
+];
 
 /** The coverage gate must not count what other unit tests have executed in the same worker before. */
-const order = [...slowest, /\/test\/functions\//];
+const order = [...slowest, /\/test\/functions\//, /\/test\/(cli|sandbox|properties)\//];
 
 const rankOf = ({ path }) => {
   const rank = order.findIndex((pattern) => pattern.test(path));
