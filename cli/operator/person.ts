@@ -9,7 +9,7 @@ const shared: readonly string[] = ['root', 'admin', 'ec2-user', 'ubuntu', 'node'
 export const personNamed = (by: string | undefined): string => {
   const login = by ?? loginHere();
   if (by === undefined && shared.includes(login))
-    throw new UsageError(`--by is missing: the login ${login} does not say who you are`);
+    throw new UsageError(`--by is missing: the login ${login} does not say who you are. Add --by with your name`);
   const person = principalOf(login);
   if ('problem' in person) throw new UsageError(`--by: ${person.problem}`);
   if (login.length > 200) throw new UsageError('--by: expected at most 200 characters');

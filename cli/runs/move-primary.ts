@@ -85,6 +85,8 @@ const detailOf = ({ kind, state, payload }: Step, flags: string): string | undef
       return promotion && promotionLine(promotion);
     case 'CheckPromotion':
       return check?.detail;
+    case 'CheckRoles':
+      return check?.awaitsRoles && 'waiting for ElastiCache to show the new roles';
     case 'PublishParameters':
       return 'the parameter points to the new primary';
     case 'UpdateDns':

@@ -30,7 +30,14 @@ export const telling = (
 };
 
 /** The states that a workflow repeats while it waits for one thing. */
-const polls: readonly string[] = ['CheckPromotion', 'CheckCluster', 'WarmUp', 'TakeSnapshot', 'ExportSnapshot'];
+const polls: readonly string[] = [
+  'CheckPromotion',
+  'CheckRoles',
+  'CheckCluster',
+  'WarmUp',
+  'TakeSnapshot',
+  'ExportSnapshot',
+];
 
 /** Prints the steps of a run. On a terminal, a state that polls keeps one line up to date. A log gets each change. */
 export const stepPrinter = (detailOf: (step: Step) => string | undefined): ((step: Step) => void) => {

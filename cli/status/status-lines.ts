@@ -61,7 +61,9 @@ const onPrimaries = (status: Status): readonly string[] => {
   const shown = status.regions.flatMap((reading) => (roleOf(reading) === 'PRIMARY' ? reading.region : []));
   const ahead = primaries.find((region) => !shown.includes(region));
   if (ahead)
-    return [`${ahead} is promoted, and ElastiCache does not show the new roles yet. Other Regions follow then.`];
+    return [
+      `${ahead} is promoted, and ElastiCache does not show the new roles yet. Other Regions update their parameters when it does.`,
+    ];
   const behind = shown.find((region) => !primaries.includes(region));
   if (behind) return [`ElastiCache in ${behind} does not show the switchover yet. That is normal for some seconds.`];
   return primaries.length < 2
@@ -90,7 +92,8 @@ const regionRow = (reading: RegionReading, status: Status): Row => {
   const { region, group, published } = reading;
   if (group.outcome === 'dark' && published.outcome === 'dark')
     return [region, { text: 'does not answer', style: 'bad' }];
-  const lag = roleOf(reading) === 'SECONDARY' ? lagText(reading, status) : '';
+  const isReplica = roleOf(reading) === 'SECONDARY' && !primariesIn(status).includes(region);
+  const lag = isReplica ? lagText(reading, status) : '';
   return [region, roleCell(reading), lag, parameterCell(reading, status), automationCell(reading)];
 };
 
@@ -197,11 +200,13 @@ const openRows = (status: Status): readonly Row[] =>
 
 /** `Reconcile` runs once a minute, so it notes the end of an outage some time after clients are served. */
 const outageText = (
-  { since, servedSince }: NonNullable<Incident['outage']>,
+  { since, servedSince, servedBefore, downSince }: NonNullable<Incident['outage']>,
   { region, availability, readAt }: Pick<Status, 'availability' | 'readAt'> & { readonly region: string },
 ): string => {
   const begin = timeText(since, readAt);
   if (servedSince !== undefined) return `from ${begin} to ${timeText(servedSince, readAt)}, seen in ${region}`;
+  if (servedBefore && downSince)
+    return `from ${begin} to ${timeText(servedBefore, readAt)}, seen in ${region}; a check failed again at ${timeText(downSince, readAt)}`;
   return availability.state === 'served'
     ? `began ${begin}; ${region} has not noted its end yet`
     : `since ${begin}, seen in ${region}`;

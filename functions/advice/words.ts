@@ -35,7 +35,7 @@ const words: { readonly [Code in StepCode]: (step: Step<Code>) => string } = {
   CallSupport: (step) => `Call AWS Support: ${unfinished(step)}.`,
 
   Rebuild: ({ region }) => `Keep writers away from the old primary. Then rebuild the Global Datastore from ${region}.`,
-  KeepWritersAway: ({ region }) => `If ${region} is PRIMARY, keep writers away from every other Region.`,
+  KeepWritersAway: ({ region }) => `If ${region} has taken over, keep writers away from every other Region.`,
   FindPrimary: () => 'Find out first which Region is the primary. Another Region may take writes.',
   Publish: ({ region }) => `If that lasts for two minutes, point clients to ${region}, which is the primary.`,
   PointClients: ({ misled }) =>
@@ -83,7 +83,8 @@ const words: { readonly [Code in StepCode]: (step: Step<Code>) => string } = {
   CheckReconcile: ({ region }) =>
     `Reconcile in ${region} has not checked for two hours. See whether its schedule is enabled.`,
   Resume: ({ region }) => `The switch restricts automation in ${region}.`,
-  EndCooldown: ({ until }) => `No failover starts by itself until ${timeOf(until)}.`,
+  EndCooldown: ({ until }) =>
+    `Until ${timeOf(until)}, another outage is paged, but you must start its failover yourself.`,
 
   AwaitOtherRun: () => 'Wait for the other run, which is named below. If it asks for approval, answer it.',
   SeeStatus: () => 'The situation has changed since this run checked. To see who can write, run gdf status.',

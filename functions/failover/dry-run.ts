@@ -41,7 +41,7 @@ const holdingBack = (observation: Observation, isFenced: boolean): PlannedCall[]
       call: `lambda:Invoke ${names.fenceCache(name)} in ${primary}`,
       before: 'clients write',
       after: isFenced
-        ? `their writes wait until ${here} is the primary, and on shared connections their reads too. That can take a minute or two, and the limit is ${datastore.policy.freeze} s. No write is lost`
+        ? `their writes wait until ${here} is the primary, and on shared connections their reads too. That can take a minute or two, and the limit is ${datastore.policy.freeze} s. No acknowledged write is lost. A waiting write may fail, and the client must repeat it`
         : 'nothing: the request has "fence": false, and what has not arrived when the primary moves is lost',
     },
   ];

@@ -64,7 +64,11 @@ export const signsOfProbes = (read: readonly RegionReport[], context: Context): 
   const proof = signs.write?.outcome === 'passed' ? signs.write : signs.data?.verdict === 'arriving' && signs.data;
   // A Region that served clients some seconds ago may be lost by now.
   return isDark && proof
-    ? { here: signs.here, primary, unclear: `${primary} does not answer from here, though ${proof.detail}` }
+    ? {
+        here: signs.here,
+        primary,
+        unclear: `${primary} does not answer from here, though the last check said: ${proof.detail}`,
+      }
     : signs;
 };
 

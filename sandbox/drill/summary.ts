@@ -100,7 +100,7 @@ const clientLines = (report: DrillReport): readonly string[] => {
 };
 
 const defaultClientLine = ({ defaultClient: { lost, acknowledged }, checks }: DrillReport): string => {
-  const result = `A client with default settings lost ${numberOf(lost)} of ${numberOf(acknowledged)} writes`;
+  const result = `A client with default settings lost ${numberOf(lost)} of ${numberOf(acknowledged)} acknowledged writes`;
   if (checks.some(({ check }) => check === 'proxy-followed')) return `${result}, through the proxy.`;
   return `${result}.${lost === 0 ? '' : ' The proxy prevents this: add --proxy, or see docs/clients.md.'}`;
 };

@@ -386,3 +386,11 @@ test('while Route 53 cannot be read, gdf status repeats what the primary knows o
   const regions = [{ ...reportOf(east), ...remembering(undefined, { standing }) }];
   expect(shown({ datastore: withRecord, record: dark, regions })).toContain('Point the clients of cache.example.com');
 });
+
+test('a check that fails soon after an outage does not hide the end of that outage', () => {
+  const at = (seconds: number): string => new Date(now - seconds * 1000).toISOString();
+  const told = [{ topic: 'over', at: at(200) }];
+  const outage = { since: at(400), servedBefore: at(200), downSince: at(5), told, revision: 1 };
+  const regions = [reportOf(east), { ...reportOf(west), incident: answered({ datastore: 'sessions', outage }) }];
+  expect(shown({ regions, availability: unknown })).toMatch(/outage +from .* to .*failed again/);
+});

@@ -87,3 +87,10 @@ test.each([
 ])('the line of %s reports no change that was not made', (name, payload, line) => {
   expect(failoverWorkflow.detailOf({ kind: 'left', state: name, at: new Date(), payload }, '')).toBe(line);
 });
+
+test('a switchover that has published says what it still waits for', () => {
+  const payload = { check: { ...state.check, awaitsRoles: true } };
+  expect(failoverWorkflow.detailOf({ kind: 'left', state: 'CheckRoles', at: new Date(), payload }, '')).toContain(
+    'new roles',
+  );
+});

@@ -52,7 +52,7 @@ export const replacedPrimaries: readonly Scenario[] = [
         words: /only if us-west-2 is not the primary/,
       });
       network.cut('outside', preferred);
-      await mustSay(stage, 'gdf status sessions', { status: 1, words: /will be lost.\s+If us-west-2 is PRIMARY/ });
+      await mustSay(stage, 'gdf status sessions', { status: 1, words: /will be lost.\s+If us-west-2 has taken over/ });
       await stage.advance(4 * minute);
       const subjects = see.pages(primary).map(({ detail }) => String(detail?.subject));
       if (subjects.filter((each) => !each.startsWith('ALARM')).length !== 1) throw new Error(`pages: ${subjects}`);

@@ -173,6 +173,7 @@ const whyNot = ({ outcome, state, availability }: OutcomePageInput): Pick<Page, 
   const isOpen = evidence && isHeldByEvidence(outcome) && state.run.mode !== 'switchover' && mayFailOver(evidence);
   const objections = currentObjections(outcome);
   const isUnconfirmed = objections.some(({ guard }) => guard === 'TooFewConfirmations');
+  const isEndedByRun = (reason: string): boolean => reason === 'PromotionUntried' && state.run.mode === 'switchover';
   return {
     facts: [
       ...(isOpen ? lossLines(evidence) : []),
@@ -181,7 +182,7 @@ const whyNot = ({ outcome, state, availability }: OutcomePageInput): Pick<Page, 
       ...(isOpen ? riskLines(evidence) : []),
       ...byPeople(outcome),
       ...(evidence && outcome.outcome === 'planned' ? situationLines(situationIn(evidence, availability)) : []),
-      ...(outcome.readiness ?? []).map(describeFinding),
+      ...(outcome.readiness ?? []).filter((finding) => !isEndedByRun(finding.reason)).map(describeFinding),
     ],
     details: [
       ...(evidence && (isOpen || isUnconfirmed) ? evidenceLines(evidence) : []),

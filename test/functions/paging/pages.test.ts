@@ -512,3 +512,12 @@ test.each([
   const check = { done: true, epoch: { counter: 2, region: west }, detail: 'd', isAhead: true as const, ...parts };
   expect(ended({}, [], { check }).body).toContain(words);
 });
+
+test.each([
+  ['failover', true],
+  ['switchover', false],
+] as const)('the dry run of a %s advises a first switchover: %s', (mode, isAdvised) => {
+  const readiness = [{ reason: 'PromotionUntried', detail: 'none yet' }];
+  const { body } = ended({ outcome: 'planned', readiness }, [], { run: { ...aRun(), mode } });
+  expect(body.includes('PromotionUntried')).toBe(isAdvised);
+});
