@@ -35,9 +35,9 @@ const ignored = (...patterns) => ({ testPathIgnorePatterns: ['\\.world\\.test\\.
  * `cdk synth`.
  */
 export default {
-  // Four suit a machine with two cores, because half of the `world` tests wait for servers and clocks. With one worker,
+  // Three suit a machine with two cores, because half of the `world` tests wait for servers and clocks. With one worker,
   // jest-light-runner can run only one project.
-  maxWorkers: 4,
+  maxWorkers: 3,
   testTimeout: 300_000,
   testSequencer: '<rootDir>/test/slowest-first.js',
   // `npm run coverage` and test/branches/gate.ts demand every branch of the pure decisions.

@@ -4,11 +4,12 @@ import TestSequencer from '@jest/test-sequencer';
 const slowest = [
   /\/test\/scenarios/,
   // These wait for minutes in real time, while the scenarios keep two cores busy.
-  /\/(break-glass|blackout|backup-tasks)\.world\.test\.ts$/,
-  /\/test\/(proxy|clients)\/.*\.world\.test\.ts$/,
-  /\/(explore|packed\.world|break-glass-trouble\.world)\.test\.ts$/,
+  /\/(break-glass|blackout)\.world\.test\.ts$/,
+  // These compute for a minute each, while the next ones wait for servers.
+  /\/(explore|packed\.world)\.test\.ts$/,
+  /\/test\/(proxy|clients|cli)\/.*\.world\.test\.ts$/,
+  /\/test\/(world|upgrade)\//,
   /\.world\.test\.ts$/,
-  /\/test\/upgrade\//,
   /\/test\/(explore|faults|simulation)\//,
 ];
 
