@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from '@jest/globals';
+import { execArgv } from '../simulation/campaign/processes.ts';
 import { firstRelease } from './released.ts';
 
 /** A shallow clone does not contain the release. */
@@ -10,7 +11,7 @@ const skipped = hasRelease ? '' : ` (skipped: ${firstRelease} is not in the hist
 withRelease(
   `Regions are upgraded one after the other, also in an outage: each move is made once, and everything agrees in the end${skipped}`,
   () => {
-    const { stdout, stderr } = spawnSync(process.execPath, ['test/upgrade/play.ts'], { encoding: 'utf8' });
+    const { stdout, stderr } = spawnSync(process.execPath, [...execArgv, 'test/upgrade/play.ts'], { encoding: 'utf8' });
     expect(stderr).toBe('');
     const results = stdout
       .trim()

@@ -1,7 +1,20 @@
 import { type ChildProcess, fork } from 'node:child_process';
 
-/** Makes V8's young generation large enough for the history of one run, so that a finished run is cheap to collect. */
-const execArgv = ['--max-semi-space-size=64'];
+/** V8's settings for a process that plays many runs. They save about a twentieth of its time. */
+export const execArgv: string[] = [
+  // The young generation holds the history of one run, so that a finished run is cheap to collect.
+  '--min-semi-space-size=128',
+  '--max-semi-space-size=128',
+  '--no-allocation-site-pretenuring',
+  '--initial-old-space-size=1024',
+  '--no-memory-reducer',
+  // The other cores have workers of their own.
+  '--no-parallel-scavenge',
+  // Thousands of functions run often, and few run often enough to repay their optimisation.
+  '--invocation-count-for-maglev=1500',
+  '--invocation-count-for-turbofan=30000',
+  '--no-flush-bytecode',
+];
 
 /**
  * Starts a worker process for each share of the work, `jobs` at a time, and sends it the share as a message. `onResult`
