@@ -1,3 +1,4 @@
+import type { Entry } from '../../sandbox/history.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
 import { hour, losePrimary, minute, runningIn, second, untilPaged, untilPublished } from './moves.ts';
 
@@ -5,10 +6,10 @@ const slowRoles = (stage: Stage, ms = 12 * minute): void => {
   stage.elasticache.delays.promotionVisible = ms;
 };
 
-const untilEffect = (stage: Stage, name: string) =>
-  stage.until(name, () => stage.history.entries.some((entry) => entry.name === `elasticache:${name}`), {
-    within: hour,
-  });
+const untilEffect = (stage: Stage, name: string): Promise<void> => {
+  const isEffect = (entry: Entry): boolean => entry.kind === 'effect' && entry.name === `elasticache:${name}`;
+  return stage.until(name, () => stage.history.entries.some(isEffect), { within: hour });
+};
 
 const mustNotPage = (stage: Stage, words: RegExp): void => {
   const page = stage.see.pages().find(({ detail }) => words.test(String(detail?.subject)));

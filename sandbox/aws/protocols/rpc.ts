@@ -44,7 +44,7 @@ const write = (operation: OperationModel, output: unknown): Uint8Array => {
   const serializer = jsonShapes.createSerializer();
   serializer.write(operation.output, output);
   // `flush` returns the codec's own subclass of `Uint8Array`, so the bytes are copied into a plain one.
-  return Uint8Array.from(serializer.flush());
+  return new Uint8Array(serializer.flush());
 };
 
 /**

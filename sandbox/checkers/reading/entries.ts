@@ -14,12 +14,14 @@ export const memo = <T>(derive: (record: RunRecord) => T): ((record: RunRecord) 
 };
 
 const byKind = memo(({ entries }) => Map.groupBy(entries, ({ kind }) => kind));
-const byName = memo(({ entries }) => Map.groupBy(entries, ({ kind, name }) => `${kind} ${name}`));
+const byName = memo(
+  (record) => new Map([...byKind(record)].map(([kind, entries]) => [kind, Map.groupBy(entries, ({ name }) => name)])),
+);
 const byInvocation = memo((record) => Map.groupBy(entriesOf(record, 'call'), (call) => text(call, 'invocation')));
 
 /** Entries of a kind, oldest first. If `name` is given, only entries with that name. */
 export const entriesOf = (record: RunRecord, kind: Entry['kind'], name?: string): readonly Entry[] =>
-  (name === undefined ? byKind(record).get(kind) : byName(record).get(`${kind} ${name}`)) ?? [];
+  (name === undefined ? byKind(record).get(kind) : byName(record).get(kind)?.get(name)) ?? [];
 
 /** The calls that one invocation of a function sent, in their order. */
 export const callsOf = (record: RunRecord, invocation: string): readonly Entry[] =>

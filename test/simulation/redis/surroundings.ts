@@ -109,8 +109,9 @@ export class PastAnswers<T> {
     this.#answers.set(question, before);
     before.push({ at, answer });
     if (before.length > KEPT) before.shift();
+    if (this.#answers.size <= QUESTIONS) return;
     const [oldest] = this.#answers.keys();
-    if (this.#answers.size > QUESTIONS && oldest !== undefined) this.#answers.delete(oldest);
+    if (oldest !== undefined) this.#answers.delete(oldest);
   }
 
   /** The newest answer that was given at this time or earlier. */
