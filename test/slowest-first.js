@@ -5,9 +5,10 @@ const slowest = [
   /\/test\/scenarios/,
   // These wait for minutes in real time, while the scenarios keep two cores busy.
   /\/(break-glass|blackout)\.world\.test\.ts$/,
-  // These compute for a minute each, while the next ones wait for servers.
-  /\/(explore|packed\.world)\.test\.ts$/,
+  // This one computes for a minute, while the next ones wait for servers.
+  /\/explore\.test\.ts$/,
   /\/test\/(proxy|clients|cli)\/.*\.world\.test\.ts$/,
+  /\/packed\.world\.test\.ts$/,
   /\/test\/(world|upgrade)\//,
   /\.world\.test\.ts$/,
   /\/test\/(explore|faults|simulation)\//,
