@@ -4,6 +4,7 @@ import { names } from '../contract/names.ts';
 import type { Region } from '../contract/region.ts';
 import type { RestoreFinding } from '../contract/restore-checks.ts';
 import { gdfCommand } from '../paging/pages/gdf-command.ts';
+import { clientsLine } from '../paging/pages/lines.ts';
 import type { Page } from '../paging/pages/page.ts';
 import { areAnyStranded, dnsTodo, strandedLine } from '../publication/dns-lines.ts';
 import { ended } from '../shared/sentence.ts';
@@ -19,6 +20,7 @@ import { describe } from './findings.ts';
 import { refugeOf, settingsToAdd } from './refuge.ts';
 import { dryRunRequest, existingRequest, restoreRequest, restoreRequests } from './requests.ts';
 import type { CacheAvailability } from './watch/observation.ts';
+import { inDoubt } from './watch/plan-problems.ts';
 
 /** What a page knows of the ways out of an outage. */
 export interface WaysOut {
@@ -40,6 +42,8 @@ export interface CacheOutageSeen extends CacheHere, WaysOut {
   /** The Region to whose cluster clients are directed. */
   readonly published: Region;
   readonly availability: CacheAvailability;
+  /** Some clients may follow a parameter that is not confirmed. */
+  readonly hasDoubt?: boolean;
   readonly outage: string | undefined;
   readonly now: Date;
 }
@@ -212,29 +216,15 @@ const besideCluster = (seen: Advised): Advice => {
 };
 
 export const cacheUpPage = (seen: CacheOutageSeen): Page => {
-  const { name, cache, here, published, availability, outage, unused, run } = seen;
-  const { detail, dns, isLoginRefused } = availability;
+  const { name, cache, here, published, outage, unused, run } = seen;
   const refuge = refugeOf(cache, published);
-  const isBlocked = !run && (isUsable(unused?.status) || !cache.restore[refuge]);
   return {
     kind: 'over',
     datastore: name,
     region: here,
     outage,
     about: ['Restore a cache'],
-    ...(isLoginRefused
-      ? {
-          clients: `The cache answers again. Whether clients can write is not known, because it refuses our functions: ${detail}.`,
-          todo: `Check in your application that clients can write. Then correct the login or the permissions of the functions in ${here}.`,
-        }
-      : {
-          clients: areAnyStranded(dns) ? strandedLine({ detail }, dns) : `Clients are served again: ${detail}.`,
-          todo:
-            dnsTodo(dns) ??
-            (isBlocked
-              ? `When it suits you, run ${gdfCommand('ready', name)}: ${refuge} is not ready for the next restore.`
-              : 'Nothing to do, unless you get the page DATA LOST.'),
-        }),
+    ...verdictAfterOutage(seen),
     facts: [
       `The parameter points to ${published}.`,
       ...(unused ? [`The cluster in ${refuge} is ${unused.status}, and clients do not use it.`] : []),
@@ -243,5 +233,30 @@ export const cacheUpPage = (seen: CacheOutageSeen): Page => {
         ? ['The restore will not move clients. At its end, it asks you.']
         : []),
     ],
+  };
+};
+
+const verdictAfterOutage = (seen: CacheOutageSeen): Pick<Page, 'clients' | 'todo'> => {
+  const { name, cache, here, published, availability, hasDoubt, unused, run } = seen;
+  const { detail, dns, isLoginRefused } = availability;
+  if (isLoginRefused)
+    return {
+      clients: `The cache answers again. Whether clients can write is not known, because it refuses our functions: ${detail}.`,
+      todo: `Check in your application that clients can write. Then correct the login or the permissions of the functions in ${here}.`,
+    };
+  if (hasDoubt)
+    return {
+      clients: clientsLine(inDoubt(availability)),
+      todo: `Check where the parameters point: ${gdfCommand('status', name)}.`,
+    };
+  const refuge = refugeOf(cache, published);
+  const isBlocked = !run && (isUsable(unused?.status) || !cache.restore[refuge]);
+  return {
+    clients: areAnyStranded(dns) ? strandedLine({ detail }, dns) : `Clients are served again: ${detail}.`,
+    todo:
+      dnsTodo(dns) ??
+      (isBlocked
+        ? `When it suits you, run ${gdfCommand('ready', name)}: ${refuge} is not ready for the next restore.`
+        : 'Nothing to do, unless you get the page DATA LOST.'),
   };
 };

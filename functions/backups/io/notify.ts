@@ -9,10 +9,9 @@ import { attempt, valueIfAnswered } from '../../shared/call-result.ts';
 import type { PublishedResult } from '../../state/observation.ts';
 import { cacheFollowsPage } from '../cache-pages.ts';
 import { type CacheHere, isUsable } from '../catalog.ts';
-import type { WaysOut } from '../outage-pages.ts';
+import type { CacheOutageSeen, WaysOut } from '../outage-pages.ts';
 import { cacheDownPage, cacheUpPage } from '../outage-pages.ts';
 import { lastingObstacles, refugeOf } from '../refuge.ts';
-import type { CacheAvailability } from '../watch/observation.ts';
 import { planOutage } from '../watch/plan-outage.ts';
 import { countBoth, countKeys } from './count-keys.ts';
 import { readLastCheck } from './notes.ts';
@@ -26,7 +25,7 @@ import type { WatchPorts } from './watch.ts';
 export const pageAvailability = async (
   ports: WatchPorts,
   watched: CacheHere,
-  { availability, published }: { readonly availability: CacheAvailability; readonly published: Region },
+  { availability, published, hasDoubt }: Pick<CacheOutageSeen, 'availability' | 'published' | 'hasDoubt'>,
 ): Promise<void> => {
   const { here, name, cache } = watched;
   const { outage: from } = await ports.journal.readIncident(name);
@@ -39,7 +38,7 @@ export const pageAvailability = async (
   if (isNoted && page) {
     const facts = { ...watched, published, availability, ...runs, ...(await readClusters(ports, watched, published)) };
     const pageOf = page.topic === 'over' ? cacheUpPage : cacheDownPage;
-    await pageOnce(ports, { datastore: name, ...page, page: (outage) => pageOf({ ...facts, outage, now }) });
+    await pageOnce(ports, { datastore: name, ...page, page: (outage) => pageOf({ ...facts, hasDoubt, outage, now }) });
   }
   // This Region cannot see its own cache. The error raises the alarm `caches-unwatched`, which pages people.
   if (availability.state === 'unknown' && published === here) throw new Error(`${name}: ${availability.detail}`);

@@ -8,7 +8,7 @@ import { claimsOwnCluster, planParameter } from '../watch/plan-parameter.ts';
 import type { PassPlan } from '../watch/plan-pass.ts';
 import { afterRecord, planPass } from '../watch/plan-pass.ts';
 import type { EndedPass } from '../watch/plan-problems.ts';
-import { inDoubt } from '../watch/plan-problems.ts';
+import { inDoubt, isDoubted } from '../watch/plan-problems.ts';
 import { applyParameter, followRecord, repairCopies } from './apply.ts';
 import { cacheAvailability } from './availability.ts';
 import { pageDifferences } from './differences.ts';
@@ -86,7 +86,8 @@ const notify = async (ports: WatchPorts, pass: EndedPass & PassPlan): Promise<vo
   const availability = pass.availability && afterRecord(pass.availability, followed);
   let hasDoubt: boolean;
   try {
-    if (checked && availability) await pageAvailability(ports, watched, { availability, published: checked });
+    if (checked && availability)
+      await pageAvailability(ports, watched, { availability, published: checked, hasDoubt: isDoubted(pass) });
   } finally {
     hasDoubt = await pageDifferences(ports, { ...pass, availability });
   }

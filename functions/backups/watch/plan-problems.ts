@@ -42,7 +42,7 @@ export const problemsIn = (pass: EndedPass): readonly Problem[] => {
 /** Whether some clients may follow another parameter. One that was paged as wrong, and cannot be read, may still be. */
 export const isDoubted = (
   { unconfirmed, followed, published, isServing }: EndedPass,
-  memory: ReconcileMemory,
+  memory?: ReconcileMemory,
 ): boolean => {
   const isUnread = isServing && [...published.values()].some(({ outcome }) => outcome !== 'answered');
   return (

@@ -208,6 +208,7 @@ test.each<[string, Page]>([
   ['OK||Nothing to do|', findingsOverPage({ datastore: 'catalog', region: away }, ['NoBackup'], [])],
   ['OK|answers again.*not known|correct the login|', cacheUpPage(answering({ isLoginRefused: true }))],
   ['OK|served again|Nothing to do, unless.*DATA LOST|points to us-east-1', cacheUpPage(seen)],
+  ['OK|not confirmed|gdf status|', cacheUpPage({ ...seen, hasDoubt: true })],
   ['OK|catalog.internal cannot write|to new.host|', cacheUpPage(answering({ dns }))],
   [
     'ALARM||soon, delete catalog-usw2|^(?!.*--final-snapshot).*delete-replication',
