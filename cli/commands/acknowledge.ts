@@ -14,6 +14,6 @@ export const acknowledge = command('acknowledge', {
   .action(async (name, { by, reason, ...options }) => {
     const { acknowledgePromotion } = await import('../operator/acknowledge-promotion.ts');
     const { personNamed } = await import('../operator/person.ts');
-    const statement = { by: personNamed(by), ...(reason !== undefined && { reason }) };
+    const statement = { by: await personNamed(by), ...(reason !== undefined && { reason }) };
     process.exitCode = await acknowledgePromotion(options, { name, ...statement });
   });

@@ -27,7 +27,7 @@ export const approve = command('approve', {
       throw new UsageError(`--all answers for all datastores: leave out ${name}, or --all`);
     const { personNamed } = await import('../operator/person.ts');
     const { openSession } = await import('../session.ts');
-    const answer = { ...options, by: personNamed(by) };
+    const answer = { ...options, by: await personNamed(by) };
     const session = await openSession(options);
     process.exitCode = all
       ? await (await import('../operator/answer-all.ts')).answerAll(session, answer, dialogueHere(options))

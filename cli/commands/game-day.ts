@@ -22,6 +22,6 @@ export const gameDay = command('game-day', {
   .action(async (name, { outage, soak, reason, by, ...options }) => {
     const { holdGameDay } = await import('../runs/hold-game-day.ts');
     const { personNamed } = await import('../operator/person.ts');
-    const requestedBy = outage && !options.dryRun ? personNamed(by) : by;
+    const requestedBy = outage && !options.dryRun ? await personNamed(by) : by;
     process.exitCode = await holdGameDay({ ...options, request: { outage, soak, reason, requestedBy } }, name);
   });

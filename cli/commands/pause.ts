@@ -26,7 +26,7 @@ export const pause = command('pause', {
     const to = {
       automation: 'off' as const,
       ...(reason !== undefined && { reason }),
-      by: personNamed(by),
+      by: await personNamed(by),
       ...(until !== undefined && { until: instantOf(until, new Date()) }),
     };
     process.exitCode = await turnSwitch(options, { name, to });

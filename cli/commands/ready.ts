@@ -16,7 +16,7 @@ export const ready = command('ready', {
     if (page) {
       const { testPaging } = await import('../ready/test-paging.ts');
       const { personNamed } = await import('../operator/person.ts');
-      process.exitCode = await testPaging(options, by === undefined ? by : personNamed(by));
+      process.exitCode = await testPaging(options, by === undefined ? by : await personNamed(by));
       return;
     }
     const { showReadiness } = await import('../ready/show-readiness.ts');

@@ -1,6 +1,6 @@
 import { monitoring } from '../../functions/aws/monitoring.ts';
 import { type Deployment, namesIn } from '../../functions/contract/deployment.ts';
-import type { ProbeMemory, ReconcileMemory, Standing } from '../../functions/contract/journal.ts';
+import type { ReconcileMemory, Standing } from '../../functions/contract/journal.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { recentCheck } from '../../functions/health/signs-of-probes.ts';
@@ -87,14 +87,16 @@ const rankOf = (one: Standing): number =>
 export const raisedAlarmsIn = ({ regions, datastore, readAt: now }: Status): readonly OpenProblem[] =>
   regions.flatMap((reading) =>
     (valueIfAnswered(reading.alarms) ?? [])
-      .filter((alarm) => !isOutdated(alarm, recentCheck(reading, { datastore, now })?.probe))
+      .filter((alarm) => !isOutdated(alarm, recentCheck(reading, { datastore, now })))
       .map((reason) => ({ region: reading.region, reason, detail: pagingAlarms[reason].means, section: reason })),
   );
 
 /** An alarm ends some minutes after its cause, so a recent health check can refute it. */
-const isOutdated = (alarm: PagingAlarm, probe: ProbeMemory | undefined): boolean => {
-  if (!probe) return false;
-  if (probe.role === 'PRIMARY') return alarm === 'primary-down' || alarm === 'replication-broken';
+const isOutdated = (alarm: PagingAlarm, check: ReturnType<typeof recentCheck>): boolean => {
+  if (!check) return false;
+  const { probe, report } = check;
+  const isPromotedSince = Date.parse(valueIfAnswered(report.incident)?.intent?.publishedAt ?? '') >= probe.lookedAt;
+  if (probe.role === 'PRIMARY' || isPromotedSince) return alarm === 'primary-down' || alarm === 'replication-broken';
   return alarm === 'primary-down' && probe.primaryReachedAt === probe.lookedAt;
 };
 

@@ -94,16 +94,18 @@ const regionRow = (reading: RegionReading, status: Status): Row => {
     return [region, { text: 'does not answer', style: 'bad' }];
   const isReplica = roleOf(reading) === 'SECONDARY' && !primariesIn(status).includes(region);
   const lag = isReplica ? lagText(reading, status) : '';
-  return [region, roleCell(reading), lag, parameterCell(reading, status), automationCell(reading)];
+  return [region, roleCell(reading, status), lag, parameterCell(reading, status), automationCell(reading)];
 };
 
 /** The cause of a failure is too long for a cell. It is explained below the table. */
 const unread = (result: Exclude<CallResult<unknown>, { outcome: 'answered' }>): Piece =>
   warning(isDenial(result.code) ? 'not read: access denied' : 'not read');
 
-const roleCell = (reading: RegionReading): Piece => {
+const roleCell = (reading: RegionReading, status: Status): Piece => {
   const { region, group, published } = reading;
   const role = roleOf(reading);
+  const trueRole = primariesIn(status).includes(region) ? 'PRIMARY' : 'SECONDARY';
+  if ((role === 'PRIMARY' || role === 'SECONDARY') && role !== trueRole) return warning(`${role}, outdated`);
   if (role !== undefined) return { text: role, style: role === 'PRIMARY' ? 'strong' : undefined };
   // A cluster that left its Global Datastore may not find it any more.
   const isAlone = valueIfAnswered(published)?.separated && valueIfAnswered(published)?.primaryRegion === region;

@@ -58,7 +58,7 @@ const openTrial = async (options: Options, typed: string): Promise<Trial> => {
       `${name} has no gameDays in your configuration file: add them with an outageLimit, and deploy`,
     );
   const limit = await outageLimitOf(session, { name, datastore, region: away });
-  const by = options.dryRun ? (options.by ?? '') : personNamed(options.by);
+  const by = options.dryRun ? (options.by ?? '') : await personNamed(options.by);
   return { session, name, datastore, home, away, limit, by, yes: options.yes };
 };
 

@@ -21,7 +21,7 @@ export const dateOf = (at: number | string): string =>
 
 /** Whole seconds, rounded up so that a bound stays true. From five minutes on, the minutes follow. */
 export const inSeconds = (ms: number): string =>
-  `${Math.ceil(ms / 1000)} s${ms < 5 * minuteMs ? '' : ` (${Math.ceil(ms / minuteMs)} min)`}`;
+  `${Math.ceil(ms / 1000)} s${ms < 5 * minuteMs ? '' : ` (${Math.ceil(ms / (minuteMs / 10)) / 10} min)`}`;
 
 /**
  * The age of a time that a function has noted. Another function's clock may be up to a minute ahead. A later time is

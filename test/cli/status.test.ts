@@ -25,6 +25,7 @@ import {
   takingOver,
   west,
 } from '../support/region-reports.ts';
+import { groupView } from '../support/sessions.ts';
 
 test('a failover goes to the first Region that answers, also if another one still sees a lost Region as SECONDARY', () => {
   const third = 'eu-central-1';
@@ -393,4 +394,18 @@ test('a check that fails soon after an outage does not hide the end of that outa
   const outage = { since: at(400), servedBefore: at(200), downSince: at(5), told, revision: 1 };
   const regions = [reportOf(east), { ...reportOf(west), incident: answered({ datastore: 'sessions', outage }) }];
   expect(shown({ regions, availability: unknown })).toMatch(/outage +from .* to .*failed again/);
+});
+
+test('right after a failover, the old role is marked, and neither its lag nor its alarm is shown', () => {
+  const at = new Date(now).toISOString();
+  const intent = { ...(takingOver.intent as Intent), aheadAt: at, verifiedAt: at, publishedAt: at };
+  const promoted = {
+    ...reportOf(west, { badSince: now - 60_000 }),
+    group: answered(groupView(east, 'modifying')),
+    incident: answered({ datastore: 'sessions', epoch: intent.epoch, intent }),
+    alarms: answered(['primary-down'] as const),
+  };
+  const text = shown({ regions: [promoted] });
+  expect(text).toMatch(/us-west-2 +SECONDARY, outdated +us-/);
+  expect(text).not.toContain('primary-down');
 });

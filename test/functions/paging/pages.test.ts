@@ -208,7 +208,7 @@ test.each([
     target: { faults: [], lossBoundMs, recoveryPoint: ago(520) },
   };
   for (const body of decisions(facts)) expect(body.includes('may be far smaller')).toBe(isDoubted);
-  expect(ask(facts).body).toMatch(/Expected loss: about 400 s \(7 min\).*LossAboveLimit: up to 400 s/s);
+  expect(ask(facts).body).toMatch(/Expected loss: about 400 s \(6\.7 min\).*LossAboveLimit: up to 400 s/s);
 });
 
 test('the page of an approved failover lists its objections as overridden', () => {
