@@ -43,7 +43,21 @@ const servedBeside = (problem: string): Told => ({
   pages: [page(9, `DIFFERENCE: ${problem}`, 'Clients are served'), page(10, 'OK')],
 });
 
+/** After a promotion, a Region pages that it cannot copy the parameter. The clients of the parameter of us-east-1 fail later. */
+const unconfirmedIn = (region: string): Told => ({
+  down: `the parameter of ${east}`,
+  promotions: [{ at: 0, to: west, until: 0 }],
+  pages: [page(0, 'FAILED OVER')],
+  alerts: incident(1, 21).map((alert) => ({
+    ...alert,
+    region,
+    key: `failover/sessions/${region}/DIFFERENCE/Unconfirmed`,
+  })),
+});
+
 test.each<[kind: string, what: string, told: Told]>([
+  ['nothing', 'a parameter that does not follow was paged before its clients fail', unconfirmedIn(east)],
+  ['woken: only an older incident, for clients of one parameter', 'that was another parameter', unconfirmedIn(west)],
   ['nothing', 'clients are served all the time', {}],
   ['nothing', 'an outage wakes people in time', outage],
   ['woken: nobody, for clients of DNS', 'only the clients of DNS are down', { down: 'DNS' }],

@@ -45,9 +45,10 @@ const unwoken = (story: Story): readonly Finding[] => {
       const promotedAt = story.promotions.findLast(({ at }) => at <= from)?.at ?? from;
       const leftAt = story.moves.findLast(({ at }) => at <= from)?.at ?? Infinity;
       const own = incidents.filter(
-        ({ at, key }) =>
+        ({ at, key, region }) =>
           at >= Math.min(cutAt, from - SAME_OUTAGE_MS) ||
           (group.startsWith('the parameter of') && key.endsWith('NotFollowing') && at >= promotedAt) ||
+          (group === `the parameter of ${region}` && key.endsWith('Unconfirmed') && at >= promotedAt) ||
           // The same holds for a DNS record that still leads to the old cluster of a cache.
           (group === 'DNS' && key.endsWith('RecordNotChanged') && at >= leftAt - MINUTE_MS),
       );
