@@ -1,7 +1,8 @@
 import { expect, test } from '@jest/globals';
-import type { RunState } from '../../../functions/contract/run-state.ts';
+import { RunState } from '../../../functions/contract/run-state.ts';
 import { promotionProposed, requestOf } from '../../../functions/decision/approval.ts';
 import { closeIncident } from '../../../functions/handlers/close-incident.ts';
+import { state as moved } from '../../report/a-source.ts';
 import { assessmentOf, confirmation } from '../../support/evidence.ts';
 import type { Stage } from '../../support/ports.ts';
 import { stage } from '../../support/ports.ts';
@@ -236,4 +237,15 @@ test.each([
   const it = stage();
   await close(it, holding(it, aRun({ trigger }), held));
   expect(it.hooks.changes.includes(`nudge ${west}`)).toBe(isStarted);
+});
+
+test('a switchover leaves no outage behind, although Reconcile has taken its pause for one', async () => {
+  const it = stage();
+  const run = aRun({ trigger: 'planned', mode: 'switchover' });
+  const state = holding(it, run, RunState.parse({ ...moved, run }));
+  const outage = { since: run.openedAt, downSince: run.openedAt, told: [], revision: 1 };
+  await it.ports.journal.changeOutage('sessions', { from: undefined, to: outage });
+  await close(it, state);
+  expect(it.pages).toHaveLength(1);
+  expect(incidentOf(it)?.outage).toBeUndefined();
 });
