@@ -6,10 +6,6 @@ test('npm can verify every package of the lock file, from whichever registry it 
   const entries = Object.entries<{ integrity?: string; resolved?: string; inBundle?: true }>(packages);
   // A package that is bundled in another one has no download of its own: the hash of the outer one covers it.
   const downloaded = entries.filter(([folder, { inBundle }]) => folder !== '' && !inBundle);
-  // npm replaces only this host with the configured registry. The address of a mirror would work for nobody else.
-  const wrong = downloaded.filter(
-    ([, { integrity, resolved }]) =>
-      !integrity?.startsWith('sha512-') || !resolved?.startsWith('https://registry.npmjs.org/'),
-  );
+  const wrong = downloaded.filter(([, { integrity, resolved }]) => !integrity?.startsWith('sha512-') || resolved);
   expect(wrong.map(([folder]) => folder)).toEqual([]);
 });
