@@ -9,7 +9,7 @@ import { noStandby, standbyDown, standbysAway } from '../health/standby.ts';
 import { guardLine, overrideRequest } from '../paging/pages/lines.ts';
 import { seenLines, stakeLines } from '../paging/pages/unavailable.ts';
 import { transientMs } from '../problems/catalogue.ts';
-import { isKnownFromBefore, repeatMs } from '../problems/memory.ts';
+import { isKnownFromBefore, lastPagedAt, repeatMs } from '../problems/memory.ts';
 import { delayOf, nameOf, type Problem, type ProblemName, reasonOf, rowOf } from '../problems/problem.ts';
 import { isOfReplication } from '../readiness/replication.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
@@ -157,7 +157,9 @@ const notFollowing = ({ observation }: Planned): Problem | undefined => {
 const strandedByPause = (planned: Planned, unsettled: Problem | undefined): Problem | undefined => {
   const move = dueMove(planned);
   if (unsettled?.reason !== 'AutomationOff' || move?.since === undefined) return undefined;
-  return isKnownFromBefore(planned.memory, unsettled.reason, Date.parse(move.since))
+  // The hourly page of `AutomationOff` makes that problem look new, and must not end this one.
+  const isPaged = lastPagedAt(planned.memory, move.reason) !== undefined;
+  return isPaged || isKnownFromBefore(planned.memory, unsettled.reason, Date.parse(move.since))
     ? { ...unsettled, reason: move.reason, todo: rowOf(unsettled).todo }
     : undefined;
 };

@@ -202,3 +202,17 @@ test.each<[problem: string | undefined, what: string, parts: Partial<Applied>]>(
   const due = problemsOf(pass, { unsettled, now: new Date(now) }).filter((each) => delayOf(each) === 0);
   expect(due.map(({ reason }) => reason)).toEqual(['AutomationOff', ...(problem ? [problem] : [])]);
 });
+
+test('stranded clients stay a problem after AutomationOff was paged again', () => {
+  const standing = ['AutomationOff', 'NotFollowing'].map((reason) => ({
+    reason,
+    firstSeenAt: at(500),
+    lastSeenAt: at(5),
+    pagedAt: at(5),
+  }));
+  const pass = leading({ mine: old, theirs: old }, { action: copying('eu-central-1'), ...knowing({ standing }) });
+  const unsettled = { reason: 'AutomationOff', detail: 'the switch is off' } as const;
+  expect(problemsOf(pass, { unsettled, now: new Date(now) })).toContainEqual(
+    expect.objectContaining({ reason: 'NotFollowing' }),
+  );
+});
