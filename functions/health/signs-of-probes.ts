@@ -204,7 +204,7 @@ const ofMember = ({ report, probe }: RecentProbe, { datastore, now, primary }: W
   const tested = valueIfAnswered(report.published)?.primaryRegion ?? primary;
   if (tested !== primary)
     return { here, unclear: `the parameter of ${here} points to ${tested}, but the primary is ${primary}` };
-  if (here === primary && probe.role !== 'PRIMARY') return ofNewPrimary({ report, probe }, now);
+  if (here === primary && probe.role === 'SECONDARY') return ofNewPrimary({ report, probe }, now);
   if (probe.badSince === undefined && !hasUnwritableShard(probe) && isReached(probe, datastore))
     return { here, write: { outcome: 'passed', detail: `${primary} takes writes ${ago(probe, now)}` } };
   if (probe.role === 'PRIMARY') return { here, unclear: `no test write passed in ${here} ${ago(probe, now)}` };

@@ -180,3 +180,8 @@ test.each([
   const signs = signsOfProbes([lost, promoted, following('eu-central-1')], { datastore, now });
   expect(whoCanWrite(signs).state).toBe(state);
 });
+
+test('a primary that could not read its role in one check is not called new', () => {
+  const signs = signsOfProbes([reportOf(east, { role: 'unknown' })], { datastore, now });
+  expect(whoCanWrite(signs).detail).not.toContain('new primary');
+});
