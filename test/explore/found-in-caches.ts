@@ -105,4 +105,12 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
       ),
     ),
   },
+  {
+    fault: 'The end of an outage gives the all-clear, although clients follow a forged parameter.',
+    shape: 'cache',
+    sequence: story(
+      chapter(3, step('the cache of @ is full', inUse), step('the parameter of @ is forged', other, { seconds: 300 })),
+      chapter(1),
+    ),
+  },
 ];

@@ -7,10 +7,10 @@ import { checkPromotion } from '../../../functions/handlers/check-promotion.ts';
 import { assessmentOf } from '../../support/evidence.ts';
 import type { Stage } from '../../support/ports.ts';
 import { stage } from '../../support/ports.ts';
-import { shardLook, touchAnswer } from '../../support/readings.ts';
+import { answered, shardLook, touchAnswer } from '../../support/readings.ts';
 import type { Change } from '../../support/run.ts';
 import { afterCall, aRun, arnOf, claimedBy, fails, incidentOf, really, setIncident } from '../../support/run.ts';
-import { ago, configWith, instant, now, sessions, west } from '../../support/sessions.ts';
+import { ago, configWith, east, instant, now, sessions, west } from '../../support/sessions.ts';
 import { third, threeView } from '../../support/three-regions.ts';
 
 const called = (seconds = 10, it = stage()): Stage => afterCall(it, { calledAt: instant(ago(seconds)) });
@@ -157,4 +157,21 @@ test('a late promotion leads to the question about a separation, once, if the po
   expect(incidentOf(it)?.claim).toMatchObject({ yielding: false });
   claimedBy(arnOf('other'))(it);
   await expect(check(it, { separationError })).rejects.toMatchObject({ name: 'ClaimLost' });
+});
+
+test('with three members, nobody is asked to separate a cluster that takes writes before the API shows it', async () => {
+  const replicationGroups = { ...sessions.replicationGroups, [third]: 'sessions-third' };
+  const config = configWith({ replicationGroups, policy: { ...sessions.policy, separation: 'approve' } });
+  const it = called(301, stage({ config }));
+  it.reality.primary = west;
+  const topology = {
+    ...it.ports.topology,
+    readGroup: async () => answered({ ...threeView(east), status: 'modifying' }),
+  };
+  await expect(
+    checkPromotion({ ...it.ports, topology }, it.settings)({ state: { run: aRun() } }),
+  ).rejects.toMatchObject({
+    name: 'PromotionTimedOut',
+    message: expect.stringContaining(withCode('TakesWrites', '')),
+  });
 });
