@@ -8,7 +8,7 @@ const shared: readonly string[] = ['root', 'admin', 'ec2-user', 'ubuntu', 'node'
 
 /** Who acts: the given name, or the login on this machine. Throws `UsageError` if that does not identify a person. */
 export const personNamed = async (by: string | undefined): Promise<string> => {
-  const login = by ?? (await personHere());
+  const login = by ?? (await personBehind(loginHere()));
   const person = principalOf(login);
   if ('problem' in person) throw new UsageError(`--by: ${person.problem}`);
   if (login.length > 200) throw new UsageError('--by: expected at most 200 characters');
@@ -16,8 +16,7 @@ export const personNamed = async (by: string | undefined): Promise<string> => {
 };
 
 /** The commands in pages have no `--by`, so people with a shared login are asked. */
-const personHere = async (): Promise<string> => {
-  const login = loginHere();
+export const personBehind = async (login: string): Promise<string> => {
   if (!shared.includes(login)) return login;
   if (process.stdin.isTTY) return await terminal.ask('Your name, for the record: ');
   throw new UsageError(`--by is missing: the login ${login} does not say who you are. Add --by with your name`);

@@ -1,7 +1,6 @@
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer, type RequestListener } from 'node:http';
-import { userInfo } from 'node:os';
 import { expect, test } from '@jest/globals';
 import { datastoresNamed, subjectNamed } from '../../cli/datastores.ts';
 import { explain } from '../../cli/failure.ts';
@@ -35,14 +34,6 @@ test('a misspelled command prints the nearest command', async () => {
   expect({ status, out }).toEqual({ status: 2, out: '' });
   expect(err).toContain('Did you mean status?');
 });
-
-(userInfo().username === 'root' ? test : test.skip)(
-  'as root, a command from a page asks for the name that it lacks',
-  async () => {
-    const { err } = await runGdf(['approve', 'sessions'], { TYPED: 'x'.repeat(201) });
-    expect(err).toMatch(/Your name.*at most 200 characters/s);
-  },
-);
 
 test('each mistake in a configuration has its own line', async () => {
   const { status, err } = await runGdf(['status', '--config', 'jest.config.js']);

@@ -1,0 +1,18 @@
+import { spawnSync } from 'node:child_process';
+import { expect, test } from '@jest/globals';
+
+const atATerminal = ['--import', './test/cli/at-a-terminal.ts'];
+
+test.each([
+  ['a personal login is the name', 'grace', atATerminal, /^grace$/],
+  ['a shared login is asked for a name', 'root', atATerminal, /^ada$/],
+  ['without a terminal, a shared login needs --by', 'root', [], /Add --by/],
+])('%s', (_, login, flags, expected) => {
+  const program = `import { personBehind } from './cli/operator/person.ts';
+    process.stdout.write(await personBehind('${login}').catch(String));`;
+  const { stdout } = spawnSync(process.execPath, [...flags, '-e', program], {
+    encoding: 'utf8',
+    env: { TYPED: 'ada' },
+  });
+  expect(stdout).toMatch(expected);
+});
