@@ -18,14 +18,12 @@ import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll, pageOnce } from '../paging/io/notify.ts';
-import { duringMove } from '../paging/outage-log.ts';
 import { outcomePage, wasServed } from '../paging/pages/run-outcome.ts';
 import { whyRunIsSilent } from '../paging/should-page.ts';
 import { logSilence } from '../paging/silence.ts';
 import type { Ports } from '../ports.ts';
 import { dnsClientsAfter } from '../publication/dns-clients.ts';
 import { nudge } from '../publication/io/nudge.ts';
-import { attempt } from '../shared/call-result.ts';
 import { isRedriven } from '../state/claim.ts';
 import { datastoreOf } from '../state/observation.ts';
 
@@ -107,13 +105,6 @@ const noteEnd = (journal: Ports['journal'], state: RunState, outcome: Outcome): 
 /** People said no. The journal remembers this, so that they are not asked the same again in a minute. */
 const isDeclined = ({ unapproved }: RunState): boolean => unapproved?.Error === 'ApprovalDeclined';
 
-/** A pass of `Reconcile` may have noted the pause of a switchover as an outage. The switchover's page would keep that note. */
-const forgetPause = async ({ journal }: Used, { datastore, openedAt }: RunState['run']): Promise<void> => {
-  const { outage: from } = await journal.readIncident(datastore);
-  const to = duringMove(from, Date.parse(openedAt));
-  if (to !== from) await journal.changeOutage(datastore, { from, to });
-};
-
 /** What was done, and answers to people, are told at once. */
 const pageOutcome = async (
   ports: Used,
@@ -131,13 +122,13 @@ const pageOutcome = async (
   const wasAnswered = state.separationApproval !== undefined || state.separationError?.Error === 'ApprovalDeclined';
   const wasDoneBefore = !isHeld && state.separationError !== undefined && !wasAnswered;
   const reasons = outcome.objections.map(({ guard }) => guard).join(',') || (outcome.heldBy ?? '');
-  if (run.trigger === 'planned' && !isHeld) await attempt(() => forgetPause(ports, run));
   await pageOnce(ports, {
     datastore: run.datastore,
     topic: isHeld ? `held:${reasons}` : 'over',
     skipsDeduplication: !wasDoneBefore,
     since: isDryRun(run) || isNoOutage ? undefined : evidence?.badSince,
     replaced: isHeld || isNoOutage || outcome.outcome === 'adopted' ? undefined : replaced,
+    movingSince: run.trigger === 'planned' && !isHeld ? Date.parse(run.openedAt) : undefined,
     page: (outage, servedSince) => {
       const availability = whoCanWrite(
         signsAtClose(assessment, {

@@ -1,10 +1,11 @@
 import type { GameDayPause, Incident, Outage } from '../../contract/journal.ts';
 import type { DatastoreName, Region } from '../../contract/region.ts';
 import type { Ports } from '../../ports.ts';
+import { attempt } from '../../shared/call-result.ts';
 import { describeError } from '../../shared/errors.ts';
 import { incidentsAfter, incidentsOf, withTroubles } from '../incidents.ts';
 import type { Topic } from '../outage-log.ts';
-import { hasEnded, isAfter, isEnd, isFailure, notePaged, pagesSinceEnd } from '../outage-log.ts';
+import { duringMove, hasEnded, isAfter, isEnd, isFailure, notePaged, pagesSinceEnd } from '../outage-log.ts';
 import { withGameDay } from '../pages/game-day-lines.ts';
 import type { Page } from '../pages/page.ts';
 import { renderPage } from '../pages/page.ts';
@@ -24,6 +25,8 @@ interface News {
   readonly since?: number | undefined;
   /** The Region that was replaced by a failover. */
   readonly replaced?: Region | undefined;
+  /** When the switchover began that this page reports, as Unix time in milliseconds. */
+  readonly movingSince?: number | undefined;
   /** Makes the page, from the times when the outage began and ended, and a game day's pause, as far as the journal has them. */
   readonly page: (outage: string | undefined, servedSince: string | undefined, pause?: GameDayPause) => Page;
 }
@@ -35,7 +38,8 @@ interface News {
 export const pageOnce = async (ports: PagingPorts, news: News): Promise<boolean> => {
   const { datastore, topic, skipsDeduplication, wakesAgain, since, page } = news;
   const now = ports.clock.now().getTime();
-  const { outage: before, gameDayPause } = await readNotes(ports, datastore);
+  const { outage, gameDayPause } = await readNotes(ports, datastore);
+  const before = await forgetPause(ports, news, outage);
   if (!skipsDeduplication && !wakesAgain && !isPageDue(before, topic, now)) {
     logSilence(ports, { datastore, about: topic, reason: 'AlreadyPaged' });
     return false;
@@ -54,6 +58,17 @@ export const pageOnce = async (ports: PagingPorts, news: News): Promise<boolean>
       ports.log.warn('the page could not be noted', { datastore, reason: String(error) });
     });
   return true;
+};
+
+/** `Reconcile` may have noted the pause of a switchover as an outage, and a page would keep that note. Never rejects. */
+const forgetPause = async (
+  { journal }: PagingPorts,
+  { datastore, movingSince }: News,
+  from: Outage | undefined,
+): Promise<Outage | undefined> => {
+  const to = movingSince === undefined ? from : duringMove(from, movingSince);
+  if (to !== from) await attempt(() => journal.changeOutage(datastore, { from, to }));
+  return to;
 };
 
 /** A failure is always noted, because its end is paged. An answer after the end of an outage is no news about it. */
