@@ -1,10 +1,12 @@
 import { nothingToDo } from '../../functions/advice/words.ts';
+import type { RestoreExecution } from '../../functions/backup-ports.ts';
 import type { CacheOutage, CacheStep } from '../../functions/backups/advice/next-step.ts';
 import { nextCacheStep } from '../../functions/backups/advice/next-step.ts';
 import { awaitCluster, endRefusal, runLine } from '../../functions/backups/advice/words.ts';
 import { isUsable } from '../../functions/backups/catalog.ts';
 import { lastingObstacles, refugeOf } from '../../functions/backups/refuge.ts';
 import type { InUse } from '../../functions/contract/restore.ts';
+import { optionsOf } from '../../functions/paging/pages/gdf-command.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { dateOf } from '../../functions/shared/time.ts';
 import { lookAgain } from '../look-again.ts';
@@ -47,7 +49,9 @@ const inOutage = (reading: InOutage, words: Words): string => {
     AwaitCluster: awaitCluster(there),
     ChooseBackup: `Somebody has deleted the cluster. Once it is gone, restore a backup by its name in ${there}. To choose one: ${command('backups')}`,
     ReadRefuge: unread,
-    ResumeRestore: `ElastiCache is creating the cluster in ${refuge}, but no run is seen. To continue: ${command('restore')}`,
+    ResumeRestore: reading.stopped
+      ? resumeStopped(reading.stopped, words)
+      : `ElastiCache is creating the cluster in ${refuge}, but no run is seen. To continue: ${command('restore')}`,
     CompareClusters: `If that lasts, see what the cluster in ${refuge} holds: ${command('restore')} --existing --region ${refuge} --dry-run`,
     ConfigureRestore: hindered,
     ClearRefuge: hindered,
@@ -57,11 +61,16 @@ const inOutage = (reading: InOutage, words: Words): string => {
   return sentences[nextCacheStep(outageIn(reading))];
 };
 
-const outageIn = ({ cache, regions, run, inUse }: InOutage): CacheOutage => {
+/** The same request continues it. Another one may restore another backup. */
+const resumeStopped = ({ region, asked }: RestoreExecution, { command }: Words): string =>
+  `Somebody has stopped a restore in ${region}. If the outage lasts, continue it: ${[command('restore'), ...optionsOf({ region, ...asked })].join(' ')}`;
+
+const outageIn = ({ cache, regions, run, stopped, inUse }: InOutage): CacheOutage => {
   const [refuge] = regions.filter(({ region }) => region !== inUse.region).map(refugeIn);
   return {
     condition: inUse.condition,
     isRestoring: run !== undefined,
+    isStopped: stopped !== undefined,
     used: regions.find(({ region }) => region === inUse.region)?.cluster,
     isReplaceable: cache.restore[inUse.region] !== undefined,
     refuge,

@@ -7,7 +7,7 @@ import type { FoundBackup } from '../../functions/backups/choose-backup.ts';
 import { doubtingLeftClusters, newestBackup } from '../../functions/backups/choose-backup.ts';
 import { readLastCheck, readLastTests, readLosses } from '../../functions/backups/io/notes.ts';
 import { readBackups } from '../../functions/backups/io/read-backups.ts';
-import { askingOnce, readRuns } from '../../functions/backups/io/runs.ts';
+import { askingOnce, readRunOrStopped } from '../../functions/backups/io/runs.ts';
 import { subjectOf } from '../../functions/backups/subject.ts';
 import { datastoreBehind } from '../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
@@ -61,6 +61,8 @@ export interface CacheReading {
   readonly good?: Manifest | undefined;
   /** The oldest restore that is seen to run. */
   readonly run?: RestoreExecution | undefined;
+  /** Otherwise the last one that somebody has just stopped. */
+  readonly stopped: RestoreExecution | undefined;
   readonly now: Date;
 }
 
@@ -118,9 +120,9 @@ export const readCache = async (
       watchAlarm: alarms.outcome === 'answered' ? alarms.value[0]?.state : ('unread' as const),
     };
   };
-  const [read, [run]] = await Promise.all([
+  const [read, { run, stopped }] = await Promise.all([
     Promise.all(Object.entries(cache.replicationGroups).map(readRegion)),
-    readRuns(runs, { name, regions: Object.keys(cache.replicationGroups) }),
+    readRunOrStopped(runs, { name, regions: Object.keys(cache.replicationGroups) }),
   ]);
   const inUse = highestOf(read.map(({ published }) => valueIfAnswered(published)));
   const goodOf = (found: readonly FoundBackup[]) => newestBackup(doubtingLeftClusters(found, inUse))?.manifest;
@@ -132,10 +134,10 @@ export const readCache = async (
       backup: backups.outcome === 'answered' ? { ...backups, value: goodOf(backups.value) } : backups,
     };
   });
-  return { name, cache, follows: datastoreBehind(session.config, cache), regions, good, run, now: new Date() };
+  return { name, cache, follows: datastoreBehind(session.config, cache), regions, good, run, stopped, now: new Date() };
 };
 
-/** The running restores, for one reading of any number of caches. */
+/** The restores that run or were just stopped, for one reading of any number of caches. */
 export const restoresOf = (session: Session): Restores =>
   askingOnce({
     list: (region, status) => session.inTime(region, restores(session.world(region)).list(region, status)),

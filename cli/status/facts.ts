@@ -1,4 +1,4 @@
-import type { Facts, Remark, Standby, UnderWay } from '../../functions/advice/facts.ts';
+import type { Facts, Remark, UnderWay } from '../../functions/advice/facts.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { isCallOpen, newestIntent } from '../../functions/decision/promoted.ts';
 import { recentCheck } from '../../functions/health/signs-of-probes.ts';
@@ -15,6 +15,7 @@ import { cutLink, obstaclesOf } from './obstacles.ts';
 import { cooldownEnd, pagedProblemsIn, raisedAlarmsIn, regionInOutage } from './open-problems.ts';
 import { type RegionReading, roleOf } from './read-region.ts';
 import type { Status } from './read-status.ts';
+import { standbyIn } from './standby.ts';
 import { isPausedByGameDay, unreadSuccessor } from './stored-verdict.ts';
 
 /** The facts that the Regions have stored, and the one that only gdf has: what it could not read. Pure. */
@@ -29,13 +30,17 @@ export const factsOfStatus = (status: Status): Facts => {
   const isReplaced = regions.some((each) => each.region === lead?.primaryRegion && roleOf(each) === 'SECONDARY');
   // Break glass publishes a cache as soon as it takes writes. The API may show its role much later.
   const isAheadOfApi = lead?.byHand && regions.some(({ group }) => valueIfAnswered(group)?.status === 'modifying');
+  const { standby, leaving } = standbyIn(status);
   return {
     availability: { ...availability, ...strandedIn(status) },
     primary,
     isPrimarySilent: probes.some(({ badSince }) => badSince !== undefined),
     isLoginRefused: probes.some(({ failedWrite }) => isLoginRefusal(failedWrite?.refusal)),
-    standby: standbyIn(status),
+    standby,
+    leaving,
     others: regions.some(({ group }) => valueIfAnswered(group)?.status === 'primary-only') ? 'none' : undefined,
+    // gdf has no role of its own. A Region whose role it could not read is in `unread`.
+    blind: undefined,
     separated: lead?.separated ? lead.primaryRegion : undefined,
     successor: unreadSuccessor(regions)?.epoch.region ?? (isContested ? lead?.primaryRegion : undefined),
     isContested,
@@ -47,26 +52,12 @@ export const factsOfStatus = (status: Status): Facts => {
     remark: remarksIn(status)[0],
     deployed: deployedIn(regions),
     unread: unreadIn(status),
+    stopped: undefined,
   };
 };
 
 const where = (regions: readonly RegionReading[], applies: (reading: RegionReading) => unknown): Region[] =>
   regions.filter(applies).map(({ region }) => region);
-
-/** The first secondary of the preference whose cache works, or else the first. */
-const standbyIn = ({ regions, datastore: { preference } }: Status): Standby | undefined => {
-  const standbys = regions
-    .filter((each) => roleOf(each) === 'SECONDARY' && each.memory.outcome === 'answered')
-    .toSorted((a, b) => rankOf(a, preference) - rankOf(b, preference))
-    .map(({ region, memory }) => ({
-      region,
-      isDown: (valueIfAnswered(memory)?.standing ?? []).some((one) => one.reason === 'StandbyDown' && one.firstSeenAt),
-    }));
-  return standbys.find(({ isDown }) => !isDown) ?? standbys[0];
-};
-
-const rankOf = ({ region }: RegionReading, preference: readonly Region[]): number =>
-  [...preference, region].indexOf(region);
 
 const underWayIn = (status: Status): UnderWay | undefined => {
   const { regions, readAt } = status;
@@ -91,13 +82,14 @@ const wasJustPublished = ({ incident }: RegionReading, now: number): boolean => 
   return publishedAt !== undefined && now - Date.parse(publishedAt) <= 2 * minuteMs;
 };
 
-const changeIn = ({ region, group, incident, memory }: RegionReading, now: number): UnderWay | undefined => {
+const changeIn = (reading: RegionReading, now: number): UnderWay | undefined => {
+  const { region, group, incident, memory } = reading;
   if (valueIfAnswered(group)?.status !== 'modifying') return undefined;
   const intent = incident.outcome === 'answered' ? newestIntent(incident.value) : undefined;
   const since = valueIfAnswered(memory)?.changingSince ?? now;
   const calledAt = isCallOpen(intent) ? Date.parse(intent.calledAt) : undefined;
-  // A change that began before the call is not its promotion.
-  return calledAt !== undefined && calledAt <= since
+  // A change that began before the call is not its promotion. Nor is a cluster promoted once it has left.
+  return calledAt !== undefined && calledAt <= since && roleOf(reading) !== undefined
     ? { kind: 'promotion', region, calledAt, ageMs: now - calledAt }
     : { kind: 'change', ageMs: now - since };
 };

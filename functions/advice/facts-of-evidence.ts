@@ -2,39 +2,44 @@ import type { Evidence } from '../contract/evidence.ts';
 import { type Availability, whoCanWrite } from '../health/availability.ts';
 import { signsOf } from '../health/signs.ts';
 import { leadsElsewhere } from '../state/roles.ts';
+import type { Beside } from './beside-evidence.ts';
 import type { Facts, Standby, UnderWay } from './facts.ts';
 
-/** What `Reconcile` knows beside its evidence. */
-interface Beside {
-  /** By default, the verdict of the evidence. */
-  readonly availability?: Availability | undefined;
-  /** No other Region answers here. */
-  readonly isAlone?: boolean | undefined;
-  /** This Region's cache could not be read, for example because it refuses our login. */
-  readonly isUnread?: boolean;
-  /** This Region is the primary, and its own cache refuses our login. */
-  readonly isLoginRefused?: boolean | undefined;
+interface Known {
+  readonly availability: Availability;
+  /** Undefined for a run, which keeps only its evidence. */
+  readonly beside: Beside | undefined;
 }
 
-/** The facts of one assessment, by a run or by `Reconcile`. Pure. */
-export const factsOfEvidence = (evidence: Evidence, beside: Beside = {}): Facts => {
+/** The facts of one assessment, by a run or by `Reconcile`. Without `known`, the verdict is that of the evidence. Pure. */
+export const factsOfEvidence = (evidence: Evidence, known?: Known): Facts => {
   const { here, roles, change, separated, confirmations } = evidence;
-  const { availability = whoCanWrite(signsOf(evidence)), isAlone, isUnread = false } = beside;
+  const { availability, beside } = known ?? { availability: whoCanWrite(signsOf(evidence)), beside: undefined };
   const { refusal = confirmations.find((each) => each.refusal)?.refusal } = availability;
   const hasNoOther = change?.status === 'primary-only';
   return {
     availability: { ...availability, ...(refusal && { refusal }) },
     primary: roles.primary,
     isPrimarySilent: isPrimarySilent(evidence),
-    isLoginRefused: beside.isLoginRefused || confirmations.some(({ code }) => code === 'LoginRefused'),
-    standby: roles.here === 'SECONDARY' ? standbyIn(evidence, isUnread) : undefined,
-    others: hasNoOther ? 'none' : isAlone ? 'silent' : undefined,
+    isLoginRefused: beside?.isLoginRefused || confirmations.some(({ code }) => code === 'LoginRefused'),
+    standby: roles.here === 'SECONDARY' ? standbyIn(evidence, beside) : undefined,
+    others: hasNoOther ? 'none' : beside?.isAlone ? 'silent' : undefined,
     blind: roles.here === 'unknown' ? here : undefined,
     separated,
     leaving: evidence.isLeaving && roles.expected !== here ? here : undefined,
     successor: roles.here === 'PRIMARY' ? evidence.successor?.epoch.region : undefined,
     isContested: roles.disagree.length > 0,
+    // A run's evidence has only the parameter of its own Region, which may just lag.
+    unpublished: beside?.unpublished,
     underWay: hasNoOther ? undefined : underWayIn(evidence, refusal),
+    // A request for approval, a problem and the switch have pages of their own.
+    asking: [],
+    problem: undefined,
+    paused: undefined,
+    remark: undefined,
+    deployed: undefined,
+    unread: [],
+    stopped: undefined,
   };
 };
 
@@ -48,17 +53,18 @@ const isPrimarySilent = ({ badSince, change, dataArriving, confirmations }: Evid
   );
 };
 
-const standbyIn = (evidence: Evidence, isUnread: boolean): Standby => {
+const standbyIn = (evidence: Evidence, beside: Beside | undefined): Standby => {
   const { here, target, trigger, preferred, preferredUnable, dataArriving } = evidence;
   const { faultCodes = [] } = target;
   // Neither its keys nor its heartbeat can be read. A run could promote it, but would never see it take a write.
   const isLockedOut = faultCodes.includes('Unread') && dataArriving.verdict === 'unknown';
   // Whoever starts a run has chosen the Region already.
-  const isSecond = trigger === 'automatic' && preferred !== here && preferredUnable === undefined;
+  const isSecond = trigger === 'automatic' && preferred !== here;
+  const isPreferredAble = preferredUnable === undefined && !beside?.isPreferredDark;
   return {
     region: here,
-    isDown: isUnread || isLockedOut || faultCodes.includes('CacheDown'),
-    after: isSecond ? preferred : undefined,
+    isDown: beside?.unread !== undefined || isLockedOut || faultCodes.includes('CacheDown'),
+    after: isSecond && isPreferredAble ? preferred : undefined,
   };
 };
 

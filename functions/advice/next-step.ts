@@ -37,12 +37,7 @@ export const failoverTarget = (facts: Facts): Region | undefined => {
 const usualChangeMs = 10 * minuteMs;
 
 /** What to do if a failover cannot help. Undefined if it may. */
-export const insteadOfFailover = ({
-  availability: { refusal },
-  underWay,
-  standby,
-  leaving,
-}: Facts): Step | undefined => {
+export const insteadOfFailover = ({ availability, underWay, standby, leaving }: Facts): Step | undefined => {
   if (underWay?.kind === 'promotion') {
     const { region, calledAt, ageMs } = underWay;
     return ageMs < usualChangeMs
@@ -50,10 +45,15 @@ export const insteadOfFailover = ({
       : { code: 'CallSupport', region, calledAt };
   }
   if (underWay?.kind === 'takeover') return { code: 'FollowTakeover' };
-  if (isFull(refusal)) return { code: 'FreeMemory' };
-  if (refusal === 'MAXCLIENTS') return { code: 'CloseConnections' };
+  const room = makeRoom(availability);
+  if (room) return room;
   if (leaving) return { code: 'PublishByHand', region: leaving };
   return standby?.isDown ? { code: 'RepairStandby', region: standby.region } : undefined;
+};
+
+const makeRoom = ({ refusal }: Facts['availability']): Step | undefined => {
+  if (isFull(refusal)) return { code: 'FreeMemory' };
+  return refusal === 'MAXCLIENTS' ? { code: 'CloseConnections' } : undefined;
 };
 
 const beforeFirstUse = ({ deployed, problem }: Facts): Step | undefined => {
@@ -61,7 +61,7 @@ const beforeFirstUse = ({ deployed, problem }: Facts): Step | undefined => {
   return deployed && (problem ? { code: 'Correct', ...problem } : { code: 'AwaitPublication' });
 };
 
-const whileAsking = ({ asking: [region, another] = [], availability }: Facts): Step | undefined => {
+const whileAsking = ({ asking: [region, another], availability }: Facts): Step | undefined => {
   if (another) return { code: 'ChooseRequest' };
   if (region === undefined) return undefined;
   const isServed = availability.state === 'served' && !availability.isDoubtful;
@@ -88,7 +88,7 @@ const followWork = ({ underWay, availability }: Facts): Step | undefined => {
 const whileSeparated = ({ separated: region, availability }: Facts): Step | undefined => {
   if (region === undefined) return undefined;
   const code = availability.state === 'unserved' ? 'RepairOnlyCluster' : 'CheckSeparated';
-  return insteadOfFailover({ availability }) ?? { code, region };
+  return makeRoom(availability) ?? { code, region };
 };
 
 /** Writes that will be discarded come before everything that can be repaired later. */
@@ -124,7 +124,7 @@ const endOutage = (facts: Facts): Step => {
 
 const findOut = (facts: Facts): Step => lookAgain(facts) ?? knownCause(facts) ?? { code: 'AskClients' };
 
-const lookAgain = ({ unread = [] }: Facts): Step | undefined =>
+const lookAgain = ({ unread }: Facts): Step | undefined =>
   unread.length > 0 ? { code: 'LookAgain', unread } : undefined;
 
 /** The primary takes writes. Do all clients reach it, and would the next failover help them? */

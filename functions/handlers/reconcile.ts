@@ -1,3 +1,4 @@
+import { besideEvidence } from '../advice/beside-evidence.ts';
 import { clusterSettings } from '../aws/cluster-settings.ts';
 import { executions } from '../aws/executions.ts';
 import { flags } from '../aws/flags.ts';
@@ -94,8 +95,11 @@ const pageOwnFailure = async (ports: ReconcilePorts, pass: Pass, failing: Failin
     return failing;
   const { since, reason, detail } = failing;
   const failure = { since: new Date(since).toISOString(), reason, detail };
+  const beside = besideEvidence(observation, { situation, evidence });
   await ports.pager.page(
-    renderPage(reconcileFailsPage({ datastore: name, region, situation, evidence, failure, settings: datastore })),
+    renderPage(
+      reconcileFailsPage({ datastore: name, region, situation, evidence, beside, failure, settings: datastore }),
+    ),
   );
   return { ...failing, pagedAt: now };
 };

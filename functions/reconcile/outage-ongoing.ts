@@ -1,3 +1,4 @@
+import { besideEvidence } from '../advice/beside-evidence.ts';
 import type { Decision, Evidence } from '../contract/evidence.ts';
 import type { Outage } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
@@ -15,7 +16,6 @@ import { isKnownFromBefore } from '../problems/memory.ts';
 import { delayOf, isDaily, nameOf } from '../problems/problem.ts';
 import { minuteMs } from '../shared/time.ts';
 import type { Observation } from '../state/observation.ts';
-import { ownLoginRefusal, untriedWrites } from '../state/own-region.ts';
 import { highestPublished } from '../state/published-parameter.ts';
 import { agreedElsewhere, doAllAnswer, standsAlone } from '../state/roles.ts';
 import type { Applied, DuePage } from './pass.ts';
@@ -118,7 +118,7 @@ const pageOf = (
   // The question has just expired. Its run is about to end, and the next one asks again.
   if (decision.action === 'ask' && applied.isClaimed && approval && approval.owner === claim?.owner)
     return 'RunWillPage';
-  const { primary, here } = evidence.roles;
+  const { primary } = evidence.roles;
   // This pass publishes the primary, or reports a difference that says why it does not.
   if (situation.name === 'unpublished' && primary === region) return 'Publishing';
   const detail = primary && primary !== region ? whyUnpublished(applied, primary) : undefined;
@@ -132,9 +132,7 @@ const pageOf = (
     decision,
     evidence: { ...evidence, ...unable(observation, evidence) },
     declinedAt: approval?.declinedAt,
-    isAlone: isAlone(observation),
-    isLoginRefused: here === 'PRIMARY' && ownLoginRefusal(observation.touch) !== undefined,
-    unread: here === 'SECONDARY' ? untriedWrites(observation) : undefined,
+    beside: besideEvidence(observation, applied.assessed),
   });
   return { topic: `held:${decision.objections.map(({ guard }) => guard).join(',')}`, page };
 };

@@ -43,7 +43,7 @@ const reading = (there: Partial<CacheRegion> = {}, here: Partial<CacheRegion> = 
     { region: home, cluster: answered({ status: 'available' }), ...both, ...here },
     { region: away, cluster: answered(undefined), backup: answered(manifest), ...both, ...there },
   ];
-  return { name: 'catalog', cache: catalog, follows: undefined, regions, now };
+  return { name: 'catalog', cache: catalog, follows: undefined, regions, stopped: undefined, now };
 };
 /** Clients use the restored cluster, and the old one is still at home. */
 const restored = (there: Partial<CacheRegion> = {}): CacheReading => {
@@ -92,6 +92,11 @@ test.each([
     reading({}, notes({ outage: { ...outage, cause: { refusal: 'OOM' } } })),
   ],
   [/has been running in us-west-2.*Wait for it/, false, { ...reading({}, notes({ outage })), run: aRun }],
+  [
+    /stopped a restore in us-west-2.*restore catalog --sandbox --region us-west-2 --backup older/s,
+    false,
+    { ...reading({}, notes({ outage })), stopped: { ...aRun, asked: { backup: 'older' } } },
+  ],
   [/Keys were lost/, true, { ...reading({}, notes({ losses: [{ since: ago(0), at: ago(0) }] })), good: manifest }],
   [
     /Nothing to do/,

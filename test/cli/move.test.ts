@@ -19,6 +19,7 @@ const reading = (
 ): CacheReading => ({
   ...move,
   follows: undefined,
+  stopped: undefined,
   now,
   regions: [
     { region: home, cluster: answered(source), published: answered(aDoubt.parameter), notes: denied },

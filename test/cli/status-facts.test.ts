@@ -5,14 +5,14 @@ import type { RegionReading } from '../../cli/status/read-region.ts';
 import { nextStep } from '../../functions/advice/next-step.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { reconcileOwner } from '../../functions/state/claim.ts';
-import { seenIn, type World } from '../functions/advice/a-world.ts';
+import { calm, seenIn, type World } from '../functions/advice/a-world.ts';
 import { answered, recordOf } from '../support/readings.ts';
 import { claimBy } from '../support/run.ts';
 import { ago, east, west } from '../support/sessions.ts';
 import { memory } from '../support/standing.ts';
 import { third, threeSessions, threeView } from '../support/three-regions.ts';
 
-const lost: World = { primary: 'Region lost', isStandbyDown: false, change: 'none', checks: 20 };
+const lost: World = { ...calm, primary: 'Region lost', checks: 20 };
 
 test('a paged outage is the verdict while no health check can be read', () => {
   expect(seenIn(lost, [[west, 'probe']]).status.availability.state).toBe('unserved');

@@ -1,3 +1,4 @@
+import type { Beside } from '../../functions/advice/beside-evidence.ts';
 import type { Confirmation, Evidence } from '../../functions/contract/evidence.ts';
 import type { Assessment } from '../../functions/contract/execution.ts';
 import type { Policy } from '../../functions/contract/policy.ts';
@@ -57,4 +58,13 @@ export const assessmentOf = (
 ): Assessment => {
   const evidence = { ...justPromotable, ...facts };
   return { assessedAt: instant(now), next, decision: decide(evidence, by, now), evidence };
+};
+
+/** A pass of `Reconcile` that has observed nothing beside its evidence. */
+export const nothingBeside: Beside = {
+  isAlone: false,
+  isPreferredDark: false,
+  isLoginRefused: false,
+  unread: undefined,
+  unpublished: undefined,
 };

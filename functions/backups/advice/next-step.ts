@@ -4,13 +4,16 @@ import { valueIfAnswered } from '../../shared/call-result.ts';
 import { isUsable } from '../catalog.ts';
 import type { Condition } from './condition.ts';
 
-/** What is known of a cache that takes no writes. The refuge is the Region that clients do not use. */
+/**
+ * What is known of a cache that takes no writes. The refuge is the Region that clients do not use. No member is
+ * optional, so the compiler finds a source that forgets a fact.
+ */
 export interface CacheOutage {
   readonly condition: Condition;
   /** A restore of the cache is under way, in either Region. */
   readonly isRestoring: boolean;
   /** Somebody has just stopped a restore. */
-  readonly isStopped?: boolean;
+  readonly isStopped: boolean;
   /** The cluster in use, and whether its own Region has settings for a restore. */
   readonly used: CallResult<ClusterView | undefined> | undefined;
   readonly isReplaceable: boolean;

@@ -6,7 +6,10 @@ type Input = Readonly<Record<string, unknown>>;
 
 /** A command line of gdf: `gdfCommand('approve', 'sessions', { region, decline: true })`. */
 export const gdfCommand = (command: string, name: string, options: Input = {}): string =>
-  ['gdf', command, shellWord(name), ...Object.entries(options).flatMap(optionOf)].join(' ');
+  ['gdf', command, shellWord(name), ...optionsOf(options)].join(' ');
+
+/** The words of options on a command line of gdf. */
+export const optionsOf = (options: Input): readonly string[] => Object.entries(options).flatMap(optionOf);
 
 /** The gdf command that starts the same execution as a request. */
 export const commandOf = ({ region, machine, input }: Omit<PageRequest, 'why'>): string => {

@@ -1,3 +1,4 @@
+import { factsOfVerdict } from '../../advice/facts-of-verdict.ts';
 import { nextStep } from '../../advice/next-step.ts';
 import type { StepCode } from '../../advice/step.ts';
 import { wordsOf } from '../../advice/words.ts';
@@ -32,7 +33,8 @@ export const clientsLine = (availability: Availability): string => {
 };
 
 /** The second line of a page that knows only who can write, such as the page about the end of a problem. */
-export const todoLine = (availability: Availability): string => wordsOf(nextStep({ availability }));
+export const todoLine = (availability: Availability): string =>
+  wordsOf(nextStep(factsOfVerdict(availability, undefined)));
 
 /** A guard and its reason, as one line. */
 export const guardLine = ({ guard, reason }: Objection): string => ended(`${guard}: ${reason}`);

@@ -1,5 +1,6 @@
 import type { Facts, Stopped } from '../../advice/facts.ts';
 import { factsOfEvidence } from '../../advice/facts-of-evidence.ts';
+import { factsOfVerdict } from '../../advice/facts-of-verdict.ts';
 import { failoverTarget, insteadOfFailover, nextStep } from '../../advice/next-step.ts';
 import type { Step } from '../../advice/step.ts';
 import type { ErrorCode } from '../../contract/error-code.ts';
@@ -33,7 +34,9 @@ export const adviceAfterStop = (outcome: Ended, run: Asked, { availability, evid
   const stopped = { region: outcome.region, request: requestOf(run), by: causeOf(outcome) };
   // The end of an outage that the journal noted later makes the run's evidence obsolete.
   const isCurrent = evidence !== undefined && !availability.isDnsUnknown;
-  const known = isCurrent ? factsOfEvidence({ ...evidence, trigger: run.trigger }, { availability }) : { availability };
+  const known = isCurrent
+    ? factsOfEvidence({ ...evidence, trigger: run.trigger }, { availability, beside: undefined })
+    : factsOfVerdict(availability, undefined);
   const facts = { ...known, stopped };
   const step = nextStep(facts);
   return { step, requests: requestsOf(outcome, { step, facts, evidence }) };

@@ -1,3 +1,4 @@
+import { factsOfVerdict } from '../../advice/facts-of-verdict.ts';
 import { nextStep } from '../../advice/next-step.ts';
 import { wordsOf } from '../../advice/words.ts';
 import { namesIn, unnamedDeployment } from '../../contract/deployment.ts';
@@ -99,7 +100,7 @@ const dryRunLine = 'Nothing was changed. This dry run shows what a real run woul
 const leadAfterChange = ({ outcome, state, dns }: OutcomePageInput): Lead => {
   const { region } = outcome;
   const availability = { state: 'served', detail: `${region} is the primary, and takes writes`, dns } as const;
-  const step = nextStep({ availability, separated: outcome.outcome === 'separated' ? region : undefined });
+  const step = nextStep(factsOfVerdict(availability, outcome.outcome === 'separated' ? region : undefined));
   const left = step.code === 'Nothing' ? (afterLoss(state) ?? leftUndone(outcome, state)) : undefined;
   return { clients: clientsLine(availability), todo: left ?? wordsOf(step), requests: [] };
 };

@@ -1,3 +1,4 @@
+import type { Beside } from '../../advice/beside-evidence.ts';
 import { factsOfEvidence } from '../../advice/facts-of-evidence.ts';
 import { failoverTarget, nextStep } from '../../advice/next-step.ts';
 import type { Step, StepCode } from '../../advice/step.ts';
@@ -33,24 +34,15 @@ interface UnservedFacts extends OutageFacts {
   readonly evidence: Evidence;
   /** When people declined the last request for approval. */
   readonly declinedAt?: string | undefined;
-  /** No other Region answers here. Either they are away, or this one is cut off and another may take over. */
-  readonly isAlone?: boolean;
-  /** This Region is the primary, and its own cache refuses our login. */
-  readonly isLoginRefused?: boolean;
-  /** Why the cache of this secondary could not be read, for example because it refuses our login. */
-  readonly unread?: string | undefined;
+  readonly beside: Beside;
 }
 
 /** Nothing shows that clients are served, and no Region is promoted without people. */
 export const unservedPage = (facts: UnservedFacts): Page => {
-  const { datastore, region, outage, availability, decision, evidence, declinedAt, isAlone = false, unread } = facts;
+  const { datastore, region, outage, availability, decision, evidence, declinedAt, beside } = facts;
+  const { unread } = beside;
   const isPrimary = evidence.roles.here === 'PRIMARY';
-  const known = factsOfEvidence(evidence, {
-    availability,
-    isAlone,
-    isLoginRefused: facts.isLoginRefused,
-    isUnread: unread !== undefined,
-  });
+  const known = factsOfEvidence(evidence, { availability, beside });
   const step = nextStep(known);
   const objections = decision.objections.filter(({ guard }) => isAssessed(guard, evidence));
   // A run may ask people although confirmations are missing. Then that guard does not explain the hold.
@@ -128,6 +120,7 @@ interface ReconcileFailure extends Assessed {
   readonly region: Region;
   readonly failure: { readonly since: string; readonly reason: string; readonly detail: string };
   readonly settings: Datastore;
+  readonly beside: Beside;
 }
 
 /**
@@ -136,8 +129,7 @@ interface ReconcileFailure extends Assessed {
 export const reconcileFailsPage = (facts: ReconcileFailure): Page => {
   const { datastore, region, situation, evidence, failure, settings } = facts;
   const { availability } = situation;
-  const unpublished = situation.name === 'unpublished' ? evidence.roles.primary : undefined;
-  const known = { ...factsOfEvidence(evidence, { availability }), unpublished };
+  const known = factsOfEvidence(evidence, { availability, beside: facts.beside });
   return {
     kind: 'failed',
     datastore,

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import type { RegionReading } from '../../../cli/status/read-region.ts';
 import type { Status } from '../../../cli/status/read-status.ts';
 import { storedVerdict } from '../../../cli/status/stored-verdict.ts';
+import { besideEvidence } from '../../../functions/advice/beside-evidence.ts';
 import type { ProbeMemory } from '../../../functions/contract/journal.ts';
 import type { TouchAnswer } from '../../../functions/contract/touch.ts';
 import { rememberCheck } from '../../../functions/decision/probe-history.ts';
@@ -11,8 +12,9 @@ import { standbyDown } from '../../../functions/health/standby.ts';
 import { gravityOf } from '../../../functions/paging/gravity.ts';
 import { review } from '../../../functions/problems/memory.ts';
 import { answered, failed, primaryLost, recordOf, shardLook, touchAnswer } from '../../support/readings.ts';
-import { ago, east, groupView, instant, now, sessions, west } from '../../support/sessions.ts';
+import { ago, east, instant, memberView, now, sessions, west } from '../../support/sessions.ts';
 import { intent } from '../../support/standing.ts';
+import { third, threeSessions, threeView } from '../../support/three-regions.ts';
 
 const refusals = ['OOM', 'MAXCLIENTS', 'NOREPLICAS', 'LOADING', 'MISCONF', 'CLUSTERDOWN'] as const;
 
@@ -20,6 +22,10 @@ const refusals = ['OOM', 'MAXCLIENTS', 'NOREPLICAS', 'LOADING', 'MISCONF', 'CLUS
 export const worlds = fc.record({
   primary: fc.constantFrom('well', 'nodes lost', 'Region lost', ...refusals),
   isStandbyDown: fc.boolean(),
+  /** People take the cluster in us-west-2 out of the Global Datastore. */
+  membership: fc.constantFrom('associated', 'associated', 'disassociating', 'left'),
+  /** A third Region that comes before us-west-2 in `preference`. `unread`: gdf cannot read its journal. */
+  preferred: fc.constantFrom('none', 'none', 'well', 'unread', 'lost', 'unable', 'disassociating'),
   change: fc.constantFrom('none', 'scaling', 'promotion'),
   checks: fc.constantFrom(6, 20, 70),
 });
@@ -27,7 +33,31 @@ type Drawn = typeof worlds extends fc.Arbitrary<infer T> ? T : never;
 /** A refused login is never drawn, because it is no outage of clients. */
 export type World = Omit<Drawn, 'primary'> & { readonly primary: Drawn['primary'] | 'WRONGPASS' };
 
-const datastore = { ...sessions, dns: 'none' as const, clientAlarms: [] };
+export const calm: World = {
+  primary: 'well',
+  isStandbyDown: false,
+  membership: 'associated',
+  preferred: 'none',
+  change: 'none',
+  checks: 6,
+};
+
+const datastoreOf = ({ preferred }: World) => ({
+  ...(preferred === 'none' ? sessions : { ...threeSessions, preference: [third, west] }),
+  dns: 'none' as const,
+  clientAlarms: [],
+});
+
+const { role: _, globalReplicationGroupId: __, ...alone } = memberView(west, 'SECONDARY');
+
+const viewOf = ({ membership, preferred, change }: World) => {
+  const memberships = { [west]: membership, ...(preferred === 'disassociating' && { [third]: preferred }) };
+  const members = threeView(east, { memberships }).members.filter(
+    ({ region, status }) => status !== 'left' && (region !== third || preferred !== 'none'),
+  );
+  const idle = members.length > 1 ? 'available' : 'primary-only';
+  return { status: change === 'none' ? idle : 'modifying', members };
+};
 
 /** The answer of `TouchCache` in a Region, `left` checks before now. */
 const touchIn = (world: World, region: string, left: number): TouchAnswer => {
@@ -41,7 +71,7 @@ const touchIn = (world: World, region: string, left: number): TouchAnswer => {
     offset: { stream: 'a', position: (100 - moved) * 10_000 },
     ...(region === east && { role: 'master', beat: wrote, refusal }),
   });
-  const isDown = region === east ? isLost : isFaulty && world.isStandbyDown;
+  const isDown = region === east ? isLost : region === west && isFaulty && world.isStandbyDown;
   return touchAnswer({
     local: isDown ? { reach: 'unreachable', shards: [] } : { reach: 'alive', shards: [shard] },
     remote: region === east ? undefined : { reach: isLost ? 'unreachable' : 'alive', wrote, refusal },
@@ -66,7 +96,10 @@ export type Unread = readonly (readonly [region: string, part: (typeof parts)[nu
 export const seenIn = (world: World, unread: Unread = []) => {
   const since = ago(world.checks * 10);
   const isLost = world.primary === 'Region lost';
-  const group = answered(groupView(east, world.change === 'none' ? 'available' : 'modifying'));
+  const datastore = datastoreOf(world);
+  const members = Object.keys(datastore.replicationGroups);
+  const isDark = (region: string) => (region === east ? isLost : region === third && world.preferred === 'lost');
+  const group = answered(viewOf(world));
   const published = answered(recordOf(east, 1));
   const call = world.change === 'promotion' ? intent(2, { calledAt: instant(since) }) : undefined;
   const memory = {
@@ -75,22 +108,20 @@ export const seenIn = (world: World, unread: Unread = []) => {
     attempts: 0,
     checkedAheadAt: instant(since),
     changingSince: since,
+    inabilities:
+      world.preferred === 'unable' ? [{ region: third, detail: 'no keys', seenAt: now, countsFrom: since }] : [],
   };
   const observation = primaryLost({
     datastore,
     clientAlarms: [],
-    groups: new Map([
-      [east, isLost ? failed('dark') : group],
-      [west, group],
-    ]),
+    groups: new Map(members.map((region) => [region, isDark(region) ? failed('dark') : group])),
+    ...(world.membership === 'left' && { member: answered(alone) }),
     touch: answered(touchIn(world, west, 0)),
     probe: probeIn(world, west),
     incident: { datastore: 'sessions', intent: call, epoch: call?.epoch },
   });
-  const {
-    evidence,
-    situation: { availability },
-  } = assessObservation(observation, memory);
+  const assessed = assessObservation(observation, memory);
+  const { availability } = assessed.situation;
 
   const [at, gravity, detail] = [instant(since), gravityOf(availability, { isDark: isLost }), standbyDown(observation)];
   const outage = {
@@ -101,9 +132,12 @@ export const seenIn = (world: World, unread: Unread = []) => {
     revision: 1,
   };
   const { standing } = review([], { found: detail ? [{ reason: 'StandbyDown', detail }] : [], now: new Date(now) });
-  const regions = [east, west].map((region): RegionReading => {
+  const regions = members.map((region): RegionReading => {
     const silent = parts.filter(
-      (part) => (isLost && region === east) || unread.some(([r, p]) => r === region && p === part),
+      (part) =>
+        isDark(region) ||
+        (region === third && world.preferred === 'unread' && part === 'memory') ||
+        unread.some(([r, p]) => r === region && p === part),
     );
     return {
       ...{ region, group, published, alarms: answered([]), lag: answered(undefined) },
@@ -118,5 +152,5 @@ export const seenIn = (world: World, unread: Unread = []) => {
   });
   const stored = { datastore, regions, readAt: now };
   const status: Status = { ...stored, name: 'sessions', availability: storedVerdict(stored), lastChange: undefined };
-  return { evidence, availability, status };
+  return { evidence: assessed.evidence, beside: besideEvidence(observation, assessed), availability, status };
 };

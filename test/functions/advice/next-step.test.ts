@@ -5,19 +5,25 @@ import { canAllWrite } from '../../../cli/status/clients.ts';
 import { factsOfStatus } from '../../../cli/status/facts.ts';
 import type { Status } from '../../../cli/status/read-status.ts';
 import { todoOf } from '../../../cli/status/todo.ts';
+import { besideEvidence } from '../../../functions/advice/beside-evidence.ts';
 import type { Facts } from '../../../functions/advice/facts.ts';
 import { factsOfEvidence } from '../../../functions/advice/facts-of-evidence.ts';
+import { factsOfVerdict } from '../../../functions/advice/facts-of-verdict.ts';
 import { failoverTarget, nextStep } from '../../../functions/advice/next-step.ts';
 import type { StepCode } from '../../../functions/advice/step.ts';
 import { wordsOf } from '../../../functions/advice/words.ts';
 import { decide } from '../../../functions/decision/decide.ts';
 import { outcomeOf } from '../../../functions/failover/outcome.ts';
+import { assessObservation } from '../../../functions/health/assessed.ts';
 import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
 import { unservedPage } from '../../../functions/paging/pages/unavailable.ts';
+import type { CallResult, GroupView } from '../../../functions/ports.ts';
 import { assessmentOf } from '../../support/evidence.ts';
+import { answered, failed, primaryLost, recordOf } from '../../support/readings.ts';
 import { aRun } from '../../support/run.ts';
-import { config, east, instant, now, outside, sessions, west } from '../../support/sessions.ts';
-import { parts, seenIn, worlds } from './a-world.ts';
+import { config, east, groupView, instant, now, outside, sessions, west } from '../../support/sessions.ts';
+import { third } from '../../support/three-regions.ts';
+import { calm, parts, seenIn, worlds } from './a-world.ts';
 
 const always = <T>(values: fc.Arbitrary<T>, rule: (value: T) => void, numRuns = 400): void =>
   fc.assert(fc.property(values, rule), { seed: Number(process.env.SEED ?? 42), numRuns, includeErrorInReport: true });
@@ -28,10 +34,11 @@ const passesReady = (status: Status): boolean =>
 
 test('a page, a stopped run, gdf status and gdf ready give one verdict and one next step', () =>
   always(worlds, (world) => {
-    const { evidence, availability, status } = seenIn(world);
+    const { evidence, beside, availability, status } = seenIn(world);
     const isServed = world.primary === 'well';
     expect([availability.state === 'served', canAllWrite(status)]).toEqual([isServed, isServed]);
-    expect(passesReady(status)).toBe(isServed && !world.isStandbyDown);
+    const isPair = world.membership === 'associated' && world.preferred === 'none';
+    if (isPair) expect(passesReady(status)).toBe(isServed && !world.isStandbyDown);
     if (isServed) return;
     const decision = decide(evidence, sessions.policy, now);
     const page = unservedPage({
@@ -41,13 +48,22 @@ test('a page, a stopped run, gdf status and gdf ready give one verdict and one n
       availability,
       evidence,
       decision,
+      beside,
     });
     const state = { run: aRun({ trigger: 'manual' }), assessment: { ...assessmentOf(), evidence, decision } };
     const outcome = outcomeOf(state, { region: west, closedAt: instant(now) });
     // gdf also has the checks of the primary's Region, so it may know what the standby cannot.
     expect([status.availability.state, 'unknown']).toContain(availability.state);
+    // Whoever starts a run has chosen its Region, so the run defers to no other.
+    const { code } = nextStep(factsOfEvidence(evidence, { availability, beside }));
+    if (code !== 'DeferTo') expect(outcomePage({ outcome, state, availability }).todo).toBe(page.todo);
+    // gdf names the Region that is best placed. That Region's own page is not part of a world.
+    const isFit = world.membership === 'associated' && !world.isStandbyDown;
+    if (world.preferred === 'well' || (world.preferred === 'unable' && !isFit))
+      return expect(factsOfStatus(status)).toMatchObject({ standby: { region: third }, leaving: undefined });
+    if (world.preferred === 'disassociating' && world.membership !== 'associated')
+      return expect(factsOfStatus(status)).toMatchObject({ standby: undefined, leaving: third });
     expect(todoOf(status, { flags: '', config }).slice(0, page.todo.length)).toBe(page.todo);
-    expect(outcomePage({ outcome, state, availability }).todo).toBe(page.todo);
   }));
 
 const unreadParts = fc.array(fc.tuple(fc.constantFrom(east, west), fc.constantFrom(...parts)), {
@@ -62,7 +78,9 @@ test('what gdf cannot read gives no all-clear, and no failover away from a healt
       const { status } = seenIn(world, unread);
       const { code } = nextStep(factsOfStatus(status));
       expect(code).not.toBe('Nothing');
-      const mayHelp = !['well', 'OOM', 'MAXCLIENTS'].includes(world.primary) && !world.isStandbyDown;
+      const hasStandby =
+        (world.membership === 'associated' && !world.isStandbyDown) || ['well', 'unable'].includes(world.preferred);
+      const mayHelp = !['well', 'OOM', 'MAXCLIENTS'].includes(world.primary) && hasStandby;
       if (!mayHelp) expect(losingData).not.toContain(code);
     },
     600,
@@ -70,13 +88,15 @@ test('what gdf cannot read gives no all-clear, and no failover away from a healt
 
 test('if gdf reads nothing, it offers a longer timeout', () => {
   const all = [east, west].flatMap((region) => parts.map((part) => [region, part] as const));
-  const { status } = seenIn({ primary: 'well', isStandbyDown: false, change: 'none', checks: 6 }, all);
+  const { status } = seenIn(calm, all);
   expect(todoOf(status, { flags: '', config })).toMatch(/could not be read.*--timeout/);
 });
 
 /** Most facts are absent most of the time, or the first rules would hide the others. */
 const seldom = <const T>(...values: T[]) =>
   fc.oneof({ arbitrary: fc.constant(undefined), weight: 5 }, fc.constantFrom(...values));
+const rarely = fc.constantFrom(false, false, false, false, false, true);
+const seldomSome = (...lists: string[][]) => seldom(...lists).map((list) => list ?? []);
 const region = west;
 const anyFacts: fc.Arbitrary<Facts> = fc.record({
   availability: fc.record({
@@ -91,17 +111,19 @@ const anyFacts: fc.Arbitrary<Facts> = fc.record({
   isPrimarySilent: fc.boolean(),
   standby: fc.constantFrom(
     undefined,
-    { region, isDown: false },
-    { region, isDown: true },
+    { region, isDown: false, after: undefined },
+    { region, isDown: true, after: undefined },
     { region, isDown: false, after: outside },
   ),
   others: fc.constantFrom(undefined, 'none', 'silent'),
   blind: seldom(west),
   separated: seldom(west),
   successor: seldom(west),
-  isContested: seldom(true),
+  leaving: seldom(west),
+  isLoginRefused: rarely,
+  isContested: rarely,
   unpublished: seldom(west),
-  asking: seldom([west], [west, east]),
+  asking: seldomSome([west], [west, east]),
   underWay: seldom<Facts['underWay']>(
     { kind: 'run', region },
     { kind: 'checks', region },
@@ -122,7 +144,7 @@ const anyFacts: fc.Arbitrary<Facts> = fc.record({
     ...['probe-ran', 'primary-down'].map((reason) => ({ code: 'ReadAlarm', reason, region }) as const),
   ),
   deployed: seldom('nothing', 'unpublished'),
-  unread: seldom([east]),
+  unread: seldomSome([east]),
   stopped: fc.option(
     fc.record({
       region: fc.constant(region),
@@ -151,10 +173,10 @@ test('for any facts, a failover needs a sign of an outage and a standby that was
       const step = nextStep(facts);
       if (losingData.includes(step.code) || failoverTarget(facts)) {
         expect(state === 'unserved' || (state === 'unknown' && isPrimarySilent)).toBe(true);
-        expect([standby?.isDown, separated ?? facts.unpublished]).toEqual([false, undefined]);
+        expect([standby?.isDown, separated ?? facts.leaving ?? facts.unpublished]).toEqual([false, undefined]);
       }
       if (wordsOf(step).includes('Nothing to do'))
-        expect([state, misled ?? dns ?? cutOff ?? unread ?? problem ?? paused ?? remark]).toEqual([
+        expect([state, misled ?? dns ?? cutOff ?? unread[0] ?? problem ?? paused ?? remark]).toEqual([
           'served',
           undefined,
         ]);
@@ -180,11 +202,12 @@ test.each<[StepCode, what: string, Partial<Facts>]>([
   ],
   ['Publish', 'only a reminder stands beside that', { unpublished: west, problem: { reason: 'NoStandby', region } }],
 ])('the next step is %s if %s', (code, _, facts) => {
-  expect(nextStep({ availability: unserved, standby: { region, isDown: false }, ...facts }).code).toBe(code);
+  const standby = { region, isDown: false, after: undefined };
+  expect(nextStep({ ...factsOfVerdict(unserved, undefined), standby, ...facts }).code).toBe(code);
 });
 
 test('data that arrives while the Regions name different primaries comes from a takeover', () => {
-  const { evidence } = seenIn({ primary: 'well', isStandbyDown: false, change: 'scaling', checks: 6 });
+  const { evidence } = seenIn({ ...calm, change: 'scaling' });
   const contested = { ...evidence, roles: { ...evidence.roles, disagree: [outside] } };
   expect([evidence, contested].map((each) => factsOfEvidence(each).underWay?.kind)).toEqual(['change', 'takeover']);
 });
@@ -198,11 +221,23 @@ test('no run advises a failover to a standby of which neither the keys nor the h
 });
 
 test('READONLY shows a takeover only if the parameter names the primary', () => {
-  const { evidence } = seenIn({ primary: 'well', isStandbyDown: false, change: 'scaling', checks: 6 });
+  const { evidence } = seenIn({ ...calm, change: 'scaling' });
   const availability = { ...unserved, refusal: 'READONLY' };
   const kinds = [east, west].map(
     (expected) =>
-      factsOfEvidence({ ...evidence, roles: { ...evidence.roles, expected } }, { availability }).underWay?.kind,
+      factsOfEvidence({ ...evidence, roles: { ...evidence.roles, expected } }, { availability, beside: undefined })
+        .underWay?.kind,
   );
   expect(kinds).toEqual(['takeover', 'change']);
+});
+
+test.each([
+  ['answers', east],
+  ['does not answer', undefined],
+])('a pass calls the primary unpublished only while it answers (it %s)', (_, unpublished) => {
+  const groups = new Map([east, west].map((each) => [each, answered(groupView(east))] as const));
+  const dark = unpublished ? [] : [[east, failed('dark')] as const];
+  const published = new Map([[west, answered(recordOf(west, 2))]]);
+  const observation = primaryLost({ groups: new Map<string, CallResult<GroupView>>([...groups, ...dark]), published });
+  expect(besideEvidence(observation, assessObservation(observation, undefined)).unpublished).toBe(unpublished);
 });

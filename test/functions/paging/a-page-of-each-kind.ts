@@ -21,14 +21,14 @@ import { testPage } from '../../../functions/paging/pages/test-page.ts';
 import { reconcileFailsPage, unservedPage } from '../../../functions/paging/pages/unavailable.ts';
 import { aGameDay } from '../../report/a-game-day.ts';
 import { configOf } from '../../simulation/assembly/shapes.ts';
-import { assessmentOf } from '../../support/evidence.ts';
+import { assessmentOf, nothingBeside } from '../../support/evidence.ts';
 import { aRun, arnOf } from '../../support/run.ts';
 import { ago, east, endpointOf, instant, now, sessions, west } from '../../support/sessions.ts';
 import { intent } from '../../support/standing.ts';
 
 const datastore = 'sessions';
 const at = { datastore, region: west };
-const inOutage = { ...at, outage: instant(ago(120)) };
+const inOutage = { ...at, outage: instant(ago(120)), beside: nothingBeside };
 const execution = arnOf('run-1');
 const served: Availability = { state: 'served', detail: 'every shard of us-west-2 takes writes' };
 const unserved: Availability = { state: 'unserved', detail: 'us-west-2 gets no answer from us-east-1' };
@@ -198,6 +198,7 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
   failed: {
     'a run that failed': noted('failed:PublicationFailed', helpPage(failure)),
     'a Region in which Reconcile fails': reconcileFailsPage({
+      beside: nothingBeside,
       ...at,
       ...assessment,
       situation: situationIn(assessment.evidence, unserved),

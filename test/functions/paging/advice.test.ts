@@ -10,7 +10,7 @@ import { adviceAfterStop, toMoveAnyway } from '../../../functions/paging/pages/r
 import { helpPage } from '../../../functions/paging/pages/run-failed.ts';
 import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
 import { unservedPage } from '../../../functions/paging/pages/unavailable.ts';
-import { assessmentOf, confirmation } from '../../support/evidence.ts';
+import { assessmentOf, confirmation, nothingBeside } from '../../support/evidence.ts';
 import { answered, primaryLost } from '../../support/readings.ts';
 import { aRun } from '../../support/run.ts';
 import { ago, east, groupView, instant, memberView, now, west } from '../../support/sessions.ts';
@@ -84,12 +84,13 @@ test.each([
       dataArriving: { ...dataArriving, verdict },
     });
     const place = { datastore: 'sessions', region: west, outage: instant(now), availability };
-    expect(modesOf(unservedPage({ ...place, ...assessed }).requests)).toEqual(modes);
+    expect(modesOf(unservedPage({ beside: nothingBeside, ...place, ...assessed }).requests)).toEqual(modes);
   },
 );
 
 const heldAfter = (code: Evidence['confirmations'][number]['code']): Page =>
   unservedPage({
+    beside: nothingBeside,
     ...{ datastore: 'sessions', region: west, outage: instant(now), availability: clients('unknown') },
     ...assessmentOf({ confirmations: [{ ...confirmation('ownReach', 'unknown'), code }] }),
   });
@@ -115,7 +116,9 @@ test.each([
     confirmations: [{ ...confirmation('ownReach', 'up'), code: 'WritesRefused', refusal }],
   });
   const place = { datastore: 'sessions', region: west, outage: instant(now), availability: clients('unserved') };
-  expect(/Risk of waiting/.test(unservedPage({ ...place, ...assessed }).facts.join())).toBe(isWarned);
+  expect(/Risk of waiting/.test(unservedPage({ beside: nothingBeside, ...place, ...assessed }).facts.join())).toBe(
+    isWarned,
+  );
 });
 
 test('each of these failures has its own advice', () => {
@@ -239,7 +242,7 @@ test('a primary that serves nobody gets its own advice for each cause, and no re
       region: west,
       outage: instant(ago(120)),
       availability,
-      isAlone,
+      beside: { ...nothingBeside, isAlone },
       ...assessmentOf({ roles, ...parts }),
     });
   const change = { status: 'modifying', since: now };

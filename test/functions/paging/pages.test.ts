@@ -18,7 +18,7 @@ import { renderPage } from '../../../functions/paging/pages/page.ts';
 import { helpPage, promotionCommand } from '../../../functions/paging/pages/run-failed.ts';
 import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
 import { reconcileFailsPage, unservedPage } from '../../../functions/paging/pages/unavailable.ts';
-import { assessmentOf, confirmation } from '../../support/evidence.ts';
+import { assessmentOf, confirmation, nothingBeside } from '../../support/evidence.ts';
 import { aProblem } from '../../support/problem.ts';
 import { approvalIn, aRun } from '../../support/run.ts';
 import { ago, east, instant, now, outside, sessions, west } from '../../support/sessions.ts';
@@ -28,7 +28,7 @@ import { intent } from '../../support/standing.ts';
 
 const datastore = 'sessions';
 const outage = instant(ago(120));
-const facts = { datastore, region: west, outage };
+const facts = { datastore, region: west, outage, beside: nothingBeside };
 const served: Availability = { state: 'served', detail: 'every shard of us-west-2 takes writes' };
 const unserved: Availability = { state: 'unserved', detail: 'us-east-1 does not answer us-west-2' };
 const outcomeWith = (parts: Partial<Outcome>): Outcome => ({
@@ -434,7 +434,10 @@ test.each<[advice: string, state: Availability['state'], preferred: string, publ
     const { evidence } = assessmentOf({ preferred });
     const situation = situationOf({ evidence, published, availability: { state, detail: 'd' } });
     const failure = { since: outage, reason: 'InternalServerError', detail: 'd' };
-    expect(reconcileFailsPage({ ...facts, evidence, situation, failure, settings: sessions }).todo).toContain(advice);
+    const beside = { ...nothingBeside, unpublished: published === west ? east : undefined };
+    expect(reconcileFailsPage({ ...facts, beside, evidence, situation, failure, settings: sessions }).todo).toContain(
+      advice,
+    );
   },
 );
 

@@ -24,7 +24,7 @@ import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
 import { testPage } from '../../../functions/paging/pages/test-page.ts';
 import { reconcileFailsPage, unservedPage } from '../../../functions/paging/pages/unavailable.ts';
 import { unnamed } from '../../../functions/state/principal.ts';
-import { assessmentOf, confirmation } from '../../support/evidence.ts';
+import { assessmentOf, confirmation, nothingBeside } from '../../support/evidence.ts';
 import { aFence } from '../../support/fence.ts';
 import { aProblem } from '../../support/problem.ts';
 import { aRun } from '../../support/run.ts';
@@ -120,7 +120,7 @@ test.each<Row>([
 ])('the page after an outage: %s', expectWords);
 
 const down = (evidence: Partial<Evidence>, parts: Partial<Parameters<typeof unservedPage>[0]> = {}): Page =>
-  unservedPage({ ...inOutage, ...assessmentOf(evidence), availability: unserved, ...parts });
+  unservedPage({ beside: nothingBeside, ...inOutage, ...assessmentOf(evidence), availability: unserved, ...parts });
 const cooling = { lastPromotedAt: ago(60) };
 const noOutageSeen = { badSince: undefined, dataArriving: { verdict: 'unknown', detail: 'd' } } as const;
 const failsThere = { ...confirmation('ownReach', 'unknown'), code: 'FailsThere' } as const;
@@ -128,7 +128,7 @@ const failing = (evidence: Partial<Evidence>): Page => {
   const assessment = assessmentOf(evidence);
   const failure = { since: inOutage.outage, reason: 'InternalServerError', detail: 'd' };
   const situation = situationIn(assessment.evidence, unserved);
-  return reconcileFailsPage({ ...here, ...assessment, situation, failure, settings: sessions });
+  return reconcileFailsPage({ beside: nothingBeside, ...here, ...assessment, situation, failure, settings: sessions });
 };
 
 test.each<Row>([
@@ -144,7 +144,7 @@ test.each<Row>([
   ['another Region comes first', down({ preferred: outside }), { todo: `Check first for a page from ${outside}` }],
   [
     'our login is refused',
-    down(cooling, { unread: 'WRONGPASS', availability: unknown }),
+    down(cooling, { beside: { ...nothingBeside, unread: 'WRONGPASS' }, availability: unknown }),
     { todo: 'Repair the cache', has: 'could not be read: WRONGPASS' },
   ],
   [
@@ -154,7 +154,7 @@ test.each<Row>([
   ],
   [
     'the standby cannot read its cache',
-    down(cooling, { unread: 'WRONGPASS' }),
+    down(cooling, { beside: { ...nothingBeside, unread: 'WRONGPASS' } }),
     { todo: 'Repair the cache', lacks: 'gdf failover' },
   ],
   ['a test write fails in the primary Region', down({ confirmations: [failsThere] }), { has: 'not counted' }],
