@@ -1,4 +1,4 @@
-import { gdfVerbs } from '../functions/contract/in-deployment.ts';
+import { gdfVerbs } from '../functions/contract/gdf-verbs.ts';
 import { type Hang, type Line, narrowestColumn, type Piece, rendered, visible } from './text.ts';
 
 const programs = [

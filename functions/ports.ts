@@ -14,8 +14,8 @@ import type {
   ProbeMemory,
   ReconcileMemory,
 } from './contract/journal.ts';
-import type { Message } from './contract/message.ts';
 import type { Channel } from './contract/names.ts';
+import type { Page } from './contract/page.ts';
 import type { DatastoreName, Region } from './contract/region.ts';
 import type { Credentials, TouchAnswer, TouchRequest } from './contract/touch.ts';
 import type { WitnessAnswer, WitnessRequest } from './contract/witness.ts';
@@ -215,11 +215,11 @@ export interface Secrets {
 /** Sends pages to people, through SNS. */
 export interface Pager {
   /** Sends a page to every topic. Rejects unless a topic took it that reaches the people who need it. */
-  readonly page: (message: Message) => Promise<void>;
+  readonly page: (page: Page) => Promise<void>;
   /** Sends only the pager its part of a page that people need not read. */
-  readonly resolve: (message: Message) => Promise<void>;
+  readonly resolve: (page: Page) => Promise<void>;
   /** Sends a page like `page`, and says what became of it in each topic. */
-  readonly test: (message: Message) => Promise<readonly { channel: Channel; failure: string | undefined }[]>;
+  readonly test: (page: Page) => Promise<readonly { channel: Channel; failure: string | undefined }[]>;
 }
 
 /** Who receives the pages. */

@@ -1,18 +1,19 @@
 import { describePass, hasLasted, noBackup, settingsFindings, testFindings } from '../../functions/backups/findings.ts';
 import { refugeFindings, refugeOf, subjectsOfRefuge } from '../../functions/backups/refuge.ts';
+import { advice, machineName, print, runbookSection } from '../../functions/contract/advice.ts';
 import { isTestedIn } from '../../functions/contract/backup-clusters.ts';
 import { intervalMs } from '../../functions/contract/backups.ts';
+import { names } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { LastTests, RestoreFinding } from '../../functions/contract/restore-checks.ts';
 import { gdfCommand } from '../../functions/paging/pages/gdf-command.ts';
 import { isBlocking, nameOf } from '../../functions/problems/problem.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { runbookSection, withRunbookUrl } from '../../functions/shared/runbook-link.ts';
 import { ended } from '../../functions/shared/sentence.ts';
+import { storedAdvice } from '../../functions/shared/stored-advice.ts';
 import { durationOf, hourMs } from '../../functions/shared/time.ts';
+import { shownIn, typedIn } from '../audience.ts';
 import { lookAgain } from '../look-again.ts';
-import { gdf } from '../programs.ts';
-import { reaching } from '../runs/page-lines.ts';
 import type { Session } from '../session.ts';
 import { type Line, placesOf } from '../text.ts';
 import { isCacheServed } from './cache-clients.ts';
@@ -48,7 +49,7 @@ export const cacheReadiness = (reading: CacheReading): readonly CacheReadiness[]
 
 const readinessIn = (read: CacheRegion, reading: CacheReading): CacheReadiness => {
   const { region, notes, backup, cluster } = read;
-  const { name, cache, now } = reading;
+  const { deployment, name, cache, now } = reading;
   const inUse = regionInUse(reading.regions);
   const isInUse = region === inUse;
   const { check, tests } = { ...valueIfAnswered(notes) };
@@ -59,10 +60,13 @@ const readinessIn = (read: CacheRegion, reading: CacheReading): CacheReadiness =
     return each.subject !== 'testCluster' || hasLasted(each, now);
   });
   const tested =
-    tests && isTestedIn(cache, region) && !isInUse ? testFindings(tests, { name, settings: check?.settings, now }) : [];
+    tests && isTestedIn(cache, region) && !isInUse
+      ? testFindings(tests, { deployment, name, settings: check?.settings, now })
+      : [];
   // The cluster of a restore that runs is in nobody's way.
   const leftover = reading.run?.region === region ? undefined : valueIfAnswered(cluster);
   const ofRefuge = refugeFindings({
+    deployment,
     name,
     cache,
     region,
@@ -112,7 +116,10 @@ const withSafeTodo = (finding: RestoreFinding, reading: CacheReading): RestoreFi
   if (isCertain || !subjectsOfRefuge.includes(finding.subject)) return finding;
   return {
     ...finding,
-    todo: `Change nothing yet. See first where clients write: ${gdfCommand('status', reading.name)}`,
+    todo: print(
+      reading.deployment,
+      advice`Change nothing yet. See first where clients write: ${gdfCommand('status', reading.name)}`,
+    ),
   };
 };
 
@@ -135,9 +142,12 @@ const onWatch = (read: CacheRegion, { follows, now }: CacheReading): string | un
     ? 'the alarm caches-unwatched is not OK, so this Region might not report an outage. See that alarm in the runbook.'
     : undefined;
 
-const onBackup = ({ region, backup }: CacheRegion, { name, cache, now }: CacheReading): readonly RestoreFinding[] => {
+const onBackup = (
+  { region, backup }: CacheRegion,
+  { deployment, name, cache, now }: CacheReading,
+): readonly RestoreFinding[] => {
   if (backup?.outcome !== 'answered') return [];
-  if (!backup.value) return [noBackup(cache, region)];
+  if (!backup.value) return [noBackup(deployment, { home: cache.home, region })];
   if (now.getTime() - Date.parse(backup.value.dataFrom) <= 2 * intervalMs(cache.every)) return [];
   const detail = `The newest backup without a doubt is older than twice ${cache.every}`;
   return [
@@ -145,7 +155,10 @@ const onBackup = ({ region, backup }: CacheRegion, { name, cache, now }: CacheRe
       reason: 'backup-age',
       subject: 'backup',
       detail,
-      todo: `Read the last execution of "backup", or run: ${gdfCommand('backups', name)}`,
+      todo: print(
+        deployment,
+        advice`Read the last execution of "${machineName(names.backup)}", or run: ${gdfCommand('backups', name)}`,
+      ),
     },
   ];
 };
@@ -173,17 +186,15 @@ export const cacheReadinessLines = (
   const verdict = isReady ? whenReady : 'a restore would not work';
   const unchecked = isReady ? 'MeasureBackups has not checked yet' : verdict;
   const head = checkedAt ? `${verdict} (checked ${ago(checkedAt)} ago)` : unchecked;
-  const typed = (todo: string): string =>
-    reaching(todo, session).replace(/\bgdf (?:--deployment \w+ )?(.*)$/, (_, rest) => `${gdf} ${rest}${session.flags}`);
   return [
     { text: `${datastore} in ${region}: ${failure ?? head}`, style: isReady ? (checkedAt ? 'good' : 'warn') : 'bad' },
     ...(readiness.isUnread ? [`  ${lookAgain(`ready ${datastore}`, session.flags)}`] : []),
     ...(dataFrom === undefined ? [] : [`  The newest backup is ${ago(dataFrom)} old.`]),
     ...(lastPass ? [`  A restore test ${describePass(lastPass, now)}.`] : []),
     ...findings.flatMap(({ reason, detail, todo, isBlocking }): readonly Line[] => [
-      { text: `  ${reason}: ${reaching(ended(detail), session)}`, style: isBlocking ? 'bad' : 'warn' },
-      `    ${typed(todo)}`,
-      { text: `    ${withRunbookUrl(session.config.runbook, runbookSection(reason))}`, style: 'dim' },
+      { text: `  ${reason}: ${shownIn(session, storedAdvice(ended(detail)))}`, style: isBlocking ? 'bad' : 'warn' },
+      `    ${typedIn(session, storedAdvice(todo))}`,
+      { text: `    ${print(session.config, runbookSection(reason))}`, style: 'dim' },
     ]),
   ];
 };

@@ -12,7 +12,7 @@ import { subjectOf } from '../../functions/backups/subject.ts';
 import { datastoreBehind } from '../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
 import type { Config } from '../../functions/contract/config.ts';
-import { namesIn } from '../../functions/contract/deployment.ts';
+import { type Deployment, namesIn } from '../../functions/contract/deployment.ts';
 import type { Outage } from '../../functions/contract/journal.ts';
 import type { Loss } from '../../functions/contract/lineage.ts';
 import type { Manifest } from '../../functions/contract/manifest.ts';
@@ -52,6 +52,7 @@ export interface CacheRegion {
 }
 
 export interface CacheReading {
+  readonly deployment: Deployment;
   readonly name: string;
   readonly cache: BackedUpCache;
   /** The datastore whose cluster it is, if any. */
@@ -134,7 +135,8 @@ export const readCache = async (
       backup: backups.outcome === 'answered' ? { ...backups, value: goodOf(backups.value) } : backups,
     };
   });
-  return { name, cache, follows: datastoreBehind(session.config, cache), regions, good, run, stopped, now: new Date() };
+  const follows = datastoreBehind(session.config, cache);
+  return { deployment: session.config, name, cache, follows, regions, good, run, stopped, now: new Date() };
 };
 
 /** The restores that run or were just stopped, for one reading of any number of caches. */

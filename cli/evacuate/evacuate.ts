@@ -31,7 +31,7 @@ export const evacuate = async (session: Session, order: Order, dialogue: Dialogu
   const show = goesOn || output === 'json' ? dialogue.say : dialogue.print;
   if (plans.length === 0) show(`No datastore has its primary in ${order.from}.`);
   else show('', ...planLines(plans, order));
-  show(...gameDayLines(session, order, gameDays), ...leftBehindLines(left, order, flags));
+  show(...gameDayLines(session, order, gameDays), ...leftBehindLines(left, order, session));
   if (plans.some(objects)) show(...remedyLines(plans, order, flags));
   if (!goesOn) {
     if (plans.length > 0) show('', { text: verdictOfPlans(plans, order), style: 'strong' });

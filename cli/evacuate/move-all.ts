@@ -1,4 +1,5 @@
 import type { Region } from '../../functions/contract/region.ts';
+import { shownIn } from '../audience.ts';
 import { theDatastore } from '../datastores.ts';
 import { atMost, paced, pause } from '../in-turns.ts';
 import { asksPeople, type EndedRun, followRun, type Step } from '../runs/follow-run.ts';
@@ -105,7 +106,10 @@ const opening: readonly string[] = ['OpenIncident', 'AssessHealth'];
 
 const reporting = ({ session, onProgress }: Evacuation, { name, to }: Move): ((step: Step) => void) => {
   const tell = telling(
-    (step) => (opening.includes(step.state) ? undefined : failoverWorkflow.detailOf(step, session.flags)),
+    (step) => {
+      const detail = opening.includes(step.state) ? undefined : failoverWorkflow.detailOf(step, session.flags);
+      return detail && shownIn(session, detail);
+    },
     (told) => told.isNews && onProgress({ name, kind: 'steps', ...told }),
   );
   return (step) =>

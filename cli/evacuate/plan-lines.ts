@@ -2,8 +2,8 @@ import { unexplained, unnamed } from '../../functions/contract/placeholders.ts';
 import { dataLosingGuards } from '../../functions/decision/guards.ts';
 import { toMoveAnyway } from '../../functions/paging/pages/run-advice.ts';
 import { durationOf } from '../../functions/shared/time.ts';
+import { type Reader, typedIn } from '../audience.ts';
 import { gdf } from '../programs.ts';
-import { commandIn } from '../runs/page-lines.ts';
 import { type Line, type Piece, table } from '../text.ts';
 import type { OpenRun } from './datastore-state.ts';
 import { commandOf, type Order } from './order.ts';
@@ -55,12 +55,12 @@ export interface LeftBehind {
 }
 
 /** What an evacuation does not move. Pure. */
-export const leftBehindLines = ({ withoutStandby, caches }: LeftBehind, { from }: Order, flags: string): string[] => [
+export const leftBehindLines = ({ withoutStandby, caches }: LeftBehind, { from }: Order, session: Reader): string[] => [
   ...(withoutStandby.length > 0
     ? ['', `These datastores stay, and their only standby is in ${from}: ${withoutStandby.join(', ')}.`]
     : []),
   ...(caches.length > 0 ? ['', `These caches have no standby, and stay in ${from}. To move them, begin with:`] : []),
-  ...caches.map(({ command }) => `  ${commandIn({ flags })(command)}`),
+  ...caches.map(({ command }) => `  ${typedIn(session, command)}`),
 ];
 
 /** The commands that get past the dry runs that object. Pure. */

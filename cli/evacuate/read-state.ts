@@ -1,5 +1,6 @@
 import { executions } from '../../functions/aws/executions.ts';
 import { topology } from '../../functions/aws/topology.ts';
+import type { Advice } from '../../functions/contract/advice.ts';
 import { datastoreBehind } from '../../functions/contract/backup-clusters.ts';
 import type { Incident } from '../../functions/contract/journal.ts';
 import type { Region } from '../../functions/contract/region.ts';
@@ -62,7 +63,7 @@ const openRunIn = async (
 export interface LeftCache {
   readonly name: string;
   /** The command of gdf with which its clients leave the Region. */
-  readonly command: string;
+  readonly command: Advice;
 }
 
 /**

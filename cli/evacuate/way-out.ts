@@ -1,5 +1,6 @@
 import { isGone } from '../../functions/backups/advice/condition.ts';
 import { refugeOf } from '../../functions/backups/refuge.ts';
+import type { Advice } from '../../functions/contract/advice.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { gdfCommand } from '../../functions/paging/pages/gdf-command.ts';
 import { judgeCache } from '../caches/cache-clients.ts';
@@ -10,7 +11,7 @@ import { clusterOf } from '../move/obstacles.ts';
  * The command with which the clients of a cache leave a Region. A cache that may have its data takes it along. If a run or
  * a cluster is in the way of a restore, `gdf status` has the next step. Pure.
  */
-export const wayOut = (reading: CacheReading, from: Region): string => {
+export const wayOut = (reading: CacheReading, from: Region): Advice => {
   const { name, cache, run } = reading;
   if (run) return gdfCommand('status', name);
   const region = refugeOf(cache, from);

@@ -4,9 +4,11 @@ import { describePass } from '../../functions/backups/findings.ts';
 import type { Restoration, RestoreReport } from '../../functions/contract/restore.ts';
 import { gdfCommand } from '../../functions/paging/pages/gdf-command.ts';
 import { ended } from '../../functions/shared/sentence.ts';
+import { storedAdvice } from '../../functions/shared/stored-advice.ts';
 import { dateOf } from '../../functions/shared/time.ts';
+import { shownIn, typedIn } from '../audience.ts';
 import type { CacheReading } from '../caches/read-cache.ts';
-import { commandIn, pageLines, reaching } from '../runs/page-lines.ts';
+import { pageLines } from '../runs/page-lines.ts';
 import { leftToDo } from '../runs/run-workflow.ts';
 import type { Session } from '../session.ts';
 import type { Line } from '../text.ts';
@@ -29,7 +31,7 @@ export const planned = (
       `The move backs up ${clusterIn(cache, from)} in ${from}, restores that as ${clusterIn(cache, to)} in ${to}${order ? ` on ${order.nodeType}` : ''}, and moves the clients there.`,
       'What they write after the snapshot is lost. To lose nothing, stop your writers until they have moved.',
       ...(lost.length > 0 ? [`The restored cluster lacks what the cache had: ${lost.join(', ')}.`] : []),
-      ...findings.map(({ detail }) => ended(detail)),
+      ...findings.map(({ detail }) => storedAdvice(ended(detail))),
       ...(lastPass ? [`A restore test ${describePass(lastPass, now)}.`] : []),
     ],
     offers: [['To move it', commandsOf(move).again]],
@@ -64,10 +66,6 @@ export const moved = ({ name, cache, from, to }: Move, { backup, dataFrom, repor
   };
 };
 
-/** An offer's command as people must type it here. Pure. */
-export const typedIn = (session: Session, command: string): string =>
-  command.startsWith('gdf ') ? commandIn(session)(command) : reaching(command, session);
-
 /** The end of a move for people. What stopped it comes before the way on. Pure. */
 export const endingLines = (
   { outcome, summary, page, facts = [], offers = [] }: Ending,
@@ -75,7 +73,7 @@ export const endingLines = (
 ): readonly Line[] => {
   const verdict: readonly Line[] = ['', { text: summary, style: styles[outcome] }];
   const rest = [
-    ...(facts.length > 0 ? ['', ...facts.map((fact) => reaching(fact, session))] : []),
+    ...(facts.length > 0 ? ['', ...facts.map((fact) => shownIn(session, fact))] : []),
     ...offers.flatMap(([why, command]) => ['', `${why}:`, `  ${typedIn(session, command)}`]),
   ];
   return [

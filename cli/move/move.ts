@@ -1,3 +1,4 @@
+import type { Advice } from '../../functions/contract/advice.ts';
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { gdfCommand } from '../../functions/paging/pages/gdf-command.ts';
@@ -15,7 +16,7 @@ export interface Move {
 }
 
 /** A command of gdf or of the AWS CLI, and what it is for. */
-export type Offer = readonly [why: string, command: string];
+export type Offer = readonly [why: string, command: Advice];
 
 /** How a move ended, or why it cannot go on. */
 export interface Ending {
@@ -23,7 +24,7 @@ export interface Ending {
   readonly summary: string;
   /** The page of the run with which it ended. */
   readonly page?: Page;
-  readonly facts?: readonly string[];
+  readonly facts?: readonly Advice[];
   readonly offers?: readonly Offer[];
 }
 
@@ -38,8 +39,9 @@ export const held = (cause: string, ...offers: readonly Offer[]): Ending => ({
 /** The commands with which people start a move again, or finish it step by step. */
 export const commandsOf = ({ name, to: region, request: { nodeType } }: Move) => ({
   again: gdfCommand('restore', name, { fresh: true, region, nodeType }),
-  restore: (backup: string): string => gdfCommand('restore', name, { backup, region, nodeType }),
+  restore: (backup: string): Advice => gdfCommand('restore', name, { backup, region, nodeType }),
   existing: gdfCommand('restore', name, { existing: true, region }),
+  compare: gdfCommand('restore', name, { existing: true, region, dryRun: true }),
   backups: gdfCommand('backups', name),
   status: gdfCommand('status', name),
 });

@@ -9,6 +9,7 @@ import { areAnyStranded } from '../../functions/publication/dns-lines.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { sameEpoch } from '../../functions/shared/epoch.ts';
 import { ended, sentenceOf } from '../../functions/shared/sentence.ts';
+import { storedAdvice } from '../../functions/shared/stored-advice.ts';
 import { timeOf } from '../../functions/shared/time.ts';
 import { highestOf } from '../../functions/state/published-parameter.ts';
 import { differencesIn, judgeCache } from '../caches/cache-clients.ts';
@@ -46,7 +47,7 @@ export const whyNoRestore = (move: Move, { reading, dryRun }: Checked): Ending |
   const cluster = clusterOf(reading, move.to);
   const { obstacles, backup, findings = [] } = dryRun;
   const causes = cluster || backup === undefined ? findings.filter(isBlocking).map(describe) : obstacles;
-  const facts = causes.map((cause) => `Cause: ${ended(cause)}`);
+  const facts = causes.map((cause) => storedAdvice(`Cause: ${ended(cause)}`));
   if (cluster) return { ...inTheWay(move, { cluster, reading, dryRun }), facts };
   if (causes.length === 0) return undefined;
   return {
@@ -63,7 +64,7 @@ interface Checked {
 const inTheWay = (move: Move, { cluster, ...checked }: Checked & { readonly cluster: ClusterView }): Ending => {
   const { cache, to } = move;
   const { status, backup, globalReplicationGroupId } = cluster;
-  const { again, existing, restore } = commandsOf(move);
+  const { again, compare, restore } = commandsOf(move);
   const id = clusterIn(cache, to);
   const cause = `${id} exists in ${to}, and the restore needs its id`;
   const then: Offer = ['When it is gone', again];
@@ -80,7 +81,7 @@ const inTheWay = (move: Move, { cluster, ...checked }: Checked & { readonly clus
     backup === undefined ? cause : `${cause}. It was restored from ${backup}`,
     ['Once its metric SetTypeCmds stays at zero, delete it', deletionWithSnapshot(to, id, checked.reading.now)],
     then,
-    ['Or, to see what clients would find in it as it is', `${existing} --dry-run`],
+    ['Or, to see what clients would find in it as it is', compare],
   );
 };
 

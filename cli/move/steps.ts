@@ -1,6 +1,7 @@
 import { BackupReport } from '../../functions/contract/backup-run.ts';
 import { knownParts } from '../../functions/contract/known-parts.ts';
 import { RestoreReport, RestoreState } from '../../functions/contract/restore.ts';
+import { typedIn } from '../audience.ts';
 import { backupList } from '../caches/backup-list.ts';
 import { type CacheReading, readCache, regionInUse } from '../caches/read-cache.ts';
 import { readStored } from '../caches/read-stored.ts';
@@ -12,7 +13,7 @@ import { rendered } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
 import { backUpNow, type Made, waitForCopy } from './fresh-backup.ts';
 import { commandsOf, type Ending, held, type Move, type Offer } from './move.ts';
-import { moved, planned, typedIn } from './move-lines.ts';
+import { moved, planned } from './move-lines.ts';
 import { clusterOf, unreadIn, whyNoRestore, whyNoSource, whyOvertaken } from './obstacles.ts';
 
 /** A move at work. It starts ordinary runs of `backup` and `restore`, and stores nothing of its own. */

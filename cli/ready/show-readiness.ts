@@ -1,14 +1,13 @@
 import { nextStep } from '../../functions/advice/next-step.ts';
 import type { StepCode } from '../../functions/advice/step.ts';
 import { waitForFirstChecks } from '../../functions/advice/words.ts';
-import { inDeployment } from '../../functions/contract/in-deployment.ts';
+import { print, runbookSection } from '../../functions/contract/advice.ts';
 import type { Obstacle } from '../../functions/contract/journal.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { onDenial } from '../../functions/paging/pages/page.ts';
 import { isCheckOverdue, obstaclesIn } from '../../functions/problems/memory.ts';
 import { describeFinding, isBlocking, sectionOf } from '../../functions/problems/problem.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { runbookSection, withRunbookUrl } from '../../functions/shared/runbook-link.ts';
 import { subjectsNamed } from '../caches/read-cache.ts';
 import { readinessOfCaches } from '../caches/show-caches.ts';
 import type { Named } from '../datastores.ts';
@@ -158,7 +157,7 @@ export const readinessLines = (
       { text: `${where}: not checked yet. Reconcile checks within a minute once clients can write`, style: 'warn' },
     ];
   const link = (section: string): Line => ({
-    text: `    ${withRunbookUrl(config.runbook, runbookSection(section))}`,
+    text: `    ${print(config, runbookSection(section))}`,
     style: 'dim',
   });
   const ofAlarm: readonly Line[] = unwatched
@@ -182,7 +181,7 @@ export const readinessLines = (
     ...ofAlarm,
     ...(unreadAlarms ? [`  Whether its health checks run is not known: ${unreadAlarms}`] : []),
     ...findings.flatMap((finding): readonly Line[] => [
-      { text: `  ${inDeployment(config, describeFinding(finding))}`, style: finding.isBlocking ? 'bad' : 'warn' },
+      { text: `  ${print(config, describeFinding(finding))}`, style: finding.isBlocking ? 'bad' : 'warn' },
       ...onDenial([finding.detail]).map((line) => `    ${line}`),
       link(sectionOf(finding.reason)),
     ]),

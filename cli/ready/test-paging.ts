@@ -1,12 +1,12 @@
 import { CloudWatchClient, SetAlarmStateCommand } from '@aws-sdk/client-cloudwatch';
 import { InvokeCommand, LambdaClient } from '@aws-sdk/client-lambda';
+import { advice, print, runbookSection } from '../../functions/contract/advice.ts';
 import type { ReconcileRequest } from '../../functions/contract/between-regions.ts';
 import { namesIn } from '../../functions/contract/deployment.ts';
 import type { Channel } from '../../functions/contract/names.ts';
 import { PagingTest, testAlarmOf } from '../../functions/contract/paging-test.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { runbookSection, withRunbookUrl } from '../../functions/shared/runbook-link.ts';
 import { counted } from '../../report/format.ts';
 import { errorText, explain } from '../failure.ts';
 import { type Connection, openSession, type Session } from '../session.ts';
@@ -99,7 +99,7 @@ export const testedLines = (all: readonly Tested[], { config }: Pick<Session, 'c
   ...(all.some(({ way }) => way === 'pager')
     ? ['In the pager, resolve TEST yourself. The alarm resolves itself.']
     : []),
-  { text: withRunbookUrl(config.runbook, `If one is missing: ${runbookSection('Test the pages')}`), style: 'dim' },
+  { text: print(config, advice`If one is missing: ${runbookSection('Test the pages')}`), style: 'dim' },
   '',
   areAllSent(all)
     ? { text: 'Every test message was sent.', style: 'good' }

@@ -6,6 +6,7 @@ import { diedLine, pauseLines } from '../../functions/game-day/outage-pages.ts';
 import { gameDayPage, homeRequest } from '../../functions/game-day/page.ts';
 import type { Page } from '../../functions/paging/pages/page.ts';
 import { durationOf } from '../../functions/shared/time.ts';
+import { typedIn } from '../audience.ts';
 import { theDatastore } from '../datastores.ts';
 import { gdf } from '../programs.ts';
 import { openSession } from '../session.ts';
@@ -14,7 +15,6 @@ import { UsageError } from '../usage-error.ts';
 import { attendOutage, outageLimitOf } from './attend-outage.ts';
 import { checkAnswerable } from './dialogue.ts';
 import type { EndedRun, Step } from './follow-run.ts';
-import { commandIn } from './page-lines.ts';
 import { type RunOptions, rehearse, rehearseThenRun } from './rehearse-then-run.ts';
 import { failedPage, type Result, type Workflow } from './run-workflow.ts';
 
@@ -37,7 +37,8 @@ export const holdGameDay = async (options: RunOptions, typed: string | undefined
   const { onStep, finish } = attendOutage(session, { by, approval: options.yes ? 'leave' : 'ask' });
   const change = `Clients of ${name} will have an outage, and will wait again when the primary moves home.`;
   const limits = { limit, freeze: datastore.policy.freeze };
-  const warnings = async () => pauseLines({ datastore: name, away: region }, limits, commandIn(session));
+  const warnings = async () =>
+    pauseLines({ datastore: name, away: region }, limits).map((line) => typedIn(session, line));
   const workflow = { ...gameDayWorkflow, onStep };
   return rehearseThenRun(session, { ...plan, workflow, name, change, warnings }, options.yes).finally(finish);
 };

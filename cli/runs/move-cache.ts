@@ -1,5 +1,6 @@
 import { refugeOf, settingsToAdd } from '../../functions/backups/refuge.ts';
 import { datastoreBehind } from '../../functions/contract/backup-clusters.ts';
+import { shownIn } from '../audience.ts';
 import { readCache } from '../caches/read-cache.ts';
 import { theCache } from '../datastores.ts';
 import { warnIfOtherIsDeployed } from '../deployed.ts';
@@ -58,7 +59,11 @@ const rehearseThenMove = async (move: Moving, { dryRun, yes }: RunOptions): Prom
   if (!dryRun) terminal.say('First a dry run, which changes nothing:');
   const plan = await rehearseMove(move);
   if (dryRun || plan.outcome !== 'planned') return plan;
-  terminal.say('', ...(plan.facts ?? []), 'Keep gdf running until the end: it starts each step.');
+  terminal.say(
+    '',
+    ...(plan.facts ?? []).map((fact) => shownIn(move.session, fact)),
+    'Keep gdf running until the end: it starts each step.',
+  );
   if (!yes) await confirm(`${name} and its clients will be moved to ${to}. The backup starts when you confirm.`, name);
   return carryOut(move);
 };

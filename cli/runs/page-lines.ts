@@ -1,42 +1,24 @@
-import { inDeployment } from '../../functions/contract/in-deployment.ts';
+import type { Advice } from '../../functions/contract/advice.ts';
 import { commandOf } from '../../functions/paging/pages/gdf-command.ts';
-import { onDenial, type Page, withReplicaAdvice } from '../../functions/paging/pages/page.ts';
-import { runbookSection, withRunbookUrl } from '../../functions/shared/runbook-link.ts';
-import { gdf as program } from '../programs.ts';
-import type { Session } from '../session.ts';
+import { onDenial, type Page, runbookLine, withReplicaAdvice } from '../../functions/paging/pages/page.ts';
+import { type Reader, shownIn, typedIn } from '../audience.ts';
 import type { Line } from '../text.ts';
 
 /** The lines of a page for the terminal. The requests in it are shown as gdf commands. Pure. */
-export const pageLines = (given: Page, session: Pick<Session, 'config' | 'flags' | 'awsFlags'>): readonly Line[] => {
+export const pageLines = (given: Page, session: Reader): readonly Line[] => {
   const page = withReplicaAdvice(given);
-  const { clients, todo, details = [], requests = [], commands = [], about, execution } = page;
-  const typed = commandIn(session);
+  const { clients, todo, details = [], requests = [], commands = [], execution } = page;
+  const shown = (text: Advice): string => shownIn(session, text);
+  const offer = (why: Advice, command: Advice): string[] => ['', `${shown(why)}:`, `  ${typedIn(session, command)}`];
   const facts = [...page.facts, ...details];
   return [
-    ...[clients, ...onDenial(facts), todo].map((text) => ({ text: reaching(text, session), style: 'strong' as const })),
+    ...[clients, ...onDenial(facts), todo].map((text) => ({ text: shown(text), style: 'strong' as const })),
     '',
-    ...facts.map((fact) => reaching(fact, session)),
-    ...requests.flatMap((request) => ['', `${request.why}:`, `  ${typed(commandOf(request))}`]),
-    ...commands.flatMap(({ why, gdf, command }) => [
-      '',
-      `${reaching(why, session)}:`,
-      `  ${gdf ? typed(gdf) : reaching(command, session)}`,
-    ]),
+    ...facts.map(shown),
+    ...requests.flatMap((request) => offer(request.why, commandOf(request))),
+    ...commands.flatMap(({ why, gdf, command }) => offer(why, gdf || command)),
     '',
     ...(execution === undefined ? [] : [{ text: `Execution: ${execution}`, style: 'dim' as const }]),
-    { text: withRunbookUrl(session.config.runbook, `Runbook: ${about.map(runbookSection).join(', ')}`), style: 'dim' },
+    { text: shown(runbookLine(page)), style: 'dim' },
   ];
 };
-
-/** Turns the gdf command of a page into what must be typed here. */
-export const commandIn =
-  ({ flags }: Pick<Session, 'flags'>) =>
-  (command: string): string =>
-    command.replace(/^gdf/, program) + flags;
-
-/**
- * Directs advice to the session's deployment, and adds the session's options to its AWS CLI commands. The clusters of a
- * sandbox may have the names of real ones, so a command without them could change production. Pure.
- */
-export const reaching = (text: string, { awsFlags, config }: Pick<Session, 'awsFlags' | 'config'>): string =>
-  inDeployment(config, text).replace(/\baws (?=[a-z]+ (?:wait )?[a-z-]+ --)/g, () => `aws${awsFlags} `);

@@ -1,6 +1,7 @@
 import { refugeOf, settingsToAdd } from '../../functions/backups/refuge.ts';
 import { wouldOnlyFail } from '../../functions/backups/restore-offers.ts';
 import { restorePage } from '../../functions/backups/restore-pages.ts';
+import type { Advice } from '../../functions/contract/advice.ts';
 import { datastoreBehind } from '../../functions/contract/backup-clusters.ts';
 import { knownParts } from '../../functions/contract/known-parts.ts';
 import { names } from '../../functions/contract/names.ts';
@@ -8,6 +9,7 @@ import type { Region } from '../../functions/contract/region.ts';
 import { type Restoration, RestoreReport, RestoreState } from '../../functions/contract/restore.ts';
 import { areAnyStranded } from '../../functions/publication/dns-lines.ts';
 import { ended } from '../../functions/shared/sentence.ts';
+import { storedAdvice } from '../../functions/shared/stored-advice.ts';
 import { durationOf, minuteMs } from '../../functions/shared/time.ts';
 import { judgeCache } from '../caches/cache-clients.ts';
 import type { CacheReading } from '../caches/read-cache.ts';
@@ -107,14 +109,14 @@ export const changeOf = (name: string, region: string, isExisting: boolean): str
     ? `The clients of ${name} will be moved to its cluster in ${region}, with the data that it holds. Nothing will be restored.`
     : `${name} will be restored in ${region}. Its clients will be moved there, unless their cluster still answers.`;
 
-const detailOf = ({ kind, state, at, payload }: Step): string | undefined => {
+const detailOf = ({ kind, state, at, payload }: Step): Advice | undefined => {
   if (kind === 'entered') return undefined;
   const { restore, cluster, warm, published } = knownParts(RestoreState.partial(), payload) ?? {};
   switch (state) {
     case 'OpenRestore':
-      return (
+      return storedAdvice(
         restore?.obstacles[0] ??
-        (restore?.manifest ? `the backup is ${restore.manifest.backup}` : 'nothing was found against it')
+          (restore?.manifest ? `the backup is ${restore.manifest.backup}` : 'nothing was found against it'),
       );
     case 'CreateCluster':
       return cluster?.detail;
@@ -159,7 +161,7 @@ const resultOf = ({ end }: EndedRun): Result => {
   return report ? results[report.outcome] : 'failed';
 };
 
-const verdictOf = ({ end }: EndedRun): string | undefined => {
+const verdictOf = ({ end }: EndedRun): Advice | undefined => {
   const report = knownParts(RestoreReport, end.output);
   if (!report) return undefined;
   const { cache, region, outcome, obstacles, reason, degraded, dns, inUse, asked } = report;
@@ -168,14 +170,14 @@ const verdictOf = ({ end }: EndedRun): string | undefined => {
       ? 'a real run would not move the clients'
       : 'nothing was found against it';
   const rest = degraded.length > 0 || areAnyStranded(dns) ? ` ${leftToDo}` : '';
-  const verdicts: Readonly<Record<RestoreReport['outcome'], string>> = {
+  const verdicts: Readonly<Record<RestoreReport['outcome'], Advice>> = {
     restored: `${cache} is restored in ${region}, and its parameter points there.${rest}`,
     published: `The parameter of ${cache} points to its cluster in ${region}.${rest}`,
     planned: `Dry run: ${obstacles.length > 0 ? 'a real run would stop or fail' : clear}. Nothing changed.`,
     passed: `The restore test passed.${rest}`,
     held: obstacles.length > 0 ? 'The run stopped, and changed nothing.' : ended(`Clients were not moved: ${reason}`),
     yielded: ended(`The test ended early: ${reason}`),
-    failed: ended(`The run failed: ${reason}`),
+    failed: storedAdvice(ended(`The run failed: ${reason}`)),
   };
   return verdicts[outcome];
 };

@@ -1,13 +1,15 @@
+import type { Advice } from '../../functions/contract/advice.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import type { Page } from '../../functions/paging/pages/page.ts';
 import { errorMessage, remedyOf } from '../../functions/shared/errors.ts';
+import { storedAdvice } from '../../functions/shared/stored-advice.ts';
+import { shownIn } from '../audience.ts';
 import { gdf } from '../programs.ts';
 import type { Session } from '../session.ts';
 import { interruptible } from '../terminal.ts';
 import type { Line } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
 import { type End, type EndedRun, followRun, type Step } from './follow-run.ts';
-import { reaching } from './page-lines.ts';
 import { startRun } from './start-run.ts';
 import { stepPrinter } from './step-lines.ts';
 
@@ -21,12 +23,12 @@ export type Result = 'done' | 'held' | 'failed';
 export interface Workflow {
   readonly machine: string;
   /** The result of a state in one line. Undefined for states that need no line. `flags` are those of the session. */
-  readonly detailOf: (step: Step, flags: string) => string | undefined;
+  readonly detailOf: (step: Step, flags: string) => Advice | undefined;
   /** Called for every step, before its line is printed. */
   readonly onStep?: (step: Step) => void;
   readonly resultOf: (run: EndedRun) => Result;
   /** How the run ended, in a sentence or two. Undefined if it has no result. */
-  readonly verdictOf: (run: EndedRun, config: Config) => string | undefined;
+  readonly verdictOf: (run: EndedRun, config: Config) => Advice | undefined;
   /** The page about the run, as data. */
   readonly pageOf: (session: Session, run: EndedRun) => Promise<Page>;
 }
@@ -59,7 +61,7 @@ export const watchRun = async (session: Session, { workflow, arn, isDry, beginsA
   const printStep = stepPrinter((step) => {
     workflow.onStep?.(step);
     const detail = workflow.detailOf(step, session.flags);
-    return detail && reaching(detail, session);
+    return detail && shownIn(session, detail);
   });
   let hasBegun = false;
   const onStep = (step: Step): void => {
@@ -76,7 +78,7 @@ export const watchRun = async (session: Session, { workflow, arn, isDry, beginsA
   const output = run.end.output ?? { ...run.end, execution: arn };
   const result = workflow.resultOf(run);
   const text = workflow.verdictOf(run, session.config) ?? `The ${isDry ? 'dry run' : 'run'} failed. ${page.clients}`;
-  return { result, page, verdict: { text: reaching(text, session), style: styles[result] }, output, state: run.state };
+  return { result, page, verdict: { text: shownIn(session, text), style: styles[result] }, output, state: run.state };
 };
 
 interface Watched {
@@ -105,7 +107,7 @@ export const failedPage = ({ flags }: Pick<Session, 'flags'>, { arn, end }: Ende
     region: arn.split(':')[3] ?? '',
     clients: `Whether clients can write was not checked: see ${gdf} status${flags}`,
     todo: remedyOf(error.Error) ?? 'Read the cause below, and the history of the execution.',
-    facts: [`${error.Error}: ${errorMessage(error)}`],
+    facts: [storedAdvice(`${error.Error}: ${errorMessage(error)}`)],
     execution: arn,
     about: [section],
   };

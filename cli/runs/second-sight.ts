@@ -1,12 +1,14 @@
 import { hasItsData } from '../../functions/backups/advice/condition.ts';
 import { endRefusal } from '../../functions/backups/advice/words.ts';
+import { advice, machineName } from '../../functions/contract/advice.ts';
 import { knownParts } from '../../functions/contract/known-parts.ts';
 import { names } from '../../functions/contract/names.ts';
 import { type InUse, RestoreReport } from '../../functions/contract/restore.ts';
 import type { Page } from '../../functions/paging/pages/page.ts';
+import { storedAdvice } from '../../functions/shared/stored-advice.ts';
+import { shownIn } from '../audience.ts';
 import { terminal } from '../terminal.ts';
 import type { EndedRun } from './follow-run.ts';
-import { reaching } from './page-lines.ts';
 import type { Plan } from './rehearse-then-run.ts';
 
 /** Behind a cut link, a run takes the clients' Region for lost. gdf may reach both Regions, and know better. */
@@ -38,10 +40,10 @@ export const secondSightPage = (
         : 'Do not restore it while your application can write. The link between the Regions may be cut.',
     facts: [
       'A restore would move the clients to older data.',
-      ...notes,
+      ...notes.map(storedAdvice),
       inUse
         ? 'With --keep-clients, the run only creates the cluster. --existing then moves the clients.'
-        : `To restore it all the same, start an execution of "${names.restore}" in the console.`,
+        : advice`To restore it all the same, start an execution of "${machineName(names.restore)}" in the console.`,
     ],
     requests: inUse ? [{ why, region, machine: names.restore, input: { cache, ...asked, keepClients: true } }] : [],
   };
@@ -65,7 +67,7 @@ export const withSecondSight = (workflow: Plan['workflow'], sight: InUse | undef
       const [page, more] = [await workflow.pageOf(session, run), beyond(run)];
       // The JSON is the run's own output, which cannot say why gdf stops.
       const shown = more ? secondSightPage(page, more) : page;
-      if (more && session.output === 'json') terminal.say(shown.clients, reaching(shown.todo, session));
+      if (more && session.output === 'json') terminal.say(shown.clients, shownIn(session, shown.todo));
       return shown;
     },
   };

@@ -1,4 +1,5 @@
 import { nothingToDo } from '../../functions/advice/words.ts';
+import { print, runbookSection } from '../../functions/contract/advice.ts';
 import { type Incident, type Intent, isPromotion } from '../../functions/contract/journal.ts';
 import { deadlineOf } from '../../functions/paging/deadline.ts';
 import { gameDayLines } from '../../functions/paging/pages/game-day-lines.ts';
@@ -6,7 +7,6 @@ import type { CallResult } from '../../functions/ports.ts';
 import { pendingQuestion } from '../../functions/reconcile/question.ts';
 import { isDenial, valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { sameEpoch } from '../../functions/shared/epoch.ts';
-import { runbookSection, withRunbookUrl } from '../../functions/shared/runbook-link.ts';
 import { mayAct } from '../../functions/state/automation-switch.ts';
 import { isGarbled } from '../../functions/state/published-parameter.ts';
 import { onOtherConfiguration } from '../deployed.ts';
@@ -178,7 +178,7 @@ const problemRows = (status: Status, { config }: Hints): readonly Row[] =>
       'problem',
       warning(`${reason} in ${region}${since ? `, since ${timeText(since, status.readAt)}` : ''}: ${detail}`),
     ],
-    ['', { text: withRunbookUrl(config.runbook, runbookSection(section)), style: 'dim' }],
+    ['', { text: print(config, runbookSection(section)), style: 'dim' }],
   ]);
 
 /** Outages, runs and requests for approval that are in progress. */

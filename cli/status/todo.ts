@@ -1,10 +1,10 @@
 import { nextStep } from '../../functions/advice/next-step.ts';
 import type { Step } from '../../functions/advice/step.ts';
 import { wordsOf } from '../../functions/advice/words.ts';
+import { print, runbookSection } from '../../functions/contract/advice.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import type { Deployment } from '../../functions/contract/deployment.ts';
-import { inDeployment } from '../../functions/contract/in-deployment.ts';
-import { rebuilding, runbookSection, withRunbookUrl } from '../../functions/shared/runbook-link.ts';
+import { rebuilding } from '../../functions/shared/runbook-link.ts';
 import { lookAgain } from '../look-again.ts';
 import { gdf } from '../programs.ts';
 import { factsOfStatus } from './facts.ts';
@@ -19,14 +19,12 @@ export interface Hints {
 /** The next step, with what to type for it. Pure. */
 export const todoOf = (status: Status, hints: Hints): string => {
   const step = nextStep(factsOfStatus(status));
-  return [inDeployment(hints.config, wordsOf(step)), howTo(step, { ...hints, name: status.name }) ?? []]
-    .flat()
-    .join(' ');
+  return [print(hints.config, wordsOf(step)), howTo(step, { ...hints, name: status.name }) ?? []].flat().join(' ');
 };
 
 const howTo = (step: Step, { name, flags, config }: Hints & { readonly name: string }): string | undefined => {
   const typed = (command: string, options = ''): string => `${gdf} ${command} ${name}${options}${flags}`;
-  const see = (heading: string): string => `See ${withRunbookUrl(config.runbook, runbookSection(heading))}`;
+  const see = (heading: string): string => `See ${print(config, runbookSection(heading))}`;
   switch (step.code) {
     case 'LookAgain':
       return lookAgain(`status ${name}`, flags);

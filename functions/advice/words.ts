@@ -1,3 +1,4 @@
+import { type Advice, advice, gdf, stackName } from '../contract/advice.ts';
 import type { Region } from '../contract/region.ts';
 import { rowOf } from '../problems/problem.ts';
 import { strandedTodo } from '../publication/dns-lines.ts';
@@ -5,7 +6,7 @@ import { timeOf } from '../shared/time.ts';
 import type { Step, StepCode } from './step.ts';
 
 /** A step for people. The words are the same on a page and in a terminal. Each of the two adds its own commands. */
-export const wordsOf = <Code extends StepCode>(step: Step<Code>): string => words[step.code](step);
+export const wordsOf = <Code extends StepCode>(step: Step<Code>): Advice => words[step.code](step);
 
 export const nothingToDo = 'Nothing to do.';
 
@@ -16,10 +17,10 @@ export const freeMemory =
 export const waitForFirstChecks = (region: Region): string =>
   `If ${region} was just deployed or has just come back, wait ten minutes.`;
 
-const words: { readonly [Code in StepCode]: (step: Step<Code>) => string } = {
+const words: { readonly [Code in StepCode]: (step: Step<Code>) => Advice } = {
   Nothing: () => nothingToDo,
   LookAgain: ({ unread }) => `${new Intl.ListFormat('en-GB').format(unread)} could not be read from here.`,
-  Deploy: () => 'Deploy this datastore: npx cdk deploy "failover-*", or apply the export.',
+  Deploy: () => advice`Deploy this datastore: npx cdk deploy "${stackName('*')}", or apply the export.`,
   AwaitPublication: () => 'After a first deployment, wait for Reconcile, which runs every minute.',
 
   Answer: ({ region }) => `A run in ${region} waits for approval.`,
@@ -68,7 +69,7 @@ const words: { readonly [Code in StepCode]: (step: Step<Code>) => string } = {
   RepairUnlessCutOff: ({ region }) =>
     `Check first for a page from another Region: ${region} may be cut off, and another may take over. If not, repair the cluster in ${region}.`,
 
-  Correct: ({ reason, region }) => `${reason} in ${region}: ${rowOf({ reason }).todo}`,
+  Correct: ({ reason, region }) => advice`${reason} in ${region}: ${rowOf({ reason }).todo}`,
   CheckLink: ({ region }) =>
     `${region} gets no data from the primary. If that lasts, check the events of both clusters, and the AWS Health Dashboard.`,
   ReadAlarm: ({ reason, region }) =>
@@ -87,7 +88,8 @@ const words: { readonly [Code in StepCode]: (step: Step<Code>) => string } = {
     `Until ${timeOf(until)}, another outage is paged, but you must start its failover yourself.`,
 
   AwaitOtherRun: () => 'Wait for the other run, which is named below. If it asks for approval, answer it.',
-  SeeStatus: () => 'The situation has changed since this run checked. To see who can write, run gdf status.',
+  SeeStatus: () =>
+    advice`The situation has changed since this run checked. To see who can write, run ${gdf('status')}.`,
   TryAgain: () => 'Start the run again: its checks took too long.',
   SwitchOverElsewhere: ({ region }) =>
     `${region} is the primary already. To move it, start the switchover in the Region that should take over.`,

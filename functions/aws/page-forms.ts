@@ -1,6 +1,5 @@
 import type { Message } from '../contract/message.ts';
-import { metrics, runbookPath } from '../contract/names.ts';
-import { withRunbookUrl } from '../shared/runbook-link.ts';
+import { metrics } from '../contract/names.ts';
 
 /** A message as SNS takes it. */
 export interface Form {
@@ -15,9 +14,9 @@ export interface Form {
 const maxBody = 80_000;
 
 /** The page as text, for e-mail and for subscribers of your own. */
-export const plainForm = ({ subject, body }: Message, runbook: string): Form => ({
+export const plainForm = ({ subject, body }: Message): Form => ({
   Subject: subjectLine(subject),
-  Message: cut(withRunbookUrl(runbook, body), maxBody),
+  Message: cut(body, maxBody),
 });
 
 const closers = {
@@ -27,7 +26,6 @@ const closers = {
 
 /** Where and when a page is sent. */
 interface Sending {
-  readonly runbook: string;
   /** Any topic of the Region that sends it. */
   readonly topicArn: string;
   readonly now: Date;
@@ -38,7 +36,7 @@ interface Sending {
  * `NewStateValue`, and its subject begins with that state: http://cetinich.net/content/2022/cloudwatch-pagerduty-sns/
  */
 export const pagerForms = ({ subject, body, pager: { opens, resolves } }: Message, sending: Sending): Form[] => {
-  const [lead = '', ...rest] = withRunbookUrl(sending.runbook, body).split('\n\n');
+  const [lead = '', ...rest] = body.split('\n\n');
   const change = (AlarmName: string, NewStateValue: 'ALARM' | 'OK', paragraphs: readonly string[]): Form => ({
     Subject: subjectLine(`${NewStateValue}: ${subject.replace(/^(ALARM|OK): /, '')}`),
     Message: JSON.stringify({
@@ -99,10 +97,12 @@ const fence = '```';
  * and no common escape. So all but the first paragraph is a code block, and `inert` replaces what acts even there.
  */
 export const chatForm = ({ subject, chat: { body, thread, links = [] } }: Message, runbook: string): Form => {
-  const [lead = '', ...rest] = withRunbookUrl(runbook, inert(body)).split('\n\n');
+  // Only the links to the runbook keep working.
+  const link = `${runbook}#`;
+  const [lead = '', ...rest] = body.split(link).map(inert).join(link).split('\n\n');
   const prose = cut(unstyled(lead).replaceAll('\n', '\n\n'), chatLimits.description / 2);
   const room = chatLimits.description - `${prose}\n\n${fence}\n\n${fence}`.length;
-  const sections = (body.split('\n').at(-1) ?? '').split(/,? /).filter((word) => word.startsWith(`${runbookPath}#`));
+  const sections = (body.split('\n').at(-1) ?? '').split(/,? /).filter((word) => word.startsWith(link));
   return {
     Message: JSON.stringify({
       version: '1.0',
@@ -112,8 +112,8 @@ export const chatForm = ({ subject, chat: { body, thread, links = [] } }: Messag
         title: cut(unstyled(inert(subject)), chatLimits.title),
         description: `${prose}\n\n${fence}\n${cut(rest.join('\n\n'), room)}\n${fence}`,
         nextSteps: [
-          ...links.filter((link) => link.length <= chatLimits.nextStep),
-          ...sections.map((section) => cut(withRunbookUrl(runbook, section), chatLimits.nextStep)),
+          ...links.filter(({ length }) => length <= chatLimits.nextStep),
+          ...sections.map((section) => cut(section, chatLimits.nextStep)),
         ],
       },
       ...(thread !== undefined && { metadata: { threadId: thread } }),

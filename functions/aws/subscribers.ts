@@ -3,7 +3,7 @@ import type { Channel } from '../contract/names.ts';
 import type { Adapter } from '../middleware/runtime.ts';
 import type { Subscribers } from '../ports.ts';
 import { clientsOf } from './clients.ts';
-import { channelsOf, topicsOf } from './pager.ts';
+import { channelsOf, topicsOf } from './topics.ts';
 
 /** The subscriptions of this Region's topics. https://docs.aws.amazon.com/sns/latest/api/API_GetTopicAttributes.html */
 export const subscribers: Adapter<Subscribers> = (runtime) => {

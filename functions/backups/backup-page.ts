@@ -1,3 +1,4 @@
+import { advice } from '../contract/advice.ts';
 import type { BackupReport, Written } from '../contract/backup-run.ts';
 import { names } from '../contract/names.ts';
 import { gdfCommand } from '../paging/pages/gdf-command.ts';
@@ -27,7 +28,7 @@ export const backupPage = (report: BackupReport, execution: string, written?: Wr
       ? [
           `${backup} is complete, but ${reason}.`,
           'Until you accept what the cache holds, a restore takes an older backup. The alarm backup-age pages when that is too old.',
-          `To see the backups, run: ${gdfCommand('backups', cache)}`,
+          advice`To see the backups, run: ${gdfCommand('backups', cache)}`,
         ]
       : [reason, backup === undefined ? 'No backup was made. Earlier backups are kept.' : `${backup} is complete.`],
     requests: [

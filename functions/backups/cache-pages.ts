@@ -1,3 +1,4 @@
+import { advice } from '../contract/advice.ts';
 import type { PageRequest } from '../contract/message.ts';
 import { names } from '../contract/names.ts';
 import type { Region } from '../contract/region.ts';
@@ -55,7 +56,7 @@ export const cacheFollowsPage = ({ name, cache, here, published, left, used, ope
         ],
   details: cache.restore[here]
     ? [
-        `To see how clients can return with their data, run: ${gdfCommand('restore', name, { region: here, fresh: true, dryRun: true })}`,
+        advice`To see how clients can return with their data, run: ${gdfCommand('restore', name, { region: here, fresh: true, dryRun: true })}`,
       ]
     : [],
   ends: [...new Set<Trouble>(['ALARM', ...open])],
@@ -153,7 +154,7 @@ export const cacheReplacedPage = ({ name, cache, here }: CacheHere, why: string)
     facts: [
       `The DNS record was left alone: ${ended(why)}`,
       `${here} copies the parameter of ${there} once it can read it. This page is repeated every hour.`,
-      `To see both Regions, run: ${gdfCommand('status', name)}`,
+      advice`To see both Regions, run: ${gdfCommand('status', name)}`,
     ],
   };
 };

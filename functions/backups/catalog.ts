@@ -1,3 +1,4 @@
+import { type AwsCommand, aws } from '../contract/advice.ts';
 import { testClusterOf } from '../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../contract/backups.ts';
 import type { Config } from '../contract/config.ts';
@@ -62,16 +63,19 @@ export const isHostOf = ({ replicationGroups }: Pick<BackedUpCache, 'replication
   Object.values(replicationGroups).some((id) => isEndpointOf(id, host));
 
 /** The command with which people delete a cluster. */
-export const deletionOf = (region: string, replicationGroupId: string): string =>
-  `aws elasticache delete-replication-group --region ${region} --replication-group-id ${replicationGroupId}`;
+export const deletionOf = (region: string, replicationGroupId: string): AwsCommand =>
+  aws(deletion(region, replicationGroupId));
+
+const deletion = (region: string, replicationGroupId: string): string =>
+  `elasticache delete-replication-group --region ${region} --replication-group-id ${replicationGroupId}`;
 
 /**
  * The same with a final snapshot, for a cluster that holds what clients wrote. A snapshot's name has at most 40
  * characters, and no two hyphens in a row.
  */
-export const deletionWithSnapshot = (region: string, replicationGroupId: string, now: Date): string => {
+export const deletionWithSnapshot = (region: string, replicationGroupId: string, now: Date): AwsCommand => {
   const snapshot = backupName(`final-${replicationGroupId}`.slice(0, 27).replace(/-$/, ''), now);
-  return `${deletionOf(region, replicationGroupId)} --final-snapshot-identifier ${snapshot}`;
+  return aws(`${deletion(region, replicationGroupId)} --final-snapshot-identifier ${snapshot}`);
 };
 
 /** The backed-up caches that run or can be restored in a Region, with their names. */

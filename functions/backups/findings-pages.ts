@@ -3,6 +3,7 @@ import type { Region } from '../contract/region.ts';
 import type { Page } from '../paging/pages/page.ts';
 import { rowOf, wakes } from '../problems/problem.ts';
 import { ended } from '../shared/sentence.ts';
+import { storedAdvice } from '../shared/stored-advice.ts';
 import { describe, type Lasting } from './findings.ts';
 
 type Place = { readonly datastore: string; readonly region: Region };
@@ -21,9 +22,9 @@ export const findingsPage = (place: Place, problem: Lasting): Page => {
     ...place,
     headline: reason,
     clients: `${unaffected} But ${isAboutRestore ? `a restore in ${region} would fail` : rowOf(problem).summary}.`,
-    todo: findings[0]?.todo ?? rowOf(problem).todo,
+    todo: findings[0] ? storedAdvice(findings[0].todo) : rowOf(problem).todo,
     facts: [
-      ...findings.map((each, index) => (index === 0 ? ended(each.detail) : describe(each))),
+      ...findings.map((each, index) => storedAdvice(index === 0 ? ended(each.detail) : describe(each))),
       'This page is repeated every day.',
     ],
     requests:

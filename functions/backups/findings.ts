@@ -1,6 +1,9 @@
+import { advice, gdf, machineName, print } from '../contract/advice.ts';
 import type { BackedUpCache } from '../contract/backups.ts';
+import type { Deployment } from '../contract/deployment.ts';
 import type { Standing } from '../contract/journal.ts';
 import type { Manifest } from '../contract/manifest.ts';
+import { names } from '../contract/names.ts';
 import type { LastTests, RestoreFinding } from '../contract/restore-checks.ts';
 import type { restoreFindings } from '../problems/catalogue.ts';
 import { isBlocking, type Problem, reasonOf } from '../problems/problem.ts';
@@ -15,12 +18,19 @@ export const describe = ({ detail, todo }: RestoreFinding): string => `${ended(d
 
 const provenDays = 90;
 
+interface Tested {
+  readonly deployment: Deployment;
+  readonly name: string;
+  readonly settings: string | undefined;
+  readonly now: Date;
+}
+
 /** Whether a test has proven a restore with these settings lately. Empty if so. */
 export const testFindings = (
   { passed, failed }: LastTests,
-  { name, settings, now }: { readonly name: string; readonly settings: string | undefined; readonly now: Date },
+  { deployment, name, settings, now }: Tested,
 ): readonly Finding[] => {
-  const command = `gdf restore ${name} --test`;
+  const command = print(deployment, gdf(`restore ${name} --test`));
   if (failed) {
     const detail = `The restore test of ${dateOf(failed.at)} failed: ${failed.reason}`;
     return [{ reason: 'RestoreTestFailed', subject: 'test', detail, todo: `Correct that, and run: ${command}` }];
@@ -146,9 +156,15 @@ export const withPages = (
   return [...untold, ...paged];
 };
 
-export const noBackup = ({ home }: BackedUpCache, region: string): Finding => ({
+export const noBackup = (
+  deployment: Deployment,
+  { home, region }: Readonly<Record<'home' | 'region', string>>,
+): Finding => ({
   reason: 'NoBackup',
   subject: 'backup',
   detail: `${region} has no complete backup`,
-  todo: `The first one starts with the deployment. If it does not arrive, read the last execution of "backup" in ${home}.`,
+  todo: print(
+    deployment,
+    advice`The first one starts with the deployment. If it does not arrive, read the last execution of "${machineName(names.backup)}" in ${home}.`,
+  ),
 });

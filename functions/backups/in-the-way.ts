@@ -1,4 +1,5 @@
 import type { ClusterView } from '../backup-ports.ts';
+import { advice, awsText, gdf, print } from '../contract/advice.ts';
 import { deletionOf, deletionWithSnapshot } from './catalog.ts';
 import { failedCluster } from './judge-restored.ts';
 import type { RestoreFacts, TestFacts } from './restore-facts.ts';
@@ -41,8 +42,10 @@ const leftover = ({ backup: origin }: ClusterView, backup: string, facts: Restor
       ? `${id} exists in ${region}, and clients have changed its data since it was restored`
       : `${id} exists in ${region}, and ${origin === undefined ? 'no restore made it' : `was restored from ${origin}`}`;
   if (mayHaveClients || misleading?.parameter.primaryRegion === region)
-    return `${what}. Some clients may use it: see gdf status first`;
-  const deletion = isUsed || origin === undefined ? deletionWithSnapshot(region, id, now) : deletionOf(region, id);
+    return print(facts.deployment, advice`${what}. Some clients may use it: see ${gdf('status')} first`);
+  const deletion = awsText(
+    isUsed || origin === undefined ? deletionWithSnapshot(region, id, now) : deletionOf(region, id),
+  );
   return copyOf === undefined
     ? `${what}. If it has the right data, move clients to it with "existing": true. Otherwise delete it first: ${deletion}`
     : `${what}. If you need nothing of it, delete it first: ${deletion}`;

@@ -1,4 +1,5 @@
 import type { ClusterView } from '../backup-ports.ts';
+import { aws, awsText } from '../contract/advice.ts';
 import { RestoreFailed } from '../contract/errors.ts';
 import type { ClusterCheck, Restoration } from '../contract/restore.ts';
 import type { ShardReading } from '../contract/touch.ts';
@@ -40,7 +41,7 @@ export const failedCluster = (run: Pick<Run, 'test' | 'region' | 'replicationGro
   const { test, region, replicationGroupId: id } = run;
   return test
     ? `${id} is ${status}. To see why, read its events: ${eventsOf(region, id)}`
-    : `${id} is ${status}. To see why, run \`${eventsOf(region, id)}\`. Delete it: ${deletionOf(region, id)}`;
+    : `${id} is ${status}. To see why, run \`${eventsOf(region, id)}\`. Delete it: ${awsText(deletionOf(region, id))}`;
 };
 
 /**
@@ -48,7 +49,11 @@ export const failedCluster = (run: Pick<Run, 'test' | 'region' | 'replicationGro
  * cluster's. https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_DescribeEvents.html
  */
 const eventsOf = (region: string, id: string): string =>
-  `aws elasticache describe-events --region ${region} --duration 10080 --query "Events[?starts_with(SourceIdentifier,'${id}')]"`;
+  awsText(
+    aws(
+      `elasticache describe-events --region ${region} --duration 10080 --query "Events[?starts_with(SourceIdentifier,'${id}')]"`,
+    ),
+  );
 
 interface Contents {
   readonly shards: CallResult<readonly ShardReading[]>;
@@ -60,7 +65,7 @@ interface Contents {
 const afterMissingKeys = ({ test, region, replicationGroupId: id }: Run, isUnused = false): string => {
   if (test) return `Its events may say why: ${eventsOf(region, id)}`;
   return isUnused
-    ? `Delete it: ${deletionOf(region, id)}`
+    ? `Delete it: ${awsText(deletionOf(region, id))}`
     : 'Clients may use it already. Check its data, and restore another backup if that is wrong';
 };
 

@@ -1,4 +1,5 @@
 import type { ClusterView, RestoreExecution } from '../backup-ports.ts';
+import { advice } from '../contract/advice.ts';
 import type { PageRequest } from '../contract/message.ts';
 import { names } from '../contract/names.ts';
 import type { Region } from '../contract/region.ts';
@@ -8,6 +9,7 @@ import { clientsLine } from '../paging/pages/lines.ts';
 import type { Page } from '../paging/pages/page.ts';
 import { areAnyStranded, dnsTodo, strandedLine } from '../publication/dns-lines.ts';
 import { ended } from '../shared/sentence.ts';
+import { storedAdvice } from '../shared/stored-advice.ts';
 import { conditionOf } from './advice/condition.ts';
 import type { CacheOutage, CacheStep } from './advice/next-step.ts';
 import { nextCacheStep } from './advice/next-step.ts';
@@ -56,7 +58,7 @@ export const cacheDownPage = (seen: CacheOutageSeen): Page => {
   const ifItLasts = isOwn
     ? `If ${published} does not return soon`
     : `If your application fails too, and ${published} does not return soon`;
-  const advice = adviceFor[stepOf(seen, refuge)]({
+  const way = adviceFor[stepOf(seen, refuge)]({
     ...seen,
     obstacles: seen.obstacles ?? [],
     refuge,
@@ -71,12 +73,12 @@ export const cacheDownPage = (seen: CacheOutageSeen): Page => {
     about: ['Restore a cache'],
     // Another Region sees only that ElastiCache does not answer. The caches may serve all the same.
     clients: `Clients ${isOwn ? '' : 'probably '}cannot write: ${ended(availability.detail)}`,
-    ...advice,
+    ...way,
     facts: [
       ...runLines(seen),
       ...shardLines(availability),
       ...(isOwn ? [] : [cutLinkLine(here, published)]),
-      ...advice.facts,
+      ...way.facts,
     ],
     execution: (seen.run ?? seen.stopped)?.arn,
   };
@@ -112,11 +114,11 @@ interface Advised extends CacheOutageSeen {
   readonly ifItLasts: string;
 }
 
-type Advice = Pick<Page, 'todo' | 'facts' | 'requests' | 'commands'>;
+type Guidance = Pick<Page, 'todo' | 'facts' | 'requests' | 'commands'>;
 
 const notByItself = 'Nothing restores it by itself, because a restore loses all writes since the last backup.';
 
-const adviceFor: Readonly<Record<CacheStep, (seen: Advised) => Advice>> = {
+const adviceFor: Readonly<Record<CacheStep, (seen: Advised) => Guidance>> = {
   EndRefusal: ({ availability }) => ({ todo: endRefusal(availability.refusal), facts: [] }),
   AwaitRun: () => ({ todo: 'Wait for the restore. A page reports its end.', facts: [] }),
   AwaitCluster: ({ published }) => ({ todo: awaitCluster(published), facts: [] }),
@@ -124,14 +126,14 @@ const adviceFor: Readonly<Record<CacheStep, (seen: Advised) => Advice>> = {
     todo: `Find out who deleted ${clusterIn(cache, published)}, and why. Then restore the cache in ${published}.`,
     facts: [
       'If it was deleted for a rollback, name the backup that was chosen. The newest one may hold the bad data.',
-      `To see the backups, run: ${gdfCommand('backups', name)}`,
+      advice`To see the backups, run: ${gdfCommand('backups', name)}`,
     ],
     // A colleague may be waiting to restore an older backup, so the page starts no restore.
     requests: [dryRunRequest(name, published, `To choose a backup, once ${clusterIn(cache, published)} is gone`)],
   }),
   ReadRefuge: ({ name, published, refuge }) => ({
     todo: `Repair the cluster in ${published}. ${refuge} does not answer, so it may be unable to take over.`,
-    facts: [`To see whether ${refuge} answers you, and what it holds, run: ${gdfCommand('status', name)}`],
+    facts: [advice`To see whether ${refuge} answers you, and what it holds, run: ${gdfCommand('status', name)}`],
   }),
   ResumeRestore: ({ name, refuge, id, stopped, ifItLasts }) => {
     const { region, asked } = stopped ?? { region: refuge, asked: {} };
@@ -157,7 +159,7 @@ const adviceFor: Readonly<Record<CacheStep, (seen: Advised) => Advice>> = {
   }),
   CorrectFindings: ({ name, refuge, obstacles, ifItLasts }) => ({
     todo: `${ifItLasts}, correct what a restore in ${refuge} lacks, and restore the cache.`,
-    facts: [...obstacles.map(describe), notByItself],
+    facts: [...obstacles.map(describe).map(storedAdvice), notByItself],
     requests: restoreRequests(name, refuge).map((each) => ({ ...each, why: `${each.why}, once that is corrected` })),
   }),
   Restore: ({ name, refuge, ifItLasts }) => ({
@@ -171,7 +173,7 @@ const restoreAfterDeletion = ({ name, refuge, id }: Advised): PageRequest =>
   restoreRequest(name, refuge, `To restore the newest backup, once ${id} is deleted`);
 
 /** The refuge has a cluster of an earlier restore, or the one that clients left. It blocks a new restore. */
-const besideCluster = (seen: Advised): Advice => {
+const besideCluster = (seen: Advised): Guidance => {
   const { name, cache, published, refuge, id, held, unused, ifItLasts, now } = seen;
   const compare = gdfCommand('restore', name, { region: refuge, existing: true, dryRun: true });
   const canRestore = cache.restore[refuge] !== undefined;
@@ -200,7 +202,7 @@ const besideCluster = (seen: Advised): Advice => {
     todo: ways.length > 0 ? `${ifItLasts}, ${ways.join(', or ')}.` : `Repair the cluster in ${published}.`,
     facts: [
       keysLine(held),
-      `Its data may be old, or what a rollback has undone. To see which, run: ${compare}`,
+      advice`Its data may be old, or what a rollback has undone. To see which, run: ${compare}`,
       canRestore ? notByItself : `To restore the newest backup, ${settingsToAdd(name, cache)}. Then delete ${id}.`,
     ],
     requests: [
@@ -247,7 +249,7 @@ const verdictAfterOutage = (seen: CacheOutageSeen): Pick<Page, 'clients' | 'todo
   if (hasDoubt)
     return {
       clients: clientsLine(inDoubt(availability)),
-      todo: `Check where the parameters point: ${gdfCommand('status', name)}.`,
+      todo: advice`Check where the parameters point: ${gdfCommand('status', name)}.`,
     };
   const refuge = refugeOf(cache, published);
   const isBlocked = !run && (isUsable(unused?.status) || !cache.restore[refuge]);
@@ -256,7 +258,7 @@ const verdictAfterOutage = (seen: CacheOutageSeen): Pick<Page, 'clients' | 'todo
     todo:
       dnsTodo(dns) ??
       (isBlocked
-        ? `When it suits you, run ${gdfCommand('ready', name)}: ${refuge} is not ready for the next restore.`
+        ? advice`When it suits you, run ${gdfCommand('ready', name)}: ${refuge} is not ready for the next restore.`
         : 'Nothing to do, unless you get the page DATA LOST.'),
   };
 };

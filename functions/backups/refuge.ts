@@ -1,5 +1,7 @@
 import type { ClusterView } from '../backup-ports.ts';
+import { advice, print } from '../contract/advice.ts';
 import type { BackedUpCache } from '../contract/backups.ts';
+import type { Deployment } from '../contract/deployment.ts';
 import type { Region } from '../contract/region.ts';
 import type { RestoreCheck, RestoreFinding } from '../contract/restore-checks.ts';
 import { gdfCommand } from '../paging/pages/gdf-command.ts';
@@ -13,6 +15,7 @@ export const refugeOf = ({ home, replicationGroups }: BackedUpCache, inUse: Regi
   Object.keys(replicationGroups).find((region) => region !== inUse) ?? home;
 
 interface Place {
+  readonly deployment: Deployment;
   readonly name: string;
   readonly cache: BackedUpCache;
   readonly region: Region;
@@ -55,15 +58,18 @@ export const refugeFindings = (place: Place): readonly Finding[] => {
   return [...(cache.restore[region] ? [] : [unconfigured]), ...(cluster && !isBeingRestored ? [inTheWay] : [])];
 };
 
-const howToFree = ({ name, cache, region, cluster, isCopy, now }: Place): string => {
+const howToFree = ({ deployment, name, cache, region, cluster, isCopy, now }: Place): string => {
   const anotherId = `Choose another id in replicationGroups.${region}, and deploy.`;
   if (cluster?.globalReplicationGroupId !== undefined) return `It is a member of a Global Datastore. ${anotherId}`;
   if (cluster?.backup === undefined && region !== cache.home) return `No restore made it. ${anotherId}`;
   // A cluster that clients have left may hold writes that no backup has.
   const commandOf = isCopy || !isUsable(cluster?.status) ? deletionOf : deletionWithSnapshot;
-  const deletion = `When no restore works on it and nobody needs its keys, delete it (${commandOf(region, clusterIn(cache, region), now)}).`;
+  const deletion = advice`When no restore works on it and nobody needs its keys, delete it (${commandOf(region, clusterIn(cache, region), now)}).`;
   const compare = gdfCommand('restore', name, { region, existing: true, dryRun: true });
-  return isCopy ? deletion : `${deletion} To see first what each cluster holds, run: ${compare}`;
+  return print(
+    deployment,
+    isCopy ? deletion : advice`${deletion} To see first what each cluster holds, run: ${compare}`,
+  );
 };
 
 const examples = {

@@ -1,4 +1,5 @@
 import type { ClusterView, RestoreExecution } from '../backup-ports.ts';
+import type { Deployment } from '../contract/deployment.ts';
 import type { RestoreRequest } from '../contract/restore.ts';
 import type { FoundBackup } from './choose-backup.ts';
 import type { Move } from './compare-clusters.ts';
@@ -6,6 +7,7 @@ import type { Doubted } from './trust.ts';
 
 /** The facts on which the plan of a restore is based. */
 export interface RestoreFacts {
+  readonly deployment: Deployment;
   readonly request: RestoreRequest;
   readonly region: string;
   readonly replicationGroupId: string;

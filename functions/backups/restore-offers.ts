@@ -1,3 +1,4 @@
+import { advice, machineName } from '../contract/advice.ts';
 import type { Config } from '../contract/config.ts';
 import type { PageCommand, PageRequest } from '../contract/message.ts';
 import { names } from '../contract/names.ts';
@@ -47,7 +48,7 @@ export const commandsAfter = (result: Result, config: Config): readonly PageComm
     return [
       {
         why: 'To move the clients with their present data instead',
-        command: `Start an execution of "${names.backup}" in ${inUse.region} first, and restore that backup by its name.`,
+        command: advice`Start an execution of "${machineName(names.backup)}" in ${inUse.region} first, and restore that backup by its name.`,
         gdf: gdfCommand('restore', cache, { region, fresh: true }),
       },
     ];

@@ -1,3 +1,4 @@
+import { type Advice, advice, gdf } from '../contract/advice.ts';
 import { datastoreBehind } from '../contract/backup-clusters.ts';
 import type { Config } from '../contract/config.ts';
 import type { CachePublished, Restoration, RestoreReport } from '../contract/restore.ts';
@@ -6,6 +7,7 @@ import type { Page } from '../paging/pages/page.ts';
 import { areAnyStranded, dnsTodo, strandedLine } from '../publication/dns-lines.ts';
 import { remedyOf } from '../shared/errors.ts';
 import { ended } from '../shared/sentence.ts';
+import { storedAdvice } from '../shared/stored-advice.ts';
 import { dateOf, durationOf } from '../shared/time.ts';
 import { cutLinkLine, endRefusal } from './advice/words.ts';
 import type { Result } from './restore-offers.ts';
@@ -78,7 +80,7 @@ export const restorePage = (report: RestoreReport, { execution, error, published
     ...(rollback && {
       ...rollback,
       about: aboutGoingBack,
-      facts: factsOf({ ...result, notes: [...rollback.facts, ...result.notes] }),
+      facts: factsOf(result, rollback.facts),
     }),
   };
 };
@@ -107,7 +109,7 @@ const ofTest = (result: Result): Pick<Page, 'clients' | 'todo' | 'facts'> => {
     return {
       clients: `${clients} But a real restore would probably fail too.`,
       todo: 'Correct the cause below, and test again.',
-      facts: [reason, `If the test has created ${id}, it is deleted automatically.`],
+      facts: [storedAdvice(reason), `If the test has created ${id}, it is deleted automatically.`],
     };
   if (!measured) return { clients, todo: 'Test again later.', facts: [`The test has no result: ${reason}.`] };
   return {
@@ -116,7 +118,7 @@ const ofTest = (result: Result): Pick<Page, 'clients' | 'todo' | 'facts'> => {
     facts: [
       `RTO: ${durationOf(measured.rtoSeconds * 1000)} until the cluster took a write. A real restore adds warm-up and DNS.`,
       `RPO: ${durationOf(measured.rpoSeconds * 1000)}, the age of the backup.`,
-      ...notes,
+      ...notes.map(storedAdvice),
       `The restored cluster holds ${result.keys} keys.`,
       removal,
     ],
@@ -148,7 +150,7 @@ const clientsOf = (result: Result): string => {
   return inUse ? `Clients are not known to be served: ${ended(inUse.detail)}` : 'Clients are not known to be served.';
 };
 
-const todoOf = (result: Result): string => {
+const todoOf = (result: Result): Advice => {
   const { outcome, obstacles, servedBy, region, degraded, endpoint, dns } = result;
   if (result.follows && result.asked?.existing)
     return 'Nothing was changed. To get keys back, copy them into the datastore.';
@@ -164,7 +166,7 @@ const todoOf = (result: Result): string => {
   if (result.isDown) return 'Check whether clients can write. If they cannot, move them to the restored cluster.';
   if (result.follows) return 'Copy what you need out of it. To put a whole backup into the datastore, see the runbook.';
   return result.asked?.keepClients
-    ? 'Nothing to do until you want to move the clients. gdf restore --fresh does that itself.'
+    ? advice`Nothing to do until you want to move the clients. ${gdf('restore --fresh')} does that itself.`
     : 'Decide which of the two clusters clients should use.';
 };
 
@@ -180,13 +182,14 @@ const afterDryRun = (result: Result): string => {
   return inUse?.condition === 'refusing' ? `${endRefusal(inUse.refusal)} ${stays}` : stays;
 };
 
-const factsOf = (result: Result): readonly string[] => {
+/** `first` comes before the notes of the run. */
+const factsOf = (result: Result, first: readonly Advice[] = []): readonly Advice[] => {
   const { outcome, reason, obstacles, notes, degraded, keys, endpoint, asked, replicationGroupId: id } = result;
-  if (outcome === 'failed') return [reason];
+  if (outcome === 'failed') return [storedAdvice(reason)];
   const isClear =
     outcome === 'planned' && obstacles.length === 0 && !asked?.existing && result.inUse?.condition !== 'refusing';
   return [
-    ...obstacles.map((obstacle) => `Cause: ${ended(obstacle)}`),
+    ...obstacles.map((obstacle) => storedAdvice(`Cause: ${ended(obstacle)}`)),
     ...(outcome === 'planned' && result.inUse?.condition === 'unseen'
       ? [cutLinkLine(result.region, result.inUse.region)]
       : []),
@@ -196,7 +199,8 @@ const factsOf = (result: Result): readonly string[] => {
     ...degraded.map(
       (each) => `Not done: ${ended(each)} It is tried again every minute. A page says when it has worked.`,
     ),
-    ...notes,
+    ...first,
+    ...notes.map(storedAdvice),
   ];
 };
 
@@ -204,7 +208,7 @@ const factsOf = (result: Result): readonly string[] => {
  * What to do after a failed restore. The error catalogue describes what a failover does after a failed publication. A
  * restore is not repeated automatically, so it needs other advice.
  */
-const afterFailure = ({ error, replicationGroupId: id }: Result): string => {
+const afterFailure = ({ error, replicationGroupId: id }: Result): Advice => {
   const name = String(error?.Error);
   if (name === 'VerificationFailed') return 'Check whether clients can write. If they cannot, another page follows.';
   if (name === 'PublicationFailed')

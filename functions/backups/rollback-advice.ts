@@ -1,3 +1,4 @@
+import { advice, aws, gdf, machineName } from '../contract/advice.ts';
 import type { BackedUpCache } from '../contract/backups.ts';
 import type { PageCommand, PageRequest } from '../contract/message.ts';
 import { names } from '../contract/names.ts';
@@ -8,20 +9,20 @@ import { dnsTodo } from '../publication/dns-lines.ts';
 import { deletionWithSnapshot } from './catalog.ts';
 import { refugeOf } from './refuge.ts';
 
-type Advice = Pick<Page, 'todo' | 'facts' | 'requests' | 'commands'>;
+type Guidance = Pick<Page, 'todo' | 'facts' | 'requests' | 'commands'>;
 
 /**
  * For a restore that the cluster in use has stopped. This is the only advice that deletes such a cluster. So it needs a
  * backup that people have named, and a dry run that found nothing else against the restore.
  */
-export const rollbackAdvice = (report: RestoreReport, cache: BackedUpCache): Advice => {
+export const rollbackAdvice = (report: RestoreReport, cache: BackedUpCache): Guidance => {
   const { cache: name, region, outcome, obstacles, asked, backup, servedBy, dns, replicationGroupId: id } = report;
   const here = { region, machine: names.restore, input: { cache: name, ...asked, backup } };
   const rehearsal = { ...here, input: { ...here.input, dryRun: true } };
   if (asked?.backup === undefined || outcome !== 'planned')
     return {
-      todo: `Nothing was changed. ${servedBy === region ? (dnsTodo(dns) ?? 'If clients have the right data, do nothing.') : `Repair ${id}, or see gdf status.`}`,
-      facts: [`To see the backups, run: ${gdfCommand('backups', name)}`],
+      todo: advice`Nothing was changed. ${servedBy === region ? (dnsTodo(dns) ?? 'If clients have the right data, do nothing.') : advice`Repair ${id}, or see ${gdf('status')}.`}`,
+      facts: [advice`To see the backups, run: ${gdfCommand('backups', name)}`],
       requests: [{ ...rehearsal, why: `To see how to go back to ${backup}` }],
     };
   const other = refugeOf(cache, region);
@@ -56,11 +57,11 @@ const stepsInPlace = (
   },
   {
     why: '2. Wait until it is gone. If this command gives up, repeat it',
-    command: `aws elasticache wait replication-group-deleted --region ${region} --replication-group-id ${id}`,
+    command: aws(`elasticache wait replication-group-deleted --region ${region} --replication-group-id ${id}`),
   },
   {
     why: '3. Restore the backup',
     gdf: commandOf(request),
-    command: `Start an execution of the state machine "${names.restore}" in ${region} with:\n${JSON.stringify(request.input)}`,
+    command: advice`Start an execution of the state machine "${machineName(names.restore)}" in ${region} with:\n${JSON.stringify(request.input)}`,
   },
 ];

@@ -5,7 +5,7 @@ import type { DatastoreName, Region } from './region.ts';
 /** What tells the stacks of one configuration from all others. An account has at most one deployment without a name. */
 export type Deployment = Pick<Config, 'account' | 'name'>;
 
-/** The deployment for which advice is written. See `inDeployment`. */
+/** The deployment without a name, where the account does not matter. */
 export const unnamedDeployment: Deployment = { account: '' };
 
 /** What stands before the names of a deployment: `staging-`, or nothing. */

@@ -1,10 +1,12 @@
+import { type Advice, advice, gdf, machineName } from './advice.ts';
+
 /**
  * Every error of this project, by the name that the workflow, the logs, the pages and docs/runbook.md use. The names
  * are written as strings, because minifiers rename classes.
  */
 abstract class FailoverError extends Error {
   /** What a person should do about it. */
-  abstract readonly remedy: string;
+  abstract readonly remedy: Advice;
 }
 
 /** The execution's input is not a request. Nothing was changed. */
@@ -72,7 +74,7 @@ export class SwitchedOff extends FailoverError {
 export class PromotionTimedOut extends FailoverError {
   override readonly name = 'PromotionTimedOut';
   readonly remedy =
-    'Wait, and watch `gdf status`: the promotion was called, and may still finish. If it does not and writes fail, the last resort is a separation, which cannot be undone.';
+    advice`Wait, and watch \`${gdf('status')}\`: the promotion was called, and may still finish. If it does not and writes fail, the last resort is a separation, which cannot be undone.`;
 }
 
 /**
@@ -96,7 +98,7 @@ export class PrimaryCameBackEmpty extends FailoverError {
 export class SeparationNotCalled extends FailoverError {
   override readonly name = 'SeparationNotCalled';
   readonly remedy =
-    'Read the cause, and watch `gdf status`: the promotion may still finish. Reconcile then moves the clients.';
+    advice`Read the cause, and watch \`${gdf('status')}\`: the promotion may still finish. Reconcile then moves the clients.`;
 }
 
 /**
@@ -112,7 +114,7 @@ export class SeparationRefused extends FailoverError {
 export class SeparationTimedOut extends FailoverError {
   override readonly name = 'SeparationTimedOut';
   readonly remedy =
-    'Wait, and watch `gdf status`: the separation was called, and may still finish. Reconcile moves the clients once every shard takes writes.';
+    advice`Wait, and watch \`${gdf('status')}\`: the separation was called, and may still finish. Reconcile moves the clients once every shard takes writes.`;
 }
 
 /** Another Region became the primary in the meantime. This run changed nothing further and never promotes back. */
@@ -124,7 +126,8 @@ export class AnotherRegionPromoted extends FailoverError {
 /** A record of a higher epoch is already published. Nothing was overwritten. */
 export class Superseded extends FailoverError {
   override readonly name = 'Superseded';
-  readonly remedy = 'Check with `gdf status` where clients write: another run has published a higher epoch.';
+  readonly remedy =
+    advice`Check with \`${gdf('status')}\` where clients write: another run has published a higher epoch.`;
 }
 
 /** The record could not be published in this Region's Parameter Store. */
@@ -185,7 +188,7 @@ export class SettingMissing extends FailoverError {
 /** ElastiCache could not make the backup, or could not export its files. Earlier backups are untouched. */
 export class BackupFailed extends FailoverError {
   override readonly name = 'BackupFailed';
-  readonly remedy = 'Remove the cause, and start the state machine "backup" again.';
+  readonly remedy = advice`Remove the cause, and start the state machine "${machineName('backup')}" again.`;
 }
 
 /** ElastiCache refused to create the restored cluster, or another cluster has its name. Nothing was created. */

@@ -1,6 +1,7 @@
+import type { Advice } from './advice.ts';
 import type { Region } from './region.ts';
 
-/** A page as the port `Pager` takes it: its text, and what each of the optional topics gets of it. */
+/** A page as it is sent: its text, and what each of the optional topics gets of it. */
 export interface Message {
   /** SNS takes at most 100 printable ASCII characters. */
   readonly subject: string;
@@ -36,11 +37,11 @@ export interface PageRequest {
 
 /** A command to paste, with its purpose. */
 export interface PageCommand {
-  readonly why: string;
+  readonly why: Advice;
   /** The command of gdf that does the same, if there is one. */
-  readonly gdf?: string | undefined;
+  readonly gdf?: Advice | undefined;
   /** The command of the AWS CLI, which may have several lines, or an input for the console. */
-  readonly command: string;
+  readonly command: Advice;
   /** Where that input goes. */
   readonly link?: string | undefined;
 }

@@ -1,4 +1,6 @@
+import { advice, gdf, print } from '../contract/advice.ts';
 import type { Datastore } from '../contract/config.ts';
+import type { Deployment } from '../contract/deployment.ts';
 import type { Incident, Obstacle } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
 import { hasEnded } from '../paging/outage-log.ts';
@@ -60,6 +62,7 @@ export const whyBusy = (incident: Incident, now: number): string | undefined => 
 
 /** What a game day with an outage needs to know in addition. */
 export interface OutageFacts extends Pick<GameDayFacts, 'home' | 'incident' | 'now'> {
+  readonly deployment: Deployment;
   readonly away: Region;
   readonly datastore: Datastore;
   /** The automation that is in force in `away`. */
@@ -85,7 +88,10 @@ export const whyNoOutage = (facts: OutageFacts): string | undefined => {
     return `with automation auto, an outage needs reachesOthers in ${away} and a client alarm to be confirmed`;
   const cooldownEnd = (promotedAt ?? Number.NEGATIVE_INFINITY) + policy.cooldown * 1000;
   if (now < cooldownEnd)
-    return `the last failover's cooldown lasts until ${dateOf(cooldownEnd)}: wait, or run gdf acknowledge`;
+    return print(
+      facts.deployment,
+      advice`the last failover's cooldown lasts until ${dateOf(cooldownEnd)}: wait, or run ${gdf('acknowledge')}`,
+    );
   // Its pages would count as a relapse of the last outage.
   if (incident.outage && !hasEnded(incident.outage, now)) return 'the last outage ended less than ten minutes ago';
   return undefined;

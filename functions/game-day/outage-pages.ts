@@ -1,3 +1,4 @@
+import { type Advice, advice, gdf } from '../contract/advice.ts';
 import type { Datastore } from '../contract/config.ts';
 import type { GameDay, GameDayReport, GameDayState, OutageEnd, OutageReport } from '../contract/game-day.ts';
 import { gdfCommand } from '../paging/pages/gdf-command.ts';
@@ -12,11 +13,10 @@ import { isUnplayed } from './outage-report.ts';
 export const pauseLines = (
   { datastore, away }: Pick<GameDay, 'datastore' | 'away'>,
   { limit, freeze }: { readonly limit: number; readonly freeze: number },
-  typed = (command: string): string => command,
-): readonly string[] => [
+): readonly Advice[] => [
   `Writes pause until a failover has made ${away} the primary. If no promotion is called within ${limit} s, they go on about ${drainMs / 1000} s later.`,
   `As in a switchover, writes can be lost if the promotion takes more than ${freeze} s, or if the pause cannot be renewed meanwhile.`,
-  `Do not stop the execution: that can lose writes too. Until the promotion is called, you can give up: decline the failover, or run: ${typed(gdfCommand('pause', datastore))}`,
+  advice`Do not stop the execution: that can lose writes too. Until the promotion is called, you can give up: decline the failover, or run: ${gdfCommand('pause', datastore)}`,
 ];
 
 /** The page before the pause. The journal of home has no note of the game day, so its pages cannot name it. */
@@ -69,14 +69,14 @@ const lossOf = (outage: OutageReport): string => {
 
 const unplayed =
   'Nothing to repair: this says nothing against a real failover. Game days without an outage still work.';
-const real = 'Run gdf status, and follow the pages of the outage: it may be real. The game day moves nothing home.';
+const real = advice`Run ${gdf('status')}, and follow the pages of the outage: it may be real. The game day moves nothing home.`;
 
 /** What to do after an outage that led to no soak. `isMeant`: people chose this end, or it shows no fault. */
-const advice: Readonly<Record<OutageEnd, { readonly todo: string; readonly isMeant?: true }>> = {
+const afterEnd: Readonly<Record<OutageEnd, { readonly todo: Advice; readonly isMeant?: true }>> = {
   NotPaused: { todo: 'Start the game day again. If the cause below lasts, remove it first.', isMeant: true },
   ReplicationWentOn: { todo: unplayed, isMeant: true },
   Declined: { todo: 'Nothing to do.', isMeant: true },
-  SwitchedOff: { todo: 'When automation may act again, run gdf resume.', isMeant: true },
+  SwitchedOff: { todo: advice`When automation may act again, run ${gdf('resume')}.`, isMeant: true },
   LimitPassed: {
     todo: 'Read the pages of the outage, and find out why no failover began. A real one may wait as well.',
   },
@@ -94,7 +94,7 @@ export const withOutage = (page: Page, { report, state }: { report: GameDayRepor
   if (!outage) return movedAway?.held ? { ...page, facts: [...page.facts, diedLine] } : page;
   const told = { ...page, facts: [...page.facts, outageLine(outage)] };
   if (movedAway?.isMoved) return withCooldown(told, { report, state });
-  const { todo, isMeant } = advice[outage.end];
+  const { todo, isMeant } = afterEnd[outage.end];
   const isServed = movedAway?.isServed === true;
   const unmoved = {
     ...told,

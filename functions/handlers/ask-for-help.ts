@@ -1,7 +1,6 @@
 import * as z from 'zod';
 import { bus } from '../aws/bus.ts';
 import { journal } from '../aws/journal.ts';
-import { pager } from '../aws/pager.ts';
 import { GivenExecution, isDryRun } from '../contract/execution.ts';
 import { isGdfDryRun } from '../contract/execution-name.ts';
 import { CaughtError, RunState } from '../contract/run-state.ts';
@@ -11,6 +10,7 @@ import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll, pageOnce } from '../paging/io/notify.ts';
+import { pager } from '../paging/io/pager.ts';
 import { separationCommand } from '../paging/pages/lines.ts';
 import { renderPage } from '../paging/pages/page.ts';
 import { helpPage, promotionCommand, wasOverBefore } from '../paging/pages/run-failed.ts';
@@ -69,7 +69,7 @@ export const askForHelp =
       people: async () => {
         if (isGdfDryRun(execution.name) && (!state.run || isDryRun(state.run))) return;
         await (datastore === undefined
-          ? pager.page(renderPage(page(undefined)))
+          ? pager.page(page(undefined))
           : pageOnce(ports, {
               datastore,
               topic: wasOverBefore({ servedSince, intent }) ? 'over' : `failed:${state.error.Error}`,
@@ -86,7 +86,7 @@ export const askForHelp =
         }),
       journal: async () => {
         if (datastore === undefined) return;
-        await journal.note(datastore, execution.name, renderPage(page(undefined)).body);
+        await journal.note(datastore, execution.name, renderPage(page(undefined), config).body);
       },
       nextRun: async () => {
         // After a redrive, a function from before it may still be at work. The claim stays until that function is

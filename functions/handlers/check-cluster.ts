@@ -1,6 +1,5 @@
 import { clusters } from '../aws/clusters.ts';
 import { functions } from '../aws/functions.ts';
-import { pager } from '../aws/pager.ts';
 import { parameters } from '../aws/parameters.ts';
 import { prerequisites } from '../aws/prerequisites.ts';
 import { secrets } from '../aws/secrets.ts';
@@ -22,7 +21,7 @@ import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll } from '../paging/io/notify.ts';
-import { renderPage } from '../paging/pages/page.ts';
+import { pager } from '../paging/io/pager.ts';
 import { repeatMs } from '../problems/memory.ts';
 import { isBlocking } from '../problems/problem.ts';
 import { attempt, valueIfAnswered } from '../shared/call-result.ts';
@@ -105,7 +104,7 @@ const waiting = async (ports: Used, { restore, cluster }: RestoreState, detail: 
   const now = ports.clock.now();
   const toldAt = cluster?.toldAt ?? restore.openedAt;
   const isDue = !restore.test && now.getTime() - Date.parse(toldAt) >= repeatMs;
-  const people = () => ports.pager.page(renderPage(restoringPage(restore, { detail, now })));
+  const people = () => ports.pager.page(restoringPage(restore, { detail, now }));
   // This page asks for nothing, so its failure must not end the run. The next reading tries again.
   const { notified } = await notifyAll(ports.log, isDue ? { people } : {});
   return { isOver: false, detail, toldAt: notified.length > 0 ? now.toISOString() : toldAt };

@@ -1,5 +1,4 @@
 import { bus } from '../aws/bus.ts';
-import { pager } from '../aws/pager.ts';
 import { snapshots } from '../aws/snapshots.ts';
 import type { BackupPorts } from '../backup-ports.ts';
 import { backupPage } from '../backups/backup-page.ts';
@@ -14,7 +13,7 @@ import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll, throwIfNobodyNotified } from '../paging/io/notify.ts';
-import { renderPage } from '../paging/pages/page.ts';
+import { pager } from '../paging/io/pager.ts';
 import { describeCaught } from '../shared/errors.ts';
 
 type Used = Pick<BackupPorts, 'bus' | 'clock' | 'log' | 'pager' | 'snapshots'>;
@@ -34,7 +33,7 @@ export const closeBackup =
     const report = reportOf({ ...state, backup }, { region, closedAt: clock.now().toISOString() });
     const isBad = report.outcome === 'failed' || report.outcome === 'doubtful';
     const { failed } = await notifyAll(log, {
-      ...(isBad && { people: () => pager.page(renderPage(backupPage(report, execution, state.manifest))) }),
+      ...(isBad && { people: () => pager.page(backupPage(report, execution, state.manifest)) }),
       machines: () => bus.emit({ type: 'Backup Closed', detail: report }),
       // ElastiCache would keep the snapshot and bill for it forever, because the next backup has another name.
       ...(error && !state.manifest && { leftover: () => snapshots.remove(backup.name) }),

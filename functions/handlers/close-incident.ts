@@ -1,7 +1,6 @@
 import { bus } from '../aws/bus.ts';
 import { functions } from '../aws/functions.ts';
 import { journal } from '../aws/journal.ts';
-import { pager } from '../aws/pager.ts';
 import type { DnsClients } from '../contract/dns-clients.ts';
 import { isDryRun, type Outcome } from '../contract/execution.ts';
 import { rehearsed } from '../contract/game-day.ts';
@@ -18,6 +17,7 @@ import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll, pageOnce } from '../paging/io/notify.ts';
+import { pager } from '../paging/io/pager.ts';
 import { outcomePage, wasServed } from '../paging/pages/run-outcome.ts';
 import { whyRunIsSilent } from '../paging/should-page.ts';
 import { logSilence } from '../paging/silence.ts';

@@ -2,7 +2,6 @@ import { bus } from '../aws/bus.ts';
 import { executions } from '../aws/executions.ts';
 import { journal } from '../aws/journal.ts';
 import { objects } from '../aws/objects.ts';
-import { pager } from '../aws/pager.ts';
 import type { BackupPorts } from '../backup-ports.ts';
 import { hasMovedClients } from '../backups/held.ts';
 import { noteRecordPaged } from '../backups/io/differences.ts';
@@ -21,7 +20,7 @@ import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll, pageOnce, throwIfNobodyNotified } from '../paging/io/notify.ts';
-import { renderPage } from '../paging/pages/page.ts';
+import { pager } from '../paging/io/pager.ts';
 
 type Used = Pick<BackupPorts, 'bus' | 'clock' | 'executions' | 'journal' | 'log' | 'objects' | 'pager'>;
 
@@ -56,7 +55,7 @@ export const closeRestore =
         const page = restorePage(report, { execution: execution.id, error, config, published: state.published });
         // Only a restore that ended in a published endpoint is news about the outage. After a dry run, nobody needs to
         // hear of the outage again.
-        if (report.endpoint === undefined) return ports.pager.page(renderPage(page));
+        if (report.endpoint === undefined) return ports.pager.page(page);
         return pageOnce(ports, { datastore: cache, topic: 'over', skipsDeduplication: true, page: () => page });
       },
       ...(report.degraded.length > 0 && { record: () => noteRecordPaged(ports, cache) }),

@@ -8,6 +8,7 @@ import { chooseBackup } from '../backups/choose-backup.ts';
 import { clusterOrder } from '../backups/create-cluster-request.ts';
 import { noteCreation } from '../backups/io/lineage.ts';
 import { readBackups } from '../backups/io/read-backups.ts';
+import { awsText } from '../contract/advice.ts';
 import { isTestedIn, testClusterOf } from '../contract/backup-clusters.ts';
 import type { Progress } from '../contract/backup-run.ts';
 import { ClusterRefused } from '../contract/errors.ts';
@@ -66,7 +67,7 @@ const namingTest = async (
 ): Promise<ClusterRefused> => {
   const cluster = valueIfAnswered(await attempt(() => clusters.read(id)));
   if (cluster?.testedBy === undefined || cluster.globalReplicationGroupId) return refusal;
-  const hint = `The test cluster ${id} uses nodes and addresses too. To free them: ${deletionOf(region, id)}`;
+  const hint = `The test cluster ${id} uses nodes and addresses too. To free them: ${awsText(deletionOf(region, id))}`;
   return new ClusterRefused(`${ended(refusal.message)} ${hint}`, { cause: refusal });
 };
 

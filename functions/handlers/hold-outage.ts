@@ -1,6 +1,5 @@
 import { functions } from '../aws/functions.ts';
 import { journal } from '../aws/journal.ts';
-import { pager } from '../aws/pager.ts';
 import { parameters } from '../aws/parameters.ts';
 import { rehearsal } from '../aws/rehearsal.ts';
 import { secrets } from '../aws/secrets.ts';
@@ -15,7 +14,7 @@ import { outageBeginsPage } from '../game-day/outage-pages.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { renderPage } from '../paging/pages/page.ts';
+import { pager } from '../paging/io/pager.ts';
 import type { Ports } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { minuteMs, timeOf } from '../shared/time.ts';
@@ -48,7 +47,7 @@ const announce = async (ports: Used, subject: Rehearsed): Promise<Move> => {
   const observation = await readEnds(ports, subject);
   const { obstacle, lag } = await tryFence(ports, { observation, execution: day.execution.id });
   if (typeof lag !== 'number') throw new PlanChanged(obstacle?.reason ?? `a write did not arrive in ${day.away}`);
-  await ports.pager.page(renderPage(outageBeginsPage(day, datastore)));
+  await ports.pager.page(outageBeginsPage(day, datastore));
   return { isOver: false, execution: '', attempt: 1 };
 };
 

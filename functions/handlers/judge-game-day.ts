@@ -1,6 +1,5 @@
 import { bus } from '../aws/bus.ts';
 import { journal } from '../aws/journal.ts';
-import { pager } from '../aws/pager.ts';
 import { parameters } from '../aws/parameters.ts';
 import { topology } from '../aws/topology.ts';
 import { isGdfDryRun } from '../contract/execution-name.ts';
@@ -15,7 +14,7 @@ import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll } from '../paging/io/notify.ts';
-import { renderPage } from '../paging/pages/page.ts';
+import { pager } from '../paging/io/pager.ts';
 import type { Ports } from '../ports.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { acknowledges } from '../state/acknowledgement.ts';
@@ -46,7 +45,7 @@ export const judgeGameDay =
     const { notified } = await notifyAll(ports.log, {
       people: async () => {
         if (day.dryRun && isGdfDryRun(day.execution.name)) return;
-        await ports.pager.page(renderPage(gameDayPage({ report, state, region })));
+        await ports.pager.page(gameDayPage({ report, state, region }));
       },
       machines: () => ports.bus.emit({ type: 'Game Day Closed', detail: report }),
       journal: async () => {

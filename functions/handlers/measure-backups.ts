@@ -4,7 +4,6 @@ import { executions } from '../aws/executions.ts';
 import { functions } from '../aws/functions.ts';
 import { journal } from '../aws/journal.ts';
 import { objects } from '../aws/objects.ts';
-import { pager } from '../aws/pager.ts';
 import { parameters } from '../aws/parameters.ts';
 import { prerequisites } from '../aws/prerequisites.ts';
 import { secrets } from '../aws/secrets.ts';
@@ -15,6 +14,7 @@ import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, meter } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
+import { pager } from '../paging/io/pager.ts';
 import { forEvery } from '../state/io/for-every.ts';
 
 /** No member chooses what is deleted. */

@@ -65,7 +65,7 @@ const openGameDay =
     ]);
     const now = ports.clock.now();
     const known = { ...facts, home, away, datastore, now: now.getTime() };
-    const held = whyNoGameDay(known) ?? (outage && whyNoOutage({ ...known, ...outage }));
+    const held = whyNoGameDay(known) ?? (outage && whyNoOutage({ ...known, ...outage, deployment: config }));
     return {
       ...asked,
       soak,

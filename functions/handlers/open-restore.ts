@@ -20,6 +20,7 @@ import { findObstacles, tryPassword } from '../backups/io/read-prerequisites.ts'
 import { planRestore } from '../backups/plan-restore.ts';
 import { isTestedIn, takesPasswordFromSecret } from '../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../contract/backups.ts';
+import type { Deployment } from '../contract/deployment.ts';
 import { InvalidRequest } from '../contract/errors.ts';
 import { OpenInput } from '../contract/execution.ts';
 import { parseRequest } from '../contract/problems.ts';
@@ -70,7 +71,12 @@ export const openRestore =
       ...(warmUp !== undefined && { warmUp }),
     };
     return request.dryRun && !request.existing
-      ? withFindings(ports, restoration, { cache, tests, inUse: clients?.parameter?.primaryRegion })
+      ? withFindings(ports, restoration, {
+          deployment: settings.config,
+          cache,
+          tests,
+          inUse: clients?.parameter?.primaryRegion,
+        })
       : restoration;
   };
 
@@ -81,7 +87,12 @@ export const openRestore =
 const withFindings = async (
   ports: RestorePorts,
   restoration: Restoration,
-  { cache, tests, inUse }: { cache: BackedUpCache; tests: LastTests | undefined; inUse: string | undefined },
+  {
+    deployment,
+    cache,
+    tests,
+    inUse,
+  }: { deployment: Deployment; cache: BackedUpCache; tests: LastTests | undefined; inUse: string | undefined },
 ): Promise<Restoration> => {
   const { cache: name, region, manifest, obstacles, notes, lastPass } = restoration;
   const settings = cache.restore[region];
@@ -97,7 +108,7 @@ const withFindings = async (
   const found = [...read, ...triedOrEarlier(password, last?.findings ?? [])];
   const untested =
     tests && isTestedIn(cache, region) && inUse !== region
-      ? testFindings(tests, { name, settings: settingsHash(cache, region), now })
+      ? testFindings(tests, { deployment, name, settings: settingsHash(cache, region), now })
       : [];
   return {
     ...restoration,

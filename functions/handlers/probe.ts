@@ -2,7 +2,6 @@ import * as z from 'zod';
 import { executions } from '../aws/executions.ts';
 import { functions } from '../aws/functions.ts';
 import { journal } from '../aws/journal.ts';
-import { pager } from '../aws/pager.ts';
 import { parameters } from '../aws/parameters.ts';
 import { queue } from '../aws/queue.ts';
 import { keepingSecrets } from '../aws/secrets.ts';
@@ -15,6 +14,7 @@ import { checkOnce } from '../health/io/probe.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log, meter } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
+import { pager } from '../paging/io/pager.ts';
 import type { Ports } from '../ports.ts';
 import { watchPasses } from '../reconcile/io/watch-passes.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../shared/call-result.ts';
@@ -77,7 +77,8 @@ export const probe =
           : checkOften(ports, subject, { timer: { by: 'probe' }, maxChecks: looks }),
       ),
     );
-    if (scheduledAt !== undefined) await Promise.all(all.map((subject) => watchPasses(ports, subject)));
+    if (scheduledAt !== undefined)
+      await Promise.all(all.map((subject) => watchPasses(ports, { ...subject, deployment: config })));
     return checked;
   };
 

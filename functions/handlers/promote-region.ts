@@ -1,7 +1,6 @@
 import { functions } from '../aws/functions.ts';
 import { journal } from '../aws/journal.ts';
 import { monitoring } from '../aws/monitoring.ts';
-import { pager } from '../aws/pager.ts';
 import { parameters } from '../aws/parameters.ts';
 import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
@@ -23,6 +22,7 @@ import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll, pageOnce } from '../paging/io/notify.ts';
+import { pager } from '../paging/io/pager.ts';
 import { beganPage } from '../paging/pages/outage.ts';
 import type { Ports } from '../ports.ts';
 import { stopIfRedriven } from '../state/claim.ts';

@@ -5,7 +5,6 @@ import { flags } from '../aws/flags.ts';
 import { functions } from '../aws/functions.ts';
 import { journal } from '../aws/journal.ts';
 import { monitoring } from '../aws/monitoring.ts';
-import { pager } from '../aws/pager.ts';
 import { parameters } from '../aws/parameters.ts';
 import { records } from '../aws/records.ts';
 import { keepingSecrets } from '../aws/secrets.ts';
@@ -20,8 +19,8 @@ import { observeDatastore } from '../health/io/gather.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log, meter } from '../middleware/runtime.ts';
 import { type Invocation, step } from '../middleware/step.ts';
+import { pager } from '../paging/io/pager.ts';
 import { sendTestPage } from '../paging/io/test-page.ts';
-import { renderPage } from '../paging/pages/page.ts';
 import { reconcileFailsPage } from '../paging/pages/unavailable.ts';
 import { repeatMs } from '../problems/memory.ts';
 import { aboutThisRegion } from '../reconcile/about.ts';
@@ -97,9 +96,7 @@ const pageOwnFailure = async (ports: ReconcilePorts, pass: Pass, failing: Failin
   const failure = { since: new Date(since).toISOString(), reason, detail };
   const beside = besideEvidence(observation, { situation, evidence });
   await ports.pager.page(
-    renderPage(
-      reconcileFailsPage({ datastore: name, region, situation, evidence, beside, failure, settings: datastore }),
-    ),
+    reconcileFailsPage({ datastore: name, region, situation, evidence, beside, failure, settings: datastore }),
   );
   return { ...failing, pagedAt: now };
 };

@@ -1,6 +1,5 @@
 import * as z from 'zod';
 import { journal } from '../aws/journal.ts';
-import { pager } from '../aws/pager.ts';
 import type { ApprovedAction, Asked } from '../contract/approval.ts';
 import { ClaimLost, InvalidRequest } from '../contract/errors.ts';
 import { Redrive, RunState, withRedrive } from '../contract/run-state.ts';
@@ -19,6 +18,7 @@ import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { deadlineOf } from '../paging/deadline.ts';
 import { type PagingPorts, pageOnce } from '../paging/io/notify.ts';
+import { pager } from '../paging/io/pager.ts';
 import { questionPage } from '../paging/pages/approval.ts';
 import { stopIfRedriven } from '../state/claim.ts';
 import { datastoreOf } from '../state/observation.ts';

@@ -1,12 +1,12 @@
 import type * as z from 'zod';
 import { journal } from '../aws/journal.ts';
-import { pager } from '../aws/pager.ts';
 import { InvalidRequest } from '../contract/errors.ts';
 import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { PagingPorts } from '../paging/io/notify.ts';
+import { pager } from '../paging/io/pager.ts';
 import { RequestApprovalInput, requestApproval } from './request-approval.ts';
 
 /**

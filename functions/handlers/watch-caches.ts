@@ -2,7 +2,6 @@ import * as z from 'zod';
 import { clusters } from '../aws/clusters.ts';
 import { functions } from '../aws/functions.ts';
 import { journal } from '../aws/journal.ts';
-import { pager } from '../aws/pager.ts';
 import { parameters } from '../aws/parameters.ts';
 import { records } from '../aws/records.ts';
 import { restores } from '../aws/restores.ts';
@@ -17,6 +16,7 @@ import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
+import { pager } from '../paging/io/pager.ts';
 import { forEvery } from '../state/io/for-every.ts';
 
 const Input = z.object({});

@@ -1,16 +1,11 @@
 import { executionNameOf } from '../contract/execution-name.ts';
 import type { Outage } from '../contract/journal.ts';
 import type { Incidents } from '../contract/message.ts';
+import type { Page, PageKind, Trouble, TroubleWord } from '../contract/page.ts';
 import type { Topic } from './outage-log.ts';
 import { isEnd, pagesSinceEnd, wasEndPaged } from './outage-log.ts';
-import type { Page, PageKind } from './pages/page.ts';
 
-/**
- * Something whose end a later page reports. Each has its own incident in the pager, because a page that joins an
- * acknowledged incident wakes nobody.
- */
-export type Trouble = Word | `${Word}/${string}`;
-type Word = (typeof outageTroubles)[number] | 'SEPARATE' | 'DIFFERENCE';
+export type { Trouble };
 
 /** The troubles that end with an outage. */
 export const outageTroubles = ['ALARM', 'APPROVE', 'HELD', 'HELP'] as const;
@@ -87,7 +82,7 @@ const isTrouble = (key: string): key is Trouble => /^(ALARM|APPROVE|HELD|HELP|SE
 /** These pages also come when nothing was wrong. */
 const plannedMoves: readonly PageKind[] = ['switchedOver', 'restored', 'ledTo'];
 
-const troubleOf = (topic: string): Word => {
+const troubleOf = (topic: string): TroubleWord => {
   if (topic === 'question') return 'APPROVE';
   if (topic.startsWith('held:')) return 'HELD';
   return topic.startsWith('failed:') ? 'HELP' : 'ALARM';

@@ -1,3 +1,4 @@
+import { type Advice, advice, gdf, stackName } from '../contract/advice.ts';
 import { wholeCore } from '../contract/cache-access.ts';
 import { minuteMs } from '../shared/time.ts';
 
@@ -9,7 +10,7 @@ export interface Row {
   /** What it is, in a few words for the first line of its page. */
   readonly summary: string;
   /** A task for people, never "nothing". It holds whether automation is on or off. */
-  readonly todo: string;
+  readonly todo: Advice;
   /** What was changed, or what follows if people do nothing. */
   readonly changed?: string;
   /** The next failover or restore would not reach clients, or people would not hear of it. Otherwise it only warns. */
@@ -351,7 +352,7 @@ export const findings = {
   },
   StandbySilent: {
     summary: 'a standby Region may be unable to page you',
-    todo: 'Run `gdf ready`, and repair what it finds in the standby Region.',
+    todo: advice`Run \`${gdf('ready')}\`, and repair what it finds in the standby Region.`,
     afterMs: 10 * minuteMs,
   },
   AddressNotStored: {
@@ -376,14 +377,14 @@ export const findings = {
   },
   FlagUnwritable: {
     summary: 'the flag of dns.takeover cannot be raised',
-    todo: 'Remove the policy that denies the call. If the bucket is missing, repair the stack failover-takeover-<Region>.',
+    todo: advice`Remove the policy that denies the call. If the bucket is missing, repair the stack ${stackName('takeover-<Region>')}.`,
     // Its stack is deployed last.
     afterMs: 10 * minuteMs,
     explains: 'dns',
   },
   FlagUnseen: {
     summary: 'Route 53 would not follow the flag of dns.takeover',
-    todo: 'After a first deployment, wait ten minutes. If the name is missing, deploy the stack failover-takeover-<Region>. Otherwise read the status of the health check in Route 53.',
+    todo: advice`After a first deployment, wait ten minutes. If the name is missing, deploy the stack ${stackName('takeover-<Region>')}. Otherwise read the status of the health check in Route 53.`,
     afterMs: 10 * minuteMs,
     explains: 'dns',
   },
@@ -393,7 +394,7 @@ export const findings = {
   },
   DeploymentsDiffer: {
     summary: 'the Regions do not run the same deployment',
-    todo: 'Deploy to all Regions from the same commit: `npx cdk deploy "failover-*"`, or apply the export.',
+    todo: advice`Deploy to all Regions from the same commit: \`npx cdk deploy "${stackName('*')}"\`, or apply the export.`,
     afterMs: 30 * minuteMs,
   },
   LittleConcurrency: {

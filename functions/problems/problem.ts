@@ -1,6 +1,8 @@
+import { type Advice, advice } from '../contract/advice.ts';
 import type { Obstacle } from '../contract/journal.ts';
 import type { PageCommand, PageRequest } from '../contract/message.ts';
 import { anotherError } from '../shared/runbook-link.ts';
+import { storedAdvice } from '../shared/stored-advice.ts';
 import { differences, findings, type Row, restoreFindings } from './catalogue.ts';
 
 const catalogue = { ...differences, ...findings, ...restoreFindings };
@@ -16,14 +18,14 @@ export interface Problem {
   /** For `ReconcileFailed`: the name of the error. */
   readonly error?: string;
   /** Further lines for the page. */
-  readonly facts?: readonly string[];
-  readonly details?: readonly string[];
+  readonly facts?: readonly Advice[];
+  readonly details?: readonly Advice[];
   readonly requests?: readonly PageRequest[];
   readonly commands?: readonly PageCommand[];
   /** Another page tells people all that they need. So the problem is remembered and listed, but not paged. */
   readonly isMuted?: boolean;
   /** These take the place of what the row says. */
-  readonly todo?: string;
+  readonly todo?: Advice;
   readonly afterMs?: number;
   readonly isDaily?: boolean;
 }
@@ -66,10 +68,14 @@ export const delayOf = (problem: Problem): number =>
     ? Number.POSITIVE_INFINITY
     : (problem.afterMs ?? rowOf(problem).afterMs ?? 0);
 
+/** The problems whose stored detail may have a command. Other details may quote people. */
+const withCommands: readonly ProblemName[] = ['NotRedundant', 'StandbyDiffers'];
+
 /** A problem as a dry run and `gdf ready` report it. */
-export const describeFinding = (problem: Obstacle): string => {
+export const describeFinding = (problem: Obstacle): Advice => {
   const level = isBlocking(problem) ? 'Would stop a failover' : 'To fix before the next failover';
   // A newer Region may know more problems.
-  const todo = reasonOf(problem.reason) === 'ReconcileFailed' ? '' : `. ${rowOf(problem).todo}`;
-  return `${level}: ${problem.reason}: ${problem.detail}${todo}`;
+  const todo = reasonOf(problem.reason) === 'ReconcileFailed' ? '' : advice`. ${rowOf(problem).todo}`;
+  const detail = withCommands.includes(reasonOf(problem.reason)) ? storedAdvice(problem.detail) : problem.detail;
+  return advice`${level}: ${problem.reason}: ${detail}${todo}`;
 };

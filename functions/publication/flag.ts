@@ -1,3 +1,4 @@
+import { type Advice, aws } from '../contract/advice.ts';
 import type { Takeover } from '../contract/cache-access.ts';
 import { type Deployment, namesIn } from '../contract/deployment.ts';
 import type { DnsClients } from '../contract/dns-clients.ts';
@@ -73,7 +74,7 @@ export const wrongEndpoint = (
 const flagCommand = (
   verb: 'put' | 'delete',
   { bucket, region, datastore }: Readonly<Record<'bucket' | 'region' | 'datastore', string>>,
-): string => `aws s3api ${verb}-object --region ${region} --bucket ${bucket} --key ${datastore}`;
+): Advice => aws(`s3api ${verb}-object --region ${region} --bucket ${bucket} --key ${datastore}`);
 
 /** What a pass of the refuge did with the flag. */
 export type FlagOutcome =

@@ -1,3 +1,4 @@
+import { awsText } from '../contract/advice.ts';
 import type { Datastore } from '../contract/config.ts';
 import type { Region } from '../contract/region.ts';
 import type { MemberView, ParameterGroup } from '../ports.ts';
@@ -51,6 +52,6 @@ export const tooFewReplicas = (
   const own = Math.min(...shards.map(({ nodes = Number.POSITIVE_INFINITY }) => nodes - 1));
   const left = own + members - 2;
   if (left >= demanded) return undefined;
-  const lower = lowerMinReplicas({ region, group: name, to: left });
+  const lower = awsText(lowerMinReplicas({ region, group: name, to: left }));
   return `${minReplicas} is ${demanded}, and the loss of another Region leaves a shard in ${region} ${left} of those replicas, so it would refuse every write. Add replicas, or run \`${lower}\``;
 };

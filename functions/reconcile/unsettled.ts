@@ -1,4 +1,4 @@
-import { namesIn, unnamedDeployment } from '../contract/deployment.ts';
+import { advice, aws, switchName } from '../contract/advice.ts';
 import { ClaimLost, SwitchedOff } from '../contract/errors.ts';
 import { pagesSinceEnd } from '../paging/outage-log.ts';
 import { gdfCommand } from '../paging/pages/gdf-command.ts';
@@ -73,7 +73,7 @@ export const whyOff = (observation: Observation): string =>
 
 /** The command that deletes the switch. There is none if the configuration itself says `off`. */
 export const switchOn = ({ name, here, datastore, automation }: Observation): NonNullable<Page['commands']> => {
-  const command = `aws ssm delete-parameter --region ${here} --name ${namesIn(unnamedDeployment).switchParameter(name)}`;
+  const command = advice`${aws('ssm delete-parameter')} --region ${here} --name ${switchName(name)}`;
   return automation === datastore.policy.automation
     ? []
     : [

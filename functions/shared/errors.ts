@@ -1,3 +1,4 @@
+import type { Advice } from '../contract/advice.ts';
 import { parseCause } from '../contract/error-code.ts';
 import * as catalogue from '../contract/errors.ts';
 import type { CaughtError } from '../contract/run-state.ts';
@@ -6,7 +7,7 @@ import type { CaughtError } from '../contract/run-state.ts';
 export const errorMessage = (error: CaughtError): string => parseCause(error).message;
 
 /** The advice of the error catalogue for one of our own errors. Undefined for any other error. */
-export const remedyOf = (name: string): string | undefined =>
+export const remedyOf = (name: string): Advice | undefined =>
   Object.values(catalogue)
     .map((Failure) => new Failure(''))
     .find((failure) => failure.name === name)?.remedy;

@@ -14,8 +14,8 @@ import {
 } from 'aws-cdk-lib/aws-cloudwatch';
 import { StateMachine } from 'aws-cdk-lib/aws-stepfunctions';
 import type { Construct } from 'constructs';
+import { gdf, print } from '../../functions/contract/advice.ts';
 import { namesIn } from '../../functions/contract/deployment.ts';
-import { inDeployment } from '../../functions/contract/in-deployment.ts';
 import { metrics, pagedLogLine, runbookPath } from '../../functions/contract/names.ts';
 import { metricOf, perMinute } from './alarms/parts.ts';
 import type { Grant } from './grants/grant.ts';
@@ -52,7 +52,7 @@ const heading = ({ region, config, config: { runbook } }: RegionContext): IWidge
   new TextWidget({
     markdown: [
       `# Failover in ${region}`,
-      `This is what ${region} sees. To see who can write, run \`${inDeployment(config, 'gdf status')}\`. ${runbook === runbookPath ? `Runbook: \`${runbook}\`` : `[Runbook](<${runbook}>)`}`,
+      `This is what ${region} sees. To see who can write, run \`${print(config, gdf('status'))}\`. ${runbook === runbookPath ? `Runbook: \`${runbook}\`` : `[Runbook](<${runbook}>)`}`,
       'In the Region of the primary, `data-arriving` and `primary-reachable` have no data.',
     ].join('\n\n'),
     width: fullWidth,

@@ -4,8 +4,8 @@ import { PolicyStatement, Role, ServicePrincipal } from 'aws-cdk-lib/aws-iam';
 import { LogGroup } from 'aws-cdk-lib/aws-logs';
 import { DefinitionBody, LogLevel, StateMachine } from 'aws-cdk-lib/aws-stepfunctions';
 import { Construct } from 'constructs';
+import { gdf, print } from '../../functions/contract/advice.ts';
 import { namesIn } from '../../functions/contract/deployment.ts';
-import { inDeployment } from '../../functions/contract/in-deployment.ts';
 import { names } from '../../functions/contract/names.ts';
 import { variables } from '../../functions/contract/settings.ts';
 import { acknowledgeWildcard } from './acknowledge.ts';
@@ -86,7 +86,9 @@ const maxSubjectsIndented = 20;
 const definitionOf = (name: string, context: RegionContext): string => {
   const written = readFileSync(path.join(root, 'state-machines', `${name}.asl.json`), 'utf8');
   // cfn-lint reports an ARN with a placeholder for its partition as an error.
-  const definition = inDeployment(context.config, written).replace(/\$\{Partition\}/g, arns(context).partition);
+  const definition = written
+    .replace(/\$\{Partition\}/g, arns(context).partition)
+    .replace(/\$\{GdfStatus\}/g, print(context.config, gdf('status')));
   if (subjectsAt(context).length <= maxSubjectsIndented) return definition;
   return JSON.stringify(JSON.parse(definition), (key, value) => (key === 'Comment' ? undefined : value));
 };

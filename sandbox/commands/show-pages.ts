@@ -1,5 +1,4 @@
 import { gdf, sandboxPort, sandboxProgram } from '../../cli/programs.ts';
-import { reaching } from '../../cli/runs/page-lines.ts';
 import { terminal } from '../../cli/terminal.ts';
 import { columns, indented, type Line, linesOf } from '../../cli/text.ts';
 import { namesIn } from '../../functions/contract/deployment.ts';
@@ -52,12 +51,17 @@ export const pageEntryLines = ({ kind, at, region, name, detail }: Entry, reach:
 const withoutConsole = (text: string): string =>
   text.replace(/^Console: .*\n/gm, '').replace(/^https:\/\/\S+\.console\..*/gm, '(The sandbox has no console.)');
 
-/** A command of gdf stands in a line of its own, in backticks, or after a colon up to the end of the sentence. */
+/**
+ * The sandbox gets a page only as text, as any subscriber does. A command of gdf stands in a line of its own, in
+ * backticks, or after a colon up to the end of the sentence.
+ */
 const pointed = (line: string, reach: Reach): string =>
-  reaching(line, { config: reach.config, awsFlags: ` --endpoint-url ${reach.endpoint}` }).replace(
-    /^gdf (.+)|(?<=`)gdf ([^`]+)|(?<=: )gdf ([^.]+)/g,
-    (command) => `${gdf}${command.slice('gdf'.length)}${gdfFlags(reach)}`,
-  );
+  line
+    .replace(/\baws (?=[a-z0-9]+ (?:wait )?[a-z-]+ --)/g, () => `aws --endpoint-url ${reach.endpoint} `)
+    .replace(
+      /^gdf (.+)|(?<=`)gdf ([^`]+)|(?<=: )gdf ([^.]+)/g,
+      (command) => `${gdf}${command.slice('gdf'.length)}${gdfFlags(reach)}`,
+    );
 
 const bannerOf = (world: World, file: string | undefined): readonly Line[] => {
   const primary = world.datastores[0]?.primary.region ?? world.regions[0];

@@ -7,6 +7,7 @@ import { type CacheReading, type CacheRegion, regionInUse, subjectsNamed } from 
 import { restoreWorkflow } from '../../cli/runs/restore-cache.ts';
 import { type Line, rendered } from '../../cli/text.ts';
 import config from '../../failover.config.ts';
+import { unnamedDeployment } from '../../functions/contract/deployment.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { dayMs, hourMs, minuteMs } from '../../functions/shared/time.ts';
 import {
@@ -43,7 +44,15 @@ const reading = (there: Partial<CacheRegion> = {}, here: Partial<CacheRegion> = 
     { region: home, cluster: answered({ status: 'available' }), ...both, ...here },
     { region: away, cluster: answered(undefined), backup: answered(manifest), ...both, ...there },
   ];
-  return { name: 'catalog', cache: catalog, follows: undefined, regions, stopped: undefined, now };
+  return {
+    deployment: unnamedDeployment,
+    name: 'catalog',
+    cache: catalog,
+    follows: undefined,
+    regions,
+    stopped: undefined,
+    now,
+  };
 };
 /** Clients use the restored cluster, and the old one is still at home. */
 const restored = (there: Partial<CacheRegion> = {}): CacheReading => {

@@ -6,9 +6,10 @@ import { chosenConfig, deploymentNotice } from '../../cli/config.ts';
 import { droppedFrom, refuseOtherDeployment } from '../../cli/export/write-export.ts';
 import { selectAmong } from '../../cli/init/select.ts';
 import demo from '../../failover.config.ts';
+import { print } from '../../functions/contract/advice.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
+import type { Deployment } from '../../functions/contract/deployment.ts';
 import * as errors from '../../functions/contract/errors.ts';
-import { inDeployment } from '../../functions/contract/in-deployment.ts';
 import { renderPage } from '../../functions/paging/pages/page.ts';
 import { differences, findings, restoreFindings } from '../../functions/problems/catalogue.ts';
 import { remedyOf } from '../../functions/shared/errors.ts';
@@ -70,18 +71,20 @@ test.each(['', 'Staging', 'pre-prod', '1st', 'thirteenchars', 'failover2', 'awsp
   (name) => expect(() => defineConfig({ ...demo, name })).toThrow(/^name: expected [^\n]+$/),
 );
 
-const advice = [
-  // A function gets the ARN of its execution from AWS, and the test page its alarm from the configuration.
-  ...allPages.map(([, page]) => renderPage(page).body.replace(/\S*arn:aws:states:\S+|the alarm \S+/g, '')),
-  ...[differences, findings, restoreFindings].flatMap(Object.values).map(({ todo = '' }) => todo),
-  ...Object.keys(errors).flatMap((name) => remedyOf(name) ?? []),
-].join('\n');
+const adviceIn = (deployment: Deployment): string =>
+  [
+    // A function gets the ARN of its execution from AWS, and the test page its alarm from the configuration.
+    ...allPages.map(([, page]) =>
+      renderPage(page, deployment).body.replace(/\S*arn:aws:states:\S+|the alarm \S+/g, ''),
+    ),
+    ...[differences, findings, restoreFindings].flatMap(Object.values).map(({ todo = '' }) => print(deployment, todo)),
+    ...Object.keys(errors).map((name) => print(deployment, remedyOf(name) ?? '')),
+  ].join('\n');
 
 test('all advice is directed to its deployment, and gdf accepts its commands', async () => {
-  const directed = inDeployment(staging, advice);
+  const [advice, directed] = [adviceIn(demo), adviceIn(staging)];
   expect(misdirectedIn(advice).length).toBeGreaterThan(20);
   expect(misdirectedIn(directed)).toEqual([]);
-  expect(inDeployment(staging, directed)).toBe(directed);
   expect(directed.match(/^\{.*/gm)).toEqual(advice.match(/^\{.*/gm));
   for (const line of new Set(directed.match(/^gdf .*/gm)))
     expect(await parseOnly(line)).toMatchObject({ deployment: 'staging' });

@@ -5,7 +5,7 @@ import { commands, program } from '../../cli/program.ts';
 import { stepPrinter } from '../../cli/runs/step-lines.ts';
 import { terminal, writeTo } from '../../cli/terminal.ts';
 import { columns, indented, type Line, rendered, table } from '../../cli/text.ts';
-import { gdfVerbs } from '../../functions/contract/in-deployment.ts';
+import { gdfVerbs } from '../../functions/contract/gdf-verbs.ts';
 
 const shown = (width: number, ...lines: readonly Line[]): readonly string[] =>
   lines.flatMap((line) => fitted(line, width)).map((line) => rendered(line, false));

@@ -3,6 +3,7 @@ import type { CacheReading } from '../../cli/caches/read-cache.ts';
 import { moved } from '../../cli/move/move-lines.ts';
 import { whyNoRestore, whyOvertaken } from '../../cli/move/obstacles.ts';
 import type { ClusterView } from '../../functions/backup-ports.ts';
+import { unnamedDeployment } from '../../functions/contract/deployment.ts';
 import type { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import { aDoubt, answered, away, catalog, denied, home, manifest, now } from '../functions/backups/a-backup.ts';
 
@@ -17,6 +18,7 @@ const reading = (
   target?: ClusterView,
   parameterThere: PublishedEndpoint = aDoubt.parameter,
 ): CacheReading => ({
+  deployment: unnamedDeployment,
   ...move,
   follows: undefined,
   stopped: undefined,

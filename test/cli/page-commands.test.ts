@@ -11,9 +11,9 @@ import config from '../../failover.config.ts';
 import { isGdfDryRun } from '../../functions/contract/execution-name.ts';
 import type { PageRequest } from '../../functions/contract/message.ts';
 import { commandOf } from '../../functions/paging/pages/gdf-command.ts';
-import { renderPage } from '../../functions/paging/pages/page.ts';
 import { pageEntryLines } from '../../sandbox/commands/show-pages.ts';
 import { allPages, question } from '../functions/paging/a-page-of-each-kind.ts';
+import { messageOf, printed } from '../support/printed.ts';
 import { argumentsOf, parseOnly } from './parse-only.ts';
 
 /** A Step Functions that notes what gdf would start, and refuses it. */
@@ -46,7 +46,7 @@ const requests: readonly Omit<PageRequest, 'why'>[] = [
   { region, machine: 'restore', input: { cache: 'catalog', requestedBy: 'YOUR NAME' } },
 ];
 
-test.each([...new Map(requests.map((request) => [commandOf(request), request]))])(
+test.each([...new Map(requests.map((request) => [printed(commandOf(request)), request]))])(
   '%s starts the execution that its page shows below it',
   async (command, { region, machine = 'failover', input }) => {
     // gdf refuses the placeholder, as the workflow would.
@@ -70,14 +70,14 @@ test.each([...new Map(requests.map((request) => [commandOf(request), request]))]
 );
 
 test('gdf accepts every other command of a page', async () => {
-  const lines = allPages.flatMap(([, { commands = [] }]) => commands.flatMap(({ gdf }) => gdf ?? []));
+  const lines = allPages.flatMap(([, { commands = [] }]) => commands.flatMap(({ gdf }) => gdf ?? [])).map(printed);
   expect(lines.map((line) => line.split(' ')[1])).toEqual(expect.arrayContaining(['approve', 'acknowledge', 'status']));
   for (const line of lines) await parseOnly(line);
 });
 
 test('in the terminal of the sandbox, the commands of a page reach only the sandbox', () => {
   const facts = ['Read `gdf status` first.', 'To see it, run: gdf history. Then wait.'];
-  const { subject, body: message } = renderPage({ ...question, facts });
+  const { subject, body: message } = messageOf({ ...question, facts });
   const entry = { at: 0, kind: 'page', region, name: 'failover', detail: { subject, message } } as const;
   const lines = pageEntryLines(entry, { config, endpoint: 'http://127.0.0.1:4600' });
   const shown = lines.map((line) => rendered(line, false)).join('\n');
@@ -98,7 +98,7 @@ test('gdf ready --page names a topic that refuses the page, and one that nobody 
 });
 
 test('the sandbox shows no link to the real console', () => {
-  const { subject, body: message } = renderPage(question);
+  const { subject, body: message } = messageOf(question);
   const entry = { kind: 'page', at: 0, name: 'failover', detail: { subject, message } } as const;
   expect(message.match(/https:/g)).toHaveLength(2);
   expect(pageEntryLines(entry, { config, endpoint: 'http://127.0.0.1:4566' }).join()).not.toContain('https:');

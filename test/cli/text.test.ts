@@ -4,6 +4,7 @@ import { changeOf } from '../../cli/runs/restore-cache.ts';
 import { flagsOf } from '../../cli/session.ts';
 import { columns, jsonText, rendered } from '../../cli/text.ts';
 import config from '../../failover.config.ts';
+import { advice, aws } from '../../functions/contract/advice.ts';
 
 test('control characters in foreign text are printed as escapes, so they cannot control the terminal', () => {
   expect(rendered(['why: ', 'ok\x1b[2J\r\n\u202egnihton'], false)).toBe('why: ok\\x1b[2J\\x0d\\x0a\\u202egnihton');
@@ -35,7 +36,7 @@ test('suggested commands repeat the options of gdf, quoted where a shell needs i
 });
 
 test('the AWS commands of a page act where gdf acts, for example on the sandbox', () => {
-  const command = 'aws elasticache delete-replication-group --region us-west-2';
+  const command = aws('elasticache delete-replication-group --region us-west-2');
   const lines = pageLines(
     {
       kind: 'failed',
@@ -44,7 +45,7 @@ test('the AWS commands of a page act where gdf acts, for example on the sandbox'
       clients: '',
       todo: '',
       about: [''],
-      facts: [`Delete it: ${command}`],
+      facts: [advice`Delete it: ${command}`],
       commands: [{ why: '', command }],
     },
     { config, flags: ' --sandbox', awsFlags: ' --endpoint-url http://127.0.0.1:4566' },

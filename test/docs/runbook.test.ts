@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals';
+import { runbookSection } from '../../functions/contract/advice.ts';
 import * as catalogue from '../../functions/contract/errors.ts';
 import { HoldName, type Outcome } from '../../functions/contract/execution.ts';
 import { guards, switchoverGuards } from '../../functions/contract/request.ts';
@@ -6,12 +7,12 @@ import { appliesTo } from '../../functions/decision/guards.ts';
 import type { Availability } from '../../functions/health/availability.ts';
 import { situations } from '../../functions/health/situation.ts';
 import { differencePage } from '../../functions/paging/pages/difference.ts';
-import { renderPage } from '../../functions/paging/pages/page.ts';
 import { helpPage } from '../../functions/paging/pages/run-failed.ts';
 import { outcomePage } from '../../functions/paging/pages/run-outcome.ts';
 import * as rows from '../../functions/problems/catalogue.ts';
 import { reasonOf } from '../../functions/problems/problem.ts';
-import { anotherError, runbookSection } from '../../functions/shared/runbook-link.ts';
+import { anotherError } from '../../functions/shared/runbook-link.ts';
+import { messageOf, printed } from '../support/printed.ts';
 import { aRun } from '../support/run.ts';
 import { instant, now, west } from '../support/sessions.ts';
 import { anchorsOf, linksOf, pageOf } from './markdown.ts';
@@ -87,7 +88,7 @@ test('the runbook explains only names that exist', () => {
 const availability: Availability = { state: 'unknown', detail: 'd' };
 
 const held = (parts: Partial<Outcome>): string =>
-  renderPage(
+  messageOf(
     outcomePage({
       outcome: {
         datastore: 'sessions',
@@ -105,7 +106,7 @@ const held = (parts: Partial<Outcome>): string =>
   ).body;
 
 const failed = (name: string, remedy: string | undefined): string =>
-  renderPage(
+  messageOf(
     helpPage({
       region: west,
       execution: 'arn',
@@ -119,26 +120,26 @@ const failed = (name: string, remedy: string | undefined): string =>
   ).body;
 
 const differs = (reason: string): string =>
-  renderPage(
+  messageOf(
     differencePage({ datastore: 'sessions', region: west, availability }, { reason: reasonOf(reason), detail: 'd' }),
   ).body;
 
 test.each([
   ...[...guards, ...switchoverGuards].map((guard) => [guard, held({ objections: [{ guard, reason: 'r' }] })]),
   ...HoldName.options.map((heldBy) => [heldBy, held({ heldBy })]),
-  ...errors.map(({ name, remedy }) => [name, failed(name, remedy)]),
+  ...errors.map(({ name, remedy }) => [name, failed(name, printed(remedy))]),
   [anotherError, failed('States.Timeout', undefined)],
   ...reasons.map((reason) => [reason, differs(reason)]),
   [anotherError, differs('ThrottlingException')],
 ])('a page on %s links to its section', (name = '', body = '') => {
   const [, link = ''] = /\nRunbook: docs\/runbook\.md#([\w-]+).*$/.exec(body) ?? [];
-  expect(runbookSection(name)).toBe(`docs/runbook.md#${link}`);
+  expect(printed(runbookSection(name))).toBe(`docs/runbook.md#${link}`);
   expect([...anchorsOf(runbook)]).toContain(link);
 });
 
 test.each(errors.map(({ name, remedy }) => [name, remedy] as const))(
   'the page on %s has the remedy, so the runbook need not repeat it',
-  (name, remedy) => expect(failed(name, remedy)).toContain(remedy),
+  (name, remedy) => expect(failed(name, printed(remedy))).toContain(printed(remedy)),
 );
 
 /** The anchors of the released runbooks. Deployed pages and alarms link to them, so none may ever leave this list. */

@@ -2,7 +2,7 @@ import { commands } from '../../cli/program.ts';
 
 const verbs = commands.map((command) => command.name()).join('|');
 
-/** Each of these leads to the deployment without a name. They are wider than the forms that `inDeployment` knows. */
+/** Each of these leads to the deployment without a name. */
 const ofTheUnnamed = [
   new RegExp(`\\bgdf (${verbs})\\b(?![^\\n\`]*--deployment)`, 'g'),
   /(?<=^|\s)["`](failover|failover-approval|game-day|backup|restore)["`](?!:)/g,

@@ -5,6 +5,7 @@ import { functionsTwin, type Reality, separationTwin, topologyTwin } from './por
 import { Hooks } from './ports/hooks.ts';
 import { type JournalTwin, journalTwin } from './ports/journal.ts';
 import { type ParametersTwin, parametersTwin, type RecordsTwin, recordsTwin } from './ports/published.ts';
+import { messageOf } from './printed.ts';
 import { probeMemory, recordOf } from './readings.ts';
 import { ago, config, east, endpointOf, memberView, metricAlarm, now, outside, west } from './sessions.ts';
 
@@ -141,8 +142,9 @@ const smallPorts = ({ hooks, reality, ...stage }: Omit<Stage, 'ports'>) =>
         hooks.around('monitoring.readReplicationLag', () => ({ outcome: 'answered' as const, value: undefined })),
     },
     pager: {
-      page: (message) => hooks.around('pager.page', () => void stage.pages.push(message)),
-      resolve: ({ pager }) => hooks.around('pager.resolve', () => void stage.resolved.push(...pager.resolves)),
+      page: (page) => hooks.around('pager.page', () => void stage.pages.push(messageOf(page))),
+      resolve: (page) =>
+        hooks.around('pager.resolve', () => void stage.resolved.push(...messageOf(page).pager.resolves)),
       test: async () => [],
     },
     flags: {

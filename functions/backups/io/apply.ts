@@ -1,6 +1,5 @@
 import { Superseded } from '../../contract/errors.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
-import { renderPage } from '../../paging/pages/page.ts';
 import { areCopiesBehind, publishParameter } from '../../publication/io/parameter.ts';
 import { formatEpoch } from '../../shared/epoch.ts';
 import { targetOf } from '../../state/published-parameter.ts';
@@ -63,7 +62,7 @@ export const followRecord = async (
     if (successor) return { replaced: `the record is at the higher epoch ${formatEpoch(successor)}` };
     const { outcome } = await changeOwnRecord(ports, watched, parameter);
     if (outcome !== 'changed' || !isNews) return {};
-    await ports.pager.page(renderPage(recordFollowsPage({ ...watched, record, endpoint: targetOf(parameter) })));
+    await ports.pager.page(recordFollowsPage({ ...watched, record, endpoint: targetOf(parameter) }));
     return { hasFollowed: true };
   } catch (failure) {
     ports.log.warn('the DNS record could not be changed', { name: watched.name, reason: String(failure) });

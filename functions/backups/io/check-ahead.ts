@@ -1,6 +1,7 @@
 import type { BackupPorts } from '../../backup-ports.ts';
 import { isTestedIn } from '../../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
+import type { Deployment } from '../../contract/deployment.ts';
 import { metrics } from '../../contract/names.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { RestoreCheck } from '../../contract/restore-checks.ts';
@@ -73,7 +74,7 @@ export const checkAhead = async (ports: AheadPorts, settings: Settings, subject:
   const last = !isAsked && isFresh && !ofLastCheck.some(isBlocking) ? before : undefined;
   const [checked, refuge, password] = await Promise.all([
     last ? undefined : check(ports, settings, { ...subject, parameter: valueIfAnswered(published) }),
-    checkRefuge(ports, { ...subject, region, published, isCopy }),
+    checkRefuge(ports, { ...subject, deployment: settings.config, region, published, isCopy }),
     tryPassword(ports, { here: region, name, cache, inUse: valueIfAnswered(published)?.primaryRegion }),
   ]);
   // Without its memory, each pass would page again. The alarm `caches-unwatched` pages a journal that fails.
@@ -104,19 +105,23 @@ const check = async (
   const value = { name: metrics.backupAge, value: ageHours, highResolution: false };
   ports.meter.record([value], { [metrics.dimension]: name });
   const obstacles = await findObstacles(ports, { name, region, access: cache.access, settings: restore, manifest });
-  return { ageHours, findings: [...(manifest ? [] : [noBackup(cache, region)]), ...obstacles] };
+  return {
+    ageHours,
+    findings: [...(manifest ? [] : [noBackup(settings.config, { home: cache.home, region })]), ...obstacles],
+  };
 };
+
+interface Refuge extends CheckedCache {
+  readonly deployment: Deployment;
+  readonly region: string;
+  readonly published: PublishedResult;
+  readonly isCopy: boolean;
+}
 
 /** Whether this Region could take a restore, if clients use the other one. */
 const checkRefuge = async (
   ports: AheadPorts,
-  {
-    name,
-    cache,
-    region,
-    published,
-    isCopy,
-  }: CheckedCache & { readonly isCopy: boolean; readonly region: string; readonly published: PublishedResult },
+  { deployment, name, cache, region, published, isCopy }: Refuge,
 ): Promise<readonly Finding[]> => {
   const id = clusterIn(cache, region);
   const read = await attempt(() => ports.clusters.read(id));
@@ -126,7 +131,16 @@ const checkRefuge = async (
     return [{ reason: 'NotChecked', subject: 'cluster', detail, todo: 'A dry run shows it.' }];
   }
   const inUse = valueIfAnswered(published)?.primaryRegion;
-  return refugeFindings({ name, cache, region, inUse, isCopy, cluster: valueIfAnswered(read), now: ports.clock.now() });
+  return refugeFindings({
+    deployment,
+    name,
+    cache,
+    region,
+    inUse,
+    isCopy,
+    cluster: valueIfAnswered(read),
+    now: ports.clock.now(),
+  });
 };
 
 /** Hands the findings that have lasted to the notifier, and keeps the check with the times of their pages. */

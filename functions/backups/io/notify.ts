@@ -4,7 +4,6 @@ import type { Region } from '../../contract/region.ts';
 import { openIncidents } from '../../paging/incidents.ts';
 import { pageOnce } from '../../paging/io/notify.ts';
 import { notePaged } from '../../paging/outage-log.ts';
-import { renderPage } from '../../paging/pages/page.ts';
 import { attempt, valueIfAnswered } from '../../shared/call-result.ts';
 import type { PublishedResult } from '../../state/observation.ts';
 import { cacheFollowsPage } from '../cache-pages.ts';
@@ -101,9 +100,7 @@ export const pageMove = async (
   { published, from }: { readonly published: Region; readonly from?: Outage },
 ): Promise<void> => {
   const { to: left, from: used } = await countBoth(ports, watched);
-  await ports.pager.page(
-    renderPage(cacheFollowsPage({ ...watched, published, left, used, open: openIncidents(from) })),
-  );
+  await ports.pager.page(cacheFollowsPage({ ...watched, published, left, used, open: openIncidents(from) }));
 };
 
 /** Pages people about the noted move, and notes that they know. */

@@ -65,6 +65,7 @@ export const observeRestore = async (
   const isPublished = clients?.inUse.region === region;
   const isBehind = !isPublished && clients?.parameter?.primaryRegion === region;
   const facts: RestoreFacts = {
+    deployment: settings.config,
     request,
     region,
     replicationGroupId: id,

@@ -1,7 +1,7 @@
+import { advice } from '../../contract/advice.ts';
 import { executionNameOf, isGdfDryRun } from '../../contract/execution-name.ts';
 import type { Region } from '../../contract/region.ts';
 import type { CaughtError } from '../../contract/run-state.ts';
-import { renderPage } from '../../paging/pages/page.ts';
 import type { Ports } from '../../ports.ts';
 import { describeCaught, remedyOf } from '../../shared/errors.ts';
 import { anotherError } from '../../shared/runbook-link.ts';
@@ -24,20 +24,18 @@ export const pageRefused = async (
 ) => {
   const reason = error ? describeCaught(error) : 'no error was given';
   if (!isGdfDryRun(executionNameOf(execution)))
-    await pager.page(
-      renderPage({
-        kind: 'failed',
-        datastore: cache,
-        region,
-        execution,
-        headline: `${workflow} did not begin`,
-        clients: 'Whether clients can write was not checked.',
-        todo: `Nothing was changed. ${remedyOf(error?.Error ?? '') ?? 'Start it again.'}`,
-        facts: [reason],
-        requests: [{ why: 'To start it again', region, machine: workflow, input: { cache, ...asked } }],
-        about: [anotherError],
-      }),
-    );
+    await pager.page({
+      kind: 'failed',
+      datastore: cache,
+      region,
+      execution,
+      headline: `${workflow} did not begin`,
+      clients: 'Whether clients can write was not checked.',
+      todo: advice`Nothing was changed. ${remedyOf(error?.Error ?? '') ?? 'Start it again.'}`,
+      facts: [reason],
+      requests: [{ why: 'To start it again', region, machine: workflow, input: { cache, ...asked } }],
+      about: [anotherError],
+    });
   return { cache, outcome: 'failed' as const, reason, region };
 };
 

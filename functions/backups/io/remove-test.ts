@@ -1,4 +1,5 @@
 import type { BackupPorts, ClusterView } from '../../backup-ports.ts';
+import { awsText } from '../../contract/advice.ts';
 import { partitionOf } from '../../contract/aws-regions.ts';
 import { testClusterOf } from '../../contract/backup-clusters.ts';
 import { namesIn } from '../../contract/deployment.ts';
@@ -38,7 +39,14 @@ export const removeTest = async (ports: Used, settings: Settings, cache: string)
   const why = left.outcome === 'answered' ? left.value : left.detail;
   if (why === undefined) return [];
   const detail = `${id} is still there after its test. It holds real data, and AWS bills it: ${why}`;
-  return [{ reason: 'TestClusterLeft', subject: 'testCluster', detail, todo: `Delete it: ${deletionOf(region, id)}` }];
+  return [
+    {
+      reason: 'TestClusterLeft',
+      subject: 'testCluster',
+      detail,
+      todo: `Delete it: ${awsText(deletionOf(region, id))}`,
+    },
+  ];
 };
 
 const isTestOf = ({ testedBy, backup }: ClusterView, cache: string): boolean =>

@@ -1,6 +1,5 @@
 import type { Availability } from '../../health/availability.ts';
 import { emptiedPage } from '../../paging/pages/outage.ts';
-import { renderPage } from '../../paging/pages/page.ts';
 import type { CallResult, Journal, MemberView } from '../../ports.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
 import { changeHeld, readHeld } from '../../state/io/held.ts';
@@ -42,7 +41,7 @@ const pageEmptied = async (
   const backups = { name, cache, maker: here };
   await changeHeld(ports.journal, name, async (noted) => {
     const { held, lost } = afterCheck(noted, { read, cache, now });
-    if (lost) await ports.pager.page(renderPage(emptiedPage({ ...facts, ...lost, backups })));
+    if (lost) await ports.pager.page(emptiedPage({ ...facts, ...lost, backups }));
     return held;
   });
 };

@@ -4,7 +4,7 @@ import { pagedProblems, review, withPaged } from '../../problems/memory.ts';
 import { delayOf, isDaily, nameOf, type Problem } from '../../problems/problem.ts';
 import { minuteMs } from '../../shared/time.ts';
 import { canonical } from '../../state/published-parameter.ts';
-import { type Page, renderPage } from '../pages/page.ts';
+import type { Page } from '../pages/page.ts';
 import { type Silence, whyNotDue } from '../silence.ts';
 
 /** What one pass of `Reconcile`, `WatchCaches` or `MeasureBackups` hands to the notifier. */
@@ -39,7 +39,7 @@ export const notifyProblems = async <T extends Problem>(
   for (const problem of found.filter((each) => !due.includes(each)))
     onSilence?.(nameOf(problem), whyNotDue(problem, seen));
   for (const problem of due) {
-    await pager.page(renderPage(pageOf(problem)));
+    await pager.page(pageOf(problem));
     standing = withPaged(standing, nameOf(problem), now);
     await remember(standing);
   }
@@ -52,11 +52,11 @@ export const notifyProblems = async <T extends Problem>(
   if (!endOf || found.some(isUntold)) return onSilence?.('over', endOf ? 'ProblemComesFirst' : 'NotAllServed');
   const { news, covered } = Object.groupBy(over, (one) => (isCovered(one, endPagedAt) ? 'covered' : 'news'));
   const namesOf = (ended: readonly Standing[]): string[] => ended.map(({ reason }) => reason);
-  if (news) await pager.page(renderPage(endOf(namesOf(news), remaining)));
+  if (news) await pager.page(endOf(namesOf(news), remaining));
   // An incident that stays open would swallow the next page of its problem, so a refused end is sent again. The adapter
   // logs the refusal: a pager's topic that fails must not fail each pass.
   const unresolved = await (covered &&
-    pager.resolve(renderPage(endOf(namesOf(covered), remaining))).then(
+    pager.resolve(endOf(namesOf(covered), remaining)).then(
       () => [],
       () => covered,
     ));

@@ -8,7 +8,6 @@ import type { Topic } from '../outage-log.ts';
 import { duringMove, hasEnded, isAfter, isEnd, isFailure, notePaged, pagesSinceEnd } from '../outage-log.ts';
 import { withGameDay } from '../pages/game-day-lines.ts';
 import type { Page } from '../pages/page.ts';
-import { renderPage } from '../pages/page.ts';
 import { isPageDue } from '../repeat.ts';
 import { logSilence } from '../silence.ts';
 
@@ -52,7 +51,7 @@ export const pageOnce = async (ports: PagingPorts, news: News): Promise<boolean>
   // An earlier outage whose end was never paged has left its incidents open.
   const isNew = wakesAgain || (before !== undefined && pagesSinceEnd(before).length === 0);
   const sent = withTroubles(made, { topic, before, isNoted, wakesAt: isNew ? new Date(now) : undefined });
-  await ports.pager.page(renderPage(sent));
+  await ports.pager.page(sent);
   if (isNoted)
     await noteNews(ports, { ...news, sent }, before).catch((error: unknown) => {
       ports.log.warn('the page could not be noted', { datastore, reason: String(error) });

@@ -2,7 +2,6 @@ import type { Deployment } from '../../contract/deployment.ts';
 import type { PagingTest } from '../../contract/paging-test.ts';
 import type { Region } from '../../contract/region.ts';
 import type { Ports } from '../../ports.ts';
-import { renderPage } from '../pages/page.ts';
 import { testPage } from '../pages/test-page.ts';
 
 /** Sends a test page through every topic of this Region, as any other page is sent. Never rejects for a topic. */
@@ -14,7 +13,7 @@ export const sendTestPage = async (
     by,
   }: { readonly deployment: Deployment; readonly region: Region; readonly by: string | undefined },
 ): Promise<PagingTest> => {
-  const sent = await pager.test(renderPage(testPage({ deployment, region, by, now: clock.now() })));
+  const sent = await pager.test(testPage({ deployment, region, by, now: clock.now() }));
   const topics = sent.map(async (topic) => ({
     ...topic,
     subscriptions: await subscribers.count(topic.channel).catch(() => undefined),

@@ -1,6 +1,7 @@
 import { factsOfEvidence } from '../../advice/facts-of-evidence.ts';
 import { insteadOfFailover, nextStep } from '../../advice/next-step.ts';
 import { wordsOf } from '../../advice/words.ts';
+import { type Advice, advice, aws, machineName } from '../../contract/advice.ts';
 import type { ApprovalRequest, Asked } from '../../contract/approval.ts';
 import type { Assessment, Run } from '../../contract/execution.ts';
 import { names } from '../../contract/names.ts';
@@ -62,7 +63,7 @@ export const questionPage = (facts: QuestionPageInput): Page => {
     todo:
       first === undefined
         ? whatToAnswer({ ...request, expiresAt: deadline })
-        : `${first} This request is open until ${timeOf(deadline)}.`,
+        : advice`${first} This request is open until ${timeOf(deadline)}.`,
     ...(asked.action === 'promote' ? ofPromotion(facts) : ofSeparation(facts)),
     commands: [...inShell(facts), ...(isAutomaticPromotion && !approveInConsole && !instead ? byHand(facts) : [])],
     execution: run.execution.id,
@@ -77,12 +78,16 @@ const inShell = ({ run, request, region, token }: QuestionPageInput): readonly P
     why: 'To approve',
     gdf: gdfCommand('approve', run.datastore, { region }),
     // Mail servers break lines of more than 998 characters. A token has almost 700.
-    command: `aws stepfunctions send-task-success --region ${region} --task-token '${token}' \\\n  --task-output '${JSON.stringify({ approvedBy: unnamed, ...request.asked })}'`,
+    command: aws(
+      `stepfunctions send-task-success --region ${region} --task-token '${token}' \\\n  --task-output '${JSON.stringify({ approvedBy: unnamed, ...request.asked })}'`,
+    ),
   },
   {
     why: 'To decline',
     gdf: gdfCommand('approve', run.datastore, { region, decline: true, reason: unexplained }),
-    command: `aws stepfunctions send-task-failure --region ${region} --task-token '${token}' --error ApprovalDeclined --cause '${unexplained}'`,
+    command: aws(
+      `stepfunctions send-task-failure --region ${region} --task-token '${token}' --error ApprovalDeclined --cause '${unexplained}'`,
+    ),
   },
 ];
 
@@ -92,7 +97,7 @@ const byHand = ({ run, assessment, region }: QuestionPageInput): readonly PageCo
   if (overrideLosesData(input)) return [];
   return [
     {
-      why: `Without a shell, an operator can fail over in the console. Start an execution of "${names.stateMachine}" in ${region} with`,
+      why: advice`Without a shell, an operator can fail over in the console. Start an execution of "${machineName(names.stateMachine)}" in ${region} with`,
       command: JSON.stringify(input),
       link: workflowLink(names.stateMachine, run.execution.id),
     },
@@ -100,9 +105,9 @@ const byHand = ({ run, assessment, region }: QuestionPageInput): readonly PageCo
 };
 
 /** A Region knows only its own copy. Its replication may have broken long before the outage. */
-const compareStandbys = ({ run, assessment, hasOtherStandby }: QuestionPageInput): string | undefined =>
+const compareStandbys = ({ run, assessment, hasOtherStandby }: QuestionPageInput): Advice | undefined =>
   hasOtherStandby && askedAbout(assessment.decision).some(({ guard }) => guard === 'LossAboveLimit')
-    ? `Check first whether another standby saw data later, and would lose less: ${gdfCommand('status', run.datastore)}.`
+    ? advice`Check first whether another standby saw data later, and would lose less: ${gdfCommand('status', run.datastore)}.`
     : undefined;
 
 /** The runbook sections on the separation, or on how to answer and on each guard that an approval overrides. */

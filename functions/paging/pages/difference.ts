@@ -1,3 +1,4 @@
+import { advice, aws } from '../../contract/advice.ts';
 import type { DnsClients } from '../../contract/dns-clients.ts';
 import type { Epoch } from '../../contract/epoch.ts';
 import type { Intent } from '../../contract/journal.ts';
@@ -38,7 +39,7 @@ export const differencePage = ({ availability, ...place }: Place, problem: Probl
     todo: ((isSecond || reason === 'RecordNotChanged') && forDns) || todo,
     facts: [
       ended(`${error ?? reason}: ${detail}`),
-      ...(isSecond ? [`To correct that: ${todo}`] : []),
+      ...(isSecond ? [advice`To correct that: ${todo}`] : []),
       ...(changed === undefined ? [] : [changed]),
       ...(problem.facts ?? []),
     ],
@@ -49,7 +50,7 @@ export const differencePage = ({ availability, ...place }: Place, problem: Probl
       {
         why: 'To see the state',
         gdf: gdfCommand('status', place.datastore),
-        command: `aws elasticache describe-global-replication-groups --show-member-info --region ${place.region}`,
+        command: aws(`elasticache describe-global-replication-groups --show-member-info --region ${place.region}`),
       },
     ],
     about: [sectionOf(reason), ...(isSeparated ? [rebuilding] : [])],

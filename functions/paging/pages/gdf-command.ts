@@ -1,3 +1,4 @@
+import { type Advice, gdf } from '../../contract/advice.ts';
 import type { PageRequest } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
 import { shellWord } from '../../shared/shell-word.ts';
@@ -5,14 +6,14 @@ import { shellWord } from '../../shared/shell-word.ts';
 type Input = Readonly<Record<string, unknown>>;
 
 /** A command line of gdf: `gdfCommand('approve', 'sessions', { region, decline: true })`. */
-export const gdfCommand = (command: string, name: string, options: Input = {}): string =>
-  ['gdf', command, shellWord(name), ...optionsOf(options)].join(' ');
+export const gdfCommand = (command: string, name: string, options: Input = {}): Advice =>
+  gdf([command, shellWord(name), ...optionsOf(options)].join(' '));
 
 /** The words of options on a command line of gdf. */
 export const optionsOf = (options: Input): readonly string[] => Object.entries(options).flatMap(optionOf);
 
 /** The gdf command that starts the same execution as a request. */
-export const commandOf = ({ region, machine, input }: Omit<PageRequest, 'why'>): string => {
+export const commandOf = ({ region, machine, input }: Omit<PageRequest, 'why'>): Advice => {
   const { datastore, cache, mode, dryRun, fence, requestedBy: by, ...rest } = input;
   const command = machine ?? (mode === 'switchover' ? mode : names.stateMachine);
   const options = { region, dryRun: dryRun ?? mode === 'dry-run', ...rest, noFence: fence === false, by };

@@ -1,3 +1,4 @@
+import { advice, machineName } from '../../contract/advice.ts';
 import { requestIdOf } from '../../contract/answer.ts';
 import type { ApprovalRequest } from '../../contract/approval.ts';
 import { names } from '../../contract/names.ts';
@@ -16,7 +17,7 @@ export const withConsoleAnswers = ({ commands = [], ...page }: Page, request: Ap
     ...page,
     commands: [
       {
-        why: `To approve in the console, start an execution of "${names.approval}" in ${target} with`,
+        why: advice`To approve in the console, start an execution of "${machineName(names.approval)}" in ${target} with`,
         command: JSON.stringify(answer),
         link: workflowLink(names.approval, request.owner),
       },

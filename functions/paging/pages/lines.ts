@@ -2,9 +2,11 @@ import { factsOfVerdict } from '../../advice/facts-of-verdict.ts';
 import { nextStep } from '../../advice/next-step.ts';
 import type { StepCode } from '../../advice/step.ts';
 import { wordsOf } from '../../advice/words.ts';
+import { type Advice, advice, aws, machineName } from '../../contract/advice.ts';
 import type { Datastore } from '../../contract/config.ts';
 import { groupIdIn } from '../../contract/config-regions.ts';
 import type { Confirmation, Evidence, Objection } from '../../contract/evidence.ts';
+import { names } from '../../contract/names.ts';
 import type { Region } from '../../contract/region.ts';
 import { isShardLost, verdictOf } from '../../decision/confirmations.ts';
 import { isOverestimate, keysGone, reportedLoss } from '../../decision/data-loss.ts';
@@ -33,7 +35,7 @@ export const clientsLine = (availability: Availability): string => {
 };
 
 /** The second line of a page that knows only who can write, such as the page about the end of a problem. */
-export const todoLine = (availability: Availability): string =>
+export const todoLine = (availability: Availability): Advice =>
   wordsOf(nextStep(factsOfVerdict(availability, undefined)));
 
 /** A guard and its reason, as one line. */
@@ -145,17 +147,19 @@ export const riskLines = (evidence: Evidence): string[] => {
 };
 
 /** How to rebuild the Global Datastore after a separation, step by step. */
-export const rebuildLines = ({ datastore, region }: { datastore: string; region: string }): string[] => [
+export const rebuildLines = ({ datastore, region }: { datastore: string; region: string }): Advice[] => [
   'To rebuild the Global Datastore:',
   '1. Keep clients away from the old primary. Save the data that only it has.',
   `2. Create a new Global Datastore with the cluster in ${region} as its primary, and a new secondary.`,
   '3. Put the new ids into failover.config.ts, and deploy.',
-  `4. Start an execution of the state machine "failover" in ${region} with: {"datastore": "${datastore}"}`,
+  advice`4. Start an execution of the state machine "${machineName(names.stateMachine)}" in ${region} with: {"datastore": "${datastore}"}`,
 ];
 
 /** The AWS CLI command that separates a Region's member without the orchestrator. */
-export const separationCommand = ({ globalReplicationGroupId, replicationGroups }: Datastore, region: Region): string =>
-  `aws elasticache disassociate-global-replication-group --region ${region} --global-replication-group-id ${globalReplicationGroupId} --replication-group-region ${region} --replication-group-id ${groupIdIn({ replicationGroups }, region)}`;
+export const separationCommand = ({ globalReplicationGroupId, replicationGroups }: Datastore, region: Region): Advice =>
+  aws(
+    `elasticache disassociate-global-replication-group --region ${region} --global-replication-group-id ${globalReplicationGroupId} --replication-group-region ${region} --replication-group-id ${groupIdIn({ replicationGroups }, region)}`,
+  );
 
 /**
  * The request that overrides a hold, with a note if a second person must approve it. In an outage, this request is the

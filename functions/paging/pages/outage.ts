@@ -1,4 +1,5 @@
 import { nothingToDo } from '../../advice/words.ts';
+import { advice, gdf, machineName } from '../../contract/advice.ts';
 import type { ApprovalRequest } from '../../contract/approval.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import type { Evidence } from '../../contract/evidence.ts';
@@ -34,7 +35,7 @@ export const beganPage = (
     outage,
     headline: `${region} takes over`,
     clients: clientsLine(whoCanWrite(signsOf(evidence))),
-    todo: `Stand by: ${region} is taking over. If no further page comes within ${minutes} min, run gdf status.`,
+    todo: advice`Stand by: ${region} is taking over. If no further page comes within ${minutes} min, run ${gdf('status')}.`,
     facts: [...lossLines(evidence), `The promotion of ${region} was called at ${timeOf(calledAt)}.`],
     details: evidenceLines(evidence),
     about: ['primary-down'],
@@ -168,11 +169,11 @@ const withWayBack = (
     facts: [
       ...page.facts,
       'The last good backup is kept. Later backups are in doubt until you decide, even if the cache fills again.',
-      `To see the backups, run: ${gdfCommand('backups', name)}`,
+      advice`To see the backups, run: ${gdfCommand('backups', name)}`,
       ...(isCopy
         ? []
         : [
-            `A dry run of "${names.restore}" with the name of a backup shows how to go back, in ${Object.keys(cache.restore).join(' or ')}.`,
+            advice`A dry run of "${machineName(names.restore)}" with the name of a backup shows how to go back, in ${Object.keys(cache.restore).join(' or ')}.`,
           ]),
       ...(isFlush ? [`If your application flushes the cache, set backups.${name}.flushedOnPurpose.`] : []),
     ],

@@ -1,89 +1,31 @@
+import {
+  type Advice,
+  type Audience,
+  advice,
+  aws,
+  joined,
+  machineName,
+  partsOf,
+  print,
+  runbookSection,
+} from '../../contract/advice.ts';
 import { executionNameOf } from '../../contract/execution-name.ts';
 import type { Message, PageCommand, PageRequest } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
+import { type Page, type PageKind, subjectPrefixes } from '../../contract/page.ts';
 import { plainLine } from '../../contract/plain-line.ts';
-import type { Region } from '../../contract/region.ts';
 import { executionLink, workflowsLink } from '../../shared/console-link.ts';
 import { policyInTheWay } from '../../shared/denial.ts';
 import { lowerMinReplicas, minReplicas } from '../../shared/min-replicas.ts';
-import { runbookSection } from '../../shared/runbook-link.ts';
 import { minuteOf } from '../../shared/time.ts';
 import { executionArnOf } from '../../state/claim.ts';
-import { incidentsOf, type Trouble } from '../incidents.ts';
+import { incidentsOf } from '../incidents.ts';
 import { commandOf } from './gdf-command.ts';
 
-export type { Message, PageCommand, PageRequest };
-
-/** The words with which the subject of each kind of page begins. People's mail rules match them. */
-const subjectPrefixes = {
-  /** An outage has begun. */
-  began: 'ALARM',
-  question: 'APPROVE?',
-  failedOver: 'FAILED OVER',
-  degraded: 'DEGRADED: FAILED OVER',
-  /** The primary was moved on purpose. */
-  switchedOver: 'SWITCHED OVER',
-  separated: 'SEPARATED',
-  adopted: 'ADOPTED',
-  /** Nothing was changed. People must decide something, or get the answer to their request. */
-  held: 'HELD, nothing changed',
-  dryRun: 'DRY RUN, nothing changed',
-  /** A run failed. */
-  failed: 'HELP',
-  /** A rehearsal ended. */
-  gameDay: 'GAME DAY',
-  /** A cache was restored from a backup, and clients are directed to it. */
-  restored: 'RESTORED',
-  /** A person directed clients to another existing cluster, without a restore. */
-  ledTo: 'CLIENTS MOVED',
-  /** A cache is being restored, or waits for people. */
-  restoring: 'RESTORE',
-  /** A backup failed, or is in doubt. */
-  backup: 'BACKUP',
-  difference: 'DIFFERENCE',
-  /** A cache takes writes, but has lost its keys. */
-  emptied: 'DATA LOST',
-  /** An outage or another problem is over. */
-  over: 'OK',
-  /** Somebody tests whether pages arrive. */
-  test: 'TEST',
-} as const;
-export type PageKind = keyof typeof subjectPrefixes;
-
-/** The content of a page, as data. `renderPage` turns it into text. */
-export interface Page {
-  readonly kind: PageKind;
-  readonly datastore: string | undefined;
-  readonly region: Region;
-  /** When the outage began that the page is about. This time identifies the outage in all its pages. */
-  readonly outage?: string | undefined;
-  /** Additional text at the end of the subject. */
-  readonly headline?: string | undefined;
-  /** Line 1: who can write, and who cannot. */
-  readonly clients: string;
-  /** Line 2: the one thing to do now, or that there is none. */
-  readonly todo: string;
-  /** The most important fact comes first. */
-  readonly facts: readonly string[];
-  /** Lines that belong together, such as the evidence. They follow the facts if there is room, or else the commands. */
-  readonly details?: readonly string[];
-  /** Execution inputs that would resolve the problem, each with the Region to start it in and its purpose. */
-  readonly requests?: readonly PageRequest[];
-  readonly commands?: readonly PageCommand[];
-  readonly execution?: string | undefined;
-  /** The headings of the runbook sections with more details. */
-  readonly about: readonly [string, ...string[]];
-  /** The trouble that begins, if a later page `ends` it. `pageOnce` sets both for the pages of an outage. */
-  readonly opens?: Trouble | undefined;
-  readonly ends?: readonly Trouble[];
-  /** Whether the pager wakes somebody. By default, `opens` and the kind of the page decide that. */
-  readonly wakes?: boolean;
-  /** Makes the key of an incident unique, if people must resolve it. Default: the name of the execution. */
-  readonly occasion?: string;
-}
+export type { Message, Page, PageCommand, PageKind, PageRequest };
 
 /** A page as text, with what the pager and the chat get of it. Pure. */
-export const renderPage = (given: Page): Message => {
+export const renderPage = (given: Page, audience: Audience): Message => {
   const page = withReplicaAdvice(given);
   const { kind, datastore = 'a datastore', region, outage, headline } = page;
   const name = outage === undefined ? '' : `, outage of ${minuteOf(outage)}`;
@@ -93,9 +35,9 @@ export const renderPage = (given: Page): Message => {
   const links = linksOf(page);
   return {
     subject: subject.replace(/[^\x20-\x7e]+/g, ' ').slice(0, 100),
-    body: bodyOf(page, { commands: commands.map(commandLines), links }),
+    body: bodyOf(page, { audience, commands: commands.map((each) => commandLines(each, audience)), links }),
     chat: {
-      body: bodyOf(page, { commands: commands.map(forChat), links: [] }),
+      body: bodyOf(page, { audience, commands: commands.map((each) => forChat(each, audience)), links: [] }),
       links: [...commands.flatMap(({ link }) => link ?? []), ...links],
       thread: threadOf(page),
     },
@@ -108,7 +50,8 @@ const maxLines = 12;
 
 /** The parts of a body that differ by channel. */
 interface Parts {
-  readonly commands: readonly (readonly string[])[];
+  readonly audience: Audience;
+  readonly commands: readonly (readonly Advice[])[];
   readonly links: readonly string[];
 }
 
@@ -116,7 +59,7 @@ interface Parts {
  * First who can write, then what to do, then the rest. Reasons and causes come from people and other services. So each
  * line is cleaned: it stays one line, without control characters.
  */
-const bodyOf = (page: Page, { commands, links }: Parts): string => {
+const bodyOf = (page: Page, { audience, commands, links }: Parts): string => {
   const { facts, details = [] } = page;
   const all = [...facts, ...details];
   const lead = [page.clients, ...onDenial(all), page.todo];
@@ -131,13 +74,16 @@ const bodyOf = (page: Page, { commands, links }: Parts): string => {
     [
       ...(page.execution === undefined ? [] : [`Execution: ${page.execution}`]),
       ...links.map((link) => `Console: ${link}`),
-      `Runbook: ${page.about.map(runbookSection).join(', ')}`,
+      runbookLine(page),
     ],
   ]
     .filter((lines) => lines.length > 0)
-    .map((lines) => lines.map(plainLine).join('\n'))
+    .map((lines) => lines.map((line: Advice) => plainLine(print(audience, line))).join('\n'))
     .join('\n\n');
 };
+
+/** The last line of a page. */
+export const runbookLine = ({ about }: Page): Advice => advice`Runbook: ${joined(about.map(runbookSection), ', ')}`;
 
 /** The page's execution in the console, and the state machines of each other Region in which it offers a run. */
 const linksOf = ({ execution, region, requests = [] }: Page): readonly string[] => {
@@ -147,27 +93,28 @@ const linksOf = ({ execution, region, requests = [] }: Page): readonly string[] 
 };
 
 /** The gdf command, and below it the input for the console. Each has a line of its own, so that it is easy to copy. */
-const requestLines = (request: PageRequest): readonly string[] => {
+const requestLines = (request: PageRequest): readonly Advice[] => {
   const { why, region, machine = names.stateMachine, input } = request;
   return [
     `${why}:`,
     commandOf(request),
-    `Without gdf, start an execution of the state machine "${machine}" in ${region} with:`,
+    advice`Without gdf, start an execution of the state machine "${machineName(machine)}" in ${region} with:`,
     JSON.stringify(input),
   ];
 };
 
-const commandLines = ({ why, gdf, command, link }: PageCommand): readonly string[] => [
-  `${why}:`,
+const commandLines = ({ why, gdf, command, link }: PageCommand, audience: Audience): readonly Advice[] => [
+  advice`${why}:`,
   ...(gdf === undefined ? [] : [gdf, 'Without gdf:']),
-  ...command.split('\n'),
+  ...print(audience, command).split('\n'),
   ...(link === undefined ? [] : [link]),
 ];
 
 /** Everybody in a channel can read a chat, so it gets no task token. */
-const forChat = (each: PageCommand): readonly string[] => {
-  if (!each.command.includes('--task-token')) return commandLines({ ...each, link: undefined });
-  return each.gdf === undefined ? [] : [`${each.why}:`, each.gdf];
+const forChat = (each: PageCommand, audience: Audience): readonly Advice[] => {
+  if (!print(audience, each.command).includes('--task-token'))
+    return commandLines({ ...each, link: undefined }, audience);
+  return each.gdf === undefined ? [] : [advice`${each.why}:`, each.gdf];
 };
 
 /** One thread for each outage, or else for each run. */
@@ -177,8 +124,8 @@ const threadOf = ({ datastore = 'unknown', outage, execution }: Page): string | 
 /**
  * A line on the policy that denied a call, if the facts show one. It comes before advice that cannot work meanwhile.
  */
-export const onDenial = (facts: readonly string[]): readonly string[] =>
-  facts
+export const onDenial = (facts: readonly Advice[]): readonly string[] =>
+  quotesIn(facts)
     .flatMap((fact) => policyInTheWay(fact) ?? [])
     .slice(0, 1)
     .map((policy) => `Access is denied: ${policy}.`);
@@ -189,18 +136,21 @@ export const onDenial = (facts: readonly string[]): readonly string[] =>
  */
 export const withReplicaAdvice = (page: Page): Page => {
   const { kind, region, clients, todo, facts, details = [], commands = [], about } = page;
-  if (kind === 'over' || ![clients, ...facts, ...details].some((line) => /\bNOREPLICAS\b/.test(line))) return page;
+  if (kind === 'over' || !quotesIn([clients, ...facts, ...details]).some((line) => /\bNOREPLICAS\b/.test(line)))
+    return page;
   const cause = `The cache has fewer replicas than ${minReplicas} demands`;
   return {
     ...page,
     // A primary that is cut off must not take writes again while another Region takes over.
     todo: /TakesNoWrites$/.test(about[0])
-      ? `${cause}: lower it with the commands below. If that does not help: ${todo}`
-      : `${todo} ${cause}. Unless another Region takes over, lower it with the commands below.`,
+      ? advice`${cause}: lower it with the commands below. If that does not help: ${todo}`
+      : advice`${todo} ${cause}. Unless another Region takes over, lower it with the commands below.`,
     commands: [
       {
         why: 'To find the parameter group (change the Region if the cache has no cluster there)',
-        command: `aws elasticache describe-cache-clusters --region ${region} --output text --query 'CacheClusters[].[ReplicationGroupId,CacheParameterGroup.CacheParameterGroupName]'`,
+        command: aws(
+          `elasticache describe-cache-clusters --region ${region} --output text --query 'CacheClusters[].[ReplicationGroupId,CacheParameterGroup.CacheParameterGroupName]'`,
+        ),
       },
       {
         why: 'To let the cache take writes again',
@@ -210,3 +160,7 @@ export const withReplicaAdvice = (page: Page): Page => {
     ],
   };
 };
+
+/** The parts of some lines that may quote the answer of a service. */
+const quotesIn = (lines: readonly Advice[]): readonly string[] =>
+  lines.flatMap(partsOf).filter((part) => typeof part === 'string');

@@ -21,7 +21,7 @@ interface Known {
   readonly evidence: Evidence | undefined;
 }
 
-interface Advice {
+interface AfterStop {
   readonly step: Step;
   /** What people may start. */
   readonly requests: readonly PageRequest[];
@@ -30,7 +30,7 @@ interface Advice {
 export const toMoveAnyway = 'To move anyway (clients of DNS cannot write until DNS follows)';
 
 /** What to do after a run that changed nothing. */
-export const adviceAfterStop = (outcome: Ended, run: Asked, { availability, evidence }: Known): Advice => {
+export const adviceAfterStop = (outcome: Ended, run: Asked, { availability, evidence }: Known): AfterStop => {
   const stopped = { region: outcome.region, request: requestOf(run), by: causeOf(outcome) };
   // The end of an outage that the journal noted later makes the run's evidence obsolete.
   const isCurrent = evidence !== undefined && !availability.isDnsUnknown;

@@ -1,3 +1,4 @@
+import { type Advice, advice, aws, gdf, runbookSection } from '../../contract/advice.ts';
 import type { Datastore } from '../../contract/config.ts';
 import { groupIdIn } from '../../contract/config-regions.ts';
 import { parseCause } from '../../contract/error-code.ts';
@@ -10,7 +11,7 @@ import { signsAtClose } from '../../health/signs-at-close.ts';
 import { isDenial, isThrottled } from '../../shared/call-result.ts';
 import { formatEpoch } from '../../shared/epoch.ts';
 import { describeCaught, provesSafeToRepeat } from '../../shared/errors.ts';
-import { anotherError, runbookSection } from '../../shared/runbook-link.ts';
+import { anotherError } from '../../shared/runbook-link.ts';
 import { ended } from '../../shared/sentence.ts';
 import { timeOf } from '../../shared/time.ts';
 import { gdfCommand } from './gdf-command.ts';
@@ -23,7 +24,7 @@ interface HelpPageInput {
   readonly datastore: string | undefined;
   readonly error: CaughtError;
   /** The advice for an error of our own. Other errors have none: the runbook explains them all in one section. */
-  readonly remedy: string | undefined;
+  readonly remedy: Advice | undefined;
   readonly state: Partial<RunState>;
   /** The call that this run noted in the journal, if there is one. `unreadable`: the journal could not be read. */
   readonly intent: Intent | undefined | 'unreadable';
@@ -31,9 +32,9 @@ interface HelpPageInput {
   readonly servedSince?: string | undefined;
   readonly now: Date;
   /** The AWS CLI command that promotes this Region without the orchestrator. */
-  readonly byHand?: string | undefined;
+  readonly byHand?: Advice | undefined;
   /** The AWS CLI command that separates this Region without the orchestrator. */
-  readonly lastResort?: string | undefined;
+  readonly lastResort?: Advice | undefined;
   /** When the outage began, if there is one. */
   readonly outage?: string | undefined;
 }
@@ -83,38 +84,38 @@ export const helpPage = (facts: HelpPageInput): Page => {
 /** `isNeeded`: this Region may still have to take over. */
 const commandsOf = (facts: HelpPageInput, { isNeeded }: { readonly isNeeded: boolean }): Page['commands'] => {
   const { region, error, state, intent, byHand, lastResort } = facts;
-  const read = `aws elasticache describe-global-replication-groups --show-member-info --region ${region}`;
-  const gdf = facts.datastore && gdfCommand('status', facts.datastore);
-  const commands: PageCommand[] = [{ why: 'To see the state', gdf, command: read }];
+  const read = aws(`elasticache describe-global-replication-groups --show-member-info --region ${region}`);
+  const status = facts.datastore && gdfCommand('status', facts.datastore);
+  const commands: PageCommand[] = [{ why: 'To see the state', gdf: status, command: read }];
   if (!isNeeded) return commands;
   if (byHand && !isUnderWay(facts) && !wasNoteLost(facts) && !hasMoved(error) && !isVerified(intent)) {
     const why = wasDenied(facts)
       ? `To promote ${region} with your own credentials`
       : `Only if ${region} must take over and no run works`;
-    commands.push({ why: `${why} (${runbookSection('Break glass')})`, command: byHand });
+    commands.push({ why: advice`${why} (${runbookSection('Break glass')})`, command: byHand });
   }
   if (lastResort && !wasDenied(facts) && mayNeedSeparation(error, state)) {
-    const why = `The last resort, if ${region} must take writes and still refuses a test write (${runbookSection('Last resort: separate')}). It breaks the Global Datastore and cannot be undone. If the old primary is alive, it goes on taking writes`;
+    const why = advice`The last resort, if ${region} must take writes and still refuses a test write (${runbookSection('Last resort: separate')}). It breaks the Global Datastore and cannot be undone. If the old primary is alive, it goes on taking writes`;
     commands.push({ why, command: lastResort });
   }
   return commands;
 };
 
-const whatToDo = (facts: HelpPageInput, isPlanned: boolean): string => {
+const whatToDo = (facts: HelpPageInput, isPlanned: boolean): Advice => {
   const { region, error, intent, remedy } = facts;
   if (wasDenied(facts))
     return isPlanned
       ? 'Remove the cause of the IAM denial below, which would also stop a failover. Then start the switchover again.'
       : `Promote ${region} by hand with the last command below: IAM denied the automatic call. Reconcile then moves the clients.`;
   if (isPlanned && !hasMoved(error) && !isVerified(intent))
-    return 'Check with `gdf status` where the primary is: Reconcile publishes it within minutes. If it did not move, you can start the switchover again.';
+    return advice`Check with \`${gdf('status')}\` where the primary is: Reconcile publishes it within minutes. If it did not move, you can start the switchover again.`;
   if (isPlanned && error.Error === 'PrimaryCameBackEmpty')
     return `Fill the cache again: the data is gone in ${region}, and the old primary copies that. Reconcile moves the clients there now.`;
   if (wasNoteLost(facts) && error.Error === 'PromotionNotCalled')
-    return `Wait until \`gdf status\` shows ${region} as the primary. Then run the first command below, unless a page says that clients are served.`;
+    return advice`Wait until \`${gdf('status')}\` shows ${region} as the primary. Then run the first command below, unless a page says that clients are served.`;
   if (isOnlyApiLate(error))
     return `Wait: ${region} takes writes, and Reconcile publishes it when ElastiCache shows the new roles. If clients cannot wait, and nobody has promoted another Region, point them to ${region} by hand.`;
-  return remedy ?? 'Read the cause below, and check the state with `gdf status`.';
+  return remedy ?? advice`Read the cause below, and check the state with \`${gdf('status')}\`.`;
 };
 
 const isOnlyApiLate = (error: CaughtError): boolean =>
@@ -226,8 +227,10 @@ const mayNeedSeparation = (
  * The AWS CLI command with which a person promotes a Region's member without the orchestrator. `Reconcile` publishes
  * the Region afterwards.
  */
-export const promotionCommand = ({ globalReplicationGroupId, replicationGroups }: Datastore, region: Region): string =>
-  `aws elasticache failover-global-replication-group --region ${region} --global-replication-group-id ${globalReplicationGroupId} --primary-region ${region} --primary-replication-group-id ${groupIdIn({ replicationGroups }, region)}`;
+export const promotionCommand = ({ globalReplicationGroupId, replicationGroups }: Datastore, region: Region): Advice =>
+  aws(
+    `elasticache failover-global-replication-group --region ${region} --global-replication-group-id ${globalReplicationGroupId} --primary-region ${region} --primary-replication-group-id ${groupIdIn({ replicationGroups }, region)}`,
+  );
 
 const becameOf = ({ error, intent, state }: HelpPageInput): string => {
   if (hasMoved(error) || isVerified(intent)) return 'worked';

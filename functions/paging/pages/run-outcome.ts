@@ -1,7 +1,7 @@
 import { factsOfVerdict } from '../../advice/facts-of-verdict.ts';
 import { nextStep } from '../../advice/next-step.ts';
 import { wordsOf } from '../../advice/words.ts';
-import { namesIn, unnamedDeployment } from '../../contract/deployment.ts';
+import { type Advice, acknowledgedName, advice, aws, gdf } from '../../contract/advice.ts';
 import type { Epoch } from '../../contract/epoch.ts';
 import { parseCause } from '../../contract/error-code.ts';
 import type { Decision, Evidence, Objection } from '../../contract/evidence.ts';
@@ -105,11 +105,11 @@ const leadAfterChange = ({ outcome, state, dns }: OutcomePageInput): Lead => {
   return { clients: clientsLine(availability), todo: left ?? wordsOf(step), requests: [] };
 };
 
-const leftUndone = ({ outcome, degraded }: Outcome, { assessment }: RunState): string | undefined => {
+const leftUndone = ({ outcome, degraded }: Outcome, { assessment }: RunState): Advice | undefined => {
   if (degraded.length > 0) return 'Check what this run left undone. It is named below.';
   // Behind a cut link, the old primary's Region may never learn of the failover, so only this page can warn.
   return outcome === 'lossy' && assessment && mayBeOnlyCutOff(assessment.evidence)
-    ? 'Check with `gdf status` whether the old primary still takes writes. If it does, keep writers away from it.'
+    ? advice`Check with \`${gdf('status')}\` whether the old primary still takes writes. If it does, keep writers away from it.`
     : undefined;
 };
 
@@ -319,9 +319,8 @@ interface Promoted {
 /** The commands that acknowledge a failover to `region`. Only that Region is known to answer. The others read it there. */
 export const acknowledgeCommand = ({ datastore, region, epoch, promotedAt }: Promoted): Omit<PageCommand, 'why'> => {
   const value = JSON.stringify({ epoch: epoch.counter, region: epoch.region, promotedAt, by: 'YOUR NAME' });
-  const parameter = namesIn(unnamedDeployment).acknowledgedParameter(datastore);
   return {
     gdf: gdfCommand('acknowledge', datastore),
-    command: `aws ssm put-parameter --region ${region} --name ${parameter} --type String --overwrite --value '${value}'`,
+    command: advice`${aws('ssm put-parameter')} --region ${region} --name ${acknowledgedName(datastore)} --type String --overwrite --value '${value}'`,
   };
 };

@@ -1,3 +1,4 @@
+import { advice, gdf } from '../../contract/advice.ts';
 import type { Deployment } from '../../contract/deployment.ts';
 import { testAlarmOf } from '../../contract/paging-test.ts';
 import type { Region } from '../../contract/region.ts';
@@ -19,7 +20,7 @@ export const testPage = ({ deployment, region, by, now }: Test): Page => ({
   clients: 'This is a test. It says nothing about clients.',
   todo: `Tell ${by ?? 'the sender'} that this page arrived.`,
   facts: [
-    `It was sent at ${timeOf(now.getTime())} with gdf ready --page.`,
+    advice`It was sent at ${timeOf(now.getTime())} with ${gdf('ready --page')}.`,
     `CloudWatch sends a second test from ${region}: the alarm ${testAlarmOf(deployment)}.`,
   ],
   about: ['Test the pages'],

@@ -3,6 +3,7 @@ import { factsOfEvidence } from '../../advice/facts-of-evidence.ts';
 import { failoverTarget, nextStep } from '../../advice/next-step.ts';
 import type { Step, StepCode } from '../../advice/step.ts';
 import { wordsOf } from '../../advice/words.ts';
+import { type Advice, advice, gdf } from '../../contract/advice.ts';
 import type { Datastore } from '../../contract/config.ts';
 import type { Decision, Evidence } from '../../contract/evidence.ts';
 import type { Region } from '../../contract/region.ts';
@@ -110,10 +111,10 @@ const beforeRepair = ({ code }: Step, region: Region): string[] => {
 };
 
 /** Why nothing was promoted, although `Reconcile` finds no guard that objects. */
-const whyNothing = (outage: string, declinedAt: string | undefined): string =>
+const whyNothing = (outage: string, declinedAt: string | undefined): Advice =>
   declinedAt !== undefined && declinedAt >= outage
     ? `The failover was declined at ${timeOf(declinedAt)}. You will be asked again later.`
-    : 'The last run did not fail over. `gdf history` says why.';
+    : advice`The last run did not fail over. \`${gdf('history')}\` says why.`;
 
 interface ReconcileFailure extends Assessed {
   readonly datastore: string;

@@ -3,7 +3,7 @@ import { pageOnce } from '../../paging/io/notify.ts';
 import { errorThatOpenedOutage, isEndPending, wasEndPaged } from '../../paging/outage-log.ts';
 import { finishedPage } from '../../paging/pages/difference.ts';
 import { withConsoleAnswers } from '../../paging/pages/in-console.ts';
-import { type Page, renderPage } from '../../paging/pages/page.ts';
+import type { Page } from '../../paging/pages/page.ts';
 import { logSilence } from '../../paging/silence.ts';
 import type { Observation } from '../../state/observation.ts';
 import { dueOutagePage, nextOutage, recentEndPagedAt } from '../outage.ts';
@@ -63,7 +63,7 @@ export const pageFinished = async (
     const isOpen = outage !== undefined && outage.told.length > 0 && !wasEndPaged(outage);
     const sent = isOpen
       ? pageOnce(ports, { ...over, skipsDeduplication: true, page: () => page })
-      : ports.pager.page(renderPage(page));
+      : ports.pager.page(page);
     await sent.catch(logUnsent(ports));
   } else if (intent.kind === 'promote' && !intent.separateCalledAt)
     await pageOnce(ports, {

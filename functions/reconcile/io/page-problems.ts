@@ -3,7 +3,6 @@ import { metrics } from '../../contract/names.ts';
 import { notifyProblems, rememberIn } from '../../paging/io/notify-problems.ts';
 import { adoptedPage, differencePage, settledPage } from '../../paging/pages/difference.ts';
 import { emptiedPage } from '../../paging/pages/outage.ts';
-import { renderPage } from '../../paging/pages/page.ts';
 import { logSilence } from '../../paging/silence.ts';
 import { changeHeld } from '../../state/io/held.ts';
 import { backupsAtStake, copiedLoss, lossOf, newlyEmptied } from '../emptied.ts';
@@ -71,7 +70,7 @@ export const pageEmptied = async (
   const page = emptiedPage({ datastore, region, availability, ...emptied, backups, of: probe?.shards.length ?? 1 });
   // Neither the page nor the note depends on the other. After a failure, the next pass repeats both.
   try {
-    if (isDue) await pager.page(renderPage(page));
+    if (isDue) await pager.page(page);
   } finally {
     await note(lossOf(emptied));
   }
@@ -89,6 +88,6 @@ export const pageAdopted = async (ports: ReconcilePorts, applied: Applied): Prom
     return applied.memory?.adoptionNotedAt;
   }
   if (adoption.isOfOutage) logSilence(ports, { datastore, about: 'adopted', reason: 'OtherPageTells' });
-  else await ports.pager.page(renderPage(adoptedPage({ datastore, region, availability }, adoption)));
+  else await ports.pager.page(adoptedPage({ datastore, region, availability }, adoption));
   return readAt;
 };

@@ -1,6 +1,5 @@
 import { startRun } from '../../failover/io/start-run.ts';
 import { recoveredPage } from '../../paging/pages/difference.ts';
-import { renderPage } from '../../paging/pages/page.ts';
 import { lastPagedAt } from '../../problems/memory.ts';
 import { isDaily, type Problem, rowOf } from '../../problems/problem.ts';
 import { dnsDiffers } from '../../publication/dns-change.ts';
@@ -92,7 +91,7 @@ const settle = async (ports: ReconcilePorts, pass: Pass, planned: Planned): Prom
     if (undone !== undefined) return { left: forbiddenDifference(observation, { kind: action.kind, undone }) };
     // If `JournalBehind` was paged, its end is paged like that of any other difference.
     if (action.kind === 'adopt' && action.recovered !== undefined && !lastPagedAt(memory, 'JournalBehind'))
-      await ports.pager.page(renderPage(recoveredPage(observation, action.recovered))).catch(logUnsent(ports));
+      await ports.pager.page(recoveredPage(observation, action.recovered)).catch(logUnsent(ports));
     // If the intent was published before, people were paged then, and only the parameter was lost since.
     if (action.kind === 'finish' && !observation.incident.intent?.publishedAt) await pageFinished(ports, observation);
     return { left: action.kind === 'settled' ? action.notice : undefined, repaired: movedRecord(planned) };

@@ -1,3 +1,5 @@
+import { advice, gdf, print } from '../../contract/advice.ts';
+import type { Deployment } from '../../contract/deployment.ts';
 import type { Standing } from '../../contract/journal.ts';
 import { notifyProblems } from '../../paging/io/notify-problems.ts';
 import { differencePage } from '../../paging/pages/difference.ts';
@@ -12,6 +14,8 @@ import type { Subject } from '../../state/observation.ts';
  */
 
 type Used = Pick<Ports, 'clock' | 'journal' | 'log' | 'pager'>;
+
+type Watched = Subject & { readonly deployment: Deployment };
 
 const notes = { ran: 'reconcile ran', missed: 'reconcile missed' } as const;
 /** Each note is a billed write, so only every third pass makes one. */
@@ -32,7 +36,7 @@ export const notePass = async ({ clock, journal, log }: Used, datastore: string)
 };
 
 /** For `Probe`, once a minute. Never rejects. */
-export const watchPasses = async (ports: Used, subject: Subject): Promise<void> => {
+export const watchPasses = async (ports: Used, subject: Watched): Promise<void> => {
   const { clock, journal, log } = ports;
   const { here, name } = subject;
   try {
@@ -58,13 +62,18 @@ const countMiss = async (
 };
 
 /** Changes only its own entry in the notifier's memory: nothing shows that the other problems are over. */
-const pageStop = async (ports: Used, { here: region, name: datastore }: Subject, detail: string): Promise<void> => {
+const pageStop = async (
+  ports: Used,
+  { here: region, name: datastore, deployment }: Watched,
+  detail: string,
+): Promise<void> => {
   const { journal } = ports;
   const stored = await journal.readReconcile(datastore);
   // A first deployment may create `Probe` many minutes before `Reconcile`.
   if (!stored) return;
   const isOwn = ({ reason }: Standing): boolean => reason === 'ReconcileStopped';
-  const availability = { state: 'unknown', detail: `run gdf status ${datastore} to see it` } as const;
+  const howToSee = print(deployment, advice`run ${gdf(`status ${datastore}`)} to see it`);
+  const availability = { state: 'unknown', detail: howToSee } as const;
   await notifyProblems(ports, {
     found: [{ reason: 'ReconcileStopped', detail } as const],
     standing: stored.standing?.filter(isOwn),

@@ -3,6 +3,7 @@ import { Alarm, Stats, TreatMissingData } from 'aws-cdk-lib/aws-cloudwatch';
 import type { IFunction } from 'aws-cdk-lib/aws-lambda';
 import type { StateMachine } from 'aws-cdk-lib/aws-stepfunctions';
 import type { Construct } from 'constructs';
+import { advice, gdf } from '../../../functions/contract/advice.ts';
 import { intervalMs } from '../../../functions/contract/backups.ts';
 import { namesIn } from '../../../functions/contract/deployment.ts';
 import { metrics, names } from '../../../functions/contract/names.ts';
@@ -58,8 +59,8 @@ export const pageOnBackupAge = (
 };
 
 const inspect = {
-  backup: 'To see the newest backup, run: gdf status.',
-  restore: 'To see what it did, run: gdf history.',
+  backup: advice`To see the newest backup, run: ${gdf('status')}.`,
+  restore: advice`To see what it did, run: ${gdf('history')}.`,
 };
 
 /**
@@ -76,7 +77,7 @@ export const pageIfUnreported = (
       alarmName: namesIn(config).operationAlarm(trouble),
       alarmDescription: descriptionIn(config, {
         section: trouble,
-        advice: `A ${what} could not report its result, or its request was refused. ${inspect[what]}`,
+        advice: advice`A ${what} could not report its result, or its request was refused. ${inspect[what]}`,
       }),
       metric: scope[what].metricFailed(perMinute),
       threshold: 1,

@@ -9,6 +9,7 @@ import {
   TreatMissingData,
 } from 'aws-cdk-lib/aws-cloudwatch';
 import { Construct } from 'constructs';
+import { advice, gdf } from '../../../functions/contract/advice.ts';
 import type { Datastore } from '../../../functions/contract/config.ts';
 import { metrics, names } from '../../../functions/contract/names.ts';
 import { probeIntervalSeconds } from '../../../functions/contract/policy.ts';
@@ -68,7 +69,7 @@ export class DatastoreAlarms extends Construct {
       alarmName: names.probeRanAlarm(name),
       alarmDescription: descriptionIn(config, {
         section: 'probe-ran',
-        advice: `Whether clients of ${name} can write is not known here. Run: gdf status ${name}. For 3 minutes, no health check of ${name} was complete in this Region. Either none ran, or the cache has a dead shard, or refuses the login. After a deployment, or after an outage of this Region, this ends by itself within 10 minutes.`,
+        advice: advice`Whether clients of ${name} can write is not known here. Run: ${gdf(`status ${name}`)}. For 3 minutes, no health check of ${name} was complete in this Region. Either none ran, or the cache has a dead shard, or refuses the login. After a deployment, or after an outage of this Region, this ends by itself within 10 minutes.`,
       }),
       metric: metricOf(metrics.probeRan, { name, ...perMinute }),
       ...belowOne,
@@ -97,7 +98,7 @@ const compositeAlarms = (
     compositeAlarmName: names.primaryDownAlarm(name),
     alarmDescription: descriptionIn(config, {
       section: 'primary-down',
-      advice: `Clients of ${name} may be unable to write. Run: gdf status ${name}. This Region gets no data from the primary, and no test write to it passed. A run starts now unless automation is off.`,
+      advice: advice`Clients of ${name} may be unable to write. Run: ${gdf(`status ${name}`)}. This Region gets no data from the primary, and no test write to it passed. A run starts now unless automation is off.`,
     }),
     alarmRule: AlarmRule.fromString(`${noData} AND NOT ${reachable}`),
   });
@@ -110,7 +111,7 @@ const compositeAlarms = (
     compositeAlarmName: names.replicationBrokenAlarm(name),
     alarmDescription: descriptionIn(config, {
       section: 'replication-broken',
-      advice: `The primary of ${name} took the last test write, but this Region gets no data from it. Run: gdf status ${name}. While that lasts, a failover would lose more writes every minute.`,
+      advice: advice`The primary of ${name} took the last test write, but this Region gets no data from it. Run: ${gdf(`status ${name}`)}. While that lasts, a failover would lose more writes every minute.`,
     }),
     alarmRule: AlarmRule.fromString(`${noData} AND ${reachable}`),
   });

@@ -2,6 +2,7 @@ import { Alarm, type AlarmProps, type IMetric, TreatMissingData } from 'aws-cdk-
 import type { IFunction } from 'aws-cdk-lib/aws-lambda';
 import type { StateMachine } from 'aws-cdk-lib/aws-stepfunctions';
 import { Construct } from 'constructs';
+import { type Advice, advice, gdf } from '../../../functions/contract/advice.ts';
 import { namesIn } from '../../../functions/contract/deployment.ts';
 import type { OperationTrouble } from '../../../functions/contract/names.ts';
 import { descriptionIn, type Paging, perMinute, threeOfFive } from './parts.ts';
@@ -16,21 +17,14 @@ export interface OperationAlarmsProps extends Paging {
 
 /** What happened, and the first thing to do. None of these alarms knows whether clients can write. */
 const descriptions = {
-  'executions-failed':
-    'A run of the failover workflow failed. To see who can write, run: gdf status. To see the error, run: gdf history.',
-  'executions-timed-out':
-    'If the reason says TEST, somebody ran gdf ready --page: do nothing. Otherwise a run of the failover workflow did not end in 50 hours. To see who can write, run: gdf status.',
-  'executions-aborted':
-    'Somebody stopped a run of the failover workflow. A promotion may still be under way. To see who can write, run: gdf status.',
-  'game-days-failed':
-    'A game day failed and sent no result. The primary may be away from its home Region. If it had an outage, writes may be lost. To see where it is, run: gdf status.',
-  'game-days-aborted':
-    'Somebody stopped a game day. The primary may be away from its home Region. If it had an outage, writes may be lost. To see where it is, run: gdf status.',
-  'alarms-dropped':
-    'An alarm primary-down could not start a run. The primary may be down. To see who can write, run: gdf status.',
-  'reconcile-failing':
-    'This Region may be unable to fail over: Reconcile failed in 3 of 5 minutes. To see who can write, run: gdf status. Then read the log of Reconcile.',
-} satisfies Partial<Record<OperationTrouble, string>>;
+  'executions-failed': advice`A run of the failover workflow failed. To see who can write, run: ${gdf('status')}. To see the error, run: ${gdf('history')}.`,
+  'executions-timed-out': advice`If the reason says TEST, somebody ran ${gdf('ready --page')}: do nothing. Otherwise a run of the failover workflow did not end in 50 hours. To see who can write, run: ${gdf('status')}.`,
+  'executions-aborted': advice`Somebody stopped a run of the failover workflow. A promotion may still be under way. To see who can write, run: ${gdf('status')}.`,
+  'game-days-failed': advice`A game day failed and sent no result. The primary may be away from its home Region. If it had an outage, writes may be lost. To see where it is, run: ${gdf('status')}.`,
+  'game-days-aborted': advice`Somebody stopped a game day. The primary may be away from its home Region. If it had an outage, writes may be lost. To see where it is, run: ${gdf('status')}.`,
+  'alarms-dropped': advice`An alarm primary-down could not start a run. The primary may be down. To see who can write, run: ${gdf('status')}.`,
+  'reconcile-failing': advice`This Region may be unable to fail over: Reconcile failed in 3 of 5 minutes. To see who can write, run: ${gdf('status')}. Then read the log of Reconcile.`,
+} satisfies Partial<Record<OperationTrouble, Advice>>;
 
 /** Alarms on the orchestrator itself, for failures that the functions could not report. All of them page. */
 export class OperationAlarms extends Construct {

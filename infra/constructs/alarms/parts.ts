@@ -1,8 +1,8 @@
 import { Duration } from 'aws-cdk-lib';
 import { type AlarmBase, CompositeAlarm, Metric, Stats } from 'aws-cdk-lib/aws-cloudwatch';
 import { SnsAction } from 'aws-cdk-lib/aws-cloudwatch-actions';
+import { type Advice, print, runbookSection } from '../../../functions/contract/advice.ts';
 import type { Config } from '../../../functions/contract/config.ts';
-import { inDeployment } from '../../../functions/contract/in-deployment.ts';
 import { metrics } from '../../../functions/contract/names.ts';
 import type { Topics } from '../topic.ts';
 
@@ -36,8 +36,8 @@ export interface Paging {
 /** An alarm's description: the advice for its deployment, and the link to its own section of the runbook. */
 export const descriptionIn = (
   config: Config,
-  { section, advice }: Readonly<Record<'section' | 'advice', string>>,
-): string => `${inDeployment(config, advice)} Runbook: ${config.runbook}#${section}`;
+  { section, advice }: { readonly section: string; readonly advice: Advice },
+): string => `${print(config, advice)} Runbook: ${print(config, runbookSection(section))}`;
 
 export const perMinute = { period: Duration.minutes(1), statistic: Stats.SUM };
 

@@ -19,6 +19,7 @@ import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
 import { unservedPage } from '../../../functions/paging/pages/unavailable.ts';
 import type { CallResult, GroupView } from '../../../functions/ports.ts';
 import { assessmentOf } from '../../support/evidence.ts';
+import { printed } from '../../support/printed.ts';
 import { answered, failed, primaryLost, recordOf } from '../../support/readings.ts';
 import { aRun } from '../../support/run.ts';
 import { config, east, groupView, instant, now, outside, sessions, west } from '../../support/sessions.ts';
@@ -56,14 +57,14 @@ test('a page, a stopped run, gdf status and gdf ready give one verdict and one n
     expect([status.availability.state, 'unknown']).toContain(availability.state);
     // Whoever starts a run has chosen its Region, so the run defers to no other.
     const { code } = nextStep(factsOfEvidence(evidence, { availability, beside }));
-    if (code !== 'DeferTo') expect(outcomePage({ outcome, state, availability }).todo).toBe(page.todo);
+    if (code !== 'DeferTo') expect(outcomePage({ outcome, state, availability }).todo).toEqual(page.todo);
     // gdf names the Region that is best placed. That Region's own page is not part of a world.
     const isFit = world.membership === 'associated' && !world.isStandbyDown;
     if (world.preferred === 'well' || (world.preferred === 'unable' && !isFit))
       return expect(factsOfStatus(status)).toMatchObject({ standby: { region: third }, leaving: undefined });
     if (world.preferred === 'disassociating' && world.membership !== 'associated')
       return expect(factsOfStatus(status)).toMatchObject({ standby: undefined, leaving: third });
-    expect(todoOf(status, { flags: '', config }).slice(0, page.todo.length)).toBe(page.todo);
+    expect(todoOf(status, { flags: '', config }).slice(0, printed(page.todo).length)).toBe(printed(page.todo));
   }));
 
 const unreadParts = fc.array(fc.tuple(fc.constantFrom(east, west), fc.constantFrom(...parts)), {
@@ -175,7 +176,7 @@ test('for any facts, a failover needs a sign of an outage and a standby that was
         expect(state === 'unserved' || (state === 'unknown' && isPrimarySilent)).toBe(true);
         expect([standby?.isDown, separated ?? facts.leaving ?? facts.unpublished]).toEqual([false, undefined]);
       }
-      if (wordsOf(step).includes('Nothing to do'))
+      if (printed(wordsOf(step)).includes('Nothing to do'))
         expect([state, misled ?? dns ?? cutOff ?? unread[0] ?? problem ?? paused ?? remark]).toEqual([
           'served',
           undefined,

@@ -3,9 +3,11 @@ import config from '../../../failover.config.ts';
 import { isCurrent, makerOf, regionOfClients } from '../../../functions/backups/backup-source.ts';
 import { isHostOf } from '../../../functions/backups/catalog.ts';
 import { testClusterOf } from '../../../functions/contract/backup-clusters.ts';
+import type { Page } from '../../../functions/contract/page.ts';
 import { closeBackup } from '../../../functions/handlers/close-backup.ts';
 import { openBackup } from '../../../functions/handlers/open-backup.ts';
 import { takeSnapshot } from '../../../functions/handlers/take-snapshot.ts';
+import { messageOf } from '../../support/printed.ts';
 import { aDoubt, ago, answered, away, catalog, home, manifest, now } from './a-backup.ts';
 
 const third = 'eu-central-1';
@@ -42,7 +44,7 @@ test('a secondary that gets no data is not backed up, and people are paged', asy
     parameters: { read: async () => answered(undefined) },
     topology: { readMember: async () => answered({ role: 'SECONDARY', primary: 'host', shards: [] }) },
     functions: { touch: async () => ({ local: { shards: [{ keys: 1, heartbeat: { writtenAt: 0 } }] } }) },
-    pager: { page: async ({ subject }: { subject: string }) => pages.push(subject) },
+    pager: { page: async (page: Page) => pages.push(messageOf(page).subject) },
   } as never;
   const copy = { ...catalog, replicationGroups: { [home]: 'sessions-use1', [away]: 'copy' } };
   const settings = { config: { ...config, backups: { catalog: copy } }, region: home };

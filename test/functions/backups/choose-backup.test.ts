@@ -14,6 +14,7 @@ import {
 } from '../../../functions/backups/choose-backup.ts';
 import { clusterOrder } from '../../../functions/backups/create-cluster-request.ts';
 import { planRestore } from '../../../functions/backups/plan-restore.ts';
+import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import type { Manifest } from '../../../functions/contract/manifest.ts';
 import { ago, manifest as aManifest } from './a-backup.ts';
 
@@ -119,7 +120,10 @@ test('clients can be moved to a cluster while ElastiCache makes a snapshot of it
       elsewhere: undefined,
     };
     const request = { cache: 'catalog', existing: true };
-    return planRestore({ ...place, request, found: [], cluster: { status }, now: new Date() }, () => undefined);
+    return planRestore(
+      { ...place, deployment: unnamedDeployment, request, found: [], cluster: { status }, now: new Date() },
+      () => undefined,
+    );
   };
   expect(planFor('snapshotting').obstacles).toEqual([]);
   expect(planFor('creating').obstacles).toEqual(['catalog-usw2 is creating. Wait until it is available']);

@@ -11,6 +11,7 @@ import {
 import { settingsHash } from '../../../functions/backups/io/notes.ts';
 import { refugeFindings, refugeOf } from '../../../functions/backups/refuge.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
+import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import type { Standing } from '../../../functions/contract/journal.ts';
 import type { RestoreFinding } from '../../../functions/contract/restore-checks.ts';
 import { review } from '../../../functions/problems/memory.ts';
@@ -34,7 +35,9 @@ test.each([
     ['RestoreTestFailed'],
   ],
 ])('what is found after %s', (_, tests, settings, reasons) => {
-  expect(testFindings(tests, { name: 'catalog', settings, now }).map(({ reason }) => reason)).toEqual(reasons);
+  expect(
+    testFindings(tests, { deployment: unnamedDeployment, name: 'catalog', settings, now }).map(({ reason }) => reason),
+  ).toEqual(reasons);
 });
 
 test.each([
@@ -116,6 +119,7 @@ test('the refuge is the Region that clients do not use', () => {
 test('a cluster that is being restored is not in the way of a restore', () => {
   const found = (status: string) =>
     refugeFindings({
+      deployment: unnamedDeployment,
       name: 'catalog',
       cache: catalog,
       region: away,

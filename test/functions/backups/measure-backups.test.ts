@@ -1,8 +1,10 @@
 import { expect, test } from '@jest/globals';
 import config from '../../../failover.config.ts';
 import type { ClusterView } from '../../../functions/backup-ports.ts';
+import type { Page } from '../../../functions/contract/page.ts';
 import { measureBackups } from '../../../functions/handlers/measure-backups.ts';
 import { hourMs, minuteMs } from '../../../functions/shared/time.ts';
+import { messageOf } from '../../support/printed.ts';
 import { aDoubt, answered, away, home, manifest, now } from './a-backup.ts';
 
 const id = 'restore-test-catalog';
@@ -25,7 +27,7 @@ const aRegion = (clusters: Readonly<Record<string, ClusterView>> = {}, region = 
     meter: { record: ([{ value }]: [{ value: number }]) => seen.ages.push(value) },
     objects: { list: async () => files, read: async () => JSON.stringify(manifest) },
     pager: {
-      page: async ({ subject, body }: { subject: string; body: string }) => seen.pages.push(`${subject}\n${body}`),
+      page: async (page: Page) => seen.pages.push(`${messageOf(page).subject}\n${messageOf(page).body}`),
     },
     parameters: { read: async () => answered<unknown>(undefined) },
     prerequisites: {

@@ -13,7 +13,8 @@ import { restorePage, restoringPage } from '../../../functions/backups/restore-p
 import { restoreReport } from '../../../functions/backups/restore-report.ts';
 import type { InUse, Restoration, RestoreState } from '../../../functions/contract/restore.ts';
 import { withTroubles } from '../../../functions/paging/incidents.ts';
-import { type Page, renderPage } from '../../../functions/paging/pages/page.ts';
+import type { Page } from '../../../functions/paging/pages/page.ts';
+import { messageOf } from '../../support/printed.ts';
 import { aDoubt, ago, answered, aRestoration, aRun, away, catalog, counted, home, now } from './a-backup.ts';
 
 const copy = { ...catalog, replicationGroups: { [home]: 'sessions-use1', [away]: 'copy' } };
@@ -259,7 +260,7 @@ test.each<[string, Page]>([
     ),
   ],
 ])('%s', (words, page) => {
-  const { subject, body } = renderPage(page);
+  const { subject, body } = messageOf(page);
   const [clients, todo, ...rest] = body.split('\n');
   expect([subject, clients, todo, rest.join('\n')]).toEqual(
     words.split('|').map((each) => expect.stringMatching(new RegExp(each, 's'))),
@@ -286,7 +287,7 @@ test.each<[string, string | undefined, Page]>([
   ['is a test', undefined, ending({ ...tested, obstacles: ['o'] })],
   ['copies a datastore', undefined, ending({ obstacles: ['o'] }, {}, copy)],
 ])('a restore that %s opens the incident %s', (_, trouble, page) => {
-  const key = renderPage({ ...page, execution: 'one' }).pager.opens?.key;
+  const key = messageOf({ ...page, execution: 'one' }).pager.opens?.key;
   expect(key).toBe(trouble && `failover/catalog/us-west-2/${trouble}`);
 });
 

@@ -7,6 +7,7 @@ import { restoredBy } from '../../../functions/backups/held.ts';
 import { planRestore } from '../../../functions/backups/plan-restore.ts';
 import type { RestoreFacts } from '../../../functions/backups/restore-facts.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
+import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import type { Manifest } from '../../../functions/contract/manifest.ts';
 import { aDoubt, ago, aRestoration, aRun, away, catalog, counted, denied, home, manifest, now } from './a-backup.ts';
 
@@ -15,6 +16,7 @@ const backupOf = (more: Partial<Manifest> = {}, at = 1) => {
   return { name: own.backup, bucket: 'b', keys: [], at, manifest: own, missing: [] };
 };
 const usual: RestoreFacts = {
+  deployment: unnamedDeployment,
   request: { cache: 'catalog' },
   region: away,
   replicationGroupId: 'catalog-usw2',

@@ -3,6 +3,7 @@ import { type Condition, conditionOf } from '../../../functions/backups/advice/c
 import { lastingObstacles, refugeFindings } from '../../../functions/backups/refuge.ts';
 import { judgeParameter } from '../../../functions/backups/trust.ts';
 import { clusterInUse, whyToStay } from '../../../functions/backups/where-clients-are.ts';
+import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import { aDoubt, answered, away, catalog, denied, home, now } from './a-backup.ts';
 
 test.each([
@@ -50,7 +51,7 @@ test('a cluster that takes writes is not the one in use if DNS shows its success
 
 const place = { name: 'catalog', cache: catalog, cluster: { status: 'available', backup: 'b' }, inUse: away, now };
 const adviceOf = (more: object): string =>
-  refugeFindings({ ...place, region: home, ...more })
+  refugeFindings({ ...place, deployment: unnamedDeployment, region: home, ...more })
     .map(({ todo }) => todo)
     .join();
 

@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals';
+import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import {
   type GameDayFacts,
   type MemberFacts,
@@ -48,6 +49,7 @@ test.each<[why: string, Partial<GameDayFacts>]>([
 
 const allowing = { ...sessions, gameDays: { home: east, soak: 0, criteria: { outage: 180 }, outageLimit: 300 } };
 const mayPause: OutageFacts = {
+  deployment: unnamedDeployment,
   ...{ ...ready, away: west, datastore: allowing, automation: 'auto', hasPassedGameDay: true },
   ...{ deployments: [answered('a/1'), answered('a/1')], promotedAt: undefined },
 };

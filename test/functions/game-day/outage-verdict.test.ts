@@ -6,7 +6,7 @@ import { outageBeginsPage } from '../../../functions/game-day/outage-pages.ts';
 import { gameDayPage } from '../../../functions/game-day/page.ts';
 import { reportOf, type VerdictFacts } from '../../../functions/game-day/verdict.ts';
 import { gameDayLines, withGameDay } from '../../../functions/paging/pages/game-day-lines.ts';
-import { renderPage } from '../../../functions/paging/pages/page.ts';
+import { messageOf } from '../../support/printed.ts';
 import { east, west } from '../../support/sessions.ts';
 import { at, call, execution, heldAt, ms, promoted } from './an-outage.ts';
 
@@ -27,7 +27,7 @@ const judged = (state: Omit<GameDayState, 'day'>, facts: Partial<VerdictFacts> =
   };
   const report = reportOf({ day, ...state }, { ...usual, ...facts });
   const page = gameDayPage({ report, state: { day, ...state }, region: west });
-  return { report, page, ...renderPage(page) };
+  return { report, page, ...messageOf(page) };
 };
 const passed = { movedAway: moveOfOutage(promoted()), ...homeAgain };
 
@@ -104,7 +104,7 @@ test('a game day that dies in the pause warns of a loss, and one that dies befor
 
 test('the first page says how long writes pause, how to give up, and who started it', () => {
   const first = (more: object, gameDays?: object) =>
-    renderPage(outageBeginsPage({ ...day, ...more }, { gameDays, policy: { freeze: 180 } } as Datastore));
+    messageOf(outageBeginsPage({ ...day, ...more }, { gameDays, policy: { freeze: 180 } } as Datastore));
   const { body, pager } = first({ requestedBy: 'ada', reason: 'May' }, { outageLimit: 420 });
   expect(body).toMatch(/within 420 s.*more than 180 s.*Do not stop.*gdf pause sessions\n.*started by ada: May\./s);
   expect(pager.opens).toBeUndefined();

@@ -6,6 +6,7 @@ import { assessHealth } from '../../../functions/handlers/assess-health.ts';
 import { assessmentOf, confirmation } from '../../support/evidence.ts';
 import type { Stage } from '../../support/ports.ts';
 import { stage } from '../../support/ports.ts';
+import { printed } from '../../support/printed.ts';
 import {
   afterCall,
   aRun,
@@ -136,7 +137,7 @@ test('the page has the remedy of each error', async () => {
   for (const [name, Failure] of Object.entries(catalogue)) {
     const it = stage();
     await ask(it, { run: aRun(), error: { Error: name } });
-    expect([name, it.pages[0]?.body]).toEqual([name, expect.stringContaining(new Failure('').remedy)]);
+    expect([name, it.pages[0]?.body]).toEqual([name, expect.stringContaining(printed(new Failure('').remedy))]);
   }
 });
 

@@ -11,6 +11,7 @@ import { helpPage } from '../../../functions/paging/pages/run-failed.ts';
 import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
 import { unservedPage } from '../../../functions/paging/pages/unavailable.ts';
 import { assessmentOf, confirmation, nothingBeside } from '../../support/evidence.ts';
+import { printed } from '../../support/printed.ts';
 import { answered, primaryLost } from '../../support/readings.ts';
 import { aRun } from '../../support/run.ts';
 import { ago, east, groupView, instant, memberView, now, west } from '../../support/sessions.ts';
@@ -122,7 +123,7 @@ test.each([
 });
 
 test('each of these failures has its own advice', () => {
-  expectDistinct(failures.map(([, page]) => page.todo));
+  expectDistinct(failures.map(([, page]) => printed(page.todo)));
 });
 
 test.each<[isOffered: boolean, name: string, cause: string | undefined]>([
@@ -223,7 +224,7 @@ test('after a failover, people check the old primary unless it was seen to be go
     outcomePage({ outcome, state: { run: aRun(), assessment: assessmentOf(seen) }, availability: clients('served') })
       .todo;
   expect(todoWith(evidence)).toBe('Nothing to do.');
-  expect(todoWith({ ...evidence, confirmations: [] })).toContain('keep writers away');
+  expect(printed(todoWith({ ...evidence, confirmations: [] }))).toContain('keep writers away');
 });
 
 test('a replaced primary offers its override only for the loss of its successor', () => {
@@ -255,6 +256,6 @@ test('a primary that serves nobody gets its own advice for each cause, and no re
     unserved({ separated: east }, { availability: clients('unknown') }),
     unserved({ roles: { ...roles, disagree: ['a sees b'] } }),
   ];
-  expectDistinct(pages.map(({ todo }) => todo));
+  expectDistinct(pages.map(({ todo }) => printed(todo)));
   expect(pages.flatMap(({ requests = [] }) => requests)).toEqual([]);
 });

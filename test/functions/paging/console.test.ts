@@ -4,9 +4,10 @@ import type { Evidence } from '../../../functions/contract/evidence.ts';
 import { promotionProposed, requestOf } from '../../../functions/decision/approval.ts';
 import { questionPage } from '../../../functions/paging/pages/approval.ts';
 import { withConsoleAnswers } from '../../../functions/paging/pages/in-console.ts';
-import { type Page, renderPage } from '../../../functions/paging/pages/page.ts';
+import type { Page } from '../../../functions/paging/pages/page.ts';
 import { executionLink } from '../../../functions/shared/console-link.ts';
 import { assessmentOf } from '../../support/evidence.ts';
+import { messageOf } from '../../support/printed.ts';
 import { aRun } from '../../support/run.ts';
 import { now, west } from '../../support/sessions.ts';
 import { allPages, question } from './a-page-of-each-kind.ts';
@@ -16,11 +17,11 @@ const crowded = { ...question, facts: Array.from({ length: 20 }, () => denial) }
 
 test('a page has at most twelve lines before its commands', () => {
   const linesBefore = (page: Page): number =>
-    renderPage({ ...page, requests: [{ why: 'First', region: west, input: {} }] })
+    messageOf({ ...page, requests: [{ why: 'First', region: west, input: {} }] })
       .body.split('\n')
       .indexOf('First:');
   expect(allPages.filter(([, page]) => linesBefore(page) > 12)).toEqual([]);
-  expect(renderPage(crowded).body).toContain('\nAccess is denied');
+  expect(messageOf(crowded).body).toContain('\nAccess is denied');
   expect(linesBefore(crowded)).toBe(12);
 });
 
@@ -31,7 +32,7 @@ test.each([
   ['aws-iso', 'us-iso-east-1', undefined],
 ])("in %s, a page from %s links to its execution in that Region's console", (partition, region, host) => {
   const arn = `arn:${partition}:states:${region}:111122223333:execution:failover:run-1`;
-  const { body } = renderPage({ ...question, region, execution: `${arn}#1` });
+  const { body } = messageOf({ ...question, region, execution: `${arn}#1` });
   expect(/^Console: (.*)/m.exec(body)?.[1]).toBe(
     host && `https://${host}/states/home?region=${region}#/v2/executions/details/${arn}`,
   );
@@ -46,7 +47,7 @@ const ask = (approveInConsole: boolean, facts: Partial<Evidence> = {}) => {
   const when = { owner: run.execution.id, now: new Date(now), seconds: 900 };
   const request = requestOf(promotionProposed(run.datastore, assessment), when);
   const page = questionPage({ run, assessment, request, region: west, token: 't', approveInConsole });
-  return { request, id: requestIdOf(request), ...renderPage(page) };
+  return { request, id: requestIdOf(request), ...messageOf(page) };
 };
 const inputsIn = (body: string): unknown[] => (body.match(/^\{.*/gm) ?? []).map((line) => JSON.parse(line));
 
@@ -61,7 +62,7 @@ test('a request begins with the loss, and mail and chat get both answers for the
 
 test('a later page about a request offers the same answers', () => {
   const { request, body } = ask(true);
-  expect(inputsIn(renderPage(withConsoleAnswers({ ...question, commands: undefined }, request)).body)).toEqual(
+  expect(inputsIn(messageOf(withConsoleAnswers({ ...question, commands: undefined }, request)).body)).toEqual(
     inputsIn(body),
   );
 });

@@ -1,9 +1,11 @@
 import { expect, test } from '@jest/globals';
 import * as z from 'zod';
 import { chatForm, type Form, pagerForms, plainForm } from '../../../functions/aws/page-forms.ts';
+import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import * as errors from '../../../functions/contract/errors.ts';
 import { type Page, renderPage } from '../../../functions/paging/pages/page.ts';
 import { findings } from '../../../functions/problems/catalogue.ts';
+import { messageOf, printed } from '../../support/printed.ts';
 import { allPages, pagesByKind, question, token } from './a-page-of-each-kind.ts';
 
 /** https://docs.aws.amazon.com/chatbot/latest/adminguide/custom-notifs.html */
@@ -51,20 +53,20 @@ const runbook = 'https://wiki.example/runbook';
 
 /** The forms of a page. Throws if SNS, the pager or the chat would drop one. */
 const formsOf = (page: Page) => {
-  const message = renderPage(page);
+  const message = renderPage(page, { ...unnamedDeployment, runbook });
   const accepted = (form: Form): Form => {
     expect(form.Subject ?? 'none').toMatch(/^[\x20-\x7e]{1,100}$/);
     expect(Buffer.byteLength(form.Message)).toBeLessThanOrEqual(262_144);
     return form;
   };
-  const pager = pagerForms(message, { ...sending, runbook }).map((form) => {
+  const pager = pagerForms(message, sending).map((form) => {
     const change = AlarmChange.parse(JSON.parse(accepted(form).Message));
     expect(RestOfAlarm.parse(JSON.parse(form.Message)).OldStateValue).not.toBe(change.NewStateValue);
     expect(form.Subject?.split(': ')[0]).toBe(change.NewStateValue);
     return { Subject: form.Subject, ...change };
   });
   const chat = CustomNotification.parse(JSON.parse(accepted(chatForm(message, runbook)).Message));
-  return { plain: accepted(plainForm(message, runbook)), pager, chat };
+  return { plain: accepted(plainForm(message)), pager, chat };
 };
 
 /** After a change of words: `npm run -s jest -- test/functions/paging/forms -u`. Then read the difference. */
@@ -82,10 +84,10 @@ const unreadable =
   /\b(looks?|looked|led|dark|told|objects|waives?|waived)\b|\d\dT\d\d:|:\d\dZ|\d\.\d+ (s|min)\b|\d ms\b|TimeoutError|\.\.(\s|$)/i;
 
 test.each(allPages)('%s can be read at once', (_, page) => {
-  const [lead = [], facts = [], ...rest] = renderPage(page)
+  const [lead = [], facts = [], ...rest] = messageOf(page)
     .body.split('\n\n')
     .map((paragraph) => paragraph.split('\n'));
-  expect(lead).toEqual([expect.stringMatching(/clients/i), page.todo]);
+  expect(lead).toEqual([expect.stringMatching(/clients/i), printed(page.todo)]);
   expect(facts.length).toBeLessThanOrEqual(8);
   const prose = [lead, facts, ...rest].flat().filter((line) => !/^(aws |gdf |\{|\s*--)/.test(line));
   expect(prose.filter((line) => unreadable.test(line))).toEqual([]);
@@ -95,7 +97,7 @@ test.each(allPages)('%s can be read at once', (_, page) => {
 test('facts beyond the eighth follow the commands, and details stay together', () => {
   const lines = (name: string, length: number) => Array.from({ length }, (_, index) => `${name} ${index + 1}`);
   const bodyOf = (facts: number, details: number) =>
-    renderPage({ ...question, facts: lines('fact', facts), details: lines('detail', details) }).body;
+    messageOf({ ...question, facts: lines('fact', facts), details: lines('detail', details) }).body;
   expect(bodyOf(6, 2)).toContain('fact 6\ndetail 1\ndetail 2\n\nTo approve');
   expect(bodyOf(6, 3)).toMatch(/fact 6\n\nTo approve.*\nMore facts:\ndetail 1\n/s);
   expect(bodyOf(9, 1)).toMatch(/fact 8\n\nTo approve.*\nMore facts:\nfact 9\ndetail 1\n/s);
@@ -103,7 +105,7 @@ test('facts beyond the eighth follow the commands, and details stay together', (
 
 test('no advice for an error or a finding has such words', () => {
   const remedies = Object.values(errors).map((Failure) => new Failure('').remedy);
-  const advice = [...remedies, ...Object.values(findings).map(({ todo }) => todo)];
+  const advice = [...remedies, ...Object.values(findings).map(({ todo }) => todo)].map(printed);
   expect(advice.filter((text) => unreadable.test(text))).toEqual([]);
 });
 

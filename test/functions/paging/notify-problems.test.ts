@@ -2,9 +2,10 @@ import { expect, test } from '@jest/globals';
 import type { Standing } from '../../../functions/contract/journal.ts';
 import { notifyProblems } from '../../../functions/paging/io/notify-problems.ts';
 import { differencePage, settledPage } from '../../../functions/paging/pages/difference.ts';
-import type { Message } from '../../../functions/paging/pages/page.ts';
+import type { Page } from '../../../functions/paging/pages/page.ts';
 import { obstaclesIn, openProblems, review, withPaged } from '../../../functions/problems/memory.ts';
 import { describeFinding, type Problem } from '../../../functions/problems/problem.ts';
+import { messageOf } from '../../support/printed.ts';
 import { aProblem } from '../../support/problem.ts';
 import { ago, east, instant, now, west } from '../../support/sessions.ts';
 
@@ -29,9 +30,9 @@ const told = async (minutes: string, endPagedIn?: number): Promise<string> => {
   const sent: string[] = [];
   let standing: readonly Standing[] | undefined;
   for (const [minute, letter] of [...minutes].entries()) {
-    const send = (how: string) => async (message: Message) => {
+    const send = (how: string) => async (page: Page) => {
       if (letter === '!' || letter === '?') throw new Error('SNS fails');
-      sent.push(`${minute}${how} ${message.subject.split(': ').at(-1)}`);
+      sent.push(`${minute}${how} ${messageOf(page).subject.split(': ').at(-1)}`);
     };
     const place = { datastore: 'sessions', region: west, availability: { state: 'served', detail: 'd' } } as const;
     const pager = { page: send(''), resolve: send(' quietly'), test: async () => [] };

@@ -14,11 +14,11 @@ import { questionPage } from '../../../functions/paging/pages/approval.ts';
 import { differencePage, finishedPage } from '../../../functions/paging/pages/difference.ts';
 import { separationCommand } from '../../../functions/paging/pages/lines.ts';
 import type { Message } from '../../../functions/paging/pages/page.ts';
-import { renderPage } from '../../../functions/paging/pages/page.ts';
 import { helpPage, promotionCommand } from '../../../functions/paging/pages/run-failed.ts';
 import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
 import { reconcileFailsPage, unservedPage } from '../../../functions/paging/pages/unavailable.ts';
 import { assessmentOf, confirmation, nothingBeside } from '../../support/evidence.ts';
+import { messageOf, printed } from '../../support/printed.ts';
 import { aProblem } from '../../support/problem.ts';
 import { approvalIn, aRun } from '../../support/run.ts';
 import { ago, east, instant, now, outside, sessions, west } from '../../support/sessions.ts';
@@ -42,7 +42,7 @@ const outcomeWith = (parts: Partial<Outcome>): Outcome => ({
   ...parts,
 });
 const ended = (parts: Partial<Outcome>, others?: string[], state?: Partial<RunState>): Message =>
-  renderPage(
+  messageOf(
     outcomePage({
       outcome: outcomeWith(parts),
       state: { run: aRun(), ...(parts.outcome === 'held' && { assessment: assessmentOf() }), ...state },
@@ -53,7 +53,7 @@ const ended = (parts: Partial<Outcome>, others?: string[], state?: Partial<RunSt
   );
 const caught = ({ name, message }: Error) => ({ Error: name, Cause: JSON.stringify({ errorMessage: message }) });
 const help = (parts: Partial<Parameters<typeof helpPage>[0]> = {}): Message =>
-  renderPage(
+  messageOf(
     helpPage({
       region: west,
       execution: 'arn',
@@ -67,7 +67,7 @@ const help = (parts: Partial<Parameters<typeof helpPage>[0]> = {}): Message =>
     }),
   );
 const difference = (reason: string, detail = 'd'): Message =>
-  renderPage(differencePage({ datastore, region: west, availability: served }, aProblem(reason, { detail })));
+  messageOf(differencePage({ datastore, region: west, availability: served }, aProblem(reason, { detail })));
 const ask = (
   facts: Partial<Evidence>,
   { action = 'promote' as 'promote' | 'separate', detail = undefined as string | undefined, run = aRun() } = {},
@@ -76,7 +76,7 @@ const ask = (
   const asked = { ...promotionProposed(datastore, assessment), action };
   const request = requestOf(asked, { owner: 'me', now: new Date(now), seconds: 900 });
   const page = questionPage({ run, assessment, request, region: west, token: 'AQC+/==', detail, outage });
-  return { asked, request, ...renderPage(page) };
+  return { asked, request, ...messageOf(page) };
 };
 /** The requests in a page that people can paste. Each is on its own line. */
 const requestsIn = ({ body }: Message) =>
@@ -175,7 +175,7 @@ test('an approval was an override after all if the only source no longer confirm
 const decisions = (facts: Partial<Evidence>, run = aRun()): string[] => {
   const outcome = outcomeWith({ outcome: 'held', overrideWith: { datastore } });
   const held = outcomePage({ outcome, state: { run, assessment: assessmentOf(facts) }, availability: unserved });
-  return [ask(facts, { run }).body, renderPage(held).body];
+  return [ask(facts, { run }).body, messageOf(held).body];
 };
 
 test.each<[risks: string[], what: string, ownReach: Verdict, primaryApi: Verdict, clientView: Verdict]>([
@@ -341,7 +341,7 @@ test.each<[words: string, confirmations: Evidence['confirmations'] | undefined]>
 
 test('a promotion that Reconcile finished says if the new primary came back empty', () => {
   const page = (lost?: string): string =>
-    renderPage(finishedPage({ name: datastore, here: west, readAt: now }, called, lost)).body;
+    messageOf(finishedPage({ name: datastore, here: west, readAt: now }, called, lost)).body;
   expect(page()).toContain('Nothing to do.');
   expect(page('it holds no keys of clients')).toMatch(/Fill the cache again.*is lost: it holds no keys of clients/s);
 });
@@ -356,14 +356,15 @@ test('a call for help has the cause, the remedy and the request to try again', (
 const promote = promotionCommand(sessions, west);
 const separate = separationCommand(sessions, west);
 test('the manual AWS commands name the Region and its own replication group', () => {
-  expect(promote).toBe(
+  expect(printed(promote)).toBe(
     'aws elasticache failover-global-replication-group --region us-west-2 --global-replication-group-id ldgnf-sessions --primary-region us-west-2 --primary-replication-group-id sessions-usw2',
   );
-  expect(separate).toBe(
+  expect(printed(separate)).toBe(
     'aws elasticache disassociate-global-replication-group --region us-west-2 --global-replication-group-id ldgnf-sessions --replication-group-region us-west-2 --replication-group-id sessions-usw2',
   );
-  for (const command of [promotionCommand, separationCommand]) expect(command(sessions, outside)).toMatch(/-id $/);
-  expect(help({ byHand: promote }).body.split('\n')).toContain(promote);
+  for (const command of [promotionCommand, separationCommand])
+    expect(printed(command(sessions, outside))).toMatch(/-id $/);
+  expect(help({ byHand: promote }).body.split('\n')).toContain(printed(promote));
 });
 
 test.each([
@@ -376,7 +377,7 @@ test.each([
   [false, 'AnotherRegionPromoted'],
   [false, 'PublicationFailed'],
 ])('a call for help offers the separation command: %s after %s', (offered, name) => {
-  expect(help({ error: { Error: name }, lastResort: separate }).body.includes(separate)).toBe(offered);
+  expect(help({ error: { Error: name }, lastResort: separate }).body.includes(printed(separate))).toBe(offered);
 });
 
 test.each<[offered: boolean, what: string, name: string, message: string, state: Partial<RunState>]>([
@@ -389,7 +390,7 @@ test.each<[offered: boolean, what: string, name: string, message: string, state:
   [true, 'people only wrote of throttling', 'SeparationNotCalled', 'ApprovalDeclined: Throttled, I think', {}],
 ])('a call for help offers the separation: %s if %s, and shows no code', (offered, _, name, message, state) => {
   const { body } = help({ error: caught({ name, message }), state, lastResort: separate });
-  expect(body.includes(separate)).toBe(offered);
+  expect(body.includes(printed(separate))).toBe(offered);
   expect(body).not.toContain('[');
 });
 
@@ -408,7 +409,7 @@ test('the page of a separated datastore leads to the rebuild steps, and offers n
 
 test('during an outage, people are told to wait for a change, and a primary does not read what it would lose', () => {
   const page = (parts: Partial<Evidence>): string =>
-    renderPage(unservedPage({ ...facts, ...assessmentOf(parts), availability: unserved })).body;
+    messageOf(unservedPage({ ...facts, ...assessmentOf(parts), availability: unserved })).body;
   expect(page({ change: { status: 'modifying', since: now } })).toMatch(/Wait some minutes.*Expected loss/s);
   expect(page({ change: { status: 'modifying', since: now - 3_600_000 } })).toContain('Decide whether to fail over');
   const roles: Evidence['roles'] = { here: 'PRIMARY', primary: west, disagree: [] };
@@ -418,7 +419,7 @@ test('during an outage, people are told to wait for a change, and a primary does
 
 test('a Region that cannot read its own role assesses no promotion of itself', () => {
   const seen = assessmentOf({ roles: { here: 'unknown', disagree: [] }, preferred: east });
-  const { body } = renderPage(unservedPage({ ...facts, ...seen, availability: unserved }));
+  const { body } = messageOf(unservedPage({ ...facts, ...seen, availability: unserved }));
   expect(body).toContain('us-west-2 cannot read its own role');
   expect(body).not.toMatch(/Fail over to|NotPreferred|Expected loss/);
 });
@@ -484,7 +485,7 @@ test('a switchover that an outage holds offers the failover', () => {
 test('without a confirmation, a page names no limit of the loss, and the risks of both choices', () => {
   const { decision, evidence } = assessmentOf();
   const availability = { state: 'unknown', detail: 'd' } as const;
-  const { body } = renderPage(
+  const { body } = messageOf(
     unservedPage({ ...facts, decision, evidence: { ...evidence, confirmations: [] }, availability }),
   );
   expect(body).toMatch(/Expected loss: unknown.*\nRisk of a failover.*\nRisk of waiting/);

@@ -18,7 +18,7 @@ import {
 import { commandOf } from '../../../functions/paging/pages/gdf-command.ts';
 import { clientsLine, overrideRequest } from '../../../functions/paging/pages/lines.ts';
 import { emptiedPage, overPage, reminderPage } from '../../../functions/paging/pages/outage.ts';
-import { type Page, renderPage } from '../../../functions/paging/pages/page.ts';
+import type { Page } from '../../../functions/paging/pages/page.ts';
 import { helpPage } from '../../../functions/paging/pages/run-failed.ts';
 import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
 import { testPage } from '../../../functions/paging/pages/test-page.ts';
@@ -26,6 +26,7 @@ import { reconcileFailsPage, unservedPage } from '../../../functions/paging/page
 import { unnamed } from '../../../functions/state/principal.ts';
 import { assessmentOf, confirmation, nothingBeside } from '../../support/evidence.ts';
 import { aFence } from '../../support/fence.ts';
+import { messageOf, printed } from '../../support/printed.ts';
 import { aProblem } from '../../support/problem.ts';
 import { aRun } from '../../support/run.ts';
 import { ago, east, instant, now, outside, sessions, west } from '../../support/sessions.ts';
@@ -36,9 +37,9 @@ import { catalog } from '../backups/a-backup.ts';
 type Row = [what: string, page: Page, says: { subject?: RegExp; todo?: string; has?: string; lacks?: string }];
 
 const expectWords = (...[, page, { subject = /./, todo = '', has = '', lacks = 'undefined' }]: Row): void => {
-  const message = renderPage(page);
+  const message = messageOf(page);
   expect(message.subject).toMatch(subject);
-  expect(page.todo.slice(0, todo.length)).toBe(todo);
+  expect(printed(page.todo).slice(0, todo.length)).toBe(todo);
   expect(message.body).toContain(has);
   expect(message.body).not.toContain(lacks);
 };
@@ -305,7 +306,7 @@ test('outside an outage, a request with overrides is not called a failover', () 
 
 test('a value of a request that is no text appears as JSON in its gdf command', () => {
   const command = commandOf({ region: west, machine: 'restore', input: { cache: 'catalog', backup: 7 } });
-  expect(command).toBe('gdf restore catalog --region us-west-2 --backup 7');
+  expect(printed(command)).toBe('gdf restore catalog --region us-west-2 --backup 7');
 });
 
 const demoted = { ...aFence, demotedAt: instant(now), broken: 'b' };
@@ -337,7 +338,7 @@ test.each<[wakes: boolean, what: string, Page]>([
   [false, 'its run died, and no pause was wanted', finished(undefined)],
   [true, 'its run died, and it took ten minutes without a pause', finished(undefined, 600)],
 ])('a lossy switchover wakes people: %s, if %s', (wakes, _, page) => {
-  expect([page.wakes === true, page.todo.includes('Tell the owners')]).toEqual([wakes, wakes]);
+  expect([page.wakes === true, printed(page.todo).includes('Tell the owners')]).toEqual([wakes, wakes]);
 });
 
 test('a lossy switchover says since when writes are at risk, unless older ones may be lost too', () => {

@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals';
-import { type Page, renderPage } from '../../../functions/paging/pages/page.ts';
+import type { Page } from '../../../functions/paging/pages/page.ts';
+import { messageOf } from '../../support/printed.ts';
 
 const page: Page = {
   ...{ kind: 'held', datastore: 'sessions', region: 'us-west-2', about: ['Holds'] },
@@ -16,7 +17,7 @@ test.each<[Partial<Page>, RegExp, boolean]>([
   [{ kind: 'over' }, /^Check first\.$/, false],
   [{ facts: ['Shard 0 takes no write: OOM.'] }, /^Check first\.$/, false],
 ])('the advice on NOREPLICAS in a page with %j is %s', (parts, todo, hasCommand) => {
-  const { body } = renderPage({ ...page, ...parts });
+  const { body } = messageOf({ ...page, ...parts });
   expect(body.split('\n')[1]).toMatch(todo);
   expect(body.includes('modify-cache-parameter-group --region us-west-2')).toBe(hasCommand);
 });

@@ -1,14 +1,15 @@
 import { expect, test } from '@jest/globals';
 import { differences, findings, type Row, restoreFindings } from '../../../functions/problems/catalogue.ts';
+import { printed } from '../../support/printed.ts';
 
 const rows = Object.entries<Row>({ ...differences, ...findings, ...restoreFindings });
 const namesOf = (matches: (row: Row) => boolean): string[] => rows.flatMap(([name, row]) => (matches(row) ? name : []));
 
 test('each row gives people a task', () => {
-  expect(namesOf(({ todo }) => /^(Nothing|Do nothing|Wait)/.test(todo))).toEqual([]);
+  expect(namesOf(({ todo }) => /^(Nothing|Do nothing|Wait)/.test(printed(todo)))).toEqual([]);
 });
 
 test('no row promises a repair that a pause would prevent', () => {
   const promise = /(?<!Unless automation is off, )Reconcile (tries|does the rest|writes|leads|repairs|publishes)/;
-  expect(namesOf(({ todo, changed }) => promise.test(`${todo} ${changed}`))).toEqual([]);
+  expect(namesOf(({ todo, changed }) => promise.test(`${printed(todo)} ${changed}`))).toEqual([]);
 });

@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals';
+import { aws } from '../../../functions/contract/advice.ts';
 import type { DnsClients, DnsName } from '../../../functions/contract/dns-clients.ts';
 import type { Intent } from '../../../functions/contract/journal.ts';
 import { plannedFlag } from '../../../functions/failover/dry-run.ts';
@@ -114,7 +115,7 @@ test.each<[string, DnsClients | undefined, FlagOutcome, said: string | undefined
 ])('what the primary pages if %s', (...[, dns, flag, said, command]) => {
   const found = flagDifference(pass(), { deployment: { account: '1' }, dns, flag });
   expect(found?.detail).toEqual(said && expect.stringContaining(said));
-  expect(found?.commands?.[0]?.command).toBe(command && `aws s3api ${command}`);
+  expect(found?.commands?.[0]?.command).toEqual(command && aws(`s3api ${command}`));
   expect(
     flagDifference(pass({}, { accepted: recordOf(east, 3) }), { deployment: { account: '1' }, dns, flag }),
   ).toBeUndefined();

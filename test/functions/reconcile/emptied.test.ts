@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals';
 import example from '../../../failover.config.ts';
 import { emptiedPage } from '../../../functions/paging/pages/outage.ts';
-import { renderPage } from '../../../functions/paging/pages/page.ts';
 import { backupsAtStake, copiedLoss, freshLosses, newlyEmptied } from '../../../functions/reconcile/emptied.ts';
 import { rememberRole } from '../../../functions/reconcile/memory.ts';
+import { messageOf } from '../../support/printed.ts';
 import { primaryLost, probeMemory } from '../../support/readings.ts';
 import { ago } from '../../support/sessions.ts';
 import { memory } from '../../support/standing.ts';
@@ -64,7 +64,7 @@ test.each([
 ])('DATA LOST of %s shows its way back, and how to accept the loss', (datastore, way) => {
   const availability = { state: 'served', detail: 'it takes writes' } as const;
   const facts = { datastore, region: away, availability, at: 0, shards: ['0'], of: 1, isFlush: true };
-  const { body } = renderPage(emptiedPage({ ...facts, backups: atStake(away)[0] }));
+  const { body } = messageOf(emptiedPage({ ...facts, backups: atStake(away)[0] }));
   expect(body).toMatch(way);
   expect(body).toContain('gdf backup copy --region us-west-2 --accept');
 });

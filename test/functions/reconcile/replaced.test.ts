@@ -7,6 +7,7 @@ import { rememberPass, rememberRole } from '../../../functions/reconcile/memory.
 import type { Planned } from '../../../functions/reconcile/pass.ts';
 import { epochToFenceWith, mayBeReplacedUnseen, withSuccessor } from '../../../functions/reconcile/replaced.ts';
 import { heldDifference } from '../../../functions/reconcile/unsettled.ts';
+import { printed } from '../../support/printed.ts';
 import { answered, failed, recordOf, shardLook, touchAnswer } from '../../support/readings.ts';
 import { east, groupView, instant, now, outside, sessions, west } from '../../support/sessions.ts';
 import { type Facts, intent, memory, observation, promoted, seen, step } from '../../support/standing.ts';
@@ -106,7 +107,7 @@ test.each<[string, Given]>([
     { mine: { ...later, separated: true }, theirs: { ...later, separated: true } },
   ],
 ])('a successor needs no page of its own if %s', (_, given) => {
-  expect(problemsIn(given).filter(({ todo }) => todo?.includes('will keep its data'))).toEqual([]);
+  expect(problemsIn(given).filter(({ todo }) => printed(todo).includes('will keep its data'))).toEqual([]);
 });
 
 test('a replaced primary whose cache is down keeps writers away too, and does not offer to publish itself', () => {

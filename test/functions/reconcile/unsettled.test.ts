@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals';
+import { aws, switchName } from '../../../functions/contract/advice.ts';
 import { ClaimLost, SwitchedOff } from '../../../functions/contract/errors.ts';
 import { transientMs } from '../../../functions/problems/catalogue.ts';
 import { delayOf } from '../../../functions/problems/problem.ts';
@@ -43,7 +44,7 @@ test('a repair that the switch forbids is paged only if it stays undone', () => 
   expect(forbiddenDifference(look, { kind: 'settled', undone: 'x' })).toMatchObject({
     detail: 'x, but the switch is off',
     afterMs: transientMs,
-    commands: [{ command: expect.stringContaining('delete-parameter') }],
+    commands: [{ command: { parts: expect.arrayContaining([aws('ssm delete-parameter'), switchName('sessions')]) } }],
   });
 });
 

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { explain } from '../../../cli/failure.ts';
-import { renderPage } from '../../../functions/paging/pages/page.ts';
 import { attempt } from '../../../functions/shared/call-result.ts';
+import { messageOf } from '../../support/printed.ts';
 
 const policy = 'arn:aws:organizations::777788889999:policy/o-example/service_control_policy/p-example';
 
@@ -15,7 +15,7 @@ const denied = async (reason: string): Promise<string> => {
 };
 
 const pageWith = (fact: string): string =>
-  renderPage({
+  messageOf({
     kind: 'failed',
     datastore: 'sessions',
     region: 'us-west-2',

@@ -6,6 +6,7 @@ import { describeFinding } from '../../../../functions/problems/problem.ts';
 import { checkCheaply, checkReadiness, readinessNow } from '../../../../functions/readiness/io/run-checks.ts';
 import type { Stage } from '../../../support/ports.ts';
 import { endpointParameter, switchParameter } from '../../../support/ports.ts';
+import { printed } from '../../../support/printed.ts';
 import { answered, failed, probeMemory, recordOf } from '../../../support/readings.ts';
 import { setIncident } from '../../../support/run.ts';
 import {
@@ -215,7 +216,7 @@ test.each<[reason: keyof typeof readiness, detail: string, spoil: (it: Stage) =>
   spoil(it);
   const findings = await findingsOf(it);
   expect(findings).toEqual([{ reason, detail: expect.stringContaining(detail) }]);
-  expect(findings.map(describeFinding).join()).toContain(readiness[reason].todo);
+  expect(findings.map(describeFinding).map(printed).join()).toContain(printed(readiness[reason].todo));
 });
 
 test.each([

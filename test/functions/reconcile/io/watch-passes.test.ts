@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals';
+import { unnamedDeployment } from '../../../../functions/contract/deployment.ts';
 import { notePass, watchPasses } from '../../../../functions/reconcile/io/watch-passes.ts';
 import { sessions, west } from '../../../support/sessions.ts';
 import { calm, minuteLater, turn } from './a-pass.ts';
@@ -8,7 +9,8 @@ const told = async (minutes: string): Promise<string> => {
   const it = calm();
   const sent: string[] = [];
   for (const [minute, letter] of [...minutes].entries()) {
-    if (letter !== '-') await watchPasses(it.ports, { here: west, name: 'sessions', datastore: sessions });
+    if (letter !== '-')
+      await watchPasses(it.ports, { deployment: unnamedDeployment, here: west, name: 'sessions', datastore: sessions });
     if (letter === 'r') await Promise.all([notePass(it.ports, 'sessions'), turn(it)]);
     sent.push(...it.pages.splice(0).map(({ subject }) => `${minute} ${subject.split(': ').at(-1)}`));
     minuteLater(it);

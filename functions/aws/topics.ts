@@ -1,8 +1,7 @@
 import { PublishCommand, SNSClient } from '@aws-sdk/client-sns';
-import type { Deployment } from '../contract/deployment.ts';
-import { inDeployment } from '../contract/in-deployment.ts';
+import { type Audience, advice, gdf, print, runbookSection } from '../contract/advice.ts';
 import type { Message } from '../contract/message.ts';
-import { type Channel, channels, pagedLogLine, runbookPath } from '../contract/names.ts';
+import { type Channel, channels, pagedLogLine } from '../contract/names.ts';
 import { plainLine } from '../contract/plain-line.ts';
 import type { Region } from '../contract/region.ts';
 import { variables } from '../contract/settings.ts';
@@ -14,6 +13,9 @@ import { ended } from '../shared/sentence.ts';
 import { clientsOf } from './clients.ts';
 import { chatForm, type Form, pagerForms, plainForm } from './page-forms.ts';
 
+/** The port `Pager`, for pages that are text already. */
+type Topics = { readonly [Call in keyof Pager]: (message: Message) => ReturnType<Pager[Call]> };
+
 /** A message for a topic, and why SNS did not take it. */
 interface Sent {
   readonly channel: Channel;
@@ -21,7 +23,7 @@ interface Sent {
 }
 
 /** SNS, with this Region's topics. They get a page at the same time, so that a failure of one stops no other. */
-export const pager: Adapter<Pager> = (runtime) => {
+export const topics: Adapter<Topics> = (runtime) => {
   const { region, config } = runtime.settings;
   const client = clientsOf(runtime, (options) => new SNSClient(options));
 
@@ -37,18 +39,11 @@ export const pager: Adapter<Pager> = (runtime) => {
   };
   const send = (forms: Partial<Record<Channel, readonly Form[]>>): Promise<readonly Sent[]> =>
     Promise.all(channelsOf(runtime).flatMap((channel) => forms[channel]?.map((form) => publish(channel, form)) ?? []));
-  const formsOf = (written: Message) => {
-    const message = directedTo(config, written);
-    return {
-      plain: [plainForm(message, config.runbook)],
-      pager: pagerForms(message, {
-        runbook: config.runbook,
-        topicArn: topicsOf(runtime).plain,
-        now: runtime.clock.now(),
-      }),
-      chat: [chatForm(message, config.runbook)],
-    };
-  };
+  const formsOf = (message: Message) => ({
+    plain: [plainForm(message)],
+    pager: pagerForms(message, { topicArn: topicsOf(runtime).plain, now: runtime.clock.now() }),
+    chat: [chatForm(message, config.runbook)],
+  });
 
   return {
     page: async (message) => {
@@ -58,7 +53,7 @@ export const pager: Adapter<Pager> = (runtime) => {
       // A chat wakes nobody.
       if (!took('plain') && !took(message.pager.opens ? 'pager' : 'chat')) throw failureOf(sent, 'plain');
       const refusal = message.pager.opens && failureOf(sent, 'pager');
-      if (refusal) await send(formsOf(notPaged(message, { region, reason: describeError(refusal) })));
+      if (refusal) await send(formsOf(notPaged(message, { config, region, reason: describeError(refusal) })));
       runtime.log.info(pagedLogLine, { subject: message.subject, clients: message.body.split('\n', 1).join() });
     },
     resolve: async (message) => {
@@ -72,28 +67,22 @@ export const pager: Adapter<Pager> = (runtime) => {
   };
 };
 
-const directedTo = (deployment: Deployment, { body, chat, ...message }: Message): Message => ({
-  ...message,
-  body: inDeployment(deployment, body),
-  chat: { ...chat, body: inDeployment(deployment, chat.body) },
-});
-
 const failureOf = (sent: readonly Sent[], channel: Channel): unknown =>
   sent.find((each) => each.channel === channel && each.failure)?.failure;
 
 /** Tells the other topics that the pager's topic did not take a page. The pager gets nothing of it. */
 export const notPaged = (
   { subject, chat: { thread } }: Message,
-  { region, reason }: { readonly region: Region; readonly reason: string },
+  { config, region, reason }: { readonly config: Audience; readonly region: Region; readonly reason: string },
 ): Message => {
   const body = [
     `The pager probably woke nobody for this page: ${ended(subject)}`,
     'Call the person who is on call.',
     '',
     ended(`The pager's topic in ${region} did not take it: ${plainLine(reason)}`),
-    'The page is not sent again. Repair the topic, and test it: gdf ready --page',
+    print(config, advice`The page is not sent again. Repair the topic, and test it: ${gdf('ready --page')}`),
     '',
-    `Runbook: ${runbookPath}#test-the-pages`,
+    print(config, advice`Runbook: ${runbookSection('Test the pages')}`),
   ].join('\n');
   return { subject: `NOT PAGED: ${subject}`, body, chat: { body, thread }, pager: { resolves: [] } };
 };

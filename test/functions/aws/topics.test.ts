@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { pager } from '../../../functions/aws/pager.ts';
+import { topics } from '../../../functions/aws/topics.ts';
 import type { Message } from '../../../functions/contract/message.ts';
 import { AwsError } from '../../../sandbox/aws/service.ts';
 import { frontWorld, scripted } from './front-world.ts';
@@ -18,8 +18,8 @@ const pagerWith = (refusing: readonly string[]) => {
     return { MessageId: 'm' };
   };
   const { world } = frontWorld([scripted('sns', 'Publish', [publish])]);
-  const topics = { topicArn: arn('plain'), pagerTopicArn: arn('pager'), chatTopicArn: arn('chat') };
-  return { took, notPaged, port: pager({ ...world, settings: { ...world.settings, ...topics } }) };
+  const arns = { topicArn: arn('plain'), pagerTopicArn: arn('pager'), chatTopicArn: arn('chat') };
+  return { took, notPaged, port: topics({ ...world, settings: { ...world.settings, ...arns } }) };
 };
 
 const quiet: Message = { subject: 's', body: 'b', chat: { body: 'b', thread: undefined }, pager: { resolves: ['k'] } };
