@@ -1,3 +1,4 @@
+import { print } from '../../functions/contract/advice.ts';
 import { Outcome } from '../../functions/contract/execution.ts';
 import { knownParts } from '../../functions/contract/known-parts.ts';
 import type { Guard } from '../../functions/contract/request.ts';
@@ -26,7 +27,7 @@ interface Waiting {
 export const waitForChange = async (session: Session, waiting: Waiting, output: unknown): Promise<boolean> => {
   const change = passingIn(output).find(({ guard }) => guard === 'ChangeInProgress');
   if (!change) return false;
-  terminal.say('', { text: guardLine(change), style: 'warn' });
+  terminal.say('', { text: print(session.config, guardLine(change)), style: 'warn' });
   if (!(await agreesToWait(waiting))) return false;
   terminal.say(`Waiting for the change to end, for up to ${durationOf(maxWaitMs)}. Ctrl-C stops.`);
   await interruptible('No switchover was started. Nothing changed.', () => repeatDryRun(session, waiting));

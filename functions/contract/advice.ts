@@ -7,7 +7,7 @@ import { runbookPath } from './names.ts';
  */
 export type Advice = string | Reference | { readonly parts: readonly (string | Reference)[] } | Unprinted;
 
-/** A command or a name whose spelling depends on the reader. */
+/** A command or a name whose spelling depends on the reader, or a quotation. */
 export interface Reference<Kind extends keyof typeof printers = keyof typeof printers> {
   readonly kind: Kind;
   readonly value: string;
@@ -37,6 +37,7 @@ const printers = {
   switch: (datastore: string, audience: Audience): string => namesIn(audience).switchParameter(datastore),
   acknowledged: (datastore: string, audience: Audience): string => namesIn(audience).acknowledgedParameter(datastore),
   runbook: (heading: string, { runbook = runbookPath }: Audience): string => `${runbook}#${anchorOf(heading)}`,
+  quoted: (text: string): string => text,
 };
 
 /** Advice as text. Pure. */
@@ -97,6 +98,9 @@ export const acknowledgedName = referenceTo('acknowledged');
 
 /** A link to the runbook section with that heading. Guards, failures and differences have sections with their names. */
 export const runbookSection = referenceTo('runbook');
+
+/** Text with what people typed. A page does not take a word in it for the answer of a cache. */
+export const quoted = referenceTo('quoted');
 
 /** The anchor follows the rules of GitHub. */
 const anchorOf = (heading: string): string =>

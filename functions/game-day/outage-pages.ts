@@ -1,4 +1,4 @@
-import { type Advice, advice, gdf } from '../contract/advice.ts';
+import { type Advice, advice, gdf, quoted } from '../contract/advice.ts';
 import type { Datastore } from '../contract/config.ts';
 import type { GameDay, GameDayReport, GameDayState, OutageEnd, OutageReport } from '../contract/game-day.ts';
 import { gdfCommand } from '../paging/pages/gdf-command.ts';
@@ -33,7 +33,7 @@ export const outageBeginsPage = (day: GameDay, { gameDays, policy }: Datastore):
     facts: [
       ...pauseLines(day, { limit: gameDays?.outageLimit ?? 0, freeze: policy.freeze }),
       `Pages and alarms of ${home} do not know of the game day. Repair nothing there until its verdict has come.`,
-      ended(`The game day was started${by}${reason === undefined ? '' : `: ${reason}`}`),
+      quoted(ended(`The game day was started${by}${reason === undefined ? '' : `: ${reason}`}`)),
     ],
     execution: day.execution.id,
     about: ['Game days'],

@@ -1,4 +1,4 @@
-import { type Advice, advice } from '../contract/advice.ts';
+import { type Advice, advice, quoted } from '../contract/advice.ts';
 import type { Obstacle } from '../contract/journal.ts';
 import type { PageCommand, PageRequest } from '../contract/message.ts';
 import { anotherError } from '../shared/runbook-link.ts';
@@ -68,14 +68,17 @@ export const delayOf = (problem: Problem): number =>
     ? Number.POSITIVE_INFINITY
     : (problem.afterMs ?? rowOf(problem).afterMs ?? 0);
 
-/** The problems whose stored detail may have a command. Other details may quote people. */
-const withCommands: readonly ProblemName[] = ['NotRedundant', 'StandbyDiffers'];
+/** A stored detail. Most are plain, but that of a switch quotes people, and two others may have a command. */
+export const detailAsAdvice = ({ reason, detail }: Pick<Obstacle, 'reason' | 'detail'>): Advice => {
+  const name = reasonOf(reason);
+  if (name === 'SwitchForgotten') return quoted(detail);
+  return name === 'NotRedundant' || name === 'StandbyDiffers' ? storedAdvice(detail) : detail;
+};
 
 /** A problem as a dry run and `gdf ready` report it. */
 export const describeFinding = (problem: Obstacle): Advice => {
   const level = isBlocking(problem) ? 'Would stop a failover' : 'To fix before the next failover';
   // A newer Region may know more problems.
   const todo = reasonOf(problem.reason) === 'ReconcileFailed' ? '' : advice`. ${rowOf(problem).todo}`;
-  const detail = withCommands.includes(reasonOf(problem.reason)) ? storedAdvice(problem.detail) : problem.detail;
-  return advice`${level}: ${problem.reason}: ${detail}${todo}`;
+  return advice`${level}: ${problem.reason}: ${detailAsAdvice(problem)}${todo}`;
 };

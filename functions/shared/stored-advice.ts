@@ -2,7 +2,7 @@ import { type Advice, aws, gdf, joined } from '../contract/advice.ts';
 import { gdfVerbs } from '../contract/gdf-verbs.ts';
 
 const command = new RegExp(
-  `(\\baws elasticache [a-z-]+ --.*?(?=\`|\\)?\\. |\\)?\\.?$)|(?<=: )gdf (?:--deployment \\w+ )?(?:${gdfVerbs.join('|')})\\b[\\w -]*)`,
+  `(\\baws elasticache [a-z -]+ --.*?(?=\`| aws |\\)?\\. |\\)?\\.?$)|(?<=: )gdf (?:--deployment \\w+ )?(?:${gdfVerbs.join('|')})\\b[\\w -]*)`,
 );
 
 /**

@@ -1,7 +1,7 @@
 import { factsOfEvidence } from '../../advice/facts-of-evidence.ts';
 import { insteadOfFailover, nextStep } from '../../advice/next-step.ts';
 import { wordsOf } from '../../advice/words.ts';
-import { type Advice, advice, aws, machineName } from '../../contract/advice.ts';
+import { type Advice, advice, aws, machineName, quoted } from '../../contract/advice.ts';
 import type { ApprovalRequest, Asked } from '../../contract/approval.ts';
 import type { Assessment, Run } from '../../contract/execution.ts';
 import { names } from '../../contract/names.ts';
@@ -140,7 +140,7 @@ const ofPromotion = (facts: QuestionPageInput): Pick<Page, 'facts' | 'details'> 
       ...asked.map((each) =>
         isStandIn(each.guard, evidence)
           ? `The outage is confirmed only by ${confirmedBy(evidence).join(' and ')}.`
-          : `Your approval overrides ${guardLine(each)}`,
+          : advice`Your approval overrides ${guardLine(each)}`,
       ),
       ...(before.length > 0 ? [`The request already overrides ${before.join(', ')}.`] : []),
     ],
@@ -169,9 +169,9 @@ const ofSeparation = (facts: QuestionPageInput): Pick<Page, 'facts' | 'details'>
   };
 };
 
-const secondPerson = ({ run, request }: QuestionPageInput): string[] =>
+const secondPerson = ({ run, request }: QuestionPageInput): Advice[] =>
   needsSecondPerson(run, request.asked.action)
-    ? [`${run.requestedBy ?? 'Somebody'} started this run. Somebody else must approve it.${reasonOf(run)}`]
+    ? [quoted(`${run.requestedBy ?? 'Somebody'} started this run. Somebody else must approve it.${reasonOf(run)}`)]
     : [];
 
 const reasonOf = ({ reason }: Run): string => (filledIn(reason) ? ended(` Their reason: ${reason}`) : '');

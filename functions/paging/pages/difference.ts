@@ -5,7 +5,16 @@ import type { Intent } from '../../contract/journal.ts';
 import type { Region } from '../../contract/region.ts';
 import { isLate } from '../../failover/outcome.ts';
 import type { Availability } from '../../health/availability.ts';
-import { isDaily, nameOf, type Problem, reasonOf, rowOf, sectionOf, wakes } from '../../problems/problem.ts';
+import {
+  detailAsAdvice,
+  isDaily,
+  nameOf,
+  type Problem,
+  reasonOf,
+  rowOf,
+  sectionOf,
+  wakes,
+} from '../../problems/problem.ts';
 import { dnsTodo } from '../../publication/dns-lines.ts';
 import { rebuilding } from '../../shared/runbook-link.ts';
 import { ended } from '../../shared/sentence.ts';
@@ -38,7 +47,7 @@ export const differencePage = ({ availability, ...place }: Place, problem: Probl
     clients: `${clientsLine(availability)} ${isSecond ? 'Another' : 'The'} problem: ${summary}${error ? ` with ${error}` : ''}.`,
     todo: ((isSecond || reason === 'RecordNotChanged') && forDns) || todo,
     facts: [
-      ended(`${error ?? reason}: ${detail}`),
+      detailAsAdvice({ reason, detail: ended(`${error ?? reason}: ${detail}`) }),
       ...(isSecond ? [advice`To correct that: ${todo}`] : []),
       ...(changed === undefined ? [] : [changed]),
       ...(problem.facts ?? []),

@@ -2,7 +2,7 @@ import { factsOfVerdict } from '../../advice/facts-of-verdict.ts';
 import { nextStep } from '../../advice/next-step.ts';
 import type { StepCode } from '../../advice/step.ts';
 import { wordsOf } from '../../advice/words.ts';
-import { type Advice, advice, aws, machineName } from '../../contract/advice.ts';
+import { type Advice, advice, aws, machineName, quoted } from '../../contract/advice.ts';
 import type { Datastore } from '../../contract/config.ts';
 import { groupIdIn } from '../../contract/config-regions.ts';
 import type { Confirmation, Evidence, Objection } from '../../contract/evidence.ts';
@@ -39,7 +39,10 @@ export const todoLine = (availability: Availability): Advice =>
   wordsOf(nextStep(factsOfVerdict(availability, undefined)));
 
 /** A guard and its reason, as one line. */
-export const guardLine = ({ guard, reason }: Objection): string => ended(`${guard}: ${reason}`);
+export const guardLine = ({ guard, reason }: Objection): Advice => {
+  const line = ended(`${guard}: ${reason}`);
+  return guard === 'AutomationOff' ? quoted(line) : line;
+};
 
 /**
  * The evidence as text for people, with one line for each source. A Region that is the primary already gets only the

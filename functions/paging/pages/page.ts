@@ -9,6 +9,7 @@ import {
   print,
   runbookSection,
 } from '../../contract/advice.ts';
+import { unnamedDeployment } from '../../contract/deployment.ts';
 import { executionNameOf } from '../../contract/execution-name.ts';
 import type { Message, PageCommand, PageRequest } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
@@ -125,7 +126,10 @@ const threadOf = ({ datastore = 'unknown', outage, execution }: Page): string | 
  * A line on the policy that denied a call, if the facts show one. It comes before advice that cannot work meanwhile.
  */
 export const onDenial = (facts: readonly Advice[]): readonly string[] =>
-  quotesIn(facts)
+  facts
+    // The note of a switch that cannot be read has AWS's message, so a quotation counts if it has AWS's words.
+    .map((fact) => print(unnamedDeployment, fact))
+    .filter((fact) => fact.includes('not authorized'))
     .flatMap((fact) => policyInTheWay(fact) ?? [])
     .slice(0, 1)
     .map((policy) => `Access is denied: ${policy}.`);
@@ -136,8 +140,7 @@ export const onDenial = (facts: readonly Advice[]): readonly string[] =>
  */
 export const withReplicaAdvice = (page: Page): Page => {
   const { kind, region, clients, todo, facts, details = [], commands = [], about } = page;
-  if (kind === 'over' || !quotesIn([clients, ...facts, ...details]).some((line) => /\bNOREPLICAS\b/.test(line)))
-    return page;
+  if (kind === 'over' || ![clients, ...facts, ...details].flatMap(partsOf).some(namesNoReplicas)) return page;
   const cause = `The cache has fewer replicas than ${minReplicas} demands`;
   return {
     ...page,
@@ -161,6 +164,4 @@ export const withReplicaAdvice = (page: Page): Page => {
   };
 };
 
-/** The parts of some lines that may quote the answer of a service. */
-const quotesIn = (lines: readonly Advice[]): readonly string[] =>
-  lines.flatMap(partsOf).filter((part) => typeof part === 'string');
+const namesNoReplicas = (part: Advice): boolean => typeof part === 'string' && /\bNOREPLICAS\b/.test(part);

@@ -1,7 +1,7 @@
 import { factsOfVerdict } from '../../advice/facts-of-verdict.ts';
 import { nextStep } from '../../advice/next-step.ts';
 import { wordsOf } from '../../advice/words.ts';
-import { type Advice, acknowledgedName, advice, aws, gdf } from '../../contract/advice.ts';
+import { type Advice, acknowledgedName, advice, aws, gdf, quoted } from '../../contract/advice.ts';
 import type { Epoch } from '../../contract/epoch.ts';
 import { parseCause } from '../../contract/error-code.ts';
 import type { Decision, Evidence, Objection } from '../../contract/evidence.ts';
@@ -150,11 +150,14 @@ const whatWasDone = (outcome: Outcome, state: RunState): Pick<Page, 'facts' | 'd
 });
 
 /** An approval covers a guard, whatever its reason. So the check right before the call may have found a real doubt. */
-const approvedLine = (objection: Objection, { assessment, promotion }: RunState): string => {
-  if (!assessment || !isStandIn(objection.guard, assessment.evidence)) return `${overridden}${guardLine(objection)}`;
+const approvedLine = (objection: Objection, { assessment, promotion }: RunState): Advice => {
+  if (!assessment || !isStandIn(objection.guard, assessment.evidence))
+    return advice`${overridden}${guardLine(objection)}`;
   const { decision, evidence } = promotion?.lastCheck ?? assessment;
   const doubt = decision.objections.find(({ guard }) => guard === objection.guard && !isStandIn(guard, evidence));
-  return doubt ? `${overridden}${guardLine(doubt)}` : standInLine(assessment.evidence, 'the approval took its place');
+  return doubt
+    ? advice`${overridden}${guardLine(doubt)}`
+    : standInLine(assessment.evidence, 'the approval took its place');
 };
 
 /** A run may publish before ElastiCache shows the new roles. The other Region copies the parameter only then. */
@@ -213,11 +216,12 @@ export const wasServed = (evidence: Evidence | undefined): boolean =>
   evidence !== undefined && whoCanWrite(signsOf(evidence)).state === 'served';
 
 /** Why a run held, or what it would do. If a guard decided, the line of that guard has the reason. */
-const reasonLines = ({ outcome, reason, objections, heldBy }: Outcome, decision: Decision | undefined): string[] => {
+const reasonLines = ({ outcome, reason, objections, heldBy }: Outcome, decision: Decision | undefined): Advice[] => {
   const byGuard =
     heldBy === undefined && objections.some(({ guard }) => guard === decision?.code) ? decision : undefined;
   const verb = byGuard?.action === 'hold' ? 'stop' : byGuard?.action;
   if (outcome === 'planned') return [ended(`A real run ${verb ? `would ${verb}` : reason}`)];
+  if (heldBy === 'ApprovalDeclined') return [quoted(sentenceOf(reason))];
   return byGuard ? [] : [sentenceOf(reason)];
 };
 
@@ -247,7 +251,7 @@ const waitLine = ({ region, rtoMs }: Outcome, bound: 'at most' | 'about'): strin
   return `${who} could not write for ${rtoMs === undefined ? 'an unknown time' : `${bound} ${inSeconds(rtoMs)}`}.`;
 };
 
-const figuresOfSwitchover = (result: Outcome, { requestedBy, reason }: Run): string[] => [
+const figuresOfSwitchover = (result: Outcome, { requestedBy, reason }: Run): Advice[] => [
   waitLine(result, 'at most'),
   result.outcome === 'lossless'
     ? 'No acknowledged write was lost.'
@@ -255,8 +259,10 @@ const figuresOfSwitchover = (result: Outcome, { requestedBy, reason }: Run): str
   ...(result.recoveryPoint === undefined
     ? []
     : [`At risk are the writes that the old primary took since ${timeOf(result.recoveryPoint)}.`]),
-  ended(
-    `The primary was moved on purpose${requestedBy === undefined ? '' : `, by ${requestedBy}`}${reason === undefined ? '' : `: ${reason}`}`,
+  quoted(
+    ended(
+      `The primary was moved on purpose${requestedBy === undefined ? '' : `, by ${requestedBy}`}${reason === undefined ? '' : `: ${reason}`}`,
+    ),
   ),
 ];
 
@@ -281,12 +287,12 @@ const figures = (result: Outcome, { assessment }: RunState): string[] => {
 };
 
 /** The approval, the overridden guards and the switch, as lines of the page. */
-const byPeople = ({ waived = [], approvedBy, switchNote, objections }: Outcome): string[] => [
-  ...(approvedBy === undefined ? [] : [approvalLine(approvedBy)]),
-  ...waived.map((each) => `${overridden}${guardLine(each)}`),
+const byPeople = ({ waived = [], approvedBy, switchNote, objections }: Outcome): Advice[] => [
+  ...(approvedBy === undefined ? [] : [quoted(approvalLine(approvedBy))]),
+  ...waived.map((each) => advice`${overridden}${guardLine(each)}`),
   ...(switchNote === undefined || objections.some(({ guard }) => guard === 'AutomationOff')
     ? []
-    : [`The switch: ${switchNote}.`]),
+    : [quoted(`The switch: ${switchNote}.`)]),
 ];
 
 const approvalLine = (name: string): string =>

@@ -1,0 +1,65 @@
+import { describe, expect, test } from '@jest/globals';
+import { pageLines } from '../../../cli/runs/page-lines.ts';
+import { rendered } from '../../../cli/text.ts';
+import { chatForm, pagerForms, plainForm } from '../../../functions/aws/page-forms.ts';
+import type { Outcome, Run } from '../../../functions/contract/execution.ts';
+import { GameDayState } from '../../../functions/contract/game-day.ts';
+import { outageBeginsPage } from '../../../functions/game-day/outage-pages.ts';
+import { differencePage } from '../../../functions/paging/pages/difference.ts';
+import { type Page, renderPage } from '../../../functions/paging/pages/page.ts';
+import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
+import { aGameDay } from '../../report/a-game-day.ts';
+import { aRun } from '../../support/run.ts';
+import { instant, now, sessions, west } from '../../support/sessions.ts';
+
+const config = { account: '111122223333', name: 'staging', runbook: 'https://wiki.example/runbook' };
+const session = { config, flags: ' --deployment staging --profile ops', awsFlags: ' --profile ops' };
+
+/** What mail, pager, chat and gdf show of a page. */
+const textsOf = (page: Page): readonly string[] => {
+  const message = renderPage({ ...page, wakes: true }, config);
+  const [incident] = pagerForms(message, { topicArn: 'arn:aws:sns:us-west-2:1:failover', now: new Date(now) });
+  return [
+    plainForm(message).Message,
+    JSON.parse(incident?.Message ?? '').AlarmDescription,
+    JSON.parse(chatForm(message, config.runbook).Message).content.description,
+    pageLines(page, session)
+      .map((line) => rendered(line, false))
+      .join('\n'),
+  ];
+};
+
+const place = { datastore: 'sessions', region: west, availability: { state: 'served', detail: 'it writes' } } as const;
+
+const ended = (parts: Partial<Outcome>, run: Partial<Run> = {}): Page => {
+  const usual = { outcome: 'held', reason: 'it held', closedAt: instant(now) } as const;
+  const outcome = { ...place, ...usual, degraded: [], objections: [], ...parts };
+  return outcomePage({ outcome, state: { run: aRun(run) }, availability: place.availability });
+};
+
+describe.each<[string, (text: string) => Page]>([
+  ['the reason of a switchover', (reason) => ended({ outcome: 'lossless' }, { mode: 'switchover', reason })],
+  ['the name of an approver', (approvedBy) => ended({ outcome: 'lossy', approvedBy })],
+  ['the reason of a decline', (reason) => ended({ heldBy: 'ApprovalDeclined', reason: `Declined: ${reason}` })],
+  ['the note of the switch', (switchNote) => ended({ switchNote })],
+  ['the guard of the switch', (reason) => ended({ objections: [{ guard: 'AutomationOff', reason }] })],
+  ['a forgotten switch', (detail) => differencePage(place, { reason: 'SwitchForgotten', detail })],
+  [
+    'the reason of a game day',
+    (reason) => outageBeginsPage({ ...GameDayState.parse(aGameDay().run.state).day, reason }, sessions),
+  ],
+])('%s', (_, pageWith) => {
+  test.each([
+    'gdf ready fails for the stack failover-us-west-2',
+    'see: gdf status, and the state machine "restore"',
+    'ran aws elasticache describe-events --region us-west-2 at 9.30',
+    'as docs/runbook.md#holds says',
+    'yesterday we saw NOREPLICAS',
+    'blocked with an explicit deny',
+    'lost the --task-token',
+  ])('appears as typed, and changes nothing else: %s', (text) => {
+    const expected = textsOf(pageWith('some words')).map((each) => each.replaceAll('some words', text));
+    expect(expected.filter((each) => each.includes(text))).toHaveLength(4);
+    expect(textsOf(pageWith(text))).toEqual(expected);
+  });
+});
