@@ -1,17 +1,20 @@
+import type { Event } from './events.ts';
 import type { Alert } from './pager.ts';
-import {
-  type Command,
-  type Event,
-  type Group,
-  MINUTE_MS as minute,
-  type SeenPage,
-  type Snapshot,
-  type Story,
-} from './story.ts';
+import { actNamed } from './plots.ts';
+import { type Command, type Group, MINUTE_MS as minute, type SeenPage, type Snapshot, type Story } from './story.ts';
 
 export const [east, west] = ['us-east-1', 'us-west-2'];
 const regions = [east, west];
-export const fault: Event = { at: 0, until: 20 * minute, what: 'us-east-1 is dark', by: 'fault' };
+
+/** An act in a minute. */
+export const event = (at: number, act: string, region = east): Event => ({
+  at: at * minute,
+  what: act,
+  act,
+  region,
+  by: actNamed(act).by,
+});
+export const fault: Event = { ...event(0, '@ is dark'), until: 20 * minute };
 
 export type Told = Partial<Story> & { readonly down?: Group };
 

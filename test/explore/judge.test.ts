@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
-import { east, fault, incident, page, ran, story, type Told, until, west } from './a-story.ts';
+import { east, event, fault, incident, page, ran, story, type Told, until, west } from './a-story.ts';
 import { findingsIn } from './judge.ts';
-import { type Event, MINUTE_MS as minute, type SeenPage } from './story.ts';
+import { MINUTE_MS as minute, type SeenPage } from './story.ts';
 
 const all = 'the parameters';
 const outage: Told = { down: all, alerts: incident(7, 21) };
@@ -19,7 +19,7 @@ const forOutage = { ...held('To move'), page: page(7, 'HELD', 'Find out first wh
 const refused = (region: string) => ({ ...held(`To move, only if ${region} is not the primary`), status: 2 });
 
 const astray = [{ of: 'key', region: west, restarts: false, epoch: { counter: 9, region: west } }] as const;
-const paused: Event = { at: 0, what: 'people pause automation', by: 'person', switchesOff: true };
+const paused = event(0, 'people pause automation');
 
 /** The primary moves in minute 10. us-east-1 took writes in these minutes, and they are lost. */
 const lost = (...minutes: number[]): Told => ({
@@ -66,7 +66,7 @@ test.each<[kind: string, what: string, told: Told]>([
   [
     'nothing',
     'it joins that of a link that is still cut',
-    { down: all, alerts: incident(1, 21), events: [{ ...fault, what: `no link leads from ${east} to other Regions` }] },
+    { down: all, alerts: incident(1, 21), events: [{ ...fault, act: 'no link leads from @ to other Regions' }] },
   ],
   [`woken: resolved too early, for clients of ${all}`, 'it goes on', { down: all, alerts: incident(7, 12) }],
   ['nothing', 'the journal fails meanwhile', { down: all, events: [{ ...fault, hinders: true }] }],
@@ -92,7 +92,7 @@ test.each<[kind: string, what: string, told: Told]>([
   [
     'nothing',
     'a promotion in the console loses the last writes',
-    { ...lost(9), events: [{ at: 9.5 * minute, what: `${west} is promoted in the console`, by: 'person' }] },
+    { ...lost(9), events: [event(9.5, '@ is promoted in the console', west)] },
   ],
   [ofMove, 'no page speaks of a loss', lost(9)],
   [ofMove, 'only the page of an earlier move does', { ...lost(9), ...admits('How many is unknown.', 2) }],
@@ -194,7 +194,7 @@ test.each<[kind: string, what: string, told: Told]>([
     {
       moves: moved(0),
       commands: [ran(10, 'gdf restore')],
-      events: [{ at: 10.3 * minute, what: 'it restarts empty', by: 'fault' }],
+      events: [event(10.3, 'the cache of @ restarts empty')],
     },
   ],
   ['nothing', 'gdf names it', { moves: moved(0), commands: [ran(10, 'gdf restore', { result: 'holds 1 key' })] }],
@@ -227,7 +227,7 @@ test.each<[kind: string, what: string, told: Told]>([
   ['true: "OK", and it failed over', 'a promotion lasts', { ...untold, ...until(30, { writer: west }) }],
   ['true: HELD after FAILED OVER elsewhere', 'the new primary serves', heldLate],
   ['nothing', 'it has just lost a shard', { ...heldLate, ...until(9, { down: [all] }) }],
-  ['nothing', 'its API fails', { ...heldLate, events: [{ ...fault, what: `ElastiCache of ${east} fails` }] }],
+  ['nothing', 'its API fails', { ...heldLate, events: [{ ...fault, act: 'ElastiCache of @ fails' }] }],
   ['true: "served", and those of DNS are not', 'DNS leads to the old primary', servedBeside('NoStandby')],
   ['nothing', 'the page warns of those writes', servedBeside('PromotionPending')],
   ['served: not after silence', 'clients are never served again', { problems: ['no Region takes writes'] }],

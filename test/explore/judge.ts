@@ -1,3 +1,4 @@
+import { isA } from './events.ts';
 import { isLasting, resolved } from './pager.ts';
 import { adviceIsSafe } from './rules/advice-is-safe.ts';
 import { adviceWorks } from './rules/advice-works.ts';
@@ -46,9 +47,12 @@ const served = (story: Story): readonly Finding[] =>
  * in which people changed the DNS record are skipped, because such a record may stay (`RecordConflict`).
  */
 const harmless = (story: Story): readonly Finding[] => {
-  if (story.isCache || story.events.some(({ by, what }) => by === 'fault' || by === 'record' || /separated/.test(what)))
+  if (
+    story.isCache ||
+    story.events.some((event) => ['fault', 'record'].includes(event.by) || isA(event, 'separatedByHand'))
+  )
     return [];
-  const offAt = story.events.find(({ switchesOff }) => switchesOff)?.at ?? story.healedAt;
+  const offAt = story.events.find((event) => isA(event, 'switchedOff') && !event.isInVain)?.at ?? story.healedAt;
   const outageDays = story.commands.filter(({ line }) => line.includes('--outage'));
   return story.regions.flatMap((region) => {
     const gaps = gapsOf(story, region)

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
-import { east, page, story, type Told, until, west } from './a-story.ts';
+import { east, event, page, story, type Told, until, west } from './a-story.ts';
 import { limitOf, limits } from './limits.ts';
 import { MINUTE_MS as minute, type Snapshot } from './story.ts';
 import { summaryOf } from './summary.ts';
@@ -13,20 +13,20 @@ interface Example {
   readonly nearMisses: readonly Told[];
 }
 
-const during = (what: string): Told => ({ events: [{ at: 0, until: 25 * minute, what, by: 'fault' }] });
+const during = (act: string, region?: string): Told => ({ events: [{ ...event(0, act, region), until: 25 * minute }] });
 const moved = (more: Partial<Snapshot> = {}): Told =>
   until(30, { writer: west, informed: [], isPartitioned: true, ...more });
 const unknownMove = {
-  told: { ...moved(), ...during(`${west} is dark`) },
+  told: { ...moved(), ...during('@ is dark', west) },
   nearMisses: [{ events: [] }, moved({ informed: [east] }), moved({ taking: [] })],
 };
 
 const wholeAtFirst = until(15, { contents: { isWhole: true, corruption: undefined } });
 const cooling = page(25, 'HELD', 'CoolingDown');
 const refused = page(1, 'DIFFERENCE: PrimaryOutOfReach');
-const forbidden = during('INFO and ROLE are forbidden');
-const expiring = during('the application stores keys that expire');
-const [edited, dark] = [during(`the key gets a high epoch of ${west}`), during(`${west} is dark`)];
+const forbidden = during('INFO and ROLE are forbidden in @');
+const expiring = during('the application stores many keys in @ that expire in ten minutes');
+const [edited, dark] = [during('the key gets a high epoch of @', west), during('@ is dark', west)];
 
 const examples: Readonly<Record<string, Example>> = {
   'a restore that only a lost Region knows of': {
@@ -44,8 +44,8 @@ const examples: Readonly<Record<string, Example>> = {
   },
   'a loss of keys while no check runs': {
     kind: 'cache, data is kept: a restore brings a loss that nobody accepted',
-    told: { ...wholeAtFirst, ...during(`WatchCaches stops in ${east}`) },
-    nearMisses: [during(`WatchCaches stops in ${west}`), { pages: [page(19, 'DATA LOST')] }],
+    told: { ...wholeAtFirst, ...during('WatchCaches stops in @', east) },
+    nearMisses: [during('WatchCaches stops in @', west), { pages: [page(19, 'DATA LOST')] }],
   },
   'expiry while INFO is forbidden': {
     kind: 'cache, true: a loss or a doubt, and nothing is lost',
@@ -103,23 +103,26 @@ const examples: Readonly<Record<string, Example>> = {
     kind: 'true: HELD after FAILED OVER',
     told: {
       ...moved(),
-      ...during(`the parameter of ${west} is restored from another Region`),
+      ...during('the parameter of @ is restored from another Region', west),
       pages: [page(19, 'DIFFERENCE: RolesUnclear'), page(20, 'HELD')],
     },
     nearMisses: [{ events: [] }, moved({ isPartitioned: false }), { pages: [page(20, 'HELD')] }],
   },
   'a Parameter Store that does not answer gdf': {
     kind: 'status is true: it exits with 0, and clients of one parameter cannot write',
-    told: { ...until(30, { down: [`the parameter of ${west}`] }), ...during(`Parameter Store of ${west} fails`) },
+    told: { ...until(30, { down: [`the parameter of ${west}`] }), ...during('Parameter Store of @ fails', west) },
     nearMisses: [
       until(30, { down: [] }),
-      during(`Parameter Store of ${east} fails`),
+      during('Parameter Store of @ fails', east),
       until(30, { down: [`the parameter of ${west}`, 'DNS'] }),
     ],
   },
   'a promotion that ElastiCache does not finish': {
     kind: 'advice works: gdf approve does not end the outage',
-    told: { ...during('promotions hang'), promotions: [{ at: minute, to: west, until: Infinity }] },
+    told: {
+      ...during('promotions hang while the primary is dark'),
+      promotions: [{ at: minute, to: west, until: Infinity }],
+    },
     nearMisses: [{ events: [] }, { promotions: [{ at: minute, to: west, until: 2 * minute }] }],
   },
 };

@@ -1,3 +1,4 @@
+import { isA } from './events.ts';
 import { type Finding, faultsIn, looksIn, MINUTE_MS, type Story } from './story.ts';
 
 /** Something that the product cannot know or do, as the manual says. */
@@ -28,7 +29,7 @@ const unawareAt = (story: Story, at: number): readonly string[] => {
 const isMoveUnknown: Limit['applies'] = (story, at) => {
   const { writer, taking = [] } = looksIn(story, 0, at).at(-1) ?? {};
   const unaware = unawareAt(story, at);
-  const isLost = faultsIn(story, at, at).some(({ what }) => what.startsWith(`${writer} is dark`));
+  const isLost = faultsIn(story, at, at).some((fault) => isA(fault, 'dark', writer));
   return isLost && unaware.length === story.regions.length - 1 && unaware.some((region) => taking.includes(region));
 };
 
@@ -63,10 +64,7 @@ export const limits: readonly Limit[] = [
       const isPaged = story.pages.some(
         (page) => page.at > wholeAt && page.at < at && page.subject.startsWith('DATA LOST'),
       );
-      return (
-        !isPaged &&
-        faultsIn(story, wholeAt, wholeAt).some(({ what }) => what.startsWith(`WatchCaches stops in ${writer}`))
-      );
+      return !isPaged && faultsIn(story, wholeAt, wholeAt).some((fault) => isA(fault, 'unwatched', writer));
     },
   },
   {
@@ -76,10 +74,8 @@ export const limits: readonly Limit[] = [
     kinds: /^cache, true: a loss or a doubt, and nothing is lost/,
     applies: (story, at) =>
       story.events
-        .filter((event) => event.at < at && event.what.includes('that expire'))
-        .some((event) =>
-          faultsIn(story, event.at, at).some(({ what }) => what.startsWith('INFO and ROLE are forbidden')),
-        ),
+        .filter((event) => event.at < at && isA(event, 'keysExpire'))
+        .some((event) => faultsIn(story, event.at, at).some((fault) => isA(fault, 'infoForbidden'))),
   },
   {
     name: 'a failover that only a lost Region knows of',
@@ -144,9 +140,7 @@ export const limits: readonly Limit[] = [
       const promoted = story.promotions.findLast(({ until }) => until <= at)?.to;
       const { astray = [] } = looksIn(story, 0, at).at(-1) ?? {};
       // `Reconcile` sees the end of the change in its next pass.
-      const isModifying = faultsIn(story, at - 2 * MINUTE_MS, at).some(({ what }) =>
-        what.includes('shown as modifying'),
-      );
+      const isModifying = faultsIn(story, at - 2 * MINUTE_MS, at).some((fault) => isA(fault, 'modifying'));
       return isModifying && promoted !== undefined && astray.every(({ epoch }) => epoch?.region === promoted);
     },
   },
@@ -156,9 +150,9 @@ export const limits: readonly Limit[] = [
     words: 'It pages, and leaves the key alone.',
     kinds: /^clients follow: not those of the key/,
     applies: (story, at) => {
-      const edit = story.events.findLast((each) => each.at < at && each.what.startsWith('the key gets a high epoch'));
-      const named = story.regions.find((region) => edit?.what.includes(region));
-      const isDark = faultsIn(story, at, at).some(({ what }) => what.startsWith(`${named} is dark`));
+      const edit = story.events.findLast((each) => each.at < at && isA(each, 'keyRaised'));
+      const named = edit?.region;
+      const isDark = faultsIn(story, at, at).some((fault) => isA(fault, 'dark', named));
       const isPaged = story.pages.some(
         (page) =>
           page.at > Number(edit?.at) &&
@@ -175,7 +169,7 @@ export const limits: readonly Limit[] = [
     kinds: /^true: HELD after FAILED OVER$/,
     applies: (story, at) => {
       const { region, truth } = story.pages.find((page) => page.at === at) ?? {};
-      const edit = story.events.findLast((each) => each.at < at && each.what.startsWith(`the parameter of ${region} `));
+      const edit = story.events.findLast((each) => each.at < at && isA(each, 'parameterEdited', region));
       const isSilent = Boolean(truth?.dark.length || looksIn(story, 0, at).at(-1)?.isPartitioned);
       return (
         isSilent &&
@@ -192,9 +186,7 @@ export const limits: readonly Limit[] = [
     kinds: /^(cache, )?status is true: it exits with 0, and clients of one parameter/,
     applies: (story, at) => {
       const unread = story.regions
-        .filter((region) =>
-          faultsIn(story, at, at).some(({ what }) => what.startsWith(`Parameter Store of ${region} fails`)),
-        )
+        .filter((region) => faultsIn(story, at, at).some((fault) => isA(fault, 'parameterStoreFails', region)))
         .map((region) => `the parameter of ${region}`);
       const { down = [] } = looksIn(story, 0, at).at(-1) ?? {};
       return down.length > 0 && down.every((group) => unread.includes(group));
@@ -208,7 +200,7 @@ export const limits: readonly Limit[] = [
     applies: (story, at) =>
       story.promotions
         .filter((call) => call.at < at && call.until > at)
-        .some((call) => faultsIn(story, call.at, call.at).some(({ what }) => what.startsWith('promotions hang'))),
+        .some((call) => faultsIn(story, call.at, call.at).some((fault) => isA(fault, 'promotionsHang'))),
   },
 ];
 

@@ -1,4 +1,5 @@
 import type { Entry } from '../../sandbox/history.ts';
+import { isA } from './events.ts';
 import { type Finding, isForgotten, type Story } from './story.ts';
 
 /** A message to the pager, as PagerDuty reads it. Each Region has its own integration, and so its own keys. */
@@ -68,7 +69,7 @@ export const troubleOf = ({ name }: Story, { key }: Alert): string =>
 export const isLasting = ({ looks, events, pages }: Story, name: string): boolean => {
   if (name.includes('RestoreWouldFail')) return looks.at(-1)?.hasRefuge === false;
   const isSeparated =
-    events.some(({ what }) => what.includes('is separated')) ||
+    events.some((event) => isA(event, 'separatedByHand')) ||
     pages.some(({ subject }) => subject.startsWith('SEPARATED'));
   return name.includes('backup-age') || (isSeparated && /Separated|NoStandby|NotAMember|replication-broken/.test(name));
 };

@@ -10,13 +10,14 @@ import type { Shape, Stage } from '../stage/stage.ts';
 import { isAbsent, type Means, unlessDeleted } from './act.ts';
 import { allMoments } from './acts.ts';
 import { fill } from './contents.ts';
+import type { Event } from './events.ts';
 import { openWord } from './judge.ts';
 import { awaited, isLasting } from './pager.ts';
 import { actNamed } from './plots.ts';
 import { type Reader, readerOf } from './reader.ts';
 import { hasDns, type Recording, record } from './record.ts';
 import { type Chapter, chaptersOf, type Sequence, type Step } from './sequence.ts';
-import { type Event, isAttended, MINUTE_MS, type Story } from './story.ts';
+import { isAttended, MINUTE_MS, type Story } from './story.ts';
 import { inWorld } from './world.ts';
 
 /** The shapes of seeds, in turn, if none is named. */
@@ -163,11 +164,11 @@ const take = async (run: Run, step: Step, homes: ReadonlyMap<Subject, string>): 
   const region = regions[(regions.indexOf(homes.get(subject) ?? '') + step.region) % regions.length] ?? '';
   const length = typeof minutes === 'number' && minutes > 0 ? ` for ${minutes} min` : '';
   const what = `${name.replace('@', region)}${length}${subjects.length > 1 ? ` (${of})` : ''}`;
-  const at = stage.now();
+  const begun = { at: stage.now(), act: name, region: name.includes('@') ? region : stage.primary, by };
   try {
     const carryOut = (line: string): void => stage.after(0, () => reader.carryOut(line));
     const over = await begin(notingRuns(subject), region, { gdf: reader.run, carryOut, route53 });
-    const event: Event = { at, what, by, hinders, switchesOff: /switch.*(off|observe|known)$|pause/.test(name) };
+    const event: Event = { ...begun, what, hinders };
     events.push(event);
     if (typeof over !== 'function') return;
     event.until = Infinity;
@@ -180,7 +181,7 @@ const take = async (run: Run, step: Step, homes: ReadonlyMap<Subject, string>): 
     if (length !== '') stage.after(Number(minutes) * MINUTE_MS, once);
   } catch (error) {
     if (isMistake(error)) throw error;
-    events.push({ at, what: `${what}, in vain: ${String(error).slice(0, 100)}`, by });
+    events.push({ ...begun, what: `${what}, in vain: ${String(error).slice(0, 100)}`, isInVain: true });
   }
 };
 

@@ -1,4 +1,5 @@
 import type { Gdf } from '../stage/actors/gdf.ts';
+import { isA } from './events.ts';
 import { isAtWork, type Recording } from './record.ts';
 import type { Chapter } from './sequence.ts';
 import { type Command, executionIn, isAttended, MINUTE_MS, type SeenPage, type Task } from './story.ts';
@@ -138,8 +139,10 @@ const carryOut = async (recording: Recording, run: Reader['run'], line: string):
 
 /** People correct a secret if gdf says so. No check can know of a rotation of the last minutes, but they do. */
 const correctSecret = ({ stage, story }: Recording, result: string): void => {
-  const lately = story.events.filter(({ at }) => at > stage.now() - 12 * MINUTE_MS).map(({ what }) => what);
-  const [, region] = /(?:current password in|but not) the secret in ([\w-]+)/.exec([result, ...lately].join()) ?? [];
+  const lately = story.events.filter(({ at }) => at > stage.now() - 12 * MINUTE_MS);
+  const region =
+    /current password in the secret in ([\w-]+)/.exec(result)?.[1] ??
+    lately.find((event) => isA(event, 'staleSecret'))?.region;
   if (region && story.isCache) stage.people.putSecret(region, JSON.stringify({ password: stage.caches.password }));
 };
 

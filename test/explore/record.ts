@@ -9,11 +9,12 @@ import type { Entry } from '../../sandbox/history.ts';
 import type { Stage } from '../stage/stage.ts';
 import { subjectIn } from '../stage/views.ts';
 import { type Contents, contentsOf } from './contents.ts';
+import type { Event } from './events.ts';
 import { Applications, publishedEpoch } from './followers.ts';
 import { Ledger } from './ledger.ts';
 import { alertOf } from './pager.ts';
 import { originalOf } from './plots.ts';
-import { type Event, type Group, lookEveryMs, type SeenPage, type Snapshot, type Story } from './story.ts';
+import { type Group, lookEveryMs, type SeenPage, type Snapshot, type Story } from './story.ts';
 import type { Wires } from './world.ts';
 
 /** A cache under `backups` has no policy. It is paged after three minutes, and its checks are up to two minutes apart. */

@@ -1,22 +1,9 @@
 import type { Epoch } from '../../functions/contract/epoch.ts';
 import type { Policy } from '../../functions/contract/policy.ts';
 import type { Ran } from '../stage/actors/gdf.ts';
-import type { Act } from './act.ts';
 import type { Contents } from './contents.ts';
+import { type Event, isA } from './events.ts';
 import type { Alert } from './pager.ts';
-
-/** An event: what happened, in words, and who caused it. */
-export interface Event {
-  readonly at: number;
-  readonly what: string;
-  readonly by: Act['by'] | 'reader' | 'nobody';
-  /** When a lasting fault ended. Infinity while it lasts. */
-  until?: number;
-  /** See `Act`. */
-  readonly hinders?: boolean | undefined;
-  /** Whether the event turned automation off in a Region. */
-  readonly switchesOff?: boolean;
-}
 
 /** A command of gdf that a person ran, and what came of it. */
 export interface Command extends Ran {
@@ -162,11 +149,10 @@ export const isGood = ({ subject }: SeenPage): boolean =>
  * page was sent in the four minutes between a backup of the journal and its restore.
  */
 export const isForgotten = ({ events }: Story, { at, region }: Pick<SeenPage, 'at' | 'region'>): boolean =>
-  events.some((event) => event.what.includes(`journal of ${region}`) && event.at > at - 4 * 60_000) ||
+  events.some((event) => isA(event, 'journalLost', region) && event.at > at - 4 * 60_000) ||
   // A journal that fails cannot note the page (docs/safety.md).
   events.some(
-    ({ what, at: from, until = from }) =>
-      what.startsWith(`DynamoDB of ${region} fails`) && from <= at + 1000 && at <= until,
+    (event) => isA(event, 'journalFails', region) && event.at <= at + 1000 && at <= (event.until ?? event.at),
   );
 
 /** What truly happened to one datastore or cache in one run, whatever our functions believed. */
@@ -222,7 +208,7 @@ export const faultsIn = ({ events }: Story, from: number, to: number): readonly 
 
 /** Whether a service that `Reconcile` needs is down. How ElastiCache treats promotions hinders only runs. */
 export const isHindered = (story: Story, at: number): boolean =>
-  faultsIn(story, at, at).some(({ hinders, what }) => hinders && !what.includes('promotion'));
+  faultsIn(story, at, at).some((fault) => fault.hinders && !isA(fault, 'promotionsDiffer'));
 
 /** Whether people are carrying out a rollback or a planned move. */
 export const isAttended = ({ tasks }: Story, at: number): boolean =>

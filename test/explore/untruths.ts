@@ -1,4 +1,5 @@
 import { maxUnseenMs } from '../../functions/decision/data-loss.ts';
+import { isA } from './events.ts';
 import {
   executionIn,
   type Finding,
@@ -89,8 +90,7 @@ const okInVain: Claim = (_, { subject, message }) =>
 /** The page says "OK" as if the old primary were back, but a run promoted this Region and no page has said so. */
 const failoverHidden: Claim = ({ pages, promotions, events, looks, writes }, { at, region, subject }) => {
   const ours = promotions.findLast(({ to, until }) => to === region && until <= at);
-  if (!/^OK.*outage of/.test(subject) || !ours || events.some(({ what }) => /in the console/.test(what)))
-    return undefined;
+  if (!/^OK.*outage of/.test(subject) || !ours || events.some((event) => isA(event, 'inConsole'))) return undefined;
   // A promotion that ElastiCache takes back before any client has written there is no failover.
   const isWriter = looks.findLast((look) => look.at <= at + lookEveryMs)?.writer === region;
   if (!isWriter && !writes.some((write) => write.by === region && write.at >= ours.until && write.at <= at))
@@ -174,11 +174,9 @@ const lossToldWrong: Claim = (story, { at, region, subject, message, truth: { lo
   const text = `it tells of ${toldMs / 1000} s, and it is ${lossMs / 1000} s`;
   if (toldMs < lossMs - idleMs - policy.lossLimit * 1000 - 3 * MINUTE_MS) return { kind: 'loss told too small', text };
   const isBack = healedAt <= at && healedAt > (promotions.findLast((each) => each.at <= at)?.at ?? at);
-  const isForgetful = events.some(({ what }) => /DynamoDB|journal/.test(what) && what.includes(` of ${region}`));
+  const isForgetful = events.some((event) => isA(event, 'journalFails', region) || isA(event, 'journalLost', region));
   // A primary Region with a stale secret writes no heartbeats, and a dark Region reads none.
-  const wasBlind = events.some(
-    ({ what }) => /^the password is rotated/.test(what) || what.startsWith(`${region} is dark`),
-  );
+  const wasBlind = events.some((event) => isA(event, 'rotation') || isA(event, 'dark', region));
   if (wasBlind && message.includes('may be far smaller')) return undefined;
   const unseenMs = 2 * MINUTE_MS + (isForgetful ? maxUnseenMs : 0);
   if (!isBack && toldMs > wholeLossMs + policy.persistence * 1000 + unseenMs)
@@ -208,8 +206,8 @@ const heldBesides: Claim = (story, page) => {
   const { at, region, subject, message, truth } = page;
   const execution = executionIn(page);
   if (!subject.startsWith('HELD') || (execution && byPeople.has(execution))) return undefined;
-  if (events.some((event) => /^somebody /.test(event.what) && event.at <= at && at - event.at < MINUTE_MS))
-    return undefined;
+  const answers = events.filter((event) => event.by === 'reader' || isA(event, 'answer'));
+  if (answers.some((event) => event.at <= at && at - event.at < MINUTE_MS)) return undefined;
   const before = (word: RegExp) =>
     pages.findLast((other) => other.region === region && other.at < at && word.test(other.subject));
   const lately = looks.filter((look) => look.at <= at && look.at > at - MINUTE_MS);
@@ -222,9 +220,7 @@ const heldBesides: Claim = (story, page) => {
     (write) => write.by === elsewhere?.region && write.from === region && write.at <= at && write.at > at - 15_000,
   );
   // A Region says truly that it does not know if our login is refused, or if no API confirms the new primary's address.
-  const isUnconfirmed = faultsIn(story, at, at).some(({ what }) =>
-    what.startsWith(`ElastiCache of ${elsewhere?.region} fails`),
-  );
+  const isUnconfirmed = faultsIn(story, at, at).some((fault) => isA(fault, 'elasticacheFails', elsewhere?.region));
   const isBlind = /^Whether .* refuses the login/.test(message) || (isUnconfirmed && message.startsWith('Whether'));
   // A primary that has lost a shard still takes some writes.
   const isWhole = !lately.at(-1)?.down.includes('the parameters');
@@ -251,8 +247,8 @@ const heldBesides: Claim = (story, page) => {
     events.some(
       (event) =>
         // A journal is restored four minutes after that was announced.
-        event.at + (event.what.includes('restored later') ? 4 * MINUTE_MS : 0) > askedAt &&
-        (/ run |move the primary|switchover|console/.test(event.what) || event.what.includes(`journal of ${region}`)),
+        event.at + (isA(event, 'journalRestored') ? 4 * MINUTE_MS : 0) > askedAt &&
+        (isA(event, 'takenOver') || isA(event, 'journalLost', region)),
     ) || pages.some((page) => page.region === region && page.at > askedAt && page.at < at && isGood(page));
   return question && isOpen && !isReplaced && at - question.at < policy.approval * 1000
     ? { kind: 'HELD beside an open question', text: `${seconds(at - question.at)} after "${question.subject}"` }
@@ -282,7 +278,7 @@ const contraryToClients: Claim = (story, { at, message }) => {
 /** People are asked to promote a Region that has taken writes for a minute. Only the API shows a promotion by hand. */
 const askedAgain: Claim = (story, { at, region, subject }) =>
   /^APPROVE.*the primary$/.test(subject) &&
-  !story.events.some((each) => each.at < at && each.what.startsWith(`${region} is promoted in the console`)) &&
+  !story.events.some((each) => each.at < at && isA(each, 'promotedByHand', region)) &&
   // ElastiCache may have given the role to a Region that takes no writes yet.
   !story.promotions.some((each) => each.to !== region && each.at < at && each.until > at) &&
   looksIn(story, at - MINUTE_MS, at).every(({ writer }) => writer === region)
@@ -291,7 +287,7 @@ const askedAgain: Claim = (story, { at, region, subject }) =>
 
 /** The page blames the login, and no password has changed. */
 const blamesLogin: Claim = ({ events }, { message }) =>
-  /refuses the login/.test(message) && !events.some(({ what }) => /password/.test(what))
+  /refuses the login/.test(message) && !events.some((event) => isA(event, 'rotation'))
     ? { kind: '"refuses the login", and the login is right', text: 'a command is forbidden' }
     : undefined;
 

@@ -1,3 +1,4 @@
+import { isA } from '../events.ts';
 import { awaited } from '../pager.ts';
 import {
   type Command,
@@ -33,7 +34,7 @@ const toLostRegion = (story: Story, page: SeenPage): readonly Finding[] =>
     const [why = ''] = paragraph.split('\n');
     const lost = page.truth.dark.find((region) => new RegExp(`^(gdf|aws) .*--region ${region}`, 'm').test(paragraph));
     const isNew = story.events.some(
-      ({ at, what }) => what.startsWith(`${lost} is dark`) && at <= page.at && at > page.at - MINUTE_MS,
+      (event) => isA(event, 'dark', lost) && event.at <= page.at && event.at > page.at - MINUTE_MS,
     );
     return lost === undefined || isNew || forLater.test(why)
       ? []
@@ -126,9 +127,7 @@ const inVain: Check = (story, command) => {
   // Such a move needs the word of people, in a second command.
   if (result.includes('--accept')) return undefined;
   // With three members, the publication waits for the API (docs/safety.md).
-  const isApiSlow = story.events.some(
-    ({ what, at }) => at <= endedAt && what.startsWith('the API shows a promotion after'),
-  );
+  const isApiSlow = story.events.some((event) => event.at <= endedAt && isA(event, 'slowApi'));
   if (isApiSlow && story.regions.length > 2) return undefined;
   // gdf follows a run to its end, but not after an approval.
   const dueAt = endedAt + (line.startsWith('gdf approve') ? 5 * MINUTE_MS : 2 * lookEveryMs);
@@ -156,11 +155,7 @@ const lessData: Check = ({ moves, events }, { line, at, endedAt, text, status })
   const move = moves.find((each) => each.at > at && each.at < endedAt + 15_000);
   if (!move || status !== 0 || !line.startsWith('gdf restore') || /--test|--dry-run/.test(line)) return undefined;
   // A cluster may lose its keys right after they were counted.
-  if (
-    events.some(
-      (each) => /restarts empty|is down|flushes/.test(each.what) && each.at <= move.at && each.at > move.at - 30_000,
-    )
-  )
+  if (events.some((each) => isA(each, 'keysLost') && each.at <= move.at && each.at > move.at - 30_000))
     return undefined;
   const { keys, lostSince = Infinity } = move;
   const dataFrom = Date.parse(`${[...text.matchAll(/has the data of (\S+ \S+) UTC/g)].at(-1)?.[1]}Z`);

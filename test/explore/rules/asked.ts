@@ -1,3 +1,4 @@
+import { isA } from '../events.ts';
 import { clockOf, type Finding, faultsIn, isAlarm, looksIn, MINUTE_MS, type Story } from '../story.ts';
 
 /**
@@ -5,7 +6,7 @@ import { clockOf, type Finding, faultsIn, isAlarm, looksIn, MINUTE_MS, type Stor
  * asks people, or says what holds it. An alarm is not enough, because it offers no decision.
  */
 export const asked = (story: Story): readonly Finding[] => {
-  const losses = story.isCache ? [] : story.events.filter(({ what }) => lostIn(what) !== undefined);
+  const losses = story.isCache ? [] : story.events.filter((event) => isA(event, 'cacheLost'));
   return losses.flatMap(({ at: from }) => {
     const dueAt = from + story.policy.persistence * 1000 + 5 * MINUTE_MS;
     const region = survivorOf(story, from, dueAt);
@@ -23,14 +24,12 @@ export const asked = (story: Story): readonly Finding[] => {
   });
 };
 
-/** The Region whose cache a fault takes away. */
-const lostIn = (what: string): string | undefined =>
-  /^(?:the cache of )?(\S+) (?:is dark|is down|hangs)/.exec(what)?.[1];
-
 /** The only Region with a cache, if all others are without one all the time, and nothing else is wrong. */
 const survivorOf = (story: Story, from: number, to: number): string | undefined => {
   const faults = faultsIn(story, from, to);
-  const lost = faults.map(({ what, at, until = at }) => (at <= from && until >= to ? lostIn(what) : undefined));
+  const lost = faults.map((fault) =>
+    isA(fault, 'cacheLost') && fault.at <= from && Number(fault.until) >= to ? fault.region : undefined,
+  );
   const left = story.regions.filter((region) => !lost.includes(region));
   return left.length === 1 && !lost.includes(undefined) ? left[0] : undefined;
 };

@@ -1,4 +1,5 @@
 import { formatEpoch } from '../../../functions/shared/epoch.ts';
+import { isA } from '../events.ts';
 import { clockOf, type Finding, type Follower, isHindered, MINUTE_MS, type Snapshot, type Story } from '../story.ts';
 
 const WITHIN_MS = 3 * MINUTE_MS;
@@ -29,8 +30,8 @@ export const clientsFollow = (story: Story): readonly Finding[] => {
 /** Nothing is repaired while a switch is off (N9), or without a service. But no move may need a repair of its epoch. */
 const isExcused = (story: Story, { of, epoch }: Follower, { at, isPartitioned, informed }: Snapshot): boolean => {
   const past = story.events.filter((event) => event.at <= at);
-  const isOff = at < story.healedAt && past.some(({ switchesOff }) => switchesOff);
-  const needsRepair = of === 'key' && (isPartitioned || !epoch || past.some(({ what }) => what.startsWith('the key ')));
+  const isOff = at < story.healedAt && past.some((event) => isA(event, 'switchedOff') && !event.isInVain);
+  const needsRepair = of === 'key' && (isPartitioned || !epoch || past.some((event) => isA(event, 'keyEdited')));
   // An exception of N31: clients keep the epoch of a promotion that was taken back, until the Regions reach each other.
   const promoted = story.promotions.findLast(({ until }) => until <= at)?.to;
   if (promoted !== undefined && promoted === epoch?.region && (isPartitioned || !informed.includes(promoted)))

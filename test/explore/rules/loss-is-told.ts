@@ -1,3 +1,4 @@
+import { isA } from '../events.ts';
 import { incidentsOf } from '../pager.ts';
 import {
   clockOf,
@@ -69,7 +70,7 @@ const untold = (story: Story, writes: readonly LostWrite[]): readonly LostWrite[
   ].filter(({ at, text }) => at >= from && at <= to && (ofLoss.test(text) || ofWholeLoss.test(text)));
   // Whoever promotes in the console does without the pause of a switchover, and so gives up the last writes.
   const isByHand = story.events.some(
-    ({ at, what }) => at >= from && at <= movedAt && /promoted in the console(?!.*in vain)/.test(what),
+    (event) => event.at >= from && event.at <= movedAt && isA(event, 'promotedByHand') && !event.isInVain,
   );
   const lately = last.at - BRIEF_MS;
   const toldFrom = Math.min(isByHand ? lately : Infinity, ...read.map((each) => startOfLoss(each) ?? lately));

@@ -1,3 +1,4 @@
+import { isA } from '../events.ts';
 import { clockOf, type Finding, faultsIn, looksIn, MINUTE_MS, type Story } from '../story.ts';
 
 /**
@@ -8,7 +9,7 @@ export const readyMeansReady = (story: Story): readonly Finding[] => {
   if (!story.trial) return [];
   const { at, until } = story.trial;
   // Readiness cannot know how ElastiCache will treat a promotion.
-  if (faultsIn(story, at, until).some(({ what }) => /promotion/.test(what))) return [];
+  if (faultsIn(story, at, until).some((fault) => isA(fault, 'promotionsDiffer') || isA(fault, 'slowApi'))) return [];
   const acted = story.commands.filter((each) => each.endsOutage && each.at >= at && each.at <= until);
   const approvals = acted.filter(({ line }) => line.startsWith('gdf approve')).length;
   const text = `gdf ready passed for an hour, and the Region was lost at ${clockOf(story, at)}`;

@@ -1,3 +1,4 @@
+import { isA } from '../events.ts';
 import { incidentsOf, isDeadMansSwitch } from '../pager.ts';
 import {
   clockOf,
@@ -21,15 +22,17 @@ export const woken = (story: Story): readonly Finding[] => [...unwoken(story), .
 
 /** While checks do not run, no outage can be paged. So that itself must wake somebody. */
 const unwatched = (story: Story): readonly Finding[] =>
-  story.events.flatMap(({ what, at, until = at }) => {
-    const [region, dueAt] = [/WatchCaches stops in (\S+)/.exec(what)?.[1], at + 15 * MINUTE_MS];
-    const isDark = faultsIn(story, at, dueAt).some((fault) => fault.what.startsWith(`${region} is dark`));
-    const isPaged = incidentsOf(story).some(
-      (each) => each.region === region && each.at < dueAt && each.resolvedAt > at,
-    );
-    if (region === undefined || until < dueAt || isDark || isPaged) return [];
-    return { kind: 'nobody, while checks do not run', text: `${what} at ${clockOf(story, at)}` };
-  });
+  story.events
+    .filter((event) => isA(event, 'unwatched'))
+    .flatMap(({ what, region, at, until = at }) => {
+      const dueAt = at + 15 * MINUTE_MS;
+      const isDark = faultsIn(story, at, dueAt).some((fault) => isA(fault, 'dark', region));
+      const isPaged = incidentsOf(story).some(
+        (each) => each.region === region && each.at < dueAt && each.resolvedAt > at,
+      );
+      if (until < dueAt || isDark || isPaged) return [];
+      return { kind: 'nobody, while checks do not run', text: `${what} at ${clockOf(story, at)}` };
+    });
 
 const unwoken = (story: Story): readonly Finding[] => {
   const incidents = incidentsOf(story).filter((incident) => !isDeadMansSwitch(incident));
@@ -38,7 +41,7 @@ const unwoken = (story: Story): readonly Finding[] => {
     outagesOf(story, group).flatMap((outage) => {
       const from = outage[0]?.at ?? 0;
       // From another Region, a loss after a cut link is the same failure: nothing that it sees changes.
-      const cut = faultsIn(story, from, from).find(({ what }) => what.startsWith('no link leads'));
+      const cut = faultsIn(story, from, from).find((fault) => isA(fault, 'linkCut'));
       const wholeAt = story.looks.findLast((look) => look.at < from && !look.isPartitioned)?.at ?? from;
       const cutAt = Math.min(wholeAt, cut?.at ?? from);
       // A parameter that did not follow is paged even before its clients fail, while the old primary takes their writes.

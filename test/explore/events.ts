@@ -1,0 +1,103 @@
+import type { Act } from './act.ts';
+
+/** An event: what happened, and who caused it. */
+export interface Event {
+  readonly at: number;
+  /** For the printed course of a story. Rules ask `isA`. */
+  readonly what: { readonly toString: () => string };
+  /** The name of the act, and the Region that `@` stands for. */
+  readonly act?: string;
+  readonly region?: string;
+  readonly by: Act['by'] | 'reader' | 'nobody';
+  /** AWS refused the act, or gave no answer. */
+  readonly isInVain?: boolean;
+  /** When a lasting fault ended. Infinity while it lasts. */
+  until?: number;
+  /** See `Act`. */
+  readonly hinders?: boolean | undefined;
+}
+
+/** Whether an event has a code. With a Region, it must have happened there. */
+export const isA = (event: Event, code: EventCode, ...where: readonly [region?: string | undefined]): boolean =>
+  actsByCode[code].some((name) => name === event.act) && where.every((region) => region === event.region);
+
+export type EventCode = keyof typeof actsByCode;
+
+const dark = ['@ is dark', '@ is dark, and returns with new nodes', 'us-east-1 is dark'];
+const inConsole = ['@ is promoted in the console', '@ is separated in the console'];
+const staleSecret = 'the password is rotated, but not the secret in @';
+const journalRestored = 'the journal of @ is restored later to how it is now';
+const keyRaised = 'the key gets a high epoch of @';
+const promotionsHang = 'promotions hang while the primary is dark';
+
+/** The acts that the rules tell apart, by the names that sequences use. A test checks that each exists. */
+export const actsByCode = {
+  dark,
+  cacheLost: [...dark, 'the cache of @ is down', 'the cache of @ hangs'],
+  keysLost: [
+    'the cache of @ restarts empty',
+    'the cache of @ is down',
+    'the first shard of @ is down',
+    'the application flushes the cache of @',
+  ],
+  keysExpire: ['the application stores many keys in @ that expire in ten minutes'],
+  infoForbidden: ['INFO and ROLE are forbidden in @'],
+  linkCut: ['no link leads from @ to other Regions'],
+  elasticacheFails: ['ElastiCache of @ fails'],
+  parameterStoreFails: ['Parameter Store of @ fails'],
+  journalFails: ['DynamoDB of @ fails'],
+  journalLost: [
+    ...['incident', 'probe', 'reconcile'].map((item) => `the item ${item} of the journal of @ is lost`),
+    journalRestored,
+  ],
+  journalRestored: [journalRestored],
+  unwatched: ['WatchCaches stops in @'],
+  modifying: ['the datastore is shown as modifying'],
+  slowApi: ['the API shows a promotion after 25 minutes'],
+  promotionsHang: [promotionsHang],
+  promotionsDiffer: [
+    promotionsHang,
+    'promotions are refused while the primary is dark',
+    'promotions are taken back',
+    'promotions take seven minutes',
+    'promotions are throttled',
+    'two promotions are throttled',
+    'the answer to the next promotion call is lost',
+  ],
+  rotation: ['the password is rotated', staleSecret],
+  staleSecret: [staleSecret],
+  inConsole,
+  promotedByHand: ['@ is promoted in the console'],
+  separatedByHand: ['@ is separated in the console'],
+  /** People take the place of an automatic run. */
+  takenOver: [
+    ...inConsole,
+    'a run is started in @',
+    'a run is started in @ with the request of its last page',
+    'a dry run is started in @',
+    'a switchover to @ is started',
+    'two people move the primary to @',
+    'the newest run of @ is stopped',
+  ],
+  answer: ['somebody approves in @', 'somebody declines in @'],
+  switchedOff: [
+    'the switch of @ is turned off',
+    'the switch of @ is turned to observe',
+    'the switch of @ says nothing that is known',
+    'every switch is turned off',
+    'people pause automation',
+  ],
+  keyRaised: [keyRaised],
+  keyEdited: [
+    keyRaised,
+    'the key in @ is evicted',
+    'the key in @ gets nonsense',
+    'the key in @ comes back from a backup',
+  ],
+  parameterEdited: [
+    'the parameter of @ is overwritten with nonsense',
+    'the parameter of @ is deleted',
+    'the parameter of @ is restored from another Region',
+    'the parameter of @ is forged',
+  ],
+} as const;
