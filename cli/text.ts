@@ -1,12 +1,21 @@
 import { styleText } from 'node:util';
+import type { Verdict } from '../functions/contract/availability.ts';
+import type { Page } from '../functions/contract/page.ts';
 import { unsafe } from '../functions/contract/plain-line.ts';
 
 const styles = { good: 'green', bad: 'red', warn: 'yellow', dim: 'dim', strong: 'bold' } as const;
 type Style = keyof typeof styles;
 
 /** A piece of a line. Control characters in it are shown as text. */
-export type Piece = string | { readonly text: string; readonly style: Style | undefined } | Hang;
+export type Piece = string | Styled | Hang;
 export type Line = Piece | readonly Piece[];
+
+interface Styled {
+  readonly text: string;
+  readonly style: Style | undefined;
+  /** The page that begins with this piece, or the verdict that it prints. */
+  readonly of?: Page | Verdict | undefined;
+}
 
 /** An empty piece. If a terminal is too narrow for the line, the text after this piece wraps below itself. */
 export interface Hang {

@@ -5,7 +5,7 @@ import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { durationOf } from '../../functions/shared/time.ts';
 import type { Summary } from '../status/verdict.ts';
 import { availabilityStyles, hang, indented, type Line, type Piece, table } from '../text.ts';
-import { clientsOfCache, isCacheServed, judgeCache, lossOf } from './cache-clients.ts';
+import { clientsOfCache, isCacheServed, judgeCache, lossOf, outageOf } from './cache-clients.ts';
 import { todoOf } from './cache-todo.ts';
 import type { CacheReading, CacheRegion } from './read-cache.ts';
 
@@ -20,7 +20,11 @@ export const cacheStatusLines = (reading: CacheReading, flags: string): readonly
       { text: name, style: 'strong' },
       '  ',
       hang,
-      { text: detail, style: follows ? undefined : availabilityStyles[state] },
+      {
+        text: detail,
+        style: follows ? undefined : availabilityStyles[state],
+        of: outageOf(reading) && { state, line: detail },
+      },
     ],
     `  ${todoOf(reading, flags)}`,
     '',

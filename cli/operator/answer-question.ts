@@ -68,7 +68,7 @@ export const questionData = ({ region, request: { asked, askedAt }, clients }: Q
   region,
   asked,
   askedAt,
-  clients,
+  clients: { ...clients, writer: undefined },
   answer,
 });
 
@@ -97,7 +97,9 @@ const consequenceOf = ({ flags }: Session, { region, request: { asked } }: Quest
 
 /** What is true now comes before what the run saw. */
 const presentLines = ({ region, request, clients, gameDayPause }: Question): readonly Line[] => [
-  ...(clients.state === 'served' ? servedLines(request.asked, clients) : [`Now: ${clientsLine(clients)}`]),
+  ...(clients.state === 'served'
+    ? servedLines(request.asked, clients)
+    : [{ text: `Now: ${clientsLine(clients)}`, style: undefined, of: clients }]),
   ...gameDayLines(gameDayPause, Date.now()),
   `${region} asked ${ageOf(request, Date.now())}. This is what it saw then:`,
 ];

@@ -1,5 +1,6 @@
 import { factsOfEvidence } from '../../functions/advice/facts-of-evidence.ts';
 import { insteadOfFailover } from '../../functions/advice/next-step.ts';
+import type { Advice } from '../../functions/contract/advice.ts';
 import { Outcome, type PlannedCall } from '../../functions/contract/execution.ts';
 import { knownParts } from '../../functions/contract/known-parts.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
@@ -61,7 +62,7 @@ export const failoverPage = async (session: Session, { arn, end, state }: EndedR
 };
 
 /** People confirm a failover after its dry run, so that must tell what they would lose and risk. */
-const plannedLoss = ({ run, assessment }: RunState, { outcome }: Outcome): readonly string[] =>
+const plannedLoss = ({ run, assessment }: RunState, { outcome }: Outcome): readonly Advice[] =>
   outcome === 'planned' && run.mode !== 'switchover' && assessment?.evidence.roles.here === 'SECONDARY'
     ? [...lossLines(assessment.evidence), ...riskLines(assessment.evidence)]
     : [];

@@ -1,5 +1,6 @@
 import type { Advice } from '../../functions/contract/advice.ts';
 import { commandOf } from '../../functions/paging/pages/gdf-command.ts';
+import { clientsLine } from '../../functions/paging/pages/lines.ts';
 import { onDenial, type Page, runbookLine, withReplicaAdvice } from '../../functions/paging/pages/page.ts';
 import { type Reader, shownIn, typedIn } from '../audience.ts';
 import type { Line } from '../text.ts';
@@ -12,7 +13,8 @@ export const pageLines = (given: Page, session: Reader): readonly Line[] => {
   const offer = (why: Advice, command: Advice): string[] => ['', `${shown(why)}:`, `  ${typedIn(session, command)}`];
   const facts = [...page.facts, ...details];
   return [
-    ...[clients, ...onDenial(facts), todo].map((text) => ({ text: shown(text), style: 'strong' as const })),
+    { text: clientsLine(clients), style: 'strong', of: page },
+    ...[...onDenial(facts), todo].map((text) => ({ text: shown(text), style: 'strong' as const })),
     '',
     ...facts.map(shown),
     ...requests.flatMap((request) => offer(request.why, commandOf(request))),

@@ -1,5 +1,7 @@
 import type { Advice } from '../../functions/contract/advice.ts';
+import { noVerdict } from '../../functions/contract/availability.ts';
 import type { Config } from '../../functions/contract/config.ts';
+import { clientsLine } from '../../functions/paging/pages/lines.ts';
 import type { Page } from '../../functions/paging/pages/page.ts';
 import { errorMessage, remedyOf } from '../../functions/shared/errors.ts';
 import { storedAdvice } from '../../functions/shared/stored-advice.ts';
@@ -77,7 +79,8 @@ export const watchRun = async (session: Session, { workflow, arn, isDry, beginsA
   const page = await workflow.pageOf(session, run);
   const output = run.end.output ?? { ...run.end, execution: arn };
   const result = workflow.resultOf(run);
-  const text = workflow.verdictOf(run, session.config) ?? `The ${isDry ? 'dry run' : 'run'} failed. ${page.clients}`;
+  const text =
+    workflow.verdictOf(run, session.config) ?? `The ${isDry ? 'dry run' : 'run'} failed. ${clientsLine(page.clients)}`;
   return { result, page, verdict: { text: shownIn(session, text), style: styles[result] }, output, state: run.state };
 };
 
@@ -105,7 +108,7 @@ export const failedPage = ({ flags }: Pick<Session, 'flags'>, { arn, end }: Ende
     kind: 'failed',
     datastore: undefined,
     region: arn.split(':')[3] ?? '',
-    clients: `Whether clients can write was not checked: see ${gdf} status${flags}`,
+    clients: noVerdict(`Whether clients can write was not checked: see ${gdf} status${flags}`),
     todo: remedyOf(error.Error) ?? 'Read the cause below, and the history of the execution.',
     facts: [storedAdvice(`${error.Error}: ${errorMessage(error)}`)],
     execution: arn,

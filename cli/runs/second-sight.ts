@@ -1,9 +1,11 @@
 import { hasItsData } from '../../functions/backups/advice/condition.ts';
 import { endRefusal } from '../../functions/backups/advice/words.ts';
-import { advice, machineName } from '../../functions/contract/advice.ts';
+import { advice, machineName, stating } from '../../functions/contract/advice.ts';
+import { noVerdict } from '../../functions/contract/availability.ts';
 import { knownParts } from '../../functions/contract/known-parts.ts';
 import { names } from '../../functions/contract/names.ts';
 import { type InUse, RestoreReport } from '../../functions/contract/restore.ts';
+import { clientsLine } from '../../functions/paging/pages/lines.ts';
 import type { Page } from '../../functions/paging/pages/page.ts';
 import { storedAdvice } from '../../functions/shared/stored-advice.ts';
 import { shownIn } from '../audience.ts';
@@ -26,10 +28,12 @@ export const secondSightPage = (
   { report, seen }: { readonly report: RestoreReport; readonly seen: InUse },
 ): Page => {
   const { cache, region, asked, inUse, notes, obstacles } = report;
-  const clients = `gdf sees that the cache in ${seen.region} has its data: ${seen.detail}. The run in ${region} does not see that.`;
+  const clients = noVerdict(
+    `gdf sees that the cache in ${seen.region} has its data: ${seen.detail}. The run in ${region} does not see that.`,
+  );
   if (asked?.existing)
     return { ...page, clients, facts: [`Clients that move lose what only ${seen.region} holds.`, ...page.facts] };
-  if (asked?.keepClients || obstacles.length > 0) return { ...page, clients };
+  if (asked?.keepClients || obstacles.length > 0) return { ...page, clients, todo: stating('SeenByGdf', page.todo) };
   const why = `To create the cluster all the same, if clients cannot reach ${seen.region}`;
   return {
     ...page,
@@ -39,7 +43,7 @@ export const secondSightPage = (
         ? endRefusal(seen.refusal)
         : 'Do not restore it while your application can write. The link between the Regions may be cut.',
     facts: [
-      'A restore would move the clients to older data.',
+      stating('SeenByGdf', 'A restore would move the clients to older data.'),
       ...notes.map(storedAdvice),
       inUse
         ? 'With --keep-clients, the run only creates the cluster. --existing then moves the clients.'
@@ -67,7 +71,7 @@ export const withSecondSight = (workflow: Plan['workflow'], sight: InUse | undef
       const [page, more] = [await workflow.pageOf(session, run), beyond(run)];
       // The JSON is the run's own output, which cannot say why gdf stops.
       const shown = more ? secondSightPage(page, more) : page;
-      if (more && session.output === 'json') terminal.say(shown.clients, shownIn(session, shown.todo));
+      if (more && session.output === 'json') terminal.say(clientsLine(shown.clients), shownIn(session, shown.todo));
       return shown;
     },
   };

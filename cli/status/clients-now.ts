@@ -79,9 +79,10 @@ const sawWrite = ({ role, shards, lookedAt, primaryReachedAt }: ProbeMemory): bo
 /** The warning for whoever is about to give `target` the writes of a primary that takes them. Pure. */
 export const servedLines = (
   { datastore, target }: { readonly datastore: string; readonly target: string },
-  { primary, detail }: ClientsNow,
+  clients: ClientsNow,
 ): readonly Line[] => {
+  const { primary, detail } = clients;
   if (primary === undefined) return [];
   const risk = primary === target ? '' : ` If ${target} takes over, the writes that have not reached it are lost.`;
-  return [{ text: `Clients of ${datastore} can write now: ${detail}.${risk}`, style: 'warn' }];
+  return [{ text: `Clients of ${datastore} can write now: ${detail}.${risk}`, style: 'warn', of: clients }];
 };

@@ -66,7 +66,7 @@ const statusData = (status: Status) => {
   return {
     datastore: name,
     readAt: new Date(readAt).toISOString(),
-    clients: availability,
+    clients: { ...availability, writer: undefined },
     canAllWrite: canAllWrite(status),
     regions: regions.map((reading) => regionData(reading, status)),
     record: record && (record.outcome === 'answered' ? record : { outcome: record.outcome, detail: record.detail }),

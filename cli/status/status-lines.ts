@@ -28,7 +28,12 @@ export const statusLines = (status: Status, hints: Hints): readonly Line[] => {
   const { state, line } = clientsOf(status);
   const todo = todoOf(status, hints);
   return [
-    [{ text: status.name, style: 'strong' }, '  ', hang, { text: line, style: availabilityStyles[state] }],
+    [
+      { text: status.name, style: 'strong' },
+      '  ',
+      hang,
+      { text: line, style: availabilityStyles[state], of: status.availability },
+    ],
     indented({ text: todo, style: todo === nothingToDo ? undefined : 'strong' }),
     ...[...onGameDay(status), ...onPrimaries(status), ...onDeployment(status)].map((text) => indented(warning(text))),
     '',

@@ -1,4 +1,4 @@
-import { type Advice, advice, gdf, stackName } from '../contract/advice.ts';
+import { type Advice, advice, gdf, stackName, stating } from '../contract/advice.ts';
 import type { Region } from '../contract/region.ts';
 import { rowOf } from '../problems/problem.ts';
 import { strandedTodo } from '../publication/dns-lines.ts';
@@ -6,7 +6,8 @@ import { timeOf } from '../shared/time.ts';
 import type { Step, StepCode } from './step.ts';
 
 /** A step for people. The words are the same on a page and in a terminal. Each of the two adds its own commands. */
-export const wordsOf = <Code extends StepCode>(step: Step<Code>): Advice => words[step.code](step);
+export const wordsOf = <Code extends StepCode>(step: Step<Code>): Advice =>
+  stating('Step', words[step.code](step), step.code);
 
 export const nothingToDo = 'Nothing to do.';
 

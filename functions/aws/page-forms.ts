@@ -19,7 +19,8 @@ export const plainForm = ({ subject, body }: Message): Form => ({
   Message: cut(body, maxBody),
 });
 
-const closers = {
+/** The sentence that says who closes an incident. */
+export const closers = {
   page: 'A later page resolves this incident.',
   person: 'No page resolves this incident. Resolve it yourself when you are done.',
 };

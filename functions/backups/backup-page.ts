@@ -1,4 +1,5 @@
 import { advice } from '../contract/advice.ts';
+import { noVerdict } from '../contract/availability.ts';
 import type { BackupReport, Written } from '../contract/backup-run.ts';
 import { names } from '../contract/names.ts';
 import { gdfCommand } from '../paging/pages/gdf-command.ts';
@@ -18,7 +19,7 @@ export const backupPage = (report: BackupReport, execution: string, written?: Wr
     // A backup that fails on every schedule is one problem.
     occasion: outcome,
     ...(isDoubtful && written?.isQuiet && { wakes: false }),
-    clients: 'This does not affect clients.',
+    clients: noVerdict('This does not affect clients.'),
     todo: isDoubtful
       ? 'Check whether the cache has lost its data.'
       : backup === undefined
@@ -33,7 +34,13 @@ export const backupPage = (report: BackupReport, execution: string, written?: Wr
       : [reason, backup === undefined ? 'No backup was made. Earlier backups are kept.' : `${backup} is complete.`],
     requests: [
       isDoubtful
-        ? { why: 'If the cache holds what it should', region, machine: names.backup, input: { cache, accept: true } }
+        ? {
+            why: 'If the cache holds what it should',
+            condition: 'if',
+            region,
+            machine: names.backup,
+            input: { cache, accept: true },
+          }
         : { why: 'To back it up now', region, machine: names.backup, input: { cache } },
     ],
   };

@@ -1,4 +1,5 @@
-import { advice } from '../contract/advice.ts';
+import { advice, stating } from '../contract/advice.ts';
+import { noVerdict } from '../contract/availability.ts';
 import type { PageRequest } from '../contract/message.ts';
 import { names } from '../contract/names.ts';
 import type { Region } from '../contract/region.ts';
@@ -31,7 +32,9 @@ export const cacheFollowsPage = ({ name, cache, here, published, left, used, ope
   region: here,
   headline: `clients use ${published}`,
   about: ['Lead clients home after a restore'],
-  clients: `The parameter in ${here} now points to ${published} too. Clients with an old connection still write to ${here}.`,
+  clients: noVerdict(
+    `The parameter in ${here} now points to ${published} too. Clients with an old connection still write to ${here}.`,
+  ),
   todo: holdsFarLess(used, left)
     ? `Do not delete ${left.id} yet: it holds far more keys than the cluster that clients use.`
     : `Decide what to do with ${left.id} in ${here}.`,
@@ -48,11 +51,14 @@ export const cacheFollowsPage = ({ name, cache, here, published, left, used, ope
     left.count.outcome !== 'answered' || holdsFarLess(left, used)
       ? []
       : [
-          existingRequest(
-            name,
-            here,
-            `To move clients back to ${left.id} without what they have written since, if its data is not damaged`,
-          ),
+          {
+            ...existingRequest(
+              name,
+              here,
+              `To move clients back to ${left.id} without what they have written since, if its data is not damaged`,
+            ),
+            condition: 'if',
+          },
         ],
   details: cache.restore[here]
     ? [
@@ -74,7 +80,11 @@ export const recordFollowsPage = ({
   region: here,
   headline: 'the DNS record follows',
   about: ['Restore a cache'],
-  clients: `Clients that read Parameter Store can write in ${here}. ${followLine([record])}`,
+  clients: {
+    state: 'served',
+    isDnsUnknown: true,
+    line: `Clients that read Parameter Store can write in ${here}. ${followLine([record])}`,
+  },
   todo: `If you pointed clients to the cluster by hand, point them to ${record} again.`,
   facts: [`${record} now points to ${endpoint}.`],
   ends: ['DIFFERENCE/RecordNotChanged'],
@@ -103,7 +113,9 @@ export const cacheUnconfirmedPage = ({ name, cache, here, doubted, believed, ava
     about: ['Unconfirmed'],
     // The released key of this page has no name.
     opens: 'DIFFERENCE',
-    clients: `Clients that read the parameter in ${doubted.region} get an endpoint that ${isWrong ? 'is' : 'may be'} wrong.${others}`,
+    clients: noVerdict(
+      `Clients that read the parameter in ${doubted.region} get an endpoint that ${isWrong ? 'is' : 'may be'} wrong.${others}`,
+    ),
     todo: isForPeople
       ? 'Move all clients to the cluster that has the current data.'
       : `Find out why ${doubted.parameter.primaryRegion} does not confirm it.`,
@@ -118,8 +130,11 @@ export const cacheUnconfirmedPage = ({ name, cache, here, doubted, believed, ava
   };
 };
 
-const moveOfAll = ({ name, cache }: Omit<CacheHere, 'here'>, region: Region): PageRequest =>
-  existingRequest(name, region, `To move all clients to ${clusterIn(cache, region)}, if it has the current data`);
+const moveOfAll = ({ name, cache }: Omit<CacheHere, 'here'>, region: Region): PageRequest => ({
+  ...existingRequest(name, region, `To move all clients to ${clusterIn(cache, region)}, if it has the current data`),
+  purpose: 'PointClients',
+  condition: 'if',
+});
 
 /** A Region has lost its parameter, and cannot tell which cluster clients use. */
 export const cacheUnpublishedPage = ({ name, cache, here }: CacheHere, why: string): Page => ({
@@ -129,7 +144,7 @@ export const cacheUnpublishedPage = ({ name, cache, here }: CacheHere, why: stri
   headline: 'Unconfirmed',
   about: ['Unconfirmed'],
   opens: 'DIFFERENCE',
-  clients: `Clients that read the parameter in ${here} get no endpoint.`,
+  clients: noVerdict(`Clients that read the parameter in ${here} get no endpoint.`),
   todo: 'Move all clients to the cluster that has the current data.',
   facts: [
     `${names.endpointParameter(name)} is missing or invalid in ${here}, and none can be read in ${refugeOf(cache, here)}.`,
@@ -149,8 +164,13 @@ export const cacheReplacedPage = ({ name, cache, here }: CacheHere, why: string)
     headline: 'Unconfirmed',
     about: ['Unconfirmed'],
     opens: 'DIFFERENCE',
-    clients: `Clients that read the parameter in ${here} get an endpoint that may be wrong: ${there} seems to have taken over.`,
-    todo: `Keep writers away from ${clusterIn(cache, here)}. Nothing copies its keys to ${there}.`,
+    clients: noVerdict(
+      `Clients that read the parameter in ${here} get an endpoint that may be wrong: ${there} seems to have taken over.`,
+    ),
+    todo: stating(
+      'StrayWrites',
+      `Keep writers away from ${clusterIn(cache, here)}. Nothing copies its keys to ${there}.`,
+    ),
     facts: [
       `The DNS record was left alone: ${ended(why)}`,
       `${here} copies the parameter of ${there} once it can read it. This page is repeated every hour.`,

@@ -96,9 +96,7 @@ export const stalePassword = ({ id, count }: Counted, region: string): readonly 
     return [{ reason: 'NotChecked', subject, detail, todo: 'It is tried again when that cluster answers.' }];
   }
   const detail = `${id} refused the password in the secret in ${region} when it last answered (WRONGPASS). A restored cluster gets the password in that secret`;
-  return [
-    { reason: 'RestoreWouldFail', subject, detail, todo: `Store the current password in the secret in ${region}.` },
-  ];
+  return [{ reason: 'RestoreWouldFail', subject, detail, todo: storePassword(region) }];
 };
 
 const correct = (region: string, setting: keyof Restore): string => `correct restore.${region}.${setting} and deploy.`;
@@ -221,3 +219,5 @@ export const warmUpFindings = (
   const detail = `The warmUp function ${arn} does not exist in ${region}`;
   return [{ reason: 'RestoreWouldFail', subject, detail, todo: `Create it, or ${correct(region, subject)}` }];
 };
+
+export const storePassword = (region: string): string => `Store the current password in the secret in ${region}.`;

@@ -92,13 +92,16 @@ export interface Move {
   readonly leftFor?: string | undefined;
 }
 
+/** How `whyRisky` words `isFarLess`. */
+export const farLess = 'less than half';
+
 /** Why people must accept a move of clients. Undefined if nothing speaks against it. */
 export const whyRisky = ({ from, to, backup, origin, dataFrom, leftFor }: Move): string | undefined => {
   const keys = valueIfAnswered(to.count)?.keys;
   if (keys === undefined) return `what ${to.id} holds is not known`;
   if (leftFor !== undefined) return `clients left ${to.id} to go back to ${leftFor}, so it may hold damaged data`;
   if (from.count.outcome === 'answered')
-    return holdsFarLess(to, from) ? `${to.id} holds less than half the keys of ${from.id}` : undefined;
+    return holdsFarLess(to, from) ? `${to.id} holds ${farLess} the keys of ${from.id}` : undefined;
   if (from.count.code === 'WRONGPASS')
     return `${to.id} has another password than ${from.id}, so it may refuse the clients`;
   if (backup && dataFrom !== undefined && isMuchNewer(backup, dataFrom))
@@ -107,6 +110,6 @@ export const whyRisky = ({ from, to, backup, origin, dataFrom, leftFor }: Move):
   // A restore of the same backup would lack the keys that have expired too.
   const expected = backup.keys - (origin === backup.backup ? (backup.expiring ?? 0) : 0);
   return isFarLess(keys, { keys: expected, shards: backup.shards.length })
-    ? `${to.id} holds less than half of the ${backup.keys} keys of the backup ${backup.backup}`
+    ? `${to.id} holds ${farLess} of the ${backup.keys} keys of the backup ${backup.backup}`
     : undefined;
 };

@@ -1,3 +1,4 @@
+import { noVerdict } from '../contract/availability.ts';
 import { names } from '../contract/names.ts';
 import type { Region } from '../contract/region.ts';
 import type { Page } from '../paging/pages/page.ts';
@@ -21,7 +22,9 @@ export const findingsPage = (place: Place, problem: Lasting): Page => {
     kind: 'difference',
     ...place,
     headline: reason,
-    clients: `${unaffected} But ${isAboutRestore ? `a restore in ${region} would fail` : rowOf(problem).summary}.`,
+    clients: noVerdict(
+      `${unaffected} But ${isAboutRestore ? `a restore in ${region} would fail` : rowOf(problem).summary}.`,
+    ),
     todo: findings[0] ? storedAdvice(findings[0].todo) : rowOf(problem).todo,
     facts: [
       ...findings.map((each, index) => storedAdvice(index === 0 ? ended(each.detail) : describe(each))),
@@ -42,7 +45,7 @@ export const findingsOverPage = (place: Place, reasons: readonly string[], remai
   kind: 'over',
   ...place,
   headline: `${reasons.join(', ')} is over`,
-  clients: unaffected,
+  clients: noVerdict(unaffected),
   todo: remaining.length > 0 ? `Correct what is still open: ${remaining.join(', ')}.` : 'Nothing to do.',
   facts: [],
   about: ['Restore findings'],

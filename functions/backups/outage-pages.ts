@@ -1,11 +1,11 @@
 import type { ClusterView, RestoreExecution } from '../backup-ports.ts';
-import { advice } from '../contract/advice.ts';
+import { advice, stating } from '../contract/advice.ts';
+import { noVerdict } from '../contract/availability.ts';
 import type { PageRequest } from '../contract/message.ts';
 import { names } from '../contract/names.ts';
 import type { Region } from '../contract/region.ts';
 import type { RestoreFinding } from '../contract/restore-checks.ts';
 import { gdfCommand } from '../paging/pages/gdf-command.ts';
-import { clientsLine } from '../paging/pages/lines.ts';
 import type { Page } from '../paging/pages/page.ts';
 import { areAnyStranded, dnsTodo, strandedLine } from '../publication/dns-lines.ts';
 import { ended } from '../shared/sentence.ts';
@@ -72,12 +72,15 @@ export const cacheDownPage = (seen: CacheOutageSeen): Page => {
     outage,
     about: ['Restore a cache'],
     // Another Region sees only that ElastiCache does not answer. The caches may serve all the same.
-    clients: `Clients ${isOwn ? '' : 'probably '}cannot write: ${ended(availability.detail)}`,
+    clients: {
+      state: isOwn ? 'unserved' : 'unknown',
+      line: `Clients ${isOwn ? '' : 'probably '}cannot write: ${ended(availability.detail)}`,
+    },
     ...way,
     facts: [
       ...runLines(seen),
       ...shardLines(availability),
-      ...(isOwn ? [] : [cutLinkLine(here, published)]),
+      ...(isOwn ? [] : [stating('MayBeCutLink', cutLinkLine(here, published))]),
       ...way.facts,
     ],
     execution: (seen.run ?? seen.stopped)?.arn,
@@ -129,7 +132,13 @@ const adviceFor: Readonly<Record<CacheStep, (seen: Advised) => Guidance>> = {
       advice`To see the backups, run: ${gdfCommand('backups', name)}`,
     ],
     // A colleague may be waiting to restore an older backup, so the page starts no restore.
-    requests: [dryRunRequest(name, published, `To choose a backup, once ${clusterIn(cache, published)} is gone`)],
+    requests: [
+      {
+        ...dryRunRequest(name, published, `To choose a backup, once ${clusterIn(cache, published)} is gone`),
+        purpose: 'ChooseBackup',
+        condition: 'once',
+      },
+    ],
   }),
   ReadRefuge: ({ name, published, refuge }) => ({
     todo: `Repair the cluster in ${published}. ${refuge} does not answer, so it may be unable to take over.`,
@@ -144,7 +153,9 @@ const adviceFor: Readonly<Record<CacheStep, (seen: Advised) => Guidance>> = {
           ? 'Somebody has stopped a restore, and no other one is seen to run.'
           : `ElastiCache is creating ${id}, but no run is seen that would move clients there.`,
       ],
-      requests: [{ why: 'To continue', region, machine: names.restore, input: { cache: name, ...asked } }],
+      requests: [
+        { why: 'To continue', purpose: 'EndOutage', region, machine: names.restore, input: { cache: name, ...asked } },
+      ],
     };
   },
   CompareClusters: (seen) => besideCluster(seen),
@@ -160,7 +171,11 @@ const adviceFor: Readonly<Record<CacheStep, (seen: Advised) => Guidance>> = {
   CorrectFindings: ({ name, refuge, obstacles, ifItLasts }) => ({
     todo: `${ifItLasts}, correct what a restore in ${refuge} lacks, and restore the cache.`,
     facts: [...obstacles.map(describe).map(storedAdvice), notByItself],
-    requests: restoreRequests(name, refuge).map((each) => ({ ...each, why: `${each.why}, once that is corrected` })),
+    requests: restoreRequests(name, refuge).map((each) => ({
+      ...each,
+      why: `${each.why}, once that is corrected`,
+      condition: 'once',
+    })),
   }),
   Restore: ({ name, refuge, ifItLasts }) => ({
     todo: `${ifItLasts}, restore the cache in ${refuge}.`,
@@ -169,8 +184,11 @@ const adviceFor: Readonly<Record<CacheStep, (seen: Advised) => Guidance>> = {
   }),
 };
 
-const restoreAfterDeletion = ({ name, refuge, id }: Advised): PageRequest =>
-  restoreRequest(name, refuge, `To restore the newest backup, once ${id} is deleted`);
+const restoreAfterDeletion = ({ name, refuge, id }: Advised): PageRequest => ({
+  ...restoreRequest(name, refuge, `To restore the newest backup, once ${id} is deleted`),
+  purpose: 'ReplaceCluster',
+  condition: 'once',
+});
 
 /** The refuge has a cluster of an earlier restore, or the one that clients left. It blocks a new restore. */
 const besideCluster = (seen: Advised): Guidance => {
@@ -188,7 +206,12 @@ const besideCluster = (seen: Advised): Guidance => {
           input: { cache: name, existing: true, dryRun: true },
         },
         ...(canRestore
-          ? [dryRunRequest(name, refuge, 'If it is dead, to see what a restore of the newest backup needs')]
+          ? [
+              {
+                ...dryRunRequest(name, refuge, 'If it is dead, to see what a restore of the newest backup needs'),
+                condition: 'if' as const,
+              },
+            ]
           : []),
       ],
     };
@@ -206,11 +229,14 @@ const besideCluster = (seen: Advised): Guidance => {
       canRestore ? notByItself : `To restore the newest backup, ${settingsToAdd(name, cache)}. Then delete ${id}.`,
     ],
     requests: [
-      existingRequest(
-        name,
-        refuge,
-        `To move clients to ${target}, if ${isEmpty(held) ? 'an empty cache is better than none' : 'its data is recent enough, and not damaged'}`,
-      ),
+      {
+        ...existingRequest(
+          name,
+          refuge,
+          `To move clients to ${target}, if ${isEmpty(held) ? 'an empty cache is better than none' : 'its data is recent enough, and not damaged'}`,
+        ),
+        ...(held.refusal === undefined ? { purpose: 'EndOutage', condition: 'if' } : { condition: 'once' }),
+      },
       ...(canRestore ? [restoreAfterDeletion(seen)] : []),
     ],
     commands: canRestore ? [{ why: `If you need nothing that ${id} holds, delete it`, command: deletion }] : [],
@@ -243,18 +269,25 @@ const verdictAfterOutage = (seen: CacheOutageSeen): Pick<Page, 'clients' | 'todo
   const { detail, dns, isLoginRefused } = availability;
   if (isLoginRefused)
     return {
-      clients: `The cache answers again. Whether clients can write is not known, because it refuses our functions: ${detail}.`,
+      clients: noVerdict(
+        `The cache answers again. Whether clients can write is not known, because it refuses our functions: ${detail}.`,
+      ),
       todo: `Check in your application that clients can write. Then correct the login or the permissions of the functions in ${here}.`,
     };
   if (hasDoubt)
     return {
-      clients: clientsLine(inDoubt(availability)),
+      clients: inDoubt(availability),
       todo: advice`Check where the parameters point: ${gdfCommand('status', name)}.`,
     };
   const refuge = refugeOf(cache, published);
   const isBlocked = !run && (isUsable(unused?.status) || !cache.restore[refuge]);
   return {
-    clients: areAnyStranded(dns) ? strandedLine({ detail }, dns) : `Clients are served again: ${detail}.`,
+    clients: {
+      state: 'served',
+      writer: availability.writer,
+      dns,
+      line: areAnyStranded(dns) ? strandedLine({ detail }, dns) : `Clients are served again: ${detail}.`,
+    },
     todo:
       dnsTodo(dns) ??
       (isBlocked

@@ -8,6 +8,7 @@ const machine = names.restore;
 
 export const restoreRequest = (cache: string, region: Region, why: string): PageRequest => ({
   why,
+  purpose: 'Restore',
   region,
   machine,
   input: { cache },

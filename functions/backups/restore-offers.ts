@@ -56,7 +56,7 @@ export const commandsAfter = (result: Result, config: Config): readonly PageComm
   const why = follows
     ? 'When nobody needs the copy, delete it'
     : 'If clients stay where they are, delete the restored cluster';
-  return [{ why, command: deletionOf(region, id) }];
+  return [{ why, condition: follows ? 'once' : 'if', command: deletionOf(region, id) }];
 };
 
 const machine = names.restore;
@@ -65,7 +65,7 @@ const machine = names.restore;
 export const requestsAfter = (result: Result, canRestore: boolean): readonly PageRequest[] => {
   const { cache, region, outcome, obstacles, asked, nodeType, error, follows } = result;
   const input = { cache, ...asked };
-  if (wouldOnlyFail(result)) return [{ why: 'To try it anyway', region, machine, input }];
+  if (wouldOnlyFail(result)) return [{ why: 'To try it anyway', purpose: 'TryAnyway', region, machine, input }];
   if (result.needsAccept)
     return [
       ...(result.inUse && isGone(result.inUse.condition) && canRestore
@@ -84,11 +84,15 @@ export const requestsAfter = (result: Result, canRestore: boolean): readonly Pag
     return follows
       ? []
       : [
-          existingRequest(
-            cache,
-            region,
-            'To move clients to the restored cluster, if they can do without what they wrote since the backup',
-          ),
+          {
+            ...existingRequest(
+              cache,
+              region,
+              'To move clients to the restored cluster, if they can do without what they wrote since the backup',
+            ),
+            purpose: 'LeaveWrites',
+            condition: 'if',
+          },
         ];
   // If only the test write at the end failed, clients are already directed to the new cluster.
   if (outcome !== 'failed' || error?.Error === 'VerificationFailed') return [];
@@ -96,7 +100,16 @@ export const requestsAfter = (result: Result, canRestore: boolean): readonly Pag
     return [existingRequest(cache, region, 'To move clients there without the function')];
   const larger = lacksCapacity(error) ? largerThan(nodeType) : undefined;
   return larger === undefined
-    ? [{ why: 'To start it again, once the cause is removed', region, machine, input }]
+    ? [
+        {
+          why: 'To start it again, once the cause is removed',
+          purpose: 'EndOutage',
+          condition: 'once',
+          region,
+          machine,
+          input,
+        },
+      ]
     : [{ why: 'To try a larger node type', region, machine, input: { ...input, nodeType: larger } }];
 };
 

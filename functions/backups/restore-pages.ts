@@ -1,10 +1,11 @@
-import { type Advice, advice, gdf } from '../contract/advice.ts';
+import { type Advice, advice, gdf, stating } from '../contract/advice.ts';
+import { noVerdict, type Verdict } from '../contract/availability.ts';
 import { datastoreBehind } from '../contract/backup-clusters.ts';
 import type { Config } from '../contract/config.ts';
 import type { CachePublished, Restoration, RestoreReport } from '../contract/restore.ts';
 import type { CaughtError } from '../contract/run-state.ts';
 import type { Page } from '../paging/pages/page.ts';
-import { areAnyStranded, dnsTodo, strandedLine } from '../publication/dns-lines.ts';
+import { areAnyStranded, dnsTodo } from '../publication/dns-lines.ts';
 import { remedyOf } from '../shared/errors.ts';
 import { ended } from '../shared/sentence.ts';
 import { storedAdvice } from '../shared/stored-advice.ts';
@@ -28,13 +29,21 @@ export const restoringPage = (
   headline: 'not done yet',
   about,
   execution: execution.id,
-  clients: `Clients cannot use ${region} yet.`,
+  clients: noVerdict(`Clients cannot use ${region} yet.`),
   todo: 'Nothing to do. This page is repeated every hour.',
   facts: [
     ended(detail),
     `The restore began ${durationOf(now.getTime() - Date.parse(openedAt))} ago.`,
     ...(lastPass ? [`The last test took ${durationOf(lastPass.rtoSeconds * 1000)}.`] : []),
-    ...(manifest ? [`The backup ${manifest.backup} has the data of ${dateOf(manifest.dataFrom)}.`] : []),
+    ...(manifest
+      ? [
+          stating(
+            'DataFrom',
+            `The backup ${manifest.backup} has the data of ${dateOf(manifest.dataFrom)}.`,
+            Date.parse(manifest.dataFrom),
+          ),
+        ]
+      : []),
   ],
 });
 
@@ -97,7 +106,8 @@ const kinds = {
 
 const ofTest = (result: Result): Pick<Page, 'clients' | 'todo' | 'facts'> => {
   const { outcome, reason, notes, replicationGroupId: id, measured } = result;
-  const clients = 'A restore test does not affect clients.';
+  const unaffected = 'A restore test does not affect clients.';
+  const clients = noVerdict(unaffected);
   const removal = `${id} is deleted automatically.`;
   if (outcome === 'held')
     return {
@@ -107,13 +117,13 @@ const ofTest = (result: Result): Pick<Page, 'clients' | 'todo' | 'facts'> => {
     };
   if (outcome === 'failed')
     return {
-      clients: `${clients} But a real restore would probably fail too.`,
+      clients: noVerdict(`${unaffected} But a real restore would probably fail too.`),
       todo: 'Correct the cause below, and test again.',
       facts: [storedAdvice(reason), `If the test has created ${id}, it is deleted automatically.`],
     };
   if (!measured) return { clients, todo: 'Test again later.', facts: [`The test has no result: ${reason}.`] };
   return {
-    clients: 'The restore test passed. It did not affect clients.',
+    clients: noVerdict('The restore test passed. It did not affect clients.'),
     todo: measured.isDataProven ? 'Nothing to do.' : 'Data not proven: test again right after a backup.',
     facts: [
       `RTO: ${durationOf(measured.rtoSeconds * 1000)} until the cluster took a write. A real restore adds warm-up and DNS.`,
@@ -125,30 +135,40 @@ const ofTest = (result: Result): Pick<Page, 'clients' | 'todo' | 'facts'> => {
   };
 };
 
-const clientsOf = (result: Result): string => {
+const clientsOf = (result: Result): Verdict => {
   const { outcome, region, servedBy, reason, obstacles, degraded, error, follows, dns, inUse } = result;
   if (outcome === 'restored' || outcome === 'published')
     return degraded.length > 0
-      ? `Clients that read Parameter Store can write in ${region}. Clients of the DNS record still use the old cluster.`
-      : `Clients are served by ${region}.`;
+      ? {
+          state: 'served',
+          isDnsUnknown: true,
+          line: `Clients that read Parameter Store can write in ${region}. Clients of the DNS record still use the old cluster.`,
+        }
+      : servedIn(region);
   if (outcome === 'held' && obstacles.length === 0)
-    return `Clients were not moved${result.isDown ? ', and may be unable to write' : ''}: ${reason}.`;
+    return noVerdict(`Clients were not moved${result.isDown ? ', and may be unable to write' : ''}: ${reason}.`);
   if (error?.Error === 'VerificationFailed')
-    return `Clients probably cannot write. The parameter points to ${region}, but a write there failed.`;
-  if (follows !== undefined) return `Clients use the datastore ${follows}. A restore does not move them.`;
+    return noVerdict(`Clients probably cannot write. The parameter points to ${region}, but a write there failed.`);
+  if (follows !== undefined) return noVerdict(`Clients use the datastore ${follows}. A restore does not move them.`);
   if (areAnyStranded(dns))
     return outcome === 'failed'
-      ? `When the run began, clients that read Parameter Store could write in ${servedBy}. Clients of the DNS record could not.`
-      : strandedLine({ detail: `${servedBy} takes writes` }, dns);
+      ? noVerdict(
+          `When the run began, clients that read Parameter Store could write in ${servedBy}. Clients of the DNS record could not.`,
+        )
+      : { state: 'served', detail: `${servedBy} takes writes`, writer: servedBy, dns };
   if (outcome === 'failed')
     return servedBy === undefined
-      ? 'When the run began, clients were not known to be served.'
-      : `When the run began, clients were served by ${servedBy}.`;
-  if (servedBy !== undefined) return `Clients are served by ${servedBy}.`;
+      ? noVerdict('When the run began, clients were not known to be served.')
+      : noVerdict(`When the run began, clients were served by ${servedBy}.`);
+  if (servedBy !== undefined) return servedIn(servedBy);
   if (inUse?.condition === 'dead' || inUse?.condition === 'refusing')
-    return `Clients cannot write: ${ended(inUse.detail)}`;
-  return inUse ? `Clients are not known to be served: ${ended(inUse.detail)}` : 'Clients are not known to be served.';
+    return { state: 'unserved', line: `Clients cannot write: ${ended(inUse.detail)}` };
+  return noVerdict(
+    inUse ? `Clients are not known to be served: ${ended(inUse.detail)}` : 'Clients are not known to be served.',
+  );
 };
+
+const servedIn = (region: string): Verdict => ({ state: 'served', line: `Clients are served by ${region}.` });
 
 const todoOf = (result: Result): Advice => {
   const { outcome, obstacles, servedBy, region, degraded, endpoint, dns } = result;
@@ -160,7 +180,8 @@ const todoOf = (result: Result): Advice => {
   if (outcome === 'failed') return afterFailure(result);
   if (outcome === 'planned') return afterDryRun(result);
   if (degraded.length > 0) return `Point the clients of the DNS record to ${endpoint}, if they cannot wait for DNS.`;
-  if (outcome !== 'held') return 'Restart the clients that do not follow the endpoint by themselves.';
+  if (outcome !== 'held')
+    return stating('RestartClients', 'Restart the clients that do not follow the endpoint by themselves.');
   if (obstacles.length > 0) return 'Nothing was changed. Correct the cause below, and start it again.';
   if (result.refusal !== undefined) return endRefusal(result.refusal);
   if (result.isDown) return 'Check whether clients can write. If they cannot, move them to the restored cluster.';
@@ -170,9 +191,10 @@ const todoOf = (result: Result): Advice => {
     : 'Decide which of the two clusters clients should use.';
 };
 
-const afterDryRun = (result: Result): string => {
+const afterDryRun = (result: Result): Advice => {
   const { obstacles, asked, inUse, replicationGroupId: id } = result;
-  if (wouldOnlyFail(result)) return 'The restore would probably fail. Correct the cause below first.';
+  if (wouldOnlyFail(result))
+    return stating('WouldFail', 'The restore would probably fail. Correct the cause below first.');
   if (obstacles.length > 0) return 'The restore would not start. Correct the cause below first.';
   if (wouldJoin(result)) return 'Wait for the restore that is running. A page reports its end.';
   if (asked?.existing) return `The run would move clients to ${id} at once.`;
@@ -191,7 +213,7 @@ const factsOf = (result: Result, first: readonly Advice[] = []): readonly Advice
   return [
     ...obstacles.map((obstacle) => storedAdvice(`Cause: ${ended(obstacle)}`)),
     ...(outcome === 'planned' && result.inUse?.condition === 'unseen'
-      ? [cutLinkLine(result.region, result.inUse.region)]
+      ? [stating('MayBeCutLink', cutLinkLine(result.region, result.inUse.region))]
       : []),
     ...(isClear ? ['Nothing was found against it. Only a test shows permissions and capacity.'] : []),
     ...(keys === undefined ? [] : [`${id} holds ${keys} keys.`]),
@@ -200,8 +222,15 @@ const factsOf = (result: Result, first: readonly Advice[] = []): readonly Advice
       (each) => `Not done: ${ended(each)} It is tried again every minute. A page says when it has worked.`,
     ),
     ...first,
-    ...notes.map(storedAdvice),
+    ...notes.map((note) => statedNote(result, note)),
   ];
+};
+
+/** A report has its notes only as text. They say which data the clients get, and so do its other members. */
+const statedNote = ({ asked, dataFrom }: Result, note: string): Advice => {
+  if (asked?.existing) return stating('AllLost', storedAdvice(note));
+  const isOfData = dataFrom !== undefined && note.includes(dateOf(dataFrom));
+  return isOfData ? stating('DataFrom', storedAdvice(note), Date.parse(dataFrom)) : storedAdvice(note);
 };
 
 /**

@@ -1,11 +1,17 @@
 import { type Deployment, namesIn } from './deployment.ts';
 import { runbookPath } from './names.ts';
+import type { Statement } from './statement.ts';
 
 /**
  * Text for people. Its commands and names stay data until `print` knows who reads them. A plain string is printed as it
  * is, so it may hold what people typed, and must hold no command.
  */
-export type Advice = string | Reference | { readonly parts: readonly (string | Reference)[] } | Unprinted;
+export type Advice = string | Reference | Composed | Unprinted;
+
+interface Composed {
+  readonly parts: readonly (string | Reference)[];
+  readonly statements: readonly Statement[];
+}
 
 /** A command or a name whose spelling depends on the reader, or a quotation. */
 export interface Reference<Kind extends keyof typeof printers = keyof typeof printers> {
@@ -61,7 +67,7 @@ export const advice = (strings: TemplateStringsArray, ...values: readonly (Advic
     }),
   );
 
-/** Several pieces of advice as one. Without a reference, that is a plain string. */
+/** Several pieces of advice as one. Without a reference or a statement, that is a plain string. */
 export const joined = (pieces: readonly Advice[], separator = ''): Advice => {
   const parts: (string | Reference)[] = [];
   for (const part of pieces.flatMap((piece, index) => [index === 0 ? '' : separator, ...partsOf(piece)])) {
@@ -69,8 +75,18 @@ export const joined = (pieces: readonly Advice[], separator = ''): Advice => {
     if (typeof part === 'string' && typeof last === 'string') parts[parts.length - 1] = last + part;
     else if (part !== '') parts.push(part);
   }
-  return parts.length > 1 ? { parts } : (parts[0] ?? '');
+  const statements = pieces.flatMap(statementsIn);
+  return parts.length > 1 || statements.length > 0 ? { parts, statements } : (parts[0] ?? '');
 };
+
+/** The same words, with a code for what they say. Programs read the code, so the words may change. */
+export const stating = (code: Statement['code'], words: Advice, value?: Statement['value']): Advice => ({
+  parts: partsOf(words),
+  statements: [{ code, value }, ...statementsIn(words)],
+});
+
+export const statementsIn = (text: Advice): readonly Statement[] =>
+  typeof text === 'object' && 'statements' in text ? text.statements : [];
 
 const referenceTo =
   <Kind extends Reference['kind']>(kind: Kind) =>

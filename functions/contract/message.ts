@@ -26,8 +26,32 @@ export interface Incidents {
   readonly resolves: readonly string[];
 }
 
+/** What the `why` of a request or of a command says, for programs. */
+export interface Terms {
+  readonly purpose?: Purpose | undefined;
+  /** `if`: people must check something first. `once`: they must wait for something. */
+  readonly condition?: 'if' | 'once' | undefined;
+  /** The condition is that this Region is not the primary. */
+  readonly successor?: Region | undefined;
+}
+
+/** Set where the command itself does not show what it is for. */
+export type Purpose =
+  /** Restores the newest backup: as things are, after people have deleted a cluster, or once they have chosen one. */
+  | 'Restore'
+  | 'ReplaceCluster'
+  | 'ChooseBackup'
+  /** Lets clients write again in another way. */
+  | 'EndOutage'
+  /** Moves clients away from a cluster that has later writes. */
+  | 'LeaveWrites'
+  /** Leads clients to the cluster that has the current data. */
+  | 'PointClients'
+  /** Starts a run that will probably fail. */
+  | 'TryAnyway';
+
 /** An execution that people can start, with its purpose. */
-export interface PageRequest {
+export interface PageRequest extends Terms {
   readonly why: string;
   readonly region: Region;
   /** The state machine, if it is not `failover`. */
@@ -36,7 +60,7 @@ export interface PageRequest {
 }
 
 /** A command to paste, with its purpose. */
-export interface PageCommand {
+export interface PageCommand extends Terms {
   readonly why: Advice;
   /** The command of gdf that does the same, if there is one. */
   readonly gdf?: Advice | undefined;

@@ -1,4 +1,5 @@
 import type { Advice } from './advice.ts';
+import type { Verdict } from './availability.ts';
 import type { PageCommand, PageRequest } from './message.ts';
 import type { Region } from './region.ts';
 
@@ -48,7 +49,7 @@ export interface Page {
   /** Additional text at the end of the subject. */
   readonly headline?: string | undefined;
   /** Line 1: who can write, and who cannot. */
-  readonly clients: string;
+  readonly clients: Verdict;
   /** Line 2: the one thing to do now, or that there is none. */
   readonly todo: Advice;
   /** The most important fact comes first. */

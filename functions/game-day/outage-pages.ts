@@ -1,4 +1,5 @@
 import { type Advice, advice, gdf, quoted } from '../contract/advice.ts';
+import { noVerdict, type Verdict } from '../contract/availability.ts';
 import type { Datastore } from '../contract/config.ts';
 import type { GameDay, GameDayReport, GameDayState, OutageEnd, OutageReport } from '../contract/game-day.ts';
 import { gdfCommand } from '../paging/pages/gdf-command.ts';
@@ -28,7 +29,10 @@ export const outageBeginsPage = (day: GameDay, { gameDays, policy }: Datastore):
     datastore,
     region: away,
     headline: 'an outage begins',
-    clients: 'Clients cannot write in a few seconds: a game day pauses their writes on purpose.',
+    clients: {
+      state: 'unserved',
+      line: 'Clients cannot write in a few seconds: a game day pauses their writes on purpose.',
+    },
     todo: `Answer the pages of ${away} as in a real outage.`,
     facts: [
       ...pauseLines(day, { limit: gameDays?.outageLimit ?? 0, freeze: policy.freeze }),
@@ -106,12 +110,16 @@ export const withOutage = (page: Page, { report, state }: { report: GameDayRepor
   return withCooldown(unmoved, { report, state });
 };
 
-const clientsAfter = (end: OutageEnd, { isServed, away }: { isServed: boolean; away: string }): string => {
+const clientsAfter = (end: OutageEnd, { isServed, away }: { isServed: boolean; away: string }): Verdict => {
   if (end === 'NotPublished')
-    return 'Whether clients can write is not known: the promotion has not ended, and writes to the old primary may be lost.';
-  if (!isServed) return 'Whether clients can write is not known: no test write passed at the end.';
-  const who = promotions.includes(end) ? `Clients that read the parameter of ${away} can write` : 'Clients are served';
-  return `${who}: a test write passed at the end.`;
+    return noVerdict(
+      'Whether clients can write is not known: the promotion has not ended, and writes to the old primary may be lost.',
+    );
+  if (!isServed) return noVerdict('Whether clients can write is not known: no test write passed at the end.');
+  const detail = 'a test write passed at the end';
+  return promotions.includes(end)
+    ? noVerdict(`Clients that read the parameter of ${away} can write: ${detail}.`)
+    : { state: 'served', detail };
 };
 
 /** What people must know if a game day failed, or was stopped, while it paused writes. */

@@ -1,3 +1,4 @@
+import { noVerdict, type Verdict } from '../contract/availability.ts';
 import type { GameDayReport, GameDayState, Move } from '../contract/game-day.ts';
 import type { Region } from '../contract/region.ts';
 import type { Page, PageRequest } from '../paging/pages/page.ts';
@@ -30,7 +31,13 @@ export const gameDayPage = ({ report, state, region }: GameDayPageInput): Page =
     ),
     requests: isHome
       ? []
-      : [{ ...homeRequest(day), why: `To move the primary home, once ${day.home} is healthy and no run is at work` }],
+      : [
+          {
+            ...homeRequest(day),
+            why: `To move the primary home, once ${day.home} is healthy and no run is at work`,
+            condition: 'once',
+          },
+        ],
     execution: day.execution.id,
     about: ['Game days'],
     wakes: verdict === 'failed',
@@ -43,7 +50,9 @@ export const gameDayPage = ({ report, state, region }: GameDayPageInput): Page =
 const overtaken = ({ criteria }: GameDayReport): Partial<Page> => {
   const wakes = criteria.some(({ passed }) => !passed);
   return {
-    clients: 'Whether clients can write now was not checked: the game day has ended early, and moves nothing more.',
+    clients: noVerdict(
+      'Whether clients can write now was not checked: the game day has ended early, and moves nothing more.',
+    ),
     todo: wakes ? repair : 'Hold the game day again when it suits you.',
     wakes,
   };
@@ -76,33 +85,49 @@ const writeCountsForMs = 2 * minuteMs;
  * Whether clients are served, according to the last test write of the game day. This write may be hours old, because
  * the move home can take that long.
  */
-const clientsOf = (state: GameDayState, { primary, closedAt }: Pick<GameDayReport, 'primary' | 'closedAt'>): string => {
+const clientsOf = (
+  state: GameDayState,
+  { primary, closedAt }: Pick<GameDayReport, 'primary' | 'closedAt'>,
+): Verdict => {
   const { day, movedAway, soak, movedHome } = state;
   if (movedHome?.isMoved && primary === day.home) return servedAfter(movedHome, `${day.home} is the primary again`);
   if (movedHome?.isOver === false)
-    return `Whether clients can write is not known: a run may still move the primary to ${day.home}, and writes wait while it does.`;
+    return noVerdict(
+      `Whether clients can write is not known: a run may still move the primary to ${day.home}, and writes wait while it does.`,
+    );
   if (soak?.alarm !== undefined)
-    return `Whether clients can write is not known: the last check, with ${day.away} as the primary, found that ${soak.alarm}.`;
+    return noVerdict(
+      `Whether clients can write is not known: the last check, with ${day.away} as the primary, found that ${soak.alarm}.`,
+    );
   const isRecent = soak !== undefined && Date.parse(closedAt) - Date.parse(soak.until) < writeCountsForMs;
   if (soak && soak.failed === 0 && isRecent && primary === day.away)
     return servedAfter(movedAway, `${day.away} is the primary, and took the last write`);
   if (soak && soak.failed === 0)
-    return `Whether clients can write now was not checked. They could write to ${day.away} before the move home.`;
+    return noVerdict(
+      `Whether clients can write now was not checked. They could write to ${day.away} before the move home.`,
+    );
   if (soak)
-    return `Whether clients can write is not known: ${soak.failed} of ${soak.writes} writes failed while ${day.away} was the primary.`;
+    return noVerdict(
+      `Whether clients can write is not known: ${soak.failed} of ${soak.writes} writes failed while ${day.away} was the primary.`,
+    );
   if (mayLeave(state))
-    return `Whether clients can write was not checked: a run may still move the primary to ${day.away}.`;
-  if (movedAway?.isMoved) return `Whether clients can write was not checked since the primary moved to ${day.away}.`;
+    return noVerdict(`Whether clients can write was not checked: a run may still move the primary to ${day.away}.`);
+  if (movedAway?.isMoved)
+    return noVerdict(`Whether clients can write was not checked since the primary moved to ${day.away}.`);
   return movedAway
-    ? `Whether clients can write was not checked: the move to ${day.away} did not succeed.`
-    : 'Whether clients can write was not checked: the primary was not moved, and nothing was changed.';
+    ? noVerdict(`Whether clients can write was not checked: the move to ${day.away} did not succeed.`)
+    : noVerdict('Whether clients can write was not checked: the primary was not moved, and nothing was changed.');
 };
 
 /** A game day writes only through the parameter. About DNS it knows only what the move reported. */
-const servedAfter = (move: Move | undefined, detail: string): string =>
+const servedAfter = (move: Move | undefined, detail: string): Verdict =>
   move?.degraded
-    ? `Clients that read Parameter Store can write: ${detail}. Whether clients of the DNS record can write is not known.`
-    : `Clients are served: ${detail}.`;
+    ? {
+        state: 'served',
+        isDnsUnknown: true,
+        line: `Clients that read Parameter Store can write: ${detail}. Whether clients of the DNS record can write is not known.`,
+      }
+    : { state: 'served', detail };
 
 const todoOf = ({ verdict }: GameDayReport, isHome: boolean): string => {
   if (verdict === 'held') return 'The game day did not start. Remove the cause below, and start it again.';

@@ -1,33 +1,10 @@
+import type { Availability } from '../contract/availability.ts';
 import type { DnsClients } from '../contract/dns-clients.ts';
 import type { Successor } from '../contract/evidence.ts';
 import type { Region } from '../contract/region.ts';
 import { describeSuccessor } from '../state/successor.ts';
 
-/**
- * Whether clients can write to the endpoint that is published for them. `served` needs a proof, and `unserved` a
- * confirmed failure. Everything else is `unknown`.
- */
-export interface Availability {
-  readonly state: 'served' | 'unserved' | 'unknown';
-  readonly detail: string;
-  /** Set if the finding is known only for the clients in this Region. Clients elsewhere may be served. */
-  readonly where?: Region;
-  /**
-   * Set if clients are served: Regions that still publish another primary. Clients that read the parameters of all
-   * Regions are not misled.
-   */
-  readonly misled?: readonly Region[];
-  /** Set by gdf if clients are served: a Region that pages an outage, because it does not reach the primary. */
-  readonly cutOff?: Region;
-  /** The finding may be out of date, because it rests on data that arrived earlier, and on no test write. */
-  readonly isDoubtful?: boolean;
-  /** Set if the clients of the parameter are served, and DNS does not simply lead its clients the same way. */
-  readonly dns?: DnsClients | undefined;
-  /** Set if the clients of the parameter are served, and the source of that says nothing about DNS. */
-  readonly isDnsUnknown?: true | undefined;
-  /** The error code with which the cache refuses writes, such as OOM. */
-  readonly refusal?: string;
-}
+export type { Availability };
 
 /** What an observer in the Region `here` knows of the cluster to which clients are led. Any sign may be missing. */
 export interface Signs {
@@ -90,7 +67,7 @@ export const whoCanWrite = (signs: Signs): Availability => {
 const byWrite = (signs: Signs): Availability | undefined => {
   const { write } = signs;
   if (write?.outcome === 'passed' || (write?.outcome === 'passedThere' && !areFailing(signs)))
-    return { state: 'served', detail: write.detail };
+    return { state: 'served', detail: write.detail, writer: signs.primary };
   if (write?.outcome !== 'refused') return undefined;
   const { detail, refusal } = write;
   return { state: 'unserved', detail, ...(refusal && { refusal }) };

@@ -1,3 +1,4 @@
+import type { Page } from '../contract/page.ts';
 import type { Settings } from '../contract/settings.ts';
 import type { Clock, Log, Meter } from '../ports.ts';
 import type { CacheNetwork } from './cache-network.ts';
@@ -21,6 +22,8 @@ export interface Runtime {
   readonly credentials?: Credentials | (() => Promise<Credentials>) | undefined;
   /** The network below the Redis client, which also resolves names. Default: the real network. */
   readonly network?: CacheNetwork | undefined;
+  /** Sees each page as data, before it is sent. A page may hold a task token. Default: nobody. */
+  readonly onPage?: ((page: Page) => void) | undefined;
 }
 
 /** Makes one port from a runtime. An adapter's file imports only its own SDK client. */

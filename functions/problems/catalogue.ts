@@ -1,4 +1,4 @@
-import { type Advice, advice, gdf, stackName } from '../contract/advice.ts';
+import { type Advice, advice, gdf, stackName, stating } from '../contract/advice.ts';
 import { wholeCore } from '../contract/cache-access.ts';
 import { minuteMs } from '../shared/time.ts';
 
@@ -22,7 +22,7 @@ export interface Row {
   /** It wakes people although it only warns. */
   readonly wakes?: true;
   /** Set if writes are at risk while it lasts: what to do at its end. gdf shows it even before its page. */
-  readonly afterLoss?: string;
+  readonly afterLoss?: Advice;
   /** Set if it is only listed. */
   readonly pagedBy?: 'nobody';
   /** What it can be the cause of: an outage, a failed change of the DNS record, or DNS that leads elsewhere. */
@@ -111,8 +111,10 @@ export const differences = {
     todo: 'Stop the writers, or keep a copy of what they write, unless you know that no Region is being promoted.',
     changed:
       'Nobody can cancel a promotion. When it ends, the writes that have not reached the promoted Region are lost.',
-    afterLoss:
+    afterLoss: stating(
+      'MayLose',
       'Start the writers again if you stopped them. If the primary has moved, tell the owners of the data: writes during the promotion may be lost.',
+    ),
     blocks: true,
     // One late answer of another Region during a change looks the same.
     afterMs: minuteMs / 2,

@@ -1,5 +1,6 @@
 import type { Obstacle } from '../contract/journal.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
+import { refusesLogin } from '../shared/redis-errors.ts';
 import type { Observation } from '../state/observation.ts';
 import { ownLoginRefusal } from '../state/own-region.ts';
 import { publishedHere } from '../state/published-parameter.ts';
@@ -21,7 +22,7 @@ export const loginFindings = (observation: Observation, known: readonly Obstacle
   const { here, touch } = observation;
   const primary = publishedHere(observation)?.primaryRegion;
   if (doLoginsDiffer(observation))
-    return [{ reason: 'LoginsDiffer', detail: `the cache in ${primary} refuses the login that works in ${here}` }];
+    return [{ reason: 'LoginsDiffer', detail: `the cache in ${primary} ${refusesLogin} that works in ${here}` }];
   const isOver = primary === here ? doAllAnswer(observation) : valueIfAnswered(touch)?.remote?.wrote;
   return isOver ? [] : known.filter(({ reason }) => reason === 'LoginsDiffer');
 };

@@ -124,7 +124,7 @@ const ignoredOutage = ({ observation, assessed, isClaimed }: Planned, now: Date)
     requests: [
       objections.length > 0
         ? overrideRequest(region, override, { isOutage: true })
-        : { why: `To fail over to ${region}`, region, input: { datastore } },
+        : { why: `To fail over to ${region}`, purpose: 'EndOutage', region, input: { datastore } },
     ],
     ...(instead && { todo: wordsOf(instead), requests: [] }),
   };

@@ -1,3 +1,4 @@
+import { stating } from '../contract/advice.ts';
 import type { Epoch } from '../contract/epoch.ts';
 import type { Successor } from '../contract/evidence.ts';
 import { redisKeys } from '../contract/names.ts';
@@ -77,7 +78,10 @@ const onPublication = (observation: Observation, { epoch }: Successor, announced
   const { region: there } = epoch;
   const isMisleading = publishedHere(observation)?.primaryRegion === here;
   return {
-    todo: `Keep writers away from ${here}, and point them to ${there}. Only ${there} will keep its data.`,
+    todo: stating(
+      'StrayWrites',
+      `Keep writers away from ${here}, and point them to ${there}. Only ${there} will keep its data.`,
+    ),
     facts: [
       `${there} was promoted after ${here}. Once they reach each other, ${here} copies it and loses its own writes.`,
       ...keyLines(observation, announced),
@@ -96,7 +100,11 @@ const keyLines = (observation: Observation, announced: Epoch | undefined): strin
 };
 
 const onHearsay = ({ here }: Observation, { epoch: { region: there }, hearsay }: Successor): Told => ({
-  todo: `Find out whether ${there} is PRIMARY. If it is, keep writers away from ${here}: only ${there} will keep its data.`,
+  todo: stating(
+    'MayBePrimary',
+    `Find out whether ${there} is PRIMARY. If it is, keep writers away from ${here}: only ${there} will keep its data.`,
+    there,
+  ),
   facts: [
     hearsay === 'key' ? `Clients of the key do not write to ${here}.` : `Nothing has stopped the writes to ${here}.`,
     `If ${there} has not taken over, or is lost for good, the runbook has the steps.`,

@@ -89,6 +89,12 @@ export const switchOn = ({ name, here, datastore, automation }: Observation): No
 export const runRequest = ({ name, here, groups }: Observation, run?: Hold['byRun']): PageRequest => {
   const { region = here, override = [] } = run ?? {};
   const input = { datastore: name, ...(override.length > 0 && { override }) };
-  const when = groups.get(region)?.outcome === 'dark' ? ', once it answers' : '';
-  return { why: `If ${region} is the primary that clients should use${when}`, region, input };
+  const isDark = groups.get(region)?.outcome === 'dark';
+  return {
+    why: `If ${region} is the primary that clients should use${isDark ? ', once it answers' : ''}`,
+    purpose: 'PointClients',
+    condition: isDark ? 'once' : 'if',
+    region,
+    input,
+  };
 };

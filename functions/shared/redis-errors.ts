@@ -53,10 +53,12 @@ export const whyFailed = ({ refusal, detail }: Failed = {}): string =>
     ? (detail ?? refusal ?? 'no answer')
     : `${refusal}${causes[refusal] ?? ''}`;
 
+export const refusesLogin = 'refuses the login';
+
 /** What `isLoginRefusal` means in words, to follow the name of a cache. Undefined for any other answer. */
 export const describeLoginRefusal = ({ refusal, detail }: Failed): string | undefined =>
   isLoginRefusal(refusal)
-    ? `refuses ${commandRefusals.includes(refusal) ? 'a command' : 'the login'} of TouchCache: ${whyFailed({ refusal, detail })}`
+    ? `${commandRefusals.includes(refusal) ? 'refuses a command' : refusesLogin} of TouchCache: ${whyFailed({ refusal, detail })}`
     : undefined;
 
 /** The messages of ioredis for a connection that ended during a command. */

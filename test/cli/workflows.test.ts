@@ -4,8 +4,10 @@ import { gameDayWorkflow } from '../../cli/runs/hold-game-day.ts';
 import { failoverWorkflow } from '../../cli/runs/move-primary.ts';
 import type { Session } from '../../cli/session.ts';
 import config from '../../failover.config.ts';
+import { clientsLine } from '../../functions/paging/pages/lines.ts';
 import { aGameDay } from '../report/a-game-day.ts';
 import { outcome, state } from '../report/a-source.ts';
+import { printed } from '../support/printed.ts';
 
 const session = { config, flags: ' --sandbox' } as Session;
 const arn = 'arn:aws:states:us-west-2:111122223333:execution:failover:one';
@@ -17,7 +19,7 @@ test('a run of a newer stack is understood, though its outcome and state have mo
     state: { ...state, news: 1 },
   } as const;
   expect(failoverWorkflow.resultOf(run)).toBe('done');
-  expect((await failoverWorkflow.pageOf(session, run)).clients).toContain('Clients are served');
+  expect(clientsLine((await failoverWorkflow.pageOf(session, run)).clients)).toContain('Clients are served');
 });
 
 test('a run that succeeded is not called a failure if gdf is too old for its result', async () => {
@@ -33,7 +35,7 @@ test('a run that asks people names the command that reaches it', () => {
 test('the dry run of a failover says what would be lost', async () => {
   const output = { ...outcome, outcome: 'planned', plan: [] };
   const { facts } = await failoverWorkflow.pageOf(session, { arn, end: { status: 'SUCCEEDED', output }, state });
-  expect(facts.join()).toContain('Expected loss');
+  expect(facts.map(printed).join()).toContain('Expected loss');
 });
 
 test('a plan shows only the members of the parameter that change', () => {
@@ -58,7 +60,7 @@ test('while automation is off, no page promises that Reconcile corrects the DNS 
     end: { status: 'SUCCEEDED', output },
     state: paused,
   });
-  expect(facts.join()).toContain('Reconcile does not try again');
+  expect(facts.map(printed).join()).toContain('Reconcile does not try again');
 });
 
 test('after somebody stopped a game day, its page says that the primary may be away from home', async () => {
@@ -72,7 +74,7 @@ test('after a failover that could not change the DNS record, gdf does not say th
   const publication = [state.publication[0], { failed: { Error: 'TimeoutError' } }];
   const end = { status: 'SUCCEEDED', output: outcome } as const;
   const { clients } = await failoverWorkflow.pageOf(session, { arn, end, state: { ...state, publication } });
-  expect(clients).toContain('cannot write');
+  expect(clientsLine(clients)).toContain('cannot write');
 });
 
 test.each([

@@ -7,3 +7,8 @@ export const printed = (text: Advice = ''): string => print(unnamedDeployment, t
 
 /** A page as that deployment sends it. */
 export const messageOf = (page: Page): Message => renderPage(page, unnamedDeployment);
+
+/** A matcher for advice, by its printed words. */
+export const saying = (words: string | RegExp): { asymmetricMatch: (text: Advice) => boolean } => ({
+  asymmetricMatch: (text) => (typeof words === 'string' ? printed(text).includes(words) : words.test(printed(text))),
+});

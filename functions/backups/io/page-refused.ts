@@ -1,4 +1,5 @@
 import { advice } from '../../contract/advice.ts';
+import { noVerdict } from '../../contract/availability.ts';
 import { executionNameOf, isGdfDryRun } from '../../contract/execution-name.ts';
 import type { Region } from '../../contract/region.ts';
 import type { CaughtError } from '../../contract/run-state.ts';
@@ -30,10 +31,12 @@ export const pageRefused = async (
       region,
       execution,
       headline: `${workflow} did not begin`,
-      clients: 'Whether clients can write was not checked.',
+      clients: noVerdict('Whether clients can write was not checked.'),
       todo: advice`Nothing was changed. ${remedyOf(error?.Error ?? '') ?? 'Start it again.'}`,
       facts: [reason],
-      requests: [{ why: 'To start it again', region, machine: workflow, input: { cache, ...asked } }],
+      requests: [
+        { why: 'To start it again', purpose: 'EndOutage', region, machine: workflow, input: { cache, ...asked } },
+      ],
       about: [anotherError],
     });
   return { cache, outcome: 'failed' as const, reason, region };

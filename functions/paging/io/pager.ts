@@ -2,15 +2,19 @@
 import { topics } from '../../aws/topics.ts';
 import type { Adapter } from '../../middleware/runtime.ts';
 import type { Pager } from '../../ports.ts';
-import { renderPage } from '../pages/page.ts';
+import { type Message, type Page, renderPage } from '../pages/page.ts';
 
 /** Prints each page for this deployment, and sends it to this Region's topics. */
 export const pager: Adapter<Pager> = (runtime) => {
   const { config } = runtime.settings;
   const sns = topics(runtime);
+  const messageOf = (page: Page): Message => {
+    runtime.onPage?.(page);
+    return renderPage(page, config);
+  };
   return {
-    page: async (page) => sns.page(renderPage(page, config)),
-    resolve: async (page) => sns.resolve(renderPage(page, config)),
-    test: async (page) => sns.test(renderPage(page, config)),
+    page: async (page) => sns.page(messageOf(page)),
+    resolve: async (page) => sns.resolve(messageOf(page)),
+    test: async (page) => sns.test(messageOf(page)),
   };
 };

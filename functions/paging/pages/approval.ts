@@ -14,10 +14,11 @@ import { signsOf } from '../../health/signs.ts';
 import { workflowLink } from '../../shared/console-link.ts';
 import { rebuilding } from '../../shared/runbook-link.ts';
 import { ended } from '../../shared/sentence.ts';
-import { inSeconds, timeOf } from '../../shared/time.ts';
+import { timeOf } from '../../shared/time.ts';
+import { statedSeconds } from './figures.ts';
 import { gdfCommand } from './gdf-command.ts';
 import { withConsoleAnswers } from './in-console.ts';
-import { clientsLine, evidenceLines, guardLine, lossLines, riskLines } from './lines.ts';
+import { evidenceLines, guardLine, lossLines, riskLines } from './lines.ts';
 import type { Page, PageCommand } from './page.ts';
 import { isStandIn } from './stand-in.ts';
 
@@ -59,7 +60,7 @@ export const questionPage = (facts: QuestionPageInput): Page => {
     region,
     outage,
     headline: titles[asked.action](region),
-    clients: clientsLine(whoCanWrite(signsOf(assessment.evidence))),
+    clients: whoCanWrite(signsOf(assessment.evidence)),
     todo:
       first === undefined
         ? whatToAnswer({ ...request, expiresAt: deadline })
@@ -183,5 +184,5 @@ const whenOverdue = ({ change }: QuestionPageInput['assessment']['evidence']): s
     : `The promotion of ${timeOf(change.calledAt)} is overdue: call AWS Support, or approve a second call. If that fails, you are asked about a separation.`;
 
 /** An approval allows the expected loss, and what the policy accepts without asking. */
-const allowedLoss = ({ request: { asked } }: QuestionPageInput): string =>
-  `Your approval allows a loss of ${asked.lossBoundMs === 'unknown' ? 'any size' : `at most ${inSeconds(asked.lossBoundMs)}`}.`;
+const allowedLoss = ({ request: { asked } }: QuestionPageInput): Advice =>
+  advice`Your approval allows a loss of ${asked.lossBoundMs === 'unknown' ? 'any size' : advice`at most ${statedSeconds('AllowedLossMs', asked.lossBoundMs)}`}.`;

@@ -1,4 +1,4 @@
-import { advice, aws } from '../../contract/advice.ts';
+import { advice, aws, stating } from '../../contract/advice.ts';
 import type { DnsClients } from '../../contract/dns-clients.ts';
 import type { Epoch } from '../../contract/epoch.ts';
 import type { Intent } from '../../contract/journal.ts';
@@ -21,6 +21,7 @@ import { ended } from '../../shared/sentence.ts';
 import { timeOf } from '../../shared/time.ts';
 import { executionArnOf } from '../../state/claim.ts';
 import type { Observation, Subject } from '../../state/observation.ts';
+import { statedTime } from './figures.ts';
 import { gdfCommand } from './gdf-command.ts';
 import { clientsLine, fillAgain, ignoreQuestion, rebuildLines, tellOwners, todoLine } from './lines.ts';
 import type { Page } from './page.ts';
@@ -40,11 +41,12 @@ export const differencePage = ({ availability, ...place }: Place, problem: Probl
   const forDns = dnsTodo(availability.dns);
   // Clients that cannot write come before a reminder, unless the reminder names the cause.
   const isSecond = forDns !== undefined && isDaily(problem) && explains !== 'dns' && explains !== 'record';
+  const problemLine = `${isSecond ? 'Another' : 'The'} problem: ${summary}${error ? ` with ${error}` : ''}.`;
   return {
     kind: 'difference',
     ...place,
     headline: error ?? reason,
-    clients: `${clientsLine(availability)} ${isSecond ? 'Another' : 'The'} problem: ${summary}${error ? ` with ${error}` : ''}.`,
+    clients: { ...availability, line: `${clientsLine(availability)} ${problemLine}` },
     todo: ((isSecond || reason === 'RecordNotChanged') && forDns) || todo,
     facts: [
       detailAsAdvice({ reason, detail: ended(`${error ?? reason}: ${detail}`) }),
@@ -72,6 +74,7 @@ export const differencePage = ({ availability, ...place }: Place, problem: Probl
 const servedBy = (region: Region, dns?: DnsClients): Availability => ({
   state: 'served',
   detail: `${region} is the primary, and takes writes`,
+  writer: region,
   dns,
 });
 
@@ -81,7 +84,7 @@ export const recoveredPage = ({ name, here: region }: Pick<Subject, 'name' | 'he
   datastore: name,
   region,
   headline: 'JournalBehind is over',
-  clients: clientsLine(servedBy(region)),
+  clients: servedBy(region),
   todo: todoLine(servedBy(region)),
   facts: [ended(`JournalBehind: ${detail}`), `${region} is now published again, under a new epoch.`],
   about: ['JournalBehind'],
@@ -101,7 +104,7 @@ export const finishedPage = (
     kind: kind === 'switchover' ? 'switchedOver' : 'failedOver',
     datastore: name,
     region,
-    clients: clientsLine(servedBy(region, dns)),
+    clients: servedBy(region, dns),
     todo:
       lostKeys === undefined
         ? mayHaveLost
@@ -109,15 +112,21 @@ export const finishedPage = (
           : todoLine(servedBy(region, dns))
         : fillAgain,
     facts: [
-      `The promotion was called at ${timeOf(calledAt)}. Its run ended early, and Reconcile did the rest.`,
-      ...(lostKeys === undefined ? [] : [`The data of the cache is lost: ${lostKeys}.`]),
+      stating(
+        'RunEnded',
+        `The promotion was called at ${timeOf(calledAt)}. Its run ended early, and Reconcile did the rest.`,
+      ),
+      ...(lostKeys === undefined ? [] : [stating('AllLost', `The data of the cache is lost: ${lostKeys}.`)]),
       ...(kind === 'switchover'
         ? [
-            `Acknowledged writes may be lost: those that ${from} took since about ${timeOf(fence?.raisedAt ?? calledAt)}.`,
+            advice`Acknowledged writes may be lost: those that ${from} took since about ${statedTime('LostSince', fence?.raisedAt ?? calledAt)}.`,
             ...(fence ? ['The pause of writes ended at most 15 s after that run.'] : []),
           ]
         : [
-            `Acknowledged writes may be lost: those that had not arrived from ${from}. How many is unknown.`,
+            stating(
+              'LossOpen',
+              `Acknowledged writes may be lost: those that had not arrived from ${from}. How many is unknown.`,
+            ),
             ignoreQuestion,
           ]),
     ],
@@ -126,6 +135,7 @@ export const finishedPage = (
         ? [
             {
               why: 'If this failover was right, you can end the cooldown',
+              condition: 'if',
               ...acknowledgeCommand({ datastore: name, region, epoch, promotedAt: calledAt }),
             },
           ]
@@ -144,10 +154,13 @@ export const adoptedPage = (
   kind: 'adopted',
   ...place,
   headline: 'the primary was moved',
-  clients: clientsLine(availability),
+  clients: availability,
   todo: dnsTodo(availability.dns) ?? 'Find out who moved the primary. If the move was right, end the cooldown.',
   facts: [
-    'Acknowledged writes may be lost: those that had not arrived from the old primary. How many is unknown.',
+    stating(
+      'LossOpen',
+      'Acknowledged writes may be lost: those that had not arrived from the old primary. How many is unknown.',
+    ),
     `Reconcile published ${place.region} at ${timeOf(promotedAt)}. Before that, its parameter led clients to the old primary.`,
     `Reconcile knows of no run that promoted ${place.region}.`,
     'The move has started the cooldown, during which automation does not fail over.',
@@ -161,7 +174,7 @@ export const runFailedPage = ({ failure, availability, ...facts }: Place & { rea
   kind: 'over',
   ...facts,
   headline: `clients are served after ${failure}`,
-  clients: clientsLine(availability),
+  clients: availability,
   todo: todoLine(availability),
   facts: [
     `A run had failed with ${failure}. No change is under way any more.`,
@@ -185,7 +198,7 @@ export const settledPage =
       kind: 'over',
       ...place,
       headline: `${names.join(', ')} is over`,
-      clients: clientsLine(availability),
+      clients: availability,
       todo,
       facts: [...later, ...errors.map((error) => `Reconcile had failed with ${error}. It works again.`)],
       about: ['Differences'],

@@ -30,7 +30,10 @@ export const withGameDay = (page: Page, pause: GameDayPause | undefined, now: nu
   if (!isPausing(pause, now)) return told;
   // Data arrives again once the secondary is released, and the primary is released later.
   if (page.kind === 'over')
-    return { ...told, clients: 'Clients cannot write yet: a game day still pauses their writes.' };
+    return {
+      ...told,
+      clients: { state: 'unserved', line: 'Clients cannot write yet: a game day still pauses their writes.' },
+    };
   // For the same reason, the failover that the answer to a decline offers would hold.
   return page.kind === 'held' && page.ends?.includes('APPROVE')
     ? { ...told, todo: 'Nothing to do: the game day gives up, and lets writes go on.', requests: [], wakes: false }

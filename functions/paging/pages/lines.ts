@@ -2,10 +2,12 @@ import { factsOfVerdict } from '../../advice/facts-of-verdict.ts';
 import { nextStep } from '../../advice/next-step.ts';
 import type { StepCode } from '../../advice/step.ts';
 import { wordsOf } from '../../advice/words.ts';
-import { type Advice, advice, aws, machineName, quoted } from '../../contract/advice.ts';
+import { type Advice, advice, aws, joined, machineName, quoted, stating } from '../../contract/advice.ts';
+import type { Verdict } from '../../contract/availability.ts';
 import type { Datastore } from '../../contract/config.ts';
 import { groupIdIn } from '../../contract/config-regions.ts';
 import type { Confirmation, Evidence, Objection } from '../../contract/evidence.ts';
+import type { Terms } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
 import type { Region } from '../../contract/region.ts';
 import { isShardLost, verdictOf } from '../../decision/confirmations.ts';
@@ -14,11 +16,13 @@ import { overrideLosesData } from '../../failover/override.ts';
 import type { Availability } from '../../health/availability.ts';
 import { areAnyStranded, followingSentence, strandedLine } from '../../publication/dns-lines.ts';
 import { ended, sentenceOf } from '../../shared/sentence.ts';
-import { inSeconds, timeOf } from '../../shared/time.ts';
+import { inSeconds } from '../../shared/time.ts';
+import { statedTime } from './figures.ts';
 import type { PageRequest } from './page.ts';
 
 /** The first line of a page: who can write to the endpoint that is published for them, and who cannot. */
-export const clientsLine = (availability: Availability): string => {
+export const clientsLine = (availability: Verdict): string => {
+  if (availability.line !== undefined) return availability.line;
   const { state, where, isDoubtful, misled, dns } = availability;
   const detail = availability.detail.replace(/\.+$/, '');
   if (state === 'unknown') return `Whether clients can write is not known: ${detail}.`;
@@ -75,12 +79,16 @@ const confirmationLine = ({ by, verdict, code, detail }: Confirmation, primary: 
 };
 
 /** What a promotion would lose now. */
-export const lossLines = (evidence: Evidence): string[] => {
+export const lossLines = (evidence: Evidence): Advice[] => {
   const { here, target } = evidence;
   const gone = keysGone(target);
-  if (gone !== undefined) return [`Expected loss: all that is missing in ${here}, also old data: ${gone}.`];
+  if (gone !== undefined)
+    return [stating('AllLost', `Expected loss: all that is missing in ${here}, also old data: ${gone}.`)];
   return [
-    [`Expected loss: ${lossOf(evidence)}.`, ...arrivedLines(here, target.recoveryPoint)].join(' '),
+    joined(
+      [stating('LossOpen', `Expected loss: ${lossOf(evidence)}.`), ...arrivedLines(here, target.recoveryPoint)],
+      ' ',
+    ),
     ...overestimateLines(isOverestimate(evidence)),
   ];
 };
@@ -94,12 +102,16 @@ const lossOf = (evidence: Evidence): string => {
 };
 
 /** What the recovery point proves. It does not make those writes safe: a secondary copies a primary that was emptied. */
-export const arrivedLines = (region: Region, recoveryPoint: number | string | undefined): string[] =>
-  recoveryPoint === undefined ? [] : [`All writes before ${timeOf(recoveryPoint)} have reached ${region}.`];
+export const arrivedLines = (region: Region, recoveryPoint: number | string | undefined): Advice[] =>
+  recoveryPoint === undefined
+    ? []
+    : [advice`All writes before ${statedTime('ArrivedBefore', recoveryPoint)} have reached ${region}.`];
 
 /** Says so if much of the reported loss is only assumed. */
-export const overestimateLines = (isAssumed: boolean | undefined): string[] =>
-  isAssumed ? ['The loss may be far smaller: it includes a time in which nobody saw the primary.'] : [];
+export const overestimateLines = (isAssumed: boolean | undefined): Advice[] =>
+  isAssumed
+    ? [stating('Overestimate', 'The loss may be far smaller: it includes a time in which nobody saw the primary.')]
+    : [];
 
 /** The end of a hold's subject while ElastiCache is at work. Without it, "nothing changed" reads as "nothing happens". */
 export const changeHeadline = ({ change }: Evidence): string | undefined => {
@@ -177,13 +189,17 @@ export const overrideRequest = (
   if (successor)
     return {
       why: `To point clients to ${region}, only if ${successor} is not the primary, or is lost for good`,
+      purpose: 'PointClients',
+      condition: 'if',
+      successor,
       region,
       input,
     };
   const condition = (step && conditions[step]) ?? '';
   const purpose = isOutage ? `To fail over to ${region}${condition}` : 'To override the guards';
   const warning = overrideLosesData(input) ? ' (this may lose data, so somebody else must approve it)' : '';
-  return { why: `${purpose}${warning}`, region, input };
+  const terms: Terms = isOutage ? { purpose: 'EndOutage', ...(condition && { condition: 'if' }) } : {};
+  return { why: `${purpose}${warning}`, ...terms, region, input };
 };
 
 /** People copy a command without the line above it, so its label repeats the condition of the step. */
@@ -199,4 +215,7 @@ interface OverrideContext {
   readonly evidence?: Evidence | undefined;
 }
 
-export const tellOwners = 'Tell the owners of the data that writes may be lost. The facts are below.';
+export const tellOwners = stating(
+  'MayLose',
+  'Tell the owners of the data that writes may be lost. The facts are below.',
+);

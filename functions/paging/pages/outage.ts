@@ -1,5 +1,5 @@
 import { nothingToDo } from '../../advice/words.ts';
-import { advice, gdf, machineName } from '../../contract/advice.ts';
+import { advice, gdf, joined, machineName, partsOf, stating } from '../../contract/advice.ts';
 import type { ApprovalRequest } from '../../contract/approval.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import type { Evidence } from '../../contract/evidence.ts';
@@ -12,7 +12,7 @@ import { rebuilding } from '../../shared/runbook-link.ts';
 import { durationOf, timeOf } from '../../shared/time.ts';
 import { whatToAnswer } from './approval.ts';
 import { gdfCommand } from './gdf-command.ts';
-import { clientsLine, evidenceLines, fillAgain, ignoreQuestion, lossLines, rebuildLines, todoLine } from './lines.ts';
+import { evidenceLines, fillAgain, ignoreQuestion, lossLines, rebuildLines, todoLine } from './lines.ts';
 import type { Page } from './page.ts';
 
 /** The outage that a page is about. */
@@ -34,7 +34,7 @@ export const beganPage = (
     region,
     outage,
     headline: `${region} takes over`,
-    clients: clientsLine(whoCanWrite(signsOf(evidence))),
+    clients: whoCanWrite(signsOf(evidence)),
     todo: advice`Stand by: ${region} is taking over. If no further page comes within ${minutes} min, run ${gdf('status')}.`,
     facts: [...lossLines(evidence), `The promotion of ${region} was called at ${timeOf(calledAt)}.`],
     details: evidenceLines(evidence),
@@ -53,7 +53,7 @@ export const reminderPage = (
     region,
     outage,
     headline: 'still open',
-    clients: clientsLine(availability),
+    clients: availability,
     todo: whatToAnswer(question),
     facts: [`The page of ${timeOf(question.askedAt)} has the evidence, and the commands for those without gdf.`],
     commands: [{ why: 'To read the request and answer it', command: gdfCommand('approve', datastore, { region }) }],
@@ -87,15 +87,21 @@ export const overPage = (
     region,
     outage,
     headline: emptied && `but ${emptied} is empty`,
-    clients: clientsLine(availability),
+    clients: availability,
     todo: emptied ? fillAgain : next,
     facts: [
-      ...(emptied && next !== nothingToDo ? [next] : []),
+      ...(emptied && !partsOf(next).includes(nothingToDo) ? [next] : []),
       `${region} has seen clients served since ${timeOf(until)}, ${durationOf(Date.parse(until) - Date.parse(outage))} after it first saw the outage.`,
       ...(moved
         ? [
             `The newest parameter points to ${moved.to}.`,
-            `The last failover, or promotion by hand, was at ${timeOf(moved.at)}. Writes that were not replicated by then may be lost.`,
+            joined(
+              [
+                stating('Moved', `The last failover, or promotion by hand, was at ${timeOf(moved.at)}.`),
+                stating('MayLose', 'Writes that were not replicated by then may be lost.'),
+              ],
+              ' ',
+            ),
           ]
         : []),
       ignoreQuestion,
@@ -125,19 +131,22 @@ export const emptiedPage = (
     shards.length < of
       ? [`${shards.length} of ${of} shards`, `shard ${shards.join(', ')}`]
       : ['the cache', 'the cache'];
+  const gone = `The check at ${timeOf(at)} found that the keys of ${where} were gone.`;
   const page: Page = {
     kind: 'emptied',
     datastore,
     region,
     headline: `${what} ${isFlush ? 'lost keys without a restart' : 'came back empty'}`,
-    clients: clientsLine(availability),
+    clients: availability,
     todo: isFlush
       ? 'Nothing to do if your application flushed the cache. Otherwise find out what deleted the keys.'
       : 'Fill the cache again, unless somebody emptied it on purpose.',
     facts: [
       isFlush
         ? `The check at ${timeOf(at)} found that ${where} had lost keys. No node has restarted.`
-        : `The check at ${timeOf(at)} found that the keys of ${where} were gone.`,
+        : shards.length < of
+          ? gone
+          : stating('AllLost', gone),
       ...(backups?.name === datastore
         ? []
         : ['The other Regions copy the loss, so a failover does not bring the keys back.']),
@@ -181,6 +190,7 @@ const withWayBack = (
     requests: [
       {
         why: 'To accept the loss, if the cache holds what it should',
+        condition: 'if',
         region: maker,
         machine: names.backup,
         input: { cache: name, accept: true },
@@ -208,7 +218,7 @@ export const followsPage = (
     region,
     outage,
     headline: `${old} follows`,
-    clients: clientsLine(availability),
+    clients: availability,
     todo: todoLine(availability),
     facts: [
       `Writes that only ${old} had are lost. That includes all that it took after the failover.`,

@@ -22,6 +22,7 @@ import { minuteOf } from '../../shared/time.ts';
 import { executionArnOf } from '../../state/claim.ts';
 import { incidentsOf } from '../incidents.ts';
 import { commandOf } from './gdf-command.ts';
+import { clientsLine } from './lines.ts';
 
 export type { Message, Page, PageCommand, PageKind, PageRequest };
 
@@ -63,7 +64,7 @@ interface Parts {
 const bodyOf = (page: Page, { audience, commands, links }: Parts): string => {
   const { facts, details = [] } = page;
   const all = [...facts, ...details];
-  const lead = [page.clients, ...onDenial(all), page.todo];
+  const lead = [clientsLine(page.clients), ...onDenial(all), page.todo];
   const maxFacts = maxLines - 2 - lead.length;
   const room = all.length <= maxFacts ? all.length : Math.min(facts.length, maxFacts);
   return [
@@ -140,7 +141,8 @@ export const onDenial = (facts: readonly Advice[]): readonly string[] =>
  */
 export const withReplicaAdvice = (page: Page): Page => {
   const { kind, region, clients, todo, facts, details = [], commands = [], about } = page;
-  if (kind === 'over' || ![clients, ...facts, ...details].flatMap(partsOf).some(namesNoReplicas)) return page;
+  if (kind === 'over' || ![clientsLine(clients), ...facts, ...details].flatMap(partsOf).some(namesNoReplicas))
+    return page;
   const cause = `The cache has fewer replicas than ${minReplicas} demands`;
   return {
     ...page,

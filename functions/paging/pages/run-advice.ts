@@ -64,7 +64,8 @@ const requestsOf = (
 ): readonly PageRequest[] => {
   const { request, by } = facts.stopped;
   const isOutage = failoverTarget(facts) !== undefined;
-  if (step.code === 'Publish') return [{ why: `To point clients to ${region}`, region, input: { datastore } }];
+  if (step.code === 'Publish')
+    return [{ why: `To point clients to ${region}`, purpose: 'PointClients', region, input: { datastore } }];
   if (by === 'overtaken' || facts.leaving || (facts.standby && insteadOfFailover(facts))) return [];
   // Without a sign of an outage, only a person who has just asked for this run gets its override.
   if (!isOutage && (request === 'automatic' || by === 'people')) return [];
@@ -72,7 +73,7 @@ const requestsOf = (
   if (request === 'automatic' && heldBy === 'PlanChanged')
     return [{ why: 'To see what a failover needs now', region, input: { datastore, mode: 'dry-run' } }];
   if (request === 'switchover' && step.code === 'FailOver')
-    return [{ why: `To fail over to ${region}`, region, input: { datastore } }];
+    return [{ why: `To fail over to ${region}`, purpose: 'EndOutage', region, input: { datastore } }];
   if (!overrideWith) return [];
   if (request === 'switchover') return [{ why: toMoveAnyway, region, input: overrideWith }];
   const switchover = { why: `To move the primary to ${region}`, region, input: { datastore, mode: 'switchover' } };

@@ -1,4 +1,4 @@
-import { type Advice, advice, aws, gdf, runbookSection } from '../../contract/advice.ts';
+import { type Advice, advice, aws, gdf, runbookSection, stating } from '../../contract/advice.ts';
 import type { Datastore } from '../../contract/config.ts';
 import { groupIdIn } from '../../contract/config-regions.ts';
 import { parseCause } from '../../contract/error-code.ts';
@@ -15,7 +15,7 @@ import { anotherError } from '../../shared/runbook-link.ts';
 import { ended } from '../../shared/sentence.ts';
 import { timeOf } from '../../shared/time.ts';
 import { gdfCommand } from './gdf-command.ts';
-import { clientsLine, comeBackEmpty, todoLine } from './lines.ts';
+import { comeBackEmpty, todoLine } from './lines.ts';
 import type { Page, PageCommand } from './page.ts';
 
 interface HelpPageInput {
@@ -46,13 +46,14 @@ export const helpPage = (facts: HelpPageInput): Page => {
   // A switchover moves a healthy primary, and the advice for an outage would harm it.
   const isPlanned = state.run?.trigger === 'planned';
   const availability = availabilityAfter(facts);
+  const mustWait = wasDenied(facts) || isUnderWay(facts);
   return {
     kind: isOver ? 'over' : 'failed',
     datastore,
     region,
     outage,
     headline: isOver ? `a run ended with ${error.Error}` : error.Error,
-    clients: clientsLine(availability),
+    clients: availability,
     todo: isOver ? todoLine(availability) : whatToDo(facts, isPlanned),
     facts: [
       ended(
@@ -68,9 +69,16 @@ export const helpPage = (facts: HelpPageInput): Page => {
         ? []
         : [
             isPlanned && !hasMoved(error) && !isVerified(facts.intent)
-              ? { why: 'To try again, if the primary did not move', region, input: { datastore, mode: 'switchover' } }
+              ? {
+                  why: 'To try again, if the primary did not move',
+                  condition: 'if',
+                  region,
+                  input: { datastore, mode: 'switchover' },
+                }
               : {
-                  why: `To publish ${region} ${wasDenied(facts) || isUnderWay(facts) ? 'once it is the primary' : 'if it is the primary, or to try again'}`,
+                  why: `To publish ${region} ${mustWait ? 'once it is the primary' : 'if it is the primary, or to try again'}`,
+                  purpose: 'PointClients',
+                  condition: mustWait ? 'once' : 'if',
                   region,
                   input: { datastore },
                 },
@@ -232,15 +240,15 @@ export const promotionCommand = ({ globalReplicationGroupId, replicationGroups }
     `elasticache failover-global-replication-group --region ${region} --global-replication-group-id ${globalReplicationGroupId} --primary-region ${region} --primary-replication-group-id ${groupIdIn({ replicationGroups }, region)}`,
   );
 
-const becameOf = ({ error, intent, state }: HelpPageInput): string => {
-  if (hasMoved(error) || isVerified(intent)) return 'worked';
+const becameOf = ({ error, intent, state }: HelpPageInput): Advice => {
+  if (hasMoved(error) || isVerified(intent)) return stating('Moved', 'worked');
   if (wasRefused(error)) return 'had no effect';
   return state.promotion ? 'was accepted' : 'may or may not have been sent';
 };
 
 const dnsOutcomes = { changed: 'changed', 'already-so': 'was right already', 'not-configured': 'none is configured' };
 
-const done = (facts: HelpPageInput): string[] => {
+const done = (facts: HelpPageInput): Advice[] => {
   const { region, intent, state } = facts;
   if (intent === 'unreadable') return ['The journal cannot be read, so a promotion may have been called.'];
   if (state.promotion && wasNoteLost(facts))
@@ -257,7 +265,7 @@ const done = (facts: HelpPageInput): string[] => {
   return [
     intent.kind === 'adopt'
       ? `${to} was the primary already. This run took ${epoch}.`
-      : `Promotion of ${to}: the call at ${timeOf(calledAt)} ${becameOf(facts)} (${epoch}).`,
+      : advice`Promotion of ${to}: the call at ${timeOf(calledAt)} ${becameOf(facts)} (${epoch}).`,
     ...(separateCalledAt
       ? [`Separation of ${to}: the call at ${timeOf(separateCalledAt)} may or may not have been sent.`]
       : []),

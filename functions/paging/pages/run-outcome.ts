@@ -1,7 +1,7 @@
 import { factsOfVerdict } from '../../advice/facts-of-verdict.ts';
 import { nextStep } from '../../advice/next-step.ts';
 import { wordsOf } from '../../advice/words.ts';
-import { type Advice, acknowledgedName, advice, aws, gdf, quoted } from '../../contract/advice.ts';
+import { type Advice, acknowledgedName, advice, aws, gdf, quoted, stating } from '../../contract/advice.ts';
 import type { Epoch } from '../../contract/epoch.ts';
 import { parseCause } from '../../contract/error-code.ts';
 import type { Decision, Evidence, Objection } from '../../contract/evidence.ts';
@@ -22,11 +22,11 @@ import { ended, sentenceOf } from '../../shared/sentence.ts';
 import { inSeconds, timeOf } from '../../shared/time.ts';
 import { mayAct } from '../../state/automation-switch.ts';
 import { unnamed } from '../../state/principal.ts';
+import { statedSeconds, statedTime } from './figures.ts';
 import { gdfCommand } from './gdf-command.ts';
 import {
   arrivedLines,
   changeHeadline,
-  clientsLine,
   evidenceLines,
   guardLine,
   lossLines,
@@ -88,7 +88,7 @@ const leadAfterStop = ({ outcome, state, availability }: OutcomePageInput): Lead
   const { step, requests } = adviceAfterStop(result, state.run, { availability, evidence: state.assessment?.evidence });
   const isDryRun = outcome.outcome === 'planned';
   return {
-    clients: clientsLine(availability),
+    clients: availability,
     todo: isDryRun && availability.state !== 'unserved' ? dryRunLine : wordsOf(step),
     requests,
     ...((step.code === 'Nothing' || step.code === 'SeeStatus') && { wakes: false }),
@@ -99,26 +99,37 @@ const dryRunLine = 'Nothing was changed. This dry run shows what a real run woul
 
 const leadAfterChange = ({ outcome, state, dns }: OutcomePageInput): Lead => {
   const { region } = outcome;
-  const availability = { state: 'served', detail: `${region} is the primary, and takes writes`, dns } as const;
+  const availability = {
+    state: 'served',
+    detail: `${region} is the primary, and takes writes`,
+    writer: region,
+    dns,
+  } as const;
   const step = nextStep(factsOfVerdict(availability, outcome.outcome === 'separated' ? region : undefined));
   const left = step.code === 'Nothing' ? (afterLoss(state) ?? leftUndone(outcome, state)) : undefined;
-  return { clients: clientsLine(availability), todo: left ?? wordsOf(step), requests: [] };
+  return { clients: availability, todo: left ?? wordsOf(step), requests: [] };
 };
 
 const leftUndone = ({ outcome, degraded }: Outcome, { assessment }: RunState): Advice | undefined => {
   if (degraded.length > 0) return 'Check what this run left undone. It is named below.';
   // Behind a cut link, the old primary's Region may never learn of the failover, so only this page can warn.
   return outcome === 'lossy' && assessment && mayBeOnlyCutOff(assessment.evidence)
-    ? advice`Check with \`${gdf('status')}\` whether the old primary still takes writes. If it does, keep writers away from it.`
+    ? stating(
+        'StrayWrites',
+        advice`Check with \`${gdf('status')}\` whether the old primary still takes writes. If it does, keep writers away from it.`,
+      )
     : undefined;
 };
 
 /** What to do after a switchover that may have lost writes. An old primary that is not demoted still loses more. */
-const afterLoss = (state: RunState): string | undefined => {
+const afterLoss = (state: RunState): Advice | undefined => {
   if (!hasSignOfLoss(state)) return undefined;
   const fence = state.verification?.fence;
   return fence && fence.demotedAt === undefined
-    ? `Restart the applications that are still connected to the cache in ${fence.region}. ${tellOwners}`
+    ? stating(
+        'StrayWrites',
+        advice`Restart the applications that are still connected to the cache in ${fence.region}. ${tellOwners}`,
+      )
     : tellOwners;
 };
 
@@ -246,19 +257,22 @@ const about = ({ outcome, degraded, objections, heldBy }: Outcome): Page['about'
 const over = 'After it is over';
 
 /** The run measures the wait at its own Region's parameter. The other parameters, DNS and the flag may follow later. */
-const waitLine = ({ region, rtoMs }: Outcome, bound: 'at most' | 'about'): string => {
+const waitLine = ({ region, rtoMs }: Outcome, bound: 'at most' | 'about'): Advice => {
   const who = bound === 'about' ? `As ${region} saw it, clients` : `Clients that read the parameter of ${region}`;
-  return `${who} could not write for ${rtoMs === undefined ? 'an unknown time' : `${bound} ${inSeconds(rtoMs)}`}.`;
+  if (rtoMs === undefined) return `${who} could not write for an unknown time.`;
+  return advice`${who} could not write for ${bound} ${bound === 'about' ? statedSeconds('WaitedMs', rtoMs) : inSeconds(rtoMs)}.`;
 };
 
 const figuresOfSwitchover = (result: Outcome, { requestedBy, reason }: Run): Advice[] => [
   waitLine(result, 'at most'),
   result.outcome === 'lossless'
     ? 'No acknowledged write was lost.'
-    : 'Acknowledged writes may be lost. The reason is below.',
+    : stating('MayLose', 'Acknowledged writes may be lost. The reason is below.'),
   ...(result.recoveryPoint === undefined
     ? []
-    : [`At risk are the writes that the old primary took since ${timeOf(result.recoveryPoint)}.`]),
+    : [
+        advice`At risk are the writes that the old primary took since ${statedTime('LostSince', result.recoveryPoint)}.`,
+      ]),
   quoted(
     ended(
       `The primary was moved on purpose${requestedBy === undefined ? '' : `, by ${requestedBy}`}${reason === undefined ? '' : `: ${reason}`}`,
@@ -266,15 +280,15 @@ const figuresOfSwitchover = (result: Outcome, { requestedBy, reason }: Run): Adv
   ),
 ];
 
-const figures = (result: Outcome, { assessment }: RunState): string[] => {
+const figures = (result: Outcome, { assessment }: RunState): Advice[] => {
   const { outcome, rpoBoundMs, recoveryPoint, region } = result;
   if (outcome !== 'lossy' && outcome !== 'separated') return [];
   return [
     // An old primary that still served clients takes writes until it is demoted, so the measured time is an upper limit.
     waitLine(result, wasServed(assessment?.evidence) ? 'at most' : 'about'),
     rpoBoundMs === undefined
-      ? 'Acknowledged writes may be lost. How many is unknown.'
-      : `Acknowledged writes may be lost: those that the old primary took in about its last ${inSeconds(rpoBoundMs)}.`,
+      ? stating('LossOpen', 'Acknowledged writes may be lost. How many is unknown.')
+      : advice`Acknowledged writes may be lost: those that the old primary took in about its last ${statedSeconds('LostLastMs', rpoBoundMs)}.`,
     ...arrivedLines(region, recoveryPoint),
     // The old primary does not learn of a separation, and still acts as a primary.
     ...(outcome === 'separated'
@@ -312,7 +326,7 @@ const acknowledgement = (
   if (outcome === 'separated' || !epoch || promotedAt === undefined || mode === 'switchover') return [];
   if (others.length === 0) return [];
   const why = `During the cooldown, automation does not fail over to ${others.join(' or ')}. If this failover was right, you can end the cooldown`;
-  return [{ why, ...acknowledgeCommand({ datastore, region, epoch, promotedAt }) }];
+  return [{ why, condition: 'if', ...acknowledgeCommand({ datastore, region, epoch, promotedAt }) }];
 };
 
 interface Promoted {

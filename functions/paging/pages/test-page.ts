@@ -1,4 +1,5 @@
 import { advice, gdf } from '../../contract/advice.ts';
+import { noVerdict } from '../../contract/availability.ts';
 import type { Deployment } from '../../contract/deployment.ts';
 import { testAlarmOf } from '../../contract/paging-test.ts';
 import type { Region } from '../../contract/region.ts';
@@ -17,7 +18,7 @@ export const testPage = ({ deployment, region, by, now }: Test): Page => ({
   kind: 'test',
   datastore: 'paging',
   region,
-  clients: 'This is a test. It says nothing about clients.',
+  clients: noVerdict('This is a test. It says nothing about clients.'),
   todo: `Tell ${by ?? 'the sender'} that this page arrived.`,
   facts: [
     advice`It was sent at ${timeOf(now.getTime())} with ${gdf('ready --page')}.`,

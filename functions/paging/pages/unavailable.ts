@@ -16,7 +16,6 @@ import { ended } from '../../shared/sentence.ts';
 import { timeOf } from '../../shared/time.ts';
 import {
   changeHeadline,
-  clientsLine,
   comeBackEmpty,
   evidenceLines,
   guardLine,
@@ -51,7 +50,7 @@ export const unservedPage = (facts: UnservedFacts): Page => {
     isPrimary || objections.some(({ guard }) => guard !== 'TooFewConfirmations' || decision.action === 'hold');
   const [first = 'Holds', ...others] = objections.map(({ guard }) => guard);
   const override = overrideOf({ datastore, decision, evidence });
-  const lead = { headline: changeHeadline(evidence), clients: clientsLine(availability), todo: wordsOf(step) };
+  const lead = { headline: changeHeadline(evidence), clients: availability, todo: wordsOf(step) };
   const page = { kind: 'held', datastore, region, outage, ...lead } as const;
   const section = sectionsOfCauses[step.code];
   if (section) return { ...page, facts: roleLines(evidence), about: [section] };
@@ -95,7 +94,7 @@ export const seenLines = (evidence: Evidence): string[] => {
 };
 
 /** What a failover would risk and lose, as far as `Reconcile` knows. */
-export const stakeLines = (evidence: Evidence): string[] =>
+export const stakeLines = (evidence: Evidence): Advice[] =>
   isRoleUnknown(evidence) || evidence.roles.here === 'PRIMARY'
     ? []
     : [...lossLines(evidence), ...(hasAskedOutside(evidence) || isShardLost(evidence) ? riskLines(evidence) : [])];
@@ -136,7 +135,7 @@ export const reconcileFailsPage = (facts: ReconcileFailure): Page => {
     datastore,
     region,
     headline: 'nothing here can fail over',
-    clients: clientsLine(availability),
+    clients: availability,
     todo: wordsOf(nextStep(known)),
     facts: [
       `Reconcile has failed since ${timeOf(failure.since)}. Until it works, ${region} promotes and publishes nothing.`,
@@ -149,6 +148,7 @@ export const reconcileFailsPage = (facts: ReconcileFailure): Page => {
       ? [
           {
             why: `To promote ${region} by hand, once you know that the primary is lost`,
+            condition: 'once',
             command: promotionCommand(settings, region),
           },
         ]

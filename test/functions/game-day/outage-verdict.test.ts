@@ -6,6 +6,7 @@ import { outageBeginsPage } from '../../../functions/game-day/outage-pages.ts';
 import { gameDayPage } from '../../../functions/game-day/page.ts';
 import { reportOf, type VerdictFacts } from '../../../functions/game-day/verdict.ts';
 import { gameDayLines, withGameDay } from '../../../functions/paging/pages/game-day-lines.ts';
+import { clientsLine } from '../../../functions/paging/pages/lines.ts';
 import { messageOf } from '../../support/printed.ts';
 import { east, west } from '../../support/sessions.ts';
 import { at, call, execution, heldAt, ms, promoted } from './an-outage.ts';
@@ -134,7 +135,7 @@ test('a decline in the pause of a game day is answered without the offer of a fa
 
 test('no page says that the outage is over while the primary is still paused', () => {
   const over = { ...judged(passed).page, kind: 'over' } as const;
-  expect(withGameDay(over, { gameDay: 'a-day', since: at(0), until: at(100) }, ms(99)).clients).toMatch(
+  expect(clientsLine(withGameDay(over, { gameDay: 'a-day', since: at(0), until: at(100) }, ms(99)).clients)).toMatch(
     /cannot write yet/,
   );
 });

@@ -4,6 +4,7 @@ import { rehearsed } from '../../../functions/contract/game-day.ts';
 import { moveOf } from '../../../functions/game-day/move.ts';
 import { gameDayPage } from '../../../functions/game-day/page.ts';
 import { rehearsalsPassed, reportOf } from '../../../functions/game-day/verdict.ts';
+import { clientsLine } from '../../../functions/paging/pages/lines.ts';
 import { ago, east, instant, now, west } from '../../support/sessions.ts';
 
 const run = 'arn:aws:states:us-west-2:111122223333:execution:failover:a-run';
@@ -57,9 +58,11 @@ test('the page of a game day that ended in the other Region says what held the r
   const detail = 'OutageInProgress: us-west-2 does not answer';
   const state = { ...passed, movedHome: { ...moved, isMoved: false, detail } };
   const page = gameDayPage({ report: reported(state, west), state, region: west });
-  expect(page.clients).toMatch(/^Whether clients can write now was not checked\. They could write to us-west-2/);
+  expect(clientsLine(page.clients)).toMatch(
+    /^Whether clients can write now was not checked\. They could write to us-west-2/,
+  );
   expect(page.facts).toContain(`The move to us-east-1 did not succeed: ${detail}.`);
-  expect(gameDayPage({ report: reported({}), state: passed, region: west }).clients).toMatch(
+  expect(clientsLine(gameDayPage({ report: reported({}), state: passed, region: west }).clients)).toMatch(
     /^Clients are served: us-east-1/,
   );
 });
@@ -68,7 +71,7 @@ test('the page of a failed game day does not deny that the primary may have move
   const movedAway = moveOf(undefined, firstRun);
   const state = { ...passed, movedAway, soak: undefined, movedHome: undefined };
   const { clients, facts } = gameDayPage({ report: reported(state, west), state, region: west });
-  expect(clients).toMatch(/not checked: the move to us-west-2 did not succeed\.$/);
+  expect(clientsLine(clients)).toMatch(/not checked: the move to us-west-2 did not succeed\.$/);
   expect(facts).toContain('The move to us-west-2 did not succeed: the run failed: see its execution.');
 });
 
@@ -96,7 +99,7 @@ test.each<[string, Partial<GameDayState>, string, RegExp]>([
 ])('the page of a game day says so if %s, and how to move the primary home', (_, parts, primary, clients) => {
   const state = { ...passed, soak: undefined, movedHome: undefined, ...parts };
   const page = gameDayPage({ report: reported(state, primary), state, region: west });
-  expect(page.clients).toMatch(clients);
+  expect(clientsLine(page.clients)).toMatch(clients);
   expect(page.requests).toHaveLength(1);
 });
 
@@ -118,10 +121,8 @@ test.each<[what: string, state: Partial<GameDayState>, primary: string, clients:
   ],
 ])('the page of a game day that %s says who can write, and what to do', (_, parts, primary, clients, todo) => {
   const state = { ...passed, ...parts };
-  expect(gameDayPage({ report: reported(state, primary), state, region: west })).toMatchObject({
-    clients: expect.stringMatching(clients),
-    todo: expect.stringMatching(todo),
-  });
+  const page = gameDayPage({ report: reported(state, primary), state, region: west });
+  expect([clientsLine(page.clients), page.todo]).toEqual([expect.stringMatching(clients), expect.stringMatching(todo)]);
 });
 
 test('the page of a game day names what a move left undone, and wakes the pager', () => {

@@ -28,7 +28,9 @@ test.each<[answer: object, what: string, signs: Partial<Signs>]>([
     { ...stopped, write: write('passedThere'), api: 'dark', clients: 'failing' },
   ],
 ])('the answer is %j if %s', (answer, _, signs) => {
-  expect(judged(signs)).toEqual({ ...answer, detail: expect.any(String) });
+  const { writer, ...found } = judged(signs);
+  expect(found).toEqual({ ...answer, detail: expect.any(String) });
+  expect(writer !== undefined).toBe(found.state === 'served' && !found.isDoubtful);
 });
 
 /** Every value of every sign. */

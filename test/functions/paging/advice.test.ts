@@ -5,13 +5,14 @@ import type { Guard } from '../../../functions/contract/request.ts';
 import type { RunState } from '../../../functions/contract/run-state.ts';
 import { assessObservation } from '../../../functions/health/assessed.ts';
 import type { Availability } from '../../../functions/health/availability.ts';
+import { clientsLine } from '../../../functions/paging/pages/lines.ts';
 import type { Page } from '../../../functions/paging/pages/page.ts';
 import { adviceAfterStop, toMoveAnyway } from '../../../functions/paging/pages/run-advice.ts';
 import { helpPage } from '../../../functions/paging/pages/run-failed.ts';
 import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
 import { unservedPage } from '../../../functions/paging/pages/unavailable.ts';
 import { assessmentOf, confirmation, nothingBeside } from '../../support/evidence.ts';
-import { printed } from '../../support/printed.ts';
+import { printed, saying } from '../../support/printed.ts';
 import { answered, primaryLost } from '../../support/readings.ts';
 import { aRun } from '../../support/run.ts';
 import { ago, east, groupView, instant, memberView, now, west } from '../../support/sessions.ts';
@@ -98,7 +99,7 @@ const heldAfter = (code: Evidence['confirmations'][number]['code']): Page =>
 
 test('a refused login leads to the secret, and to no failover', () => {
   const { todo, requests } = heldAfter('LoginRefused');
-  expect([todo, requests]).toEqual([expect.stringContaining('Check their secret'), undefined]);
+  expect([todo, requests]).toEqual([saying('Check their secret'), undefined]);
 });
 
 test('a write that fails in the Region of the primary rules out a mere cut link', () => {
@@ -117,9 +118,13 @@ test.each([
     confirmations: [{ ...confirmation('ownReach', 'up'), code: 'WritesRefused', refusal }],
   });
   const place = { datastore: 'sessions', region: west, outage: instant(now), availability: clients('unserved') };
-  expect(/Risk of waiting/.test(unservedPage({ beside: nothingBeside, ...place, ...assessed }).facts.join())).toBe(
-    isWarned,
-  );
+  expect(
+    /Risk of waiting/.test(
+      unservedPage({ beside: nothingBeside, ...place, ...assessed })
+        .facts.map(printed)
+        .join(),
+    ),
+  ).toBe(isWarned);
 });
 
 test('each of these failures has its own advice', () => {
@@ -139,8 +144,8 @@ test('a failed run tells apart who may write after a promotion that led to no wr
   const lost = { assessment: assessmentOf() };
   const after: Failure[] = [{ state: lost }, {}, { intent: intent(2, { kind: 'adopt' }) }, { intent: 'unreadable' }];
   expectDistinct(
-    [...after.map((parts) => help('PrimaryTakesNoWrites', parts)), help('PrimaryCameBackEmpty')].map(
-      (page) => page.clients,
+    [...after.map((parts) => help('PrimaryTakesNoWrites', parts)), help('PrimaryCameBackEmpty')].map((page) =>
+      clientsLine(page.clients),
     ),
   );
 });
@@ -148,7 +153,7 @@ test('a failed run tells apart who may write after a promotion that led to no wr
 test('a failed run names the error of each step of the publication', () => {
   const publication: RunState['publication'] = [{ failed: { Error: 'First' } }, { failed: { Error: 'Second' } }];
   const page = help('PublicationFailed', { state: { publication }, intent: intent(2, { verifiedAt: instant(now) }) });
-  expect(page.facts.join()).toMatch(/First.*Second/);
+  expect(page.facts.map(printed).join()).toMatch(/First.*Second/);
 });
 
 type Ended = Parameters<typeof adviceAfterStop>[0];
@@ -223,7 +228,7 @@ test('after a failover, people check the old primary unless it was seen to be go
   const todoWith = (seen: Evidence) =>
     outcomePage({ outcome, state: { run: aRun(), assessment: assessmentOf(seen) }, availability: clients('served') })
       .todo;
-  expect(todoWith(evidence)).toBe('Nothing to do.');
+  expect(printed(todoWith(evidence))).toBe('Nothing to do.');
   expect(printed(todoWith({ ...evidence, confirmations: [] }))).toContain('keep writers away');
 });
 

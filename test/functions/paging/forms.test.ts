@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import * as z from 'zod';
 import { chatForm, type Form, pagerForms, plainForm } from '../../../functions/aws/page-forms.ts';
+import { noVerdict } from '../../../functions/contract/availability.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import * as errors from '../../../functions/contract/errors.ts';
 import { type Page, renderPage } from '../../../functions/paging/pages/page.ts';
@@ -126,7 +127,7 @@ test('the chat gets the gdf command that answers a question, and no task token',
 const saying = (text: string): Page => ({
   ...question,
   headline: text,
-  clients: text,
+  clients: noVerdict(text),
   todo: text,
   facts: [text],
   requests: [{ why: 'To try', region: 'us-west-2', input: { datastore: 'sessions', reason: text } }],

@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals';
+import { noVerdict } from '../../../functions/contract/availability.ts';
 import type { Outage } from '../../../functions/contract/journal.ts';
 import { incidentsAfter, incidentsOf, outageTroubles, withTroubles } from '../../../functions/paging/incidents.ts';
 import { pageOnce } from '../../../functions/paging/io/notify.ts';
@@ -13,7 +14,7 @@ const paged = (...topics: Topic[]): Outage => ({
   revision: 1,
   told: topics.map((topic) => ({ topic, at: since })),
 });
-const words = { clients: 'c', todo: 't', facts: [], about: ['Holds'] } as const;
+const words = { clients: noVerdict('c'), todo: 't', facts: [], about: ['Holds'] } as const;
 const page = { ...words, datastore: 'sessions', region: 'us-west-2', execution: arnOf('run-1') };
 const short = (key: string): string => key.replace('failover/sessions/us-west-2/', '');
 const all = [...outageTroubles];

@@ -18,7 +18,7 @@ import { helpPage, promotionCommand } from '../../../functions/paging/pages/run-
 import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
 import { reconcileFailsPage, unservedPage } from '../../../functions/paging/pages/unavailable.ts';
 import { assessmentOf, confirmation, nothingBeside } from '../../support/evidence.ts';
-import { messageOf, printed } from '../../support/printed.ts';
+import { messageOf, printed, saying } from '../../support/printed.ts';
 import { aProblem } from '../../support/problem.ts';
 import { approvalIn, aRun } from '../../support/run.ts';
 import { ago, east, instant, now, outside, sessions, west } from '../../support/sessions.ts';
@@ -436,8 +436,8 @@ test.each<[advice: string, state: Availability['state'], preferred: string, publ
     const situation = situationOf({ evidence, published, availability: { state, detail: 'd' } });
     const failure = { since: outage, reason: 'InternalServerError', detail: 'd' };
     const beside = { ...nothingBeside, unpublished: published === west ? east : undefined };
-    expect(reconcileFailsPage({ ...facts, beside, evidence, situation, failure, settings: sessions }).todo).toContain(
-      advice,
+    expect(reconcileFailsPage({ ...facts, beside, evidence, situation, failure, settings: sessions }).todo).toEqual(
+      saying(advice),
     );
   },
 );
@@ -446,7 +446,7 @@ test('a request that nobody approved is not offered again while clients are serv
   const outcome = outcomeWith({ outcome: 'held', heldBy: 'Unanswered', overrideWith: { datastore } });
   const page = (availability: Availability) =>
     outcomePage({ outcome, state: { run: byHand, assessment: assessmentOf() }, availability });
-  expect(page(served)).toMatchObject({ todo: expect.stringMatching(/^Nothing to do/), requests: [] });
+  expect(page(served)).toMatchObject({ todo: saying(/^Nothing to do/), requests: [] });
   expect(page(unserved).requests).toHaveLength(1);
 });
 
@@ -455,7 +455,7 @@ test('a run that tells people to wait offers its override only for later', () =>
   const outcome = outcomeWith({ outcome: 'held', objections, overrideWith: { datastore } });
   const assessment = assessmentOf({ change: { status: 'modifying', since: now } });
   expect(outcomePage({ outcome, state: { run: byHand, assessment }, availability: unserved })).toMatchObject({
-    todo: expect.stringMatching(/^Wait/),
+    todo: saying(/^Wait/),
     requests: [{ why: expect.stringContaining('if clients still cannot write') }],
   });
 });
@@ -469,10 +469,10 @@ test('a switchover that an outage holds offers the failover', () => {
       availability,
     });
   expect(page(unserved)).toMatchObject({
-    todo: expect.stringMatching(/^Decide/),
+    todo: saying(/^Decide/),
     requests: [{ input: { datastore } }],
   });
-  expect(page(served)).toMatchObject({ todo: expect.stringMatching(/switchover again/), requests: [] });
+  expect(page(served)).toMatchObject({ todo: saying(/switchover again/), requests: [] });
   // Clients cannot write during a colleague's promotion either.
   const objections = [...outcome.objections, { guard: 'ChangeInProgress', reason: 'r' } as const];
   const run = aRun({ mode: 'switchover', trigger: 'planned' });
@@ -506,7 +506,7 @@ test.each([
     unservedPage({ ...facts, decision, ...known }),
     outcomePage({ outcome: held, state, availability: known.availability }),
   ])
-    expect([todo, requests]).toEqual([expect.stringContaining(advice), []]);
+    expect([todo, requests]).toEqual([saying(advice), []]);
 });
 
 test.each([

@@ -205,7 +205,7 @@ test.each(['CoolingDown: any words', 'other words'])(
   'a guard that decided has one line, if the reason is "%s"',
   (reason) => {
     const { facts } = closed({ assessment: assessmentOf(cooling) }, {}, { reason });
-    expect(facts).toEqual([
+    expect(facts.map(printed)).toEqual([
       expect.stringMatching(/^Expected loss/),
       expect.stringMatching(/^CoolingDown: the last promotion/),
     ]);
@@ -342,6 +342,10 @@ test.each<[wakes: boolean, what: string, Page]>([
 });
 
 test('a lossy switchover says since when writes are at risk, unless older ones may be lost too', () => {
-  expect(moved(demoted).facts.join()).toContain('took since 11:59:00 UTC');
-  expect(moved({ ...demoted, isMarkLost: true }).facts.join()).not.toContain('took since');
+  expect(moved(demoted).facts.map(printed).join()).toContain('took since 11:59:00 UTC');
+  expect(
+    moved({ ...demoted, isMarkLost: true })
+      .facts.map(printed)
+      .join(),
+  ).not.toContain('took since');
 });

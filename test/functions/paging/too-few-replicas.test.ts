@@ -4,7 +4,11 @@ import { messageOf } from '../../support/printed.ts';
 
 const page: Page = {
   ...{ kind: 'held', datastore: 'sessions', region: 'us-west-2', about: ['Holds'] },
-  ...{ clients: 'Clients cannot write.', todo: 'Check first.', facts: ['Shard 0 takes no write: NOREPLICAS.'] },
+  ...{
+    clients: { state: 'unserved' as const, line: 'Clients cannot write.' },
+    todo: 'Check first.',
+    facts: ['Shard 0 takes no write: NOREPLICAS.'],
+  },
 };
 
 test.each<[Partial<Page>, RegExp, boolean]>([

@@ -7,7 +7,7 @@ import { rememberPass, rememberRole } from '../../../functions/reconcile/memory.
 import type { Planned } from '../../../functions/reconcile/pass.ts';
 import { epochToFenceWith, mayBeReplacedUnseen, withSuccessor } from '../../../functions/reconcile/replaced.ts';
 import { heldDifference } from '../../../functions/reconcile/unsettled.ts';
-import { printed } from '../../support/printed.ts';
+import { printed, saying } from '../../support/printed.ts';
 import { answered, failed, recordOf, shardLook, touchAnswer } from '../../support/readings.ts';
 import { east, groupView, instant, now, outside, sessions, west } from '../../support/sessions.ts';
 import { type Facts, intent, memory, observation, promoted, seen, step } from '../../support/standing.ts';
@@ -62,7 +62,7 @@ test.each<[string, Given]>([
   expect(epochToFenceWith(passOf(given))).toEqual(later.epoch);
   expect(passOf(given).assessed.situation.availability.state).not.toBe('served');
   expect(problemsIn(given)[0]).toMatchObject({
-    todo: expect.stringMatching(/^Keep writers away from us-west-2/),
+    todo: saying(/^Keep writers away from us-west-2/),
     requests: [],
     isMuted: false,
   });
@@ -77,7 +77,7 @@ test.each<[string, Given]>([
   const { evidence, situation } = pass.assessed;
   expect(epochToFenceWith(pass)).toBeUndefined();
   expect(situation.availability.state).toBe('unknown');
-  expect(problemsIn(given)[0]?.todo).toMatch(/^Find out whether us-east-1 is PRIMARY/);
+  expect(printed(problemsIn(given)[0]?.todo)).toMatch(/^Find out whether us-east-1 is PRIMARY/);
   expect(problemsIn(given).map(({ reason }) => reason)).not.toContain('AcknowledgementIgnored');
   expect(decide({ ...evidence, trigger: 'manual' }, sessions.policy, now).code).toBe('RolesUnclear');
 });
@@ -114,7 +114,7 @@ test('a replaced primary whose cache is down keeps writers away too, and does no
   const touch = answered(touchAnswer({ local: { reach: 'unreachable', shards: [] } }));
   expect(problemsIn({ rest: { ...inDns, touch } })[0]).toMatchObject({
     reason: 'RolesUnclear',
-    todo: expect.stringMatching(/^Keep writers away from us-west-2/),
+    todo: saying(/^Keep writers away from us-west-2/),
     requests: [],
   });
 });

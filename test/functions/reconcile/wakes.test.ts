@@ -10,6 +10,7 @@ import type { Applied } from '../../../functions/reconcile/pass.ts';
 import { failedDifference } from '../../../functions/reconcile/unsettled.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
 import { passOver } from '../../support/pass.ts';
+import { saying } from '../../support/printed.ts';
 import { aProblem } from '../../support/problem.ts';
 import {
   answered,
@@ -183,7 +184,7 @@ test('one view does not page PromotionUndone while the nodes here take writes', 
 test('a primary that refuses our login pages about the secret, and not about its nodes', () => {
   const touch = answered(touchAnswer({ local: { reach: 'alive', refusal: 'WRONGPASS', shards: [] } }));
   expect(whileDown(leading({ rest: { touch } }), { outage: down(), now })).toMatchObject({
-    page: { todo: expect.stringContaining('Check their secret'), about: ['PrimaryOutOfReach'] },
+    page: { todo: saying('Check their secret'), about: ['PrimaryOutOfReach'] },
   });
 });
 

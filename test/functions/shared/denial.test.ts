@@ -20,7 +20,7 @@ const pageWith = (fact: string): string =>
     datastore: 'sessions',
     region: 'us-west-2',
     about: ['Another error'],
-    clients: 'Clients cannot write.',
+    clients: { state: 'unserved' as const, line: 'Clients cannot write.' },
     todo: 'Deploy again.',
     facts: [fact],
   }).body;
