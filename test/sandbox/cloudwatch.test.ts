@@ -188,6 +188,45 @@ test('a composite alarm follows its children, and acts once', async () => {
   expect(bench.messages).toHaveLength(1);
 });
 
+test.each<[rule: string, lag: number[], suppressed: number[], sent: string[]]>([
+  ['acts when its wait is over', [11, 11, 11, 11], [], ['ALARM']],
+  ['does not act before', [11, 11, 11], [], []],
+  ['discards the action of a state that has ended', [11, 11, 5, 5, 5, 5], [], ['OK']],
+  ['waits for as long as its suppressor is in ALARM', [11, 11, 11, 11, 11], [1, 2, 3, 4], []],
+  ['acts an extension after its suppressor has ended', [11, 11, 11, 11, 11, 11, 11], [1, 2, 3, 4], ['ALARM']],
+])('a composite alarm with a suppressor %s', async (_, lag, suppressed, sent) => {
+  const bench = cloudwatchBench();
+  const silent = { AlarmActions: [], OKActions: [] };
+  await bench.call('PutMetricAlarm', alarm('lag', silent));
+  await bench.call('PutMetricAlarm', alarm('deploying', { ...silent, MetricName: 'deploying' }));
+  await bench.call('PutCompositeAlarm', {
+    AlarmName: 'late',
+    AlarmRule: 'ALARM(lag)',
+    AlarmActions: [topicArn],
+    OKActions: [topicArn],
+    ActionsSuppressor: 'deploying',
+    ActionsSuppressorWaitPeriod: 30,
+    ActionsSuppressorExtensionPeriod: 10,
+  });
+  for (const [period, value] of lag.entries()) {
+    await bench.put(suppressed.includes(period) ? 11 : 5, 'deploying');
+    await live(bench, [value]);
+  }
+  expect(bench.messages.map(({ subject }) => subject.split(':')[0])).toEqual(sent);
+});
+
+test.each<[rule: string, values: (number | undefined)[], changed: string[]]>([
+  ['is not evaluated without data', Array(5).fill(undefined), []],
+  ['is evaluated when its warm-up is over', Array(6).fill(undefined), ['INSUFFICIENT_DATA -> ALARM']],
+  ['is evaluated as soon as it has data', [undefined, 5], ['INSUFFICIENT_DATA -> OK']],
+])('a new alarm with a warm-up %s', async (_, values, changed) => {
+  const bench = cloudwatchBench();
+  const WarmUpConfiguration = { WarmUpPeriodDurationInMinutes: 1 };
+  await bench.call('PutMetricAlarm', alarm('lag', { TreatMissingData: 'breaching', WarmUpConfiguration }));
+  await live(bench, values);
+  expect(changes(bench)).toEqual(changed);
+});
+
 test('a forced composite alarm keeps its state until a child changes', async () => {
   const bench = await primaryDown();
   await step(bench, { data: 1, reach: 1 });

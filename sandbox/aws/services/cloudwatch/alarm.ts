@@ -40,12 +40,23 @@ export interface MetricAlarm extends Named {
   readonly kind: 'metric';
   settings: PutMetricAlarmCommandInput;
   plan: MetricAlarmPlan;
+  /** When the warm-up of a new alarm ends at the latest. Undefined once the alarm was evaluated. */
+  warmsUpUntil: number | undefined;
 }
 
 export interface CompositeAlarm extends Named {
   readonly kind: 'composite';
   settings: PutCompositeAlarmCommandInput;
   rule: AlarmRule;
+  /** Set while the actions of the last change of state wait for the suppressor. */
+  suppression?: Suppression | undefined;
+}
+
+export interface Suppression {
+  /** The state before the change. */
+  readonly previous: AlarmState;
+  /** When the actions run. Infinity while the suppressor is in ALARM. */
+  readonly until: number;
 }
 
 export type Alarm = MetricAlarm | CompositeAlarm;

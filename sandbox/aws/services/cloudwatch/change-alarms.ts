@@ -78,7 +78,7 @@ const existing = <Kind extends Alarm['kind']>(name: string, { kind, home }: { ki
   const alarm = home.alarms.get(name);
   if (alarm && alarm.kind !== kind)
     throw validationError(`Cannot put a ${kind} alarm named ${name}: a ${alarm.kind} alarm of that name exists.`);
-  return alarm;
+  return alarm as Extract<Alarm, { kind: Kind }> | undefined;
 };
 
 /** Creates or replaces a metric alarm. "When you update an existing alarm, its state is left unchanged." */
@@ -86,10 +86,19 @@ export const putMetricAlarm = (input: PutMetricAlarmCommandInput, place: Home): 
   const name = checkAlarm(input);
   const { home, now } = place;
   const plan = planOf(input);
-  const state = existing(name, { kind: 'metric', home })?.state ?? initialState(now);
-  const actionsEnabled = input.ActionsEnabled ?? true;
-  const arn = arnOf(name, place);
-  home.alarms.set(name, { kind: 'metric', name, arn, settings: input, plan, configuredAt: now, actionsEnabled, state });
+  const before = existing(name, { kind: 'metric', home });
+  const warmUpMinutes = input.WarmUpConfiguration?.WarmUpPeriodDurationInMinutes;
+  home.alarms.set(name, {
+    kind: 'metric',
+    name,
+    arn: arnOf(name, place),
+    settings: input,
+    plan,
+    configuredAt: now,
+    actionsEnabled: input.ActionsEnabled ?? true,
+    state: before?.state ?? initialState(now),
+    warmsUpUntil: before ? before.warmsUpUntil : warmUpMinutes && now + warmUpMinutes * 60_000,
+  });
 };
 
 const ruleOf = (input: PutCompositeAlarmCommandInput, home: RegionState): AlarmRule => {
@@ -111,14 +120,22 @@ const parsed = (text: string): AlarmRule => {
   }
 };
 
-/** Creates or replaces a composite alarm; its caller evaluates it at once. Suppressors are refused, not ignored. */
+const checkSuppressor = (input: PutCompositeAlarmCommandInput, home: RegionState): void => {
+  const { ActionsSuppressor: name, ActionsSuppressorWaitPeriod, ActionsSuppressorExtensionPeriod } = input;
+  if (name === undefined) return;
+  if (!namedAlarm(home, name)) throw validationError(`The suppressor alarm ${name} does not exist.`);
+  if (ActionsSuppressorWaitPeriod === undefined || ActionsSuppressorExtensionPeriod === undefined)
+    throw validationError('ActionsSuppressor needs ActionsSuppressorWaitPeriod and ActionsSuppressorExtensionPeriod.');
+};
+
+/** Creates or replaces a composite alarm; its caller evaluates it at once. */
 export const putCompositeAlarm = (
   input: PutCompositeAlarmCommandInput,
   place: Home,
 ): { composite: CompositeAlarm; change: 'created' | 'updated' } => {
   const name = checkAlarm(input);
   const { home, now } = place;
-  if (input.ActionsSuppressor) throw validationError('ActionsSuppressor is not supported by the sandbox.');
+  checkSuppressor(input, home);
   const rule = ruleOf(input, home);
   const before = existing(name, { kind: 'composite', home });
   const composite: CompositeAlarm = {
@@ -130,6 +147,7 @@ export const putCompositeAlarm = (
     configuredAt: now,
     actionsEnabled: input.ActionsEnabled ?? true,
     state: before?.state ?? initialState(now),
+    suppression: before?.suppression,
   };
   home.alarms.set(name, composite);
   return { composite, change: before ? 'updated' : 'created' };

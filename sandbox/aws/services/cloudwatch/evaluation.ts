@@ -26,8 +26,13 @@ export const createEvaluation = ({ clock, isDark = () => false, delays, regions,
     if (isDark(home.region)) return;
     for (const alarm of [...home.alarms.values()]) {
       // An action of an earlier alarm may have deleted or replaced this one.
-      if (alarm.kind !== 'metric' || !due(alarm) || home.alarms.get(alarm.name) !== alarm) continue;
-      const verdict = evaluateMetricAlarm(alarm, { metrics: home.metrics, now: clock.now(), delays });
+      if (home.alarms.get(alarm.name) !== alarm) continue;
+      if (alarm.kind === 'composite') transitions.release(home, alarm);
+      if (alarm.kind !== 'metric' || !due(alarm)) continue;
+      const moment = { metrics: home.metrics, now: clock.now(), delays };
+      if (isWarmingUp(alarm, moment)) continue;
+      alarm.warmsUpUntil = undefined;
+      const verdict = evaluateMetricAlarm(alarm, moment);
       if (verdict) transitions.enter(home, alarm, verdict);
     }
   };
@@ -77,13 +82,27 @@ const periodsOf = (alarm: MetricAlarm, { now, delays }: Moment): number[] => {
   return Array.from({ length: count }, (_, index) => end - (count - index) * periodMs);
 };
 
+const seriesOf = ({ plan }: MetricAlarm, periods: readonly number[], { metrics, now }: Moment) => {
+  const from = periods[0] ?? 0;
+  const window = { from, to: from + periods.length * plan.periodMs, seenAt: now };
+  return datapoints(metrics, { ...plan.watched, window });
+};
+
+/**
+ * A warm-up ends early once the data fills the evaluation window, unless the alarm says otherwise.
+ * https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/alarm-warm-up.html
+ */
+const isWarmingUp = (alarm: MetricAlarm, moment: Moment): boolean => {
+  if (moment.now >= (alarm.warmsUpUntil ?? 0)) return false;
+  const mayEndEarly = !alarm.settings.WarmUpConfiguration?.OnlyStartEvaluatingAfterWarmUpPeriodEnds;
+  return !mayEndEarly || seriesOf(alarm, periodsOf(alarm, moment), moment).size < alarm.plan.n;
+};
+
 /** The state that the alarm's data leads to now, or undefined if the current state stays. Has no side effects. */
 const evaluateMetricAlarm = (alarm: MetricAlarm, moment: Moment): Verdict | undefined => {
   const { plan } = alarm;
   const periods = periodsOf(alarm, moment);
-  const from = periods[0] ?? 0;
-  const window = { from, to: from + periods.length * plan.periodMs, seenAt: moment.now };
-  const series = datapoints(moment.metrics, { ...plan.watched, window });
+  const series = seriesOf(alarm, periods, moment);
 
   const breaches = (at: number): boolean | undefined => {
     const point = series.get(at);

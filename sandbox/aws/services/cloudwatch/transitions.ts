@@ -17,6 +17,8 @@ export interface Transitions {
    * child.
    */
   readonly evaluate: (home: RegionState, composite: CompositeAlarm, because: Alarm | 'created' | 'updated') => void;
+  /** Runs the actions of a composite whose suppression has ended. */
+  readonly release: (home: RegionState, composite: CompositeAlarm) => void;
 }
 
 /** The alarm that a rule names, by name or by ARN. */
@@ -29,6 +31,28 @@ export const parentsOf = (home: RegionState, alarm: Alarm): CompositeAlarm[] =>
     (other): other is CompositeAlarm =>
       other.kind === 'composite' && alarmsOf(other.rule).some((name) => namedAlarm(home, name) === alarm),
   );
+
+const suppressorOf = (home: RegionState, { settings: { ActionsSuppressor } }: CompositeAlarm): Alarm | undefined =>
+  ActionsSuppressor === undefined ? undefined : namedAlarm(home, ActionsSuppressor);
+
+/**
+ * Actions wait while the suppressor is in ALARM. They also wait for a period: for it to get there, or after it has left.
+ * https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/Create_Composite_Alarm_Suppression.html
+ */
+const suppressedUntil = (
+  home: RegionState,
+  composite: CompositeAlarm,
+  { now, period }: { readonly now: number; readonly period: 'Wait' | 'Extension' },
+): number =>
+  suppressorOf(home, composite)?.state.value === 'ALARM'
+    ? Number.POSITIVE_INFINITY
+    : now + (composite.settings[`ActionsSuppressor${period}Period`] ?? 0) * 1000;
+
+const followSuppressor = (home: RegionState, suppressor: Alarm, now: number): void => {
+  for (const each of home.alarms.values())
+    if (each.kind === 'composite' && each.suppression && suppressorOf(home, each) === suppressor)
+      each.suppression = { ...each.suppression, until: suppressedUntil(home, each, { now, period: 'Extension' }) };
+};
 
 const isLambda = (arn: string): boolean => arn.startsWith('arn:aws:lambda:');
 const isSns = (arn: string): boolean => arn.startsWith('arn:aws:sns:');
@@ -89,7 +113,11 @@ export const createTransitions = (dependencies: CloudwatchDependencies): Transit
       name: alarm.name,
       detail: { type: alarm.kind, from: previous.value, to: next.value, reason: next.reason, forced },
     });
-    perform({ region: home.region, account, alarm, previous }, actions);
+    // A change of state discards the wait of the change before it.
+    if (alarm.kind === 'composite' && suppressorOf(home, alarm))
+      alarm.suppression = { previous, until: suppressedUntil(home, alarm, { now, period: 'Wait' }) };
+    else perform({ region: home.region, account, alarm, previous }, actions);
+    if (previous.value === 'ALARM' || next.value === 'ALARM') followSuppressor(home, alarm, now);
     for (const parent of parentsOf(home, alarm)) evaluate(home, parent, alarm);
   };
 
@@ -104,5 +132,12 @@ export const createTransitions = (dependencies: CloudwatchDependencies): Transit
     }
   };
 
-  return { enter, evaluate };
+  const release: Transitions['release'] = (home, composite) => {
+    const { suppression } = composite;
+    if (!suppression || suppression.until > clock.now()) return;
+    composite.suppression = undefined;
+    perform({ region: home.region, account, alarm: composite, previous: suppression.previous }, actions);
+  };
+
+  return { enter, evaluate, release };
 };
