@@ -1,6 +1,6 @@
 import type { Obstacle, ProbeMemory, ShardMemory } from '../contract/journal.ts';
 import type { ShardReading } from '../contract/touch.ts';
-import { hasMoved, memoryOf, probeIntervalMs, shardMovedAt } from '../decision/heartbeat.ts';
+import { memoryOf, probeIntervalMs, rememberShard, shardMovedAt } from '../decision/heartbeat.ts';
 import { loadingShards } from '../decision/replication.ts';
 import { standbyDown } from '../health/standby.ts';
 import type { Finding, ProblemName } from '../problems/problem.ts';
@@ -45,8 +45,13 @@ export const replicationFindings = (observation: Observation, { known, ofPrimary
   return isRead && shards.every(({ heartbeat }) => heartbeat) ? [] : before;
 };
 
-/** Whether a shard is behind by this Region's clock. Only then is it worth a call to read the primary. */
-export const seemsBehind = (observation: Observation): boolean => behind(observation, []) !== undefined;
+/** Whether a shard would be behind if the primary had just written a heartbeat. Only then is it worth a call to read that. */
+export const seemsBehind = (observation: Observation): boolean =>
+  localShards(observation.touch).some(
+    (own) => lagMs(observation, { own, newestAt: observation.readAt }) > limitMs(observation),
+  );
+
+const limitMs = ({ datastore }: Observation): number => datastore.policy.lossLimit * 1000;
 
 export const since = (at: number): string => `since ${dateOf(at)}`;
 
@@ -79,8 +84,11 @@ const stopped = (observation: Observation, probe: ProbeMemory): Finding | undefi
 const behind = (observation: Observation, ofPrimary: readonly ShardReading[]): Finding | undefined => {
   const { here, touch, datastore } = observation;
   const { lossLimit } = datastore.policy;
-  const all = localShards(touch).map((own) => ({ ...own, ms: lagMs(observation, { own, ofPrimary }) }));
-  const late = all.filter(({ ms }) => ms > lossLimit * 1000);
+  const all = localShards(touch).map((own) => {
+    const newestAt = ofPrimary.find(({ shard }) => shard === own.shard)?.heartbeat?.writtenAt;
+    return { ...own, ms: lagMs(observation, { own, newestAt }) };
+  });
+  const late = all.filter(({ ms }) => ms > limitMs(observation));
   if (late.length === 0) return undefined;
   const lag = durationOf(Math.max(...late.map(({ ms }) => ms)));
   const where = late.length < all.length ? ` ${onShards(late)}` : '';
@@ -90,17 +98,19 @@ const behind = (observation: Observation, ofPrimary: readonly ShardReading[]): F
 
 /**
  * How old a shard's heartbeat was when data last arrived. A heartbeat also looks old if the two clocks differ, or if the
- * primary's `Probe` has stopped. The primary's own heartbeat rules out both, because one clock has dated the two.
+ * primary's `Probe` has stopped. The primary's own heartbeat, of `newestAt`, rules out both: one clock has dated the two.
+ *
+ * Without that one, nothing shows that a newer heartbeat was written. Then only its age on arrival is lag.
  */
 const lagMs = (
   { probe, readAt, datastore }: Observation,
-  { own, ofPrimary }: Pick<Beside, 'ofPrimary'> & { readonly own: ShardReading },
+  { own, newestAt }: { readonly own: ShardReading; readonly newestAt: number | undefined },
 ): number => {
   const memory = memoryOf(probe, own);
   if (!memory || !own.heartbeat) return 0;
-  const arrivedAt = hasMoved(memory, own, readAt) ? readAt : shardMovedAt(memory);
-  const newestAt = ofPrimary.find(({ shard }) => shard === own.shard)?.heartbeat?.writtenAt ?? arrivedAt;
-  return Math.min(arrivedAt, newestAt + probeIntervalMs(datastore)) - own.heartbeat.writtenAt;
+  const shard = rememberShard(memory, own, readAt);
+  const dueAt = newestAt === undefined ? (shard.heartbeatMovedAt ?? 0) : newestAt + probeIntervalMs(datastore);
+  return Math.min(shardMovedAt(shard), dueAt) - own.heartbeat.writtenAt;
 };
 
 const onShards = (shards: readonly { readonly shard: string }[]): string =>

@@ -6,7 +6,7 @@ import { publishedTarget } from '../../state/targets.ts';
 import { replicationFindings, seemsBehind } from '../replication.ts';
 import { isStandby, type ReadinessCheck, type ReadinessPorts } from './check.ts';
 
-/** Makes no call while replication keeps up. If the primary cannot be read, this Region's clock judges the lag. */
+/** Makes no call while replication keeps up. If the primary cannot be read, only heartbeats that arrive late count. */
 export const checkReplication: ReadinessCheck = async (ports, input) => {
   const { observation, memory } = input;
   const isInDoubt = isStandby(input) && seemsBehind(observation);

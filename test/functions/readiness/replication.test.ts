@@ -25,6 +25,8 @@ const silentFor = (seconds: number): Observation =>
     heartbeatMovedAt: ago(seconds),
     offsetMovedAt: ago(seconds),
   });
+const stale = shardLook({ heartbeat: { writtenAt: ago(600), count: 7 } });
+const withoutHeartbeats = cache([stale], { heartbeatMovedAt: ago(595), offsetMovedAt: now });
 
 test.each<[rule: string, Observation, ofPrimary: ShardReading[], found: RegExp]>([
   ['a lag of lossLimit is allowed', cache([aged(30)]), [aged(0)], /^$/],
@@ -32,6 +34,9 @@ test.each<[rule: string, Observation, ofPrimary: ShardReading[], found: RegExp]>
   ['also on one shard', cache([aged(1), aged(600, 'b')]), [aged(0), aged(0, 'b')], /10 min behind .* on shard b,/],
   ['also if the primary cannot be read', cache([aged(600)]), [], /^ReplicationBehind/],
   ['a heartbeat that looks as old on the primary is no lag', cache([aged(600)]), [aged(590)], /^$/],
+  ['a heartbeat that has stopped while data arrives is no lag', withoutHeartbeats, [], /^$/],
+  ['unless the primary has written newer ones', withoutHeartbeats, [aged(0)], /10 min behind/],
+  ['a heartbeat that was never seen to move is no lag', cache([stale], { heartbeatMovedAt: undefined }), [], /^$/],
   ['a short stop is no lag', silentFor(100), [aged(0)], /^$/],
   ['a long stop is found', silentFor(130), [], /^ReplicationStopped: .* since/],
   ['a short load is allowed', cache([loading]), [], /^$/],
