@@ -1,49 +1,63 @@
-import { isDeadMansSwitch } from '../test/explore/pager.ts';
+import type { Incident } from '../test/explore/pager.ts';
 import { type Scenario, type Stage, simulateRun } from '../test/simulation.ts';
-import { asInitWrites, failoverAndBack, flapping, lag, maintenance, wakesIn } from '../test/stage/nights.ts';
+import * as night from '../test/stage/nights.ts';
 import { printTable } from './table.ts';
 
 const seeds = [1, 2, 3];
 
-const nights: readonly Omit<Scenario, 'name'>[] = [
-  { about: "a node's failover of 35 s, and a resync of 60 s", play: maintenance },
-  { about: 'a failover and the failback', play: failoverAndBack('up') },
-  { about: 'the same while Route 53 cannot change the record', play: failoverAndBack('shares-fate') },
+interface Night extends Omit<Scenario, 'name'> {
+  /** The row also says when the first incident opened. */
+  readonly isTimed?: true;
+}
+
+const nights: readonly Night[] = [
+  { about: "a node's failover of 35 s, and a resync of 60 s", play: night.maintenance },
+  { about: 'a lost Region, the approval, its return and the failback', play: night.failoverAndBack('up') },
+  { about: 'the same with three datastores, two of which ask', play: night.failoverAndBack('up'), shape: 'several' },
+  { about: 'the same with one, while Route 53 cannot change the record', play: night.failoverAndBack('shares-fate') },
+  { about: 'a request that is declined, and the return of the Region', play: night.declined },
+  { about: 'a late secret', play: night.lateSecret, shape: 'secret' },
+  { about: 'a full cache', play: night.fullCache },
+  { about: 'a dead shard of the primary', play: night.deadShard('primary'), shape: 'shards' },
+  { about: 'a dead shard of the standby', play: night.deadShard('preferred'), shape: 'shards' },
+  { about: 'Probe is dead, and nothing else', play: night.deadProbe, isTimed: true },
+  { about: "the standby's Region is lost for 14 minutes", play: night.lostStandby, isTimed: true },
   {
     about: 'no writes for half of ten minutes, in gaps of 30 s; with gameDays',
-    play: flapping('cache', 30),
+    play: night.flapping('cache', 30),
     gameDays: true,
   },
-  { about: 'replication stays behind lossLimit for 15 minutes', play: lag },
+  { about: 'replication stays behind lossLimit for 15 minutes', play: night.lag },
 ];
 
 /** Counts the incidents that a pager opens in some ordinary nights. */
 export const wakes = async (): Promise<void> => {
   const rows = [];
-  for (const night of nights)
+  for (const each of nights)
     rows.push({
-      what: night.about,
-      false: await wakesOf(night),
-      true: await wakesOf({ ...night, wakeOnCompositeAlarms: undefined }),
+      what: each.about,
+      'as gdf init writes': await wakesOf(each),
+      'without fewerWakes': await wakesOf({ ...each, fewerWakes: undefined }),
+      'with neither setting': await wakesOf({ ...each, fewerWakes: undefined, wakeOnCompositeAlarms: undefined }),
     });
-  printTable('Wakes, by the setting wakeOnCompositeAlarms', rows, [
-    `${seeds.length} simulated runs each, with a pager, and otherwise as gdf init writes it.`,
+  printTable('Wakes', rows, [
+    `${seeds.length} simulated runs each, with a pager. gdf init writes fewerWakes: true and wakeOnCompositeAlarms: false.`,
   ]);
 };
 
-/** Each result that some seed had. */
-const wakesOf = async (night: Omit<Scenario, 'name'>): Promise<string> => {
-  const results = new Set<string>();
+/** Each count that some seed had. */
+const wakesOf = async ({ isTimed, ...played }: Night): Promise<string> => {
+  const runs: { readonly incidents: readonly Incident[]; readonly from: number }[] = [];
   const play = async (stage: Stage): Promise<void> => {
     await stage.advance(Math.floor(stage.random() * 60_000));
-    const all = await wakesIn(stage, night.play);
-    const switches = all.filter(isDeadMansSwitch).map(() => 'probe-ran');
-    results.add([all.length - switches.length, ...switches].join(' + '));
+    runs.push({ from: stage.now(), incidents: await night.wakesIn(stage, played.play) });
   };
   for (const seed of seeds) {
-    const scenario = { name: 'wakes', ...asInitWrites, ...night, play };
+    const scenario = { name: 'wakes', ...night.asInitWrites, ...played, play };
     const { failure } = await simulateRun({ seed, scenario, patienceMs: 0 });
-    if (failure) throw new Error(`${night.about}, seed ${seed}: ${failure.message}`);
+    if (failure) throw new Error(`${played.about}, seed ${seed}: ${failure.message}`);
   }
-  return [...results].toSorted().join(' or ');
+  const counts = [...new Set(runs.map(({ incidents }) => incidents.length))].toSorted().join(' or ');
+  const waitsMs = runs.flatMap(({ incidents: [first], from }) => (first ? first.at - from : []));
+  return isTimed && waitsMs.length > 0 ? `${counts}, within ${Math.ceil(Math.max(...waitsMs) / 60_000)} min` : counts;
 };

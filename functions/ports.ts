@@ -187,6 +187,8 @@ export interface Functions {
   readonly obstaclesIn: (region: Region, datastore: DatastoreName) => Promise<readonly Obstacle[]>;
   /** Why another Region cannot take over, by its own `Reconcile`. Undefined if it can, or if that version does not report it. */
   readonly inabilityIn: (region: Region, datastore: DatastoreName) => Promise<string | undefined>;
+  /** The last pause by a game day that another Region holds. Undefined if that version does not report it. */
+  readonly pauseIn: (region: Region, datastore: DatastoreName) => Promise<GameDayPause | undefined>;
   /**
    * This Region's unreserved Lambda concurrency: how many functions without a reservation can run at once in the
    * account. Undefined if Lambda does not report it.

@@ -9,6 +9,7 @@ import type { Config } from '../functions/contract/config.ts';
 import { names } from '../functions/contract/names.ts';
 import type { Region } from '../functions/contract/region.ts';
 import { pageIfUnreported } from './constructs/alarms/backups.ts';
+import { checksStopped } from './constructs/alarms/checks-stopped.ts';
 import { OperationAlarms } from './constructs/alarms/operation.ts';
 import { pageThrough } from './constructs/alarms/parts.ts';
 import { addApproval, hasApproval } from './constructs/approval.ts';
@@ -93,7 +94,9 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
     this.journal = new Journal(this, 'Journal');
     const topics = pagingTopics(this, context, props);
     [this.topic, this.pagerTopic, this.chatTopic] = [topics.plain, topics.pager, topics.chat];
-    const page = pageThrough(topics, config);
+    const stopped =
+      config.fewerWakes && topics.pager ? checksStopped(this, { config, pager: topics.pager }) : undefined;
+    const page = pageThrough(topics, { ...config, delay: stopped?.delay });
     const allow = grantsAt(context, { journal: this.journal, topics });
 
     const touchCaches = datastoresAt(context).map(
@@ -118,7 +121,7 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
     const reconcile = new Reconcile(this, 'Reconcile', { context, allow });
     // Without `TouchCache`, every check of a new datastore would fail and raise a false alarm.
     for (const each of [probe, reconcile]) each.node.addDependency(...touchCaches);
-    new OperationAlarms(this, 'Operation', {
+    const operation = new OperationAlarms(this, 'Operation', {
       stateMachine,
       gameDay: this.gameDay,
       reconcile: reconcile.function,
@@ -126,12 +129,13 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
       config,
       page,
     });
-    if (cachesAt(context).length > 0) {
-      const backups = new Backups(this, 'Backups', { context, allow, page });
+    const backups = cachesAt(context).length > 0 ? new Backups(this, 'Backups', { context, allow, page }) : undefined;
+    if (backups) {
       [this.backup, this.restore] = [backups.backup, backups.restore];
       const { pager, chat } = topics;
       if (pager ?? chat) pageIfUnreported(backups, { page: pageThrough({ pager, chat }), config });
     }
+    stopped?.addAlarm({ suppressor: operation.timedOut, watchSchedule: backups?.watchSchedule });
     this.dashboard = config.dashboard ? addDashboard(this, { context, pagePeople: allow.pagePeople }) : undefined;
   }
 }

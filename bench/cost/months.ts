@@ -15,7 +15,7 @@ export const backupsKept = 2;
 const daysPerMonth = 30;
 const home = 'us-east-1';
 
-/** A month without an incident, with datastores as `gdf init` writes them, but in this profile and with a password. */
+/** A month without an incident, with datastores as `gdf init` writes them, but in this profile, with a password and a pager. */
 export const idleDatastores = (profile: Profile, count: number): Promise<Usage> =>
   // An hour holds all that is done regularly. With many datastores, a part of it is close enough.
   inMeteredWorld(datastoresOf(profile, count), (metered) => idleMonth(metered, count === 1 ? 60 : 10));
@@ -71,7 +71,7 @@ const datastoresOf = (profile: Profile, count: number): Config => {
   const copies = Object.values(config.datastores).flatMap((datastore) =>
     Array.from({ length: count }, (_, index) => copyOf(datastore, `s${index}`)),
   );
-  return defineConfig({ ...config, datastores: Object.fromEntries(copies) });
+  return defineConfig({ ...config, pager: true, fewerWakes: true, datastores: Object.fromEntries(copies) });
 };
 
 const copyOf = (datastore: Datastore, name: string): readonly [string, Datastore] => [

@@ -2,7 +2,7 @@ import { nothingToDo } from '../../functions/advice/words.ts';
 import type { RestoreExecution } from '../../functions/backup-ports.ts';
 import type { CacheOutage, CacheStep } from '../../functions/backups/advice/next-step.ts';
 import { nextCacheStep } from '../../functions/backups/advice/next-step.ts';
-import { awaitCluster, endRefusal, runLine } from '../../functions/backups/advice/words.ts';
+import { awaitCluster, endRefusal, onProblem, runLine } from '../../functions/backups/advice/words.ts';
 import { isUsable } from '../../functions/backups/catalog.ts';
 import { lastingObstacles, refugeOf } from '../../functions/backups/refuge.ts';
 import type { InUse } from '../../functions/contract/restore.ts';
@@ -94,7 +94,7 @@ const withoutOutage = (reading: CacheReading, { command, unread, hindered }: Wor
     ...differencesIn(regions),
     ...(regions.some((each) => isUnwatched(each, now)) ? ['caches-unwatched'] : []),
   ];
-  if (problems.length > 0) return `See ${problems.join(' and ')} in the runbook.`;
+  if (problems.length > 0) return problems.map(onProblem).join(' ');
   if (unreadAmong(regions).length > 0) return unread;
   const own = regions.find(({ region }) => region === regionInUse(regions));
   if (clientsOfCache(reading).state === 'unserved' && isUsable(valueIfAnswered(own?.cluster)?.status))

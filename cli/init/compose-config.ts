@@ -73,7 +73,7 @@ export const composeConfig = (
   // Deployed Regions may run a release that does not keep the key, and their owner has not asked for a new key.
   const announcing = isDeployed ? {} : { announcePrimary: true };
   // Nor has the owner asked to change who is woken, or who may approve.
-  const onCall = isDeployed ? {} : { wakeOnCompositeAlarms: false, approveInConsole: true };
+  const onCall = isDeployed ? {} : { wakeOnCompositeAlarms: false, fewerWakes: true, approveInConsole: true };
   return {
     ...(name !== undefined && { name }),
     account,

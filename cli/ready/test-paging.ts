@@ -96,14 +96,21 @@ export const testedLines = (all: readonly Tested[], { config }: Pick<Session, 'c
   ...columns(all.map((each) => [each.region, labels[each.way], resultOf(each, all)])),
   '',
   `gdf cannot see what arrives. Check that each subscriber has two messages from each Region: the page TEST, and the alarm ${testAlarmOf(config)}.`,
-  ...(all.some(({ way }) => way === 'pager')
-    ? ['In the pager, resolve TEST yourself. The alarm resolves itself.']
-    : []),
+  ...(all.some(({ way }) => way === 'pager') ? pagerLines(config) : []),
   { text: print(config, advice`If one is missing: ${runbookSection('Test the pages')}`), style: 'dim' },
   '',
   areAllSent(all)
     ? { text: 'Every test message was sent.', style: 'good' }
     : { text: 'A test message failed, or reaches nobody.', style: 'bad' },
+];
+
+const pagerLines = ({ fewerWakes }: Session['config']): readonly string[] => [
+  ...(fewerWakes
+    ? [
+        'The pager must have a third from each Region: TEST-composite-alarm. If it drops that one, it would not wake you when health checks stop. Then turn fewerWakes off.',
+      ]
+    : []),
+  'In the pager, resolve TEST yourself. The alarm resolves itself.',
 ];
 
 const resultOf = (tested: Tested, all: readonly Tested[]): Piece => {

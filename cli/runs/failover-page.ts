@@ -7,15 +7,18 @@ import { parseJson } from '../../functions/contract/parse-json.ts';
 import { RunState } from '../../functions/contract/run-state.ts';
 import { overrideOf } from '../../functions/failover/override.ts';
 import { whoCanWrite } from '../../functions/health/availability.ts';
-import { signsAtClose } from '../../functions/health/signs-at-close.ts';
+import { readLaterChecks } from '../../functions/health/io/read-later-checks.ts';
+import { isOutdated, type LaterChecks, signsAtClose } from '../../functions/health/signs-at-close.ts';
 import { lossLines, overrideRequest, riskLines, separationCommand } from '../../functions/paging/pages/lines.ts';
 import type { Page, PageRequest } from '../../functions/paging/pages/page.ts';
 import { helpPage, promotionCommand } from '../../functions/paging/pages/run-failed.ts';
 import { outcomePage } from '../../functions/paging/pages/run-outcome.ts';
 import { dnsClientsAfter } from '../../functions/publication/dns-clients.ts';
+import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { remedyOf } from '../../functions/shared/errors.ts';
 import { ownerOf } from '../../functions/state/claim.ts';
-import { readIncidentIn } from '../aws/journal-in.ts';
+import { journalIn, readIncidentIn } from '../aws/journal-in.ts';
+import { askInTime } from '../aws/reach-aws.ts';
 import { theDatastore } from '../datastores.ts';
 import { gdf } from '../programs.ts';
 import type { Session } from '../session.ts';
@@ -27,12 +30,17 @@ export const failoverPage = async (session: Session, { arn, end, state }: EndedR
   const now = new Date();
   const outcome = knownParts(Outcome, end.output);
   const whole = knownParts(RunState, state);
+  const region = arn.split(':')[3] ?? '';
+  const known = knownParts(RunState.partial(), state) ?? {};
+  const readLater = () => laterChecksOf(session, { ...known, region, now });
   if (outcome && whole) {
+    const later = outcome.heldBy === 'ApprovalDeclined' || outcome.heldBy === 'Unanswered' ? await readLater() : {};
     const availability = whoCanWrite(
-      signsAtClose(whole.assessment, { servedSince: undefined, now, heldBy: outcome.heldBy }),
+      signsAtClose(whole.assessment, { ...later, servedSince: undefined, now, heldBy: outcome.heldBy }),
     );
-    const dns = dnsClientsAfter(whole, theDatastore(session.config, whole.run.datastore)[1]);
-    const page = outcomePage({ outcome: { ...outcome, plan: [] }, state: whole, availability, dns });
+    const [, datastore] = theDatastore(session.config, whole.run.datastore);
+    const [dns, cooldownSeconds] = [dnsClientsAfter(whole, datastore), datastore.policy.cooldown];
+    const page = outcomePage({ outcome: { ...outcome, plan: [] }, state: whole, availability, dns, cooldownSeconds });
     const facts = [...page.facts, ...plannedLoss(whole, outcome)];
     const details = [...(page.details ?? []), ...(outcome.plan ?? []).flatMap(plannedLines)];
     return { ...page, facts, details, requests: [...(page.requests ?? []), ...overrideOfPlan(whole, outcome)] };
@@ -42,8 +50,6 @@ export const failoverPage = async (session: Session, { arn, end, state }: EndedR
     throw new OutcomeUnknown(
       `the run has ended, but this version of gdf cannot read its result: see ${gdf} history${session.flags}`,
     );
-  const region = arn.split(':')[3] ?? '';
-  const known = knownParts(RunState.partial(), state) ?? {};
   const datastore = String(Object(Object(state).run ?? state).datastore);
   const [, settings] = theDatastore(session.config, datastore);
   const error = { Error: end.error ?? end.status, Cause: end.cause };
@@ -55,6 +61,7 @@ export const failoverPage = async (session: Session, { arn, end, state }: EndedR
     execution: arn,
     remedy: remedyOf(error.Error),
     state: known,
+    later: await readLater(),
     intent: await intentOf(session, { arn, datastore, region }),
     byHand: promotionCommand(settings, region),
     lastResort: separationCommand(settings, region),
@@ -79,6 +86,15 @@ const overrideOfPlan = ({ run, assessment }: RunState, { outcome, region }: Outc
         }),
       ]
     : [];
+
+const laterChecksOf = async (
+  session: Session,
+  { run, assessment, region, now }: Partial<RunState> & { readonly region: string; readonly now: Date },
+): Promise<LaterChecks | undefined> => {
+  if (!run || !isOutdated(assessment, now)) return undefined;
+  const read = async () => readLaterChecks(await journalIn(session, region), run.datastore);
+  return valueIfAnswered(await askInTime(session, region, read));
+};
 
 const intentOf = async (
   session: Session,

@@ -7,7 +7,7 @@ import { recentCheck } from '../../functions/health/signs-of-probes.ts';
 import { pagesSinceEnd } from '../../functions/paging/outage-log.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import { detailOf, openProblems } from '../../functions/problems/memory.ts';
-import { isDaily, rowOf, sectionOf } from '../../functions/problems/problem.ts';
+import { isDaily, keepsFromFollowing, rowOf, sectionOf } from '../../functions/problems/problem.ts';
 import { attempt, valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { assessAcknowledgement } from '../../functions/state/acknowledgement.ts';
 import { newestPromotion } from '../../functions/state/published-parameter.ts';
@@ -71,18 +71,23 @@ export const openProblemsIn = (status: Status): readonly OpenProblem[] => [
   ...raisedAlarmsIn(status),
 ];
 
-export const pagedProblemsIn = (regions: readonly RegionReading[]): readonly OpenProblem[] =>
-  regions
-    .flatMap(({ region, memory }) => openProblems(valueIfAnswered(memory)?.standing).map((one) => ({ region, one })))
-    .toSorted((a, b) => rankOf(a.one) - rankOf(b.one))
-    .map(({ region, one }) => {
-      const { reason, firstSeenAt: since } = one;
+export const pagedProblemsIn = (regions: readonly RegionReading[]): readonly OpenProblem[] => {
+  const open = regions.flatMap(({ region, memory }) =>
+    openProblems(valueIfAnswered(memory)?.standing).map((one) => ({ ...one, region })),
+  );
+  return open
+    .toSorted((a, b) => rankOf(a, open) - rankOf(b, open))
+    .map((one) => {
+      const { region, reason, firstSeenAt: since } = one;
       return { region, reason, detail: detailOf(one), since, section: sectionOf(reason) };
     });
+};
 
-/** First writes at risk, then clients now, then what would stop a failover. */
-const rankOf = (one: Standing): number =>
-  [rowOf(one).afterLoss, !isDaily(one), rowOf(one).blocks, true].findIndex(Boolean);
+/** First writes at risk, then clients now, then what would stop a failover. A cause comes before its symptom. */
+const rankOf = (one: Standing, all: readonly Standing[]): number => {
+  const isSymptom = one.reason === 'NotFollowing' && all.some(keepsFromFollowing);
+  return [rowOf(one).afterLoss, !isDaily(one) && !isSymptom, rowOf(one).blocks && !isSymptom, true].findIndex(Boolean);
+};
 
 export const raisedAlarmsIn = ({ regions, datastore, readAt: now }: Status): readonly OpenProblem[] =>
   regions.flatMap((reading) =>

@@ -4,6 +4,7 @@ import { wordsOf } from '../../functions/advice/words.ts';
 import { print, runbookSection } from '../../functions/contract/advice.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import type { Deployment } from '../../functions/contract/deployment.ts';
+import { unexplained } from '../../functions/contract/placeholders.ts';
 import { rebuilding } from '../../functions/shared/runbook-link.ts';
 import { lookAgain } from '../look-again.ts';
 import { gdf } from '../programs.ts';
@@ -29,8 +30,9 @@ const howTo = (step: Step, { name, flags, config }: Hints & { readonly name: str
     case 'LookAgain':
       return lookAgain(`status ${name}`, flags);
     case 'Answer':
-    case 'AnswerThoughServed':
       return `To answer it: ${typed('approve')}`;
+    case 'AnswerThoughServed':
+      return `To decline: ${typed('approve', ` --region ${step.region} --decline --reason '${unexplained}'`)}`;
     case 'ChooseRequest':
       return `To answer: ${typed('approve', ' --region REGION')}`;
     case 'AwaitPublication':
@@ -50,7 +52,7 @@ const howTo = (step: Step, { name, flags, config }: Hints & { readonly name: str
     case 'Resume':
       return `To end that: ${typed('resume')}`;
     case 'EndCooldown':
-      return `To end that cooldown: ${typed('acknowledge')}`;
+      return `To end the cooldown: ${typed('acknowledge')}`;
     case 'CorrectLogin':
       return see('PrimaryOutOfReach');
     case 'Rebuild':

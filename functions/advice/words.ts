@@ -1,4 +1,4 @@
-import { type Advice, advice, gdf, stackName, stating } from '../contract/advice.ts';
+import { type Advice, advice, gdf, stackName, statementsIn, stating } from '../contract/advice.ts';
 import type { Region } from '../contract/region.ts';
 import { rowOf } from '../problems/problem.ts';
 import { strandedTodo } from '../publication/dns-lines.ts';
@@ -8,6 +8,10 @@ import type { Step, StepCode } from './step.ts';
 /** A step for people. The words are the same on a page and in a terminal. Each of the two adds its own commands. */
 export const wordsOf = <Code extends StepCode>(step: Step<Code>): Advice =>
   stating('Step', words[step.code](step), step.code);
+
+/** Whether advice is the words of the step `Nothing`. */
+export const isNothingToDo = (todo: Advice): boolean =>
+  statementsIn(todo).some(({ code, value }) => code === 'Step' && value === 'Nothing');
 
 export const nothingToDo = 'Nothing to do.';
 
@@ -29,7 +33,7 @@ const words: { readonly [Code in StepCode]: (step: Step<Code>) => Advice } = {
     `A run in ${region} waits for approval, but the primary takes writes. Decline, unless you accept losing those that have not reached ${region}.`,
   ChooseRequest: () => 'Runs in several Regions wait for approval. Choose the Region that saw data last.',
   FollowRun: ({ region }) => `A run is at work in ${region}.`,
-  FollowGameDay: () => 'A game day is at work.',
+  FollowGameDay: () => 'A game day is at work. Repair nothing.',
   FollowTakeover: () => 'Do not fail over: a promotion is under way, and data arrives.',
   AwaitChecks: ({ region }) => `${region} was just made the primary, and its health checks do not show that yet.`,
   AwaitChange: () => 'Wait some minutes: the Global Datastore is changing.',
@@ -77,7 +81,7 @@ const words: { readonly [Code in StepCode]: (step: Step<Code>) => Advice } = {
     reason === 'probe-ran'
       ? `${waitForFirstChecks(region)} Otherwise follow the runbook for probe-ran.`
       : `The alarm ${reason} fires in ${region}. Follow the runbook for that alarm.`,
-  WatchObstacle: ({ reason, region }) => `${reason} in ${region} would stop a failover now. It may pass by itself.`,
+  WatchObstacle: ({ reason, region }) => `${reason} in ${region} would stop a failover now.`,
   AwaitEnd: ({ reason }) => `The last check did not find ${reason}. If that lasts, a page says so in some minutes.`,
   AwaitOutageEnd: ({ region }) => `${region} has not seen the end of its outage. If that lasts, read its last page.`,
   AwaitRegion: ({ region }) => `Wait for ${region}, the old primary. It cannot take over until it is back.`,
@@ -86,7 +90,7 @@ const words: { readonly [Code in StepCode]: (step: Step<Code>) => Advice } = {
     `Reconcile in ${region} has not checked for two hours. See whether its schedule is enabled.`,
   Resume: ({ region }) => `The switch restricts automation in ${region}.`,
   EndCooldown: ({ until }) =>
-    `Until ${timeOf(until)}, another outage is paged, but you must start its failover yourself.`,
+    `The cooldown lasts until ${timeOf(until)}. Meanwhile another outage is paged, but you must start its failover yourself.`,
 
   AwaitOtherRun: () => 'Wait for the other run, which is named below. If it asks for approval, answer it.',
   SeeStatus: () =>

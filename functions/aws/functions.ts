@@ -75,6 +75,7 @@ export const functions: Adapter<Functions> = (runtime) => {
     isDatingIn: async (other) => (await askReconcile(other)).datesMoves ?? false,
     obstaclesIn: async (other, datastore) => (await askReconcile(other, datastore)).obstacles ?? [],
     inabilityIn: async (other, datastore) => (await askReconcile(other, datastore)).inability,
+    pauseIn: async (other, datastore) => (await askReconcile(other, datastore)).gameDayPause,
 
     concurrency: async () => {
       const { AccountLimit } = await client(region, 'here').send(new GetAccountSettingsCommand({}));

@@ -56,6 +56,30 @@ export const pagerForms = ({ subject, body, pager: { opens, resolves } }: Messag
   ];
 };
 
+/**
+ * A test in the form of a composite alarm, which has no `Trigger`. Some pagers drop those. The real `checks-stopped` is
+ * not forced for a test: it would stay in ALARM until a child changes, and could wake nobody meanwhile.
+ * https://docs.aws.amazon.com/AmazonCloudWatch/latest/APIReference/API_SetAlarmState.html
+ */
+export const compositeTestForm = (sending: Sending): Form => {
+  const name = `TEST-composite-alarm-${sending.now.getTime()}`;
+  const { Trigger: _, AlarmConfigurationUpdatedTimestamp: __, ...common } = alarmOf({ name, subject: name }, sending);
+  const reason = 'This is a test. It shows that the pager accepts composite alarms.';
+  return {
+    Subject: subjectLine(`ALARM: "${name}" in ${common.Region}`),
+    Message: JSON.stringify({
+      AlarmName: name,
+      AlarmDescription: `${reason} ${closers.person}`,
+      NewStateValue: 'ALARM',
+      OldStateValue: 'OK',
+      NewStateReason: reason,
+      ...common,
+      AlarmRule: 'TRUE',
+      TriggeringChildren: [],
+    }),
+  };
+};
+
 /** The other members of CloudWatch's message. No such alarm exists, but some pagers drop a message that lacks one. */
 const alarmOf = ({ name, subject }: { name: string; subject: string }, { topicArn, now }: Sending) => {
   const [, partition, , region, account] = topicArn.split(':');

@@ -11,7 +11,7 @@ import type { Pager } from '../ports.ts';
 import { describeError } from '../shared/errors.ts';
 import { ended } from '../shared/sentence.ts';
 import { clientsOf } from './clients.ts';
-import { chatForm, type Form, pagerForms, plainForm } from './page-forms.ts';
+import { chatForm, compositeTestForm, type Form, pagerForms, plainForm } from './page-forms.ts';
 
 /** The port `Pager`, for pages that are text already. */
 type Topics = { readonly [Call in keyof Pager]: (message: Message) => ReturnType<Pager[Call]> };
@@ -39,9 +39,10 @@ export const topics: Adapter<Topics> = (runtime) => {
   };
   const send = (forms: Partial<Record<Channel, readonly Form[]>>): Promise<readonly Sent[]> =>
     Promise.all(channelsOf(runtime).flatMap((channel) => forms[channel]?.map((form) => publish(channel, form)) ?? []));
+  const sending = () => ({ topicArn: topicsOf(runtime).plain, now: runtime.clock.now() });
   const formsOf = (message: Message) => ({
     plain: [plainForm(message)],
-    pager: pagerForms(message, { topicArn: topicsOf(runtime).plain, now: runtime.clock.now() }),
+    pager: pagerForms(message, sending()),
     chat: [chatForm(message, config.runbook)],
   });
 
@@ -61,8 +62,13 @@ export const topics: Adapter<Topics> = (runtime) => {
       if (failure) throw failure;
     },
     test: async (message) => {
-      const sent = await send(formsOf(message));
-      return sent.map(({ channel, failure }) => ({ channel, failure: failure ? describeError(failure) : undefined }));
+      const forms = formsOf(message);
+      const composite = config.fewerWakes ? [compositeTestForm(sending())] : [];
+      const sent = await send({ ...forms, pager: [...forms.pager, ...composite] });
+      return channelsOf(runtime).map((channel) => {
+        const failure = failureOf(sent, channel);
+        return { channel, failure: failure ? describeError(failure) : undefined };
+      });
     },
   };
 };

@@ -4,6 +4,7 @@ import { datastoreBehind } from '../contract/backup-clusters.ts';
 import type { Config } from '../contract/config.ts';
 import type { CachePublished, Restoration, RestoreReport } from '../contract/restore.ts';
 import type { CaughtError } from '../contract/run-state.ts';
+import { afterMove } from '../paging/pages/after-move.ts';
 import type { Page } from '../paging/pages/page.ts';
 import { areAnyStranded, dnsTodo } from '../publication/dns-lines.ts';
 import { remedyOf } from '../shared/errors.ts';
@@ -74,7 +75,7 @@ export const restorePage = (report: RestoreReport, { execution, error, published
   };
   const rollback = report.isInPlace && configured && rollbackAdvice(report, configured);
   const isTest = asked?.test === true && outcome !== 'planned';
-  return {
+  const page: Page = {
     kind: isTest && outcome === 'held' ? 'held' : kinds[outcome],
     datastore: cache,
     region,
@@ -92,6 +93,7 @@ export const restorePage = (report: RestoreReport, { execution, error, published
       facts: factsOf(result, rollback.facts),
     }),
   };
+  return outcome === 'restored' || outcome === 'published' ? afterMove(page) : page;
 };
 
 const kinds = {

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { Obstacle } from './journal.ts';
+import { GameDayPause, Obstacle } from './journal.ts';
 import { DatastoreName } from './region.ts';
 
 /*
@@ -40,5 +40,7 @@ export const About = z.object({
   obstacles: z.array(Obstacle).optional(),
   /** Why the Region cannot take the requested datastore over. */
   inability: z.string().optional(),
+  /** The last pause of the requested datastore by a game day that this Region holds. Absent up to 0.4.0. */
+  gameDayPause: GameDayPause.optional(),
 });
 export type About = z.infer<typeof About>;

@@ -40,6 +40,12 @@ export type ConfigInput = {
    */
   wakeOnCompositeAlarms?: boolean | undefined;
   /**
+   * Whether one trouble wakes you only once: a declined request, and a Region that returns, wake nobody. The pager then
+   * gets the composite alarm `failover-checks-stopped` instead of `probe-ran`, so it must accept composite alarms.
+   * @default false
+   */
+  fewerWakes?: boolean | undefined;
+  /**
    * Adds the topic `failover-chat` to each Region, for Slack or Teams through Amazon Q Developer. It gets every page.
    * @default false
    */

@@ -66,6 +66,7 @@ export const Config = z.strictObject({
   pageTo: z.array(z.email()).default([]),
   pager: z.boolean().optional(),
   wakeOnCompositeAlarms: z.boolean().optional(),
+  fewerWakes: z.boolean().optional(),
   chat: z.boolean().optional(),
   dashboard: z.boolean().optional(),
   approveInConsole: z.boolean().optional(),

@@ -75,6 +75,7 @@ export type OperationTrouble =
   | 'game-days-aborted'
   | 'reconcile-failing'
   | 'caches-unwatched'
+  | 'checks-stopped'
   | 'backups-unreported'
   | 'restores-unreported'
   | 'alarms-dropped';

@@ -6,6 +6,7 @@ import type { Region } from '../contract/region.ts';
 import type { Guard } from '../contract/request.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { compareEpochs, formatEpoch } from '../shared/epoch.ts';
+import { sentenceOf } from '../shared/sentence.ts';
 import { inSeconds } from '../shared/time.ts';
 import { highestReadEpoch } from '../state/journal-behind.ts';
 import type { Observation, PublishedResult } from '../state/observation.ts';
@@ -25,7 +26,7 @@ const findings: Readonly<Record<Otherwise, string>> = {
 export const planChanged = (action: Otherwise, { code, reason }: Pick<Decision, 'code' | 'reason'>): PlanChanged => {
   const isNeedless = action === 'hold' && needless.some((guard) => guard === code);
   const found = isNeedless ? 'NoLongerNeeded' : code === 'ChangeInProgress' ? code : undefined;
-  return new PlanChanged(withCode(found, `the last check before the call ${findings[action]}: ${reason}`));
+  return new PlanChanged(withCode(found, `the last check before the call ${findings[action]}. ${sentenceOf(reason)}`));
 };
 
 /** Guards that show that the primary is back, or that somebody else has promoted this Region. */

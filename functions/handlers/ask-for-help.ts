@@ -5,7 +5,8 @@ import { GivenExecution, isDryRun } from '../contract/execution.ts';
 import { isGdfDryRun } from '../contract/execution-name.ts';
 import { CaughtError, RunState } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
-import { isRecent, servedSinceAssessment } from '../health/signs-at-close.ts';
+import { readLaterChecks } from '../health/io/read-later-checks.ts';
+import { isOutdated, isRecent, servedSinceAssessment } from '../health/signs-at-close.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
@@ -44,8 +45,10 @@ export const askForHelp =
     const { bus, clock, journal, log, pager } = ports;
     const datastore = knownName(state, Object.keys(config.datastores));
     const owner = state.run?.execution.id ?? ownerOf(execution);
-    const incident =
-      datastore === undefined ? undefined : await journal.readIncident(datastore).catch(() => 'unreadable' as const);
+    const [incident, later] = await Promise.all([
+      datastore === undefined ? undefined : journal.readIncident(datastore).catch(() => 'unreadable' as const),
+      datastore !== undefined && isOutdated(state.assessment, clock.now()) ? readLaterChecks(journal, datastore) : {},
+    ]);
     const noted = incident === 'unreadable' ? undefined : incident?.intent;
     const intent = incident === 'unreadable' ? incident : noted?.owner === owner ? noted : undefined;
     const over = incident === 'unreadable' ? undefined : incident?.outage?.servedSince;
@@ -60,6 +63,7 @@ export const askForHelp =
         state,
         intent,
         servedSince,
+        later,
         now: clock.now(),
         byHand: datastore === undefined ? undefined : promotionCommand(datastoreOf(config, datastore), region),
         lastResort: datastore === undefined ? undefined : separationCommand(datastoreOf(config, datastore), region),

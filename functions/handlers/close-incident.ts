@@ -1,10 +1,8 @@
 import { bus } from '../aws/bus.ts';
 import { functions } from '../aws/functions.ts';
 import { journal } from '../aws/journal.ts';
-import type { DnsClients } from '../contract/dns-clients.ts';
 import { isDryRun, type Outcome } from '../contract/execution.ts';
 import { rehearsed } from '../contract/game-day.ts';
-import type { Region } from '../contract/region.ts';
 import { type RunState, StepInput } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
 import { withSummary } from '../contract/summary.ts';
@@ -12,13 +10,14 @@ import { isOpenRequest } from '../decision/approval.ts';
 import { outcomeOf } from '../failover/outcome.ts';
 import { summaryOf } from '../failover/summary.ts';
 import { whoCanWrite } from '../health/availability.ts';
-import { servedSinceAssessment, signsAtClose } from '../health/signs-at-close.ts';
+import { readLaterChecks } from '../health/io/read-later-checks.ts';
+import { isOutdated, servedSinceAssessment, signsAtClose } from '../health/signs-at-close.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll, pageOnce } from '../paging/io/notify.ts';
 import { pager } from '../paging/io/pager.ts';
-import { outcomePage, wasServed } from '../paging/pages/run-outcome.ts';
+import { type OutcomePageInput, outcomePage, wasServed } from '../paging/pages/run-outcome.ts';
 import { whyRunIsSilent } from '../paging/should-page.ts';
 import { logSilence } from '../paging/silence.ts';
 import type { Ports } from '../ports.ts';
@@ -47,11 +46,14 @@ export const closeIncident =
     const { replicationGroups } = datastore;
     const dns = dnsClientsAfter(state, datastore);
     const others = Object.keys(replicationGroups).filter((other) => other !== region);
+    const settings = { cooldownSeconds: datastore.policy.cooldown, fewerWakes: config.fewerWakes };
     const silence = whyRunIsSilent(state, outcome);
     if (silence) logSilence(ports, { datastore: run.datastore, about: 'run', reason: silence });
     const isPaged = silence === undefined;
     const { notified, failed } = await notifyAll(log, {
-      ...(isPaged && { people: () => pageOutcome(ports, { state, outcome, others, dns }) }),
+      ...(isPaged && {
+        people: () => pageOutcome(ports, { state, outcome, others, dns, ...settings }),
+      }),
       machines: () => bus.emit({ type: 'Failover Closed', detail: { ...outcome, execution: run.execution.id } }),
       journal: async () => {
         if (isDeclined(state)) await journal.noteDecline(run.datastore, run.execution.id, closedAt);
@@ -106,10 +108,8 @@ const noteEnd = (journal: Ports['journal'], state: RunState, outcome: Outcome): 
 const isDeclined = ({ unapproved }: RunState): boolean => unapproved?.Error === 'ApprovalDeclined';
 
 /** What was done, and answers to people, are told at once. */
-const pageOutcome = async (
-  ports: Used,
-  { state, outcome, others, dns }: { state: RunState; outcome: Outcome; others: readonly Region[]; dns?: DnsClients },
-): Promise<void> => {
+const pageOutcome = async (ports: Used, facts: Omit<OutcomePageInput, 'availability' | 'outage'>): Promise<void> => {
+  const { state, outcome } = facts;
   const { run, assessment, promotion } = state;
   const isHeld = outcome.outcome === 'held' || outcome.outcome === 'planned';
   const evidence = assessment?.evidence;
@@ -122,6 +122,8 @@ const pageOutcome = async (
   const wasAnswered = state.separationApproval !== undefined || state.separationError?.Error === 'ApprovalDeclined';
   const wasDoneBefore = !isHeld && state.separationError !== undefined && !wasAnswered;
   const reasons = outcome.objections.map(({ guard }) => guard).join(',') || (outcome.heldBy ?? '');
+  const later =
+    isHeld && isOutdated(assessment, ports.clock.now()) ? await readLaterChecks(ports.journal, run.datastore) : {};
   await pageOnce(ports, {
     datastore: run.datastore,
     topic: isHeld ? `held:${reasons}` : 'over',
@@ -132,13 +134,14 @@ const pageOutcome = async (
     page: (outage, servedSince) => {
       const availability = whoCanWrite(
         signsAtClose(assessment, {
+          ...later,
           servedSince: servedSinceAssessment(servedSince, assessment),
           now: ports.clock.now(),
           heldBy: outcome.heldBy,
         }),
       );
       const named = run.trigger === 'planned' ? undefined : outage;
-      return outcomePage({ outcome, state, availability, others, outage: named, dns });
+      return outcomePage({ ...facts, availability, outage: named });
     },
   });
 };

@@ -10,7 +10,7 @@ import type { Settings } from '../contract/settings.ts';
 import { probeIntervalMs } from '../decision/heartbeat.ts';
 import { startRun } from '../failover/io/start-run.ts';
 import { checksToQueue, isOnTime, isQueueDelivering, type Timer } from '../health/check-times.ts';
-import { checkOnce } from '../health/io/probe.ts';
+import { type Checked, checkOnce } from '../health/io/probe.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log, meter } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
@@ -65,7 +65,13 @@ const minPauseMs = 1_000;
 export const probe =
   (ports: Used, { config, region, queueUrl }: Settings) =>
   async ({ scheduledAt, Records, looks }: z.infer<typeof Input>): Promise<{ looked: number }> => {
-    const all = datastoresIn(config, region).map(([name, datastore]) => ({ here: region, name, datastore }));
+    const { fewerWakes } = config;
+    const all = datastoresIn(config, region).map(([name, datastore]) => ({
+      here: region,
+      name,
+      datastore,
+      fewerWakes,
+    }));
     const fast = all.filter(({ datastore }) => datastore.profile === 'fast');
     if (Records) return counted(Records.flatMap(({ body }) => checkOnMessage(ports, fast, body)));
 
@@ -101,7 +107,7 @@ const queueChecks = async ({ clock, log, queue }: Used, scheduledAt: string): Pr
 };
 
 /** Sends no message, and never fails: SQS would deliver the message again, when it is too late. */
-const checkOnMessage = (ports: Used, subjects: readonly Subject[], body: string): readonly Promise<number>[] => {
+const checkOnMessage = (ports: Used, subjects: readonly Checked[], body: string): readonly Promise<number>[] => {
   const dueAt = Date.parse(body);
   if (isOnTime(dueAt, ports.clock.now().getTime()))
     return subjects.map((subject) => check(ports, subject, { timer: { by: 'queue', dueAt }, mayRepeat: true }));
@@ -110,7 +116,7 @@ const checkOnMessage = (ports: Used, subjects: readonly Subject[], body: string)
 };
 
 /** In doubt it checks: a check too many costs little. */
-const checkUnlessQueued = async (ports: Used, subject: Subject, queueing: Promise<boolean>): Promise<number> => {
+const checkUnlessQueued = async (ports: Used, subject: Checked, queueing: Promise<boolean>): Promise<number> => {
   const startedAt = ports.clock.now().getTime();
   const [isQueued, memory] = await Promise.all([
     queueing,
@@ -123,7 +129,7 @@ const checkUnlessQueued = async (ports: Used, subject: Subject, queueing: Promis
 /** The checks have fixed times after the start, so that a slow one does not delay the later ones. */
 const checkOften = async (
   ports: Used,
-  subject: Subject,
+  subject: Checked,
   { timer, maxChecks = 6, startedAt = ports.clock.now().getTime() }: Series,
 ): Promise<number> => {
   const intervalMs = probeIntervalMs(subject.datastore);
@@ -150,7 +156,7 @@ interface Occasion {
 }
 
 /** Resolves to the number of checks that were made: 1, or 0 after a failure. */
-const check = async (ports: Used, subject: Subject, occasion: Occasion): Promise<number> => {
+const check = async (ports: Used, subject: Checked, occasion: Occasion): Promise<number> => {
   try {
     await checkAndConfirm(ports, subject, occasion);
     return 1;
@@ -160,7 +166,7 @@ const check = async (ports: Used, subject: Subject, occasion: Occasion): Promise
   }
 };
 
-const checkAndConfirm = async (ports: Used, subject: Subject, { timer, mayRepeat }: Occasion): Promise<void> => {
+const checkAndConfirm = async (ports: Used, subject: Checked, { timer, mayRepeat }: Occasion): Promise<void> => {
   const startedAt = ports.clock.now().getTime();
   const first = await checkOnce(ports, subject, timer);
   const endedAt = ports.clock.now().getTime();

@@ -67,8 +67,15 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
   ): Promise<Record<string, string> | About | PagingTest> => {
     if (about === 'paging') return sendTestPage(ports, { deployment: settings.config, region: settings.region, by });
     if (about) {
-      const memory = only === undefined ? undefined : await ports.journal.readReconcile(only);
-      return aboutThisRegion(settings, { memory, now: ports.clock.now().getTime() });
+      const { journal } = ports;
+      const [memory, incident] = only
+        ? await Promise.all([journal.readReconcile(only), journal.readIncident(only)])
+        : [];
+      return aboutThisRegion(settings, {
+        memory,
+        gameDayPause: incident?.gameDayPause,
+        now: ports.clock.now().getTime(),
+      });
     }
     const own = datastoresIn(settings.config, settings.region).filter(([name]) => only === undefined || name === only);
     return forEvery(own, (name, datastore) => runPass({ settings, name, datastore, requestId, follows }));

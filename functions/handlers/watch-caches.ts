@@ -29,7 +29,9 @@ export const watchCaches = (ports: WatchPorts, settings: Settings) => (): Promis
   const shared = { ...ports, restores: askingOnce(ports.restores) };
   return forEvery(cachesIn(settings.config, settings.region), (name) => {
     const subject = subjectOf(settings, name);
-    return subject.kind === 'cache' ? watchCache(shared, subject) : watchCopy(shared, subject);
+    return subject.kind === 'cache'
+      ? watchCache(shared, { ...subject, config: settings.config })
+      : watchCopy(shared, subject);
   });
 };
 

@@ -1,7 +1,9 @@
-import type { ProbeMemory } from '../contract/journal.ts';
+import type { Outage, ProbeMemory, Standing } from '../contract/journal.ts';
 import type { ShardReading, TouchAnswer } from '../contract/touch.ts';
 import { isLoading } from '../decision/heartbeat.ts';
 import type { CallResult } from '../ports.ts';
+import { pagedProblems } from '../problems/memory.ts';
+import type { ProblemName } from '../problems/problem.ts';
 import { whyFailed } from '../shared/redis-errors.ts';
 
 /**
@@ -30,6 +32,28 @@ export const blindness = (role: ProbeMemory['role'], touch: CallResult<TouchAnsw
   }
   return undefined;
 };
+
+/**
+ * Whether this Region has an open incident for the trouble that blinds its checks. Any other incident does not count:
+ * people may have acknowledged it long ago, and would never hear of the blindness.
+ */
+export const hasWokenForBlindness = (outage: Outage | undefined, standing: readonly Standing[] | undefined): boolean =>
+  isOpen(outage) || pagedProblems(standing).some(({ reason }) => blinding.includes(reason));
+
+/** An outage inherits the incidents of an earlier one whose end was never paged, so it needs a page of its own. */
+const isOpen = (outage: Outage | undefined): boolean =>
+  outage?.downSince !== undefined &&
+  Boolean(outage.incidents?.length) &&
+  outage.told.some(({ at, isQuiet }) => !isQuiet && at >= outage.since);
+
+/** Each of these wakes people, and says that this Region's cache or its role cannot be read, or that a shard is dead. */
+const blinding: readonly string[] = [
+  'NotAMember',
+  'ShardNotReplicated',
+  'StandbyDown',
+  'TakesNoWrites',
+  'Unreadable',
+] satisfies ProblemName[];
 
 const isFinding = (refusal = ''): boolean => ['OOM', 'MAXCLIENTS', 'NOREPLICAS', 'READONLY'].includes(refusal);
 

@@ -1,5 +1,7 @@
 import type { Assessment, Outcome } from '../contract/execution.ts';
-import { minuteMs, timeOf } from '../shared/time.ts';
+import type { Outage, ProbeMemory } from '../contract/journal.ts';
+import { lastMovedAt } from '../decision/heartbeat.ts';
+import { durationOf, minuteMs, timeOf } from '../shared/time.ts';
 import { type Signs, whoCanWrite } from './availability.ts';
 import { signsOf } from './signs.ts';
 
@@ -12,6 +14,10 @@ const freshMs = 30_000;
 const recentMs = 2 * minuteMs;
 
 const ageMs = ({ assessedAt }: Assessment, now: Date): number => now.getTime() - Date.parse(assessedAt);
+
+/** Whether only later checks can say who can write. */
+export const isOutdated = (assessment: Assessment | undefined, now: Date): boolean =>
+  assessment !== undefined && ageMs(assessment, now) >= freshMs;
 
 /** Whether a run's assessment is recent enough for its outage to count. */
 export const isRecent = (assessment: Assessment | undefined, now: Date): boolean =>
@@ -34,15 +40,37 @@ const lastCheck = ({ assessedAt, evidence }: Assessment): string => {
     : `this run last checked at ${timeOf(assessedAt)}`;
 };
 
-/** The signs for a run that makes no more assessments: what was noted since, or its last assessment if that is fresh. */
-export const signsAtClose = (
-  assessment: Assessment | undefined,
-  {
-    servedSince,
-    now,
-    heldBy,
-  }: { readonly servedSince: string | undefined; readonly now: Date } & Pick<Outcome, 'heldBy'>,
-): Signs => {
+/** What `Probe` and `Reconcile` have stored while a run waited. A part that could not be read is missing. */
+export interface LaterChecks {
+  readonly probe?: ProbeMemory | undefined;
+  readonly outage?: Outage | undefined;
+}
+
+/** With the profile `economy`, `Probe` checks once a minute. */
+const probeIsLiveMs = 1.5 * minuteMs;
+
+/**
+ * The signs of an old assessment in which clients could not write, if every check since has failed in the same way. The
+ * checks of `Probe` cannot see the primary's Region come back behind a cut link. `Reconcile` notes that as an easing.
+ */
+const stillFailing = ({ assessedAt, evidence }: Assessment, { probe, outage, now }: LaterChecks & { now: Date }) => {
+  if (probe?.role !== 'SECONDARY' || now.getTime() - probe.lookedAt > probeIsLiveMs) return undefined;
+  const isSilent = probe.badSince !== undefined && probe.badSince <= Date.parse(assessedAt);
+  const detail = `no data has arrived for ${durationOf(now.getTime() - (lastMovedAt(probe) || (probe.badSince ?? 0)))}`;
+  const signs = signsOf(isSilent ? { ...evidence, dataArriving: { ...evidence.dataArriving, detail } } : evidence);
+  const isRefused = probe.failedWrite?.to === signs.primary && probe.failedWrite.refusal === signs.write?.refusal;
+  const isAsGrave = outage !== undefined && outage.worst?.easedSince === undefined;
+  return (isSilent || isRefused) && isAsGrave && whoCanWrite(signs).state === 'unserved' ? signs : undefined;
+};
+
+interface Close extends LaterChecks, Pick<Outcome, 'heldBy'> {
+  readonly servedSince: string | undefined;
+  readonly now: Date;
+}
+
+/** The signs for a run that makes no more assessments: what was noted since, or its last assessment while that holds. */
+export const signsAtClose = (assessment: Assessment | undefined, close: Close): Signs => {
+  const { servedSince, now, heldBy } = close;
   const none = { here: 'this Region', primary: 'the primary' };
   // The journal notes the end of an outage as soon as the clients of the parameter can write.
   if (servedSince !== undefined)
@@ -53,7 +81,9 @@ export const signsAtClose = (
     };
   if (assessment === undefined) return { ...none, unclear: 'this run made no check' };
   // Whoever took the claim may have published another primary since the assessment.
-  if (heldBy === 'ClaimLost' || ageMs(assessment, now) >= freshMs) return { ...none, unclear: lastCheck(assessment) };
+  const outdated = { ...none, unclear: lastCheck(assessment) };
+  if (heldBy === 'ClaimLost') return outdated;
+  if (isOutdated(assessment, now)) return stillFailing(assessment, close) ?? outdated;
   const { here, roles } = assessment.evidence;
   const signs = signsOf(assessment.evidence);
   // Data that arrived before a failed write says nothing about the time after it.

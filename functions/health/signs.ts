@@ -59,13 +59,19 @@ export const dataIn = ({
     : data;
 };
 
-const writeIn = (seen: Confirmation | undefined, { roles, badSince }: Evidence): Write | undefined => {
+const writeIn = (seen: Confirmation | undefined, { roles, badSince, dataArriving }: Evidence): Write | undefined => {
   if (!seen) return undefined;
   const { verdict, code, detail, refusal, isDelegated } = seen;
   const primary = roles.primary ?? 'the primary';
   if (code === 'WritesRefused') return { outcome: 'refused', detail, refusal };
   if (code === 'NoSuchHost') return { outcome: 'inconclusive', detail: 'the published host does not resolve' };
-  if (code === 'FailsThere') return { outcome: 'inconclusive', detail: `a test write in ${primary} itself fails` };
+  if (code === 'FailsThere') {
+    const failure = `a test write in ${primary} itself fails`;
+    // While data arrives, clients write, and only our function there is locked out.
+    return badSince === undefined
+      ? { outcome: 'inconclusive', detail: failure }
+      : { outcome: 'refused', detail: `${failure}, and ${dataArriving.detail}` };
+  }
   if (code === 'LoginRefused') return { outcome: 'inconclusive', detail };
   if (verdict === 'down') return { outcome: 'cutOff', detail: `a test write to ${primary} fails` };
   if (verdict === 'unknown') return undefined;

@@ -28,6 +28,7 @@ export interface Problem {
   readonly todo?: Advice;
   readonly afterMs?: number;
   readonly isDaily?: boolean;
+  readonly wakes?: true;
 }
 
 /** What a check of readiness returns. The journal keeps it until the next check. */
@@ -55,12 +56,25 @@ export const sectionOf = (name: string): string =>
 
 export const isBlocking = (problem: Pick<Obstacle, 'reason'>): boolean => rowOf(problem).blocks === true;
 
+/** Whether a Region with this problem does not copy the primary's parameter. The primary finds `NotFollowing` then. */
+export const keepsFromFollowing = ({ reason }: Pick<Obstacle, 'reason'>): boolean =>
+  causesOfNotFollowing.includes(reasonOf(reason));
+
+const causesOfNotFollowing: readonly ProblemName[] = [
+  'AutomationOff',
+  'PublicationFailed',
+  'ReconcileStopped',
+  'SwitchUnreadable',
+  'Unconfirmed',
+  'Unreadable',
+];
+
 /** Whether the problem is about the next failover or restore, and not about clients now. */
 export const isDaily = (problem: Pick<Obstacle, 'reason'> & Pick<Problem, 'isDaily'>): boolean =>
   problem.isDaily ?? !Object.hasOwn(differences, reasonOf(problem.reason));
 
 export const wakes = (problem: Problem): boolean =>
-  !isDaily(problem) || isBlocking(problem) || rowOf(problem).wakes === true;
+  !isDaily(problem) || isBlocking(problem) || (problem.wakes ?? rowOf(problem).wakes) === true;
 
 /** How long a problem must last before it is paged. */
 export const delayOf = (problem: Problem): number =>

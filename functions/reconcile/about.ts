@@ -9,10 +9,16 @@ import { datastoresIn } from '../state/observation.ts';
 /** Each member of `About` must be named, so that a member that is renamed at one end does not compile. */
 type Answer = { readonly [Member in keyof Required<About>]: About[Member] };
 
-/** What this Region tells another Region about itself. `memory` is that of the datastore in the request, if any. */
+/** What the journal has of the datastore in the request, if it names one. */
+interface Stored extends Pick<About, 'gameDayPause'> {
+  readonly memory: ReconcileMemory | undefined;
+  readonly now: number;
+}
+
+/** What this Region tells another Region about itself. */
 export const aboutThisRegion = (
   { config, region, deployment = 'unknown' }: Pick<Settings, 'config' | 'region' | 'deployment'>,
-  { memory, now }: { readonly memory: ReconcileMemory | undefined; readonly now: number },
+  { memory, gameDayPause, now }: Stored,
 ): Answer => {
   const obstacles = obstaclesIn(memory);
   // `Probe` may have stopped too, and then nothing here pages. The primary does.
@@ -29,5 +35,6 @@ export const aboutThisRegion = (
     announces: announces.length > 0 ? announces : undefined,
     obstacles: obstacles.length > 0 ? obstacles : undefined,
     inability: lastingInability(memory, { region, now }),
+    gameDayPause,
   };
 };

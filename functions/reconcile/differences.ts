@@ -5,6 +5,7 @@ import { decide } from '../decision/decide.ts';
 import { describeUndone, isUndone, newestIntent } from '../decision/promoted.ts';
 import { hasWritableNode } from '../decision/replication.ts';
 import { overrideOf } from '../failover/override.ts';
+import { blindness } from '../health/blindness.ts';
 import { noStandby, standbyDown, standbysAway } from '../health/standby.ts';
 import { guardLine, overrideRequest } from '../paging/pages/lines.ts';
 import { seenLines, stakeLines } from '../paging/pages/unavailable.ts';
@@ -13,12 +14,12 @@ import { isKnownFromBefore, lastPagedAt, repeatMs } from '../problems/memory.ts'
 import { delayOf, nameOf, type Problem, type ProblemName, reasonOf, rowOf } from '../problems/problem.ts';
 import { isOfReplication } from '../readiness/replication.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
-import { compareEpochs, formatEpoch } from '../shared/epoch.ts';
 import { ageOf, dateOf, timeOf } from '../shared/time.ts';
 import { mistakenAcknowledgement } from '../state/acknowledgement.ts';
 import { isOverdue } from '../state/claim.ts';
 import { highestPublished, publishedHere } from '../state/published-parameter.ts';
-import type { Planned } from './pass.ts';
+import { notFollowing } from './not-following.ts';
+import type { Causes, Planned } from './pass.ts';
 import { switchOn, whyOff } from './unsettled.ts';
 import { notDemoted, promotionPending } from './writes-at-risk.ts';
 
@@ -27,11 +28,13 @@ interface Left {
   readonly unsettled: Problem | undefined;
   /** Why the key in the cache does not name the primary. */
   readonly unannounced?: Problem | undefined;
+  /** The problems of the Regions that do not follow this one. */
+  readonly obstacles?: Causes['obstacles'];
   readonly now: Date;
 }
 
 /** All that a pass finds wrong, the most urgent first. */
-export const problemsOf = (planned: Planned, { unsettled, unannounced, now }: Left): readonly Problem[] =>
+export const problemsOf = (planned: Planned, { unsettled, unannounced, obstacles, now }: Left): readonly Problem[] =>
   [
     undonePromotion(planned),
     unsettled,
@@ -41,7 +44,7 @@ export const problemsOf = (planned: Planned, { unsettled, unannounced, now }: Le
     overdueRun(planned, now),
     unreadableSwitch(planned),
     ignoredOutage(planned, now),
-    notFollowing(planned),
+    notFollowing(planned.observation, obstacles),
     strandedByPause(planned, unsettled),
     ...remindersOf(planned),
   ]
@@ -130,26 +133,6 @@ const ignoredOutage = ({ observation, assessed, isClaimed }: Planned, now: Date)
   };
 };
 
-/** Another Region answers, but leads its clients elsewhere. Its `Reconcile` does not run, or may not act. */
-const notFollowing = ({ observation }: Planned): Problem | undefined => {
-  const { here, published, groups, ahead } = observation;
-  const parameter = highestPublished(observation);
-  // No Region may copy a parameter before the API confirms it. That Region pages `Unconfirmed` itself.
-  if (parameter?.primaryRegion !== here || ahead) return undefined;
-  const behind = [...published].flatMap(([region, result]) => {
-    const theirs = valueIfAnswered(result);
-    const isBehind = theirs && theirs.primaryRegion !== here && compareEpochs(theirs.epoch, parameter.epoch) < 0;
-    return isBehind && groups.get(region)?.outcome === 'answered'
-      ? [`the parameter in ${region} still points to ${theirs.primaryRegion} (epoch ${formatEpoch(theirs.epoch)})`]
-      : [];
-  });
-  if (behind.length === 0) return undefined;
-  return {
-    reason: 'NotFollowing',
-    detail: `${behind.join('; ')}; the primary is ${here}`,
-  };
-};
-
 /**
  * The switch keeps clients from a new primary. If `AutomationOff` was paged before the move, for something smaller, that
  * incident wakes nobody again. So the stranded clients are a problem of their own.
@@ -205,10 +188,15 @@ const absentRegions = ({ observation, assessed }: Planned): Problem[] => {
 };
 
 /** What the checks of readiness found, but for what each pass reads anew. Several findings of one kind are one problem. */
-const obstructed = ({ readiness: { obstacles } }: Planned): Problem[] =>
+const obstructed = ({ readiness: { obstacles }, observation }: Planned): Problem[] =>
   [...Map.groupBy(obstacles, ({ reason }) => reasonOf(reason))]
     .filter(([reason]) => rowOf({ reason }).pagedBy !== 'nobody' && reason !== 'NoStandby' && reason !== 'StandbyAway')
-    .map(([reason, all]) => ({ reason, detail: all.map(({ detail }) => detail).join('; ') }));
+    .map(([reason, all]) => ({
+      reason,
+      detail: all.map(({ detail }) => detail).join('; '),
+      // A shard that cannot be read is no resync. Its page must come before the alarm about the blind checks.
+      ...(reason === 'ShardNotReplicated' && blindness('SECONDARY', observation.touch) && { afterMs: transientMs }),
+    }));
 
 /** A Region that was removed from the configuration goes on with its old one until its stack is destroyed. */
 const unknownMember = ({ observation: { here, groups, datastore } }: Planned): Problem[] => {

@@ -1,5 +1,5 @@
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
-import { wasEndPaged } from '../paging/outage-log.ts';
+import type { Cooldown } from '../paging/pages/after-move.ts';
 import { lastPagedAt } from '../problems/memory.ts';
 import type { Problem } from '../problems/problem.ts';
 import { dnsDiffers } from '../publication/dns-change.ts';
@@ -12,22 +12,17 @@ import type { Planned } from './pass.ts';
 
 /* What another tool or a colleague has moved. `Reconcile` has led clients to the primary, and no run tells people. */
 
-export interface Adoption extends Pick<PublishedEndpoint, 'epoch'> {
-  readonly promotedAt: string;
-  /** People were paged about an outage here, and the page about its end names the move. */
-  readonly isOfOutage: boolean;
-}
+export type Adoption = Cooldown & Pick<PublishedEndpoint, 'epoch'>;
 
 /** The promotion by somebody else that an earlier pass has published, unless a pass has dealt with it. */
 export const newAdoption = ({ observation, memory }: Planned): Adoption | undefined => {
-  const { intent, outage } = observation.incident;
+  const { intent } = observation.incident;
   const { promotedAt, separated } = publishedHere(observation) ?? {};
   // A Region that only publishes itself again keeps the earlier `promotedAt`.
   if (!intent || !isReconcile(intent.owner) || promotedAt !== intent.calledAt || separated) return undefined;
   // A Region that was upgraded, or has lost its memory, must not report an old move.
   if (Date.parse(promotedAt) <= Math.max(memory?.adoptionNotedAt ?? 0, observation.readAt - hourMs)) return undefined;
-  const isOfOutage = outage?.told.some(({ at }) => at >= promotedAt || !wasEndPaged(outage)) === true;
-  return { epoch: intent.epoch, promotedAt, isOfOutage };
+  return { epoch: intent.epoch, promotedAt, cooldownSeconds: observation.datastore.policy.cooldown };
 };
 
 /**

@@ -7,8 +7,10 @@ import { returnedAt } from '../health/gaps.ts';
 import { isAlone } from '../health/standby.ts';
 import { deadlineOf } from '../paging/deadline.ts';
 import { worseSince } from '../paging/gravity.ts';
+import { openIncidents } from '../paging/incidents.ts';
 import { differencePage } from '../paging/pages/difference.ts';
-import { reminderPage } from '../paging/pages/outage.ts';
+import { isPausing, withGameDay } from '../paging/pages/game-day-lines.ts';
+import { pausedPage, reminderPage } from '../paging/pages/outage.ts';
 import { unservedPage } from '../paging/pages/unavailable.ts';
 import { isPageDue, isWakeOwed, wasFailurePaged } from '../paging/repeat.ts';
 import type { Silence } from '../paging/silence.ts';
@@ -18,7 +20,7 @@ import { minuteMs } from '../shared/time.ts';
 import type { Observation } from '../state/observation.ts';
 import { highestPublished } from '../state/published-parameter.ts';
 import { agreedElsewhere, doAllAnswer, standsAlone } from '../state/roles.ts';
-import type { Applied, DuePage } from './pass.ts';
+import type { Applied, DuePage, OutageNow } from './pass.ts';
 import { pendingQuestion } from './question.ts';
 import { successorToPage } from './replaced.ts';
 import { isFreshStart } from './retrigger.ts';
@@ -43,7 +45,7 @@ export const isFirst = (observation: Observation, evidence: Evidence): boolean =
 };
 
 /** The page about an outage that lasts, or why this pass sends none. */
-export const whileDown = (applied: Applied, { outage, now }: { outage: Outage; now: number }): DuePage | Silence => {
+export const whileDown = (applied: Applied, { outage, now, fewerWakes }: OutageNow): DuePage | Silence => {
   const { observation, assessed, memory, retrigger, hasPublished } = applied;
   const { policy } = observation.datastore;
   const decision = decide(assessed.evidence, policy, now);
@@ -69,7 +71,7 @@ export const whileDown = (applied: Applied, { outage, now }: { outage: Outage; n
   if (hasPublished) return 'Publishing';
   if (isStarted) return 'RunWillPage';
   if (successorToPage(applied) || isCoveredByDifference(applied, since)) return 'OtherPageTells';
-  const due = pageOf(applied, { outage, decision, now });
+  const due = ofGameDay(applied, { outage, now, fewerWakes }) ?? pageOf(applied, { outage, decision, now });
   if (typeof due === 'string') return due;
   if (worse !== undefined || (due.page.wakes !== false && isWakeOwed(outage, now))) return { ...due, wakesAgain: true };
   // The page of a failed run already says what to do. That page still applies while a change is under way, if nothing
@@ -77,8 +79,17 @@ export const whileDown = (applied: Applied, { outage, now }: { outage: Outage; n
   const isAsBefore =
     assessed.situation.name === 'moving' || decision.action !== 'hold' || assessed.evidence.roles.here === 'unknown';
   if (due.page.kind === 'held' && isAsBefore && wasFailurePaged(outage, now)) return 'FailurePaged';
-  return isPageDue(outage, due.topic, now) ? due : 'AlreadyPaged';
+  if (!isPageDue(outage, due.topic, now)) return 'AlreadyPaged';
+  const isQuiet = fewerWakes && due.page.kind === 'held' && awaitsNextRequest(observation, { decision, outage });
+  return isQuiet ? { ...due, page: { ...due.page, wakes: false } } : due;
 };
+
+/** Whether only a decline holds the failover. Its incident is still open, and the next request wakes people. */
+const awaitsNextRequest = (
+  { incident: { approval } }: Observation,
+  { decision, outage }: { decision: Decision; outage: Outage },
+): boolean =>
+  decision.action === 'ask' && (approval?.declinedAt ?? '') >= outage.since && openIncidents(outage).length > 0;
 
 /** Whether a change has just begun in the outage, while another Region is first to take over. That one pages it. */
 const isAnotherTakingOver = (
@@ -97,6 +108,19 @@ const shouldTakeOver = ({ observation, assessed: { evidence, situation } }: Appl
   const isLost = situation.availability.state === 'unserved' || isDark;
   const isUntouched = situation.name === 'unserved' && lastPromotedAt < badSince;
   return roles.here === 'SECONDARY' && isFirst(observation, evidence) && isLost && isUntouched;
+};
+
+/**
+ * The page of a primary whose writes a game day pauses. The Region that holds the game day wakes people. If the outage
+ * outlasts the pause, a wake is owed here too.
+ */
+const ofGameDay = (applied: Applied, { outage, now, fewerWakes }: OutageNow): DuePage | undefined => {
+  const { gameDayPause: pause } = applied.causes;
+  if (!isPausing(pause, now)) return undefined;
+  const { name: datastore, here: region } = applied.observation;
+  const { availability } = applied.assessed.situation;
+  const page = withGameDay(pausedPage({ datastore, region, outage: outage.since, availability }), pause, now);
+  return { topic: 'held:GameDay', page: fewerWakes ? { ...page, wakes: false } : page };
 };
 
 /** What people must know now: the open question, the primary that is not published, or what holds a run here. */

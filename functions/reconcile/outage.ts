@@ -8,7 +8,7 @@ import { highestPublished, publishedHere } from '../state/published-parameter.ts
 import { doAllAnswer } from '../state/roles.ts';
 import { otherRegionPagesMs, whileDown } from './outage-ongoing.ts';
 import { onceServed } from './outage-over.ts';
-import type { Applied, DuePage, Observed, Planned } from './pass.ts';
+import type { Applied, DuePage, Observed, OutageNow, Planned } from './pass.ts';
 
 /** For this long, the page about the end of an outage also covers the differences that the outage caused. */
 const endCoversMs = 15 * minuteMs;
@@ -66,7 +66,7 @@ const plannedMove = (observed: Observed, now: number): { since: number; isOverdu
 };
 
 /** The page about the outage that this pass should send, or why it sends none. */
-export const dueOutagePage = (applied: Applied, at: { outage: Outage; now: number }): DuePage | Silence => {
+export const dueOutagePage = (applied: Applied, at: OutageNow): DuePage | Silence => {
   if (runWillPage(applied, at.now)) return 'RunWillPage';
   const until = at.outage.servedSince;
   return until === undefined ? whileDown(applied, at) : onceServed(applied, { ...at, until });

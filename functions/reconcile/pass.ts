@@ -1,6 +1,6 @@
 import type { ApprovalRequest } from '../contract/approval.ts';
-import type { Datastore } from '../contract/config.ts';
-import type { Inability, Obstacle, ReconcileMemory } from '../contract/journal.ts';
+import type { Config, Datastore } from '../contract/config.ts';
+import type { GameDayPause, Inability, Obstacle, Outage, ReconcileMemory } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
 import type { Settings } from '../contract/settings.ts';
 import type { Topic } from '../paging/outage-log.ts';
@@ -49,6 +49,15 @@ export interface Applied extends Planned {
   readonly problems: readonly Problem[];
   readonly retrigger: Retrigger;
   readonly releases?: Releases;
+  readonly causes: Causes;
+}
+
+/** What only other Regions know of the troubles that this primary sees. */
+export interface Causes {
+  /** The pause of a game day, as the Region that holds it has noted it. */
+  readonly gameDayPause: GameDayPause | undefined;
+  /** The problems of each Region that does not follow this one. */
+  readonly obstacles: ReadonlyMap<Region, readonly Obstacle[]>;
 }
 
 /** What a pass knows once it has paged all but its differences. */
@@ -63,6 +72,12 @@ export interface Readiness {
   readonly isTtlTooLong: boolean;
   readonly obstacles: readonly Obstacle[];
   readonly checkedAt: string | undefined;
+}
+
+/** The journal's outage in this pass. */
+export interface OutageNow extends Pick<Config, 'fewerWakes'> {
+  readonly outage: Outage;
+  readonly now: number;
 }
 
 /** A page about an outage that people need now. */

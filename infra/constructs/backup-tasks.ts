@@ -120,7 +120,10 @@ export const restoreTasks = (scope: Construct, { context, may }: Given): Tasks =
 };
 
 /** The functions that check the caches every minute, and what a restore needs every five minutes. */
-export const watchers = (scope: Construct, { context, may }: Given): { readonly watch: TaskFunction } => {
+export const watchers = (
+  scope: Construct,
+  { context, may }: Given,
+): { readonly watch: TaskFunction; readonly schedule: Construct } => {
   const props = { config: context.config, memorySize: 256, timeout: Duration.seconds(60), ...onlyNow, ...untraced };
   const watch = new TaskFunction(scope, 'WatchCaches', {
     ...props,
@@ -156,12 +159,12 @@ export const watchers = (scope: Construct, { context, may }: Given): { readonly 
       ...(isRestoring ? ahead : []),
     ],
   });
-  new EveryMinute(scope, 'EveryMinute', { context, target: watch });
+  const schedule = new EveryMinute(scope, 'EveryMinute', { context, target: watch });
   // The id stays, because a new one would replace the schedule and its role.
   new EveryMinute(scope, 'EveryHour', {
     context,
     target: measure,
     schedule: ScheduleExpression.rate(Duration.minutes(5)),
   });
-  return { watch };
+  return { watch, schedule };
 };

@@ -22,6 +22,8 @@ export class Backups extends Construct {
   /** People start it with `{"cache": "<name>"}`. */
   readonly restore: StateMachine;
   readonly backup: StateMachine;
+  /** Starts `WatchCaches` every minute. */
+  readonly watchSchedule: Construct;
 
   constructor(scope: Construct, id: string, { context, allow, page }: Granted & Pick<Paging, 'page'>) {
     super(scope, id);
@@ -44,7 +46,8 @@ export class Backups extends Construct {
     this.backup = workflow(names.backup, backupTasks);
     this.restore = workflow(names.restore, restoreTasks);
 
-    const { watch } = watchers(this, { context, may });
+    const { watch, schedule: watchSchedule } = watchers(this, { context, may });
+    this.watchSchedule = watchSchedule;
     watch.node.addDependency(...caches.map(({ touchCache }) => touchCache));
     const paging = { page, config: context.config };
     pageIfUnwatched(this, { watch, ...paging });

@@ -77,11 +77,19 @@ test.each([
   [/cannot write in us-east-1 since 2026-12-22 02:00:00 UTC.*restore it/s, false, reading({}, notes({ outage }))],
   [/cannot write.*us-east-1 +does not answer/s, false, reading(notes({ outage }), lost)],
   [/is not known/, false, reading({}, lost)],
-  [/is not known: the alarm caches-unwatched.*See caches-unwatched/s, false, reading({}, { watchAlarm: 'ALARM' })],
+  [/is not known: the alarm caches-unwatched.*schedule of WatchCaches/s, false, reading({}, { watchAlarm: 'ALARM' })],
   [/is not known: the alarm/, false, reading({}, unwatchedSince(hourMs))],
   [/Nothing to do/, true, reading({}, unwatchedSince(minuteMs))],
-  [/DNS record do not.*See RecordNotChanged/s, false, reading({}, notes({ differences: ['RecordNotChanged'] }))],
-  [/not known: a parameter.*See Unconfirmed/s, false, reading({}, notes({ outage, differences: ['Unconfirmed'] }))],
+  [
+    /DNS record do not.*RecordNotChanged: .* by hand/s,
+    false,
+    reading({}, notes({ differences: ['RecordNotChanged'] })),
+  ],
+  [
+    /not known: a parameter.*Unconfirmed: a parameter/s,
+    false,
+    reading({}, notes({ outage, differences: ['Unconfirmed'] })),
+  ],
   [/use us-east-1.*--timeout 15 --sandbox.*us-west-2 +does not answer/s, true, reading({ ...lost, backup: dark })],
   [
     /not those that read only the parameter of us-east-1/,

@@ -45,7 +45,7 @@ const withSecret = { access: { tls: true, auth: { secret } }, plainParameters: t
 /** The demo with every part that has a fixed name or a grant of its own. */
 export const everyPart: Config = {
   ...demo,
-  ...{ pager: true, chat: true, dashboard: true, approveInConsole: true },
+  ...{ pager: true, fewerWakes: true, chat: true, dashboard: true, approveInConsole: true },
   datastores: { sessions: { ...sessions, ...withSecret, policy: { ...sessions.policy, separation: 'approve' } } },
   backups: { catalog: { ...catalog, ...withSecret } },
 };

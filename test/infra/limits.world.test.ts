@@ -16,7 +16,14 @@ test('the promised number of datastores fits with every part, within the limits 
   // IAM authentication needs the most resources.
   const access = { tls: true, auth: { iam: { user: 'failover' } } };
   const many = manyDatastores(promised, { nameLength: 40, access, hasTakeover: true, gameDays: undefined });
-  const stacks = synthesise({ ...many, pager: true, chat: true, dashboard: true, approveInConsole: true });
+  const stacks = synthesise({
+    ...many,
+    pager: true,
+    fewerWakes: true,
+    chat: true,
+    dashboard: true,
+    approveInConsole: true,
+  });
   const west = stackOf(stacks, 'failover-us-west-2');
   const parts = ['AWS::SQS::Queue', 'AWS::SNS::Topic', 'AWS::CloudWatch::Dashboard'];
   expect(parts.map((type) => west.ofType(type).length)).toEqual([1, 3, 1]);

@@ -1,13 +1,23 @@
-import { isDeadMansSwitch } from '../explore/pager.ts';
-import { asInitWrites, failoverAndBack, flapping, maintenance, wakesIn } from '../stage/nights.ts';
+import {
+  asInitWrites,
+  deadProbe,
+  deadShard,
+  declined,
+  failoverAndBack,
+  flapping,
+  lateSecret,
+  lostStandby,
+  maintenance,
+  wakesIn,
+} from '../stage/nights.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
 import { losePrimary, minute, untilAsked, untilPaged } from './moves.ts';
 
-/** Plays, and fails unless the last words of the pager's keys match. A Region's dead man's switch does not count. */
+/** Plays, and fails unless the last words of the pager's keys match. */
 const waking =
   (expected: RegExp, play: Scenario['play']): Scenario['play'] =>
   async (stage) => {
-    const incidents = (await wakesIn(stage, play)).filter((each) => !isDeadMansSwitch(each));
+    const incidents = await wakesIn(stage, play);
     const woken = incidents.map(({ key }) => key.split('/').at(-1)).join();
     if (!expected.test(woken)) throw new Error(`people were woken by: ${woken || 'nothing'}`);
   };
@@ -50,6 +60,48 @@ const nights: readonly Scenario[] = [
       lostAfter(({ network }) => network.route53('up'), 5),
     ),
     expect: { promotions: 1 },
+  },
+  {
+    name: 'decline-wakes-nobody',
+    about: 'Neither a decline nor the return of the Region wakes people. The page of the decline knows of the outage.',
+    play: waking(/^APPROVE$/, declined),
+    expect: { promotions: 0, pages: ['you are asked again', 'probe-ran'] },
+  },
+  {
+    name: 'request-after-a-decline-wakes',
+    about: 'The incident of a declined request stays open, and the next request opens another.',
+    policy: { ...asInitWrites.policy, approval: 120 },
+    play: waking(/^APPROVE,20[^,]+$/, async (stage) => {
+      losePrimary(stage);
+      await untilAsked(stage);
+      await stage.people.decline(stage.preferred);
+      await untilAsked(stage);
+    }),
+  },
+  {
+    name: 'late-secret-wakes-once-a-region',
+    about: "The checks are blind while each Region has an incident for that. The dead man's switch stays quiet.",
+    shape: 'secret',
+    play: waking(/^HELD,HELD$/, lateSecret),
+    expect: { promotions: 0 },
+  },
+  {
+    name: 'dead-shard-of-the-standby-wakes-once',
+    about: 'A shard of the standby is dead. Its problem wakes people before the blind checks would.',
+    shape: 'shards',
+    play: waking(/^ShardNotReplicated$/, deadShard('preferred')),
+  },
+  {
+    name: 'dead-probe-wakes',
+    about: 'Probe does not run, and nothing else is wrong. The delayed alarm wakes people.',
+    play: waking(/^failover-checks-stopped$/, deadProbe),
+  },
+  {
+    name: 'lost-standby-wakes-once',
+    about: 'A datastore and a cache lose their other Region. That wakes people once, and its return wakes nobody.',
+    shape: 'backups',
+    play: waking(/^NoStandby$/, lostStandby),
+    expect: { promotions: 0, pages: ['StandbyAway'] },
   },
   {
     name: 'flapping-cache-wakes-once',

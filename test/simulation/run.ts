@@ -33,6 +33,7 @@ export const play = async (options: SimulationOptions): Promise<SimulationRun> =
     ...(takeover && { takeover }),
     ...(channels && { channels }),
     ...(scenario.wakeOnCompositeAlarms === false && { wakeOnCompositeAlarms: false }),
+    ...(scenario.fewerWakes && { fewerWakes: true }),
     ...(gameDays && { gameDays }),
   });
   const time = installVirtualTime({ start: START, random: diceFor(seed, 'Math.random') });

@@ -1,14 +1,7 @@
 import { namesIn } from '../../functions/contract/deployment.ts';
 import { Policy } from '../../functions/contract/policy.ts';
 import { alertOf, type Incident, incidentsOf } from '../explore/pager.ts';
-import {
-  losePrimary,
-  minute,
-  second,
-  untilPublished,
-  untilPublishedWithApproval,
-  untilSettled,
-} from '../scenarios/moves.ts';
+import { losePrimary, minute, second, untilAsked, untilPublished, untilSettled } from '../scenarios/moves.ts';
 import type { Stage } from './stage.ts';
 
 /* What happens to an on-call engineer, for the scenarios and the benchmark that count wakes. */
@@ -20,6 +13,7 @@ export const asInitWrites = {
   policy: Policy.parse({}),
   channels: true,
   wakeOnCompositeAlarms: false,
+  fewerWakes: true,
 } as const;
 
 /** Plays, and returns the incidents that the pager opened meanwhile. */
@@ -51,16 +45,69 @@ export const failoverAndBack =
   (route53: 'up' | 'shares-fate') =>
   async (stage: Stage): Promise<void> => {
     stage.network.route53(route53);
+    const moved = Object.keys(stage.config.datastores)
+      .map(stage.of)
+      .filter(({ primary }) => primary === stage.primary);
     losePrimary(stage);
-    await untilPublishedWithApproval(stage);
+    await approveAll(stage, moved);
     await stage.advance(5 * minute);
     stage.network.heal(stage.primary);
     await stage.advance(5 * minute);
-    await untilSettled(stage);
-    await stage.people.start(stage.primary, { mode: 'switchover' });
-    await untilPublished(stage, stage.primary, 10 * minute);
+    for (const each of moved) {
+      await untilSettled(each);
+      await each.people.start(stage.primary, { mode: 'switchover' });
+      await untilPublished(each, stage.primary, 10 * minute);
+    }
     await stage.advance(8 * minute);
   };
+
+const approveAll = async ({ preferred }: Stage, datastores: readonly Stage[]): Promise<void> => {
+  for (const each of datastores) {
+    const isAsking = () => each.see.incident(preferred).approval !== undefined;
+    await each.until(`${each.datastore} asks`, isAsking, { within: 10 * minute });
+    await each.advance(5 * second);
+    await each.people.approve(preferred, 'ann');
+  }
+  for (const each of datastores) await untilPublished(each);
+};
+
+/** The primary Region is lost, people decline after two minutes, and the Region is back five minutes later. */
+export const declined = async (stage: Stage): Promise<void> => {
+  losePrimary(stage);
+  await untilAsked(stage);
+  await stage.advance(2 * minute);
+  await stage.people.decline(stage.preferred, 'ann');
+  await stage.advance(5 * minute);
+  stage.network.heal(stage.primary);
+  await stage.advance(8 * minute);
+};
+
+/** A trouble that lasts for 14 minutes. That is longer than every delay, and ends before a request is repeated. */
+const lasting =
+  (harm: (stage: Stage) => void) =>
+  (stage: Stage): Promise<void> => {
+    harm(stage);
+    return stage.advance(14 * minute);
+  };
+
+/** The caches get a new password, and the secrets keep the old one. */
+export const lateSecret = lasting(({ caches }) => caches.rotate('new-password-0123456789'));
+
+export const fullCache = lasting(({ caches, primary }) =>
+  caches.nemesis.ail({ ...caches.clusterIn(primary), nodes: 'all' }, 'oom'),
+);
+
+export const deadShard = (of: 'primary' | 'preferred') =>
+  lasting((stage) => stage.caches.nemesis.kill({ ...stage.caches.clusterIn(stage[of]), shard: 1, nodes: 'all' }));
+
+export const deadProbe = lasting(({ functions, preferred }) => functions.setSchedule(preferred, 'Probe', false));
+
+/** The standby's Region is lost for 14 minutes. */
+export const lostStandby = async (stage: Stage): Promise<void> => {
+  await lasting(({ network, preferred }) => network.blackout(preferred))(stage);
+  stage.network.heal(stage.preferred);
+  await stage.advance(8 * minute);
+};
 
 /** For ten minutes, the primary's Region or only its cache is away for so many seconds, and back for as many. */
 export const flapping =

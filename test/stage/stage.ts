@@ -89,6 +89,8 @@ export interface Scenario {
   readonly channels?: boolean;
   /** Keeps the composite alarms from the pager, as `gdf init` does. */
   readonly wakeOnCompositeAlarms?: false;
+  /** Lets one trouble wake people once, as `gdf init` does. */
+  readonly fewerWakes?: true;
   /** Allows game days, also with an outage, as the shape `game-days` does. */
   readonly gameDays?: true;
   /**

@@ -17,5 +17,6 @@ export const passOver = (look: Observation, parts: Partial<Applied> = {}): Appli
   hasPublished: false,
   problems: [],
   retrigger: { attempts: 0 },
+  causes: { gameDayPause: undefined, obstacles: new Map() },
   ...parts,
 });

@@ -1,6 +1,7 @@
 import { freeMemory } from '../../advice/words.ts';
 import type { RestoreExecution } from '../../backup-ports.ts';
 import type { Region } from '../../contract/region.ts';
+import { withoutRegion } from '../../problems/problem.ts';
 import { timeOf } from '../../shared/time.ts';
 
 /** The sentences that pages, runs and gdf share. */
@@ -21,3 +22,17 @@ export const cutLinkLine = (here: Region, there: Region): string =>
   `${here} cannot tell a cut link from the loss of ${there}. The cache may still serve clients.`;
 
 export const awaitCluster = (region: Region): string => `Wait: ElastiCache is creating the cluster in ${region} anew.`;
+
+/** What a problem of `WatchCaches` means, and what to do. Its name may end with the Region that it is about. */
+export const onProblem = (name: string): string =>
+  `${name}: ${problems[withoutRegion(name)] ?? 'see its section in the runbook.'}`;
+
+const problems: Readonly<Record<string, string>> = {
+  StandbyAway: 'that Region does not answer, so no restore can start there. Check the AWS Health Dashboard.',
+  PrimaryOutOfReach: 'the cache refuses the health checks. Correct their secret, or the permissions of their user.',
+  RecordNotChanged:
+    'the DNS record could not be changed. If its clients cannot wait, point them to the cluster by hand.',
+  Unconfirmed: 'a parameter is missing, or names a cluster that is not confirmed. Do what the page says.',
+  'caches-unwatched':
+    'the health checks of a Region fail or do not run. Check the log and the schedule of WatchCaches.',
+};

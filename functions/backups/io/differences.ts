@@ -1,4 +1,6 @@
 import type { ReconcileMemory } from '../../contract/journal.ts';
+import type { Settings } from '../../contract/settings.ts';
+import { withLostStandby } from '../../paging/io/lost-standby.ts';
 import { notifyProblems, rememberIn } from '../../paging/io/notify-problems.ts';
 import { differencePage, settledPage } from '../../paging/pages/difference.ts';
 import type { Page } from '../../paging/pages/page.ts';
@@ -10,10 +12,12 @@ import { inDoubt, isDoubted, problemsIn } from '../watch/plan-problems.ts';
 
 type PagingPorts = Pick<Ports, 'clock' | 'journal' | 'pager'>;
 
+export type Configured = Pick<Settings, 'config'>;
+
 const unused = { sawItselfSecondary: false, attempts: 0 };
 
 /** Hands the problems of a pass to the notifier. Returns whether a parameter is in doubt. */
-export const pageDifferences = async (ports: PagingPorts, seen: EndedPass): Promise<boolean> => {
+export const pageDifferences = async (ports: PagingPorts, seen: EndedPass & Configured): Promise<boolean> => {
   const { here: region, name: datastore, unconfirmed, followed } = seen;
   const { availability = { state: 'unknown', detail: 'no parameter is published here' } } = seen;
   const rest: ReconcileMemory = { datastore, ...unused };
@@ -24,8 +28,9 @@ export const pageDifferences = async (ports: PagingPorts, seen: EndedPass): Prom
     const { ends = [], ...page } = settledPage(place)(names, remaining);
     return { ...page, ends: ends.map((end) => (end === 'DIFFERENCE/Unconfirmed' ? 'DIFFERENCE' : end)) };
   };
+  const round = { config: seen.config, name: datastore, found: problemsIn(seen), standing: stored.standing };
   await notifyProblems(ports, {
-    found: problemsIn(seen),
+    found: await withLostStandby(ports, round),
     standing: stored.standing?.filter(({ reason }) => !(followed.hasFollowed && reason === 'RecordNotChanged')),
     remember: rememberIn(ports.journal, { stored, rest }),
     pageOf: (problem) => {

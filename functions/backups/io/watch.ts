@@ -11,7 +11,7 @@ import type { EndedPass } from '../watch/plan-problems.ts';
 import { inDoubt, isDoubted } from '../watch/plan-problems.ts';
 import { applyParameter, followRecord, repairCopies } from './apply.ts';
 import { cacheAvailability } from './availability.ts';
-import { pageDifferences } from './differences.ts';
+import { type Configured, pageDifferences } from './differences.ts';
 import { pageAvailability, pageWithoutParameter } from './notify.ts';
 import { judgeParameters, readParameters } from './publish.ts';
 import { recallParameter, traceClients } from './recall.ts';
@@ -37,7 +37,10 @@ export type WatchPorts = Pick<
  * Publishes the confirmed endpoint of the highest epoch in this Region. Pages while clients are not served, or a
  * parameter is not confirmed. Restores nothing. It is safe to repeat, and safe to stop at any point.
  */
-export const watchCache = async (ports: WatchPorts, watched: CacheHere): Promise<PassPlan['outcome']> => {
+export const watchCache = async (
+  ports: WatchPorts,
+  { config, ...watched }: CacheHere & Configured,
+): Promise<PassPlan['outcome']> => {
   const seen = await observe(ports, watched);
   const planned = planParameter(seen);
   await applyParameter(ports, seen, planned);
@@ -49,7 +52,7 @@ export const watchCache = async (ports: WatchPorts, watched: CacheHere): Promise
   const pass = { ...seen, ...planned, availability };
   const plan = planPass(pass);
   const followed = plan.record ? await followRecord(ports, seen, plan.record) : {};
-  await notify(ports, { ...pass, ...plan, followed });
+  await notify(ports, { ...pass, ...plan, followed, config });
   // After the pages, so that a refused write hides no outage.
   if (confirmed) await repairCopies(ports, watched, confirmed);
   // Route 53's control plane may be down for as long as a Region is. Any other failure raises `caches-unwatched`.
@@ -79,7 +82,7 @@ const observe = async (ports: WatchPorts, watched: CacheHere): Promise<CacheObse
 };
 
 /** Pages an outage, the differences, and a loss of keys. */
-const notify = async (ports: WatchPorts, pass: EndedPass & PassPlan): Promise<void> => {
+const notify = async (ports: WatchPorts, pass: EndedPass & PassPlan & Configured): Promise<void> => {
   const { here, name, cache, parameter, published, checked, followed, cluster, isInUse, isServing } = pass;
   const watched = { here, name, cache };
   if (!parameter) await pageWithoutParameter(ports, { ...watched, published });

@@ -1,3 +1,4 @@
+import type { Config } from '../../contract/config.ts';
 import { groupIdIn } from '../../contract/config-regions.ts';
 import type { Verdict } from '../../contract/evidence.ts';
 import type { ProbeMemory } from '../../contract/journal.ts';
@@ -16,7 +17,7 @@ import { readPublishedIn } from '../../state/io/read-published.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
 import type { Subject } from '../../state/observation.ts';
 import { isStandalone, memberIn, primaryIn } from '../../state/roles.ts';
-import { blindness } from '../blindness.ts';
+import { blindness, hasWokenForBlindness } from '../blindness.ts';
 import { isRepeated, rememberTimer, type Timer } from '../check-times.ts';
 import { failedWriteOf } from '../failed-write.ts';
 import { rememberGaps } from '../gaps.ts';
@@ -25,6 +26,9 @@ type CheckPorts = Pick<
   Ports,
   'clock' | 'meter' | 'functions' | 'journal' | 'log' | 'parameters' | 'secrets' | 'topology'
 >;
+
+/** A datastore that `Probe` checks. */
+export type Checked = Subject & Pick<Config, 'fewerWakes'>;
 
 /** The result of a check, for a caller that may have to start a run. */
 interface CheckResult {
@@ -38,9 +42,9 @@ interface CheckResult {
  * One check of `Probe`. While this Region is PRIMARY, the check writes the heartbeat. While this Region is
  * SECONDARY, it reads whether data arrives and whether the primary is reachable. The result is stored in the
  * journal and published as metrics. `ProbeRan` is counted last, and only if the check saw something, because a blind
- * observer is as good as none.
+ * observer is as good as none. With `fewerWakes`, a blind check counts too while people have an incident for its cause.
  */
-export const checkOnce = async (ports: CheckPorts, subject: Subject, timer: Timer): Promise<CheckResult> => {
+export const checkOnce = async (ports: CheckPorts, subject: Checked, timer: Timer): Promise<CheckResult> => {
   const { topology, journal, meter, clock } = ports;
   const { here, name, datastore } = subject;
   // The heartbeat is written even if the journal fails. Without a heartbeat, the other Regions would assume that writes
@@ -101,14 +105,24 @@ export const checkOnce = async (ports: CheckPorts, subject: Subject, timer: Time
     meter.record(values, dimensions);
   }
   const blind = blindness(role, touched);
-  if (blind === undefined) meter.count(metrics.probeRan, dimensions);
-  else ports.log.warn('check saw nothing', { datastore: name, reason: blind });
+  if (blind !== undefined) ports.log.warn('check saw nothing', { datastore: name, reason: blind });
+  if (blind === undefined || (subject.fewerWakes && (await isBlindnessKnown(ports, name))))
+    meter.count(metrics.probeRan, dimensions);
   // Without a good datapoint after the bad ones, CloudWatch raises `primary-down` minutes after the promotion.
   if (role === 'PRIMARY' && memoryBefore.value?.role === 'SECONDARY' && blind === undefined)
     meter.record([{ name: metrics.dataArriving, value: 1, highResolution }], dimensions);
   await announceIfLost(ports, subject, { member: own, touch: touched });
   const wasReached = memoryBefore.value !== undefined && hasReached(memoryBefore.value);
   return { badSince: memory.badSince, isCutOff: role === 'SECONDARY' && reach === 'down' && wasReached };
+};
+
+/** What cannot be read counts as unknown to people. */
+const isBlindnessKnown = async ({ journal }: CheckPorts, name: string): Promise<boolean> => {
+  const [incident, memory] = await Promise.all([
+    attemptOrUnknown(() => journal.readIncident(name)),
+    attemptOrUnknown(() => journal.readReconcile(name)),
+  ]);
+  return hasWokenForBlindness(valueIfAnswered(incident)?.outage, valueIfAnswered(memory)?.standing);
 };
 
 /** A cache that is ahead of the API is the primary, and needs heartbeats. Only then is the intent read. */

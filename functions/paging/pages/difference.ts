@@ -21,6 +21,7 @@ import { ended } from '../../shared/sentence.ts';
 import { timeOf } from '../../shared/time.ts';
 import { executionArnOf } from '../../state/claim.ts';
 import type { Observation, Subject } from '../../state/observation.ts';
+import { afterMove, type Cooldown } from './after-move.ts';
 import { statedTime } from './figures.ts';
 import { gdfCommand } from './gdf-command.ts';
 import { clientsLine, fillAgain, ignoreQuestion, rebuildLines, tellOwners, todoLine } from './lines.ts';
@@ -95,12 +96,18 @@ export const recoveredPage = ({ name, here: region }: Pick<Subject, 'name' | 'he
  * evidence that the new primary came back empty.
  */
 export const finishedPage = (
-  { name, here: region, dns, readAt }: Pick<Observation, 'name' | 'here' | 'readAt'> & Pick<Availability, 'dns'>,
+  {
+    name,
+    here: region,
+    datastore,
+    dns,
+    readAt,
+  }: Pick<Observation, 'name' | 'here' | 'datastore' | 'readAt'> & Pick<Availability, 'dns'>,
   { kind, from, owner, calledAt, fence, epoch }: Intent,
   lostKeys?: string,
 ): Page => {
   const mayHaveLost = kind === 'switchover' && (fence !== undefined || isLate(calledAt, readAt));
-  return {
+  const page: Page = {
     kind: kind === 'switchover' ? 'switchedOver' : 'failedOver',
     datastore: name,
     region,
@@ -144,30 +151,37 @@ export const finishedPage = (
     about: ['After it is over'],
     wakes: mayHaveLost,
   };
+  const cooldown = { promotedAt: calledAt, cooldownSeconds: datastore.policy.cooldown };
+  return afterMove(page, kind === 'switchover' ? undefined : cooldown);
 };
 
 /** Somebody else has promoted this Region, and `Reconcile` has published it. */
 export const adoptedPage = (
   { availability, ...place }: Place,
-  { epoch, promotedAt }: { readonly epoch: Epoch; readonly promotedAt: string },
-): Page => ({
-  kind: 'adopted',
-  ...place,
-  headline: 'the primary was moved',
-  clients: availability,
-  todo: dnsTodo(availability.dns) ?? 'Find out who moved the primary. If the move was right, end the cooldown.',
-  facts: [
-    stating(
-      'LossOpen',
-      'Acknowledged writes may be lost: those that had not arrived from the old primary. How many is unknown.',
-    ),
-    `Reconcile published ${place.region} at ${timeOf(promotedAt)}. Before that, its parameter led clients to the old primary.`,
-    `Reconcile knows of no run that promoted ${place.region}.`,
-    'The move has started the cooldown, during which automation does not fail over.',
-  ],
-  commands: [{ why: 'To end the cooldown', ...acknowledgeCommand({ ...place, epoch, promotedAt }) }],
-  about: ['CoolingDown'],
-});
+  { epoch, ...cooldown }: Cooldown & { readonly epoch: Epoch },
+): Page => {
+  const { promotedAt } = cooldown;
+  const page: Page = {
+    kind: 'adopted',
+    ...place,
+    headline: 'the primary was moved',
+    clients: availability,
+    todo:
+      dnsTodo(availability.dns) ??
+      'If you did not move the primary, find out who did. If the move was right, end the cooldown.',
+    facts: [
+      stating(
+        'LossOpen',
+        'Acknowledged writes may be lost: those that had not arrived from the old primary. How many is unknown.',
+      ),
+      `Reconcile published ${place.region} at ${timeOf(promotedAt)}. Before that, its parameter led clients to the old primary.`,
+      `Reconcile knows of no run that promoted ${place.region}.`,
+    ],
+    commands: [{ why: 'To end the cooldown', ...acknowledgeCommand({ ...place, epoch, promotedAt }) }],
+    about: ['CoolingDown'],
+  };
+  return afterMove(page, cooldown);
+};
 
 /** A run failed although clients were served, and no change is under way any more. The work of that run is not done. */
 export const runFailedPage = ({ failure, availability, ...facts }: Place & { readonly failure: string }): Page => ({

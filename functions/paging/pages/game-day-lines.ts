@@ -35,7 +35,7 @@ export const withGameDay = (page: Page, pause: GameDayPause | undefined, now: nu
       clients: { state: 'unserved', line: 'Clients cannot write yet: a game day still pauses their writes.' },
     };
   // For the same reason, the failover that the answer to a decline offers would hold.
-  return page.kind === 'held' && page.ends?.includes('APPROVE')
+  return page.kind === 'held' && page.about[0] === 'ApprovalDeclined'
     ? { ...told, todo: 'Nothing to do: the game day gives up, and lets writes go on.', requests: [], wakes: false }
     : told;
 };

@@ -98,8 +98,12 @@ const lossOf = (evidence: Evidence): string => {
   if (reported !== undefined) return `about ${inSeconds(reported)} of writes`;
   const { here, target } = evidence;
   if (target.recoveryPoint === undefined) return `unknown, because ${here} cannot tell which writes have arrived`;
-  return target.lossBoundMs === undefined ? 'unknown' : 'unknown, because the primary may still take writes';
+  const mayTakeWrites = target.lossBoundMs !== undefined && !failsThere(evidence);
+  return mayTakeWrites ? 'unknown, because the primary may still take writes' : 'unknown';
 };
+
+/** Whether a test write fails in the primary's own Region. */
+const failsThere = ({ confirmations }: Evidence): boolean => confirmations.some(({ code }) => code === 'FailsThere');
 
 /** What the recovery point proves. It does not make those writes safe: a secondary copies a primary that was emptied. */
 export const arrivedLines = (region: Region, recoveryPoint: number | string | undefined): Advice[] =>
@@ -130,7 +134,7 @@ export const comeBackEmpty = (region: Region, copier = 'the other Regions'): str
 /** Whether data has stopped, and nothing shows that the primary itself fails: no witness, client alarm or write there. */
 export const mayBeOnlyCutOff = (evidence: Evidence): boolean =>
   evidence.dataArriving.verdict === 'stopped' &&
-  !evidence.confirmations.some(({ code }) => code === 'FailsThere') &&
+  !failsThere(evidence) &&
   verdictOf(evidence, 'primaryApi') !== 'down' &&
   verdictOf(evidence, 'clientView') !== 'down';
 

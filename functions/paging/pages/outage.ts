@@ -1,5 +1,5 @@
-import { nothingToDo } from '../../advice/words.ts';
-import { advice, gdf, joined, machineName, partsOf, stating } from '../../contract/advice.ts';
+import { isNothingToDo, wordsOf } from '../../advice/words.ts';
+import { advice, gdf, joined, machineName, stating } from '../../contract/advice.ts';
 import type { ApprovalRequest } from '../../contract/approval.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import type { Evidence } from '../../contract/evidence.ts';
@@ -10,6 +10,7 @@ import { signsOf } from '../../health/signs.ts';
 import { rebuild } from '../../problems/catalogue.ts';
 import { rebuilding } from '../../shared/runbook-link.ts';
 import { durationOf, timeOf } from '../../shared/time.ts';
+import { afterMove } from './after-move.ts';
 import { whatToAnswer } from './approval.ts';
 import { gdfCommand } from './gdf-command.ts';
 import { evidenceLines, fillAgain, ignoreQuestion, lossLines, rebuildLines, todoLine } from './lines.ts';
@@ -41,6 +42,20 @@ export const beganPage = (
     about: ['primary-down'],
   };
 };
+
+/** A game day in another Region pauses the writes of this primary. Its cluster needs no repair. */
+export const pausedPage = ({
+  availability,
+  ...outage
+}: OutageFacts & { readonly availability: Availability }): Page => ({
+  kind: 'held',
+  ...outage,
+  headline: 'game day',
+  clients: availability,
+  todo: wordsOf({ code: 'FollowGameDay' }),
+  facts: [],
+  about: ['Game days'],
+});
 
 /** Reminds people of a request for approval that is still open. */
 export const reminderPage = (
@@ -81,7 +96,7 @@ export const overPage = (
   // Another difference may hide the reminder of a separation, so this page has the steps itself.
   const isSeparated = remains === 'Separated';
   const next = remains === undefined ? todoLine(availability) : whatRemains(remains);
-  return {
+  const page: Page = {
     kind: 'over',
     datastore,
     region,
@@ -90,7 +105,7 @@ export const overPage = (
     clients: availability,
     todo: emptied ? fillAgain : next,
     facts: [
-      ...(emptied && !partsOf(next).includes(nothingToDo) ? [next] : []),
+      ...(emptied && !isNothingToDo(next) ? [next] : []),
       `${region} has seen clients served since ${timeOf(until)}, ${durationOf(Date.parse(until) - Date.parse(outage))} after it first saw the outage.`,
       ...(moved
         ? [
@@ -109,6 +124,7 @@ export const overPage = (
     details: isSeparated ? rebuildLines({ datastore, region: 'the separated Region' }) : [],
     about: ['After it is over', ...(isSeparated ? [rebuilding] : [])],
   };
+  return moved ? afterMove(page) : page;
 };
 
 /** A cache takes writes, but has lost its keys. */
@@ -212,7 +228,7 @@ export const followsPage = (
   },
 ): Page => {
   const { datastore, region, outage, availability, old } = facts;
-  return {
+  return afterMove<Page>({
     kind: 'failedOver',
     datastore,
     region,
@@ -226,5 +242,5 @@ export const followsPage = (
       `If all of ${old} was down, its alarm probe-ran may page once more. That alarm ends by itself.`,
     ],
     about: ['After it is over'],
-  };
+  });
 };

@@ -7,7 +7,7 @@ import type { Region } from '../../contract/region.ts';
 import type { CaughtError, RunState } from '../../contract/run-state.ts';
 import { type Availability, whoCanWrite } from '../../health/availability.ts';
 import { signsOf } from '../../health/signs.ts';
-import { signsAtClose } from '../../health/signs-at-close.ts';
+import { type LaterChecks, signsAtClose } from '../../health/signs-at-close.ts';
 import { isDenial, isThrottled } from '../../shared/call-result.ts';
 import { formatEpoch } from '../../shared/epoch.ts';
 import { describeCaught, provesSafeToRepeat } from '../../shared/errors.ts';
@@ -30,6 +30,7 @@ interface HelpPageInput {
   readonly intent: Intent | undefined | 'unreadable';
   /** Since when clients have been served again, if the outage is over. */
   readonly servedSince?: string | undefined;
+  readonly later?: LaterChecks | undefined;
   readonly now: Date;
   /** The AWS CLI command that promotes this Region without the orchestrator. */
   readonly byHand?: Advice | undefined;
@@ -177,7 +178,7 @@ const availabilityAfter = (facts: HelpPageInput): Availability => {
         : `${region} takes writes, and may not be published yet`,
     };
   if (noted === undefined || !hasMoved(error)) {
-    const found = whoCanWrite(signsAtClose(state.assessment, { servedSince: over, now }));
+    const found = whoCanWrite(signsAtClose(state.assessment, { ...facts.later, servedSince: over, now }));
     return over === undefined ? unlessCalled(found, facts) : found;
   }
   const detail = `${region} is the primary, and ${error.Error === 'PrimaryTakesNoWrites' ? 'takes no writes' : 'is not published, because its keys are gone'}`;

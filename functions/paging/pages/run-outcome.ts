@@ -14,6 +14,7 @@ import { hasSignOfLoss, lossAtCall } from '../../failover/outcome.ts';
 import { overrideOfSwitchover } from '../../failover/override.ts';
 import { type Availability, whoCanWrite } from '../../health/availability.ts';
 import { signsOf } from '../../health/signs.ts';
+import { isOutdated } from '../../health/signs-at-close.ts';
 import { situationIn, situationLines } from '../../health/situation.ts';
 import { describeFinding } from '../../problems/problem.ts';
 import { formatEpoch } from '../../shared/epoch.ts';
@@ -22,6 +23,7 @@ import { ended, sentenceOf } from '../../shared/sentence.ts';
 import { inSeconds, timeOf } from '../../shared/time.ts';
 import { mayAct } from '../../state/automation-switch.ts';
 import { unnamed } from '../../state/principal.ts';
+import { afterMove } from './after-move.ts';
 import { statedSeconds, statedTime } from './figures.ts';
 import { gdfCommand } from './gdf-command.ts';
 import {
@@ -40,7 +42,7 @@ import type { Page, PageKind } from './page.ts';
 import { adviceAfterStop } from './run-advice.ts';
 import { isStandIn, standInLine } from './stand-in.ts';
 
-interface OutcomePageInput {
+export interface OutcomePageInput {
   readonly outcome: Outcome;
   readonly state: RunState;
   /** Whether clients are served, according to what is known after the run. Shown if the run changed nothing. */
@@ -50,6 +52,8 @@ interface OutcomePageInput {
   /** The other member Regions, which may take over next. */
   readonly others?: readonly Region[] | undefined;
   readonly outage?: string | undefined;
+  readonly cooldownSeconds?: number | undefined;
+  readonly fewerWakes?: boolean | undefined;
 }
 
 /**
@@ -68,16 +72,21 @@ export const outcomePage = (facts: OutcomePageInput): Page => {
     region,
     outage,
     headline: outcome.outcome === 'held' ? headlineOfHold(outcome, evidence) : undefined,
-    ...(isDone ? leadAfterChange(facts) : leadAfterStop(facts)),
-    ...(isDone ? whatWasDone(outcome, state) : whyNot(facts)),
+    ...(isDone ? afterChange(facts) : { ...leadAfterStop(facts), ...whyNot(facts) }),
     commands: isSuperseded(state) ? [] : acknowledgement(outcome, { others, mode: run.mode }),
     execution: run.execution.id,
     about: about(outcome),
     ...(hasSignOfLoss(state) && { wakes: true }),
-    // People are asked again later, and that must wake them again.
-    ends: outcome.heldBy === 'ApprovalDeclined' ? ['APPROVE'] : [],
+    ...(outcome.heldBy === 'ApprovalDeclined' && afterDecline(facts)),
   };
 };
+
+/**
+ * With `fewerWakes`, the incident of the request stands for the outage, and the page does not wake the person who has
+ * just declined. Otherwise the page's own incident takes its place. The next request wakes people in both cases.
+ */
+const afterDecline = ({ fewerWakes }: OutcomePageInput): Pick<Page, 'wakes' | 'ends'> =>
+  fewerWakes ? { wakes: false } : { ends: ['APPROVE'] };
 
 type Lead = Pick<Page, 'clients' | 'todo' | 'requests' | 'wakes'>;
 
@@ -96,6 +105,15 @@ const leadAfterStop = ({ outcome, state, availability }: OutcomePageInput): Lead
 };
 
 const dryRunLine = 'Nothing was changed. This dry run shows what a real run would do.';
+
+/** A run that only published the primary has moved nothing, and a separation ends with a rebuild. */
+const afterChange = (facts: OutcomePageInput): Lead & Pick<Page, 'facts' | 'details'> => {
+  const { outcome, state, cooldownSeconds = 0 } = facts;
+  const lines = { ...leadAfterChange(facts), ...whatWasDone(outcome, state) };
+  if (outcome.outcome === 'adopted' || outcome.outcome === 'separated') return lines;
+  const promotedAt = state.run.mode === 'switchover' ? undefined : outcome.promotedAt;
+  return afterMove(lines, promotedAt === undefined ? undefined : { promotedAt, cooldownSeconds });
+};
 
 const leadAfterChange = ({ outcome, state, dns }: OutcomePageInput): Lead => {
   const { region } = outcome;
@@ -188,11 +206,14 @@ const whyNot = ({ outcome, state, availability }: OutcomePageInput): Pick<Page, 
   const isOpen = evidence && isHeldByEvidence(outcome) && state.run.mode !== 'switchover' && mayFailOver(evidence);
   const objections = currentObjections(outcome);
   const isUnconfirmed = objections.some(({ guard }) => guard === 'TooFewConfirmations');
+  // Its ages would contradict the first line. The request for approval has shown this evidence.
+  const isOld = outcome.heldBy === 'ApprovalDeclined' && isOutdated(state.assessment, new Date(outcome.closedAt));
   const isEndedByRun = (reason: string): boolean => reason === 'PromotionUntried' && state.run.mode === 'switchover';
   return {
     facts: [
       ...(isOpen ? lossLines(evidence) : []),
       ...reasonLines(outcome, decision),
+      ...askedAgainLines(outcome, state.run, availability),
       ...objections.map(guardLine),
       ...(isOpen ? riskLines(evidence) : []),
       ...byPeople(outcome),
@@ -200,11 +221,16 @@ const whyNot = ({ outcome, state, availability }: OutcomePageInput): Pick<Page, 
       ...(outcome.readiness ?? []).filter((finding) => !isEndedByRun(finding.reason)).map(describeFinding),
     ],
     details: [
-      ...(evidence && (isOpen || isUnconfirmed) ? evidenceLines(evidence) : []),
+      ...(evidence && (isOpen || isUnconfirmed) && !isOld ? evidenceLines(evidence) : []),
       ...(outcome.plan ?? []).map(({ call, before, after }) => `Would call ${call}: ${before} -> ${after}`),
     ],
   };
 };
+
+const askedAgainLines = ({ heldBy, closedAt }: Outcome, { trigger, waits }: Run, { state }: Availability): string[] =>
+  heldBy === 'ApprovalDeclined' && trigger === 'automatic' && state !== 'served'
+    ? [`If the outage lasts, you are asked again after ${timeOf(Date.parse(closedAt) + waits.approval * 1000)}.`]
+    : [];
 
 /** `Reconcile` corrects the DNS record. Any other difference does not affect writes. */
 const followUpOn = (code: 'RecordNotChanged' | undefined, { assessment }: RunState): string => {

@@ -32,7 +32,7 @@ export const pageOutage = async (ports: ReconcilePorts, pass: Pass, applied: App
   if (outage !== before && !(await ports.journal.changeOutage(datastore, { from: before, to: outage })))
     return { ...status, since: before?.since };
   if (!outage) return status;
-  const news = dueOutagePage(applied, { outage, now });
+  const news = dueOutagePage(applied, { outage, now, fewerWakes: pass.settings.config.fewerWakes });
   const since = Date.parse(outage.since);
   if (typeof news === 'string') logSilence(ports, { datastore, about: 'outage', reason: news });
   const isSent =

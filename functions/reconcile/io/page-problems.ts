@@ -1,5 +1,6 @@
 import { type Loss, withLoss } from '../../contract/lineage.ts';
 import { metrics } from '../../contract/names.ts';
+import { withLostStandby } from '../../paging/io/lost-standby.ts';
 import { notifyProblems, rememberIn } from '../../paging/io/notify-problems.ts';
 import { adoptedPage, differencePage, settledPage } from '../../paging/pages/difference.ts';
 import { emptiedPage } from '../../paging/pages/outage.ts';
@@ -15,7 +16,7 @@ import type { OutageStatus } from './page-outage.ts';
 /** Stores what the pass saw, and hands its problems to the notifier. While nothing changes, nothing is written. */
 export const pageProblems = async (
   ports: ReconcilePorts,
-  pass: Paged,
+  pass: Paged & Pick<Pass, 'settings'>,
   { since: outage, isEndPending, endPagedAt }: OutageStatus,
 ): Promise<void> => {
   const { observation, assessed, stored, memory, problems: found } = pass;
@@ -28,9 +29,10 @@ export const pageProblems = async (
   // A pass that has just published observed the time before that, when clients could not write yet.
   const isServed = availability.state === 'served' && !availability.misled?.includes(region);
   const place = { datastore, region, availability };
+  const standing = memory?.standing;
   await notifyProblems(ports, {
-    found,
-    standing: memory?.standing,
+    found: await withLostStandby(ports, { config: pass.settings.config, name: datastore, found, standing }),
+    standing,
     remember: rememberIn(ports.journal, { stored, rest: rememberPass(pass) }),
     pageOf: (problem) => differencePage({ ...place, outage }, problem),
     endOf: isServed && outage === undefined && !isEndPending && !isDnsCatchingUp(pass) ? settledPage(place) : undefined,
@@ -87,7 +89,6 @@ export const pageAdopted = async (ports: ReconcilePorts, applied: Applied): Prom
     logSilence(ports, { datastore, about: 'adopted', reason: 'NotAllServed' });
     return applied.memory?.adoptionNotedAt;
   }
-  if (adoption.isOfOutage) logSilence(ports, { datastore, about: 'adopted', reason: 'OtherPageTells' });
-  else await ports.pager.page(adoptedPage({ datastore, region, availability }, adoption));
+  await ports.pager.page(adoptedPage({ datastore, region, availability }, adoption));
   return readAt;
 };

@@ -6,6 +6,7 @@ import { dnsDiffers } from '../../publication/dns-change.ts';
 import { dnsClientsFollowing } from '../../publication/dns-clients.ts';
 import { type FlagInput, flagDifference } from '../../publication/flag.ts';
 import { reconcileFlag } from '../../publication/io/flag.ts';
+import { nudge } from '../../publication/io/nudge.ts';
 import { newClaim, reconcileOwner } from '../../state/claim.ts';
 import { askReleases } from '../../state/io/ask-releases.ts';
 import { problemsOf } from '../differences.ts';
@@ -20,6 +21,7 @@ import { planRetrigger } from '../retrigger.ts';
 import { failedDifference, forbiddenDifference, heldDifference } from '../unsettled.ts';
 import { announceSuccessor, keepAnnounced } from './announce.ts';
 import { applyAction } from './apply.ts';
+import { askCauses } from './ask-causes.ts';
 import { awaitPromotion, awaitSuccessor, nudgeReturned } from './await-regions.ts';
 import { observe } from './observe.ts';
 import { logUnsent, pageFinished, pageOutage } from './page-outage.ts';
@@ -34,6 +36,9 @@ export const reconcileDatastore = async (ports: ReconcilePorts, pass: Pass): Pro
   const action = planReconcile(observed);
   const applied = await apply(ports, pass, { ...observed, action });
   await page(ports, pass, applied);
+  // No run pages a promotion by somebody else. The next pass does, once it has seen clients served.
+  if (action.kind === 'adopt' && applied.hasPublished && !pass.follows)
+    await nudge(ports, { regions: [pass.settings.region], follow: true, datastore: pass.name });
   await awaitRegions(ports, pass, observed);
   const hasActed = action.kind !== 'settled' && action.kind !== 'hold';
   const first = applied.problems.find(
@@ -51,18 +56,20 @@ const apply = async (ports: ReconcilePorts, pass: Pass, planned: Planned): Promi
     announceSuccessor(ports, planned),
   ]);
   const retrigger = await startIfDown(ports, planned);
-  const [{ unsettled, ...followed }, unannounced, releases] = await Promise.all([
+  const [{ unsettled, ...followed }, unannounced, releases, causes] = await Promise.all([
     followDns(ports, pass, { ...planned, unsettled: left }),
     keepAnnounced(ports, planned),
     askReleases(ports.functions.isDatingIn, { ...observation, known: memory, now: observation.readAt }),
+    askCauses(ports, planned),
   ]);
-  const problems = problemsOf(planned, { unsettled, unannounced, now: ports.clock.now() });
+  const problems = problemsOf(planned, { unsettled, unannounced, obstacles: causes.obstacles, now: ports.clock.now() });
   return {
     ...followed,
     hasPublished: unsettled === undefined && (kind === 'finish' || kind === 'adopt'),
     problems: [...withSuccessor(planned, { problems, announced }), ...flappingPrimary(planned), ...repaired],
     retrigger,
     releases,
+    causes,
   };
 };
 
@@ -142,7 +149,7 @@ const page = async (ports: ReconcilePorts, pass: Pass, applied: Applied): Promis
   const outage = await pageOutage(ports, pass, applied);
   const emptiedNotedAt = await pageEmptied(ports, { ...applied, settings: pass.settings }, outage);
   const adoptionNotedAt = await pageAdopted(ports, applied);
-  await pageProblems(ports, { ...applied, emptiedNotedAt, adoptionNotedAt }, outage);
+  await pageProblems(ports, { ...applied, settings: pass.settings, emptiedNotedAt, adoptionNotedAt }, outage);
   await closeDeadRun(ports, pass, applied);
 };
 

@@ -1,5 +1,5 @@
 import { Duration } from 'aws-cdk-lib';
-import { Alarm, Stats, TreatMissingData } from 'aws-cdk-lib/aws-cloudwatch';
+import { Alarm, AlarmState, Stats, TreatMissingData } from 'aws-cdk-lib/aws-cloudwatch';
 import type { IFunction } from 'aws-cdk-lib/aws-lambda';
 import type { StateMachine } from 'aws-cdk-lib/aws-stepfunctions';
 import type { Construct } from 'constructs';
@@ -32,7 +32,7 @@ export const pageIfUnwatched = (
       ...threeOfFive,
       treatMissingData: TreatMissingData.MISSING,
     }),
-    { withoutData: true },
+    { withoutData: true, stoppedIn: AlarmState.INSUFFICIENT_DATA },
   );
 
 /**

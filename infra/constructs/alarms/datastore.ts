@@ -2,6 +2,8 @@ import { Duration } from 'aws-cdk-lib';
 import {
   Alarm,
   AlarmRule,
+  AlarmState,
+  type CfnAlarm,
   ComparisonOperator,
   CompositeAlarm,
   type IAlarmAction,
@@ -32,7 +34,8 @@ export interface DatastoreAlarmsProps extends Paging {
  * | `replication-broken` (composite)     | pages                                                        |
  * | `probe-ran`                          | pages, also if data is missing                               |
  *
- * With `wakeOnCompositeAlarms: false`, the pager's topic does not get the composite alarms.
+ * With `wakeOnCompositeAlarms: false`, the pager's topic does not get the composite alarms. With `fewerWakes`, it gets
+ * `checks-stopped` instead of `probe-ran`.
  */
 export class DatastoreAlarms extends Construct {
   constructor(scope: Construct, id: string, props: DatastoreAlarmsProps) {
@@ -77,11 +80,20 @@ export class DatastoreAlarms extends Construct {
       datapointsToAlarm: 3,
       treatMissingData: TreatMissingData.BREACHING,
     });
-    page(ran);
+    page(ran, { stoppedIn: AlarmState.ALARM });
+    if (config.fewerWakes) waitForFirstData(ran);
 
     for (const composite of compositeAlarms(this, props)) composite.node.addDependency(...evidence);
   }
 }
+
+/**
+ * A new alarm that counts missing data as breaching would page before the first check. The warm-up ends as soon as there
+ * is data. It is set by name, because older releases of the CDK lack the property.
+ * https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/alarm-warm-up.html
+ */
+const waitForFirstData = ({ node }: Alarm): void =>
+  (node.defaultChild as CfnAlarm).addPropertyOverride('WarmUpConfiguration', { WarmUpPeriodDurationInMinutes: 10 });
 
 const belowOne = { threshold: 1, comparisonOperator: ComparisonOperator.LESS_THAN_THRESHOLD };
 

@@ -28,22 +28,30 @@ const descriptions = {
 
 /** Alarms on the orchestrator itself, for failures that the functions could not report. All of them page. */
 export class OperationAlarms extends Construct {
+  /** The alarm that is the least likely to fire, and then only for a minute. */
+  readonly timedOut: Alarm;
+
   constructor(scope: Construct, id: string, props: OperationAlarmsProps) {
     super(scope, id);
     const { stateMachine, gameDay, reconcile, receiveAlarm, config, page } = props;
-    const pageOn = (alarm: string, trouble: keyof typeof descriptions, when: Condition) =>
-      page(
-        new Alarm(this, alarm, {
-          alarmName: namesIn(config).operationAlarm(trouble),
-          alarmDescription: descriptionIn(config, { section: trouble, advice: descriptions[trouble] }),
-          threshold: 1,
-          treatMissingData: TreatMissingData.NOT_BREACHING,
-          ...when,
-        }),
-      );
+    const pageOn = (id: string, trouble: keyof typeof descriptions, when: Condition): Alarm => {
+      const alarm = new Alarm(this, id, {
+        alarmName: namesIn(config).operationAlarm(trouble),
+        alarmDescription: descriptionIn(config, { section: trouble, advice: descriptions[trouble] }),
+        threshold: 1,
+        treatMissingData: TreatMissingData.NOT_BREACHING,
+        ...when,
+      });
+      page(alarm);
+      return alarm;
+    };
 
     pageOn('ExecutionsFailed', 'executions-failed', atOnce(stateMachine.metricFailed(perMinute)));
-    pageOn('ExecutionsTimedOut', 'executions-timed-out', atOnce(stateMachine.metricTimedOut(perMinute)));
+    this.timedOut = pageOn(
+      'ExecutionsTimedOut',
+      'executions-timed-out',
+      atOnce(stateMachine.metricTimedOut(perMinute)),
+    );
     pageOn('ExecutionsAborted', 'executions-aborted', atOnce(stateMachine.metricAborted(perMinute)));
     if (gameDay) {
       pageOn('GameDaysFailed', 'game-days-failed', atOnce(gameDay.metricFailed(perMinute)));

@@ -1,30 +1,47 @@
 import { Duration } from 'aws-cdk-lib';
-import { type AlarmBase, CompositeAlarm, Metric, Stats } from 'aws-cdk-lib/aws-cloudwatch';
+import { type AlarmBase, AlarmState, CompositeAlarm, Metric, Stats } from 'aws-cdk-lib/aws-cloudwatch';
 import { SnsAction } from 'aws-cdk-lib/aws-cloudwatch-actions';
+import type { ITopic } from 'aws-cdk-lib/aws-sns';
 import { type Advice, print, runbookSection } from '../../../functions/contract/advice.ts';
 import type { Config } from '../../../functions/contract/config.ts';
 import { metrics } from '../../../functions/contract/names.ts';
 import type { Topics } from '../topic.ts';
 
-/** Makes an alarm page people. `withoutData`: also when it has no data. */
-type PageOn = (alarm: AlarmBase, when?: { readonly withoutData: boolean }) => void;
+/** Makes an alarm page people. */
+type PageOn = (alarm: AlarmBase, when?: When) => void;
+
+interface When {
+  /** It also pages when it has no data. */
+  readonly withoutData?: boolean;
+  /** The state in which a dead man's switch says that checks have stopped. A Region that returns shows it for a while. */
+  readonly stoppedIn?: PagedState;
+}
+
+type PagedState = AlarmState.ALARM | AlarmState.INSUFFICIENT_DATA;
+
+/** Takes over a dead man's switch, and wakes people only if its state lasts. */
+export type Delay = (alarm: AlarmBase, state: PagedState) => void;
 
 /**
- * Every topic gets the alarm, but the pager may be spared the composite ones. The pager and the chat also get its `OK`,
- * which resolves the incident.
+ * Every topic gets the alarm, but the pager may be spared the composite ones, and may get stopped checks through
+ * `delay`. The pager and the chat also get the `OK`, which resolves the incident.
  */
 export const pageThrough =
   (
     { plain, pager, chat }: Partial<Topics>,
-    { wakeOnCompositeAlarms = true }: Pick<Config, 'wakeOnCompositeAlarms'> = {},
+    { wakeOnCompositeAlarms = true, delay }: Pick<Config, 'wakeOnCompositeAlarms'> & { delay?: Delay | undefined } = {},
   ): PageOn =>
-  (alarm, when) => {
-    const wakes = wakeOnCompositeAlarms || !(alarm instanceof CompositeAlarm);
-    const optional = [wakes && pager ? pager : [], chat ?? []].flat().map((topic) => new SnsAction(topic));
-    const all = [...(plain ? [new SnsAction(plain)] : []), ...optional];
-    alarm.addAlarmAction(...all);
-    if (when?.withoutData) alarm.addInsufficientDataAction(...all);
-    if (optional.length > 0) alarm.addOkAction(...optional);
+  (alarm, { withoutData, stoppedIn } = {}) => {
+    const mayWake = wakeOnCompositeAlarms || !(alarm instanceof CompositeAlarm);
+    const pagerIn = (state: PagedState) => (mayWake && !(delay && state === stoppedIn) ? pager : undefined);
+    const actionsOf = (...topics: (ITopic | undefined)[]) =>
+      topics.flatMap((topic) => (topic ? new SnsAction(topic) : []));
+    alarm.addAlarmAction(...actionsOf(plain, pagerIn(AlarmState.ALARM), chat));
+    if (withoutData) alarm.addInsufficientDataAction(...actionsOf(plain, pagerIn(AlarmState.INSUFFICIENT_DATA), chat));
+    // The pager keeps the `OK` of a delayed alarm: its incident may be from before the setting was turned on.
+    const resolving = actionsOf(mayWake ? pager : undefined, chat);
+    if (resolving.length > 0) alarm.addOkAction(...resolving);
+    if (stoppedIn) delay?.(alarm, stoppedIn);
   };
 
 /** What an alarm needs to page people. */

@@ -8,18 +8,22 @@ const arn = (name: string): string => `arn:aws:sns:us-west-2:111122223333:${name
 const all = ['chat', 'pager', 'plain'];
 
 /** A pager with three topics, of which some refuse every message. */
-const pagerWith = (refusing: readonly string[]) => {
+const pagerWith = (refusing: readonly string[], { fewerWakes = false } = {}) => {
+  const composites: string[] = [];
   const took: string[] = [];
   const notPaged: string[] = [];
   const publish = ({ TopicArn, ...form }: { TopicArn: string }) => {
     const name = TopicArn.replace(arn(''), '');
     if (refusing.includes(name)) throw new AwsError('AuthorizationError', `not ${name}`, { status: 403 });
     (JSON.stringify(form).includes('NOT PAGED: s') ? notPaged : took).push(name);
+    if (JSON.stringify(form).includes('AlarmRule') && !JSON.stringify(form).includes('Trigger\\"'))
+      composites.push(name);
     return { MessageId: 'm' };
   };
   const { world } = frontWorld([scripted('sns', 'Publish', [publish])]);
   const arns = { topicArn: arn('plain'), pagerTopicArn: arn('pager'), chatTopicArn: arn('chat') };
-  return { took, notPaged, port: topics({ ...world, settings: { ...world.settings, ...arns } }) };
+  const config = { ...world.settings.config, fewerWakes };
+  return { took, notPaged, composites, port: topics({ ...world, settings: { ...world.settings, ...arns, config } }) };
 };
 
 const quiet: Message = { subject: 's', body: 'b', chat: { body: 'b', thread: undefined }, pager: { resolves: ['k'] } };
@@ -58,4 +62,13 @@ test('only the pager hears of an end that needs no page, and a test names the to
   expect(took).toEqual(['pager']);
   const failures = (await port.test(waking)).filter(({ failure }) => failure);
   expect(failures).toEqual([{ channel: 'chat', failure: expect.stringContaining('not chat') }]);
+});
+
+test.each([
+  [true, ['pager']],
+  [false, []],
+])('with fewerWakes %s, %j get a test in the form of a composite alarm', async (fewerWakes, expected) => {
+  const { port, composites } = pagerWith([], { fewerWakes });
+  expect((await port.test(waking)).map(({ channel }) => channel).toSorted()).toEqual(all);
+  expect(composites).toEqual(expected);
 });

@@ -73,7 +73,9 @@ test('a Region that cannot read the parameter does not move clients home', async
   const { read } = ports.parameters;
   const answers = [throttled, throttled];
   ports.parameters.read = async (region) => answers.pop() ?? read(region);
-  await expect(watchCache(ports as never, { here: home, name: 'catalog', cache })).rejects.toThrow('Rate exceeded');
+  await expect(watchCache(ports as never, { here: home, name: 'catalog', cache, config })).rejects.toThrow(
+    'Rate exceeded',
+  );
   expect(written).toEqual([]);
 });
 
@@ -235,6 +237,6 @@ test('a record that was overwritten with an older one is published again, becaus
     readNote: nothing,
     keep: nothing,
   };
-  await watchCache({ ...ports, parameters, journal } as never, { here: away, name: 'catalog', cache });
+  await watchCache({ ...ports, parameters, journal } as never, { here: away, name: 'catalog', cache, config });
   expect(written.map((text) => JSON.parse(text).epoch)).toEqual([{ counter: 2, region: away }]);
 });

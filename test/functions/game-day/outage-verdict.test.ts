@@ -128,9 +128,9 @@ test('a decline in the pause of a game day is answered without the offer of a fa
     kind: 'held',
     requests: [{ why: 'To fail over', region: west, input: {} }],
   } as const;
-  const offers = (ends: readonly 'APPROVE'[], seconds: number) =>
-    withGameDay({ ...held, ends }, pause, ms(seconds)).requests?.length;
-  expect([offers(['APPROVE'], 99), offers(['APPROVE'], 100), offers([], 99)]).toEqual([0, 1, 1]);
+  const offers = (reason: string, seconds: number) =>
+    withGameDay({ ...held, about: [reason] }, pause, ms(seconds)).requests?.length;
+  expect([offers('ApprovalDeclined', 99), offers('ApprovalDeclined', 100), offers('Holds', 99)]).toEqual([0, 1, 1]);
 });
 
 test('no page says that the outage is over while the primary is still paused', () => {

@@ -1,11 +1,12 @@
 import { expect, test } from '@jest/globals';
+import type { Outage } from '../../../functions/contract/journal.ts';
 import { probe } from '../../../functions/handlers/probe.ts';
 import type { Stage } from '../../support/ports.ts';
 import { stage } from '../../support/ports.ts';
 import { probeMemory, recordOf } from '../../support/readings.ts';
 import type { Change } from '../../support/run.ts';
 import { dataArrives, fails, publishedAs, really, turnSwitch } from '../../support/run.ts';
-import { ago, configWith, east, endpointOf, now, outside, west } from '../../support/sessions.ts';
+import { ago, config, configWith, east, endpointOf, instant, now, outside, west } from '../../support/sessions.ts';
 
 type Input = Parameters<ReturnType<typeof probe>>[0];
 const look = (it: Stage, input: Input = { looks: 1 }) => probe(it.ports, it.settings)(input);
@@ -65,6 +66,36 @@ test.each<[what: string, published: object, remembered: object, happen: Change]>
   expect(values(it)).toEqual(published);
   expect(memoryOf(it)).toMatchObject(remembered);
   if (!('ProbeRan' in published)) expect(it.lines[0]).toMatchObject({ message: 'check saw nothing' });
+});
+
+const since = instant(ago(300));
+const outage = { since, downSince: since, told: [{ topic: 'held:', at: since }], incidents: ['HELD'], revision: 1 };
+const inOutage =
+  (parts: Partial<Outage>): Change =>
+  ({ ports }) =>
+    ports.journal.changeOutage('sessions', { from: undefined, to: { ...outage, ...parts } });
+const paged =
+  (reason: string): Change =>
+  ({ ports }) => {
+    const standing = [{ reason, detail: 'd', firstSeenAt: since, lastSeenAt: since, pagedAt: since }];
+    return ports.journal.writeReconcile({ datastore: 'sessions', sawItselfSecondary: true, attempts: 0, standing });
+  };
+
+test.each<[counts: boolean, what: string, fewerWakes: boolean, happen: Change]>([
+  [true, 'its outage has an incident', true, inOutage({})],
+  [true, 'the standby is paged as down', true, paged('StandbyDown')],
+  [false, 'fewerWakes is off', false, inOutage({})],
+  [false, 'nothing was paged', true, () => {}],
+  [false, 'the outage is over', true, inOutage({ downSince: undefined })],
+  [false, 'its incident is resolved', true, inOutage({ incidents: [] })],
+  [false, 'the incident is that of an earlier outage', true, inOutage({ since: instant(ago(10)) })],
+  [false, 'another problem is paged', true, paged('RecordConflict')],
+])('a blind check counts as ProbeRan: %s, if %s', async (counts, _, fewerWakes, happen) => {
+  const it = stage({ config: { ...config, fewerWakes } });
+  await happen(it);
+  fails('functions.touch')(it);
+  await look(it);
+  expect('ProbeRan' in values(it)).toBe(counts);
 });
 
 test('after an outage, PrimaryReachable waits one look for DataArriving, and no longer', async () => {

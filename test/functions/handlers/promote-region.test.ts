@@ -275,7 +275,7 @@ describe('after people approved', () => {
     remember({ lastDelayMs: undefined })(it);
     const run = byHand(['LossAboveLimit']);
     await expect(promote(it, holding(it, run))).rejects.toThrow(
-      /promotion needs an approval: the override of LossAboveLimit/,
+      /promotion needs an approval\. The override of LossAboveLimit/,
     );
     const { answer, state } = await asked(it, run);
     await expect(promote(it, state({ ...answer, approvedBy: ' ADA ' }))).rejects.toThrow(

@@ -1,11 +1,12 @@
 import { expect, test } from '@jest/globals';
 import type { Confirmation, Evidence } from '../../../functions/contract/evidence.ts';
+import type { ProbeMemory } from '../../../functions/contract/journal.ts';
 import { assessTestWrite } from '../../../functions/decision/confirmations.ts';
 import { assessObservation } from '../../../functions/health/assessed.ts';
 import type { Availability } from '../../../functions/health/availability.ts';
 import { whoCanWrite } from '../../../functions/health/availability.ts';
 import { signsOf, signsSeen } from '../../../functions/health/signs.ts';
-import { signsAtClose } from '../../../functions/health/signs-at-close.ts';
+import { type LaterChecks, signsAtClose } from '../../../functions/health/signs-at-close.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
 import { assessmentOf, confirmation, justPromotable } from '../../support/evidence.ts';
 import { answered, primaryLost, probeMemory, recordOf, shardLook, touchAnswer } from '../../support/readings.ts';
@@ -132,6 +133,50 @@ test('at the end of a run, data that arrived before a failed write proves nothin
   );
 });
 
+const failsThere = { ...confirmation('ownReach', 'unknown'), code: 'FailsThere' } as const;
+
+test.each<[Availability['state'], string, Partial<Evidence>]>([
+  ['unserved', 'no data arrives', {}],
+  ['served', 'data arrives', arriving],
+])("a write that fails in the primary's own Region means %s if %s", (state, _, facts) => {
+  const confirmations = [failsThere, confirmation('primaryApi', 'up')];
+  expect(whoCanWrite(signsOf({ ...justPromotable, ...facts, confirmations })).state).toBe(state);
+});
+
+const outage = { since: instant(ago(120)), downSince: instant(ago(120)), told: [], revision: 1 };
+const later = now + 600_000;
+const checked = (parts: Partial<ProbeMemory> = {}) => ({
+  outage,
+  probe: probeMemory({ lookedAt: later, badSince: ago(120), ...parts }),
+});
+const outOfMemory = { ...arriving, confirmations: [refusing('OOM')] };
+
+test.each<[Availability['state'], string, LaterChecks, Partial<Evidence>]>([
+  ['unserved', 'every check since has failed', checked(), {}],
+  ['unserved', 'data was never seen to arrive', checked({ shards: [] }), {}],
+  [
+    'unserved',
+    'the cache is still full',
+    checked({ badSince: undefined, failedWrite: { to: east, refusal: 'OOM' } }),
+    outOfMemory,
+  ],
+  ['unknown', 'the cache is no longer full', checked({ badSince: undefined }), outOfMemory],
+  ['unknown', 'the checks have failed anew', checked({ badSince: later - 1000 }), {}],
+  ['unknown', 'the checks have stopped', checked({ lookedAt: later - 100_000 }), {}],
+  ['unknown', 'this Region was promoted', checked({ role: 'PRIMARY' }), {}],
+  ['unknown', 'the journal was not read', {}, {}],
+  ['unknown', 'it was not known then either', checked(), { confirmations: [] }],
+  [
+    'unknown',
+    "the primary's Region is back behind a cut link",
+    { ...checked(), outage: { ...outage, worst: { gravity: 4, since: outage.since, easedSince: instant(later) } } },
+    {},
+  ],
+])('ten minutes after its last check, a run says %s if %s', (state, _, checks, facts) => {
+  const close = { ...checks, servedSince: undefined, now: new Date(later) };
+  expect(whoCanWrite(signsAtClose(assessmentOf(facts), close)).state).toBe(state);
+});
+
 test('a write to the published primary proves service, although this Region still sees the old primary', () => {
   const lost = primaryLost();
   const published = new Map([...lost.published, [third, answered(recordOf(third, 2))]]);
@@ -153,7 +198,7 @@ test('so does the usual test write, if the parameter here follows already and th
 
 test.each<[outcome: string, parts: Partial<Confirmation>]>([
   ['inconclusive', { verdict: 'down', code: 'NoSuchHost' }],
-  ['inconclusive', { verdict: 'unknown', code: 'FailsThere' }],
+  ['refused', { verdict: 'unknown', code: 'FailsThere' }],
   ['passedThere', { isDelegated: true }],
 ])('a test write counts as %s with %j', (outcome, parts) => {
   const confirmations = [{ ...confirmation('ownReach', 'up'), ...parts }];

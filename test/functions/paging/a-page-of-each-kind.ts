@@ -148,7 +148,10 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
   },
   failedOver: {
     'a failover': noted('over', ended(promoted)),
-    'a failover that Reconcile finished': finishedPage({ name: datastore, here: west, readAt: now }, intent(2)),
+    'a failover that Reconcile finished': finishedPage(
+      { name: datastore, datastore: sessions, here: west, readAt: now },
+      intent(2),
+    ),
     'the old primary that follows': followsPage({ ...inOutage, availability: served, old: east }),
   },
   degraded: {

@@ -5,7 +5,8 @@ import type { Guard } from '../../../functions/contract/request.ts';
 import type { RunState } from '../../../functions/contract/run-state.ts';
 import { assessObservation } from '../../../functions/health/assessed.ts';
 import type { Availability } from '../../../functions/health/availability.ts';
-import { clientsLine } from '../../../functions/paging/pages/lines.ts';
+import { holdApplies } from '../../../functions/paging/pages/after-move.ts';
+import { clientsLine, lossLines } from '../../../functions/paging/pages/lines.ts';
 import type { Page } from '../../../functions/paging/pages/page.ts';
 import { adviceAfterStop, toMoveAnyway } from '../../../functions/paging/pages/run-advice.ts';
 import { helpPage } from '../../../functions/paging/pages/run-failed.ts';
@@ -228,7 +229,7 @@ test('after a failover, people check the old primary unless it was seen to be go
   const todoWith = (seen: Evidence) =>
     outcomePage({ outcome, state: { run: aRun(), assessment: assessmentOf(seen) }, availability: clients('served') })
       .todo;
-  expect(printed(todoWith(evidence))).toBe('Nothing to do.');
+  expect(todoWith(evidence)).toBe(holdApplies);
   expect(printed(todoWith({ ...evidence, confirmations: [] }))).toContain('keep writers away');
 });
 
@@ -263,4 +264,40 @@ test('a primary that serves nobody gets its own advice for each cause, and no re
   ];
   expectDistinct(pages.map(({ todo }) => printed(todo)));
   expect(pages.flatMap(({ requests = [] }) => requests)).toEqual([]);
+});
+
+test.each<[mode: Run['mode'], cooldowns: number]>([
+  ['failover', 1],
+  ['switchover', 0],
+])('the page of a %s warns of the next apply, and names %i cooldown', (mode, cooldowns) => {
+  const outcome = heldBy('DataUnknown', { outcome: 'lossy', promotedAt: '2026-11-23T12:00:00.000Z' });
+  const state = { run: aRun({ mode }), assessment: assessmentOf() };
+  const { todo, facts } = outcomePage({ outcome, state, availability: clients('served'), cooldownSeconds: 600 });
+  expect([todo, ...facts]).toContain(holdApplies);
+  expect(facts.filter((fact) => printed(fact).includes('until 12:10:00 UTC'))).toHaveLength(cooldowns);
+});
+
+test.each<[fewerWakes: boolean, expected: object]>([
+  [true, { wakes: false }],
+  [false, { ends: ['APPROVE'] }],
+])('with fewerWakes %s, the page of a late decline has %j, and no outdated evidence', (fewerWakes, expected) => {
+  const closedAt = '2026-11-23T12:05:00.000Z';
+  const outcome = heldBy('TooFewConfirmations', { heldBy: 'ApprovalDeclined', closedAt });
+  const state = { run: aRun({ trigger: 'automatic' }), assessment: assessmentOf() };
+  const page = outcomePage({ outcome, state, availability: clients('unserved'), fewerWakes });
+  expect({ wakes: page.wakes, ends: page.ends }).toEqual(expected);
+  expect(page.details).toEqual([]);
+  expect(page.facts).toContainEqual(expect.stringContaining('you are asked again after'));
+});
+
+test('a primary whose own Region cannot write to it is not said to take writes', () => {
+  const failsThere = { by: 'ownReach', verdict: 'unknown', outside: false, code: 'FailsThere', detail: 'd' } as const;
+  const lossWith = (...confirmations: Evidence['confirmations']) =>
+    lossLines(assessmentOf({ confirmations }).evidence)
+      .map((line) => printed(line))
+      .join();
+  expect([lossWith(), lossWith(failsThere)].map((line) => line.includes('may still take writes'))).toEqual([
+    true,
+    false,
+  ]);
 });

@@ -10,6 +10,7 @@ import { assessClientAlarms } from '../../../functions/decision/client-alarms.ts
 import { planChanged } from '../../../functions/decision/recheck.ts';
 import type { Availability } from '../../../functions/health/availability.ts';
 import { situationOf } from '../../../functions/health/situation.ts';
+import { holdApplies } from '../../../functions/paging/pages/after-move.ts';
 import { questionPage } from '../../../functions/paging/pages/approval.ts';
 import { differencePage, finishedPage } from '../../../functions/paging/pages/difference.ts';
 import { separationCommand } from '../../../functions/paging/pages/lines.ts';
@@ -341,8 +342,8 @@ test.each<[words: string, confirmations: Evidence['confirmations'] | undefined]>
 
 test('a promotion that Reconcile finished says if the new primary came back empty', () => {
   const page = (lost?: string): string =>
-    messageOf(finishedPage({ name: datastore, here: west, readAt: now }, called, lost)).body;
-  expect(page()).toContain('Nothing to do.');
+    messageOf(finishedPage({ name: datastore, datastore: sessions, here: west, readAt: now }, called, lost)).body;
+  expect(page()).toContain(holdApplies);
   expect(page('it holds no keys of clients')).toMatch(/Fill the cache again.*is lost: it holds no keys of clients/s);
 });
 

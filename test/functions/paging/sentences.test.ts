@@ -115,7 +115,10 @@ test.each<Row>([
   ],
   [
     'a switchover that Reconcile finished',
-    finishedPage({ name: 'sessions', here: west, readAt: now }, intent(2, { kind: 'switchover', fence: aFence })),
+    finishedPage(
+      { name: 'sessions', datastore: sessions, here: west, readAt: now },
+      intent(2, { kind: 'switchover', fence: aFence }),
+    ),
     { subject: /^SWITCHED OVER/, has: 'took since about 11:59:20 UTC', lacks: 'approval' },
   ],
 ])('the page after an outage: %s', expectWords);
@@ -319,7 +322,7 @@ const moved = (fence: Fence | undefined, seconds = 60): Page =>
   });
 const finished = (fence: Fence | undefined, seconds = 60): Page =>
   finishedPage(
-    { name: 'sessions', here: west, readAt: now + seconds * 1000 },
+    { name: 'sessions', datastore: sessions, here: west, readAt: now + seconds * 1000 },
     intent(2, { kind: 'switchover', fence }),
   );
 

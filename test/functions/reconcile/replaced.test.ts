@@ -7,6 +7,7 @@ import { rememberPass, rememberRole } from '../../../functions/reconcile/memory.
 import type { Planned } from '../../../functions/reconcile/pass.ts';
 import { epochToFenceWith, mayBeReplacedUnseen, withSuccessor } from '../../../functions/reconcile/replaced.ts';
 import { heldDifference } from '../../../functions/reconcile/unsettled.ts';
+import { passOver } from '../../support/pass.ts';
 import { printed, saying } from '../../support/printed.ts';
 import { answered, failed, recordOf, shardLook, touchAnswer } from '../../support/readings.ts';
 import { east, groupView, instant, now, outside, sessions, west } from '../../support/sessions.ts';
@@ -141,7 +142,7 @@ test.each([
 });
 
 test('the successor is stored for gdf status, and its endpoint so that an override can change the record', () => {
-  const pass = { ...passOf({ rest: inDns }), hasPublished: false, problems: [], retrigger: { attempts: 0 } };
+  const pass = passOver(passOf({ rest: inDns }).observation);
   expect(rememberPass(pass).successor).toEqual({ epoch: later.epoch });
   expect(rememberPass(pass).knownHosts).toContain(later.primary);
 });

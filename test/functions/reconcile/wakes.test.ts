@@ -1,7 +1,8 @@
 import { expect, test } from '@jest/globals';
 import type { Incident, Outage, ReconcileMemory } from '../../../functions/contract/journal.ts';
+import { requestOf } from '../../../functions/decision/approval.ts';
 import { delayOf, wakes } from '../../../functions/problems/problem.ts';
-import { problemsOf } from '../../../functions/reconcile/differences.ts';
+import { problemsOf, remindersOf } from '../../../functions/reconcile/differences.ts';
 import { flappingPrimary } from '../../../functions/reconcile/flapping.ts';
 import { movedRecord, newAdoption } from '../../../functions/reconcile/moved-by-others.ts';
 import { dueOutagePage, nextOutage } from '../../../functions/reconcile/outage.ts';
@@ -10,7 +11,7 @@ import type { Applied } from '../../../functions/reconcile/pass.ts';
 import { failedDifference } from '../../../functions/reconcile/unsettled.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
 import { passOver } from '../../support/pass.ts';
-import { saying } from '../../support/printed.ts';
+import { printed, saying } from '../../support/printed.ts';
 import { aProblem } from '../../support/problem.ts';
 import {
   answered,
@@ -137,15 +138,14 @@ const adopted = ({ seconds = 60, owner = 'reconcile/1', outage = down() }, parts
     parts,
   );
 
-test.each<[string, isOfOutage: boolean | undefined, Applied]>([
-  ['is news', false, adopted({})],
-  ['is news after the end of an outage', false, adopted({ outage: down({ topic: 'over', at: at(300) }) })],
-  ['belongs to an outage that was paged', true, adopted({ outage: over })],
-  ['is told once', undefined, adopted({}, knowing({ adoptionNotedAt: ago(30) }))],
-  ['is no news after an hour', undefined, adopted({ seconds: 3600 })],
-  ['is told by its run', undefined, adopted({ owner: 'run-1' })],
-])('an adoption %s', (_, isOfOutage, pass) => {
-  expect(newAdoption(pass)?.isOfOutage).toBe(isOfOutage);
+test.each<[string, isPaged: boolean, Applied]>([
+  ['is news', true, adopted({})],
+  ['is news in an outage that was paged too', true, adopted({ outage: over })],
+  ['is told once', false, adopted({}, knowing({ adoptionNotedAt: ago(30) }))],
+  ['is no news after an hour', false, adopted({ seconds: 3600 })],
+  ['is told by its run', false, adopted({ owner: 'run-1' })],
+])('an adoption %s', (_, isPaged, pass) => {
+  expect(newAdoption(pass) !== undefined).toBe(isPaged);
 });
 
 test.each<[string, wakes: boolean[], Partial<Observation>, Partial<Applied>]>([
@@ -216,4 +216,60 @@ test('stranded clients stay a problem after AutomationOff was paged again', () =
   expect(problemsOf(pass, { unsettled, now: new Date(now) })).toContainEqual(
     expect.objectContaining({ reason: 'NotFollowing' }),
   );
+});
+
+const pausing = (seconds: number) => ({
+  causes: { gameDayPause: { gameDay: 'day-1', since: at(600), until: at(-seconds) }, obstacles: new Map() },
+});
+const paused = (seconds: number) => leading({ rest: { touch: writing(false) } }, pausing(seconds));
+
+test.each<[rule: string, Applied, Outage, fewerWakes: boolean, expected: object]>([
+  ['names the game day', paused(10), down(), false, { topic: 'held:GameDay', page: { about: ['Game days'] } }],
+  ['wakes nobody with fewerWakes', paused(10), down(), true, { page: { wakes: false } }],
+  ['wakes people if the outage outlasts the pause', paused(-10), quiet(120), true, { wakesAgain: true }],
+])('the home Region of a game day %s', (_, pass, outage, fewerWakes, expected) => {
+  expect(whileDown(pass, { outage, now, fewerWakes })).toMatchObject(expected);
+});
+
+const asking = { ...sessions, policy: { ...sessions.policy, automation: 'approve' } } as const;
+const declinedAt = (seconds: number | undefined, parts: Partial<Observation> = {}) => {
+  const asked = { action: 'promote', datastore: 'sessions', target: west, epoch: 2, lossBoundMs: 0 } as const;
+  const request = requestOf({ ...asked, waives: [] }, { owner: 'run-1', now: new Date(ago(5000)), seconds: 900 });
+  const approval = seconds === undefined ? undefined : { ...request, declinedAt: at(seconds) };
+  return lost({ datastore: asking, automation: 'approve', ...journal({ approval }), ...parts });
+};
+const afterHours = (...incidents: string[]): Outage => ({ ...quiet(3600, ...incidents), since: at(5000) });
+
+test.each<[isQuiet: boolean, what: string, Applied, fewerWakes: boolean]>([
+  [true, 'only a decline holds the failover', declinedAt(3600), true],
+  [false, 'fewerWakes is off', declinedAt(3600), false],
+  [false, 'nobody has declined', declinedAt(undefined), true],
+  [false, 'no request will follow', declinedAt(3600, { touch: failed('dark') }), true],
+])('the hourly page of an outage is quiet: %s, if %s', (isQuiet, _, pass, fewerWakes) => {
+  const due = whileDown(pass, { outage: afterHours('APPROVE'), now, fewerWakes });
+  expect(typeof due !== 'string' && [due.page.kind, due.page.wakes === false]).toEqual(['held', isQuiet]);
+});
+
+test.each([
+  ['AutomationOff', /^AutomationOff in us-east-1: Turn automation on/],
+  ['NotRedundant', /^$/],
+])('a Region that does not follow has the problem %s, so the advice is %s', (reason, todo) => {
+  const obstacles = new Map([[east, [{ reason, detail: 'd' }]]]);
+  const problems = problemsOf(leading({ theirs: old }), { unsettled: undefined, obstacles, now: new Date(now) });
+  expect(problems.flatMap((each) => (each.reason === 'NotFollowing' ? printed(each.todo) : []))).toEqual([
+    expect.stringMatching(todo),
+  ]);
+});
+
+test('a shard of the standby that cannot be read is paged sooner than one that only gets no data', () => {
+  const readiness = {
+    isTtlTooLong: false,
+    checkedAt: at(0),
+    obstacles: [{ reason: 'ShardNotReplicated', detail: 'd' }],
+  };
+  const delays = [shardLook({ heartbeat: undefined }), shardLook()].map((shard) => {
+    const touch = answered(touchAnswer({ local: { reach: 'alive', shards: [shard] } }));
+    return remindersOf(lost({ touch }, { readiness })).map((problem) => delayOf({ ...problem, isMuted: false }));
+  });
+  expect(delays).toEqual([[90_000], [300_000]]);
 });

@@ -101,6 +101,7 @@ export interface Setting {
   readonly takeover?: true | { readonly endpoint: string };
   readonly channels?: boolean;
   readonly wakeOnCompositeAlarms?: false;
+  readonly fewerWakes?: true;
   readonly gameDays?: true;
   /** Nothing has a DNS record. Datastores have no client alarm either, because some of its clients follow that record. */
   readonly dns?: 'none';
@@ -125,6 +126,7 @@ export const configOf = (shape: Shape, setting: Setting = {}): Config => {
     pageTo: ['on-call@example.com'],
     ...(setting.channels && { pager: true, chat: true, dashboard: true }),
     ...(setting.wakeOnCompositeAlarms === false && { wakeOnCompositeAlarms: false }),
+    ...(setting.fewerWakes && { fewerWakes: true }),
     ...(shape === 'default' && { approveInConsole: true }),
     datastores: Object.fromEntries(datastores),
     ...(caches.length > 0 && { backups: Object.fromEntries(caches) }),

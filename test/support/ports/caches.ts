@@ -141,6 +141,7 @@ export const functionsTwin = (hooks: Hooks, reality: Reality, records: RecordsTw
       ),
     concurrency: () => hooks.around('functions.concurrency', () => 1000),
     obstaclesIn: (region) => hooks.around(`functions.obstaclesIn ${region}`, () => []),
+    pauseIn: (region) => hooks.around(`functions.pauseIn ${region}`, () => undefined),
     inabilityIn: (region) => hooks.around(`functions.inabilityIn ${region}`, () => undefined),
     isAnnouncingIn: (region) => hooks.around(`functions.isAnnouncingIn ${region}`, () => true),
     isDatingIn: (region) => hooks.around(`functions.isDatingIn ${region}`, () => true),

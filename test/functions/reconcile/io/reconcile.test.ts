@@ -78,7 +78,8 @@ test('Reconcile publishes a promotion by people under a new epoch, even while a 
   const it = promotedByHand();
   claimedBy(arnOf('run-1'), { yielding: true })(it);
   expect(await turn(it)).toBe('adopt');
-  expect(it.hooks.changes).toEqual([`accept 2 ${west}`, wrote, led()]);
+  // The pass that it starts here pages the move.
+  expect(it.hooks.changes).toEqual([`accept 2 ${west}`, wrote, led(), `nudge ${west}`]);
   expect(valueIn(it)).toBe(canonical(recordOf(west, 2, { promotedAt: instant(now) })));
   expect(incidentOf(it)).not.toHaveProperty('claim');
 });

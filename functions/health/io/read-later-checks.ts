@@ -1,0 +1,12 @@
+import type { Ports } from '../../ports.ts';
+import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
+import type { LaterChecks } from '../signs-at-close.ts';
+
+/** For the last page of a run that has waited. Never rejects: the page must be sent also while the journal fails. */
+export const readLaterChecks = async (journal: Ports['journal'], datastore: string): Promise<LaterChecks> => {
+  const [probe, incident] = await Promise.all([
+    attemptOrUnknown(() => journal.readProbe(datastore)),
+    attemptOrUnknown(() => journal.readIncident(datastore)),
+  ]);
+  return { probe: valueIfAnswered(probe), outage: valueIfAnswered(incident)?.outage };
+};

@@ -1,0 +1,51 @@
+import type { Config } from '../../contract/config.ts';
+import type { Standing } from '../../contract/journal.ts';
+import type { Ports } from '../../ports.ts';
+import { review } from '../../problems/memory.ts';
+import { nameOf, type Problem, type ProblemName } from '../../problems/problem.ts';
+import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
+import { hasWokenSince, missesStandbySince } from '../lost-standby.ts';
+
+type Reading = Pick<Ports, 'clock' | 'journal'>;
+
+interface Round {
+  readonly config: Config;
+  /** The datastore, or the cache under `backups`. */
+  readonly name: string;
+  readonly found: readonly Problem[];
+  readonly standing: readonly Standing[] | undefined;
+}
+
+/** The problem that says that no other Region could take over. A cache under `backups` has only one other Region. */
+const reasonFor = ({ datastores }: Config, name: string): ProblemName =>
+  Object.hasOwn(datastores, name) ? 'NoStandby' : 'StandbyAway';
+
+/**
+ * The problems of a pass, in which the loss of the last standby wakes people. With `fewerWakes` the return of that Region
+ * wakes nobody, so its absence must. The journal is read only when the page is due. Never rejects.
+ */
+export const withLostStandby = async (ports: Reading, round: Round): Promise<readonly Problem[]> => {
+  const { config, name, found, standing = [] } = round;
+  if (!config.fewerWakes) return found;
+  const reviewed = review(standing, { found, now: ports.clock.now() });
+  const lost = reviewed.due.find((problem) => problem.reason === reasonFor(config, name));
+  const since = lost && reviewed.standing.find((one) => one.reason === nameOf(lost))?.firstSeenAt;
+  if (since === undefined || (await isKnown(ports, { ...round, since }))) return found;
+  return found.map((problem) => (problem === lost ? { ...problem, wakes: true } : problem));
+};
+
+/**
+ * One lost Region is one trouble, whatever it held. Of all that miss it, the first in the configuration wakes people,
+ * unless an outage has done so. What cannot be read counts as unknown to people.
+ */
+const isKnown = async ({ journal }: Reading, { config, name, since }: Round & { since: string }): Promise<boolean> => {
+  const all = [...Object.keys(config.datastores), ...Object.keys(config.backups ?? {})];
+  for (const earlier of all.slice(0, all.indexOf(name))) {
+    const memory = await attemptOrUnknown(() => journal.readReconcile(earlier));
+    if (missesStandbySince(valueIfAnswered(memory)?.standing, { reason: reasonFor(config, earlier), since }))
+      return true;
+  }
+  const others = all.filter((other) => other !== name);
+  const incidents = await Promise.all(others.map((other) => attemptOrUnknown(() => journal.readIncident(other))));
+  return incidents.some((incident) => hasWokenSince(valueIfAnswered(incident)?.outage, since));
+};

@@ -1,0 +1,44 @@
+import { wordsOf } from '../advice/words.ts';
+import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
+import type { Region } from '../contract/region.ts';
+import { keepsFromFollowing, type Problem } from '../problems/problem.ts';
+import { valueIfAnswered } from '../shared/call-result.ts';
+import { compareEpochs, formatEpoch } from '../shared/epoch.ts';
+import type { Observation } from '../state/observation.ts';
+import { highestPublished } from '../state/published-parameter.ts';
+import type { Causes } from './pass.ts';
+
+/** The Regions that answer this primary, but lead their clients elsewhere, with their parameters. */
+export const regionsNotFollowing = (observation: Observation): ReadonlyMap<Region, PublishedEndpoint> => {
+  const { here, published, groups, ahead } = observation;
+  const parameter = highestPublished(observation);
+  // No Region may copy a parameter before the API confirms it. That Region pages `Unconfirmed` itself.
+  if (parameter?.primaryRegion !== here || ahead) return new Map();
+  return new Map(
+    [...published].flatMap(([region, result]) => {
+      const theirs = valueIfAnswered(result);
+      const isBehind = theirs && theirs.primaryRegion !== here && compareEpochs(theirs.epoch, parameter.epoch) < 0;
+      return isBehind && groups.get(region)?.outcome === 'answered' ? [[region, theirs] as const] : [];
+    }),
+  );
+};
+
+/** Another Region's `Reconcile` does not run, or may not act. If that Region has named the cause, its advice applies. */
+export const notFollowing = (
+  observation: Observation,
+  obstacles: Causes['obstacles'] = new Map(),
+): Problem | undefined => {
+  const behind = [...regionsNotFollowing(observation)].map(
+    ([region, { primaryRegion, epoch }]) =>
+      `the parameter in ${region} still points to ${primaryRegion} (epoch ${formatEpoch(epoch)})`,
+  );
+  if (behind.length === 0) return undefined;
+  const [cause] = [...obstacles].flatMap(([region, all]) =>
+    all.filter(keepsFromFollowing).map(({ reason }) => ({ reason, region })),
+  );
+  return {
+    reason: 'NotFollowing',
+    detail: `${behind.join('; ')}; the primary is ${observation.here}`,
+    ...(cause && { todo: wordsOf({ code: 'Correct', ...cause }) }),
+  };
+};

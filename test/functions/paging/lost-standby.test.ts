@@ -1,0 +1,49 @@
+import { expect, test } from '@jest/globals';
+import type { Outage, Standing } from '../../../functions/contract/journal.ts';
+import { withLostStandby } from '../../../functions/paging/io/lost-standby.ts';
+import { wakes } from '../../../functions/problems/problem.ts';
+import { type Stage, stage } from '../../support/ports.ts';
+import { aProblem } from '../../support/problem.ts';
+import { ago, config, instant, sessions } from '../../support/sessions.ts';
+
+const at = (seconds: number): string => instant(ago(seconds));
+const missing = (seconds: number): Standing[] => [
+  { reason: 'NoStandby', detail: 'd', firstSeenAt: at(seconds), lastSeenAt: at(30) },
+];
+const misses =
+  (datastore: string, standing: Standing[] | undefined) =>
+  ({ ports }: Stage) =>
+    ports.journal.writeReconcile({ datastore, sawItselfSecondary: false, attempts: 0, standing });
+const lost =
+  (seconds: number, told: Outage['told']) =>
+  ({ ports }: Stage) =>
+    ports.journal.changeOutage('last', { from: undefined, to: { since: at(seconds), told, revision: 1 } });
+const question = { topic: 'question', at: at(480) };
+
+const isWaking = async (it: Stage, { fewerWakes = true, seconds = 600 } = {}): Promise<boolean> => {
+  const datastores = { first: sessions, sessions, last: sessions };
+  const round = { name: 'sessions', found: [aProblem('NoStandby')], standing: missing(seconds) };
+  return (await withLostStandby(it.ports, { ...round, config: { ...config, datastores, fewerWakes } })).some(wakes);
+};
+
+test.each<[wakes: boolean, what: string, happen: (it: Stage) => unknown]>([
+  [true, 'nothing else has noticed it', () => {}],
+  [false, 'an earlier datastore has lost it too', misses('first', missing(630))],
+  [true, 'only a later one has', misses('last', missing(630))],
+  [true, 'an earlier one lost its standby hours before', misses('first', missing(7200))],
+  [true, 'an earlier one has it back', misses('first', [{ reason: 'NoStandby', detail: 'd', lastSeenAt: at(30) }])],
+  [false, 'the outage of another datastore has woken people at that time', lost(630, [question])],
+  [true, 'that outage has woken nobody', lost(630, [{ ...question, isQuiet: true }])],
+  [true, 'that outage is hours older', lost(7200, [question])],
+])('the loss of the last standby wakes people: %s, if %s', async (expected, _, happen) => {
+  const it = stage();
+  await happen(it);
+  expect(await isWaking(it)).toBe(expected);
+});
+
+test('it wakes nobody without fewerWakes, or before its page is due', async () => {
+  expect([await isWaking(stage(), { fewerWakes: false }), await isWaking(stage(), { seconds: 60 })]).toEqual([
+    false,
+    false,
+  ]);
+});
