@@ -54,6 +54,13 @@ test('an override of RolesUnclear outranks a successor that cannot be read', () 
   expect(epochOfRun(seenWith(again), ['RolesUnclear']).counter).toBe(dated);
 });
 
+test('Reconcile outranks the epoch that its Region saw as a secondary, although nothing shows that epoch any more', () => {
+  const secondaryAtEpoch = { counter: 40, region: east };
+  // No Region has said that it dates its moves, so the clock cannot help.
+  const facts = observation({ ...lost, rest: { memory: { sawItselfSecondary: true, secondaryAtEpoch } } });
+  expect(epochOfPass(facts).counter).toBeGreaterThan(secondaryAtEpoch.counter);
+});
+
 const [yes, no, silent] = [async () => true, async () => false, () => Promise.reject(new Error('timeout'))];
 
 test.each([
