@@ -78,14 +78,14 @@ export interface AlarmView {
   readonly name: string;
   readonly state: 'OK' | 'ALARM' | 'INSUFFICIENT_DATA';
   /**
-   * The newest value first. `at` is the start of the value's period. Empty for a composite alarm, or if no data was
-   * published.
+   * The newest value first. `at` is the start of the value's period. Empty for a composite or log alarm, or if no
+   * data was published.
    */
   readonly recent: readonly AlarmPoint[];
-  readonly kind: 'metric' | 'composite';
-  /** The longest period among the alarm's metrics, in seconds. Absent for a composite alarm. */
+  readonly kind: 'metric' | 'composite' | 'log';
+  /** The longest period among the alarm's metrics, in seconds. Absent for a composite or log alarm. */
   readonly periodSeconds?: number;
-  /** Its data cannot be checked against a fixed threshold, as with an anomaly band or a PromQL query. */
+  /** Its data cannot be checked against a fixed threshold, as with an anomaly band, PromQL or a query of logs. */
   readonly isUnverifiable?: true;
   /** The alarm's actions are disabled. */
   readonly isSilenced?: true;

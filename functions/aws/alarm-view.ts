@@ -1,4 +1,4 @@
-import type { CompositeAlarm, MetricAlarm, MetricDataQuery } from '@aws-sdk/client-cloudwatch';
+import type { CompositeAlarm, LogAlarm, MetricAlarm, MetricDataQuery } from '@aws-sdk/client-cloudwatch';
 import type { AlarmView } from '../ports.ts';
 import { given } from './given.ts';
 import type { DataPoint } from './metric-data.ts';
@@ -71,6 +71,16 @@ export const compositeView = (alarm: CompositeAlarm): AlarmView => ({
   recent: [],
   ...(alarm.ActionsEnabled === false && { isSilenced: true as const }),
   children: childrenOf(given(alarm.AlarmRule, "a composite's rule")),
+});
+
+/** A log alarm evaluates a scheduled query, whose results no metric holds. */
+export const logView = (alarm: LogAlarm): AlarmView => ({
+  name: given(alarm.AlarmName, "an alarm's name"),
+  state: stateOf(alarm.StateValue),
+  kind: 'log',
+  recent: [],
+  isUnverifiable: true,
+  children: [],
 });
 
 /**

@@ -1,10 +1,17 @@
-import { CloudWatchClient, DescribeAlarmsCommand, type MetricAlarm } from '@aws-sdk/client-cloudwatch';
+import {
+  type AlarmType,
+  CloudWatchClient,
+  DescribeAlarmsCommand,
+  type DescribeAlarmsOutput,
+  type MetricAlarm,
+} from '@aws-sdk/client-cloudwatch';
 import type { Adapter } from '../middleware/runtime.ts';
 import type { AlarmView, Monitoring } from '../ports.ts';
 import { attempt } from '../shared/call-result.ts';
 import { hourMs } from '../shared/time.ts';
-import { type AlarmMetric, compositeView, metricOfAlarm, metricView, periodOf } from './alarm-view.ts';
+import { type AlarmMetric, compositeView, logView, metricOfAlarm, metricView, periodOf } from './alarm-view.ts';
 import { clientsOf } from './clients.ts';
+import { isNamed } from './given.ts';
 import { nodeMetric, readMetricData } from './metric-data.ts';
 import { allPages } from './paginate.ts';
 
@@ -42,23 +49,17 @@ export const monitoring: Adapter<Monitoring> = (runtime) => {
   return {
     readAlarms: (region, names) =>
       attempt(async () => {
-        // Without names, CloudWatch would return every alarm.
-        if (names.length === 0) return [];
-        const pages = await allPages(
-          (NextToken) =>
-            client(region).send(
-              // Without both types, CloudWatch leaves composite alarms out.
-              new DescribeAlarmsCommand({
-                AlarmNames: [...names],
-                AlarmTypes: ['MetricAlarm', 'CompositeAlarm'],
-                NextToken,
-              }),
-            ),
-          (page) => page.NextToken,
-        );
+        // Without both types, CloudWatch leaves composite alarms out.
+        const pages = await describe(client(region), names, ['MetricAlarm', 'CompositeAlarm']);
         const composites = pages.flatMap((page) => page.CompositeAlarms ?? []).map(compositeView);
         const plain = pages.flatMap((page) => page.MetricAlarms ?? []);
-        return [...composites, ...(await Promise.all(plain.map((alarm) => withData(client(region), alarm))))];
+        const found = [...composites.map(({ name }) => name), ...plain.map(({ AlarmName }) => AlarmName)];
+        const missing = names.filter((name) => !found.includes(name));
+        const others = await Promise.all([
+          ...plain.map((alarm) => withData(client(region), alarm)),
+          readLogAlarms(client(region), missing),
+        ]);
+        return [...composites, ...others.flat()];
       }),
 
     readReplicationLag: (nodes) =>
@@ -72,6 +73,29 @@ export const monitoring: Adapter<Monitoring> = (runtime) => {
         return newest.length === 0 ? undefined : Math.max(...newest);
       }),
   };
+};
+
+const describe = async (
+  there: CloudWatchClient,
+  names: readonly string[],
+  AlarmTypes: AlarmType[],
+): Promise<readonly DescribeAlarmsOutput[]> => {
+  // Without names, CloudWatch would return every alarm.
+  if (names.length === 0) return [];
+  return allPages(
+    (NextToken) => there.send(new DescribeAlarmsCommand({ AlarmNames: [...names], AlarmTypes, NextToken })),
+    (page) => page.NextToken,
+  );
+};
+
+/** A Region that does not offer log alarms may refuse their type. So they get a call of their own, which may be refused. */
+const readLogAlarms = async (there: CloudWatchClient, names: readonly string[]): Promise<readonly AlarmView[]> => {
+  try {
+    return (await describe(there, names, ['LogAlarm'])).flatMap((page) => page.LogAlarms ?? []).map(logView);
+  } catch (error) {
+    if (['ValidationError', 'ValidationException'].some((name) => isNamed(error, name))) return [];
+    throw error;
+  }
 };
 
 /**

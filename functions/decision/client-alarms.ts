@@ -76,6 +76,8 @@ const assessComposite = ({ state }: AlarmView, children: readonly AlarmView[], r
 /** A state can be forced. So ALARM counts only with fresh data that breaches the alarm's own threshold. */
 const assessAlarm = (alarm: AlarmView | undefined, readAt: number, children: readonly AlarmView[] = []): Assessed => {
   if (!alarm) return { verdict: 'unknown', detail: 'cannot be read' };
+  // Its state can be forced, and it may be OK only because failing clients log nothing. No data tells which.
+  if (alarm.kind === 'log') return { verdict: 'unknown', detail: 'is a log alarm, whose data cannot be verified' };
   if (alarm.state === 'OK') return { verdict: 'up', detail: 'is OK' };
   if (alarm.kind === 'composite') return assessComposite(alarm, children, readAt);
   const newest = freshPoint(alarm, readAt);

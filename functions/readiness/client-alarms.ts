@@ -15,6 +15,8 @@ export const whyUnusable = (
     if (read?.outcome === 'refused' && isDenial(read.code)) return `${name}: ${read.detail}`;
   if (alarm.outcome !== 'answered') return undefined;
   if (!alarm.value) return `there is no alarm ${name}`;
+  if (alarm.value.kind === 'log')
+    return `${name} is a log alarm, whose data cannot be verified: use an alarm on a metric filter`;
   const isComposite = alarm.value.kind === 'composite';
   const sources = isComposite ? valueIfAnswered(children) : [alarm.value];
   if (!sources) return undefined;

@@ -169,3 +169,24 @@ test.each(['GREEN', 'ok', 5])('the unknown alarm state %s is refused', (StateVal
   const alarm = { AlarmName: 'a', StateValue } as Parameters<typeof metricView>[0];
   expect(() => metricView(alarm, [])).toThrow('an alarm state that is none');
 });
+
+const refusesTheType = () => {
+  throw new AwsError('ValidationError', "Value at 'alarmTypes' failed to satisfy constraint");
+};
+
+test.each([
+  ['has one', () => ({ LogAlarms: [{ AlarmName: 'logged', StateValue: 'ALARM' }] }), ['metric', 'log']],
+  ['does not know that type', refusesTheType, ['metric']],
+])('a name that no other alarm has is looked up as a log alarm, in a Region that %s', async (_, logAlarms, kinds) => {
+  const asked: unknown[] = [];
+  const { port } = over({
+    DescribeAlarms: ({ AlarmNames, AlarmTypes }) => {
+      if (!AlarmTypes.includes('LogAlarm')) return { MetricAlarms: [metricAlarm()] };
+      asked.push(AlarmNames);
+      return logAlarms();
+    },
+  });
+  await port.readAlarms(west, ['errors']);
+  expect(await port.readAlarms(west, ['errors', 'logged'])).toMatchObject({ value: kinds.map((kind) => ({ kind })) });
+  expect(asked).toEqual([['logged']]);
+});

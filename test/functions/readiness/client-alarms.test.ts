@@ -1,6 +1,6 @@
 import type { MetricAlarm } from '@aws-sdk/client-cloudwatch';
 import { expect, test } from '@jest/globals';
-import { compositeView, metricView } from '../../../functions/aws/alarm-view.ts';
+import { compositeView, logView, metricView } from '../../../functions/aws/alarm-view.ts';
 import { whyUnusable } from '../../../functions/readiness/client-alarms.ts';
 import type { ClientAlarm } from '../../../functions/state/observation.ts';
 import type { AlarmView } from '../../../functions/views.ts';
@@ -34,6 +34,8 @@ test.each<[what: string, ClientAlarm, why: RegExp]>([
   ['has a threshold', read(metric()), /^$/],
   ['has an anomaly band', read(band), /is no alarm that/],
   ['has no metric, as with PromQL', read(metricView(named, [])), /is no alarm that/],
+  ['is a log alarm', read(logView(named)), /is a log alarm, whose data cannot be verified/],
+  ['names only a log alarm', read(composite, answered([logView(named)])), /names no alarm that/],
   ['has no data', read(empty), /gets no data/],
   ['names one usable alarm', read(composite, answered([band, empty, metric()])), /^$/],
   ['names only a composite and a band', read(composite, answered([composite, band])), /names no alarm that/],

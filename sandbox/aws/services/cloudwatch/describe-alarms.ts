@@ -70,14 +70,16 @@ const filterOf = (input: DescribeAlarmsCommandInput) => {
 
 /**
  * DescribeAlarms. Without `AlarmTypes`, only metric alarms are returned. "You can't return information about composite
- * alarms if your permission has a narrower scope" than `*`: they are then omitted without an error.
+ * alarms if your permission has a narrower scope" than `*`: they are then omitted without an error. The sandbox has no log
+ * alarms.
  */
 export const describeAlarms = (
   input: DescribeAlarmsCommandInput,
   { home, seesComposites }: { readonly home: RegionState; readonly seesComposites: boolean },
 ): DescribeAlarmsOutput => {
   const { AlarmTypes = [], MaxRecords = 50, NextToken } = input;
-  for (const type of AlarmTypes) checkEnum(type, { at: 'alarmTypes', allowed: ['CompositeAlarm', 'MetricAlarm'] });
+  for (const type of AlarmTypes)
+    checkEnum(type, { at: 'alarmTypes', allowed: ['CompositeAlarm', 'LogAlarm', 'MetricAlarm'] });
   if (MaxRecords < 1 || MaxRecords > 100) throw validationError('MaxRecords must be between 1 and 100.');
 
   const wanted = (alarm: Alarm): boolean =>
