@@ -1,4 +1,5 @@
 import { closestMatch } from 'leven';
+import { shortLine } from '../functions/contract/plain-line.ts';
 import { UsageError } from './usage-error.ts';
 
 /** Returns the typed word if it is a known one. Otherwise throws `UsageError` with the nearest known word, or with all. */
@@ -7,5 +8,5 @@ export const known = (what: string, typed: string, words: readonly string[]): st
   const nearest = closestMatch(typed, words, { maxDistance: Math.max(1, Math.ceil(typed.length / 3)) });
   const choice = words.length > 0 ? `choose from ${words.join(', ')}` : 'there is none';
   const hint = nearest === undefined ? choice : `did you mean ${nearest}?`;
-  throw new UsageError(`no ${what} is called '${typed}': ${hint}`);
+  throw new UsageError(`no ${what} is called '${shortLine(typed, 100)}': ${hint}`);
 };

@@ -17,9 +17,9 @@ const flag = z
 
 /** The input of the workflow `failover-approval`. It is strict, so that a misspelt `decline` never approves. */
 const ConsoleAnswer = z.strictObject({
-  datastore: text("the datastore's name").toLowerCase(),
+  datastore: text("the datastore's name").max(200).toLowerCase(),
   /** The id of the request for approval. */
-  request: text('the id from the page').toLowerCase(),
+  request: text('the id from the page').max(200).toLowerCase(),
   by: text('your name').max(200),
   decline: flag,
   reason: text('a reason').max(500).optional(),
@@ -30,15 +30,20 @@ export type ConsoleAnswer = z.infer<typeof ConsoleAnswer>;
 /** Reads an answer as a phone types it, with stray capitals and blanks. Throws `InvalidRequest`. */
 export const parseAnswer = (input: unknown): ConsoleAnswer => {
   const members = Object.entries(Object(input)).map(([key, value]) => [fieldOf(key) ?? key, value] as const);
-  if (!members.some(([key]) => fieldOf(key)))
+  const given = members.map(([key]) => key).filter((key) => fields.includes(key));
+  if (given.length === 0)
     throw new InvalidRequest('Paste the line from the page APPROVE? as the input, and put your name into it.');
-  const twice = members.find(([key], index) => members.findIndex(([other]) => other === key) < index);
-  if (twice) throw new InvalidRequest(`${twice[0]}: it is given twice`);
+  const twice = fields.find((field) => given.indexOf(field) !== given.lastIndexOf(field));
+  if (twice) throw new InvalidRequest(`${twice}: it is given twice`);
   return parseRequest(ConsoleAnswer, Object.fromEntries(members));
 };
 
-const fieldOf = (typed: string): string | undefined =>
-  Object.keys(ConsoleAnswer.shape).find((field) => field.toLowerCase() === typed.trim().toLowerCase());
+const fields = Object.keys(ConsoleAnswer.shape);
+
+const fieldOf = (typed: string): string | undefined => {
+  const word = typed.trim().toLowerCase();
+  return fields.find((field) => field.toLowerCase() === word);
+};
 
 /** The output of that workflow. */
 export interface Answered {

@@ -11,7 +11,7 @@ export const BackupRequest = z.strictObject({
   /**
    * The time for which the schedule planned this backup, to the second. Two starts for the same time make one backup.
    */
-  scheduledAt: z.iso.datetime().optional(),
+  scheduledAt: z.iso.datetime().max(64).optional(),
   /** A person confirms that the cache holds the right data. Later backups are compared with this one. */
   accept: z.boolean().optional(),
   /** Set by the restore that has moved clients to the cluster. People chose it, so it may be smaller than the last one. */

@@ -34,9 +34,13 @@ const textOf = (value: unknown): string => {
 
 export const listed = (words: readonly string[]): string => (words.length === 0 ? 'none' : words.join(', '));
 
-/** `clientAlarms[0].name` */
+/** `clientAlarms[0].name`. A long key is cut, so that it leaves room for what is wrong. */
 export const dottedPath = (path: Problem['path']): string =>
-  path.map((key, index) => (typeof key === 'number' ? `[${key}]` : `${index === 0 ? '' : '.'}${String(key)}`)).join('');
+  path
+    .map((key, index) =>
+      typeof key === 'number' ? `[${key}]` : `${index === 0 ? '' : '.'}${shortLine(String(key), 100)}`,
+    )
+    .join('');
 
 const mostLines = 20;
 

@@ -6,10 +6,12 @@ const by = z.string().min(1).max(200);
 const reason = z.string().min(1).max(500);
 
 /** An instant as people write it: with or without milliseconds, in UTC or with an offset. */
-const plainInstant = z.iso.datetime({
-  offset: true,
-  error: 'expected a time with its zone, such as 2026-12-31T17:00:00Z',
-});
+const plainInstant = z.iso
+  .datetime({
+    offset: true,
+    error: 'expected a time with its zone, such as 2026-12-31T17:00:00Z',
+  })
+  .max(64);
 
 /**
  * The runtime switch as JSON. The plain word, such as `off`, is valid too. Any other value is unreadable, which counts

@@ -2,15 +2,24 @@ import type * as z from 'zod';
 import { toDotPath } from 'zod/v4/core';
 import { InvalidRequest } from './errors.ts';
 import { withoutPlaceholders } from './placeholders.ts';
+import { shortLine } from './plain-line.ts';
+
+/** An issue may quote all keys of the input. These limits leave room for a hint in the 4000 characters of an error. */
+const mostIssues = 8;
+const longestIssue = 400;
 
 /**
- * All of zod's issues in one line, each with its path. If the value itself is wrong, `whole` takes the place of the
- * path.
+ * The first of zod's issues in one short line, each with its path. If the value itself is wrong, `whole` takes the place
+ * of the path.
  */
-export const problems = (error: z.ZodError, whole: string): string =>
-  error.issues.map((issue) => `${toDotPath(issue.path) || whole}: ${issue.message}`).join('; ');
+export const problems = ({ issues }: z.ZodError, whole: string): string => {
+  const first = issues
+    .slice(0, mostIssues)
+    .map(({ path, message }) => shortLine(`${toDotPath(path) || whole}: ${message}`, longestIssue));
+  return [...first, ...(issues.length > mostIssues ? [`${issues.length} problems in all`] : [])].join('; ');
+};
 
-/** What people asked a workflow for. Throws `InvalidRequest` with every problem, the known fields, and the hints. */
+/** What people asked a workflow for. Throws `InvalidRequest` with its problems, the known fields, and the hints. */
 export const parseRequest = <Schema extends z.ZodObject>(
   schema: Schema,
   input: unknown,
