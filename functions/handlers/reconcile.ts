@@ -24,6 +24,7 @@ import { sendTestPage } from '../paging/io/test-page.ts';
 import { reconcileFailsPage } from '../paging/pages/unavailable.ts';
 import { repeatMs } from '../problems/memory.ts';
 import { aboutThisRegion } from '../reconcile/about.ts';
+import { observe } from '../reconcile/io/observe.ts';
 import { logUnsent } from '../reconcile/io/page-outage.ts';
 import { reconcileDatastore } from '../reconcile/io/reconcile.ts';
 import { notePass } from '../reconcile/io/watch-passes.ts';
@@ -46,15 +47,20 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
     const { name } = pass;
     const failing = failures.get(name);
     const noted = notePass(ports, name);
+    let wasServed = false;
     try {
-      const result = await reconcileDatastore(ports, { ...pass, failing });
+      const observed = await observe(ports, { ...pass, failing });
+      wasServed = observed.assessed.situation.availability.state === 'served';
+      const result = await reconcileDatastore(ports, { ...pass, failing }, observed);
       failures.delete(name);
       return result;
     } catch (error) {
       const now = ports.clock.now().getTime();
       const again = failedAgain(failing, { error: error instanceof Error ? error : new Error(String(error)), now });
       failures.set(name, again);
-      await pageOwnFailure(ports, pass, again).then((paged) => failures.set(name, paged), logUnsent(ports));
+      // A pass that saw clients served has nothing to page, and so needs no second observation.
+      if (!wasServed)
+        await pageOwnFailure(ports, pass, again).then((paged) => failures.set(name, paged), logUnsent(ports));
       throw error;
     } finally {
       await noted;

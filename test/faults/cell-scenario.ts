@@ -1,3 +1,4 @@
+import { hourMs } from '../../functions/shared/time.ts';
 import { isNonAws } from '../../sandbox/faults.ts';
 import { ticks } from '../simulation/run.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
@@ -44,7 +45,8 @@ export const scenarioOf = (cell: Cell, onYes: () => void): Scenario => {
       if (cell.flow === 'help') return await stage.advance(minuteMs);
       await begin(stage);
       if (mayAsk(cell)) answerWhenAsked(stage, onYes);
-      await stage.until('the primary to be published', () => isDone(stage), { within: PUBLISHED_WITHIN_MS });
+      const within = PUBLISHED_WITHIN_MS + (mayBeSeparating(cell) ? hourMs : 0);
+      await stage.until('the primary to be published', () => isDone(stage), { within });
     },
   };
 };
@@ -69,6 +71,13 @@ const everyStepIsStruck = async (
     await stage.advance(5_000);
   }
 };
+
+/**
+ * A limit of docs/safety.md: no run promotes for an hour after a separation that may have been called. These faults keep
+ * the call from ElastiCache, and the function cannot know that.
+ */
+const mayBeSeparating = ({ site, fault }: Cell): boolean =>
+  site.operation === 'DisassociateGlobalReplicationGroup' && fault.kind.endsWith('-before');
 
 /** A dark Region neither calls nor answers. A fault there is only met once the Region is back. */
 const needsHome = ({ site }: Cell): boolean => site.at === 'home' || (ticks(site.function) && site.to === 'home');

@@ -23,16 +23,14 @@ import { announceSuccessor, keepAnnounced } from './announce.ts';
 import { applyAction } from './apply.ts';
 import { askCauses } from './ask-causes.ts';
 import { awaitPromotion, awaitSuccessor, nudgeReturned } from './await-regions.ts';
-import { observe } from './observe.ts';
 import { logUnsent, pageFinished, pageOutage } from './page-outage.ts';
 import { pageAdopted, pageEmptied, pageProblems } from './page-problems.ts';
 
 /**
- * One pass over one datastore. It takes at most one action, and returns its kind, or the reason of a difference. It is
+ * One pass over one observed datastore. It takes at most one action, and returns its kind, or the reason of a difference. It is
  * safe to repeat, and safe to stop at any point.
  */
-export const reconcileDatastore = async (ports: ReconcilePorts, pass: Pass): Promise<string> => {
-  const observed = await observe(ports, pass);
+export const reconcileDatastore = async (ports: ReconcilePorts, pass: Pass, observed: Observed): Promise<string> => {
   const action = planReconcile(observed);
   const applied = await apply(ports, pass, { ...observed, action });
   await page(ports, pass, applied);

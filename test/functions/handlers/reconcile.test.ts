@@ -5,7 +5,7 @@ import { stage } from '../../support/ports.ts';
 import { recordOf } from '../../support/readings.ts';
 import { fails, promotedIntent, publishedAs } from '../../support/run.ts';
 import { ago, config, east, instant, outside, sessions, west } from '../../support/sessions.ts';
-import { minuteLater } from '../reconcile/io/a-pass.ts';
+import { calm, minuteLater } from '../reconcile/io/a-pass.ts';
 
 const two = { ...config, datastores: { carts: sessions, sessions } };
 const invocation = { requestId: 'request-1', signal: new AbortController().signal };
@@ -92,6 +92,25 @@ test('if the journal is unreadable in an outage, people are told every hour what
   it.reality.dark.clear();
   await minutes(4);
   expect(it.pages.slice(1)).toMatchObject([{ subject: 'OK: sessions in us-west-2: ServiceUnavailable is over' }]);
+});
+
+test('a pass that has seen clients served, and then fails, does not observe a second time', async () => {
+  const it = calm();
+  const take = reconcile(it.ports, it.settings);
+  fails('journal.writeReconcile')(it);
+  let observations = 0;
+  const { readMember } = it.ports.topology;
+  Object.assign(it.ports.topology, {
+    readMember: (...asked: Parameters<typeof readMember>) => {
+      observations += Number(asked[0] === west);
+      return readMember(...asked);
+    },
+  });
+  for (let minute = 0; minute < 8; minute += 1) {
+    await expect(take({}, invocation)).rejects.toThrow();
+    minuteLater(it);
+  }
+  expect(observations).toBe(8);
 });
 
 test('Reconcile remembers the acknowledgement of another Region', async () => {

@@ -1,3 +1,4 @@
+import { observe } from '../../../../functions/reconcile/io/observe.ts';
 import { reconcileDatastore } from '../../../../functions/reconcile/io/reconcile.ts';
 import type { Pass } from '../../../../functions/reconcile/pass.ts';
 import type { Stage } from '../../../support/ports.ts';
@@ -7,16 +8,17 @@ import { afterCall, arnOf, dataArrives } from '../../../support/run.ts';
 import { ago, west } from '../../../support/sessions.ts';
 
 /** Runs `Reconcile` once in us-west-2, and returns its result. */
-export const turn = (it: Stage, parts: Partial<Pass> = {}): Promise<string> => {
+export const turn = async (it: Stage, parts: Partial<Pass> = {}): Promise<string> => {
   const { sessions } = it.settings.config.datastores;
   if (!sessions) throw new Error('the stage has the datastore sessions');
-  return reconcileDatastore(it.ports, {
+  const pass = {
     settings: it.settings,
     name: 'sessions',
     datastore: sessions,
     requestId: 'request-1',
     ...parts,
-  });
+  };
+  return reconcileDatastore(it.ports, pass, await observe(it.ports, pass));
 };
 
 /** Lets a minute pass in which `Probe` keeps looking. Data that has begun to arrive goes on while no Region is dark. */
