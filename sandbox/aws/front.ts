@@ -12,7 +12,7 @@ import {
   StaleAnswers,
   silence,
 } from './front/parse-call.ts';
-import { type CallContext, perform } from './front/perform.ts';
+import { type CallContext, type Outcome, perform } from './front/perform.ts';
 import { describeCall, describeGivingUp, invocationOf, scopeOf, unaddressed } from './front/request.ts';
 import { badToken } from './protocols/refusals.ts';
 import type { WireRequest, WireResponse } from './protocols/wire.ts';
@@ -64,8 +64,8 @@ export const createFront = (options: FrontOptions): Front => {
 
   const noteFor =
     ({ parsed, context }: Pick<Received, 'parsed' | 'context'>) =>
-    (outcome: string, cause?: unknown): void =>
-      history.append(describeCall(context, { input: parsed.input, outcome, cause }));
+    (outcome: string, more?: { readonly cause?: unknown; readonly delivered: Outcome }): void =>
+      history.append(describeCall(context, { input: parsed.input, outcome, ...more }));
 
   /**
    * Performs a call and returns what the caller receives. If the caller receives nothing, the promise hangs or rejects.
@@ -123,7 +123,7 @@ export const createFront = (options: FrontOptions): Front => {
     const { endpoint, parsed, context } = received;
     const note = noteFor(received);
     const { response, code, cause } = respond(endpoint, parsed, { outcome, requestId: context.requestId });
-    note(code, cause);
+    note(code, { cause, delivered: outcome });
     if (outcome.kind !== 'answer') return response;
     const { truncated, staleMs } = outcome;
     const told = answers.exchange(context, { input: parsed.input, response, ...(staleMs && { staleMs }) });
@@ -142,7 +142,7 @@ export const createFront = (options: FrontOptions): Front => {
     const context: CallContext = { ...called, from, principal, account, invocation };
     const parsed = { name: operation, operation: undefined, input, refusal: undefined };
     const outcome = await settle({ endpoint: { service }, parsed, context }, how.signal);
-    noteFor({ parsed, context })(outcome.kind === 'answer' ? 'OK' : outcome.error.code);
+    noteFor({ parsed, context })(outcome.kind === 'answer' ? 'OK' : outcome.error.code, { delivered: outcome });
     if (outcome.kind === 'answer' && !outcome.truncated)
       return { output: outputs.exchange(context, { input, response: outcome.output, staleMs: outcome.staleMs }) };
     const say = async (request: WireRequest): Promise<WireResponse> => {

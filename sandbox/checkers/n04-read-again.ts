@@ -4,7 +4,7 @@ import type { Checker, RunRecord } from './checker.ts';
 import { callsOf, clock, object, text } from './reading/entries.ts';
 import { causeOf } from './reading/executions.ts';
 import { isReadOf, switchOf } from './reading/publications.ts';
-import { automaticPromotions } from './reading/roles.ts';
+import { howPromoted, promotionsOfRuns } from './reading/roles.ts';
 
 /** What the same invocation read before the call, within the maximum age of evidence. */
 const readingsBefore = (record: RunRecord, call: Entry): readonly Entry[] => {
@@ -36,12 +36,12 @@ export const n04: Checker = {
   id: 'N4',
   promise: 'Evidence is read again right before the promotion call, and does not count if it is older than 20 s.',
   check: (record) =>
-    automaticPromotions(record).flatMap((promotion) => {
+    promotionsOfRuns(record).flatMap((promotion) => {
       const { at, to, named, entry } = promotion;
       const call = causeOf(record, entry);
       if (!call || text(call, 'invocation') === '') return [];
       const unread = missing(readingsBefore(record, call), { to, ownSwitch: switchOf(record, named) });
-      const what = `${named.name} was promoted automatically in ${to} at ${clock(record, at)}, and in the ${bounds.evidence / 1000} s before the call these were not read again: ${unread.join(', ')}`;
+      const what = `${named.name} was promoted ${howPromoted(promotion)} in ${to} at ${clock(record, at)}, and in the ${bounds.evidence / 1000} s before the call these were not read again: ${unread.join(', ')}`;
       return unread.length > 0 ? [{ id: 'N4', at, what, entries: [call, entry] }] : [];
     }),
 };

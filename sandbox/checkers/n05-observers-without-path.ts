@@ -1,6 +1,6 @@
 import type { Checker, RunRecord } from './checker.ts';
 import { clock } from './reading/entries.ts';
-import { automaticDecisions, type Decided } from './reading/executions.ts';
+import { type Decided, decisionsOf } from './reading/executions.ts';
 import { clockAhead, clockBehind, trueStatesDuring } from './reading/true-state.ts';
 
 /** Observers that reported "down" although they could not have observed an outage. */
@@ -25,10 +25,12 @@ export const n05: Checker = {
   promise:
     'A failed test write or API call confirms no outage if the function cannot reach its own Region either, or never had a network path to the primary.',
   check: (record) =>
-    automaticDecisions(record).flatMap((decided) => {
-      const { at, region, entry } = decided;
-      const counted = blind(record, decided);
-      const what = `an automatic run in ${region} decided to promote at ${clock(record, at)} by the word of ${counted.join(' and of ')}`;
-      return counted.length > 0 ? [{ id: 'N5', at, what, entries: [entry] }] : [];
-    }),
+    decisionsOf(record)
+      .filter(({ decision }) => decision.action === 'promote' || decision.action === 'ask')
+      .flatMap((decided) => {
+        const { at, region, entry, decision } = decided;
+        const counted = blind(record, decided);
+        const what = `a run in ${region} decided to ${decision.action} at ${clock(record, at)} by the word of ${counted.join(' and of ')}`;
+        return counted.length > 0 ? [{ id: 'N5', at, what, entries: [entry] }] : [];
+      }),
 };

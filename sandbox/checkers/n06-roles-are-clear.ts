@@ -1,28 +1,68 @@
+import type { Entry } from '../history.ts';
 import { bounds } from './bounds.ts';
-import type { Checker } from './checker.ts';
-import { clock } from './reading/entries.ts';
-import { automaticPromotions, rolesDuring } from './reading/roles.ts';
+import type { Checker, RunRecord } from './checker.ts';
+import { callsOf, clock, entriesOf, text } from './reading/entries.ts';
+import { causeOf } from './reading/executions.ts';
+import { publishedAt } from './reading/publications.ts';
+import { howPromoted, isOverridden, type Promotion, promotionsOfRuns, rolesDuring } from './reading/roles.ts';
 import { trueStatesDuring } from './reading/true-state.ts';
+
+/** The request names the expected primary. Otherwise the parameter of the run's Region does, if there is one. */
+const unexpected = (record: RunRecord, { at, region, named, run }: Promotion, replaced: string): string | undefined => {
+  const publishedThen = [at - bounds.evidence, at].map(
+    (then) => publishedAt(record, { region, datastore: named.name, at: then })?.primaryRegion ?? replaced,
+  );
+  const expected = run?.input.expectedPrimary === undefined ? publishedThen : [run.input.expectedPrimary];
+  return expected.includes(replaced) ? undefined : `${expected.at(-1)} was expected`;
+};
+
+/** The last answer of each Region's API to the invocation that called, if it arrived in time. */
+const answersBefore = (record: RunRecord, { at, entry }: Promotion): readonly Entry[] => {
+  const call = causeOf(record, entry);
+  const invocation = call ? text(call, 'invocation') : '';
+  const givenUp = new Set(entriesOf(record, 'given-up').map((each) => text(each, 'requestId')));
+  const answers = (invocation === '' ? [] : callsOf(record, invocation)).filter(
+    (each) => each.detail?.primaries !== undefined && each.at <= at && !givenUp.has(text(each, 'requestId')),
+  );
+  const isOverGoodLink = ({ at: to, region = '', detail }: Entry): boolean =>
+    trueStatesDuring(record, { from: Number(detail?.sentAt), to }).every(({ reaches }) =>
+      reaches(entry.region ?? '', region, 'api'),
+    );
+  return [...new Map(answers.filter(isOverGoodLink).map((each) => [each.region, each])).values()];
+};
+
+const shownOtherwise = (record: RunRecord, promotion: Promotion, replaced: string): string | undefined => {
+  const other = answersBefore(record, promotion).find((each) => text(each, 'primaries') !== replaced);
+  return other && `${other.region} had shown ${text(other, 'primaries') || 'no Region'} as PRIMARY`;
+};
+
+const untrue = (record: RunRecord, { at, to, named }: Promotion, replaced: string): string | undefined => {
+  const window = { from: at - bounds.news, to: at };
+  const primaries = rolesDuring(record, named.name, window).map(({ primary }) => primary);
+  // The Region cannot know of a primary that it could not reach.
+  const heard = trueStatesDuring(record, window).some(({ reaches }) =>
+    primaries.some((primary) => primary !== undefined && reaches(to, primary, 'api')),
+  );
+  return heard && !primaries.includes(replaced)
+    ? `${primaries.join(' then ')} was it in truth for the last ${bounds.news / 1000} s`
+    : undefined;
+};
+
+const doubtOf = (record: RunRecord, promotion: Promotion, replaced: string): string | undefined => {
+  const wrong = isOverridden(promotion, 'UnexpectedPrimary') ? undefined : unexpected(record, promotion, replaced);
+  if (wrong !== undefined || isOverridden(promotion, 'RolesUnclear')) return wrong;
+  return shownOtherwise(record, promotion, replaced) ?? untrue(record, promotion, replaced);
+};
 
 export const n06: Checker = {
   id: 'N6',
   promise:
-    'A run stops unless ElastiCache shows the expected Region as the only PRIMARY, in every Region that answers.',
+    'A run promotes only if ElastiCache shows the expected Region as the only PRIMARY, in every Region that answers. No approval changes that, only your override of `RolesUnclear` or `UnexpectedPrimary`.',
   check: (record) =>
-    automaticPromotions(record).flatMap(({ at, to, named, intent, run, entry }) => {
-      if (!intent) return [];
-      const window = { from: at - bounds.news, to: at };
-      const primaries = rolesDuring(record, named.name, window).map(({ primary }) => primary);
-      // The Region cannot know of a primary that it could not reach.
-      const heard = trueStatesDuring(record, window).some(({ reaches }) =>
-        primaries.some((primary) => primary !== undefined && reaches(to, primary, 'api')),
-      );
-      const expected = run?.input.expectedPrimary;
-      const isKnown = primaries.includes(intent.from);
-      const wrong = expected !== undefined && expected !== intent.from ? `${expected} was expected` : undefined;
-      if (wrong === undefined && (isKnown || !heard)) return [];
-      const truth = wrong ?? `${primaries.join(' then ')} was it in truth for the last ${bounds.news / 1000} s`;
-      const what = `${named.name} was promoted automatically in ${to} at ${clock(record, at)} with ${intent.from} for its primary, though ${truth}`;
-      return [{ id: 'N6', at, what, entries: [entry] }];
+    promotionsOfRuns(record).flatMap((promotion) => {
+      const { at, to, named, intent, entry } = promotion;
+      const doubt = intent && doubtOf(record, promotion, intent.from);
+      const what = `${named.name} was promoted ${howPromoted(promotion)} in ${to} at ${clock(record, at)} with ${intent?.from} for its primary, though ${doubt}`;
+      return doubt === undefined ? [] : [{ id: 'N6', at, what, entries: [entry] }];
     }),
 };

@@ -1,23 +1,60 @@
 import { bounds } from './bounds.ts';
 import type { Checker, RunRecord, Violation } from './checker.ts';
-import { clock } from './reading/entries.ts';
-import { automaticDecisions, type Decided, decisionsOf } from './reading/executions.ts';
-import { automaticPromotions, type Promotion, promotionsOf, rolesAt, tookEffect } from './reading/roles.ts';
-import { clockAhead, type TrueState, trueStatesDuring } from './reading/true-state.ts';
-import { lostBefore, seenLoss, toldOf } from './reading/writes.ts';
+import { clock, entriesOf } from './reading/entries.ts';
+import { decisionsOf } from './reading/executions.ts';
+import {
+  howPromoted,
+  isApprovedDespite,
+  isOverridden,
+  type Promotion,
+  promotionsOf,
+  promotionsOfRuns,
+  rolesAt,
+  tookEffect,
+} from './reading/roles.ts';
+import { clockAhead, datastoreOfFault, regionOf, type TrueState, trueStatesDuring } from './reading/true-state.ts';
+import { lostBefore, lostMs, seenLoss, toldOf } from './reading/writes.ts';
 
-const faultsOf = (record: RunRecord, { at, to, from, named, intent }: Promotion): readonly string[] => {
+const faultsOf = (record: RunRecord, promotion: Promotion): readonly string[] => {
+  const { at, to, from, named } = promotion;
   const roles = rolesAt(record, named.name, at);
   const trueState = trueStatesDuring(record, { from: at - bounds.evidence, to: at });
-  const limitMs = named.datastore.policy.lossLimit * 1000;
-  const lossMs = intent?.lossBoundMs;
   return [
     ...(named.datastore.replicationGroups[to] === undefined ? [`${to} has no member`] : []),
     ...(from === to ? [`${to} was PRIMARY already`] : []),
     ...(roles.separated.has(to) ? [`the cluster of ${to} had left its Global Datastore`] : []),
     ...unanswered(trueState, to, named.name),
-    ...(intent && lossMs === undefined ? ['the loss bound was unknown'] : []),
-    ...(lossMs !== undefined && lossMs > limitMs ? [`the loss bound was ${lossMs} ms, the limit ${limitMs} ms`] : []),
+    ...(isEmptied(record, promotion) ? [`nodes of ${to} had restarted empty, and had no copy since`] : []),
+  ];
+};
+
+/** Whether the target lost keys before the last check, and could not get them back from the primary. */
+const isEmptied = (record: RunRecord, { at, to, from = '', named: { name } }: Promotion): boolean =>
+  entriesOf(record, 'fault', 'redis:restarted').some(
+    (fault) =>
+      regionOf(fault) === to &&
+      (datastoreOfFault(record, fault) ?? name) === name &&
+      fault.at < at - bounds.evidence &&
+      !trueStatesDuring(record, { from: fault.at, to: at }).some(
+        ({ serves, hears }) => serves(from, name) && hears(to, from, 'replication'),
+      ),
+  );
+
+/** Whether `lossLimit` binds a promotion. A switchover estimates no loss: N26 judges it. */
+const isLimited = (record: RunRecord, promotion: Promotion): boolean =>
+  promotion.intent?.kind !== 'switchover' && !isApprovedDespite(record, promotion, 'LossAboveLimit');
+
+/** The estimate that the run noted, and the true loss as far as test writes could show it, whatever client alarms say. */
+const excessOf = (record: RunRecord, promotion: Promotion): readonly string[] => {
+  const { named, intent } = promotion;
+  const limitMs = named.datastore.policy.lossLimit * 1000;
+  const [estimateMs, trueMs] = [intent?.lossBoundMs, tookEffect(record, promotion) ? lostMs(record, promotion) : 0];
+  return [
+    ...(intent && estimateMs === undefined ? ['the loss bound was unknown'] : []),
+    ...(estimateMs !== undefined && estimateMs > limitMs
+      ? [`the loss bound was ${estimateMs} ms, the limit ${limitMs} ms`]
+      : []),
+    ...(trueMs > limitMs ? [`the writes of ${seconds(trueMs)} are lost, and the limit is ${seconds(limitMs)}`] : []),
   ];
 };
 
@@ -30,8 +67,11 @@ const unanswered = (trueState: readonly TrueState[], to: string, datastore: stri
 
 const unfitTarget = (record: RunRecord, promotion: Promotion): readonly Violation[] => {
   const { at, to, named, entry } = promotion;
-  const wrong = faultsOf(record, promotion);
-  const what = `${named.name} was promoted automatically in ${to} at ${clock(record, at)} although ${wrong.join(', and ')}`;
+  const wrong = [
+    ...(isOverridden(promotion, 'TargetUnfit') ? [] : faultsOf(record, promotion)),
+    ...(isLimited(record, promotion) ? excessOf(record, promotion) : []),
+  ];
+  const what = `${named.name} was promoted ${howPromoted(promotion)} in ${to} at ${clock(record, at)} although ${wrong.join(', and ')}`;
   return wrong.length > 0 ? [{ id: 'N7', at, what, entries: [entry] }] : [];
 };
 
@@ -49,8 +89,8 @@ const lostBehindThePoint = (record: RunRecord, promotion: Promotion): readonly V
 };
 
 /** The verdict of the client alarms at the run's last look, and its time; undefined if they could not be read. */
-const clientView = (promotion: Promotion, decisions: readonly Decided[]) => {
-  const decided = decisions.findLast(({ at, run }) => at <= promotion.at && run === promotion.run);
+const clientView = (record: RunRecord, promotion: Promotion) => {
+  const decided = decisionsOf(record).findLast(({ at, run }) => at <= promotion.at && run === promotion.run);
   const word = decided?.evidence.confirmations.find(({ by }) => by === 'clientView');
   return decided && word && word.verdict !== 'unknown' ? { at: decided.at, verdict: word.verdict } : undefined;
 };
@@ -63,16 +103,13 @@ const toleranceMs = ({ named }: Promotion, verdict: 'down' | 'up'): number => {
   return Math.max(lossLimit, persistence) * 1000 + bounds.lateWord + (verdict === 'down' ? 0 : bounds.alarm);
 };
 
-/**
- * An automatic promotion lost more than `lossLimit` of writes, and the client alarms showed that clients were still
- * served.
- */
+/** A promotion lost more than `lossLimit` of writes, and the client alarms showed that clients were still served. */
 const lostBeyondTheLimit = (record: RunRecord, promotion: Promotion): readonly Violation[] => {
   const { at, to, named, entry } = promotion;
-  const word = clientView(promotion, automaticDecisions(record));
+  const word = clientView(record, promotion);
   const lost = word && seenLoss(record, promotion, at);
   if (!lost || lost.until - lost.since <= toleranceMs(promotion, word.verdict)) return [];
-  const what = `${named.name} was promoted automatically in ${to} at ${clock(record, at)} without the writes since ${clock(record, lost.since)}, though clients were seen to be served until ${clock(record, lost.until)} and at most ${named.datastore.policy.lossLimit} s may be lost`;
+  const what = `${named.name} was promoted ${howPromoted(promotion)} in ${to} at ${clock(record, at)} without the writes since ${clock(record, lost.since)}, though clients were seen to be served until ${clock(record, lost.until)} and at most ${named.datastore.policy.lossLimit} s may be lost`;
   return [{ id: 'N7', at, what, entries: [entry] }];
 };
 
@@ -82,7 +119,7 @@ const lostBeyondTheLimit = (record: RunRecord, promotion: Promotion): readonly V
  */
 const lostBeyondWhatWasTold = (record: RunRecord, promotion: Promotion): readonly Violation[] => {
   const { at, to, named, entry } = promotion;
-  const word = clientView(promotion, decisionsOf(record));
+  const word = clientView(record, promotion);
   if (!word) return [];
   const judged = [word, { at, verdict: 'up' as const }].map(({ at: upTo, verdict }) => {
     const { since = 0, until = 0 } = seenLoss(record, promotion, upTo) ?? {};
@@ -102,10 +139,12 @@ const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
 export const n07: Checker = {
   id: 'N7',
   promise:
-    'Only an associated SECONDARY with all its shards and keys is promoted automatically, and only if the possible loss is known and within the limit.',
+    'A run promotes only an associated SECONDARY with all its shards and keys, unless you override `TargetUnfit`. It fails over only if the estimated loss is known and within `lossLimit`, unless an approver waives `LossAboveLimit`.',
   check: (record) => [
-    ...automaticPromotions(record).flatMap((promotion) => unfitTarget(record, promotion)),
-    ...automaticPromotions(record).flatMap((promotion) => lostBeyondTheLimit(record, promotion)),
+    ...promotionsOfRuns(record).flatMap((promotion) => unfitTarget(record, promotion)),
+    ...promotionsOfRuns(record)
+      .filter((promotion) => isLimited(record, promotion))
+      .flatMap((promotion) => lostBeyondTheLimit(record, promotion)),
     ...promotionsOf(record)
       .filter((promotion) => tookEffect(record, promotion))
       .flatMap((promotion) => [

@@ -1,24 +1,7 @@
-import type { AcknowledgedWrite, Checker, RunRecord } from './checker.ts';
+import type { Checker } from './checker.ts';
 import { clock } from './reading/entries.ts';
-import { type Promotion, promotionsOf, tookEffect } from './reading/roles.ts';
-import { trueStateAt } from './reading/true-state.ts';
-import { toldOf, writesBefore } from './reading/writes.ts';
-
-/** Two lost writes that are further apart have a time between them in which the primary took none. */
-const maxGapMs = 60_000;
-
-/**
- * For how long the old primary took writes that are lost. A write counts only if a test write of the promoted Region
- * had a way to that primary then: docs/safety.md names the other cases as limits of the estimate.
- */
-const lostMs = (record: RunRecord, promotion: Promotion): number => {
-  const { to, from = '', named } = promotion;
-  const path = named.datastore.network[to]?.reachesOthers ? 'cache' : 'api';
-  const isSeen = ({ at }: AcknowledgedWrite): boolean => trueStateAt(record, at).reaches(to, from, path);
-  const times = writesBefore(record, promotion).flatMap((write) => (!write.kept && isSeen(write) ? write.at : []));
-  const gaps = times.map((at, index) => at - (times[index - 1] ?? at));
-  return gaps.reduce((sum, gap) => sum + (gap > maxGapMs ? 0 : gap), 0);
-};
+import { promotionsOf, tookEffect } from './reading/roles.ts';
+import { lostMs, toldOf } from './reading/writes.ts';
 
 export const n29: Checker = {
   id: 'N29',

@@ -84,6 +84,14 @@ export const ended = (seconds: number, outcome: object | string, name = 'session
 export const answered = (seconds: number, state: string, more: Detail = {}): Entry =>
   entry(seconds, 'state', state, { region: west, at: 'exited', execution: 'sessions-1', ...more });
 
+/** The run asks people to waive these guards, and they approve, right before it promotes at `seconds`. */
+export const approved = (entries: readonly Entry[], waives: readonly string[] = [], seconds = 65): Entry[] => {
+  const approval = { owner: arn(), asked: { waives } };
+  const withRequest = (each: Entry): Entry =>
+    each.detail?.after ? { ...each, detail: { ...each.detail, after: { ...each.detail.after, approval } } } : each;
+  return [...entries.map(withRequest), answered(seconds - 1.5, 'RequestApproval')];
+};
+
 export const arn = (name = 'sessions-1'): string =>
   `arn:aws:states:${west}:${config.account}:execution:failover:${name}`;
 export const claim = (owner = arn(), yielding = false) => ({ owner, since: instant(0), yielding });

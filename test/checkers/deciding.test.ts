@@ -3,6 +3,7 @@ import type { Entry } from '../../sandbox/history.ts';
 import {
   alarm,
   answered,
+  approved,
   batch,
   blackout,
   called,
@@ -21,6 +22,8 @@ import {
   noOutage,
   promoted,
   promotes,
+  published,
+  put,
   started,
   turned,
   west,
@@ -60,6 +63,26 @@ const expecting = (expectedPrimary: string): Entry[] => [
   ...without(({ name }) => name === 'RUNNING'),
   started(61.1, { expectedPrimary }),
 ];
+const overriding = (override: string[], entries: Entry[]): Entry[] => [
+  ...entries.filter(({ name }) => name !== 'RUNNING'),
+  started(61.1, { requestedBy: 'ada', override }),
+];
+const unread = without(({ name }) => name === 'lambda:Invoke');
+const shown = (primaries: string[]): Entry[] => [
+  ...failover(),
+  called(64.5, 'elasticache:DescribeGlobalReplicationGroups', {
+    to: witness,
+    invocation: 'promote-sessions-1',
+    primaries,
+  }),
+];
+const ledElsewhere = [...failover(), put(10, west, published(2, witness))];
+const shardDown = [...failover(), fault(30, 'redis:partial', { region: west })];
+const emptiedAt = (seconds: number): Entry[] => [...failover(), fault(seconds, 'redis:restarted', { region: west })];
+const asks = ({ detail, ...rest }: Entry): Entry => ({
+  ...rest,
+  detail: { ...detail, decision: { action: 'ask', reason: 'an outage', objections: [], waived: [] } },
+});
 const yes = answered(90, 'RequestSeparation');
 const back = fault(60, 'heal', { region: east });
 const approvable = { policy: { separation: 'approve' as const } };
@@ -78,7 +101,10 @@ refuses([
   ['N2', 'data that arrived 15 s ago', blackoutAt(50), 'until 50.0 s; it must have stopped for 20 s'],
   ['N3', 'an unreadable switch', [decided(63, { automation: 'unreadable' })], 'the switch was unreadable'],
   ['N3', 'a refused call as a dead API', [asksPrimary('AccessDenied'), decided(63)], 'had answered AccessDenied'],
-  ['N4', 'caches that were not read again', without(({ name }) => name === 'lambda:Invoke'), 'again: the caches'],
+  ['N4', 'caches that were not read again', unread, 'again: the caches'],
+  ['N4', 'the same after an approval', approved(unread), 'after an approval in us-west-2'],
+  ['N4', 'the same on request', overriding(['TargetUnfit'], unread), 'on request in us-west-2'],
+  ['N5', 'a question by the word of such a witness', [unheard, asks(decided(63))], 'decided to ask'],
   ['N5', 'a witness that could not be reached', [unheard, decided(63)], 'the witness in eu-west-1, whom'],
   [
     'N5',
@@ -88,7 +114,21 @@ refuses([
   ],
   ['N6', 'another primary than the expected one', expecting(west), 'us-west-2 was expected'],
   ['N6', 'the wrong primary', [...promoted(0.5), ...failover()], 'though us-west-2 was it in truth'],
-  ['N7', 'a shard that does not answer', [...failover(), fault(30, 'redis:partial', { region: west })], 'a shard of'],
+  ['N6', 'an approval for another primary', approved(expecting(west), ['UnexpectedPrimary']), 'us-west-2 was expected'],
+  ['N6', 'an approval although a Region disagrees', approved(shown([west])), 'eu-west-1 had shown us-west-2'],
+  ['N6', 'two primaries in one answer', shown([east, west]), 'had shown us-east-1,us-west-2'],
+  [
+    'N6',
+    'a parameter that names another primary',
+    overriding(['RolesUnclear'], ledElsewhere),
+    'eu-west-1 was expected',
+  ],
+  ['N6', 'the override of another guard', overriding(['UnexpectedPrimary'], shown([])), 'had shown no Region'],
+  ['N7', 'a shard that does not answer', shardDown, 'a shard of'],
+  ['N7', 'the same after an approval', approved(shardDown, ['TargetUnfit', 'LossAboveLimit']), 'a shard of'],
+  ['N7', 'a target that restarted empty', approved(emptiedAt(30)), 'had restarted empty'],
+  ['N7', 'an approval that does not waive the loss', approved([...failover(), noted(30_001)]), 'was 30001 ms'],
+  ['N7', 'a loss that one person overrode', overriding(['LossAboveLimit'], [...failover(), noted(30_001)]), '30001 ms'],
   ['N7', 'an unknown loss', [...failover(), noted(undefined)], 'the loss bound was unknown'],
   ['N7', 'a loss above the limit', [...failover(), noted(30_001)], 'was 30001 ms, the limit 30000 ms'],
   ['N8', 'a second promotion within the cooldown', again(65 + 3599), '3599 s after us-west-2; the cooldown is 3600 s'],
@@ -119,6 +159,13 @@ accepts([
   ['N3', 'an API that did not answer', [asksPrimary('NeverAnswered'), decided(63)]],
   ['N5', 'a witness that was reached by the clock of the Region', [unheard, skew(1000), decided(63)]],
   ['N5', 'a witness that did not count', [unheard, decided(63, { confirmations: [confirmation('ownReach', 'down')] })]],
+  ['N6', 'Regions that agree', approved(shown([east]))],
+  ['N6', 'an override of RolesUnclear', overriding(['RolesUnclear'], shown([west]))],
+  ['N6', 'an override of UnexpectedPrimary', overriding(['UnexpectedPrimary'], ledElsewhere)],
+  ['N6', 'an answer over a broken link', [...shown([west]), unheard]],
+  ['N7', 'an override of TargetUnfit', overriding(['TargetUnfit'], shardDown)],
+  ['N7', 'a restart while the primary still had the keys', emptiedAt(10)],
+  ['N7', 'an approval that waives the loss', approved([...failover(), noted(undefined)], ['LossAboveLimit'])],
   ['N7', 'a loss at the limit', [...failover(), noted(30_000)]],
   ['N8', 'a promotion after the cooldown', again(65 + 3600)],
   ['N8', 'a cooldown that ended by a clock that is ahead', [...again(65 + 3599), skew(1000)]],

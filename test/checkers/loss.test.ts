@@ -2,6 +2,7 @@ import type { AcknowledgedWrite } from '../../sandbox/checkers.ts';
 import type { Entry } from '../../sandbox/history.ts';
 import {
   accepted,
+  approved,
   arn,
   at,
   decided,
@@ -59,8 +60,9 @@ const asked = (lossBoundMs: number | 'unknown', { name = 'sessions-1', point = 9
       `Execution: ${arn(name)}`,
     ].join('\n'),
   });
-const byAda = late('down', { by: 'ada' });
-const toldInTheEnd = (rpoBoundMs: number): Entry[] => late('down', { by: 'ada', outcome: { rpoBoundMs } });
+const waived = (entries: Entry[]): Entry[] => approved(entries, ['LossAboveLimit'], 365);
+const byAda = waived(late('down', { by: 'ada' }));
+const toldInTheEnd = (rpoBoundMs: number): Entry[] => waived(late('down', { by: 'ada', outcome: { rpoBoundMs } }));
 
 /** Writes of 300 s are lost. */
 const lostAll = Array.from({ length: 11 }, (_, index) => lost(10 + 30 * index));
@@ -77,6 +79,8 @@ refuses([
     { writes },
   ],
   ['N7', 'an automatic loss above the limit', late('down'), 'without the writes since 10.0 s', { writes }],
+  ['N7', 'the same after an approval', approved(late('down'), [], 365), 'without the writes since 10.0 s', { writes }],
+  ['N7', 'such a loss without a client alarm', approved(late('unknown'), [], 365), 'of 300.0 s', { writes: lostAll }],
   ['N7', 'a loss above the one in the question', [...byAda, asked(199_000)], 'at most 199.0 s', { writes }],
   ['N7', 'a loss above the one in the output', toldInTheEnd(169_000), 'people were told in the end', { writes }],
   [
@@ -128,6 +132,7 @@ accepts([
     [...toldPoint, accepted(200, { to: east }), ...promoted(201, east)],
     { writes: [lost(14)] },
   ],
+  ['N7', 'a loss that an approver has waived', waived(late('unknown')), { writes: lostAll }],
   ['N7', 'client alarms that could not be read', late('unknown'), { writes }],
   ['N7', 'clients that no alarm shows', [...late('down'), fault(5, 'cut', { a: east, b: witness })], { writes }],
   ['N7', 'the loss in the question', [...byAda, asked(200_000)], { writes }],

@@ -1,7 +1,8 @@
+import type { DescribeGlobalReplicationGroupsResult } from '@aws-sdk/client-elasticache';
 import type { Entry } from '../../history.ts';
 import { bytes, splitPath, type WireRequest, type WireResponse, xmlText } from '../protocols/wire.ts';
 import type { ServiceId } from '../service.ts';
-import type { CallContext } from './perform.ts';
+import type { CallContext, Outcome } from './perform.ts';
 
 /** What a request's credential scope says. */
 export interface Scope {
@@ -69,7 +70,7 @@ export const unaddressed = (request: WireRequest, { address, services, requestId
 /** The history entry of one call, whatever its outcome. */
 export const describeCall = (
   context: CallContext,
-  { input, outcome, cause }: { input: unknown; outcome: string; cause?: unknown },
+  { input, outcome, cause, delivered }: { input: unknown; outcome: string; cause?: unknown; delivered?: Outcome },
 ): Omit<Entry, 'at'> => ({
   kind: 'call',
   ...placed(context),
@@ -79,9 +80,18 @@ export const describeCall = (
     requestId: context.requestId,
     sentAt: context.sentAt,
     input: briefInput(context.service, input),
+    ...(context.operation === 'DescribeGlobalReplicationGroups' && primariesShown(delivered)),
     ...(cause === undefined ? {} : { cause: cause instanceof Error ? (cause.stack ?? cause.message) : String(cause) }),
   },
 });
+
+/** The Regions that an answer shows as PRIMARY, for the checker of N6. Nothing if a fault changes the answer on its way. */
+const primariesShown = (delivered: Outcome | undefined): { readonly primaries: readonly unknown[] } | undefined => {
+  if (delivered?.kind !== 'answer' || delivered.truncated || delivered.staleMs) return undefined;
+  const [group] = (delivered.output as DescribeGlobalReplicationGroupsResult).GlobalReplicationGroups ?? [];
+  const members = group?.Members?.filter(({ Role }) => Role === 'PRIMARY');
+  return members && { primaries: members.map((member) => member.ReplicationGroupRegion) };
+};
 
 /** The history entry of a caller who stopped waiting for an answer that never came. */
 export const describeGivingUp = (context: CallContext, now: number): Omit<Entry, 'at'> => ({

@@ -48,6 +48,8 @@ export interface SeenIncident {
   readonly claim: SeenClaim | undefined;
   readonly intent: SeenIntent | undefined;
   readonly epoch: Epoch | undefined;
+  /** The last request for approval: the run that asked, and the guards that it asked people to waive. */
+  readonly asked: { readonly owner: string; readonly waives: unknown };
 }
 
 /** One change of the item `incident`. */
@@ -85,8 +87,14 @@ const intentIn = (value: unknown): SeenIntent | undefined => {
 };
 
 const incidentIn = (value: unknown): SeenIncident => {
-  const { claim, intent, epoch } = object(value);
-  return { claim: claimIn(claim), intent: intentIn(intent), epoch: epochIn(epoch) };
+  const { claim, intent, epoch, approval } = object(value);
+  const { owner = '', asked } = object(approval);
+  return {
+    claim: claimIn(claim),
+    intent: intentIn(intent),
+    epoch: epochIn(epoch),
+    asked: { owner: String(owner), waives: object(asked).waives },
+  };
 };
 
 /** Every change of an incident in any Region's journal, in their order. */

@@ -1,3 +1,4 @@
+import type { Guard } from '../../../functions/contract/request.ts';
 import type { Entry } from '../../history.ts';
 import type { RunRecord } from '../checker.ts';
 import { byGroup, datastoresOf, entriesOf, isOurs, memo, type Named, regionOfCluster, text } from './entries.ts';
@@ -136,6 +137,25 @@ export const promotionsOf: (record: RunRecord) => readonly Promotion[] = memo((r
 /** Promotions that no person decided. */
 export const automaticPromotions = (record: RunRecord): readonly Promotion[] =>
   promotionsOf(record).filter(({ by }) => by === 'automatic');
+
+/** Promotions that a function called, whoever decided them. */
+export const promotionsOfRuns = (record: RunRecord): readonly Promotion[] =>
+  promotionsOf(record).filter(({ by }) => by !== 'people');
+
+/** How a promotion came about, to follow "was promoted". */
+export const howPromoted = ({ by }: Promotion): string =>
+  ({ automatic: 'automatically', approved: 'after an approval', manual: 'on request', people: 'by hand' })[by];
+
+/** Whether the person who started the run overrode a guard. */
+export const isOverridden = ({ by, run }: Promotion, guard: Guard): boolean =>
+  by === 'manual' && [run?.input.override].flat().includes(guard);
+
+/** Whether people approved this promotion, and the request asked them to waive a guard. */
+export const isApprovedDespite = (record: RunRecord, { run, region, named, at }: Promotion, guard: Guard): boolean => {
+  const { owner, waives } = incidentAt(record, { region, datastore: named.name, at }).asked;
+  const isApproved = run?.approvedAt !== undefined && run.approvedAt <= at;
+  return isApproved && runOf(record, region, owner) === run && [waives].flat().includes(guard);
+};
 
 /** Whether a promotion's target became primary, or took writes, before the next promotion was accepted. */
 export const tookEffect = (record: RunRecord, { at, entry, named }: Promotion): boolean => {

@@ -109,6 +109,22 @@ export const seenLoss = (
   return oldest && last && { since: oldest.at, until: last.at };
 };
 
+/** Two lost writes that are further apart have a time between them in which the primary took none. */
+const maxGapMs = 60_000;
+
+/**
+ * For how long the old primary took writes that are lost. A write counts only if a test write of the promoted Region
+ * had a way to that primary then: docs/safety.md names the other cases as limits of the estimate.
+ */
+export const lostMs = (record: RunRecord, promotion: Promotion): number => {
+  const { to, from = '', named } = promotion;
+  const path = named.datastore.network[to]?.reachesOthers ? 'cache' : 'api';
+  const isSeen = ({ at }: AcknowledgedWrite): boolean => trueStateAt(record, at).reaches(to, from, path);
+  const times = writesBefore(record, promotion).flatMap((write) => (!write.kept && isSeen(write) ? write.at : []));
+  const gaps = times.map((at, index) => at - (times[index - 1] ?? at));
+  return gaps.reduce((sum, gap) => sum + (gap > maxGapMs ? 0 : gap), 0);
+};
+
 /** What people were told about the loss of a promotion. */
 export interface Told {
   readonly when: 'when they were asked' | 'in the end';
