@@ -43,10 +43,10 @@ export const scenarioOf = (cell: Cell, onYes: () => void): Scenario => {
       heal();
       if (!heals) return;
       if (cell.flow === 'help') return await stage.advance(minuteMs);
+      if (mayBeSeparating(cell)) await stage.advance(hourMs);
       await begin(stage);
       if (mayAsk(cell)) answerWhenAsked(stage, onYes);
-      const within = PUBLISHED_WITHIN_MS + (mayBeSeparating(cell) ? hourMs : 0);
-      await stage.until('the primary to be published', () => isDone(stage), { within });
+      await stage.until('the primary to be published', () => isDone(stage), { within: PUBLISHED_WITHIN_MS });
     },
   };
 };
