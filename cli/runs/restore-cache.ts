@@ -8,7 +8,7 @@ import { names } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { type Restoration, RestoreReport, RestoreState } from '../../functions/contract/restore.ts';
 import { areAnyStranded } from '../../functions/publication/dns-lines.ts';
-import { ended } from '../../functions/shared/sentence.ts';
+import { ended, sentenceOf } from '../../functions/shared/sentence.ts';
 import { storedAdvice } from '../../functions/shared/stored-advice.ts';
 import { durationOf, minuteMs } from '../../functions/shared/time.ts';
 import { judgeCache } from '../caches/cache-clients.ts';
@@ -177,7 +177,7 @@ const verdictOf = ({ end }: EndedRun): Advice | undefined => {
     passed: `The restore test passed.${rest}`,
     held: obstacles.length > 0 ? 'The run stopped, and changed nothing.' : ended(`Clients were not moved: ${reason}`),
     yielded: ended(`The test ended early: ${reason}`),
-    failed: storedAdvice(ended(`The run failed: ${reason}`)),
+    failed: storedAdvice(`The run failed. ${sentenceOf(reason)}`),
   };
   return verdicts[outcome];
 };

@@ -7,7 +7,7 @@ import { names } from '../contract/names.ts';
 import type { LastTests, RestoreFinding } from '../contract/restore-checks.ts';
 import type { restoreFindings } from '../problems/catalogue.ts';
 import { isBlocking, type Problem, reasonOf } from '../problems/problem.ts';
-import { ended } from '../shared/sentence.ts';
+import { ended, sentenceOf } from '../shared/sentence.ts';
 import { dateOf, dayMs, durationOf, hourMs, minuteMs } from '../shared/time.ts';
 import { clusterOrder, lostSettings } from './create-cluster-request.ts';
 
@@ -32,7 +32,7 @@ export const testFindings = (
 ): readonly Finding[] => {
   const command = print(deployment, gdf(`restore ${name} --test`));
   if (failed) {
-    const detail = `The restore test of ${dateOf(failed.at)} failed: ${failed.reason}`;
+    const detail = `The restore test of ${dateOf(failed.at)} failed. ${sentenceOf(failed.reason)}`;
     return [{ reason: 'RestoreTestFailed', subject: 'test', detail, todo: `Correct that, and run: ${command}` }];
   }
   const untested = (detail: string): Finding[] => [

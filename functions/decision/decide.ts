@@ -186,7 +186,7 @@ export const afterApproval = (second: Decision, known: readonly Guard[]): Decisi
         ...second,
         action: 'hold',
         code: fresh.guard,
-        reason: `this was found only after the approval: ${fresh.guard}: ${fresh.reason}`,
+        reason: `this was found only after the approval. ${fresh.guard}: ${fresh.reason}`,
       }
     : { ...second, action: 'promote', reason: `approved, although ${second.reason}` };
 };

@@ -94,7 +94,7 @@ export const checkPromotion =
     // `SeparateRegion` would refuse the call, so people are not asked.
     const second = lastResort ? secondSeparationDoubt(valueIfAnswered(group), subject) : undefined;
     if (second !== undefined)
-      throw new SeparationNotCalled(withCode('SecondSeparation', `PlanChanged: ${second}; ${progress.detail}`));
+      throw new SeparationNotCalled(withCode('SecondSeparation', `${second}; ${progress.detail}`));
     const detail = failure ? describeError(failure) : progress.detail;
     return {
       done: false,

@@ -158,7 +158,7 @@ export const differences = {
   },
   AutomationOff: {
     summary: 'a change is due, but automation is off',
-    todo: 'Turn automation on again, by the switch or in failover.config.ts. Until then this Region does not move clients.',
+    todo: 'Turn automation on again, by the switch or in failover.config.ts. Until then the Region does not move clients.',
     blocks: true,
     explains: 'dns',
   },

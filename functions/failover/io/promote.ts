@@ -152,7 +152,7 @@ const stopIfOvertaken = async (
         readPublishedIn(ports, { region: rival, name }),
       ]);
       const overtaken = overtakenBy(observation, { rival, from, group, published });
-      if (overtaken) throw new PlanChanged(withCode('NoLongerNeeded', `another Region was faster: ${overtaken}`));
+      if (overtaken) throw new PlanChanged(withCode('NoLongerNeeded', `another Region was faster. ${overtaken}`));
     }),
   );
 };

@@ -13,7 +13,7 @@ import { whoCanWrite } from '../../health/availability.ts';
 import { signsOf } from '../../health/signs.ts';
 import { workflowLink } from '../../shared/console-link.ts';
 import { rebuilding } from '../../shared/runbook-link.ts';
-import { ended } from '../../shared/sentence.ts';
+import { ended, sentenceOf } from '../../shared/sentence.ts';
 import { timeOf } from '../../shared/time.ts';
 import { statedSeconds } from './figures.ts';
 import { gdfCommand } from './gdf-command.ts';
@@ -163,7 +163,7 @@ const ofSeparation = (facts: QuestionPageInput): Pick<Page, 'facts' | 'details'>
       `If ${primary} is alive, it goes on taking writes. They never reach ${region}.`,
     ],
     details: [
-      ended(`The result of the promotion: ${detail}`),
+      `The promotion was called. ${sentenceOf(String(detail))}`,
       'The check before the promotion found:',
       ...evidenceLines(assessment.evidence),
     ],

@@ -12,7 +12,7 @@ import { isDenial, isThrottled } from '../../shared/call-result.ts';
 import { formatEpoch } from '../../shared/epoch.ts';
 import { describeCaught, provesSafeToRepeat } from '../../shared/errors.ts';
 import { anotherError } from '../../shared/runbook-link.ts';
-import { ended } from '../../shared/sentence.ts';
+import { ended, sentenceOf } from '../../shared/sentence.ts';
 import { timeOf } from '../../shared/time.ts';
 import { gdfCommand } from './gdf-command.ts';
 import { comeBackEmpty, todoLine } from './lines.ts';
@@ -58,7 +58,7 @@ export const helpPage = (facts: HelpPageInput): Page => {
     todo: isOver ? todoLine(availability) : whatToDo(facts, isPlanned),
     facts: [
       ended(
-        `The ${isPlanned ? 'switchover' : isAdoption(facts.intent) ? 'run' : 'failover'} failed: ${wasDenied(facts) ? `${error.Error}: IAM denied the call` : describeCaught(error)}`,
+        `The ${isPlanned ? 'switchover' : isAdoption(facts.intent) ? 'run' : 'failover'} failed. ${wasDenied(facts) ? `${error.Error}: IAM denied the call` : sentenceOf(describeCaught(error))}`,
       ),
       ...warning(facts),
       ...done(facts),

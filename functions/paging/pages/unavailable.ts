@@ -139,7 +139,7 @@ export const reconcileFailsPage = (facts: ReconcileFailure): Page => {
     todo: wordsOf(nextStep(known)),
     facts: [
       `Reconcile has failed since ${timeOf(failure.since)}. Until it works, ${region} promotes and publishes nothing.`,
-      ended(`The failure: ${failure.reason}: ${failure.detail}`),
+      ended(`${failure.reason}: ${failure.detail}`),
       ...(evidence.roles.here === 'PRIMARY' ? [] : lossLines({ ...evidence, confirmations: [] })),
     ],
     // Neither the witness nor the client alarms were asked, and what `Probe` remembers cannot be read.

@@ -147,10 +147,11 @@ export const raiseFence = async (
   const held = isHere && isShort ? await renewFence(ports, observation, fence) : fence;
   if (isHere && held.broken === undefined) return held;
   await lowerFence(ports, observation, fence);
-  if (held.broken !== undefined) throw new PlanChanged(`FenceUnavailable: ${held.broken}`);
+  if (held.broken !== undefined)
+    throw new PlanChanged(`the switchover stopped before its call. FenceUnavailable: ${held.broken}`);
   throw new PlanChanged(
     obstacle
-      ? `${obstacle.guard}: ${obstacle.reason}`
+      ? `the switchover stopped before its call. ${obstacle.guard}: ${obstacle.reason}`
       : `LagTooHigh: the last write of ${primary.region} did not arrive within ${maxLagMs / 1000} s`,
   );
 };

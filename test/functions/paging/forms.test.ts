@@ -93,6 +93,10 @@ test.each(allPages)('%s can be read at once', (_, page) => {
   const prose = [lead, facts, ...rest].flat().filter((line) => !/^(aws |gdf |\{|\s*--)/.test(line));
   expect(prose.filter((line) => unreadable.test(line))).toEqual([]);
   expect(facts.filter((line) => line.length > 160)).toEqual([]);
+  // A cause of a cause begins a sentence of its own.
+  expect(facts.filter((line) => /: [A-Z]\w+: /.test(line) && !/^(Overridden|Would stop|To fix)/.test(line))).toEqual(
+    [],
+  );
 });
 
 test('facts beyond the eighth follow the commands, and details stay together', () => {
