@@ -112,6 +112,7 @@ const remarksIn = (status: Status): readonly Remark[] => {
   const cutOff = where(regions, (reading) => cutLink(reading, status).length > 0);
   return [
     ...cutOff.map((region): Remark => ({ code: 'CheckLink', region })),
+    ...(status.firing ?? []).map(({ name, region }): Remark => ({ code: 'CheckClients', reason: name, region })),
     ...noted.filter(({ code }) => code === 'WatchObstacle'),
     ...alarms.map(({ reason, region }): Remark => ({ code: 'ReadAlarm', reason, region })),
     ...(inOutage === undefined ? [] : [{ code: 'AwaitOutageEnd', region: inOutage } as const]),

@@ -1,3 +1,4 @@
+import { monitoring } from '../../functions/aws/monitoring.ts';
 import type { Datastore } from '../../functions/contract/config.ts';
 import type { Intent } from '../../functions/contract/journal.ts';
 import type { Region } from '../../functions/contract/region.ts';
@@ -25,6 +26,8 @@ export interface Status {
   readonly record?: CallResult<string | undefined>;
   readonly flag?: FlagReading | undefined;
   readonly gameDay?: RunningGameDay | undefined;
+  /** The client alarms that were seen in ALARM. A test write may pass while applications are locked out. */
+  readonly firing?: Datastore['clientAlarms'];
   /** The last change of the primary in the journals, or the Region that noted it but does not answer. */
   readonly lastChange: Intent | { readonly unreadIn: Region } | undefined;
 }
@@ -33,11 +36,12 @@ export interface Status {
 export const readStatus = async (session: Session, name: string, inFile: Datastore): Promise<Status> => {
   const { dns, replicationGroups } = inFile;
   const members = Object.keys(replicationGroups);
-  const [regions, record, flag, gameDay] = await Promise.all([
+  const [regions, record, flag, gameDay, firing] = await Promise.all([
     Promise.all(members.map((region) => readRegion(session, { region, name, datastore: inFile }))),
     dns === 'none' ? undefined : readDnsTarget(session, dns),
     readFlag(session, name, inFile),
     readGameDay(session, [name, inFile]),
+    readFiring(session, inFile),
   ]);
   const readAt = Date.now();
   const datastore = asDeployed(inFile, regions);
@@ -50,8 +54,18 @@ export const readStatus = async (session: Session, name: string, inFile: Datasto
     ...(record && { record }),
     flag,
     gameDay: valueIfAnswered(gameDay),
+    firing,
     lastChange: lastChangeIn(regions),
   };
+};
+
+const readFiring = async (session: Session, { clientAlarms }: Datastore): Promise<Datastore['clientAlarms']> => {
+  const read = clientAlarms.map(async (alarm) => {
+    const { region, name } = alarm;
+    const found = await session.inTime(region, monitoring(session.world(region)).readAlarms(region, [name]));
+    return valueIfAnswered(found)?.[0]?.state === 'ALARM' ? [alarm] : [];
+  });
+  return (await Promise.all(read)).flat();
 };
 
 const lastChangeIn = (regions: readonly RegionReading[]): Status['lastChange'] => {

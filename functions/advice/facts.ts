@@ -78,7 +78,7 @@ export interface Located {
 }
 
 export type Remark =
-  | ({ readonly code: 'ReadAlarm' | 'WatchObstacle' | 'AwaitEnd' } & Located)
+  | ({ readonly code: 'CheckClients' | 'ReadAlarm' | 'WatchObstacle' | 'AwaitEnd' } & Located)
   | {
       readonly code: 'CheckLink' | 'AwaitOutageEnd' | 'AwaitRegion' | 'CheckReconcile' | 'AwaitReadiness';
       readonly region: Region;

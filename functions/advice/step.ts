@@ -49,6 +49,7 @@ export interface StepArguments {
 
   Correct: Located;
   CheckLink: In;
+  CheckClients: Located;
   ReadAlarm: Located;
   WatchObstacle: Located;
   AwaitEnd: Located;

@@ -77,6 +77,8 @@ const words: { readonly [Code in StepCode]: (step: Step<Code>) => Advice } = {
   Correct: ({ reason, region }) => advice`${reason} in ${region}: ${rowOf({ reason }).todo}`,
   CheckLink: ({ region }) =>
     `${region} gets no data from the primary. If that lasts, check the events of both clusters, and the AWS Health Dashboard.`,
+  CheckClients: ({ reason, region }) =>
+    `Your client alarm ${reason} fires in ${region}. If that lasts, check the network and the login of your applications.`,
   ReadAlarm: ({ reason, region }) =>
     reason === 'probe-ran'
       ? `${waitForFirstChecks(region)} Otherwise follow the runbook for probe-ran.`

@@ -55,8 +55,9 @@ const probeIsLiveMs = 1.5 * minuteMs;
  */
 const stillFailing = ({ assessedAt, evidence }: Assessment, { probe, outage, now }: LaterChecks & { now: Date }) => {
   if (probe?.role !== 'SECONDARY' || now.getTime() - probe.lookedAt > probeIsLiveMs) return undefined;
-  const isSilent = probe.badSince !== undefined && probe.badSince <= Date.parse(assessedAt);
-  const detail = `no data has arrived for ${durationOf(now.getTime() - (lastMovedAt(probe) || (probe.badSince ?? 0)))}`;
+  const { badSince = now.getTime() } = probe;
+  const isSilent = badSince <= Date.parse(assessedAt);
+  const detail = `no data has arrived for ${durationOf(now.getTime() - (lastMovedAt(probe) || badSince))}`;
   const signs = signsOf(isSilent ? { ...evidence, dataArriving: { ...evidence.dataArriving, detail } } : evidence);
   const isRefused = probe.failedWrite?.to === signs.primary && probe.failedWrite.refusal === signs.write?.refusal;
   const isAsGrave = outage !== undefined && outage.worst?.easedSince === undefined;

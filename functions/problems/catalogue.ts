@@ -248,7 +248,7 @@ export const findings = {
   },
   StandbyDown: {
     summary: 'the standby cache cannot be read',
-    todo: 'Repair the standby cache named below, or the access to it. Until then it cannot take over by itself.',
+    todo: 'Repair the standby cache, or the access to it. Until then it cannot take over by itself.',
     blocks: true,
     // A restart of a node passes by itself.
     afterMs: 3 * minuteMs,
@@ -417,7 +417,7 @@ export const findings = {
   },
   PromotionUntried: {
     summary: 'this Region was never promoted',
-    todo: 'Move the primary there once with a switchover or a game day, when it suits you.',
+    todo: 'If your applications can reach the cache there, move the primary there once with a switchover or a game day.',
     pagedBy: 'nobody',
   },
   RehearsalOverdue: {

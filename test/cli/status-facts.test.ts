@@ -76,6 +76,12 @@ test('a pass of Reconcile is no run to follow', () => {
   expect(kinds).toEqual(['run', undefined]);
 });
 
+test('a client alarm that fires is the next thing to check, although the test writes pass', () => {
+  const { status } = seenIn({ ...lost, primary: 'well' });
+  const { remark } = factsOfStatus({ ...status, firing: [{ region: east, name: 'writes-fail' }] });
+  expect(remark).toEqual({ code: 'CheckClients', reason: 'writes-fail', region: east });
+});
+
 test('an obstacle comes before the alarm that it raises', () => {
   expect(factsWith({ alarms: answered(['probe-ran']) }, true).remark).toMatchObject({ reason: 'StandbyDown' });
 });

@@ -163,7 +163,7 @@ const ofSeparation = (facts: QuestionPageInput): Pick<Page, 'facts' | 'details'>
       `If ${primary} is alive, it goes on taking writes. They never reach ${region}.`,
     ],
     details: [
-      `The promotion was called. ${sentenceOf(String(detail))}`,
+      `The promotion was called. ${sentenceOf(detail)}`,
       'The check before the promotion found:',
       ...evidenceLines(assessment.evidence),
     ],

@@ -162,7 +162,22 @@ export const riskLines = (evidence: Evidence): string[] => {
           `Risk of waiting: if the nodes in ${primary} are replaced, they start empty, and ${here} copies the empty cache.`,
         ]
       : []),
+    ...(failsThere(evidence) ? pathLines(evidence) : []),
   ];
+};
+
+/**
+ * A move strands the applications beside the old primary, if their Region works and has no path to the new one. The
+ * checks are then made in the primary's Region, so they pass all the same.
+ */
+export const pathLines = (evidence: Evidence): string[] => {
+  const { here, roles, confirmations } = evidence;
+  const hasNoPath = confirmations.some(({ isDelegated }) => isDelegated);
+  return hasNoPath && roles.primary !== undefined && verdictOf(evidence, 'primaryApi') !== 'down'
+    ? [
+        `Applications in ${roles.primary} follow only if they reach the cache in ${here}. The configuration names no such path (reachesOthers).`,
+      ]
+    : [];
 };
 
 /** How to rebuild the Global Datastore after a separation, step by step. */

@@ -34,6 +34,7 @@ import {
   lossLines,
   mayBeOnlyCutOff,
   overestimateLines,
+  pathLines,
   rebuildLines,
   riskLines,
   tellOwners,
@@ -124,7 +125,10 @@ const leadAfterChange = ({ outcome, state, dns }: OutcomePageInput): Lead => {
     dns,
   } as const;
   const step = nextStep(factsOfVerdict(availability, outcome.outcome === 'separated' ? region : undefined));
-  const left = step.code === 'Nothing' ? (afterLoss(state) ?? leftUndone(outcome, state)) : undefined;
+  const left =
+    step.code === 'Nothing'
+      ? (afterLoss(state) ?? leftUndone(outcome, state) ?? stillPaused(outcome, state))
+      : undefined;
   return { clients: availability, todo: left ?? wordsOf(step), requests: [] };
 };
 
@@ -138,6 +142,12 @@ const leftUndone = ({ outcome, degraded }: Outcome, { assessment }: RunState): A
       )
     : undefined;
 };
+
+/** A paused Region does not copy the new parameter, so its clients stay with the old primary. */
+const stillPaused = ({ datastore, switchNote }: Outcome, { assessment }: RunState): Advice | undefined =>
+  switchNote !== undefined && assessment?.evidence.automation === 'off'
+    ? advice`Automation is paused, and a paused Region does not follow this move. To resume it: ${gdfCommand('resume', datastore)}`
+    : undefined;
 
 /** What to do after a switchover that may have lost writes. An old primary that is not demoted still loses more. */
 const afterLoss = (state: RunState): Advice | undefined => {
@@ -161,6 +171,7 @@ const whatWasDone = (outcome: Outcome, state: RunState): Pick<Page, 'facts' | 'd
     ...(kindOf(outcome, state.run) === 'switchedOver'
       ? figuresOfSwitchover(outcome, state.run)
       : figures(outcome, state)),
+    ...(state.assessment && outcome.outcome !== 'adopted' ? pathLines(state.assessment.evidence) : []),
     ...rolesLines(lastCheckOf(state)),
     ...(outcome.rpoBoundMs !== undefined ? overestimateLines(lossAtCall(state).isOverestimate) : []),
     ...outcome.degraded.map(
@@ -216,6 +227,7 @@ const whyNot = ({ outcome, state, availability }: OutcomePageInput): Pick<Page, 
       ...askedAgainLines(outcome, state.run, availability),
       ...objections.map(guardLine),
       ...(isOpen ? riskLines(evidence) : []),
+      ...(evidence && outcome.outcome === 'planned' && state.run.mode === 'switchover' ? pathLines(evidence) : []),
       ...byPeople(outcome),
       ...(evidence && outcome.outcome === 'planned' ? situationLines(situationIn(evidence, availability)) : []),
       ...(outcome.readiness ?? []).filter((finding) => !isEndedByRun(finding.reason)).map(describeFinding),

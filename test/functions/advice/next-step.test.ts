@@ -142,6 +142,7 @@ const anyFacts: fc.Arbitrary<Facts> = fc.record({
   paused: seldom(west),
   remark: seldom<Facts['remark']>(
     { code: 'EndCooldown', until: now },
+    { code: 'CheckClients', reason: 'writes-fail', region },
     ...['probe-ran', 'primary-down'].map((reason) => ({ code: 'ReadAlarm', reason, region }) as const),
   ),
   deployed: seldom('nothing', 'unpublished'),

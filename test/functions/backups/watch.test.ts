@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals';
+import { onProblem } from '../../../functions/backups/advice/words.ts';
 import { planOutage } from '../../../functions/backups/watch/plan-outage.ts';
 import { claimsOwnCluster, planParameter } from '../../../functions/backups/watch/plan-parameter.ts';
 import { afterRecord, planPass } from '../../../functions/backups/watch/plan-pass.ts';
@@ -188,4 +189,11 @@ test('an outage soon after a move begins at its own time', () => {
   };
   const check = { here: home, published: away, availability: { ...served, ...checks.s }, now: now.getTime() };
   expect(planOutage(move, check).to).toEqual({ since: ago(0), downSince: ago(0), told: [], revision: 4 });
+});
+
+test.each([
+  ['StandbyAway (us-west-2)', /^StandbyAway \(us-west-2\): that Region does not answer/],
+  ['OfANewerRelease', /see its section in the runbook/],
+])('gdf says what the problem %s of a cache means', (name, words) => {
+  expect(onProblem(name)).toMatch(words);
 });

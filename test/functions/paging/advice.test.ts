@@ -301,3 +301,28 @@ test('a primary whose own Region cannot write to it is not said to take writes',
     false,
   ]);
 });
+
+test.each<[isWarned: boolean, what: string, Partial<Evidence>]>([
+  [true, 'no path is configured', { confirmations: [{ ...confirmation('ownReach', 'up'), isDelegated: true }] }],
+  [false, 'there is a path', { confirmations: [confirmation('ownReach', 'up')] }],
+  [false, 'the old Region is lost', { confirmations: [{ ...confirmation('primaryApi', 'down'), isDelegated: true }] }],
+])('the plan and the page of a switchover warn of stranded applications: %s, if %s', (isWarned, _, seen) => {
+  const state = { run: aRun({ mode: 'switchover' }), assessment: assessmentOf(seen) };
+  const warned = (['planned', 'lossless'] as const).map((outcome) => {
+    const { facts } = outcomePage({
+      outcome: heldBy('DataUnknown', { outcome }),
+      state,
+      availability: clients('served'),
+    });
+    return facts.some((fact) => printed(fact).includes('reachesOthers'));
+  });
+  expect(warned).toEqual([isWarned, isWarned]);
+});
+
+test('the page of a failover says how to resume automation if the switch is off', () => {
+  const outcome = heldBy('DataUnknown', { outcome: 'lossy', switchNote: 'by ada' });
+  const state = { run: aRun(), assessment: assessmentOf({ automation: 'off' }) };
+  expect(printed(outcomePage({ outcome, state, availability: clients('served') }).todo)).toContain(
+    'gdf resume sessions',
+  );
+});

@@ -116,7 +116,7 @@ test.each<[what: string, page: ReturnType<typeof ask>, facts: string[]]>([
   ['the loss to expect', ask({ target: known }), ['it is empty', 'about 2 s', '11:59:00']],
   ['a loss of all keys', ask({ target: { ...known, faultCodes: ['NoKeys'] } }), ['loss: all that is']],
   ['a loss that grows', ask({ badSince: undefined }), ['may still take writes']],
-  ['a separation', ask({}, { action: 'separate', detail: 'it is late' }), ['it is late', 'cannot be undone', east]],
+  ['a separation', ask({}, { action: 'separate', detail: 'it is late' }), ['It is late', 'cannot be undone', east]],
   ['one from an unknown primary', ask({ roles: unseen }, { action: 'separate', run: byNobody }), ['cannot be undone']],
 ])('a question to people has the commands for both answers: %s', (_, { asked, body }, facts) => {
   expect(approvalIn(body, 'ada')).toEqual({ approvedBy: 'ada', ...asked });
