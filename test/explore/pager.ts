@@ -50,6 +50,9 @@ export const incidentsOf = ({ alerts }: Pick<Story, 'alerts'>): readonly Inciden
 export const isDeadMansSwitch = ({ key, state }: Alert): boolean =>
   key.includes('probe-ran') || (key.includes('caches-unwatched') && state === 'INSUFFICIENT_DATA');
 
+/** With `fewerWakes`, this alarm takes their place in the pager. A Region that returns must not raise it. */
+export const isDelayedSwitch = ({ key }: Alert): boolean => key.endsWith('checks-stopped');
+
 /** The incidents that are open at a time, and wait for a page that resolves them. */
 export const awaited = (story: Story, at = Number.MAX_VALUE): readonly Incident[] =>
   incidentsOf(story).filter(

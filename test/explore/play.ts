@@ -63,11 +63,11 @@ interface Run {
  */
 export const play = async (sequence: Sequence, world: World): Promise<readonly Story[]> => {
   let stories: readonly Story[] = [];
-  const { automation, separation, dns, wakeOnCompositeAlarms, deployment } = sequence;
+  const { automation, separation, dns, wakeOnCompositeAlarms, fewerWakes, deployment } = sequence;
   // `auto` needs two confirmations, which the default configuration does not have.
   const policy = { ...(!isDefault(world.shape) && { automation }), ...(separation && { separation }) };
   await inWorld(
-    { ...world, channels: true, wakeOnCompositeAlarms, deployment, policy, ...(dns && { dns }) },
+    { ...world, channels: true, wakeOnCompositeAlarms, fewerWakes, deployment, policy, ...(dns && { dns }) },
     async (stage, wires) => {
       // Route 53 fails by an act of its own, unless a takeover or a restore is meant to do without it.
       const route53 = world.takeover || stage.config.backups ? 'shares-fate' : 'up';

@@ -40,6 +40,7 @@ export interface Sequence extends Chapter {
   /** No datastore or cache has a DNS record. */
   readonly dns?: 'none';
   readonly wakeOnCompositeAlarms?: false;
+  readonly fewerWakes?: true;
   /** The name of the deployment. */
   readonly deployment?: string;
   readonly separation?: 'approve';
@@ -73,6 +74,7 @@ export const sequenceOf = (seed: number, config: Config): Sequence => {
     ...(dice() < 0.3 && { readinessOf: originalOf({ config, datastore: favourite }) ?? favourite }),
     ...(dice() < 0.5 && { wakeOnCompositeAlarms: false }),
     ...(dice() < 0.5 && { deployment: 'staging' }),
+    ...(dice() < 0.5 && { fewerWakes: true }),
   };
 };
 
