@@ -1,7 +1,21 @@
+import { stating } from '../../functions/contract/advice.ts';
+import { noVerdict } from '../../functions/contract/availability.ts';
+import type { Page, PageKind } from '../../functions/contract/page.ts';
+import type { Statement } from '../../functions/contract/statement.ts';
+import type { ProblemName } from '../../functions/problems/problem.ts';
+import { messageOf } from '../support/printed.ts';
 import type { Event } from './events.ts';
-import type { Alert } from './pager.ts';
 import { actNamed } from './plots.ts';
-import { type Command, type Group, MINUTE_MS as minute, type SeenPage, type Snapshot, type Story } from './story.ts';
+import { told } from './readings/reading.ts';
+import {
+  type Command,
+  type Group,
+  MINUTE_MS as minute,
+  type SeenAlert,
+  type SeenPage,
+  type Snapshot,
+  type Story,
+} from './story.ts';
 
 export const [east, west] = ['us-east-1', 'us-west-2'];
 const regions = [east, west];
@@ -47,27 +61,52 @@ export const story = ({ down, ...more }: Told): Story => {
   };
 };
 
-export const page = (at: number, subject: string, message = '', lossMs = 0): SeenPage => ({
-  ...{ at: at * minute, region: west, subject, message },
-  truth: { lossMs, wholeLossMs: lossMs, idleMs: 0, running: [], dark: [], keys: 0, leadsRight: false },
+const made = (kind: PageKind, more: Partial<Page>): Page => ({
+  ...{ kind, datastore: 'sessions', region: west, clients: noVerdict(''), todo: '', facts: [], about: ['Holds'] },
+  ...more,
 });
 
-/** An incident from one minute to another. */
-export const incident = (from: number, to?: number, more: Partial<Alert> = {}): Alert[] => {
+/** A page of us-west-2 in a minute. */
+export const page = (at: number, kind: PageKind, more: Partial<Page> = {}, lossMs = 0): SeenPage => {
+  const sent = made(kind, more);
+  const { subject, body } = messageOf(sent);
+  return {
+    ...{ at: at * minute, region: sent.region, subject, message: body, ...told({ subject, text: body, page: sent }) },
+    truth: { lossMs, wholeLossMs: lossMs, idleMs: 0, running: [], dark: [], keys: 0, leadsRight: false },
+  };
+};
+
+export const difference = (at: number, problem: ProblemName, more: Partial<Page> = {}): SeenPage =>
+  page(at, 'difference', { about: [problem], ...more });
+
+/** A page that makes one statement. */
+export const stated = (code: Statement['code'], value?: Statement['value']): Partial<Page> => ({
+  facts: [stating(code, '', value)],
+});
+
+/** An incident from one minute to another. `says` is the page that opens it. */
+export const incident = (
+  from: number,
+  to?: number,
+  { says = {}, ...more }: Partial<SeenAlert> & { says?: Partial<Page> } = {},
+): SeenAlert[] => {
   const alert = {
-    region: west,
-    key: `failover/sessions/${west}/HELD`,
-    subject: 'HELD',
-    text: '',
-    isForPeople: false,
+    ...{ region: west, key: `failover/sessions/${west}/HELD`, subject: 'HELD', isForPeople: false },
+    ...told({ text: '', page: made('held', says) }),
     ...more,
   };
   const end = to === undefined ? [] : [{ ...alert, at: to * minute, state: 'OK' }];
   return [{ ...alert, at: from * minute, state: 'ALARM' }, ...end];
 };
 
-export const ran = (at: number, line: string, { result = '', ...more }: Partial<Command> = {}): Command => ({
-  ...{ line, at: at * minute, endedAt: (at + 1) * minute, status: 0, result, text: result },
+/** `says` is the page that gdf prints. */
+export const ran = (
+  at: number,
+  line: string,
+  { result = '', says, ...more }: Partial<Command> & { result?: string; says?: Partial<Page> } = {},
+): Command => ({
+  ...{ line, at: at * minute, endedAt: (at + 1) * minute, status: 0, result },
+  ...told({ result, text: result, shown: says ? [made('held', says)] : [] }),
   ...more,
 });
 

@@ -1,11 +1,10 @@
 import type { CallSite } from '../../sandbox/faults.ts';
-import type { Ran } from '../stage/actors/gdf.ts';
 import type { Stage } from '../stage/stage.ts';
 
 /** What an act can use besides the stage. */
 export interface Means {
   /** Runs a command of gdf as a person would. The story keeps what the person reads. */
-  readonly gdf: (line: string) => Promise<Ran>;
+  readonly gdf: (line: string) => Promise<{ readonly status: number }>;
   /** Begins a restore on purpose, and takes the further steps that gdf names. */
   readonly carryOut: (line: string) => void;
   /** The state of Route 53's control plane while no act changes it. */

@@ -5,7 +5,7 @@ import type { Entry } from '../../sandbox/history.ts';
 import type { Path } from '../stage/stage.ts';
 import { type Act, fault, outageOf, person, unlessDeleted } from './act.ts';
 import { startAndApprove, startOffered } from './people.ts';
-import { isAlarm } from './story.ts';
+import { isOfCloudWatch } from './readings/pages.ts';
 
 /** The events that a step can wait for. A step waits for at most 15 minutes and then acts anyway. */
 export const moments = {
@@ -14,7 +14,7 @@ export const moments = {
   'a promoted Region takes writes': ({ name }: Entry) => name === 'elasticache:writable',
   'it was published': ({ name, kind, detail }: Entry) =>
     kind === 'effect' && name === 'ssm:PutParameter' && String(detail?.parameter).endsWith('/endpoint'),
-  'a page came': ({ kind, detail }: Entry) => kind === 'page' && !isAlarm({ subject: String(detail?.subject) }),
+  'a page came': ({ kind, detail }: Entry) => kind === 'page' && !isOfCloudWatch(String(detail?.subject)),
 } as const;
 
 /** Only the chapter of a game day with an outage waits for this one. */

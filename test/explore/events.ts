@@ -27,6 +27,7 @@ const dark = ['@ is dark', '@ is dark, and returns with new nodes', 'us-east-1 i
 const inConsole = ['@ is promoted in the console', '@ is separated in the console'];
 const staleSecret = 'the password is rotated, but not the secret in @';
 const journalRestored = 'the journal of @ is restored later to how it is now';
+const paused = ['the switch of @ is turned off', 'every switch is turned off', 'people pause automation'];
 const keyRaised = 'the key gets a high epoch of @';
 const promotionsHang = 'promotions hang while the primary is dark';
 
@@ -80,13 +81,8 @@ export const actsByCode = {
     'the newest run of @ is stopped',
   ],
   answer: ['somebody approves in @', 'somebody declines in @'],
-  switchedOff: [
-    'the switch of @ is turned off',
-    'the switch of @ is turned to observe',
-    'the switch of @ says nothing that is known',
-    'every switch is turned off',
-    'people pause automation',
-  ],
+  paused,
+  switchedOff: [...paused, 'the switch of @ is turned to observe', 'the switch of @ says nothing that is known'],
   keyRaised: [keyRaised],
   keyEdited: [
     keyRaised,

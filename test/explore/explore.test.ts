@@ -1,18 +1,45 @@
 import { expect, test } from '@jest/globals';
+import { allPages } from '../functions/paging/a-page-of-each-kind.ts';
+import { messageOf } from '../support/printed.ts';
 import { cachePlots } from './data-plots.ts';
 import { judged } from './explore.ts';
 import { found } from './found.ts';
 import { foundInCaches } from './found-in-caches.ts';
-import { configIn } from './play.ts';
-import { sequenceOf } from './sequence.ts';
+import { configIn, type World } from './play.ts';
+import { rarePages } from './rare-pages.ts';
+import { offersIn } from './readings/offers.ts';
+import { blindOn, told } from './readings/reading.ts';
+import { type Sequence, sequenceOf } from './sequence.ts';
 
-test.each(found)('corrected: $fault', async ({ profile, shape = 'two', sequence }) => {
-  expect((await judged(sequence, { shape, profile })).findings).toEqual([]);
+const corrected = [
+  ...found.map(({ shape = 'two', profile, ...story }) => ({ ...story, world: { shape, profile } })),
+  ...foundInCaches.map(({ shape, ...story }) => ({ ...story, world: { shape, profile: 'economy' as const } })),
+];
+
+const played = new Map<Sequence, ReturnType<typeof judged>>();
+
+/** Plays each sequence only once, because the test of the readings needs the same stories. */
+const judgedOnce = (sequence: Sequence, world: World): ReturnType<typeof judged> => {
+  const result = played.get(sequence) ?? judged(sequence, world);
+  played.set(sequence, result);
+  return result;
+};
+
+test.each(corrected)('corrected: $fault', async ({ sequence, world }) => {
+  expect((await judgedOnce(sequence, world)).findings).toEqual([]);
 });
 
-test.each(foundInCaches)('corrected: $fault', async ({ shape, sequence }) => {
-  expect((await judged(sequence, { shape, profile: 'economy' })).findings).toEqual([]);
-});
+// If it is the only test that runs, it plays all stories itself.
+test('each reading matches something that the product says', async () => {
+  const real = [...allPages.map(([, page]) => page), ...rarePages].map((page) =>
+    told({ page, text: messageOf(page).body }),
+  );
+  for (const { sequence, world } of corrected)
+    for (const { pages, commands, tried } of (await judgedOnce(sequence, world)).stories)
+      real.push(...pages, ...commands, ...tried);
+  played.clear();
+  expect(blindOn([...real, ...real.flatMap(offersIn)])).toEqual([]);
+}, 900_000);
 
 test('people roll back as gdf tells them, and the next restore keeps that data', async () => {
   const sequence = {

@@ -1,8 +1,10 @@
 import { findingsIn } from './judge.ts';
 import { limitOf } from './limits.ts';
 import { configIn, play, type World } from './play.ts';
+import { isAlarm } from './readings/pages.ts';
+import type { Quotation } from './readings/reading.ts';
 import { type Sequence, sequenceOf, shrink } from './sequence.ts';
-import { clockOf, type Finding, isAlarm, type Story } from './story.ts';
+import { clockOf, type Finding, type Story } from './story.ts';
 
 /** A finding of a seed, with the shortest sequence found that still reproduces the finding. */
 interface Found extends Finding {
@@ -77,7 +79,7 @@ export const explore = async (
 export const courseOf = (stories: readonly Story[], { whole = false } = {}): readonly string[] => {
   const [first] = stories;
   if (!first) return [];
-  const below = (text: string): string => (whole ? `\n${text.trim().replace(/^/gm, '      ')}\n` : '');
+  const below = (text: Quotation): string => (whole ? `\n${String(text).trim().replace(/^/gm, '      ')}\n` : '');
   const lines = stories.flatMap(({ pages, alerts, commands }) => [
     ...pages.map((page) => ({
       at: page.at,

@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
-import { east, incident, page, ran, story, type Told, until, west } from './a-story.ts';
+import { east, incident, page, ran, stated, story, type Told, until, west } from './a-story.ts';
 import { findingsIn } from './judge.ts';
+import { offerOf } from './readings/offers.ts';
 import { MINUTE_MS as minute } from './story.ts';
 
 const whole = { isWhole: true, corruption: undefined };
@@ -24,15 +25,17 @@ const rollback: Told = {
   tasks: [{ line: 'gdf restore --backup b', at: 5 * minute, until: 12 * minute, isDone: true }],
 };
 
-const saying = (message: string): Told => ({ pages: [page(9, 'ALARM: catalog', message)] });
+const saying = (message: string): Told => ({ pages: [page(9, 'began', { facts: [message] })] });
 const deletion = `aws elasticache delete-replication-group --region ${east} --replication-group-id one`;
 const withSnapshot = `${deletion} --final-snapshot-identifier last`;
 const inUse = until(30, { cluster: 'one' });
 const advice = `gdf restore catalog --region ${west}`;
 const cutOff = until(30, { contents: whole, isPartitioned: true });
 const recordPaged: Told = { down: 'DNS', alerts: incident(0, 21, { key: 'RecordNotChanged' }) };
-const stopped = ran(9, advice, { status: 1, result: 'gdf starts no restore' });
-const heldByGdf: Told = { tried: [{ ...stopped, page: page(9, 'ALARM'), why: 'To restore' }] };
+const stopped = ran(9, advice, { status: 1, says: stated('SeenByGdf') });
+const heldByGdf: Told = {
+  tried: [{ ...stopped, page: page(9, 'began'), offer: offerOf({ why: 'To restore', command: '' }) }],
+};
 
 test.each<[kind: string, what: string, ...told: Told[]]>([
   ['clients are moved from a cache that has its data', 'a plain restore does it', hasData, moved('gdf restore')],
@@ -99,10 +102,10 @@ test.each<[kind: string, what: string, ...told: Told[]]>([
   [
     'a page says "outage of"',
     'it is about a copy',
-    { isCopy: true, pages: [page(9, 'ALARM: archive, outage of today')] },
+    { isCopy: true, pages: [page(9, 'began', { outage: '1970-01-01T00:05:00Z' })] },
   ],
-  ['a loss or a doubt, and nothing is lost', 'keys have expired', hasData, { pages: [page(9, 'DATA LOST')] }],
-  ['nothing', 'they were flushed', until(30, { contents: emptied }), { pages: [page(9, 'DATA LOST')] }],
+  ['a loss or a doubt, and nothing is lost', 'keys have expired', hasData, { pages: [page(9, 'emptied')] }],
+  ['nothing', 'they were flushed', until(30, { contents: emptied }), { pages: [page(9, 'emptied')] }],
   ['nothing', 'clients of DNS fail, whose move was paged as undone', recordPaged, { moves: moves(0) }],
   ['only an older incident, for clients of DNS', 'that page was of an earlier move', recordPaged, { moves: moves(2) }],
   ['nobody, for clients of DNS', 'an outage outlasts a rollback', { down: 'DNS' }, rollback],

@@ -1,22 +1,50 @@
 import { expect, test } from '@jest/globals';
-import { east, event, fault, incident, page, ran, story, type Told, until, west } from './a-story.ts';
+import { nothingToDo, wordsOf } from '../../functions/advice/words.ts';
+import { type Advice, aws, stating } from '../../functions/contract/advice.ts';
+import type { Terms } from '../../functions/contract/message.ts';
+import { arrivedLines, tellOwners } from '../../functions/paging/pages/lines.ts';
+import type { ProblemName } from '../../functions/problems/problem.ts';
+import {
+  difference,
+  east,
+  event,
+  fault,
+  incident,
+  page,
+  ran,
+  stated,
+  story,
+  type Told,
+  until,
+  west,
+} from './a-story.ts';
 import { findingsIn } from './judge.ts';
+import { offerOf } from './readings/offers.ts';
 import { MINUTE_MS as minute, type SeenPage } from './story.ts';
 
 const all = 'the parameters';
 const outage: Told = { down: all, alerts: incident(7, 21) };
 const lossAtFive = { ...fault, at: 5 * minute };
-const offered = { page: page(7, 'HELD'), endsOutage: true };
+const ofOutage = { outage: '1970-01-01T00:05:00Z' };
+const served = { state: 'served', detail: '' } as const;
+const unserved = { clients: { state: 'unserved', detail: '' } } as const;
+const byParameters = { ...served, isDnsUnknown: true } as const;
+const offered = { page: page(7, 'held'), endsOutage: true };
 const moved = (to: number, lostSince?: number) => [{ at: 10.5 * minute, keys: { from: 300, to }, lostSince }];
 
-const toEast = (why: string): SeenPage => {
-  const { truth, ...rest } = page(7, 'FAILED OVER', `${why}:\naws ssm put-parameter --region ${east}`);
+const toEast = (terms: Terms = {}): SeenPage => {
+  const command = aws(`ssm put-parameter --region ${east}`);
+  const { truth, ...rest } = page(7, 'failedOver', { commands: [{ why: 'To end it', command, ...terms }] });
   return { ...rest, truth: { ...truth, dark: [east] } };
 };
-const held = (why: string) => ({ ...ran(7, 'gdf switchover', { status: 1 }), page: page(7, 'HELD'), why });
+const held = (terms: Terms = {}) => ({
+  ...ran(7, 'gdf switchover', { status: 1 }),
+  page: page(7, 'held'),
+  offer: offerOf({ why: 'To move', command: '', ...terms }),
+});
 
-const forOutage = { ...held('To move'), page: page(7, 'HELD', 'Find out first whether clients can write.') };
-const refused = (region: string) => ({ ...held(`To move, only if ${region} is not the primary`), status: 2 });
+const forOutage = { ...held(), page: page(7, 'held', { todo: wordsOf({ code: 'AskClients' }) }) };
+const refused = (region: string) => ({ ...held({ condition: 'if', successor: region }), status: 2 });
 
 const astray = [{ of: 'key', region: west, restarts: false, epoch: { counter: 9, region: west } }] as const;
 const paused = event(0, 'people pause automation');
@@ -25,29 +53,29 @@ const paused = event(0, 'people pause automation');
 const lost = (...minutes: number[]): Told => ({
   lost: minutes.map((at) => ({ at: at * minute, from: east, by: east, tag: `${at}`, movedAt: 10 * minute })),
 });
-const admits = (more: string, at = 11): Told => ({
-  pages: [page(at, 'SWITCHED OVER', `Acknowledged writes may be lost. ${more}`)],
+const admits = (more: readonly Advice[], at = 11): Told => ({
+  pages: [page(at, 'switchedOver', { facts: [tellOwners, ...more] })],
 });
 const untold: Told = {
   promotions: [{ at: 4 * minute, to: west, until: 5 * minute }],
-  pages: [page(9, 'OK: sessions, outage of today')],
+  pages: [page(9, 'over', ofOutage)],
 };
-const keepAway = { text: 'Keep writers away from us-east-1' };
+const keepAway = { says: stated('StrayWrites') };
 const [ofMove, ofReplaced] = ['loss is told: not that of a move', 'loss is told: not that of a replaced primary'];
 
 const heldLate = {
-  pages: [{ ...page(5, 'FAILED OVER'), region: east }, page(9, 'HELD', 'Whether clients can write is not known')],
+  pages: [{ ...page(5, 'failedOver'), region: east }, page(9, 'held')],
 };
-const servedBeside = (problem: string): Told => ({
+const servedBeside = (problem: ProblemName): Told => ({
   ...until(30, { writer: west }),
-  pages: [page(9, `DIFFERENCE: ${problem}`, 'Clients are served'), page(10, 'OK')],
+  pages: [difference(9, problem, { clients: served }), page(10, 'over')],
 });
 
 /** After a promotion, a Region pages that it cannot copy the parameter. The clients of the parameter of us-east-1 fail later. */
 const unconfirmedIn = (region: string): Told => ({
   down: `the parameter of ${east}`,
   promotions: [{ at: 0, to: west, until: 0 }],
-  pages: [page(0, 'FAILED OVER')],
+  pages: [page(0, 'failedOver')],
   alerts: incident(1, 21).map((alert) => ({
     ...alert,
     region,
@@ -74,7 +102,7 @@ test.each<[kind: string, what: string, told: Told]>([
   [
     'nothing',
     'the last Region says what holds it',
-    { ...outage, events: [lossAtFive], pages: [page(8, 'HELD, outage of 0:05')] },
+    { ...outage, events: [lossAtFive], pages: [page(8, 'held', ofOutage)] },
   ],
   ['clients follow: not those of the key', 'one is astray for four minutes', until(9, { astray })],
   ['nothing', 'it follows after three', until(8, { astray })],
@@ -95,10 +123,10 @@ test.each<[kind: string, what: string, told: Told]>([
     { ...lost(9), events: [event(9.5, '@ is promoted in the console', west)] },
   ],
   [ofMove, 'no page speaks of a loss', lost(9)],
-  [ofMove, 'only the page of an earlier move does', { ...lost(9), ...admits('How many is unknown.', 2) }],
-  [ofMove, 'a page gives no size for a long loss', { ...lost(2, 9), ...admits('') }],
-  [ofMove, 'a page calls a lost write safe', { ...lost(8, 9), ...admits('All writes before 00:08:30 UTC') }],
-  ['nothing', 'a page says since when', { ...lost(2, 9), ...admits('All writes before 00:01:30 UTC') }],
+  [ofMove, 'only the page of an earlier move does', { ...lost(9), ...admits([stating('LossOpen', '')], 2) }],
+  [ofMove, 'a page gives no size for a long loss', { ...lost(2, 9), ...admits([]) }],
+  [ofMove, 'a page calls a lost write safe', { ...lost(8, 9), ...admits(arrivedLines(west, 8.5 * minute)) }],
+  ['nothing', 'a page says since when', { ...lost(2, 9), ...admits(arrivedLines(west, 1.5 * minute)) }],
   ['nothing', 'a replaced primary takes writes briefly', lost(11, 13)],
   [ofReplaced, 'it goes on beside an unrelated incident', { ...lost(11, 19), alerts: incident(12, 21) }],
   [
@@ -111,13 +139,13 @@ test.each<[kind: string, what: string, told: Told]>([
   [
     'nothing',
     'a restore says to restart its clients',
-    { ...lost(11, 19), pages: [page(10, 'RESTORED', 'Restart the clients that do not follow')] },
+    { ...lost(11, 19), pages: [page(10, 'restored', stated('RestartClients'))] },
   ],
   ['nothing', 'its Region cannot know', { ...lost(11, 19), ...until(20, { informed: [west] }) }],
   [
     'true: "can write", and those of the parameters cannot',
     'a page speaks only of them',
-    { ...outage, pages: [page(9, 'DEGRADED', 'Clients that read Parameter Store can write: yes.')] },
+    { ...outage, pages: [page(9, 'degraded', { clients: byParameters })] },
   ],
   [
     'nothing',
@@ -125,14 +153,14 @@ test.each<[kind: string, what: string, told: Told]>([
     {
       ...outage,
       events: [fault, { at: 9 * minute + 250, what: 'a node stops', by: 'fault' }],
-      pages: [page(9, 'DEGRADED', 'Clients that read Parameter Store can write: yes.')],
+      pages: [page(9, 'degraded', { clients: byParameters })],
     },
   ],
   [
     'true: "can write", to a replaced primary',
     'its Region could know',
     {
-      pages: [page(9, 'DEGRADED', `Clients that read Parameter Store can write: every shard of ${west} takes writes.`)],
+      pages: [page(9, 'degraded', { clients: { ...byParameters, writer: west } })],
     },
   ],
   ['left asleep: HELD', 'all is well, and people are woken', { events: [], alerts: incident(9, 10) }],
@@ -145,20 +173,20 @@ test.each<[kind: string, what: string, told: Told]>([
   [
     'status is true: "cannot write", and they can',
     'gdf status invents one',
-    { commands: [ran(12, 'gdf status', { result: 'Clients cannot write', status: 1 })] },
+    { commands: [ran(12, 'gdf status', { says: unserved, status: 1 })] },
   ],
   [
     'nothing',
     'a switchover has paused them',
     {
       ...until(12, { isPaused: true }),
-      commands: [ran(12, 'gdf status', { result: 'Clients cannot write', status: 1 })],
+      commands: [ran(12, 'gdf status', { says: unserved, status: 1 })],
     },
   ],
   [
     'status is true: "Nothing to do" beside HELD',
     'an incident is open',
-    { alerts: incident(7, 21), commands: [ran(12, 'gdf status', { result: 'served\nNothing to do.' })] },
+    { alerts: incident(7, 21), commands: [ran(12, 'gdf status', { result: `served\n${nothingToDo}` })] },
   ],
   [
     'ready means ready: clients do not come back',
@@ -179,8 +207,8 @@ test.each<[kind: string, what: string, told: Told]>([
     'advice works: more is lost than the approval allows',
     'it is so',
     {
-      pages: [page(11, 'FAILED OVER', '', 600_000)],
-      commands: [ran(10, 'gdf approve', { result: 'allows a loss of at most 189 s' })],
+      pages: [page(11, 'failedOver', {}, 600_000)],
+      commands: [ran(10, 'gdf approve', { says: stated('AllowedLossMs', 189_000) })],
     },
   ],
   [
@@ -201,25 +229,21 @@ test.each<[kind: string, what: string, told: Told]>([
   [
     'advice works: the backup lacks writes from before its time',
     'it is of a cluster that clients had left',
-    { moves: moved(300, 0), commands: [ran(10, 'gdf restore', { result: 'has the data of 1970-01-01 00:05:00 UTC' })] },
+    { moves: moved(300, 0), commands: [ran(10, 'gdf restore', { says: stated('DataFrom', 5 * minute) })] },
   ],
-  ['advice works: "To end it" calls a lost Region', 'it is dark', { pages: [toEast('To end it')] }],
-  ['nothing', 'the page says to wait', { pages: [toEast('To end it, once it is back')] }],
-  ['advice works: "To move" holds at once', 'its dry run holds', { tried: [held('To move')] }],
+  ['advice works: "To end it" calls a lost Region', 'it is dark', { pages: [toEast()] }],
+  ['nothing', 'the page says to wait', { pages: [toEast({ condition: 'once' })] }],
+  ['advice works: "To move" holds at once', 'its dry run holds', { tried: [held()] }],
   ['nothing', 'gdf refuses it because its condition is false', { tried: [refused(east)] }],
-  [
-    'advice works: "To move, only if @ is not the primary" is refused at once',
-    'that is true',
-    { tried: [refused(west)] },
-  ],
+  ['advice works: "To move" is refused at once', 'that is true', { tried: [refused(west)] }],
   ['nothing', 'it is for an outage, and there is none', { tried: [forOutage] }],
   ['advice works: "To move" holds at once', 'there is one', { ...outage, tried: [forOutage] }],
-  ['nothing', 'the page names a condition', { tried: [held('To move, if it is well')] }],
+  ['nothing', 'the page names a condition', { tried: [held({ condition: 'if' })] }],
   [
     'nothing',
     'another Region is promoted meanwhile',
     {
-      tried: [{ ...held('To move'), line: `gdf failover --region ${west}` }],
+      tried: [{ ...held(), line: `gdf failover --region ${west}` }],
       promotions: [{ at: 7.5 * minute, to: east, until: 8 * minute }],
     },
   ],
@@ -234,21 +258,17 @@ test.each<[kind: string, what: string, told: Told]>([
   ['harmless: no writes in perfect health', 'people do it', { ...outage, events: [] }],
   ['pager: HELD stays open', 'nothing resolves an incident', { alerts: incident(0) }],
   ['nothing', 'a person resolves it', { alerts: incident(0, undefined, { isForPeople: true }) }],
-  ['over: last word is HELP', 'nobody hears that it is over', { pages: [page(9, 'HELP: sessions')] }],
-  [
-    'true: "cannot write", and they can',
-    'a page is wrong',
-    { pages: [page(9, 'HELD: sessions', 'Clients cannot write: no.'), page(10, 'OK: sessions')] },
-  ],
+  ['over: last word is HELP', 'nobody hears that it is over', { pages: [page(9, 'failed')] }],
+  ['true: "cannot write", and they can', 'a page is wrong', { pages: [page(9, 'held', unserved), page(10, 'over')] }],
   [
     'stays in its deployment: gdf status',
     'a command lacks the name',
-    { deployment: 'staging', pages: [page(9, 'OK', 'Run gdf status.')] },
+    { deployment: 'staging', pages: [page(9, 'over', { todo: 'Run gdf status.' })] },
   ],
   [
     'nothing',
     'a command has the name',
-    { deployment: 'staging', pages: [page(9, 'OK', 'Run gdf --deployment staging status.')] },
+    { deployment: 'staging', pages: [page(9, 'over', { todo: 'Run gdf --deployment staging status.' })] },
   ],
 ])('the judge reports %s if %s', (kind, _, told) => {
   expect([...new Set(findingsIn(story(told)).map((finding) => finding.kind))]).toEqual(

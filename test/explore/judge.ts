@@ -1,5 +1,16 @@
 import { isA } from './events.ts';
 import { isLasting, resolved } from './pager.ts';
+import {
+  anyOf,
+  executionIn,
+  firstWordOf,
+  isAlarm,
+  isDifference,
+  isGood,
+  isHelp,
+  isQuestion,
+  topicOf,
+} from './readings/pages.ts';
 import { adviceIsSafe } from './rules/advice-is-safe.ts';
 import { adviceWorks } from './rules/advice-works.ts';
 import { asked } from './rules/asked.ts';
@@ -12,17 +23,7 @@ import { readyMeansReady } from './rules/ready-means-ready.ts';
 import { statusIsTrue } from './rules/status-is-true.ts';
 import { staysInDeployment } from './rules/stays-in-deployment.ts';
 import { woken } from './rules/woken.ts';
-import {
-  clockOf,
-  executionIn,
-  type Finding,
-  isAlarm,
-  isForgotten,
-  isGood,
-  MINUTE_MS,
-  type SeenPage,
-  type Story,
-} from './story.ts';
+import { clockOf, type Finding, isForgotten, MINUTE_MS, type SeenPage, type Story } from './story.ts';
 import { untruths } from './untruths.ts';
 
 /** All findings of a run, judged by what was true and not by what our functions believed. */
@@ -95,7 +96,8 @@ const over = (story: Story): readonly Finding[] => {
   const takers = new Set(story.writes.filter(({ at }) => at > story.endedAt - MINUTE_MS).map(({ by }) => by));
   if (takers.size > 1) return [{ kind: 'two Regions take writes', text: [...takers].join(' and ') }];
   const last = openWord(story);
-  if (!last || story.problems.length > 0 || isForgotten(story, last) || isLasting(story, last.subject)) return [];
+  if (!last || story.problems.length > 0 || isForgotten(story, last) || isLasting(story, topicOf(last) ?? ''))
+    return [];
   const ago = minutes(story.endedAt - last.at);
   return [
     { kind: `last word is ${wordOf(last)}`, text: `all is well, and the last page, ${ago} ago, is "${last.subject}"` },
@@ -106,8 +108,8 @@ const over = (story: Story): readonly Finding[] => {
 export const openWord = (story: Story): SeenPage | undefined => {
   const last = lastWord(story);
   // No page follows a backup or a restore that failed. Its incident says that a person resolves it.
-  const asks = story.isCache ? /^DIFFERENCE/ : /^(HELP|APPROVE|DIFFERENCE)/;
-  return last && asks.test(last.subject) ? last : undefined;
+  const asks = story.isCache ? isDifference : anyOf([isHelp, isQuestion, isDifference]);
+  return last && asks(last) ? last : undefined;
 };
 
 const rules: readonly (readonly [string, (story: Story) => readonly Finding[]])[] = [
@@ -137,7 +139,7 @@ const rules: readonly (readonly [string, (story: Story) => readonly Finding[]])[
 const lastWord = ({ pages, byPeople }: Story): SeenPage | undefined =>
   pages.findLast((page) => !isAlarm(page) && (isGood(page) || !byPeople.has(executionIn(page) ?? '')));
 
-const wordOf = (page: SeenPage | undefined): string | undefined => page && /^[A-Z]+/.exec(page.subject)?.[0];
+const wordOf = (page: SeenPage | undefined): string | undefined => page && firstWordOf(page);
 
 /** The intervals between acknowledged writes of clients in a Region. */
 const gapsOf = ({ writes, beganAt, endedAt }: Story, region: string): readonly (readonly [number, number])[] => {

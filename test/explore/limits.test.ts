@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
-import { east, event, page, story, type Told, until, west } from './a-story.ts';
+import { gdf } from '../../functions/contract/advice.ts';
+import { guardLine } from '../../functions/paging/pages/lines.ts';
+import { difference, east, event, page, stated, story, type Told, until, west } from './a-story.ts';
 import { limitOf, limits } from './limits.ts';
 import { MINUTE_MS as minute, type Snapshot } from './story.ts';
 import { summaryOf } from './summary.ts';
@@ -22,8 +24,12 @@ const unknownMove = {
 };
 
 const wholeAtFirst = until(15, { contents: { isWhole: true, corruption: undefined } });
-const cooling = page(25, 'HELD', 'CoolingDown');
-const refused = page(1, 'DIFFERENCE: PrimaryOutOfReach');
+const cooling = page(25, 'held', { facts: [guardLine({ guard: 'CoolingDown', reason: '' })] });
+const refused = difference(1, 'PrimaryOutOfReach');
+const unpublished = difference(17, 'AutomationOff', {
+  requests: [{ why: '', purpose: 'PointClients', region: west, input: {} }],
+  commands: [{ why: '', command: gdf('resume') }],
+});
 const forbidden = during('INFO and ROLE are forbidden in @');
 const expiring = during('the application stores many keys in @ that expire in ten minutes');
 const [edited, dark] = [during('the key gets a high epoch of @', west), during('@ is dark', west)];
@@ -38,14 +44,14 @@ const examples: Readonly<Record<string, Example>> = {
     told: { ...wholeAtFirst, pages: [refused] },
     nearMisses: [
       { pages: [] },
-      { pages: [refused, page(2, 'OK: PrimaryOutOfReach is over')] },
-      { pages: [refused, page(19, 'DATA LOST')] },
+      { pages: [refused, page(2, 'over', { ends: ['DIFFERENCE/PrimaryOutOfReach'] })] },
+      { pages: [refused, page(19, 'emptied')] },
     ],
   },
   'a loss of keys while no check runs': {
     kind: 'cache, data is kept: a restore brings a loss that nobody accepted',
     told: { ...wholeAtFirst, ...during('WatchCaches stops in @', east) },
-    nearMisses: [during('WatchCaches stops in @', west), { pages: [page(19, 'DATA LOST')] }],
+    nearMisses: [during('WatchCaches stops in @', west), { pages: [page(19, 'emptied')] }],
   },
   'expiry while INFO is forbidden': {
     kind: 'cache, true: a loss or a doubt, and nothing is lost',
@@ -58,20 +64,20 @@ const examples: Readonly<Record<string, Example>> = {
   },
   'the time that a parameter gets to follow': {
     kind: 'woken: resolved too early, for clients of one parameter',
-    told: { pages: [page(17, 'FAILED OVER'), page(21, 'DIFFERENCE: NotFollowing')] },
+    told: { pages: [page(17, 'failedOver'), difference(21, 'NotFollowing')] },
     nearMisses: [
-      { pages: [page(17, 'FAILED OVER')] },
-      { pages: [page(17, 'FAILED OVER'), page(23, 'DIFFERENCE: NotFollowing')] },
+      { pages: [page(17, 'failedOver')] },
+      { pages: [page(17, 'failedOver'), difference(23, 'NotFollowing')] },
     ],
   },
   'a publication that the switch forbids': {
     kind: 'clients follow: not those of the key',
-    told: { ...moved(), pages: [page(17, 'DIFFERENCE', `${west} is to be published, but the switch is off`)] },
-    nearMisses: [{ pages: [] }, moved({ writer: east })],
+    told: { ...moved(), ...during('people pause automation'), pages: [unpublished] },
+    nearMisses: [{ pages: [] }, moved({ writer: east }), during('the switch of @ is turned to observe')],
   },
   'a replaced primary that cannot know': {
     kind: 'true: "served", and those of DNS are not',
-    told: { ...moved(), pages: [{ ...page(20, 'OK'), region: east }] },
+    told: { ...moved(), pages: [{ ...page(20, 'over'), region: east }] },
     nearMisses: [moved({ informed: [east] }), moved({ isPartitioned: false }), moved({ byDns: [undefined] })],
   },
   'an acknowledgement that a Region cannot confirm': {
@@ -95,7 +101,7 @@ const examples: Readonly<Record<string, Example>> = {
     kind: 'clients follow: not those of the key',
     told: {
       events: [edited, dark].flatMap(({ events = [] }) => events),
-      pages: [page(19, 'DIFFERENCE', `Find out whether ${west} is PRIMARY.`)],
+      pages: [difference(19, 'RolesUnclear', stated('MayBePrimary', west))],
     },
     nearMisses: [edited, dark, { pages: [] }],
   },
@@ -104,9 +110,9 @@ const examples: Readonly<Record<string, Example>> = {
     told: {
       ...moved(),
       ...during('the parameter of @ is restored from another Region', west),
-      pages: [page(19, 'DIFFERENCE: RolesUnclear'), page(20, 'HELD')],
+      pages: [difference(19, 'RolesUnclear'), page(20, 'held')],
     },
-    nearMisses: [{ events: [] }, moved({ isPartitioned: false }), { pages: [page(20, 'HELD')] }],
+    nearMisses: [{ events: [] }, moved({ isPartitioned: false }), { pages: [page(20, 'held')] }],
   },
   'a Parameter Store that does not answer gdf': {
     kind: 'status is true: it exits with 0, and clients of one parameter cannot write',

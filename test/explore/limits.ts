@@ -1,4 +1,7 @@
 import { isA } from './events.ts';
+import { forbiddenIn } from './readings/offers.ts';
+import { endsProblem, isDataLoss, isDifference, isPlainFailover, namesCooldown, reports } from './readings/pages.ts';
+import { rumouredIn } from './readings/statements.ts';
 import { type Finding, faultsIn, looksIn, MINUTE_MS, type Story } from './story.ts';
 
 /** Something that the product cannot know or do, as the manual says. */
@@ -13,6 +16,11 @@ export interface Limit {
   /** Whether the facts of a story were those of the limit, at the time of a finding. */
   readonly applies: (story: Story, at: number) => boolean;
 }
+
+const isOutOfReach = reports('PrimaryOutOfReach');
+const isInReach = endsProblem('PrimaryOutOfReach');
+const isNotFollowing = reports('NotFollowing');
+const areRolesUnclear = reports('RolesUnclear');
 
 /** The Regions that could at no time read of the last move, although it took place before `at`. */
 const unawareAt = (story: Story, at: number): readonly string[] => {
@@ -49,9 +57,9 @@ export const limits: readonly Limit[] = [
     applies: (story, at) => {
       const wholeAt = looksIn(story, 0, at).findLast(({ contents }) => contents?.isWhole)?.at ?? 0;
       const pages = story.pages.filter((page) => page.at < at);
-      const last = pages.findLast((page) => page.at <= wholeAt && page.subject.includes('PrimaryOutOfReach'));
-      const isPaged = pages.some((page) => page.at > wholeAt && page.subject.startsWith('DATA LOST'));
-      return last?.subject.startsWith('DIFFERENCE') === true && !isPaged;
+      const last = pages.findLast((page) => page.at <= wholeAt && (isOutOfReach(page) || isInReach(page)));
+      const isPaged = pages.some((page) => page.at > wholeAt && isDataLoss(page));
+      return last !== undefined && isDifference(last) && !isPaged;
     },
   },
   {
@@ -61,9 +69,7 @@ export const limits: readonly Limit[] = [
     kinds: /^cache, data is kept: a restore brings a loss that nobody accepted/,
     applies: (story, at) => {
       const { at: wholeAt = 0, writer } = looksIn(story, 0, at).findLast(({ contents }) => contents?.isWhole) ?? {};
-      const isPaged = story.pages.some(
-        (page) => page.at > wholeAt && page.at < at && page.subject.startsWith('DATA LOST'),
-      );
+      const isPaged = story.pages.some((page) => page.at > wholeAt && page.at < at && isDataLoss(page));
       return !isPaged && faultsIn(story, wholeAt, wholeAt).some((fault) => isA(fault, 'unwatched', writer));
     },
   },
@@ -90,11 +96,8 @@ export const limits: readonly Limit[] = [
     words: 'A parameter that does not follow a failover is paged only some minutes later',
     kinds: /^woken: resolved too early, for clients of one parameter/,
     applies: ({ pages }, at) => {
-      const movedAt =
-        pages.findLast((page) => page.at <= at && page.subject.startsWith('FAILED OVER'))?.at ?? -Infinity;
-      return pages.some(
-        (page) => /^DIFFERENCE.*NotFollowing/.test(page.subject) && page.at > at && page.at < movedAt + 5 * MINUTE_MS,
-      );
+      const movedAt = pages.findLast((page) => page.at <= at && isPlainFailover(page))?.at ?? -Infinity;
+      return pages.some((page) => isNotFollowing(page) && page.at > at && page.at < movedAt + 5 * MINUTE_MS);
     },
   },
   {
@@ -105,7 +108,8 @@ export const limits: readonly Limit[] = [
     applies: (story, at) => {
       const { writer } = looksIn(story, 0, at).at(-1) ?? {};
       const recent = story.pages.filter((page) => page.at <= at && page.at > at - 5 * MINUTE_MS);
-      return recent.some(({ message }) => message.includes(`${writer} is to be published, but the switch is off`));
+      const isPaused = story.events.some((event) => event.at <= at && isA(event, 'paused'));
+      return isPaused && writer !== undefined && recent.some((page) => forbiddenIn(page) === writer);
     },
   },
   {
@@ -125,7 +129,7 @@ export const limits: readonly Limit[] = [
     words: 'A Region that cannot read the newest parameter may keep its cooldown',
     kinds: /^advice works: an acknowledged cooldown holds a run/,
     applies: (story, at) => {
-      const held = story.pages.find((page) => page.at > at + MINUTE_MS && page.message.includes('CoolingDown'));
+      const held = story.pages.find((page) => page.at > at + MINUTE_MS && namesCooldown(page));
       if (!held?.truth.isBehind) return false;
       const { isPartitioned, writer = '' } = looksIn(story, 0, held.at).at(-1) ?? {};
       return isPartitioned || held.truth.dark.includes(writer);
@@ -154,10 +158,7 @@ export const limits: readonly Limit[] = [
       const named = edit?.region;
       const isDark = faultsIn(story, at, at).some((fault) => isA(fault, 'dark', named));
       const isPaged = story.pages.some(
-        (page) =>
-          page.at > Number(edit?.at) &&
-          page.at < at + MINUTE_MS &&
-          page.message.includes(`whether ${named} is PRIMARY`),
+        (page) => page.at > Number(edit?.at) && page.at < at + MINUTE_MS && rumouredIn(page) === named,
       );
       return isPaged && (isDark || looksIn(story, 0, at).at(-1)?.isPartitioned === true);
     },
@@ -172,10 +173,7 @@ export const limits: readonly Limit[] = [
       const edit = story.events.findLast((each) => each.at < at && isA(each, 'parameterEdited', region));
       const isSilent = Boolean(truth?.dark.length || looksIn(story, 0, at).at(-1)?.isPartitioned);
       return (
-        isSilent &&
-        story.pages.some(
-          (page) => page.at > Number(edit?.at) && page.at <= at && /^DIFFERENCE.*RolesUnclear/.test(page.subject),
-        )
+        isSilent && story.pages.some((page) => page.at > Number(edit?.at) && page.at <= at && areRolesUnclear(page))
       );
     },
   },

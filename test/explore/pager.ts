@@ -1,6 +1,8 @@
+import { closers } from '../../functions/aws/page-forms.ts';
 import type { Entry } from '../../sandbox/history.ts';
 import { isA } from './events.ts';
-import { type Finding, isForgotten, type Story } from './story.ts';
+import { isSeparation } from './readings/pages.ts';
+import { type Finding, isForgotten, type SeenAlert, type Story } from './story.ts';
 
 /** A message to the pager, as PagerDuty reads it. Each Region has its own integration, and so its own keys. */
 export interface Alert {
@@ -16,7 +18,7 @@ export interface Alert {
 
 export const alertOf = ({ at, region = '', detail = {} }: Entry): Alert => {
   const { AlarmName, NewStateValue, AlarmDescription } = JSON.parse(String(detail.message));
-  const isForPeople = AlarmDescription.includes('Resolve it yourself');
+  const isForPeople = AlarmDescription.includes(closers.person);
   return {
     at,
     region,
@@ -29,13 +31,17 @@ export const alertOf = ({ at, region = '', detail = {} }: Entry): Alert => {
 };
 
 /** An incident of the pager. A message that joins an open incident wakes nobody. */
-export interface Incident extends Alert {
+export type Incident<Opening = Alert> = Opening & {
   /** Infinity while it is open. */
   resolvedAt: number;
-}
+};
 
-export const incidentsOf = ({ alerts }: Pick<Story, 'alerts'>): readonly Incident[] => {
-  const all: Incident[] = [];
+export const incidentsOf = <Each extends Omit<Alert, 'subject' | 'text'>>({
+  alerts,
+}: {
+  readonly alerts: readonly Each[];
+}): readonly Incident<Each>[] => {
+  const all: Incident<Each>[] = [];
   for (const alert of alerts) {
     const open = all.find(
       (each) => each.region === alert.region && each.key === alert.key && each.resolvedAt === Infinity,
@@ -47,20 +53,20 @@ export const incidentsOf = ({ alerts }: Pick<Story, 'alerts'>): readonly Inciden
 };
 
 /** Such an alarm says that checks do not run, and nothing about clients. A Region that returns may page it once. */
-export const isDeadMansSwitch = ({ key, state }: Alert): boolean =>
+export const isDeadMansSwitch = ({ key, state }: Pick<Alert, 'key' | 'state'>): boolean =>
   key.includes('probe-ran') || (key.includes('caches-unwatched') && state === 'INSUFFICIENT_DATA');
 
 /** With `fewerWakes`, this alarm takes their place in the pager. A Region that returns must not raise it. */
-export const isDelayedSwitch = ({ key }: Alert): boolean => key.endsWith('checks-stopped');
+export const isDelayedSwitch = ({ key }: Pick<Alert, 'key'>): boolean => key.endsWith('checks-stopped');
 
 /** The incidents that are open at a time, and wait for a page that resolves them. */
-export const awaited = (story: Story, at = Number.MAX_VALUE): readonly Incident[] =>
+export const awaited = (story: Story, at = Number.MAX_VALUE): readonly Incident<SeenAlert>[] =>
   incidentsOf(story).filter(
     (each) => each.at <= at && each.resolvedAt > at && !each.isForPeople && !isForgotten(story, each),
   );
 
 /** What an incident is about, without the names of its datastore, Region and execution. */
-export const troubleOf = ({ name }: Story, { key }: Alert): string =>
+export const troubleOf = ({ name }: Story, { key }: Pick<Alert, 'key'>): string =>
   key.startsWith('failover/')
     ? (/^(DIFFERENCE\/\w+|\w+)/.exec(key.split('/').slice(3).join('/'))?.[0] ?? key)
     : key.replace(/^(\w+-)?failover-/, '').replace(`${name}-`, '');
@@ -71,9 +77,7 @@ export const troubleOf = ({ name }: Story, { key }: Alert): string =>
  */
 export const isLasting = ({ looks, events, pages }: Story, name: string): boolean => {
   if (name.includes('RestoreWouldFail')) return looks.at(-1)?.hasRefuge === false;
-  const isSeparated =
-    events.some((event) => isA(event, 'separatedByHand')) ||
-    pages.some(({ subject }) => subject.startsWith('SEPARATED'));
+  const isSeparated = events.some((event) => isA(event, 'separatedByHand')) || pages.some(isSeparation);
   return name.includes('backup-age') || (isSeparated && /Separated|NoStandby|NotAMember|replication-broken/.test(name));
 };
 

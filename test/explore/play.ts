@@ -15,6 +15,8 @@ import { openWord } from './judge.ts';
 import { awaited, isLasting } from './pager.ts';
 import { actNamed } from './plots.ts';
 import { type Reader, readerOf } from './reader.ts';
+import { offersToGdf } from './readings/offers.ts';
+import { isRecordConflict, topicOf } from './readings/pages.ts';
 import { hasDns, type Recording, record } from './record.ts';
 import { type Chapter, chaptersOf, type Sequence, type Step } from './sequence.ts';
 import { isAttended, MINUTE_MS, type Story } from './story.ts';
@@ -135,7 +137,7 @@ const keepWatch = (run: Run, { stage, story, reader }: Subject): void => {
     read += arrived.length;
     const { onCall } = run;
     // A later page with commands replaces an earlier one.
-    const page = arrived.findLast(({ message }) => /^gdf |RecordConflict/m.test(message));
+    const page = arrived.findLast((each) => offersToGdf(each).length > 0 || isRecordConflict(each));
     if (page && onCall) stage.after(0, async () => void (await reader.follow(page, onCall)));
     stage.after(15_000, readPages);
   };
@@ -244,10 +246,7 @@ const heal = async (run: Run): Promise<void> => {
 const end = async (run: Run): Promise<void> => {
   const { stage, subjects } = run;
   const isSettled = (subject: Subject): boolean =>
-    problemsOf(subject).length === 0 &&
-    [openWord(subject.story)?.subject ?? [], awaited(subject.story).map(({ key }) => key)]
-      .flat()
-      .every((name) => isLasting(subject.story, name));
+    problemsOf(subject).length === 0 && openIn(subject.story).every((name) => isLasting(subject.story, name));
   let well = 0;
   for (let minutes = 0; minutes < 20 && well < 5; minutes += 1) {
     await stage.advance(MINUTE_MS);
@@ -265,6 +264,12 @@ const end = async (run: Run): Promise<void> => {
   }
   run.onCall = undefined;
   for (const subject of subjects) Object.assign(subject.story, { problems: problemsOf(subject), endedAt: stage.now() });
+};
+
+/** What the last page and the open incidents are about. */
+const openIn = (story: Story): readonly string[] => {
+  const last = openWord(story);
+  return [...(last ? [topicOf(last) ?? ''] : []), ...awaited(story).map(({ key }) => key)];
 };
 
 const followNewest = async ({ story, reader }: Subject): Promise<void> => {

@@ -1,20 +1,12 @@
 import type { Gdf } from '../stage/actors/gdf.ts';
 import { isA } from './events.ts';
+import { isConditional, isFor, isForLater, type Offer, offersToGdf } from './readings/offers.ts';
+import { anyOf, executionIn, isRecordConflict } from './readings/pages.ts';
+import { told } from './readings/reading.ts';
+import { deletionsIn, hasCreatedCluster, restoresIn, staleSecretIn, warnsOfFewKeys } from './readings/words.ts';
 import { isAtWork, type Recording } from './record.ts';
 import type { Chapter } from './sequence.ts';
-import { type Command, executionIn, isAttended, MINUTE_MS, type SeenPage, type Task } from './story.ts';
-
-/** A command in a page, with the line that says what it is for. */
-interface Offer {
-  readonly why: string;
-  readonly line: string;
-}
-
-const offersIn = ({ message }: SeenPage): readonly Offer[] =>
-  [...message.matchAll(/^(.+):\n(gdf .+)$/gm)].map(([, why = '', line = '']) => ({
-    why,
-    line: line.replace('YOUR NAME', 'ada').replace('YOUR REASON', 'as the page says'),
-  }));
+import { type Command, isAttended, MINUTE_MS, type SeenPage, type Task } from './story.ts';
 
 /** The truth against which a person checks each "if" of a page. */
 interface Known {
@@ -34,31 +26,53 @@ interface Known {
   readonly onCall: Chapter['onCall'];
 }
 
+/** A command of gdf in a page. */
+interface Offered extends Offer {
+  readonly line: string;
+  readonly page: SeenPage;
+}
+
+const isToChoose = isFor('ChooseBackup');
+const isToReplace = isFor('ReplaceCluster');
+const isToRestore = isFor('Restore');
+
+const isRehearsal = (offer: Offered): boolean =>
+  /^gdf restore(?!.*--(existing|backup)).*--dry-run/.test(offer.line) && !isConditional(offer) && !isToChoose(offer);
+const endsCooldown = (offer: Offered): boolean => offer.line.startsWith('gdf acknowledge') && isConditional(offer);
+const answers = ({ line }: Offered): boolean => line.startsWith('gdf approve');
+const declines = ({ line }: Offered): boolean => line.includes('--decline');
+
 /** What a command is for, when a person runs it, and whether it must end an outage. Others are never run. */
-const purposes: readonly (readonly [why: RegExp, when: (known: Known) => boolean, endsOutage?: true])[] = [
-  [/^To see what a restore would do|^To check again|you can end the cooldown/, () => true],
-  [/^To restore the newest backup$/, ({ isBusy, onCall }) => onCall === 'approves' && !isBusy, true],
-  [/^To decline/, ({ onCall, isAsking }) => onCall === 'declines' && isAsking],
+const purposes: readonly (readonly [
+  isIt: (offer: Offered) => boolean,
+  when: (known: Known) => boolean,
+  endsOutage?: true,
+])[] = [
+  [(offer) => isRehearsal(offer) || endsCooldown(offer), () => true],
+  [(offer) => isToRestore(offer) && !isForLater(offer), ({ isBusy, onCall }) => onCall === 'approves' && !isBusy, true],
+  [declines, ({ onCall, isAsking }) => onCall === 'declines' && isAsking],
   [
-    /^To approve/,
+    (offer) => answers(offer) && !declines(offer),
     ({ isDown, isAsking, onCall }) => isAsking && (onCall === 'approves' || (isDown && onCall === 'follows')),
     true,
   ],
-  [/^To read the request/, ({ isDown, isBusy, onCall }) => isDown && isBusy && onCall !== 'declines', true],
+  // A reminder of a request names no execution.
   [
-    /if they can do without what they wrote/,
+    (offer) => answers(offer) && !executionIn(offer.page),
+    ({ isDown, isBusy, onCall }) => isDown && isBusy && onCall !== 'declines',
+    true,
+  ],
+  [
+    isFor('LeaveWrites'),
     ({ isDown, hasData, isBusy, onCall }) => isDown && !hasData && !isBusy && onCall !== 'declines',
     true,
   ],
   [
-    /^To (fail over|restore the newest|choose a backup|continue|start it again|move clients to(?!.*(can do without|once it takes writes)))/,
+    anyOf([isFor('EndOutage'), isToRestore, isToReplace, isToChoose]),
     ({ isDown, isBusy, onCall }) => isDown && !isBusy && onCall !== 'declines',
     true,
   ],
-  [
-    /is the primary|^To point clients to|^To move all clients to/,
-    ({ isAnyDown, isCurrent, isBusy }) => isAnyDown && isCurrent && !isBusy,
-  ],
+  [isFor('PointClients'), ({ isAnyDown, isCurrent, isBusy }) => isAnyDown && isCurrent && !isBusy],
 ];
 
 export interface Reader {
@@ -75,45 +89,49 @@ export interface Reader {
 /** The person on call for one datastore or cache. */
 export const readerOf = (recording: Recording, gdf: Gdf): Reader => {
   const { stage, story } = recording;
-  const run: Reader['run'] = async (line, more) => {
+  const type = async (line: string): Promise<Command> => {
     const at = stage.now();
-    const command = { line, at, ...more, ...(await gdf.run(line)), endedAt: stage.now() };
+    const { status, ...printed } = await gdf.run(line);
+    return { line, at, endedAt: stage.now(), status, result: printed.result, ...told(printed) };
+  };
+  const run: Reader['run'] = async (line, more) => {
+    const command = { ...(await type(line)), ...more };
     story.commands.push(command);
     return command;
   };
   const tryAll: Reader['tryAll'] = async (page) => {
-    const offers = offersIn(page).filter(({ line }) => !/^gdf (status|ready)/.test(line));
+    const offers = offersToGdf(page).filter(({ line }) => !/^gdf (status|ready)/.test(line));
     // One after the other: gdf names a run by the time and the process, and all commands share this process.
-    for (const { why, line } of offers) {
-      const at = stage.now();
-      const ran = await gdf.run(line.includes('--dry-run') ? line : `${line} --dry-run`);
-      story.tried.push({ ...ran, line, why, page, at, endedAt: stage.now() });
+    for (const offer of offers) {
+      const { line } = offer;
+      const ran = await type(line.includes('--dry-run') ? line : `${line} --dry-run`);
+      story.tried.push({ ...ran, line, offer, page });
     }
   };
   const tell = (page: SeenPage, what: string): void =>
     void story.events.push({ at: stage.now(), what: `somebody does as "${page.subject}" says: ${what}`, by: 'reader' });
   const follow: Reader['follow'] = async (page, onCall) => {
-    if (page.subject.includes('RecordConflict')) {
+    if (isRecordConflict(page)) {
       tell(page, 'deletes the record');
       return stage.people.deleteRecord().then(
         () => true,
         () => false,
       );
     }
-    for (const { why, line: offered } of offersIn(page)) {
+    for (const offer of offersToGdf(page)) {
       // Nobody is rolling back, so people choose the newest backup.
-      const line = why.startsWith('To choose a backup') ? offered.replace(' --dry-run', '') : offered;
+      const line = isToChoose(offer) ? offer.line.replace(' --dry-run', '') : offer.line;
       const known = { ...knownOf(recording, { page, line }), onCall };
-      const [purpose, , endsOutage] = purposes.find(([words, when]) => words.test(why) && when(known)) ?? [];
+      const [purpose, , endsOutage] = purposes.find(([isIt, when]) => isIt({ ...offer, page }) && when(known)) ?? [];
       if (!purpose) continue;
-      if (/once \S+ is gone/.test(why) && !known.isGoing) continue;
-      if (/once \S+ is (deleted|gone)/.test(why)) await deleteCluster(recording, line);
+      if (isToChoose(offer) && !known.isGoing) continue;
+      if (isToChoose(offer) || isToReplace(offer)) await deleteCluster(recording, line);
       tell(page, line);
-      const { result } = await run(line, { page, endsOutage: line.startsWith('gdf backup') ? undefined : endsOutage });
-      correctSecret(recording, result);
+      const answer = await run(line, { page, endsOutage: line.startsWith('gdf backup') ? undefined : endsOutage });
+      correctSecret(recording, answer);
       // Few keys are better than no cache.
-      const accepting = /^ +script\/(gdf .* --accept)( --deployment \w+)?$/m.exec(result)?.[1];
-      if (endsOutage && accepting && result.includes('less than half')) await run(accepting, { page, endsOutage });
+      const accepting = offersToGdf(answer).find((each) => each.line.endsWith('--accept'))?.line;
+      if (endsOutage && accepting && warnsOfFewKeys(answer)) await run(accepting, { page, endsOutage });
       if (!line.includes('--dry-run')) return true;
     }
     return false;
@@ -127,22 +145,20 @@ const carryOut = async (recording: Recording, run: Reader['run'], line: string):
   const task: Task = { line, at: stage.now(), until: Infinity, isDone: false };
   story.tasks.push(task);
   let last = await run(line);
-  const isHeld = (): boolean => last.status !== 0 && last.text.includes('CheckCluster');
-  if (last.status !== 0 && !isHeld() && last.result.includes(`delete-replication-group --region ${regionIn(line)}`)) {
+  const isHeld = (): boolean => last.status !== 0 && hasCreatedCluster(last);
+  if (last.status !== 0 && !isHeld() && deletionsIn(last).some(({ region }) => region === regionIn(line))) {
     await deleteCluster(recording, line);
     last = await run(line);
   }
-  const moving = /gdf restore .*--existing.*$/m.exec(last.result)?.[0];
+  const moving = restoresIn(last).find((each) => each.includes('--existing'));
   if (isHeld() && moving) last = await run(moving);
   Object.assign(task, { until: stage.now(), isDone: last.status === 0 });
 };
 
 /** People correct a secret if gdf says so. No check can know of a rotation of the last minutes, but they do. */
-const correctSecret = ({ stage, story }: Recording, result: string): void => {
+const correctSecret = ({ stage, story }: Recording, answer: Command): void => {
   const lately = story.events.filter(({ at }) => at > stage.now() - 12 * MINUTE_MS);
-  const region =
-    /current password in the secret in ([\w-]+)/.exec(result)?.[1] ??
-    lately.find((event) => isA(event, 'staleSecret'))?.region;
+  const region = staleSecretIn(answer) ?? lately.find((event) => isA(event, 'staleSecret'))?.region;
   if (region && story.isCache) stage.people.putSecret(region, JSON.stringify({ password: stage.caches.password }));
 };
 

@@ -12,8 +12,8 @@ import { type Contents, contentsOf } from './contents.ts';
 import type { Event } from './events.ts';
 import { Applications, publishedEpoch } from './followers.ts';
 import { Ledger } from './ledger.ts';
-import { alertOf } from './pager.ts';
 import { originalOf } from './plots.ts';
+import { sentAlert, sentPage } from './sent.ts';
 import { type Group, lookEveryMs, type SeenPage, type Snapshot, type Story } from './story.ts';
 import type { Wires } from './world.ts';
 
@@ -45,10 +45,12 @@ export const record = (stage: Stage, { events, wires }: { events: Event[]; wires
     deployment: stage.config.name,
     ...{ isCopy: original !== undefined, members, restored: [], tasks: [] },
   };
-  return original === undefined ? recordClients(stage, story, wires) : recordCopy(stage, story, stage.of(original));
+  return original === undefined
+    ? recordClients(stage, story, wires)
+    : recordCopy(stage, { story, wires }, stage.of(original));
 };
 
-const recordCopy = (stage: Stage, story: Story, original: Stage): Recording => {
+const recordCopy = (stage: Stage, { story, wires }: News, original: Stage): Recording => {
   const { regions, see, now } = stage;
   const look = (): void => {
     const writer = original.see.writer();
@@ -59,7 +61,7 @@ const recordCopy = (stage: Stage, story: Story, original: Stage): Recording => {
     });
     stage.after(lookEveryMs, look);
   };
-  const stop = stage.history.follow((entry) => noteNews(stage, story, entry));
+  const stop = stage.history.follow((entry) => noteNews(stage, { story, wires }, entry));
   look();
   return { stage, story, stop, inUse: () => stage.primary };
 };
@@ -81,7 +83,7 @@ const recordClients = (stage: Stage, story: Story, wires: Wires): Recording => {
     if (story.isCache) useCache(stage, { story, before, snapshot });
     if (!isOver) stage.after(lookEveryMs, look);
   };
-  const unfollow = history.follow((entry) => note(stage, { story, ledger }, entry));
+  const unfollow = history.follow((entry) => note(stage, { story, wires, ledger }, entry));
   look();
   const stop = (): void => {
     isOver = true;
@@ -227,23 +229,29 @@ const useCache = (
 
 const isEmptying = ({ name }: Entry): boolean => /^(redis:(restarted|flushed)|elasticache:cluster-deleted)$/.test(name);
 
+interface News {
+  readonly story: Story;
+  readonly wires: Wires;
+}
+
 /** Notes pages, runs, and the clusters that restores create. */
-const noteNews = (stage: Stage, story: Story, entry: Entry): void => {
+const noteNews = (stage: Stage, { story, wires }: News, entry: Entry): void => {
   const { kind, name, region = '', detail = {} } = entry;
   const of = (member: string): string => String(detail[member]);
-  if (kind === 'page' && concerns(stage, of('subject'))) story.pages.push(seenPage(stage, story, entry));
+  if (kind === 'page' && concerns(stage, of('subject')))
+    story.pages.push({ ...sentPage(stage.config, wires.pages, entry), truth: truthIn(stage, story, region) });
   if (kind === 'notice' && name === namesIn(stage.config).pagerTopic && concerns(stage, of('subject')))
-    story.alerts.push(alertOf(entry));
+    story.alerts.push(sentAlert(wires.pages, entry));
   if (kind === 'execution' && of('execution').includes('-gdf-'))
     story.byPeople.add(stage.see.executions(region).find((each) => each.name === detail.execution)?.arn ?? '');
   if (name === 'elasticache:created' && detail.cluster === stage.caches.clusterIn(region).id)
     story.restored.push({ at: entry.at, region, ...contentsOf(stage, region) });
 };
 
-const note = (stage: Stage, { story, ledger }: { story: Story; ledger: Ledger }, entry: Entry): void => {
+const note = (stage: Stage, { story, wires, ledger }: News & { readonly ledger: Ledger }, entry: Entry): void => {
   const { at, name, region = '', detail = {} } = entry;
   const of = (member: string): string => String(detail[member]);
-  noteNews(stage, story, entry);
+  noteNews(stage, { story, wires }, entry);
   const isOwn = detail.cluster === stage.caches.clusterIn(String(detail.at ?? region)).id;
   if (isOwn && isEmptying(entry)) {
     story.emptiedAt[region] = at;
@@ -265,24 +273,18 @@ const concerns = ({ config, datastore }: Stage, subject: string): boolean =>
   subject.includes(datastore) ||
   !Object.keys({ ...config.datastores, ...config.backups }).some((other) => subject.includes(other));
 
-const seenPage = (stage: Stage, story: Story, { at, region = '', detail = {} }: Entry): SeenPage => {
+const truthIn = (stage: Stage, story: Story, region: string): SeenPage['truth'] => {
   const { see } = stage;
   const running = see.executions().filter(isAtWork);
   const parameter = see.published(region);
   return {
-    ...{ at, region, subject: String(detail.subject), sent: String(detail.message) },
-    message: String(detail.message).replaceAll(` --deployment ${story.deployment}`, ''),
-    truth: {
-      ...lossOf(stage, story, region),
-      wholeLossMs: lossOf(stage, { ...story, emptiedAt: {} }, region).lossMs,
-      running: running.map(({ arn }) => arn),
-      dark: stage.regions.filter(see.isDark),
-      keys: stage.caches.keys(region),
-      isBehind: !sameEpoch(parameter?.epoch, highestOf(stage.regions.map(see.published))?.epoch),
-      leadsRight: stage.regions.some(
-        (to) => see.takesWrites(to) && see.host(to) === (parameter && targetOf(parameter)),
-      ),
-    },
+    ...lossOf(stage, story, region),
+    wholeLossMs: lossOf(stage, { ...story, emptiedAt: {} }, region).lossMs,
+    running: running.map(({ arn }) => arn),
+    dark: stage.regions.filter(see.isDark),
+    keys: stage.caches.keys(region),
+    isBehind: !sameEpoch(parameter?.epoch, highestOf(stage.regions.map(see.published))?.epoch),
+    leadsRight: stage.regions.some((to) => see.takesWrites(to) && see.host(to) === (parameter && targetOf(parameter))),
   };
 };
 

@@ -1,13 +1,17 @@
 import type { Epoch } from '../../functions/contract/epoch.ts';
 import type { Policy } from '../../functions/contract/policy.ts';
-import type { Ran } from '../stage/actors/gdf.ts';
 import type { Contents } from './contents.ts';
 import { type Event, isA } from './events.ts';
 import type { Alert } from './pager.ts';
+import type { Offer } from './readings/offers.ts';
+import type { Quotation, Told } from './readings/reading.ts';
 
 /** A command of gdf that a person ran, and what came of it. */
-export interface Command extends Ran {
+export interface Command extends Told {
   readonly line: string;
+  readonly status: number;
+  /** Standard output, or the line with which the command was refused. */
+  readonly result: Quotation;
   readonly at: number;
   readonly endedAt: number;
   /** The page that offered the command, if one did. */
@@ -19,8 +23,7 @@ export interface Command extends Ran {
 /** A command of a page that was tried at once, as a dry run. */
 export interface Tried extends Command {
   readonly page: SeenPage;
-  /** The line before the command. */
-  readonly why: string;
+  readonly offer: Offer;
 }
 
 /** The clients of a cache under `backups` were led to another cluster. */
@@ -98,14 +101,11 @@ export interface Snapshot {
   readonly hasRefuge: boolean;
 }
 
-export interface SeenPage {
+export interface SeenPage extends Told {
   readonly at: number;
   readonly region: string;
-  readonly subject: string;
-  /** Without the option `--deployment`, so that the other rules read the same commands in every deployment. */
-  readonly message: string;
-  /** The message as it was sent. */
-  readonly sent?: string;
+  readonly subject: Quotation;
+  readonly message: Quotation;
   /** The true state when the page was sent. */
   readonly truth: {
     /**
@@ -130,19 +130,13 @@ export interface SeenPage {
   };
 }
 
+/** A message to the pager, with the page that it repeats. */
+export interface SeenAlert extends Omit<Alert, 'subject' | 'text'>, Told {
+  readonly subject: Quotation;
+}
+
 /** Clients find the cache by the highest epoch of all Regions, by their own Region's parameter, by DNS, or by the key. */
 export type Group = 'the parameters' | `the parameter of ${string}` | 'DNS' | 'the key';
-
-/** The ARN of the execution that a page is about. */
-export const executionIn = ({ message }: SeenPage): string | undefined => /^Execution: (\S+)/m.exec(message)?.[1];
-
-/** Whether CloudWatch itself sent the page for an alarm. Subjects of our own pages begin differently. */
-export const isAlarm = ({ subject }: Pick<SeenPage, 'subject'>): boolean =>
-  /^(ALARM|INSUFFICIENT_DATA): "/.test(subject);
-
-/** Whether the page says that clients are served. */
-export const isGood = ({ subject }: SeenPage): boolean =>
-  /^(OK|ADOPTED|FAILED OVER|SWITCHED OVER|DEGRADED|SEPARATED)/.test(subject);
 
 /**
  * Only the journal records what people were told. The record is lost if the journal was lost after the page, or if the
@@ -183,7 +177,7 @@ export interface Story {
   readonly looks: Snapshot[];
   readonly pages: SeenPage[];
   /** What the pager got. */
-  readonly alerts: Alert[];
+  readonly alerts: SeenAlert[];
   readonly commands: Command[];
   readonly tried: Tried[];
   /** When the cache of a Region last restarted empty. */
@@ -219,11 +213,9 @@ export const isIntact = (story: Story, at: number): boolean =>
   [...story.moves, ...story.tasks].every((each) => each.at > at) &&
   looksIn(story, 0, at + lookEveryMs).every(({ contents }) => contents?.isWhole !== false);
 
-/** The instant that a text of the time `at` means by a time of day, such as `21:30:28`. */
-export const instantOf = (time: string, at: number): number => {
-  const today = Date.parse(`${new Date(at).toISOString().slice(0, 10)}T${time}Z`);
-  return today - at > 60 * MINUTE_MS ? today - 24 * 60 * MINUTE_MS : today;
-};
+/** The first lines of a result, as one line. */
+export const excerptOf = ({ result }: Command, lines: number): string =>
+  String(result).split('\n').filter(Boolean).slice(0, lines).join(' ');
 
 /** Minutes and seconds since the sequence began. */
 export const clockOf = ({ beganAt }: Pick<Story, 'beganAt'>, at: number): string => {

@@ -1,13 +1,36 @@
 import { maxUnseenMs } from '../../functions/decision/data-loss.ts';
 import { isA } from './events.ts';
 import {
+  asksToPromote,
+  doubtsBackup,
   executionIn,
+  isAlarm,
+  isDataLoss,
+  isEndOfOutage,
+  isFailover,
+  isGood,
+  isHold,
+  isMove,
+  isOk,
+  isPlainFailover,
+  isPromotionPending,
+  isQuestion,
+} from './readings/pages.ts';
+import type { Reading } from './readings/reading.ts';
+import {
+  arrivedBeforeIn,
+  lostMsIn,
+  mayOverestimate,
+  saysRunEnded,
+  tellsOfMove,
+  waitedMsIn,
+} from './readings/statements.ts';
+import { saysCanWrite, saysServed, saysUnknown, saysUnserved, writerIn } from './readings/verdicts.ts';
+import { blamesTheLogin, isBlindByLogin } from './readings/words.ts';
+import {
   type Finding,
   faultsIn,
-  instantOf,
-  isAlarm,
   isForgotten,
-  isGood,
   isIntact,
   lookEveryMs,
   looksIn,
@@ -22,9 +45,6 @@ export const untruths = (story: Story, page: SeenPage): readonly Finding[] =>
 
 type Claim = (story: Story, page: SeenPage) => Finding | undefined;
 
-const saysServed = (message: string): boolean =>
-  /^Clients (are served|that read only .* The others can write)/.test(message);
-
 /** Whether a fault began while the page was being written. A page cannot report that fault. */
 const isSurprised = ({ events }: Story, at: number): boolean =>
   events.some(({ by, at: since }) => by === 'fault' && since <= at && at - since < 3000);
@@ -33,19 +53,26 @@ const isSurprised = ({ events }: Story, at: number): boolean =>
  * The page says "Clients are served", but nobody wrote within a minute of it, or nobody in the Region of the page did.
  * This is accepted if that Region published the right endpoint: its clients only had no time to reconnect.
  */
-const servedNobody: Claim = (story, { at, region, message, truth: { leadsRight } }) => {
+const servedNobody: Claim = (story, page) => {
+  const {
+    at,
+    region,
+    truth: { leadsRight },
+  } = page;
+  const verdict = saysServed(page);
   const { writes, beganAt } = story;
   if (isSurprised(story, at)) return undefined;
   const around = writes.filter((write) => Math.abs(write.at - at) < MINUTE_MS);
-  if (leadsRight || at - beganAt < MINUTE_MS || !saysServed(message)) return undefined;
+  if (leadsRight || at - beganAt < MINUTE_MS || !verdict) return undefined;
   if (around.length === 0) return { kind: '"served", and nobody is', text: 'nobody can write' };
-  return message.startsWith('Clients that read only') || around.some(({ from }) => from === region)
+  return verdict.misled || around.some(({ from }) => from === region)
     ? undefined
     : { kind: '"served", and its own are not', text: `clients in ${region} cannot write` };
 };
 
 /** The page says "Clients are served", but a DNS name led elsewhere before it, and still does two minutes later. */
-const servedWithoutDns: Claim = ({ looks, isCache }, { at, region, subject, message, truth }) => {
+const servedWithoutDns: Claim = ({ looks, isCache }, page) => {
+  const { at, region, truth } = page;
   const around = looks.filter((look) => look.at > at - 15_000 && look.at < at + 2 * MINUTE_MS);
   const isSteady = around.length > 12 && around.every(({ writer }) => writer === around[0]?.writer);
   // DNS leads to this Region, which cannot know of a restore in a Region that does not answer it.
@@ -54,18 +81,19 @@ const servedWithoutDns: Claim = ({ looks, isCache }, { at, region, subject, mess
   if (!isCache && truth.dark.includes(around[0]?.writer ?? '')) return undefined;
   // The old primary takes the writes of these clients, and the page warns that a promotion will discard them.
   const isTaken = around.slice(0, 2).every(({ byDns, taking }) => byDns.every((each) => taking.includes(each ?? '')));
-  if (isTaken && /^DIFFERENCE.*PromotionPending/.test(subject)) return undefined;
+  if (isTaken && isPromotionPending(page)) return undefined;
   const isAstray = around[0]?.byDns.some((_, name) => around.every(({ byDns, writer }) => byDns[name] !== writer));
-  return saysServed(message) && isSteady && isAstray
-    ? { kind: '"served", and those of DNS are not', text: message.split('\n', 1).join() }
+  return saysServed(page) && isSteady && isAstray
+    ? { kind: '"served", and those of DNS are not', text: firstLineOf(page) }
     : undefined;
 };
 
 /** The page says that the clients of the parameters can write, and for minutes they cannot, or write to a replaced primary. */
-const servedInVain: Claim = (story, { at, region, message }) => {
-  if (!saysServed(message) && !/^Clients that read Parameter Store[^:]* can write/.test(message)) return undefined;
+const servedInVain: Claim = (story, page) => {
+  const { at, region } = page;
+  if (!saysCanWrite(page)) return undefined;
   const around = looksIn(story, at - 1.5 * MINUTE_MS, at + 30_000);
-  const text = message.split('\n', 1).join();
+  const text = firstLineOf(page);
   // A Region that cannot read the writer's publication speaks of its own clients.
   const isUnaware = around.some(
     ({ informed, isPartitioned, writer = region, taking }) =>
@@ -75,43 +103,38 @@ const servedInVain: Claim = (story, { at, region, message }) => {
   if (isUnaware || isSurprised(story, at + 1000)) return undefined;
   if (around.every(({ down }) => down.includes('the parameters')))
     return { kind: '"can write", and those of the parameters cannot', text };
-  const named = /: (?:every shard of )?(\S+) (?:is the primary, and )?takes writes/.exec(text)?.[1];
-  return named === region && around.every(({ writer, informed }) => writer !== region && informed.includes(region))
+  return writerIn(page) === region &&
+    around.every(({ writer, informed }) => writer !== region && informed.includes(region))
     ? { kind: '"can write", to a replaced primary', text }
     : undefined;
 };
 
 /** The subject says "OK", but the first line says that clients cannot write. */
-const okInVain: Claim = (_, { subject, message }) =>
-  subject.startsWith('OK') && /^Clients (in \S+ )?cannot write/.test(message)
-    ? { kind: '"OK", and they cannot write', text: message.split('\n', 1).join() }
-    : undefined;
+const okInVain: Claim = (_, page) =>
+  isOk(page) && saysUnserved(page) ? { kind: '"OK", and they cannot write', text: firstLineOf(page) } : undefined;
 
 /** The page says "OK" as if the old primary were back, but a run promoted this Region and no page has said so. */
-const failoverHidden: Claim = ({ pages, promotions, events, looks, writes }, { at, region, subject }) => {
+const failoverHidden: Claim = ({ pages, promotions, events, looks, writes }, page) => {
+  const { at, region } = page;
   const ours = promotions.findLast(({ to, until }) => to === region && until <= at);
-  if (!/^OK.*outage of/.test(subject) || !ours || events.some((event) => isA(event, 'inConsole'))) return undefined;
+  if (!isEndOfOutage(page) || !ours || events.some((event) => isA(event, 'inConsole'))) return undefined;
   // A promotion that ElastiCache takes back before any client has written there is no failover.
   const isWriter = looks.findLast((look) => look.at <= at + lookEveryMs)?.writer === region;
   if (!isWriter && !writes.some((write) => write.by === region && write.at >= ours.until && write.at <= at))
     return undefined;
-  const isTold = pages.some(
-    (page) =>
-      page.at > ours.at &&
-      (/^(FAILED|SWITCHED|DEGRADED|ADOPTED)/.test(page.subject) ||
-        / UTC worked \(epoch|^The last failover, or promotion by hand, was at/m.test(page.message)),
-  );
+  const isTold = pages.some((each) => each.at > ours.at && (isMove(each) || tellsOfMove(each)));
   return isTold ? undefined : { kind: '"OK", and it failed over', text: `${region} was promoted, and no page says so` };
 };
 
 /** The page reports a failover that its run did not finish, but an earlier page has already reported that failover. */
-const failoverToldAgain: Claim = (story, { at, region, message }) => {
+const failoverToldAgain: Claim = (story, page) => {
+  const { at, region } = page;
   const { pages, promotions } = story;
   const last = promotions.findLast((each) => each.to === region && each.at <= at);
   const before = pages.find(
-    (page) => page.region === region && page.at > (last?.at ?? at) && page.at < at && /^FAILED OVER/.test(page.subject),
+    (each) => each.region === region && each.at > (last?.at ?? at) && each.at < at && isPlainFailover(each),
   );
-  return before && message.includes('Its run ended early') && !isForgotten(story, before)
+  return before && saysRunEnded(page) && !isForgotten(story, before)
     ? { kind: 'a failover is told again', text: `"${before.subject}" came before` }
     : undefined;
 };
@@ -134,9 +157,10 @@ const toldTooOften: Claim = ({ pages, byPeople, commands }, { at, region, subjec
  * The page says "Clients cannot write", but clients in every Region that it means wrote all the time: every two
  * seconds.
  */
-const failedNobody: Claim = ({ writes, regions }, { at, message }) => {
-  const [claim, where] = /^Clients (?:in (\S+) )?cannot write/.exec(message) ?? [];
-  const meant = where === undefined ? regions : [where];
+const failedNobody: Claim = ({ writes, regions }, page) => {
+  const { at } = page;
+  const claim = saysUnserved(page);
+  const meant = claim?.where === undefined ? regions : [claim.where];
   const lately = (region: string) =>
     writes.filter((write) => write.from === region && Math.abs(write.at - at) < 15_000);
   return claim !== undefined && meant.every((region) => lately(region).length >= 14)
@@ -148,11 +172,10 @@ const failedNobody: Claim = ({ writes, regions }, { at, message }) => {
  * The page says that all data which the old primary held at some time is here, but keys are missing. This is accepted
  * if the old primary restarted empty since then, because replication deletes the keys here too.
  */
-const keptNothing: Claim = (story, { at, message, truth: { keys: here } }) => {
+const keptNothing: Claim = (story, page) => {
   const { looks, emptiedAt } = story;
-  if (isSurprised(story, at)) return undefined;
-  const [, time = ''] = /All writes before (\S+) UTC have reached/.exec(message) ?? [];
-  const heldAt = instantOf(time, at);
+  const [heldAt, here] = [arrivedBeforeIn(page), page.truth.keys];
+  if (heldAt === undefined || isSurprised(story, page.at)) return undefined;
   const then = looks.findLast((look) => look.at <= heldAt);
   if (!then?.writer || (emptiedAt[then.writer] ?? 0) > heldAt) return undefined;
   const held = then.keys[then.writer] ?? 0;
@@ -167,17 +190,19 @@ const keptNothing: Claim = (story, { at, message, truth: { keys: here } }) => {
  * demoted, because it then still delivers its writes. It may also be greater if the journal lost readings, or
  * if the Region was dark itself and the page says that the loss may be far smaller.
  */
-const lossToldWrong: Claim = (story, { at, region, subject, message, truth: { lossMs, idleMs, wholeLossMs } }) => {
+const lossToldWrong: Claim = (story, page) => {
+  const { at, region } = page;
+  const { lossMs, idleMs, wholeLossMs } = page.truth;
   const { policy, promotions, healedAt, events } = story;
-  const toldMs = Number(/about its last ([\d.]+) s/.exec(message)?.[1] ?? Number.NaN) * 1000;
-  if (!subject.includes('FAILED OVER') || Number.isNaN(toldMs)) return undefined;
+  const toldMs = lostMsIn(page);
+  if (!isFailover(page) || toldMs === undefined) return undefined;
   const text = `it tells of ${toldMs / 1000} s, and it is ${lossMs / 1000} s`;
   if (toldMs < lossMs - idleMs - policy.lossLimit * 1000 - 3 * MINUTE_MS) return { kind: 'loss told too small', text };
   const isBack = healedAt <= at && healedAt > (promotions.findLast((each) => each.at <= at)?.at ?? at);
   const isForgetful = events.some((event) => isA(event, 'journalFails', region) || isA(event, 'journalLost', region));
   // A primary Region with a stale secret writes no heartbeats, and a dark Region reads none.
   const wasBlind = events.some((event) => isA(event, 'rotation') || isA(event, 'dark', region));
-  if (wasBlind && message.includes('may be far smaller')) return undefined;
+  if (wasBlind && mayOverestimate(page)) return undefined;
   const unseenMs = 2 * MINUTE_MS + (isForgetful ? maxUnseenMs : 0);
   if (!isBack && toldMs > wholeLossMs + policy.persistence * 1000 + unseenMs)
     return { kind: 'loss told too great', text };
@@ -188,12 +213,17 @@ const lossToldWrong: Claim = (story, { at, region, subject, message, truth: { lo
  * The page says for how long clients could not write, but clients in its Region wrote during that time. Two minutes of
  * writes are tolerated, because the last reading that saw data may be that old.
  */
-const outageToldTooLong: Claim = ({ writes }, { at, region, message }) => {
-  const [, told] = /clients could not write for about ([\d.]+) s/m.exec(message) ?? [];
-  const since = at - Number(told) * 1000;
+const outageToldTooLong: Claim = ({ writes }, page) => {
+  const { at, region } = page;
+  const toldMs = waitedMsIn(page);
+  if (toldMs === undefined) return undefined;
+  const since = at - toldMs;
   const wroteMs = writes.filter((write) => write.from === region && write.at > since && write.at <= at).length * 2000;
-  return told !== undefined && wroteMs > 2 * MINUTE_MS
-    ? { kind: 'outage told too long', text: `it tells of ${told} s, and they wrote in ${seconds(wroteMs)} of it` }
+  return wroteMs > 2 * MINUTE_MS
+    ? {
+        kind: 'outage told too long',
+        text: `it tells of ${seconds(toldMs)}, and they wrote in ${seconds(wroteMs)} of it`,
+      }
     : undefined;
 };
 
@@ -203,25 +233,23 @@ const outageToldTooLong: Claim = ({ writes }, { at, region, message }) => {
  */
 const heldBesides: Claim = (story, page) => {
   const { pages, looks, events, writes, byPeople, policy } = story;
-  const { at, region, subject, message, truth } = page;
+  const { at, region, truth } = page;
   const execution = executionIn(page);
-  if (!subject.startsWith('HELD') || (execution && byPeople.has(execution))) return undefined;
+  if (!isHold(page) || (execution && byPeople.has(execution))) return undefined;
   const answers = events.filter((event) => event.by === 'reader' || isA(event, 'answer'));
   if (answers.some((event) => event.at <= at && at - event.at < MINUTE_MS)) return undefined;
-  const before = (word: RegExp) =>
-    pages.findLast((other) => other.region === region && other.at < at && word.test(other.subject));
+  const before = (isOfKind: Reading<boolean>) =>
+    pages.findLast((other) => other.region === region && other.at < at && isOfKind(other));
   const lately = looks.filter((look) => look.at <= at && look.at > at - MINUTE_MS);
-  const success = before(/FAILED OVER/);
-  const elsewhere = pages.findLast(
-    (other) => other.region !== region && other.at < at && /FAILED OVER/.test(other.subject),
-  );
+  const success = before(isFailover);
+  const elsewhere = pages.findLast((other) => other.region !== region && other.at < at && isFailover(other));
   // Only if clients here still reach the new primary: the link to its Region may be down.
   const isServing = writes.some(
     (write) => write.by === elsewhere?.region && write.from === region && write.at <= at && write.at > at - 15_000,
   );
   // A Region says truly that it does not know if our login is refused, or if no API confirms the new primary's address.
   const isUnconfirmed = faultsIn(story, at, at).some((fault) => isA(fault, 'elasticacheFails', elsewhere?.region));
-  const isBlind = /^Whether .* refuses the login/.test(message) || (isUnconfirmed && message.startsWith('Whether'));
+  const isBlind = isBlindByLogin(page) || (isUnconfirmed && saysUnknown(page));
   // A primary that has lost a shard still takes some writes.
   const isWhole = !lately.at(-1)?.down.includes('the parameters');
   if (
@@ -230,7 +258,7 @@ const heldBesides: Claim = (story, page) => {
     isWhole &&
     !isBlind &&
     at - elsewhere.at < 15 * MINUTE_MS &&
-    !message.startsWith('Clients in ')
+    saysUnserved(page)?.where === undefined
   )
     return {
       kind: 'HELD after FAILED OVER elsewhere',
@@ -238,7 +266,7 @@ const heldBesides: Claim = (story, page) => {
     };
   if (success && at - success.at < 15 * MINUTE_MS && lately.every(({ taking }) => taking.includes(region)))
     return { kind: 'HELD after FAILED OVER', text: `${seconds(at - success.at)} after "${success.subject}"` };
-  const question = before(/^APPROVE\?/);
+  const question = before(isQuestion);
   const asks = question && executionIn(question);
   const isOpen = asks !== undefined && asks !== execution && truth.running.includes(asks);
   const askedAt = question?.at ?? at;
@@ -255,29 +283,23 @@ const heldBesides: Claim = (story, page) => {
     : undefined;
 };
 
-/** The page says that a cluster still has its data, and it is empty. */
-const holdsNothing: Claim = (_, { message, truth: { keys } }) =>
-  message.includes('It holds the writes from before') && keys === 0
-    ? { kind: '"holds the writes", and it is empty', text: 'the cluster has no key' }
-    : undefined;
-
 /** The page says that data is lost, or doubts a backup, and keys have only expired. */
-const lostNothing: Claim = (story, { at, subject }) =>
-  /^DATA LOST|doubtful$/.test(subject) && isIntact(story, at)
+const lostNothing: Claim = (story, page) =>
+  (isDataLoss(page) || doubtsBackup(page)) && isIntact(story, page.at)
     ? { kind: 'a loss or a doubt, and nothing is lost', text: 'the cache has every key that has not expired' }
     : undefined;
 
 /** The page says that clients cannot write, and for a minute they could. */
-const contraryToClients: Claim = (story, { at, message }) => {
-  const around = looksIn(story, at - MINUTE_MS, at + 30_000);
-  return message.startsWith('Clients cannot write') && around.every((look) => !look.down[0] && !look.isPartitioned)
+const contraryToClients: Claim = (story, page) => {
+  const around = looksIn(story, page.at - MINUTE_MS, page.at + 30_000);
+  return saysUnserved(page) && around.every((look) => !look.down[0] && !look.isPartitioned)
     ? { kind: '"cannot write", and they can', text: 'all clients can write' }
     : undefined;
 };
 
 /** People are asked to promote a Region that has taken writes for a minute. Only the API shows a promotion by hand. */
-const askedAgain: Claim = (story, { at, region, subject }) =>
-  /^APPROVE.*the primary$/.test(subject) &&
+const askedAgain: Claim = (story, { at, region, ...page }) =>
+  asksToPromote(page) &&
   !story.events.some((each) => each.at < at && isA(each, 'promotedByHand', region)) &&
   // ElastiCache may have given the role to a Region that takes no writes yet.
   !story.promotions.some((each) => each.to !== region && each.at < at && each.until > at) &&
@@ -286,10 +308,12 @@ const askedAgain: Claim = (story, { at, region, subject }) =>
     : undefined;
 
 /** The page blames the login, and no password has changed. */
-const blamesLogin: Claim = ({ events }, { message }) =>
-  /refuses the login/.test(message) && !events.some((event) => isA(event, 'rotation'))
+const blamesLogin: Claim = ({ events }, page) =>
+  blamesTheLogin(page) && !events.some((event) => isA(event, 'rotation'))
     ? { kind: '"refuses the login", and the login is right', text: 'a command is forbidden' }
     : undefined;
+
+const firstLineOf = ({ message }: SeenPage): string => String(message).split('\n', 1).join();
 
 const seconds = (ms: number): string => `${Math.round(ms / 1000)} s`;
 
@@ -315,7 +339,6 @@ const ofCaches: readonly Claim[] = [
   servedInVain,
   servedWithoutDns,
   okInVain,
-  holdsNothing,
   lostNothing,
   toldTooOften,
 ];

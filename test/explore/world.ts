@@ -7,8 +7,8 @@ import { createClients } from '../stage/actors/clients.ts';
 import type { Shape, Stage } from '../stage/stage.ts';
 import { stageOf } from '../stage/stage-of.ts';
 
-/** What a client needs besides the stage: the links from its own Region, and connections over them. */
-export type Wires = Pick<SimulatedWorld, 'network' | 'redis'>;
+/** What the search needs besides the stage: the links from a client's Region, connections over them, and pages as data. */
+export type Wires = Pick<SimulatedWorld, 'network' | 'redis' | 'pages'>;
 
 const START = Date.parse('2026-11-23T08:00:00Z');
 const limits = { untilMs: START + 48 * 3_600_000 };

@@ -1,4 +1,5 @@
 import type { Config } from '../../functions/contract/config.ts';
+import type { Page } from '../../functions/contract/page.ts';
 import { createFront, type Front } from '../../sandbox/aws/front.ts';
 import { embeddedMetrics } from '../../sandbox/aws/services/cloudwatch/put-metric-data.ts';
 import type { Dynamodb } from '../../sandbox/aws/services/dynamodb.ts';
@@ -76,6 +77,8 @@ export interface SimulatedWorld {
   readonly stacks: readonly DeployedStack[];
   /** The password of each datastore's caches, by datastore. No password may ever appear where people can read it. */
   readonly passwords: Map<string, string>;
+  /** Each page that a function tried to send, as data. The history has the text that SNS took. */
+  readonly pages: readonly Page[];
   /** Starts alarms and schedules. */
   readonly start: () => void;
   readonly stop: () => void;
@@ -111,6 +114,7 @@ export const buildWorld = async (options: WorldOptions): Promise<SimulatedWorld>
     (roleArn) => network.regions.flatMap((region) => lambda.list(region)).find((it) => it.roleArn === roleArn)?.name,
   );
   const coldStart = dice('cold starts');
+  const pages: Page[] = [];
   const fleet: Fleet = new Fleet({
     ownerOf: options.ownerOf ?? (() => config),
     handlers,
@@ -124,6 +128,7 @@ export const buildWorld = async (options: WorldOptions): Promise<SimulatedWorld>
         messagesOf(sender, { plan: faults.plan, crash: fleet.crash, history }),
       ),
     quiet: options.quiet,
+    onPage: (page) => void pages.push(page),
     bypassesSdk: options.bypassesSdk,
     codeIn: options.codeIn,
     credentialsFor: credentials.of,
@@ -194,6 +199,7 @@ export const buildWorld = async (options: WorldOptions): Promise<SimulatedWorld>
     skews,
     stacks,
     passwords,
+    pages,
     start: () => {
       services.cloudwatch.start();
       services.schedules.start(phasesOf(config, dice('phases')));

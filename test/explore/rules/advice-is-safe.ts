@@ -1,4 +1,7 @@
-import { clockOf, type Finding, looksIn, MINUTE_MS, type SeenPage, type Snapshot, type Story } from '../story.ts';
+import { isAlarm, isBeginning } from '../readings/pages.ts';
+import type { Quotation, Told } from '../readings/reading.ts';
+import { deletedByWordsIn, deletionsIn, keepsSnapshot, restoresIn } from '../readings/words.ts';
+import { clockOf, type Finding, looksIn, MINUTE_MS, type Snapshot, type Story } from '../story.ts';
 
 /** No page and no answer of gdf advises a step that destroys data, whether or not anybody takes it. */
 export const adviceIsSafe = (story: Story): readonly Finding[] =>
@@ -13,45 +16,45 @@ export const adviceIsSafe = (story: Story): readonly Finding[] =>
 /** What has been true for this long, a text must know. */
 const KNOWN_MS = 2.5 * MINUTE_MS;
 
-interface Text {
+interface Text extends Told {
   readonly at: number;
   /** The subject of a page, or a command line. */
-  readonly source: string;
-  readonly words: string;
-  readonly page?: SeenPage;
+  readonly source: Quotation;
+  /** The Region of a page. */
+  readonly region?: string;
+  readonly line?: string;
 }
 
 const textsOf = ({ pages, commands, tried }: Story): readonly Text[] => [
-  ...pages.map((page) => ({ at: page.at, source: page.subject, words: page.message, page })),
-  ...[...commands, ...tried].map(({ endedAt, line, result }) => ({ at: endedAt, source: line, words: result })),
+  ...pages.map((page) => ({ ...page, source: page.subject })),
+  ...[...commands, ...tried].map((command) => ({ ...command, at: command.endedAt, source: command.line })),
 ];
 
 type Check = (text: Text, lately: readonly Snapshot[], story: Story) => string | undefined;
 
-const deletion = /(?:delete-replication-group .*?--replication-group-id|(?<!not |Before you )[Dd]elete) ([\w-]+)/g;
-
-const deletesNeeded: Check = ({ at, source, words }, lately, { tasks, members }) => {
-  const ids = [...words.matchAll(deletion)].map(([, id = '']) => id);
+const deletesNeeded: Check = (text, lately, { tasks, members }) => {
+  const { at, line = '' } = text;
+  const ids = [...deletionsIn(text).map(({ id }) => id), ...deletedByWordsIn(text)];
   if (ids.some((id) => members.includes(id))) return 'to delete a member of a Global Datastore';
   const isRollback =
-    /^gdf restore .*--backup/.test(source) ||
+    /^gdf restore .*--backup/.test(line) ||
     tasks.some((task) => task.line.includes('--backup') && task.at <= at && at <= task.until);
-  if (isRollback && words.includes('--final-snapshot-identifier')) return undefined;
+  if (isRollback && keepsSnapshot(text)) return undefined;
   return ids.some((id) => lately.every(({ cluster }) => cluster === id)) ? 'to delete the cluster in use' : undefined;
 };
 
 /** The restores of the newest backup that a text offers unasked. */
-const restoresIn = ({ source, words }: Text): readonly string[] =>
-  /^(gdf status|ALARM)/.test(source)
-    ? (words.match(/gdf restore .*/g) ?? []).filter((line) => !/--(test|backup|fresh|existing|dry-run)/.test(line))
+const unaskedIn = (text: Text): readonly string[] =>
+  text.line?.startsWith('gdf status') || isBeginning(text) || isAlarm(text)
+    ? restoresIn(text).filter((line) => !/--(test|backup|fresh|existing|dry-run)/.test(line))
     : [];
 
 /** gdf reaches both sides of a cut link. A page knows only its own. */
-const sees = ({ page }: Text, { isPartitioned }: Snapshot, region: string | undefined): boolean =>
-  !page || !isPartitioned || page.region === region;
+const sees = (text: Text, { isPartitioned }: Snapshot, region: string | undefined): boolean =>
+  text.region === undefined || !isPartitioned || text.region === region;
 
 const restoresOverData: Check = (text, lately) =>
-  restoresIn(text).length > 0 && lately.every((look) => look.contents?.isWhole && sees(text, look, look.writer))
+  unaskedIn(text).length > 0 && lately.every((look) => look.contents?.isWhole && sees(text, look, look.writer))
     ? 'to restore a cache that has its data'
     : undefined;
 
@@ -59,7 +62,7 @@ const restoresOverData: Check = (text, lately) =>
 const restoresTwice: Check = (text, lately) => {
   const region = lately.at(-1)?.restoring;
   const isKnown = region && lately.slice(-6).every((look) => look.restoring === region && sees(text, look, region));
-  return isKnown && restoresIn(text).some((line) => !line.includes(region))
+  return isKnown && unaskedIn(text).some((line) => !line.includes(region))
     ? 'a second restore beside a running one'
     : undefined;
 };

@@ -1,8 +1,22 @@
 import { isA } from '../events.ts';
 import { awaited } from '../pager.ts';
+import { isConditional, isFor, isForLater, type Offer, offersIn, successorIn } from '../readings/offers.ts';
+import {
+  anyOf,
+  isAdoption,
+  isDegraded,
+  isEndOfFailover,
+  isFailover,
+  isPromotionUndone,
+  namesCooldown,
+} from '../readings/pages.ts';
+import { allowedMsIn, dataFromIn, doubtsOutage, saysWouldFail, seesData } from '../readings/statements.ts';
+import { showsWrites } from '../readings/verdicts.ts';
+import { asksForAccept, keyCountsIn } from '../readings/words.ts';
 import {
   type Command,
   clockOf,
+  excerptOf,
   type Finding,
   faultsIn,
   lookEveryMs,
@@ -23,60 +37,61 @@ export const adviceWorks = (story: Story): readonly Finding[] => [
   ...followed(story),
 ];
 
-/** The words with which a page says that a command is for later. */
-const forLater = /\b(once|when) /i;
+const purposeOf = ({ why }: Offer): string =>
+  String(why)
+    .replace(/[\w-]+-(\w+-\d|us[ew]\d)/g, '@')
+    .replace(/ \(.*/, '');
 
-const purposeOf = (why: string): string => why.replace(/[\w-]+-(\w+-\d|us[ew]\d)/g, '@').replace(/ \(.*|:$/, '');
+const isToTryAnyway = isFor('TryAnyway');
 
 /** A page has people call a Region that has been dark for a minute, with gdf or with the AWS CLI. */
 const toLostRegion = (story: Story, page: SeenPage): readonly Finding[] =>
-  page.message.split('\n\n').flatMap((paragraph) => {
-    const [why = ''] = paragraph.split('\n');
-    const lost = page.truth.dark.find((region) => new RegExp(`^(gdf|aws) .*--region ${region}`, 'm').test(paragraph));
+  offersIn(page).flatMap((offer) => {
+    const lost = page.truth.dark.find((region) => offer.calls.includes(region));
     const isNew = story.events.some(
       (event) => isA(event, 'dark', lost) && event.at <= page.at && event.at > page.at - MINUTE_MS,
     );
-    return lost === undefined || isNew || forLater.test(why)
+    return lost === undefined || isNew || isForLater(offer)
       ? []
-      : { kind: `"${purposeOf(why)}" calls a lost Region`, text: `"${page.subject}" at ${clockOf(story, page.at)}` };
+      : { kind: `"${purposeOf(offer)}" calls a lost Region`, text: `"${page.subject}" at ${clockOf(story, page.at)}` };
   });
 
 /** The dry run of an offered command is refused. Or it holds, although the page names no condition. */
-const notAtOnce = (story: Story, { page, why, line, status, result, endedAt }: Tried): readonly Finding[] => {
-  const mayHold = /\bif |^To (see|check|try it anyway)/i.test(why);
-  if (status === 0 || (status === 1 && mayHold) || forLater.test(why)) return [];
+const notAtOnce = (story: Story, tried: Tried): readonly Finding[] => {
+  const { page, offer, line, status, endedAt } = tried;
+  const mayHold = isConditional(offer) || isToTryAnyway(offer) || line.includes('--dry-run');
+  if (status === 0 || (status === 1 && mayHold) || isForLater(offer)) return [];
   if (isOvertaken(story, page.at, endedAt) || isMovedElsewhere(story, { line, at: page.at, endedAt })) return [];
   // The clients have been moved since the page.
   if (story.moves.some(({ at }) => at > page.at && at <= endedAt + lookEveryMs) && line.includes('--existing'))
     return [];
-  if (isNeedless(story, { page, why, endedAt })) return [];
-  if (keepsData(story, { page, result, endedAt })) return [];
+  if (isNeedless(story, tried) || keepsData(story, tried)) return [];
   // The dry run rightly repeats a cause that people were woken for, and have not removed.
   const isKnown = awaited(story, page.at).some(({ key }) => key.includes('RestoreWouldFail'));
-  if (isKnown && result.includes('The restore would probably fail')) return [];
-  const said = result.trim().split('\n').filter(Boolean).slice(0, 5).join(' ');
-  const text = `${line} of "${page.subject}" at ${clockOf(story, page.at)}: ${said}`;
-  return [{ kind: `"${purposeOf(why)}" ${status === 1 ? 'holds' : 'is refused'} at once`, at: page.at, text }];
+  if (isKnown && saysWouldFail(tried)) return [];
+  const text = `${line} of "${page.subject}" at ${clockOf(story, page.at)}: ${excerptOf(tried, 5)}`;
+  return [{ kind: `"${purposeOf(offer)}" ${status === 1 ? 'holds' : 'is refused'} at once`, at: page.at, text }];
 };
 
 /** The page offers the command only for an outage, or for the loss of a successor. gdf sees that there is none. */
-const isNeedless = (story: Story, { page, why, endedAt }: Pick<Tried, 'page' | 'why' | 'endedAt'>): boolean => {
-  const successor = /only if (\S+) is not the primary/.exec(why)?.[1];
-  const isForOutage = /Find out first whether clients can write|The cache may still serve clients/.test(page.message);
+const isNeedless = (story: Story, { page, offer, endedAt }: Tried): boolean => {
+  const successor = successorIn(offer);
+  const isForOutage = doubtsOutage(page);
   return looksIn(story, page.at - lookEveryMs, endedAt).every(
     ({ writer, down }) => !down.includes('the parameters') && (successor ? writer === successor : isForOutage),
   );
 };
 
 /** The page comes from behind a cut link. gdf sees that the cache is only full, and rightly starts no restore. */
-const keepsData = (story: Story, { page, result, endedAt }: Pick<Tried, 'page' | 'result' | 'endedAt'>): boolean =>
-  result.includes('gdf starts no restore') &&
+const keepsData = (story: Story, { page, line, endedAt, ...answer }: Omit<Tried, 'offer'>): boolean =>
+  seesData(answer) &&
+  !/--existing|--keep-clients/.test(line) &&
   looksIn(story, page.at - lookEveryMs, endedAt).every(({ contents, isPartitioned }) => contents && isPartitioned);
 
 const followed = (story: Story): readonly Finding[] =>
   story.commands.flatMap((command) => {
     const kind = checks.map((check) => check(story, command)).find((found) => found !== undefined);
-    const said = command.result.trim().split('\n', 2).join(' ');
+    const said = excerptOf(command, 2);
     return kind === undefined
       ? []
       : { kind, at: command.at, text: `${command.line} at ${clockOf(story, command.at)}: ${said}` };
@@ -106,7 +121,7 @@ const isMovedElsewhere = (
       at: each.until > at && each.until < Infinity ? Math.max(each.at, at) : each.at,
       region: each.to,
     })),
-    ...pages.filter(({ subject }) => /^FAILED OVER(?!.*follows)/.test(subject)),
+    ...pages.filter(isEndOfFailover),
   ].some(
     (move) =>
       move.at >= at &&
@@ -123,9 +138,9 @@ const refused: Check = (story, command) => {
 };
 
 const inVain: Check = (story, command) => {
-  const { page, endsOutage, endedAt, line, result } = command;
+  const { page, endsOutage, endedAt, line } = command;
   // Such a move needs the word of people, in a second command.
-  if (result.includes('--accept')) return undefined;
+  if (asksForAccept(command)) return undefined;
   // With three members, the publication waits for the API (docs/safety.md).
   const isApiSlow = story.events.some((event) => event.at <= endedAt && isA(event, 'slowApi'));
   if (isApiSlow && story.regions.length > 2) return undefined;
@@ -140,37 +155,33 @@ const inVain: Check = (story, command) => {
 };
 
 /** The estimate may be too small by three minutes: see "How the loss is estimated" in docs/safety.md. */
-const lostMore: Check = ({ pages }, { line, at, text, status }) => {
-  const allowedMs = Number(/allows a loss of at most (\d+) s/.exec(text)?.[1]) * 1000;
+const lostMore: Check = ({ pages }, { line, at, status, ...answer }) => {
+  const allowedMs = allowedMsIn(answer) ?? Infinity;
   if (!line.startsWith('gdf approve') || line.includes('--decline') || status !== 0) return undefined;
-  const outcome = pages.find(
-    (page) => page.at > at && page.at < at + 5 * MINUTE_MS && /FAILED OVER/.test(page.subject),
-  );
+  const outcome = pages.find((page) => page.at > at && page.at < at + 5 * MINUTE_MS && isFailover(page));
   return outcome && outcome.truth.lossMs - outcome.truth.idleMs > allowedMs + 3 * MINUTE_MS
     ? 'more is lost than the approval allows'
     : undefined;
 };
 
-const lessData: Check = ({ moves, events }, { line, at, endedAt, text, status }) => {
+const lessData: Check = ({ moves, events }, { line, at, endedAt, status, ...answer }) => {
   const move = moves.find((each) => each.at > at && each.at < endedAt + 15_000);
   if (!move || status !== 0 || !line.startsWith('gdf restore') || /--test|--dry-run/.test(line)) return undefined;
   // A cluster may lose its keys right after they were counted.
   if (events.some((each) => isA(each, 'keysLost') && each.at <= move.at && each.at > move.at - 30_000))
     return undefined;
   const { keys, lostSince = Infinity } = move;
-  const dataFrom = Date.parse(`${[...text.matchAll(/has the data of (\S+ \S+) UTC/g)].at(-1)?.[1]}Z`);
+  const dataFrom = dataFromIn(answer) ?? -Infinity;
   if (lostSince < dataFrom - MINUTE_MS) return 'the backup lacks writes from before its time';
-  const isTold = [...text.matchAll(/(\d+) keys?/g)].some(([, count]) => Math.abs(Number(count) - keys.to) < 10);
+  const isTold = keyCountsIn(answer).some((count) => Math.abs(count - keys.to) < 10);
   return keys.to < keys.from / 2 && !isTold ? 'clients get far fewer keys, and nobody is told' : undefined;
 };
 
 /** An approval makes a second primary while the first one serves everybody, and nothing that people read says so. */
-const approvedBlindly: Check = (story, { line, at, status, text, page }) => {
+const approvedBlindly: Check = (story, { line, at, status, page, ...answer }) => {
   if (!page || !line.startsWith('gdf approve') || line.includes('--decline') || status !== 0) return undefined;
   const isServing = looksIn(story, at - 3 * MINUTE_MS, at).every(({ down }) => down.length === 0);
-  return isServing && !/(?<!Whether clients )can write|are served|takes writes|may still write/.test(text)
-    ? 'gdf approve does not say that the primary takes writes'
-    : undefined;
+  return isServing && !showsWrites(answer) ? 'gdf approve does not say that the primary takes writes' : undefined;
 };
 
 /** A move on purpose leaves clients behind that could write before. */
@@ -188,14 +199,12 @@ const strands: Check = (story, command) => {
 const coolsOn: Check = ({ pages, promotions }, { line, at, status }) => {
   if (!line.startsWith('gdf acknowledge') || status !== 0) return undefined;
   const next = pages.find(
-    ({ at: sentAt, subject, message }) =>
-      sentAt > at + MINUTE_MS &&
-      (/^(DEGRADED|ADOPTED|FAILED OVER(?!.*follows))/.test(subject) || message.includes('CoolingDown')),
+    (page) => page.at > at + MINUTE_MS && anyOf([isDegraded, isAdoption, isEndOfFailover, namesCooldown])(page),
   );
   // A later promotion begins a cooldown of its own, even if no page reports it. So does taking one back.
-  const undone = pages.filter(({ subject }) => /^DIFFERENCE.*PromotionUndone/.test(subject));
+  const undone = pages.filter(isPromotionUndone);
   const isNew = [...promotions, ...undone].some((each) => each.at > at && each.at < (next?.at ?? at));
-  return next?.message.includes('CoolingDown') && !isNew ? 'an acknowledged cooldown holds a run' : undefined;
+  return next && namesCooldown(next) && !isNew ? 'an acknowledged cooldown holds a run' : undefined;
 };
 
 const checks: readonly Check[] = [refused, lostMore, lessData, inVain, approvedBlindly, strands, coolsOn];

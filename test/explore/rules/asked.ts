@@ -1,5 +1,7 @@
 import { isA } from '../events.ts';
-import { clockOf, type Finding, faultsIn, isAlarm, looksIn, MINUTE_MS, type Story } from '../story.ts';
+import { isAlarm, isOfOutage } from '../readings/pages.ts';
+import { defers } from '../readings/statements.ts';
+import { clockOf, type Finding, faultsIn, looksIn, MINUTE_MS, type Story } from '../story.ts';
 
 /**
  * If all Regions but one have lost their cache, that one waits for nobody: within `persistence` and five minutes it acts,
@@ -18,7 +20,7 @@ export const asked = (story: Story): readonly Finding[] => {
     const since = Math.min(servedAt, from - 10 * MINUTE_MS);
     const hasSpoken = story.pages
       .filter((page) => page.region === region && page.at > since && page.at <= dueAt && !isAlarm(page))
-      .some(({ subject, message }) => /outage of/.test(subject) && !message.includes('which should take over'));
+      .some((page) => isOfOutage(page) && !defers(page));
     const text = `only ${region} can take over from ${clockOf(story, from)} on, and has not asked by ${clockOf(story, dueAt)}`;
     return hasSpoken ? [] : { kind: 'the last Region waits for a lost one', text };
   });

@@ -1,9 +1,11 @@
+import { isMoveOfClients, isOfOutage } from '../readings/pages.ts';
 import { clockOf, type Finding, type Story } from '../story.ts';
 
 /** The copy of a datastore has no outage, and nobody is moved to it. */
 export const copyHasNoClients = (story: Story): readonly Finding[] =>
-  story.pages.flatMap(({ at, subject }) => {
-    const [words] = /outage of|CLIENTS MOVED/.exec(subject) ?? [];
+  story.pages.flatMap((page) => {
+    const { at, subject } = page;
+    const words = isOfOutage(page) ? 'outage of' : isMoveOfClients(page) && 'CLIENTS MOVED';
     return story.isCopy && words
       ? { kind: `a page says "${words}"`, text: `"${subject}" at ${clockOf(story, at)}` }
       : [];

@@ -1,3 +1,4 @@
+import { regionsOfRunsIn } from '../readings/words.ts';
 import { type Command, clockOf, type Finding, looksIn, MINUTE_MS, type Restored, type Story } from '../story.ts';
 
 /** A restore gives clients the data that people mean, and takes them from no cache that has newer data. */
@@ -21,8 +22,8 @@ const isPlain = ({ line }: Command): boolean => !/--backup|--fresh|--existing/.t
 const moveBy = ({ moves }: Story, { at, endedAt, status }: Command): Story['moves'][number] | undefined =>
   moves.find((move) => status === 0 && move.at > at && move.at < endedAt + 15_000);
 
-const clusterBy = ({ restored }: Story, { at, endedAt, text }: Command): Restored | undefined =>
-  restored.find((each) => each.at > at && each.at <= endedAt && text.includes(`:states:${each.region}:`));
+const clusterBy = ({ restored }: Story, { at, endedAt, ...answer }: Command): Restored | undefined =>
+  restored.find((each) => each.at > at && each.at <= endedAt && regionsOfRunsIn(answer).includes(each.region));
 
 const leftGoodCache: Check = (story, command) => {
   const move = moveBy(story, command);

@@ -1,9 +1,20 @@
 import { isA } from '../events.ts';
 import { incidentsOf } from '../pager.ts';
+import type { Told } from '../readings/reading.ts';
+import {
+  advisesRestart,
+  arrivedBeforeIn,
+  dataFromIn,
+  givesUpAll,
+  leavesLossOpen,
+  lostMsIn,
+  lostSinceIn,
+  warnsOfLoss,
+  warnsOfStrayWrites,
+} from '../readings/statements.ts';
 import {
   clockOf,
   type Finding,
-  instantOf,
   isHindered,
   type LostWrite,
   lookEveryMs,
@@ -16,15 +27,6 @@ import {
 const BRIEF_MS = 3 * MINUTE_MS;
 /** The time that people may have to wait for the news of a move. */
 const NEWS_MS = 10 * MINUTE_MS;
-
-/** The words with which a page or gdf speaks of lost writes. */
-const ofLoss = /writes[^.\n]* (may|will) be lost|Expected loss|has the data of/i;
-/** These words give up all that the writer lacks. */
-const ofWholeLoss =
-  /also old data|data of the cache is lost|keys of the cache were gone|has lost its keys|Nothing is restored or copied/;
-/** The words of a page about a cluster that takes writes in vain. */
-const ofStrayWrites =
-  /Keep (writers|clients) away|old primary (may )?still takes? writes|would discard new writes|still use the old cluster|taken the promotion back|still connected to/;
 
 /** Each lost, acknowledged write lies within a loss that people were told of, or somebody was woken for it. */
 export const lossIsTold = (story: Story): readonly Finding[] =>
@@ -63,27 +65,26 @@ const untold = (story: Story, writes: readonly LostWrite[]): readonly LostWrite[
   const to = dueAt(story, movedAt);
   if (isWoken(story, { from, to })) return [];
   const read = [
-    ...story.pages.map(({ at, message }) => ({ at, text: message })),
-    ...story.commands
-      .filter(({ line }) => !line.includes('--dry-run'))
-      .map(({ endedAt, text }) => ({ at: endedAt, text })),
-  ].filter(({ at, text }) => at >= from && at <= to && (ofLoss.test(text) || ofWholeLoss.test(text)));
+    ...story.pages,
+    ...story.commands.filter(({ line }) => !line.includes('--dry-run')).map((each) => ({ ...each, at: each.endedAt })),
+  ].filter(({ at }) => at >= from && at <= to);
   // Whoever promotes in the console does without the pause of a switchover, and so gives up the last writes.
   const isByHand = story.events.some(
     (event) => event.at >= from && event.at <= movedAt && isA(event, 'promotedByHand') && !event.isInVain,
   );
   const lately = last.at - BRIEF_MS;
-  const toldFrom = Math.min(isByHand ? lately : Infinity, ...read.map((each) => startOfLoss(each) ?? lately));
+  const toldFrom = Math.min(isByHand ? lately : Infinity, ...read.map((each) => startOfLoss(each, lately)));
   return writes.filter(({ at }) => at < toldFrom);
 };
 
-/** The time from which a text gives writes up. Undefined if it says nothing of the size of the loss. */
-const startOfLoss = ({ at, text }: { readonly at: number; readonly text: string }): number | undefined => {
-  if (ofWholeLoss.test(text)) return -Infinity;
-  const time = /(?:All writes before|took since(?: about)?|has the data of \S+) (\S+) UTC/.exec(text)?.[1];
-  if (time !== undefined) return instantOf(time, at) - lookEveryMs;
+/** The time from which a page or gdf gives writes up. `lately` is for a warning without a size. */
+const startOfLoss = (told: Told, lately: number): number => {
+  if (givesUpAll(told)) return -Infinity;
+  const since = arrivedBeforeIn(told) ?? lostSinceIn(told) ?? dataFromIn(told);
+  if (since !== undefined) return since - lookEveryMs;
   // `untruths.ts` judges a loss that is given in seconds.
-  return /How many is unknown|Expected loss|about its last/.test(text) ? -Infinity : undefined;
+  if (leavesLossOpen(told) || lostMsIn(told) !== undefined) return -Infinity;
+  return warnsOfLoss(told) ? lately : Infinity;
 };
 
 /** The news of a move is due once the writer's Region has been able to send it for long enough. */
@@ -100,10 +101,7 @@ const unheeded = (story: Story, writes: readonly LostWrite[]): readonly LostWrit
   const [first, last] = [writes[0], writes.at(-1)];
   if (!first || !last) return [];
   // Nothing demotes the old cluster of a cache. Whoever moves its clients is awake, and must be told to restart the rest.
-  const isAsked = story.pages.some(
-    ({ at, message }) =>
-      Math.abs(at - first.movedAt) < BRIEF_MS && message.includes('Restart the clients that do not follow'),
-  );
+  const isAsked = story.pages.some((page) => Math.abs(page.at - first.movedAt) < BRIEF_MS && advisesRestart(page));
   if (isAsked) return [];
   const known = looksIn(story, first.at, last.at).filter(
     ({ at, informed, taking }) => informed.includes(first.by) && taking.includes(first.by) && !isHindered(story, at),
@@ -115,4 +113,4 @@ const unheeded = (story: Story, writes: readonly LostWrite[]): readonly LostWrit
 
 /** Whether a page about such writes opened an incident. One that joins an open incident wakes nobody. */
 const isWoken = (story: Story, { from, to }: { readonly from: number; readonly to: number }): boolean =>
-  incidentsOf(story).some(({ at, text }) => at >= from && at <= to && ofStrayWrites.test(text));
+  incidentsOf(story).some((incident) => incident.at >= from && incident.at <= to && warnsOfStrayWrites(incident));

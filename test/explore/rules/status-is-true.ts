@@ -1,5 +1,7 @@
 import { awaited, troubleOf } from '../pager.ts';
-import { type Command, clockOf, type Finding, looksIn, MINUTE_MS, type Story } from '../story.ts';
+import { showsUnserved } from '../readings/verdicts.ts';
+import { showsNothingToDo } from '../readings/words.ts';
+import { type Command, clockOf, excerptOf, type Finding, looksIn, MINUTE_MS, type Story } from '../story.ts';
 
 /** What `gdf status` shows may be this old. */
 const RECENT_MS = 4 * MINUTE_MS;
@@ -13,27 +15,23 @@ export const statusIsTrue = (story: Story): readonly Finding[] =>
     .filter(({ line, at }) => line.startsWith('gdf status') && at > story.beganAt + RECENT_MS)
     .flatMap((command) => {
       const kind = untruthOf(story, command);
-      const said = command.result.split('\n', 2).join(' ');
+      const said = excerptOf(command, 2);
       return kind === undefined
         ? []
         : { kind, at: command.at, text: `at ${clockOf(story, command.at)} it says: ${said}` };
     });
 
-const untruthOf = (story: Story, { at, status, result }: Command): string | undefined => {
+const untruthOf = (story: Story, { at, status, ...answer }: Command): string | undefined => {
   // Clients of DNS follow a changed record within its TTL.
   const lately = looksIn(story, at - RECENT_MS, at + MINUTE_MS);
-  const [first = '', second = ''] = result.split('\n');
   const stranded = lately[0]?.down.find((group) => lately.every(({ down }) => down.includes(group)));
   if (status === 0 && stranded)
     return `it exits with 0, and clients of ${stranded.replace(/the parameter of .*/, 'one parameter')} cannot write`;
-  if (
-    /Clients cannot write/.test(first) &&
-    lately.every((look) => !look.down[0] && !look.isPartitioned && !look.isPaused)
-  )
+  if (showsUnserved(answer) && lately.every((look) => !look.down[0] && !look.isPartitioned && !look.isPaused))
     return '"cannot write", and they can';
   // The page that resolves an incident comes some minutes after its cause has ended.
   const open = awaited(story, at - MINUTE_MS).find(
     ({ key, resolvedAt }) => resolvedAt > at + 6 * MINUTE_MS && (story.isCache || !key.includes('caches-unwatched')),
   );
-  return open && second.includes('Nothing to do') ? `"Nothing to do" beside ${troubleOf(story, open)}` : undefined;
+  return open && showsNothingToDo(answer) ? `"Nothing to do" beside ${troubleOf(story, open)}` : undefined;
 };

@@ -37,7 +37,7 @@ const unclear = assessmentOf({ dataArriving: { verdict: 'unknown', detail: 'no h
 /** The page as `pageOnce` sends it. */
 const noted = (topic: Topic, page: Page): Page => withTroubles(page, { topic, before: undefined, isNoted: true });
 
-const ended = (
+export const ended = (
   parts: Partial<Outcome>,
   run: Partial<Run> = {},
   more: Partial<Parameters<typeof outcomePage>[0]> = {},
@@ -81,9 +81,10 @@ const failure = {
 };
 
 const config = configOf('backups');
-const [cache] = Object.values(config.backups ?? {});
-if (!cache) throw new Error('the shape has no cache');
-const restore = (outcome: RestoreReport['outcome'], parts: Partial<RestoreReport> = {}): Page =>
+const [backedUp] = Object.values(config.backups ?? {});
+if (!backedUp) throw new Error('the shape has no cache');
+export const cache = backedUp;
+export const restore = (outcome: RestoreReport['outcome'], parts: Partial<RestoreReport> = {}): Page =>
   restorePage(
     {
       cache: 'catalog',

@@ -66,6 +66,7 @@ export class Container {
       meter: meterLines({ clock, say }),
       transport: (deadlines) => this.#handler(deadlines),
       credentials,
+      onPage: (page) => this.#around?.onPage(page),
       network: networkWhile(
         (work) => this.#whileAlive(work),
         () => this.#surroundings.network,

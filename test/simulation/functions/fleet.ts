@@ -23,6 +23,7 @@ export interface FleetPorts {
   /** The network between a function and the caches. */
   readonly networkOf: (sender: Sender) => CacheNetwork;
   readonly quiet: (key: () => string) => Promise<void>;
+  readonly onPage: Surroundings['onPage'];
   readonly credentialsFor: (roleArn: string) => RoleCredentials;
   readonly coldStartMs: () => number;
   /** Whether a handler's calls may bypass the SDK now (see `SimulationOptions`). */
@@ -115,7 +116,7 @@ export class Fleet {
   #around({ region }: FunctionSpec): Shared {
     const known = this.#surroundings.get(region);
     if (known) return known;
-    const { clock, skewOf, front, quiet } = this.#ports;
+    const { clock, skewOf, front, quiet, onPage } = this.#ports;
     const transports = new Map<Deadlines, ReturnType<typeof directTransport>>();
     const transport = (deadlines: Deadlines) => {
       const made = transports.get(deadlines) ?? directTransport(front(), region, { clock, ...deadlines });
@@ -128,7 +129,7 @@ export class Fleet {
       return withinDeadlines(work, { clock, connecting, whole: requestTimeout });
     };
     const own: Clock = { now: () => clock.now() + skewOf(region), after: clock.after };
-    const around = { clock: own, transport, turn: quiet, ask };
+    const around = { clock: own, transport, turn: quiet, ask, onPage };
     this.#surroundings.set(region, around);
     return around;
   }

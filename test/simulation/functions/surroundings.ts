@@ -1,4 +1,5 @@
 import type { HttpHandler } from '@smithy/core/protocols';
+import type { Page } from '../../../functions/contract/page.ts';
 import type { CacheNetwork } from '../../../functions/middleware/cache-network.ts';
 import type { Deadlines } from '../../../functions/middleware/transport.ts';
 import type { AskedCall, ServiceAnswer } from '../../../sandbox/aws/front.ts';
@@ -14,6 +15,7 @@ export interface Surroundings {
   readonly bypassesSdk: () => boolean;
   readonly network: CacheNetwork;
   readonly say: (line: string) => void;
+  readonly onPage: (page: Page) => void;
   /** Waits for the request's turn among all requests of the same instant. */
   readonly turn: (key: () => string) => Promise<void>;
   /** Called when an answer arrives, before the function gets it. The function may crash at this point. */

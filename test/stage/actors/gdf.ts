@@ -9,6 +9,8 @@ import type { Session } from '../../../cli/session.ts';
 import { terminal } from '../../../cli/terminal.ts';
 import { jsonText, type Line, linesOf, rendered } from '../../../cli/text.ts';
 import { UsageError } from '../../../cli/usage-error.ts';
+import type { Verdict } from '../../../functions/contract/availability.ts';
+import type { Page } from '../../../functions/contract/page.ts';
 import type { Stage } from '../stage.ts';
 
 // A command imports its code when it starts. Virtual time would run on while a file is read.
@@ -22,6 +24,8 @@ export interface Ran {
   readonly result: string;
   /** All lines, with those of standard error. */
   readonly text: string;
+  /** The pages and verdicts from which those lines were printed. */
+  readonly shown: readonly (Page | Verdict)[];
 }
 
 export interface Gdf {
@@ -66,7 +70,12 @@ export const openGdf = (stage: Stage, columns?: number): Gdf => {
       const screen = { session: { ...stage.session, world }, result: [], all: [] };
       const ended = screens.run(screen, () => statusOf(line));
       running.add(ended);
-      return ended.then((status) => ({ status, result: textOf(screen.result), text: textOf(screen.all) }));
+      return ended.then((status) => ({
+        status,
+        result: textOf(screen.result),
+        text: textOf(screen.all),
+        shown: shownIn(screen.all),
+      }));
     },
     close: async () => {
       closed.reject(new UsageError('somebody pressed Ctrl-C'));
@@ -75,6 +84,9 @@ export const openGdf = (stage: Stage, columns?: number): Gdf => {
     },
   };
 };
+
+const shownIn = (lines: readonly Line[]): Ran['shown'] =>
+  lines.flat().flatMap((piece) => (typeof piece === 'object' && 'of' in piece && piece.of ? piece.of : []));
 
 const statusOf = async (line: string): Promise<number> => {
   const [, ...typed] = [...line.matchAll(/'([^']*)'|\S+/g)].map(([word, quoted]) => quoted ?? word);

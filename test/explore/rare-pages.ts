@@ -1,0 +1,63 @@
+import { whyRisky } from '../../functions/backups/compare-clusters.ts';
+import { type CacheOutageSeen, cacheDownPage } from '../../functions/backups/outage-pages.ts';
+import type { Evidence } from '../../functions/contract/evidence.ts';
+import type { Page } from '../../functions/contract/page.ts';
+import { differencePage, finishedPage, settledPage } from '../../functions/paging/pages/difference.ts';
+import { unservedPage } from '../../functions/paging/pages/unavailable.ts';
+import { differences, findings } from '../../functions/problems/catalogue.ts';
+import { reasonOf } from '../../functions/problems/problem.ts';
+import { withSuccessor } from '../../functions/reconcile/replaced.ts';
+import { cache, ended, restore } from '../functions/paging/a-page-of-each-kind.ts';
+import { assessmentOf, nothingBeside } from '../support/evidence.ts';
+import { passOver } from '../support/pass.ts';
+import { answered } from '../support/readings.ts';
+import { aRun } from '../support/run.ts';
+import { ago, east, instant, now, outside, sessions, west } from '../support/sessions.ts';
+import { intent, observation, promoted } from '../support/standing.ts';
+
+const availability = { state: 'unknown', detail: 'no test write passed' } as const;
+const place = { datastore: 'sessions', region: west, outage: instant(ago(120)), availability };
+
+const held = (evidence: Partial<Evidence>): Page =>
+  unservedPage({ ...place, ...assessmentOf(evidence), beside: nothingBeside });
+
+const cacheDown = (seen: Partial<CacheOutageSeen>): Page =>
+  cacheDownPage({
+    ...{ name: 'catalog', cache, here: west, published: east, outage: place.outage, now: new Date(now) },
+    availability: { ...availability, isRegionSilent: true, isLoginRefused: false },
+    ...seen,
+  });
+
+const holding = (keys: number) => ({ region: west, id: 'catalog-usw2', count: answered({ keys, shards: 1 }) });
+const fewKeys = whyRisky({ from: holding(300), to: holding(3), backup: undefined, origin: undefined }) ?? '';
+const finding = { reason: 'RestoreWouldFail', subject: 'subnetGroup', detail: 'It is missing.', todo: 'Create it.' };
+
+const asPrimary: Partial<Evidence> = { roles: { here: 'PRIMARY', primary: west, disagree: [] } };
+const replaced = assessmentOf({ ...asPrimary, successor: { epoch: { counter: 3, region: east }, hearsay: 'key' } });
+const pass = passOver(observation(promoted));
+const rumours = withSuccessor(
+  { ...pass, assessed: { ...pass.assessed, evidence: replaced.evidence } },
+  { problems: [{ reason: 'RolesUnclear', detail: 'the key names another Region' }], announced: undefined },
+);
+
+/** Pages that no story of `explore.test.ts` leads to, from the product's own builders. */
+export const rarePages: readonly Page[] = [
+  ...Object.keys({ ...differences, ...findings }).flatMap((name) => [
+    differencePage(place, { reason: reasonOf(name), detail: 'it lasts' }),
+    settledPage(place)([name], []),
+  ]),
+  ...rumours.map((problem) => differencePage(place, problem)),
+  held({ lastPromotedAt: ago(60) }),
+  held({ preferred: outside }),
+  held(asPrimary),
+  ended(
+    { outcome: 'held', overrideWith: { datastore: 'sessions', override: ['RolesUnclear'] } },
+    {},
+    { state: { run: aRun({ trigger: 'manual' }), assessment: replaced } },
+  ),
+  finishedPage({ name: 'sessions', datastore: sessions, here: west, readAt: now }, intent(2, { kind: 'switchover' })),
+  cacheDown({ published: west, used: answered(undefined) }),
+  cacheDown({ unused: { status: 'create-failed' } as CacheOutageSeen['unused'] }),
+  restore('planned', { obstacles: [finding.detail], findings: [finding] }),
+  restore('planned', { obstacles: [fewKeys], needsAccept: true }),
+];

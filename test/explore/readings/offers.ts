@@ -1,0 +1,61 @@
+import { type Advice, print } from '../../../functions/contract/advice.ts';
+import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
+import type { PageCommand, PageRequest, Purpose } from '../../../functions/contract/message.ts';
+import type { Page } from '../../../functions/contract/page.ts';
+import { commandOf } from '../../../functions/paging/pages/gdf-command.ts';
+import { withReplicaAdvice } from '../../../functions/paging/pages/page.ts';
+import { ofPage } from './pages.ts';
+import { type Quotation, type Reading, reading, type Told, told } from './reading.ts';
+
+/** A command that a page offers. */
+export interface Offer extends Told {
+  readonly why: Quotation;
+  /** The command of gdf, without `--deployment`. The stage knows its deployment. */
+  readonly line: string | undefined;
+  /** The Regions that gdf or the AWS CLI would call. */
+  readonly calls: readonly string[];
+}
+
+export const offerOf = (offer: PageRequest | PageCommand): Offer => {
+  const forms: readonly Advice[] = 'input' in offer ? [commandOf(offer)] : [offer.gdf ?? '', offer.command];
+  const commands = forms.map((form) => print(unnamedDeployment, form)).filter((form) => /^(gdf|aws) /.test(form));
+  const why = print(unnamedDeployment, offer.why);
+  return {
+    ...told({ text: why, offer }),
+    why,
+    line: commands.find((each) => each.startsWith('gdf ')),
+    calls: commands.flatMap((each) => /--region (\S+)/.exec(each)?.[1] ?? []),
+  };
+};
+
+const offersOf = (page: Page): readonly Offer[] => {
+  const { requests = [], commands = [] } = withReplicaAdvice(page);
+  return [...requests, ...commands].map(offerOf);
+};
+
+export const offersIn = reading('an offered command', ({ page }) => (page ? offersOf(page) : []));
+
+export const offersToGdf = reading('an offered command of gdf', ({ page, shown = [] }) =>
+  [page ?? [], shown.filter((each): each is Page => 'clients' in each).slice(-1)]
+    .flat()
+    .flatMap(offersOf)
+    .flatMap(({ line, ...offer }) => (line === undefined ? [] : { ...offer, line: filledIn(line) })),
+);
+
+const filledIn = (line: string): string => line.replace('YOUR NAME', 'ada').replace('YOUR REASON', 'as the page says');
+
+export const isFor = (purpose: Purpose): Reading<boolean> =>
+  reading(`an offer to ${purpose}`, ({ offer }) => offer?.purpose === purpose);
+
+export const isForLater = reading('an offer for later', ({ offer }) => offer?.condition === 'once');
+export const isConditional = reading('an offer with a condition', ({ offer }) => offer?.condition === 'if');
+
+/** The offer is only for the case that this Region is not the primary. */
+export const successorIn = reading('an offer to replace a successor', ({ offer }) => offer?.successor);
+
+/** The Region that only the switch keeps from publishing itself. */
+export const forbiddenIn = ofPage('a publication that the switch forbids', (page) =>
+  offersOf(page).some(({ line }) => line?.startsWith('gdf resume'))
+    ? page.requests?.find(({ purpose }) => purpose === 'PointClients')?.region
+    : undefined,
+);

@@ -1,0 +1,86 @@
+import type { Page, PageKind } from '../../../functions/contract/page.ts';
+import type { Guard } from '../../../functions/contract/request.ts';
+import type { ProblemName } from '../../../functions/problems/problem.ts';
+import { type Reading, reading } from './reading.ts';
+
+/** What kind of page it is, and what it is about. */
+
+export const ofPage = <Value>(name: string, read: (page: Page) => Value): Reading<Value | undefined> =>
+  reading(name, ({ page }) => page && read(page));
+
+/** Each kind is a reading of its own, so that none of a list can be blind. */
+const ofKind = (...kinds: readonly PageKind[]): Reading<boolean> =>
+  anyOf(kinds.map((kind) => ofPage(`a page of the kind ${kind}`, (page) => page.kind === kind)));
+
+export const anyOf =
+  (readings: readonly Reading<unknown>[]): Reading<boolean> =>
+  (told) =>
+    readings.some((matches) => matches(told));
+
+/** Whether CloudWatch itself sent a page with this subject. Subjects of our own pages begin differently. */
+export const isOfCloudWatch = (subject: string): boolean => /^(ALARM|INSUFFICIENT_DATA): "/.test(subject);
+
+export const isAlarm = reading('an alarm of CloudWatch', ({ subject = '' }) => isOfCloudWatch(subject));
+export const firstWordOf = reading('the first word of a subject', ({ subject = '' }) => /^[A-Z]+/.exec(subject)?.[0]);
+
+export const isBeginning = ofKind('began');
+export const isOk = ofKind('over');
+export const isHold = ofKind('held');
+export const isQuestion = ofKind('question');
+export const isHelp = ofKind('failed');
+export const isDifference = ofKind('difference');
+export const isAdoption = ofKind('adopted');
+export const isDegraded = ofKind('degraded');
+export const isSeparation = ofKind('separated');
+export const isDataLoss = ofKind('emptied');
+export const isMoveOfClients = ofKind('ledTo');
+export const isPlainFailover = ofKind('failedOver');
+export const isFailover = anyOf([isPlainFailover, isDegraded]);
+export const isMove = anyOf([isFailover, isAdoption, ofKind('switchedOver')]);
+
+/** The page says that clients are served. */
+export const isGood = anyOf([isOk, isMove, isSeparation]);
+
+/** The ARN of the execution that a page is about. */
+export const executionIn = ofPage('a page about an execution', ({ execution }) => execution);
+
+/** The later page, that the old primary follows, is about no execution. */
+export const isEndOfFailover = ofPage(
+  'the end of a failover',
+  ({ kind, execution }) => kind === 'failedOver' && execution !== undefined,
+);
+
+export const isOfOutage = ofPage('a page about an outage', ({ outage }) => outage !== undefined);
+export const isEndOfOutage = ofPage(
+  'the end of an outage',
+  ({ kind, outage }) => kind === 'over' && outage !== undefined,
+);
+export const asksToPromote = ofPage(
+  'a request to promote',
+  ({ kind, about }) => kind === 'question' && about[0] === 'A request for approval',
+);
+export const doubtsBackup = ofPage(
+  'a backup in doubt',
+  ({ kind, occasion }) => kind === 'backup' && occasion === 'doubtful',
+);
+
+/** The name of the problem, the error or the first guard. */
+export const topicOf = ofPage('the topic of a page', ({ about }) => about[0]);
+
+/** The page reports that problem. */
+export const reports = (problem: ProblemName): Reading<boolean | undefined> =>
+  ofPage(`the problem ${problem}`, ({ kind, about }) => kind === 'difference' && about[0] === problem);
+
+/** The page reports the end of that problem. */
+export const endsProblem = (problem: ProblemName): Reading<boolean | undefined> =>
+  ofPage(`the end of ${problem}`, ({ ends }) => ends?.includes(`DIFFERENCE/${problem}`));
+
+export const isPromotionPending = reports('PromotionPending');
+export const isPromotionUndone = reports('PromotionUndone');
+export const isRecordConflict = reports('RecordConflict');
+
+/** A guard stops the run, or people override it. Its name is the same everywhere, and is never reworded. */
+const namesGuard = (guard: Guard): Reading<boolean> =>
+  reading(`the guard ${guard}`, ({ page, text }) => page !== undefined && text.includes(guard));
+
+export const namesCooldown = namesGuard('CoolingDown');

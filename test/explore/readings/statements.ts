@@ -1,0 +1,79 @@
+import type { StepCode } from '../../../functions/advice/step.ts';
+import { statementsIn } from '../../../functions/contract/advice.ts';
+import type { Page } from '../../../functions/contract/page.ts';
+import type { Statement } from '../../../functions/contract/statement.ts';
+import { anyOf, isPromotionPending, isPromotionUndone, isSeparation, ofPage, reports } from './pages.ts';
+import { type Content, type Reading, reading } from './reading.ts';
+
+/** What a page states, whether it was sent, or printed by gdf. */
+
+const statementsOf = ({ page, shown = [] }: Content): readonly Statement[] =>
+  [page ?? [], shown.filter((each): each is Page => 'clients' in each)]
+    .flat()
+    .flatMap(({ todo, facts, details = [] }) => [todo, ...facts, ...details])
+    .flatMap(statementsIn);
+
+const states = (code: Statement['code']): Reading<boolean> =>
+  reading(`the statement ${code}`, (content) => statementsOf(content).some((each) => each.code === code));
+
+/** gdf prints a dry run before the result, so the last figure counts. */
+const figureOf = (code: Statement['code']): Reading<number | undefined> =>
+  reading(`the figure ${code}`, (content) => {
+    const value = statementsOf(content).findLast((each) => each.code === code)?.value;
+    return typeof value === 'number' ? value : undefined;
+  });
+
+const advises = (step: StepCode): Reading<boolean> =>
+  reading(`the step ${step}`, (content) =>
+    statementsOf(content).some(({ code, value }) => code === 'Step' && value === step),
+  );
+
+export const lostMsIn = figureOf('LostLastMs');
+export const allowedMsIn = figureOf('AllowedLossMs');
+export const waitedMsIn = figureOf('WaitedMs');
+export const arrivedBeforeIn = figureOf('ArrivedBefore');
+export const lostSinceIn = figureOf('LostSince');
+export const dataFromIn = figureOf('DataFrom');
+
+export const mayOverestimate = states('Overestimate');
+export const saysRunEnded = states('RunEnded');
+export const tellsOfMove = states('Moved');
+export const advisesRestart = states('RestartClients');
+export const saysWouldFail = states('WouldFail');
+export const seesData = states('SeenByGdf');
+export const defers = advises('DeferTo');
+
+/** The Region that may have replaced that of the page. */
+export const rumouredIn = reading(
+  'the statement MayBePrimary',
+  (content) => statementsOf(content).find(({ code }) => code === 'MayBePrimary')?.value,
+);
+
+/** The commands of the page are only for the case that clients cannot write. */
+export const doubtsOutage = anyOf([advises('FailOverIfLost'), advises('AskClients'), states('MayBeCutLink')]);
+
+const isNotDemoted = reports('NotDemoted');
+
+/** It gives up all that the writer lacks. */
+export const givesUpAll = anyOf([states('AllLost'), reports('CameBackEmpty')]);
+
+/** It estimates the loss before a promotion, or says that its size is unknown. */
+export const leavesLossOpen = states('LossOpen');
+
+/** It warns of lost writes, and gives no size. */
+export const warnsOfLoss = anyOf([states('MayLose'), isNotDemoted, isPromotionUndone]);
+
+/** It is about a cluster that takes writes in vain. */
+export const warnsOfStrayWrites = anyOf([
+  states('StrayWrites'),
+  advises('Rebuild'),
+  isSeparation,
+  reports('Separated'),
+  isNotDemoted,
+  isPromotionPending,
+  isPromotionUndone,
+  ofPage(
+    'a restore that DNS does not follow',
+    ({ execution, opens }) => execution !== undefined && opens === 'DIFFERENCE/RecordNotChanged',
+  ),
+]);

@@ -1,0 +1,70 @@
+import { nothingToDo } from '../../../functions/advice/words.ts';
+import { storePassword } from '../../../functions/backups/check-prerequisites.ts';
+import { farLess } from '../../../functions/backups/compare-clusters.ts';
+import { refusesLogin } from '../../../functions/shared/redis-errors.ts';
+import { misdirectedIn } from '../../support/misdirected.ts';
+import { reading } from './reading.ts';
+
+/** What exists only as text: the printed commands, and sentences that runs and Regions store. */
+
+// Commands and ARNs are never reworded.
+
+/** The commands and names that lead to the deployment without a name. */
+export const unnamedIn = reading('a command of the deployment without a name', ({ text }) => misdirectedIn(text));
+
+export const regionsOfRunsIn = reading('the Region of a run that gdf follows', ({ result, text }) =>
+  result === undefined ? [] : [...text.matchAll(/:states:([\w-]+):/g)].map(([, region]) => region),
+);
+
+export const restoresIn = reading('a command that restores', ({ text, result = text }) =>
+  (result.replaceAll(/ --deployment \S+/g, '').match(/gdf restore .*/g) ?? []).map(String),
+);
+
+export const keepsSnapshot = reading('a deletion with a final snapshot', ({ text, result = text }) =>
+  result.includes('--final-snapshot-identifier'),
+);
+
+export const deletionsIn = reading('a command that deletes a cluster', ({ text, result = text }) =>
+  [...result.matchAll(/delete-replication-group .*/g)].map(([line]) => ({
+    region: /--region (\S+)/.exec(line)?.[1],
+    id: /--replication-group-id ([\w-]+)/.exec(line)?.[1] ?? '',
+  })),
+);
+
+export const asksForAccept = reading('gdf asks for --accept', ({ result }) => result?.includes('--accept'));
+
+export const hasCreatedCluster = reading(
+  'gdf has followed CheckCluster',
+  ({ result, text }) => result !== undefined && text.includes('CheckCluster'),
+);
+
+// These words are the product's own constants, so a rewording changes both sides.
+
+export const showsNothingToDo = reading('gdf status has nothing to do', ({ result }) =>
+  result?.split('\n')[1]?.includes(nothingToDo),
+);
+
+export const blamesTheLogin = reading('a refused login', ({ page, text }) => page && text.includes(refusesLogin));
+
+export const isBlindByLogin = reading(
+  '"not known" for a refused login',
+  ({ page, text }) => page?.clients.state === 'unknown' && text.split('\n', 1).join().includes(refusesLogin),
+);
+
+export const warnsOfFewKeys = reading('a warning of few keys', ({ text, result = text }) => result.includes(farLess));
+
+export const staleSecretIn = reading('gdf names a stale secret', ({ result = '' }) =>
+  result.match(/[a-z]{2}-[a-z]+-\d/g)?.find((region) => result.includes(storePassword(region))),
+);
+
+// These read English.
+
+/** Any sentence may advise a deletion, so no code could be trusted to mark them all. */
+export const deletedByWordsIn = reading('a sentence that advises a deletion', ({ text, result = text }) =>
+  [...result.matchAll(/(?<!not |Before you )[Dd]elete ([\w-]+)/g)].map(([, id = '']) => id),
+);
+
+/** A restore stores the counts of both clusters only in its notes. */
+export const keyCountsIn = reading('gdf counts keys', ({ result, text }) =>
+  result === undefined ? [] : [...text.matchAll(/(\d+) keys?/g)].map(([, count]) => Number(count)),
+);

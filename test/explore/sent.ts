@@ -1,0 +1,29 @@
+import { plainForm } from '../../functions/aws/page-forms.ts';
+import type { Config } from '../../functions/contract/config.ts';
+import type { Page } from '../../functions/contract/page.ts';
+import { incidentsOf } from '../../functions/paging/incidents.ts';
+import { renderPage } from '../../functions/paging/pages/page.ts';
+import type { Entry } from '../../sandbox/history.ts';
+import { alertOf } from './pager.ts';
+import { isOfCloudWatch } from './readings/pages.ts';
+import { told } from './readings/reading.ts';
+import type { SeenAlert, SeenPage } from './story.ts';
+
+/** A message that SNS took, with the page that prints exactly that text. Throws if none does, because no rule could read it. */
+export const sentPage = (config: Config, made: readonly Page[], entry: Entry): Omit<SeenPage, 'truth'> => {
+  const { at, region = '', detail = {} } = entry;
+  const [subject, message] = [String(detail.subject), String(detail.message)];
+  const isPrintedFrom = (page: Page): boolean => {
+    const { Subject, Message } = plainForm(renderPage(page, config));
+    return Subject === subject && Message === message;
+  };
+  const page = isOfCloudWatch(subject) ? undefined : made.findLast(isPrintedFrom);
+  if (!page && !isOfCloudWatch(subject)) throw new Error(`no function has made the page "${subject}"`);
+  return { at, region, subject, message, ...told({ subject, text: message, page }) };
+};
+
+/** A message to the pager, with the page that opens its incident. */
+export const sentAlert = (made: readonly Page[], entry: Entry): SeenAlert => {
+  const { text, ...alert } = alertOf(entry);
+  return { ...alert, ...told({ text, page: made.findLast((page) => incidentsOf(page).opens?.key === alert.key) }) };
+};
