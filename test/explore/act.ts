@@ -1,5 +1,6 @@
 import type { CallSite } from '../../sandbox/faults.ts';
 import type { Stage } from '../stage/stage.ts';
+import type { SeenPage } from './story.ts';
 
 /** What an act can use besides the stage. */
 export interface Means {
@@ -7,6 +8,8 @@ export interface Means {
   readonly gdf: (line: string) => Promise<{ readonly status: number }>;
   /** Begins a restore on purpose, and takes the further steps that gdf names. */
   readonly carryOut: (line: string) => void;
+  /** The pages so far. */
+  readonly pages: readonly SeenPage[];
   /** The state of Route 53's control plane while no act changes it. */
   readonly route53: 'up' | 'shares-fate';
 }

@@ -1,17 +1,7 @@
 import { InVain } from '../stage/in-vain.ts';
 import type { Stage } from '../stage/stage.ts';
-
-interface Offered {
-  readonly region: string;
-  readonly request: Readonly<Record<string, unknown>>;
-}
-
-/** The runs that a page offers to start, with the placeholders filled in as a person would. */
-const offeredIn = (message: string): readonly Offered[] =>
-  [...message.matchAll(/ in (\S+) with:\n(\{"datastore".*\})$/gm)].map(([, region = '', text = '']) => {
-    const request = JSON.parse(text);
-    return { region, request: { ...request, ...(request.override && { reason: 'as told', requestedBy: 'ada' }) } };
-  });
+import type { Means } from './act.ts';
+import { runsIn } from './readings/offers.ts';
 
 const questions = ({ see }: Stage, region: string): number =>
   see.pages(region).filter(({ detail }) => String(detail?.subject).startsWith('APPROVE?')).length;
@@ -32,8 +22,9 @@ export const startAndApprove = async (
 };
 
 /** Starts the run that the pages of a Region offered last, or a run without options if they offered none. */
-export const startOffered = async (stage: Stage, region: string): Promise<void> => {
-  const offered = stage.see.pages(region).flatMap(({ detail }) => offeredIn(String(detail?.message)));
-  const last = offered.at(-1) ?? { region, request: {} };
-  await stage.people.start(last.region, last.request);
+export const startOffered = async (stage: Stage, region: string, { pages }: Means): Promise<void> => {
+  const offered = pages.filter((page) => page.region === region).flatMap((page) => runsIn(page) ?? []);
+  const { input, ...last } = offered.at(-1) ?? { region, input: {} };
+  const filledIn = 'override' in input && { reason: 'as told', requestedBy: 'ada' };
+  await stage.people.start(last.region, { ...input, ...filledIn });
 };

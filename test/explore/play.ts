@@ -169,7 +169,12 @@ const take = async (run: Run, step: Step, homes: ReadonlyMap<Subject, string>): 
   const begun = { at: stage.now(), act: name, region: name.includes('@') ? region : stage.primary, by };
   try {
     const carryOut = (line: string): void => stage.after(0, () => reader.carryOut(line));
-    const over = await begin(notingRuns(subject), region, { gdf: reader.run, carryOut, route53 });
+    const over = await begin(notingRuns(subject), region, {
+      gdf: reader.run,
+      carryOut,
+      route53,
+      pages: subject.story.pages,
+    });
     const event: Event = { ...begun, what, hinders };
     events.push(event);
     if (typeof over !== 'function') return;

@@ -44,6 +44,17 @@ export const offersToGdf = reading('an offered command of gdf', ({ page, shown =
 
 const filledIn = (line: string): string => line.replace('YOUR NAME', 'ada').replace('YOUR REASON', 'as the page says');
 
+/** The runs of a datastore that people can start in the console. A request for approval has its own as a command. */
+export const runsIn = ofPage(
+  'an offered run',
+  ({ region, requests = [], commands = [] }): readonly Pick<PageRequest, 'region' | 'input'>[] => [
+    ...requests.filter(({ input }) => 'datastore' in input),
+    ...commands.flatMap(({ command }) =>
+      typeof command === 'string' && command.startsWith('{') ? { region, input: JSON.parse(command) } : [],
+    ),
+  ],
+);
+
 export const isFor = (purpose: Purpose): Reading<boolean> =>
   reading(`an offer to ${purpose}`, ({ offer }) => offer?.purpose === purpose);
 
