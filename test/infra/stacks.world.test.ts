@@ -184,7 +184,7 @@ test('each alarm links to a section of the runbook, and each such section belong
   const runbook = pageOf('docs/runbook.md');
   const [, prose = ''] = /^## Alarms$(.*?)^## /ms.exec(runbook.prose) ?? [];
   // The demo has neither a pager nor a chat.
-  const forChannels = ['backups-unreported', 'restores-unreported'];
+  const forChannels = ['backups-unreported', 'restores-unreported', 'checks-stopped'];
   expect(new Set([...linked, ...forChannels])).toEqual(new Set(anchorsOf({ ...runbook, prose })));
 });
 

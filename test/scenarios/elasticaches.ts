@@ -39,7 +39,7 @@ export const elasticaches: readonly Scenario[] = [
     expect: {
       promotions: 1,
       primary: 'us-west-2',
-      pages: ['The Global Datastore is still modifying', 'Nothing to do.'],
+      pages: ['The Global Datastore is still modifying', 'FAILED OVER'],
     },
   },
   {

@@ -92,8 +92,12 @@ export class DatastoreAlarms extends Construct {
  * is data. It is set by name, because older releases of the CDK lack the property.
  * https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/alarm-warm-up.html
  */
-const waitForFirstData = ({ node }: Alarm): void =>
-  (node.defaultChild as CfnAlarm).addPropertyOverride('WarmUpConfiguration', { WarmUpPeriodDurationInMinutes: 10 });
+const waitForFirstData = ({ node }: Alarm): void => {
+  const alarm = node.defaultChild as CfnAlarm;
+  alarm.addPropertyOverride('WarmUpConfiguration', { WarmUpPeriodDurationInMinutes: 10 });
+  // cfn-lint 1.51 does not know the property either, and would stop a user's pipeline.
+  alarm.addMetadata('cfn-lint', { config: { ignore_checks: ['E3002'] } });
+};
 
 const belowOne = { threshold: 1, comparisonOperator: ComparisonOperator.LESS_THAN_THRESHOLD };
 
