@@ -185,7 +185,7 @@ export const cacheReadinessLines = (
   const whenReady = isInUse ? 'clients use this Region' : 'nothing was found against a restore';
   const verdict = isReady ? whenReady : 'a restore would not work';
   const unchecked = isReady ? 'MeasureBackups has not checked yet' : verdict;
-  const head = checkedAt ? `${verdict} (checked ${ago(checkedAt)} ago)` : unchecked;
+  const head = checkedAt ? `${verdict} (last full check ${ago(checkedAt)} ago)` : unchecked;
   return [
     { text: `${datastore} in ${region}: ${failure ?? head}`, style: isReady ? (checkedAt ? 'good' : 'warn') : 'bad' },
     ...(readiness.isUnread ? [`  ${lookAgain(`ready ${datastore}`, session.flags)}`] : []),

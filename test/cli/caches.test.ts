@@ -129,7 +129,7 @@ test.each([
 const finding = (reason: string, subject: string) => ({ reason, subject, detail: 'd', todo: 't', since: ago(0) });
 
 test.each([
-  [/nothing was found against a restore \(checked 5 min ago\)\n.*3 hours old\.\n.*12 min\.$/, true, {}],
+  [/nothing was found against a restore \(last full check 5 min ago\)\n.*3 hours old\.\n.*12 min\.$/, true, {}],
   [
     /RestoreUntested: The settings.*\n.*restore catalog --test --sandbox/,
     true,
