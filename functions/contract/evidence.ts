@@ -93,6 +93,8 @@ export const Evidence = z.strictObject({
     expected: Region.optional(),
     /** The primary that the request itself expects. */
     requested: Region.optional(),
+    /** With `requested`: the primary in the parameter. The test write went to the cache of that Region. */
+    published: Region.optional(),
   }),
   dataArriving: z.strictObject({
     verdict: z.enum(['arriving', 'stopped', 'unknown']),

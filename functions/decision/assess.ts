@@ -57,7 +57,11 @@ export const assess = (observation: Observation, context: AssessmentContext): Ev
     override: [...context.override],
     automation: observation.automation,
     ...(observation.switchNote !== undefined && { switchNote: observation.switchNote }),
-    roles: { ...roles, ...(context.expectedPrimary && { requested: context.expectedPrimary }) },
+    roles: {
+      ...roles,
+      ...(context.expectedPrimary && { requested: context.expectedPrimary }),
+      ...(context.expectedPrimary && parameter && { published: parameter.primaryRegion }),
+    },
     ...outage,
     ...(change !== undefined && {
       change: { status: change, since: context.changeSince ?? readAt, ...call },

@@ -11,11 +11,14 @@ import { highestPublished, isGarbled, isHostOf } from '../state/published-parame
 import { standsAlone } from '../state/roles.ts';
 import type { Signs, Write } from './availability.ts';
 
+/** The primary in this Region's parameter, if that was read. */
+export const publishedIn = ({ requested, published, expected }: Evidence['roles']): Region | undefined =>
+  requested === undefined ? expected : published;
+
 /** The signs in the evidence of one assessment, which is all that the later steps of a run have. */
 export const signsOf = (evidence: Evidence): Signs => {
   const { here, roles } = evidence;
-  // If the request names an expected primary, `expected` is that Region, and the published one is unknown here.
-  const published = roles.requested === undefined ? roles.expected : undefined;
+  const published = publishedIn(roles);
   // Other Regions may lead their clients correctly.
   return roles.primary !== undefined && published !== undefined && published !== roles.primary
     ? {

@@ -3,6 +3,7 @@ import type { Region } from '../contract/region.ts';
 import { whyContested, whyMoving, whySeparated } from '../decision/guards.ts';
 import { leadsElsewhere } from '../state/roles.ts';
 import type { Availability } from './availability.ts';
+import { publishedIn } from './signs.ts';
 
 type SituationName = 'separated' | 'moving' | 'contested' | 'unpublished' | 'served' | 'unserved';
 
@@ -52,12 +53,10 @@ export const situationOf = (facts: SituationInput): Situation => {
 
 /**
  * The situation for the last steps of a run, which have only its evidence. That names the published Region only if this
- * Region's parameter was read, and the request named no expected primary. Otherwise `unpublished` cannot be told.
+ * Region's parameter was read. Otherwise `unpublished` cannot be told.
  */
-export const situationIn = (evidence: Evidence, availability: Availability): Situation => {
-  const { primary, expected, requested } = evidence.roles;
-  return situationOf({ evidence, availability, published: requested === undefined ? (expected ?? primary) : primary });
-};
+export const situationIn = (evidence: Evidence, availability: Availability): Situation =>
+  situationOf({ evidence, availability, published: publishedIn(evidence.roles) ?? evidence.roles.primary });
 
 /** The situation, for a page. Its first two lines say that of `served` and `unserved`. */
 export const situationLines = ({ name, detail }: Situation): string[] =>

@@ -38,6 +38,15 @@ test.each<[state: Availability['state'], what: string, facts: Partial<Evidence>]
   ],
   [
     'unknown',
+    'a write passes, but in the cache of a parameter that does not name the primary of the request',
+    {
+      ...arriving,
+      confirmations: [confirmation('ownReach', 'up')],
+      roles: { ...justPromotable.roles, requested: east, published: third },
+    },
+  ],
+  [
+    'unknown',
     'data has arrived at some time since an old check',
     { ...arriving, confirmations: [], dataArriving: { verdict: 'arriving', isUndated: true, detail: '' } },
   ],
