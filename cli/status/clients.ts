@@ -7,7 +7,7 @@ import { clientsLine } from '../../functions/paging/pages/lines.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { highestOf, hostsOf, isGarbled, isHostOf } from '../../functions/state/published-parameter.ts';
 import { ofTakeover } from '../takeover/flag-status.ts';
-import { openProblemsIn } from './open-problems.ts';
+import { openProblemsIn, pagedProblemsIn } from './open-problems.ts';
 import { type RegionReading, roleOf } from './read-region.ts';
 import { regionBehind, type Status } from './read-status.ts';
 
@@ -26,7 +26,8 @@ export const clientsOf = (status: Status): Clients => {
     return { state: availability.state, line: clientsLine(availability) };
   const ofRegions = [...ofParameters(regions), ...ofCutOff(availability)];
   const record = ofRecord(status);
-  const others = [...ofRegions, record ?? [], ofTakeover(status.flag, { lead, record }) ?? []].flat();
+  const takeover = ofTakeover(status.flag, { lead, record });
+  const others = [...ofRegions, record ?? [], takeover ?? [], ofKey(regions, lead)].flat();
   if (others.length === 0) return { state: 'served', line: clientsLine(availability) };
   const served = `Clients ${ofRegions.length > 0 ? `that reach ${lead}` : 'that read Parameter Store'} can write: ${availability.detail}.`;
   return {
@@ -59,6 +60,12 @@ const dnsClientsIn = (status: Status): DnsClients | undefined => {
 
 const ofCutOff = ({ cutOff }: Availability): readonly Clients[] =>
   cutOff ? [{ state: 'unserved', line: `Clients in ${cutOff} cannot write: it does not reach the primary.` }] : [];
+
+/** gdf does not reach the cache, so only the primary's own Region knows what the key holds. */
+const ofKey = (regions: readonly RegionReading[], lead: Region): readonly Clients[] =>
+  pagedProblemsIn(regions).some(({ region, reason }) => region === lead && reason === 'PrimaryNotAnnounced')
+    ? [{ state: 'unknown', line: `Clients that follow the key may not reach the primary: it does not name ${lead}.` }]
+    : [];
 
 const ofParameters = (regions: readonly RegionReading[]): readonly (Clients & { readonly region: Region })[] => {
   const lead = highestPublishedIn(regions)?.primaryRegion;

@@ -109,10 +109,11 @@ const remarksIn = (status: Status): readonly Remark[] => {
   );
   // A cut link or an obstacle names a cause. Alarms and outages are only symptoms.
   const noted = regions.flatMap((reading) => remarkOnMemory(reading, status) ?? []);
+  const firing = regions.some((reading) => hasJustRecovered(reading, status.readAt)) ? [] : (status.firing ?? []);
   const cutOff = where(regions, (reading) => cutLink(reading, status).length > 0);
   return [
     ...cutOff.map((region): Remark => ({ code: 'CheckLink', region })),
-    ...(status.firing ?? []).map(({ name, region }): Remark => ({ code: 'CheckClients', reason: name, region })),
+    ...firing.map(({ name, region }): Remark => ({ code: 'CheckClients', reason: name, region })),
     ...noted.filter(({ code }) => code === 'WatchObstacle'),
     ...alarms.map(({ reason, region }): Remark => ({ code: 'ReadAlarm', reason, region })),
     ...(inOutage === undefined ? [] : [{ code: 'AwaitOutageEnd', region: inOutage } as const]),
@@ -120,6 +121,12 @@ const remarksIn = (status: Status): readonly Remark[] => {
     ...replacedAndDark(regions).map((region): Remark => ({ code: 'AwaitRegion', region })),
     ...(until === undefined ? [] : [{ code: 'EndCooldown', until } as const]),
   ];
+};
+
+/** A client alarm ends some minutes after the outage that raised it. */
+const hasJustRecovered = ({ incident }: RegionReading, now: number): boolean => {
+  const servedSince = valueIfAnswered(incident)?.outage?.servedSince;
+  return servedSince !== undefined && now - Date.parse(servedSince) <= 5 * minuteMs;
 };
 
 const replacedAndDark = (regions: readonly RegionReading[]): readonly Region[] => {

@@ -82,6 +82,22 @@ test('a client alarm that fires is the next thing to check, although the test wr
   expect(remark).toEqual({ code: 'CheckClients', reason: 'writes-fail', region: east });
 });
 
+test.each([
+  [60, undefined],
+  [400, 'CheckClients'],
+])('%i s after an outage, a client alarm that still fires leads to %s', (seconds, code) => {
+  const { status } = seenIn({ ...lost, primary: 'well' });
+  const servedSince = new Date(status.readAt - seconds * 1000).toISOString();
+  const incident = answered({
+    datastore: 'sessions',
+    outage: { since: servedSince, servedSince, told: [], revision: 1 },
+  });
+  const regions = status.regions.map((each) => ({ ...each, incident }));
+  expect(factsOfStatus({ ...status, regions, firing: [{ region: east, name: 'writes-fail' }] }).remark?.code).toBe(
+    code,
+  );
+});
+
 test('an obstacle comes before the alarm that it raises', () => {
   expect(factsWith({ alarms: answered(['probe-ran']) }, true).remark).toMatchObject({ reason: 'StandbyDown' });
 });

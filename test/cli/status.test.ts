@@ -97,7 +97,17 @@ const alsoPrimary = answered({
   members: [{ region: west, replicationGroupId: west, role: 'PRIMARY' as const, status: 'associated' }],
 });
 
+const paged = new Date(now - 60_000).toISOString();
+const keyIsWrong = answered({
+  ...valueIfAnswered(reportOf(east).memory),
+  standing: [{ reason: 'PrimaryNotAnnounced', detail: 'the key holds no epoch', firstSeenAt: paged, pagedAt: paged }],
+});
+
 test.each<[string, Partial<Status>]>([
+  [
+    'Clients that follow the key may not reach the primary',
+    { regions: [{ ...reportOf(east), memory: keyIsWrong } as RegionReading, reportOf(west)] },
+  ],
   ['the record points to old.example.com', { datastore: withRecord, record: answered('old.example.com') }],
   ['Route 53 could not be read', { datastore: withRecord, record: dark }],
   ['it points to us-east-1', { regions: [reportOf(east), { ...reportOf(west), published: answered(recordOf(west)) }] }],
