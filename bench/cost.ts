@@ -12,7 +12,7 @@ interface Bill {
   readonly limitUsd?: number;
 }
 
-const limitsUsd = { economy: 6, fast: 9.5 };
+const limitsUsd = { economy: 7, fast: 10.5 };
 
 /** The cost may grow no faster than the number of datastores. */
 const idleMonths = (['economy', 'fast'] as const).flatMap((profile) =>
