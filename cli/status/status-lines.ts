@@ -190,10 +190,12 @@ const problemRows = (status: Status, { config }: Hints): readonly Row[] =>
 const openRows = (status: Status): readonly Row[] =>
   status.regions.flatMap(({ region, incident }) => {
     const { availability, readAt } = status;
-    const { claim, outage, gameDayPause } = valueIfAnswered(incident) ?? {};
+    const { claim, outage, gameDayPause, approval: last } = valueIfAnswered(incident) ?? {};
     // The journal also notes an outage after a late check.
     const isOutage = outage !== undefined && (outage.told.length > 0 || availability.state === 'unserved');
     const approval = incident.outcome === 'answered' && pendingQuestion(incident.value, readAt);
+    const isLasting = isOutage && outage.servedSince === undefined;
+    const declinedAt = isLasting && last?.declinedAt && last.declinedAt >= outage.since ? last.declinedAt : undefined;
     return [
       ...(isOutage ? [['outage', outageText(outage, { ...status, region })]] : []),
       ...(claim
@@ -202,6 +204,7 @@ const openRows = (status: Status): readonly Row[] =>
       ...(approval
         ? [['approval', `can be given until ${timeText(deadlineOf(approval, gameDayPause, readAt), readAt)}`]]
         : []),
+      ...(declinedAt ? [['approval', warning(`declined in ${region} at ${timeText(declinedAt, readAt)}`)]] : []),
     ];
   });
 

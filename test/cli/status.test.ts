@@ -419,3 +419,15 @@ test('right after a failover, the old role is marked, and neither its lag nor it
   expect(text).toMatch(/us-west-2 +SECONDARY, outdated +us-/);
   expect(text).not.toContain('primary-down');
 });
+
+test.each([
+  ['in this outage', 60, undefined, true],
+  ['before this outage', 900, undefined, false],
+  ['in an outage that is over', 60, 10, false],
+])('gdf status shows a request that was declined %s only while it matters', (_, declined, served, isShown) => {
+  const before = (seconds: number) => new Date(now - seconds * 1000).toISOString();
+  const outage = { since: before(300), servedSince: served && before(served), told: [{ topic: 't', at: before(99) }] };
+  const incident = answered({ outage, approval: { declinedAt: before(declined) } });
+  const regions = [reportOf(east), { ...reportOf(west), incident } as RegionReading];
+  expect(shown({ regions }).includes('declined in us-west-2 at')).toBe(isShown);
+});
