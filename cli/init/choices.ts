@@ -12,7 +12,7 @@ interface FoundInAccount {
 
 /** One line for each setting that AWS did not dictate, with the reason for its value. Pure. */
 export const choicesIn = (
-  { regions, witness, datastores, approveInConsole }: ConfigInput,
+  { regions, witness, datastores, approveInConsole, fewerWakes }: ConfigInput,
   { found, records }: FoundInAccount,
 ): readonly string[] => [
   witness === undefined
@@ -34,6 +34,9 @@ export const choicesIn = (
   approveInConsole
     ? 'approveInConsole: true, so that you can approve without a shell. Whoever may start every workflow of the account can then approve too'
     : 'approveInConsole: not set, because a configuration is deployed already. SECURITY.md says who could approve with it',
+  fewerWakes
+    ? 'fewerWakes: true and wakeOnCompositeAlarms: false, so that a pager wakes you less often'
+    : 'fewerWakes and wakeOnCompositeAlarms: not set, because a configuration is deployed already. They change what wakes you',
   "network: the functions run in the caches' own subnets and security groups. A group must allow the cache's port from itself (ingress) and to itself (egress); a cache's group often has no egress rule",
 ];
 

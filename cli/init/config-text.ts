@@ -10,7 +10,8 @@ const comments: Readonly<Record<string, string>> = {
   witness: 'A Region without members, which checks a lost Region from outside.',
   pageTo: 'Who gets the pages: e-mail addresses. Each must confirm its subscription within 48 hours, once per Region.',
   wakeOnCompositeAlarms: 'A pager gets trouble that lasts, but not the two alarms that routine maintenance can fire.',
-  fewerWakes: 'One trouble wakes you once. A pager must accept composite alarms: the test pages show whether it does.',
+  fewerWakes:
+    'A trouble that you know does not wake you again. A pager must accept composite alarms: the test pages show whether it does.',
   approveInConsole:
     'Adds a workflow to approve from the AWS console. Whoever may start it is an approver. See SECURITY.md.',
   access: "How the functions log in: 'none', { secret: { <Region>: <secret ARN> } } or { iam: { user } }.",

@@ -40,8 +40,8 @@ export type ConfigInput = {
    */
   wakeOnCompositeAlarms?: boolean | undefined;
   /**
-   * Whether one trouble wakes you only once: a declined request, and a Region that returns, wake nobody. The pager then
-   * gets the composite alarm `failover-checks-stopped` instead of `probe-ran`, so it must accept composite alarms.
+   * Whether the pager is spared a trouble that you know, such as a declined request or a Region that returns. The pager
+   * then gets the composite alarm `failover-checks-stopped` instead of `probe-ran`, so it must accept composite alarms.
    * @default false
    */
   fewerWakes?: boolean | undefined;

@@ -239,7 +239,7 @@ export const followsPage = (
     facts: [
       `Writes that only ${old} had are lost. That includes all that it took after the failover.`,
       `${old} is now a secondary: its nodes take no writes, and its parameter points to ${region}.`,
-      `If all of ${old} was down, its alarm probe-ran may page once more. That alarm ends by itself.`,
+      `If all of ${old} was down, its alarm probe-ran may fire once more. That alarm ends by itself.`,
     ],
     about: ['After it is over'],
   });
