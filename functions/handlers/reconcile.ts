@@ -31,6 +31,7 @@ import { notePass } from '../reconcile/io/watch-passes.ts';
 import { failedAgain } from '../reconcile/memory.ts';
 import { pagesAfterMs, preferredRegionPagesMs } from '../reconcile/outage-ongoing.ts';
 import type { Failing, Pass, ReconcilePorts } from '../reconcile/pass.ts';
+import { attemptOrUnknown, valueIfAnswered } from '../shared/call-result.ts';
 import { forEvery } from '../state/io/for-every.ts';
 import { datastoresIn } from '../state/observation.ts';
 
@@ -74,12 +75,13 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
     if (about === 'paging') return sendTestPage(ports, { deployment: settings.config, region: settings.region, by });
     if (about) {
       const { journal } = ports;
+      // The pause only words a page. The rest of the answer decides which standby takes over, and must not fail with it.
       const [memory, incident] = only
-        ? await Promise.all([journal.readReconcile(only), journal.readIncident(only)])
+        ? await Promise.all([journal.readReconcile(only), attemptOrUnknown(() => journal.readIncident(only))])
         : [];
       return aboutThisRegion(settings, {
         memory,
-        gameDayPause: incident?.gameDayPause,
+        gameDayPause: valueIfAnswered(incident)?.gameDayPause,
         now: ports.clock.now().getTime(),
       });
     }

@@ -127,3 +127,13 @@ test('Reconcile remembers the acknowledgement of another Region', async () => {
 test('Reconcile does nothing in a Region without members', async () => {
   expect(await run(stage({ region: outside }))).toEqual({});
 });
+
+test('another Region gets its answer although the incident cannot be read', async () => {
+  const { ports, settings } = stage();
+  const journal = { ...ports.journal, readIncident: () => Promise.reject(new Error('the item is broken')) };
+  const answer = await reconcile({ ...ports, journal }, settings)(
+    { about: 'deployment', datastore: 'sessions' },
+    invocation,
+  );
+  expect(answer).toHaveProperty('inability');
+});
