@@ -130,6 +130,7 @@ const modifying = groupView(east, 'modifying');
 test.each<[what: string, expected: object, parts: Partial<Observation>, asked?: Partial<AssessmentContext>]>([
   ['when the first reading began', { readFrom: ago(4), readAt: now }, { readFrom: ago(4) }],
   ['what people ask', { ...byHand, roles: { expected: west } }, {}, { ...byHand, expectedPrimary: west }],
+  ['the published primary beside the requested one', { roles: { published: east } }, {}, { expectedPrimary: west }],
   ['the published primary as the expected one', { roles: { expected: east } }, {}],
   ['what people noted at the switch', { switchNote: 'by ada' }, { switchNote: 'by ada' }],
   ['what other Regions published', { lastPromotedAt: ago(100), separated: east, unjournaled }, { published }],
