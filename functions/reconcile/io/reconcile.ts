@@ -27,8 +27,8 @@ import { logUnsent, pageFinished, pageOutage } from './page-outage.ts';
 import { pageAdopted, pageEmptied, pageProblems } from './page-problems.ts';
 
 /**
- * One pass over one observed datastore. It takes at most one action, and returns its kind, or the reason of a difference. It is
- * safe to repeat, and safe to stop at any point.
+ * One pass over one observed datastore. It takes at most one action, and returns its kind, or the reason of a
+ * difference. It is safe to repeat, and safe to stop at any point.
  */
 export const reconcileDatastore = async (ports: ReconcilePorts, pass: Pass, observed: Observed): Promise<string> => {
   const action = planReconcile(observed);
