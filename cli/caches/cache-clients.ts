@@ -9,7 +9,7 @@ import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { describeRefusal } from '../../functions/shared/redis-errors.ts';
 import { dateOf } from '../../functions/shared/time.ts';
 import { clusterInUse } from './cache-clusters.ts';
-import { type CacheReading, type CacheRegion, isUnwatched, regionInUse } from './read-cache.ts';
+import { type CacheReading, type CacheRegion, isEdited, isUnwatched, regionInUse } from './read-cache.ts';
 
 /** Whether the clients of a cache can write, by what `WatchCaches` has noted and ElastiCache says. Pure. */
 export const clientsOfCache = ({
@@ -37,6 +37,12 @@ export const clientsOfCache = ({
       detail: `Clients cannot write in ${there} since ${dateOf(outage.downSince ?? outage.since)}${why}.`,
     };
   }
+  const edited = regions.find(isEdited);
+  if (edited)
+    return {
+      state: 'unserved',
+      detail: `Clients that read the parameter of ${edited.region} do not reach the cache: somebody edited it.`,
+    };
   if (isUnwatched(own, now))
     return {
       state: 'unknown',

@@ -16,7 +16,7 @@ import { availabilityStyles, hang, indented, type Line, type Piece, table } from
 import { clientsOfCache, isCacheServed, judgeCache, lossOf, outageOf } from './cache-clients.ts';
 import { seenClusters } from './cache-clusters.ts';
 import { todoOf } from './cache-todo.ts';
-import { type CacheReading, type CacheRegion, regionInUse } from './read-cache.ts';
+import { type CacheReading, type CacheRegion, isEdited, regionInUse } from './read-cache.ts';
 
 /** The state of a cache for people: who can write, what to do, and one line for each Region. Pure. */
 export const cacheStatusLines = (reading: CacheReading, flags: string): readonly Line[] => {
@@ -76,18 +76,18 @@ export const cacheSummary = (reading: CacheReading): Summary => ({
   hasTodo: !leadOf(reading, '').todos.includes(nothingToDo),
 });
 
-const rowOf = (
-  { region, cluster, both, published, notes, backup }: CacheRegion,
-  { cache, now }: CacheReading,
-): readonly Piece[] => {
+const rowOf = (read: CacheRegion, { cache, now }: CacheReading): readonly Piece[] => {
+  const { region, cluster, both, published, notes, backup } = read;
   if (cluster.outcome === 'dark' && published.outcome === 'dark')
     return [region, { text: 'does not answer', style: 'bad' }];
-  const own = [
+  const own: readonly Piece[] = [
     region,
     both ? bothCell(both) : cell(cluster, (found) => found?.status ?? 'none'),
-    cell(published, (parameter) =>
-      parameter ? (idIfNeeded(cache, clusterNamedBy(cache, parameter)) ?? parameter.primaryRegion) : 'nothing',
-    ),
+    isEdited(read)
+      ? { text: 'not valid', style: 'bad' }
+      : cell(published, (parameter) =>
+          parameter ? (idIfNeeded(cache, clusterNamedBy(cache, parameter)) ?? parameter.primaryRegion) : 'nothing',
+        ),
   ];
   if (!backup) return own;
   return [

@@ -17,7 +17,7 @@ import { gdf } from '../programs.ts';
 import { clientsOfCache, differencesIn, isCacheServed, judgeCache, lossOf, outageOf } from './cache-clients.ts';
 import { clusterInUse, refugeFor, seenClusters, viewOf } from './cache-clusters.ts';
 import { cacheReadiness } from './cache-readiness.ts';
-import { type CacheReading, type CacheRegion, isUnwatched, regionInUse, unreadAmong } from './read-cache.ts';
+import { type CacheReading, type CacheRegion, isEdited, isUnwatched, regionInUse, unreadAmong } from './read-cache.ts';
 
 /**
  * The next step for a cache. A restore loses writes, so it is advised only for a noted outage, and only in a Region
@@ -122,10 +122,11 @@ const withoutOutage = (reading: CacheReading, { command, unread, hindered }: Wor
   if (loss)
     return `Keys were lost (check of ${dateOf(loss.at)}), so new backups are in doubt. Go back to a backup, or accept the loss: see "An emptied cache" in the runbook. To see the backups: ${command('backups')}`;
   const problems = [
+    ...(regions.some(isEdited) ? ['ParameterEdited'] : []),
     ...differencesIn(regions),
     ...(regions.some((each) => isUnwatched(each, now)) ? ['caches-unwatched'] : []),
   ];
-  if (problems.length > 0) return problems.map(onProblem).join(' ');
+  if (problems.length > 0) return [...new Set(problems)].map(onProblem).join(' ');
   if (unreadAmong(regions).length > 0) return unread;
   const own = regions.find(({ region }) => region === regionInUse(regions));
   if (clientsOfCache(reading).state === 'unserved' && isUsable(valueIfAnswered(own?.cluster)?.status))

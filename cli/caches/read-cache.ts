@@ -8,11 +8,18 @@ import type { CacheHere } from '../../functions/backups/catalog.ts';
 import type { FoundBackup } from '../../functions/backups/choose-backup.ts';
 import { doubtingLeftClusters, newestBackup } from '../../functions/backups/choose-backup.ts';
 import { isSame } from '../../functions/backups/clusters.ts';
-import { holderOf, readLastCheck, readLastTests, readLosses } from '../../functions/backups/io/notes.ts';
+import {
+  holderOf,
+  readLastCheck,
+  readLastPublished,
+  readLastTests,
+  readLosses,
+} from '../../functions/backups/io/notes.ts';
 import { readIsUnproven } from '../../functions/backups/io/proof.ts';
 import { readBackups } from '../../functions/backups/io/read-backups.ts';
 import { askingOnce, readRunOrStopped } from '../../functions/backups/io/runs.ts';
 import { readReportedSpares } from '../../functions/backups/io/spares.ts';
+import { hasForeignHost } from '../../functions/backups/parameter/trust.ts';
 import { subjectOf } from '../../functions/backups/subject.ts';
 import { type Cluster, datastoreBehind, idsIn } from '../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
@@ -22,6 +29,7 @@ import type { Outage } from '../../functions/contract/journal.ts';
 import { traitsOf } from '../../functions/contract/kinds.ts';
 import type { Loss } from '../../functions/contract/lineage.ts';
 import type { Manifest } from '../../functions/contract/manifest.ts';
+import type { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { LastTests, RestoreCheck } from '../../functions/contract/restore-checks.ts';
 import type { AlarmView, CallResult } from '../../functions/ports.ts';
@@ -31,7 +39,7 @@ import { minuteMs } from '../../functions/shared/time.ts';
 import { readPublishedIn } from '../../functions/state/io/read-published.ts';
 import { clusterNamedBy } from '../../functions/state/named-cluster.ts';
 import type { PublishedResult } from '../../functions/state/observation.ts';
-import { highestOf } from '../../functions/state/published-parameter.ts';
+import { highestOf, isGarbled } from '../../functions/state/published-parameter.ts';
 import { journalIn } from '../aws/journal-in.ts';
 import { askInTime } from '../aws/reach-aws.ts';
 import { datastoresNamed, type Named, subjectNamed } from '../datastores.ts';
@@ -48,6 +56,8 @@ interface Notes {
   readonly spares?: readonly Cluster[];
   /** The differences that `WatchCaches` finds. */
   readonly differences?: readonly string[];
+  /** The last value of the parameter that `WatchCaches` has confirmed. */
+  readonly confirmed?: PublishedEndpoint | undefined;
 }
 
 /** What one Region knows of a cache under `backups`. Each part can fail separately. */
@@ -195,6 +205,12 @@ export const unreadAmong = (regions: readonly CacheRegion[]): readonly Region[] 
       : [],
   );
 
+/** Whether a Region's parameter holds invalid text, or a host outside ElastiCache. Pure. */
+export const isEdited = ({ published, notes }: CacheRegion): boolean => {
+  const parameter = valueIfAnswered(published);
+  return parameter ? hasForeignHost(parameter, valueIfAnswered(notes)?.confirmed) : isGarbled(published);
+};
+
 /** A new alarm has no data for some minutes. In that time, the first publication shows that `WatchCaches` runs. Pure. */
 export const isUnwatched = ({ watchAlarm, published }: CacheRegion, now: Date): boolean => {
   const { epoch, promotedAt = '' } = { ...valueIfAnswered(published) };
@@ -231,16 +247,19 @@ const readNotes = async (
 ): Promise<Omit<Notes, 'losses'> & { readonly losses: ReadonlyMap<string, readonly Loss[]> }> => {
   const { here: region, name, cache } = subject;
   const journal = await journalIn(session, region);
-  const [{ outage }, tests, check, memory, spares, ...byId] = await Promise.all([
+  const [{ outage }, tests, check, memory, spares, confirmed, ...byId] = await Promise.all([
     journal.readIncident(name),
     readLastTests(journal, name),
     readLastCheck(journal, name),
     journal.readReconcile(name),
     readReportedSpares(journal, subject),
+    readLastPublished(journal, name),
     ...idsIn(cache, region).map(async (id) => [id, await readLosses(journal, holderOf(subject, id))] as const),
   ]);
   const losses = new Map(byId);
   const differences = (memory?.standing ?? []).flatMap(({ reason, firstSeenAt }) => (firstSeenAt ? reason : []));
   const isCopy = subjectOf({ config: session.config, region }, name).kind === 'copy';
-  return isCopy ? { outage: undefined, tests, check, losses } : { outage, tests, check, losses, differences, spares };
+  return isCopy
+    ? { outage: undefined, tests, check, losses }
+    : { outage, tests, check, losses, differences, spares, confirmed };
 };

@@ -148,6 +148,27 @@ test('gdf status believes no edit, also while automation is off', () =>
     expect(subjects).toEqual(expect.arrayContaining(['ParameterEdited', 'AutomationOff']));
   }));
 
+test.each([
+  ['a host', [host, higher]],
+  ['invalid text', [invalid]],
+])('gdf status of a cache shows at once that its parameter holds %s', (_, edits) =>
+  told('cache', async (stage, gdf) => {
+    await edit(stage, west, edits);
+    const status = await gdf('gdf status catalog');
+    expect(status).toEqual(expect.objectContaining(saying(1, /parameter of us-west-2 do not reach the cache/)));
+    expect(status.text).toMatch(/ParameterEdited.*us-west-2 +none +not valid/s);
+  }),
+);
+
+test("an edit of a cache's parameter wakes people while the Region that it names does not answer", () =>
+  keepsPromises({ shape: 'cache' }, async (stage) => {
+    const before = plainHosts(stage, west);
+    stage.network.blackout(east);
+    await edit(stage, west, [host, higher]);
+    await stage.advance(2 * minuteMs);
+    expect([plainHosts(stage, west), wokenIn(stage)]).toEqual([before, [west]]);
+  }));
+
 describe('an edit of a plain parameter is repaired, and restarts nothing', () => {
   test.each<[Shape, boolean, string]>([
     ['two', true, 'primary'],

@@ -10,7 +10,7 @@ import { describeError } from '../../shared/errors.ts';
 import { minuteMs } from '../../shared/time.ts';
 import { isReported } from '../../state/reported-endpoints.ts';
 import { refugeOf } from '../checks/refuge.ts';
-import { doubtOf } from '../parameter/trust.ts';
+import { doubtOf, hasForeignHost } from '../parameter/trust.ts';
 import type { CachePass, FollowedRecord, PassPlan } from './plan-pass.ts';
 
 /** All that a pass has found, planned and done. */
@@ -53,8 +53,8 @@ export const editsIn = ({ here, name, stored, judged, noted, copies }: EndedPass
   // The endpoints of the last confirmed value were real. They may have changed since, or their cluster may be deleted.
   const wasConfirmed = (own: PublishedEndpoint): boolean =>
     last !== undefined && isReported(own, [{ ...last, region: last.primaryRegion }]);
-  const endpoint = endpointEdit(name, stored.get(here), (own) => isRefuted && !wasConfirmed(own));
-  return { endpoint, plain: copies.edit };
+  const isWrong = (own: PublishedEndpoint): boolean => (isRefuted && !wasConfirmed(own)) || hasForeignHost(own, last);
+  return { endpoint: endpointEdit(name, stored.get(here), isWrong), plain: copies.edit };
 };
 
 /** The spare that the configuration has lost, until a parameter is confirmed again. */

@@ -226,6 +226,8 @@ test.each([
 });
 
 const foreign = { ...first, primary: 'cache.stranger.example' };
+const real = { ...first, primary: 'master.catalog-use1.abc123.use1.cache.amazonaws.com', reader: undefined };
+const unchecked = (own: object) => seeing([{ ...real, ...own }, 'unknown'], [real], { noted: answered(real) });
 
 test.each<[string, boolean, EndedPass]>([
   ['a refuted host', true, seeing([foreign, 'refuted'], [first])],
@@ -235,7 +237,10 @@ test.each<[string, boolean, EndedPass]>([
     seeing([foreign, 'refuted'], [first], { noted: answered(undefined) }),
   ],
   ['a refuted host in the other Region', false, seeing([first], [foreign, 'refuted'])],
-  ['a host that cannot be checked, as after a restore by hand', false, seeing([foreign, 'unknown'], [first])],
+  ['a host that cannot be checked, as after a restore by hand', false, unchecked({ primary: `b-${real.primary}` })],
+  ['a host outside ElastiCache that cannot be checked', true, unchecked({ primary: foreign.primary })],
+  ['such a reader', true, unchecked({ reader: foreign.primary })],
+  ['such a host, if the confirmed one has no known form either', false, seeing([foreign, 'unknown'], [first])],
   ['confirmed endpoints that have changed since', false, seeing([first, 'refuted'], [first])],
 ])('%s is an edit of this Region: %s', (_, isEdit, pass) => {
   expect(editsIn({ ...pass, copies: { differ: false } }).endpoint !== undefined).toBe(isEdit);
