@@ -4,6 +4,8 @@ export const bounds = {
   evidence: 25_000,
   /** From a cluster's acceptance of a write until the application has the answer. */
   acknowledgement: 1_000,
+  /** From the test writes of a pass until its publication. */
+  overtaken: 5_000,
   /** How long a Region may not know of a change elsewhere that it can read. */
   news: 60_000,
   /**

@@ -38,7 +38,10 @@ const wasPrimary = (record: RunRecord, { at, datastore, by, region }: Claim): bo
 };
 
 const unproven = (record: RunRecord, { at, datastore, region }: Claim): string | undefined => {
-  const since = writableSince(record, { region, datastore, at });
+  // Another Region's promotion may demote the cluster between its test writes and the publication.
+  const since =
+    writableSince(record, { region, datastore, at }) ??
+    writableSince(record, { region, datastore, at: at - bounds.overtaken });
   if (since === undefined) return `the cluster of ${region} took no writes`;
   const touched = wasTouched(record, { region, datastore }, { from: since, to: at });
   return touched ? undefined : `not every shard there took a canary since it took writes (${clock(record, since)})`;

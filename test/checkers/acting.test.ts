@@ -72,6 +72,7 @@ const byHand = (seconds: number, to: string): Entry[] => [
 const moved = [...calm(), ...promoted(50), ran(55, 'TouchCache-sessions')];
 const copies = put(100, east, published(2, west));
 const old = published(2, west);
+const demoted = effect(56, 'elasticache:demoted', { group, cluster: clusterIn(west) });
 
 const asks = (name: string, input: object): Entry =>
   called(1, name, { by: 'Reconcile', input, outcome: 'AccessDeniedException' });
@@ -135,6 +136,7 @@ refuses([
     [...calm(), put(60, west, old)],
     'us-west-2 was not the primary in truth',
   ],
+  ['N15', 'a publication long after a demotion', [...moved, demoted, put(62, west, old)], 'took no writes'],
   ['N15', 'a copy of nothing', [...moved, copies], 'us-west-2 publishes no such record of itself'],
   ['N15', 'a record that leads to a secondary', [...calm(), ...leads(60, 2, west)], 'was not the primary in truth'],
   ['N16', 'an older epoch', [put(1, west, published(1, west), { before: old })], 'epoch 1 us-west-2 and replaces 2'],
@@ -200,6 +202,7 @@ accepts([
   ['N14', 'a new epoch of a Region that is ahead of the API', [...promotes(10), writable, adoptsAgain]],
   ['N14', 'the adoption of a promotion by people', [...byHand(5, west), adopts]],
   ['N15', "a copy of the primary's own record", [...moved, put(60, west, old), copies]],
+  ['N15', 'a publication that a demotion has just overtaken', [...moved, demoted, put(57, west, old)]],
   ['N15', 'what people publish', [...calm(), put(60, west, old, { by: 'people' })]],
   ['N16', 'an edit that is undone', [put(1, west, old), ...mends('people')]],
   ['N16', 'a record that is replaced', leads(1, 3, west)],
