@@ -188,4 +188,15 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
       ecsServices: true,
     },
   },
+  {
+    fault: 'Behind a cut link, nobody is paged for an edited parameter.',
+    shape: 'cache',
+    sequence: story(
+      chapter(
+        12,
+        step('no link leads from @ to other Regions', inUse),
+        step("the parameter of @ gets a stranger's host under a higher epoch", other, { seconds: 60 }),
+      ),
+    ),
+  },
 ];

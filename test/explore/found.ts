@@ -794,4 +794,16 @@ export const found: readonly {
       ],
     },
   },
+  {
+    fault: 'The search counts an edit of the key, seconds after a failover, as part of the outage that has ended.',
+    profile: 'economy',
+    sequence: {
+      automation: 'auto',
+      lastsMinutes: 10,
+      steps: [
+        { act: '@ is dark', region: 0, after: 'the beginning', seconds: 0, minutes: 10 },
+        { act: 'the key gets the last epoch of @', region: 0, after: 'it was published', seconds: 5, minutes: 0 },
+      ],
+    },
+  },
 ];

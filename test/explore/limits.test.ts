@@ -28,6 +28,7 @@ const unknownMove = {
 const wholeAtFirst = until(15, { contents: { isWhole: true, corruption: undefined } });
 const cooling = page(25, 'held', { facts: [guardLine({ guard: 'CoolingDown', reason: '' })] });
 const refused = difference(1, 'PrimaryOutOfReach');
+const standbyAway = { ...difference(20, 'StandbyAway'), region: west };
 const unpublished = difference(17, 'AutomationOff', {
   requests: [{ why: '', purpose: 'PointClients', region: west, input: {} }],
   commands: [{ why: '', command: gdf('resume') }],
@@ -51,6 +52,10 @@ const thereAndBack: Told = {
   moves: [5, 10].map((at) => ({ at: at * minute, keys: { from: 300, to: 300 }, lostSince: undefined })),
 };
 const restoredFrom = (at: number): Told => ({ pages: [page(20, 'restored', stated('DataFrom', at * minute))] });
+
+const stoppedBy = (guard: string): Told => ({
+  commands: [ran(20, 'gdf failover', { result: guard, page: page(19, 'held') })],
+});
 
 const examples: Readonly<Record<string, Example>> = {
   'a restore that only a lost Region knows of': {
@@ -128,6 +133,24 @@ const examples: Readonly<Record<string, Example>> = {
       promotions: [{ at: 0, to: west, until: minute }],
     },
     nearMisses: [{ events: [] }, { promotions: [{ at: 0, to: east, until: minute }] }],
+  },
+  'an edit behind a cut link': {
+    kind: 'cache, true: "can write", and those of the parameters cannot',
+    told: { ...moved(), pages: [{ ...difference(15, 'ParameterEdited'), region: east }, standbyAway] },
+    nearMisses: [
+      moved({ isPartitioned: false }),
+      moved({ down: [`the parameter of ${west}`] }),
+      { pages: [standbyAway] },
+    ],
+  },
+  'an outage while an edit stops the test writes': {
+    kind: 'advice works: gdf failover does not end the outage',
+    told: { pages: [difference(1, 'ParameterEdited')], ...stoppedBy('LossAboveLimit') },
+    nearMisses: [
+      { pages: [] },
+      { pages: [difference(1, 'ParameterEdited'), page(5, 'over', { ends: ['DIFFERENCE/ParameterEdited'] })] },
+      stoppedBy('CoolingDown'),
+    ],
   },
   'an edited key that names a silent Region': {
     kind: 'clients follow: not those of the key',

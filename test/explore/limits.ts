@@ -12,6 +12,7 @@ import {
   isPlainFailover,
   namesCooldown,
   reports,
+  stopsAtLoss,
   topicOf,
 } from './readings/pages.ts';
 import { dataFromIn, rumouredIn } from './readings/statements.ts';
@@ -33,6 +34,7 @@ export interface Limit {
 
 const isOutOfReach = reports('PrimaryOutOfReach');
 const isInReach = endsProblem('PrimaryOutOfReach');
+const isEditOver = endsProblem('ParameterEdited');
 const isNotFollowing = reports('NotFollowing');
 const isUnconfirmed = reports('Unconfirmed');
 const areRolesUnclear = reports('RolesUnclear');
@@ -174,6 +176,30 @@ export const limits: readonly Limit[] = [
           hosts.includes(foreign) &&
           story.pages.some((page) => page.region === region && page.at < at + 2 * MINUTE_MS && isEdit(page)),
       ),
+  },
+  {
+    name: 'an edit behind a cut link',
+    place: 'docs/safety.md#limits',
+    words: 'A Region does not know of an edit in a parameter that it cannot read',
+    kinds: /^(cache, )?true: "can write", and those of the parameters cannot/,
+    applies: (story, at) => {
+      const { region } = story.pages.find((page) => page.at === at) ?? {};
+      const { isPartitioned = false, down = [] } = looksIn(story, 0, at).at(-1) ?? {};
+      const isPaged = story.pages.some((page) => page.at < at && page.region !== region && isEdit(page));
+      return isPartitioned && isPaged && !down.includes(`the parameter of ${region}`);
+    },
+  },
+  {
+    name: 'an outage while an edit stops the test writes',
+    place: 'docs/safety.md#limits',
+    words: 'A Region makes no test write while its parameter has a false host.',
+    kinds: /^advice works: gdf failover does not end the outage/,
+    applies: ({ commands, pages }, at) => {
+      const command = commands.find((each) => each.at === at);
+      const own = pages.filter((page) => page.at < at && page.region === command?.page?.region);
+      const last = own.findLast((page) => isEdit(page) || isEditOver(page));
+      return command !== undefined && stopsAtLoss(command) && last !== undefined && isDifference(last);
+    },
   },
   {
     name: 'a task that drains in a service at zero',

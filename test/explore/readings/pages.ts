@@ -90,6 +90,10 @@ const namesGuard = (guard: Guard): Reading<boolean> =>
 
 export const namesCooldown = namesGuard('CoolingDown');
 
+export const stopsAtLoss = reading('the guard LossAboveLimit, in an answer of gdf', ({ result = '' }) =>
+  result.includes('LossAboveLimit' satisfies Guard),
+);
+
 /** The name of an error is never reworded either. */
 export const statesBadRestore = reading(
   'the error RestoreFailed',

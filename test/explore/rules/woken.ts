@@ -1,4 +1,4 @@
-import { isA } from '../events.ts';
+import { type Event, isA } from '../events.ts';
 import { incidentsOf, isDeadMansSwitch, isDelayedSwitch, isOfServices } from '../pager.ts';
 import { reportsMove } from '../readings/pages.ts';
 import {
@@ -68,7 +68,9 @@ const unwoken = (story: Story): readonly Finding[] => {
         const lastAt = outage[index - 1]?.at ?? look.at;
         const isNewFault = story.events.some(({ by, at }) => by === 'fault' && at > lastAt && at <= look.at);
         const isNew = look.at - lastAt > (isNewFault ? 15_000 : 30_000);
-        if (isNew || isExcused(story, look)) dueAt = look.at + withinMs;
+        // The last failure may have ended only seconds before an edit, between two looks.
+        const isEdited = story.events.some((event) => event.at > lastAt && event.at <= look.at && edits(event, group));
+        if (isNew || isEdited || isExcused(story, look)) dueAt = look.at + withinMs;
         // After a move, a cache is watched anew. The parameter of another Region follows once the API shows the roles.
         const movedAt = moves.findLast(({ at }) => at <= look.at)?.at ?? 0;
         const graceMs = story.isCache ? withinMs : group.startsWith('the parameter of') ? SAME_OUTAGE_MS : 0;
@@ -94,6 +96,9 @@ const unwoken = (story: Story): readonly Finding[] => {
     }),
   );
 };
+
+const edits = (event: Event, group: Group): boolean =>
+  !event.isInVain && (group === 'the key' ? isA(event, 'keyEdited') : group !== 'DNS' && isA(event, 'parameterEdited'));
 
 /** The snapshots in which a group cannot write, by outage. */
 const outagesOf = ({ looks }: Story, group: Group): readonly (readonly Snapshot[])[] => {
