@@ -21,9 +21,9 @@ interface Remembering {
 }
 
 /**
- * People do what the page about a false epoch, or about the key of a separated cluster, says.
- * They restart at once the clients that the last counter keeps from
- * the primary, and follow the runbook once all is healed. Without a page, they act only on the stated limit.
+ * People follow the page about a false epoch, or about the key of a separated cluster. They restart at once the clients
+ * that the last counter keeps from the primary, and follow the runbook once all is healed. Without a page, they act only
+ * on the stated limit.
  */
 export const mendFalseEpoch = (stage: Stage, story: Story, clients: readonly Remembering[]): void => {
   const { regions, see, caches, now } = stage;

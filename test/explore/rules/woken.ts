@@ -1,4 +1,4 @@
-import { type Event, isA } from '../events.ts';
+import { isA } from '../events.ts';
 import { incidentsOf, isDeadMansSwitch, isDelayedSwitch, isOfServices } from '../pager.ts';
 import { reportsMove } from '../readings/pages.ts';
 import {
@@ -66,10 +66,11 @@ const unwoken = (story: Story): readonly Finding[] => {
       // A record's TTL lets clients follow up to a minute after the page that says so.
       const asleep = outage.slice(0, -6).find((look, index) => {
         const lastAt = outage[index - 1]?.at ?? look.at;
-        const isNewFault = story.events.some(({ by, at }) => by === 'fault' && at > lastAt && at <= look.at);
+        const latest = story.events.filter(({ at }) => at > lastAt && at <= look.at);
+        const isNewFault = latest.some(({ by }) => by === 'fault');
         const isNew = look.at - lastAt > (isNewFault ? 15_000 : 30_000);
         // The last failure may have ended only seconds before an edit, between two looks.
-        const isEdited = story.events.some((event) => event.at > lastAt && event.at <= look.at && edits(event, group));
+        const isEdited = group === 'the key' && latest.some((event) => isA(event, 'keyEdited') && !event.isInVain);
         if (isNew || isEdited || isExcused(story, look)) dueAt = look.at + withinMs;
         // After a move, a cache is watched anew. The parameter of another Region follows once the API shows the roles.
         const movedAt = moves.findLast(({ at }) => at <= look.at)?.at ?? 0;
@@ -96,9 +97,6 @@ const unwoken = (story: Story): readonly Finding[] => {
     }),
   );
 };
-
-const edits = (event: Event, group: Group): boolean =>
-  !event.isInVain && (group === 'the key' ? isA(event, 'keyEdited') : group !== 'DNS' && isA(event, 'parameterEdited'));
 
 /** The snapshots in which a group cannot write, by outage. */
 const outagesOf = ({ looks }: Story, group: Group): readonly (readonly Snapshot[])[] => {
