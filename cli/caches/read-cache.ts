@@ -19,7 +19,6 @@ import { readIsUnproven } from '../../functions/backups/io/proof.ts';
 import { readBackups } from '../../functions/backups/io/read-backups.ts';
 import { askingOnce, readRunOrStopped } from '../../functions/backups/io/runs.ts';
 import { readReportedSpares } from '../../functions/backups/io/spares.ts';
-import { hasForeignHost } from '../../functions/backups/parameter/trust.ts';
 import { subjectOf } from '../../functions/backups/subject.ts';
 import { type Cluster, datastoreBehind, idsIn } from '../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
@@ -33,13 +32,14 @@ import type { PublishedEndpoint } from '../../functions/contract/published-endpo
 import type { Region } from '../../functions/contract/region.ts';
 import type { LastTests, RestoreCheck } from '../../functions/contract/restore-checks.ts';
 import type { AlarmView, CallResult } from '../../functions/ports.ts';
+import { hasForeignHost } from '../../functions/publication/edits.ts';
 import type { PlacedState } from '../../functions/restart/service-state.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { minuteMs } from '../../functions/shared/time.ts';
 import { readPublishedIn } from '../../functions/state/io/read-published.ts';
 import { clusterNamedBy } from '../../functions/state/named-cluster.ts';
 import type { PublishedResult } from '../../functions/state/observation.ts';
-import { highestOf, isGarbled } from '../../functions/state/published-parameter.ts';
+import { highestOf, isGarbled, targetOf } from '../../functions/state/published-parameter.ts';
 import { journalIn } from '../aws/journal-in.ts';
 import { askInTime } from '../aws/reach-aws.ts';
 import { datastoresNamed, type Named, subjectNamed } from '../datastores.ts';
@@ -207,8 +207,8 @@ export const unreadAmong = (regions: readonly CacheRegion[]): readonly Region[] 
 
 /** Whether a Region's parameter holds invalid text, or a host outside ElastiCache. Pure. */
 export const isEdited = ({ published, notes }: CacheRegion): boolean => {
-  const parameter = valueIfAnswered(published);
-  return parameter ? hasForeignHost(parameter, valueIfAnswered(notes)?.confirmed) : isGarbled(published);
+  const [parameter, confirmed] = [valueIfAnswered(published), valueIfAnswered(notes)?.confirmed];
+  return parameter ? hasForeignHost(parameter, confirmed && targetOf(confirmed)) : isGarbled(published);
 };
 
 /** A new alarm has no data for some minutes. In that time, the first publication shows that `WatchCaches` runs. Pure. */

@@ -1,11 +1,12 @@
 import { hasServices } from '../contract/ecs-services.ts';
 import type { Standing } from '../contract/journal.ts';
-import { names, plainMembers } from '../contract/names.ts';
+import { hostMembers, names, plainMembers } from '../contract/names.ts';
 import type { Copying } from '../contract/plain-parameters.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Parameter } from '../ports.ts';
 import { nameOf, type Problem } from '../problems/problem.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
+import { groupIdOf } from '../shared/host.ts';
 import { timeOf } from '../shared/time.ts';
 import type { PublishedResult } from '../state/observation.ts';
 import { isEncrypted, isGarbled, refutedValue } from '../state/published-parameter.ts';
@@ -53,6 +54,15 @@ export const endpointEdit = (
   const claim = `${separated ? 'separated cluster' : 'primary'} in ${primaryRegion}`;
   return `${names.endpointParameter(name)} was set to ${value}, and ElastiCache has reported no such ${claim}`;
 };
+
+/**
+ * Whether a value has a host outside ElastiCache, which shows an edit without a call to any API. A host that is `known` to
+ * be real must pass this test first, because AWS does not promise the form of its names.
+ */
+export const hasForeignHost = (parameter: PublishedEndpoint, known: string | undefined): boolean =>
+  known !== undefined &&
+  groupIdOf(known) !== undefined &&
+  hostMembers.flatMap((member) => parameter[member] ?? []).some((host) => groupIdOf(host) === undefined);
 
 /** A plain parameter that differs from the endpoint parameter. `found` is absent if it does not exist. */
 export interface DifferingCopy {

@@ -1,6 +1,5 @@
 import type { WithClusters } from '../../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
-import { hostMembers } from '../../contract/names.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
 import type { CallResult, MemberView } from '../../ports.ts';
@@ -68,16 +67,6 @@ export const judgeParameter = (parameter: PublishedEndpoint, sources: Sources): 
 
 /** No restore publishes such a host. Any other may be that of a deleted cluster, or of another configuration. */
 export const isForeign = (parameter: PublishedEndpoint): boolean => groupIdOf(targetOf(parameter)) === undefined;
-
-/**
- * Whether a value has a host outside ElastiCache, which shows an edit without a call to any API. The hosts of the last
- * confirmed value must pass this test, because AWS does not promise the form of its names.
- */
-export const hasForeignHost = (parameter: PublishedEndpoint, confirmed: PublishedEndpoint | undefined): boolean => {
-  const isOutside = (value: PublishedEndpoint): boolean =>
-    hostMembers.some((member) => value[member] !== undefined && groupIdOf(value[member]) === undefined);
-  return confirmed !== undefined && !isOutside(confirmed) && isOutside(parameter);
-};
 
 const judgeEndpoints = (parameter: PublishedEndpoint, { cache, published, noted, member }: Sources): Verdict => {
   const there = parameter.primaryRegion;

@@ -4,13 +4,14 @@ import type { Availability } from '../../health/availability.ts';
 import { transientMs } from '../../problems/catalogue.ts';
 import { lastPagedAt } from '../../problems/memory.ts';
 import type { Problem } from '../../problems/problem.ts';
-import { type Edits, endpointEdit } from '../../publication/edits.ts';
+import { type Edits, endpointEdit, hasForeignHost } from '../../publication/edits.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
 import { describeError } from '../../shared/errors.ts';
 import { minuteMs } from '../../shared/time.ts';
+import { targetOf } from '../../state/published-parameter.ts';
 import { isReported } from '../../state/reported-endpoints.ts';
 import { refugeOf } from '../checks/refuge.ts';
-import { doubtOf, hasForeignHost } from '../parameter/trust.ts';
+import { doubtOf } from '../parameter/trust.ts';
 import type { CachePass, FollowedRecord, PassPlan } from './plan-pass.ts';
 
 /** All that a pass has found, planned and done. */
@@ -53,7 +54,8 @@ export const editsIn = ({ here, name, stored, judged, noted, copies }: EndedPass
   // The endpoints of the last confirmed value were real. They may have changed since, or their cluster may be deleted.
   const wasConfirmed = (own: PublishedEndpoint): boolean =>
     last !== undefined && isReported(own, [{ ...last, region: last.primaryRegion }]);
-  const isWrong = (own: PublishedEndpoint): boolean => (isRefuted && !wasConfirmed(own)) || hasForeignHost(own, last);
+  const isWrong = (own: PublishedEndpoint): boolean =>
+    (isRefuted && !wasConfirmed(own)) || hasForeignHost(own, last && targetOf(last));
   return { endpoint: endpointEdit(name, stored.get(here), isWrong), plain: copies.edit };
 };
 

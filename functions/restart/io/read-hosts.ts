@@ -3,6 +3,7 @@ import { names } from '../../contract/names.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Host, RestartNote } from '../../contract/restarts.ts';
 import type { Parameter } from '../../ports.ts';
+import { hasForeignHost } from '../../publication/edits.ts';
 import { type Copied, copiesOf } from '../../publication/plain-copies.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
 import { messageOf } from '../../shared/errors.ts';
@@ -60,6 +61,8 @@ const readHost = async (
   // The first sight does not wait for the plain parameters. They may come only with the first move.
   if (!known) return { ...host, changedAt: endpoint.at };
   if (endpoint.at <= known.publishedAt) return undefined;
+  // Somebody may have edited the plain parameters too, and a restart would give that host to every task.
+  if (hasForeignHost(parameter, known.address.replace(/:\d+$/, ''))) return undefined;
 
   const copies = copiesOf({ datastore, parameter });
   const found = await Promise.all(copies.map((copy) => read(copy.name)));

@@ -4,6 +4,7 @@ import { restart } from '../../../../functions/handlers/restart.ts';
 import type { CallResult, Parameters } from '../../../../functions/ports.ts';
 import { publishParameter } from '../../../../functions/publication/io/parameter.ts';
 import type { Ecs, RestartJournal, ServiceView } from '../../../../functions/restart-ports.ts';
+import { foreign } from '../../../support/edits.ts';
 import { manyDatastores } from '../../../support/many-datastores.ts';
 import { endpointParameter, stage } from '../../../support/ports.ts';
 import { recordOf } from '../../../support/readings.ts';
@@ -134,6 +135,18 @@ test('an edit of the plain parameter that was repaired restarts nothing', async 
   await publish(east, 2);
   await pass();
   expect(world.calls).toEqual([]);
+});
+
+test('a host outside ElastiCache restarts nothing, although all parameters have it, and its repair restarts once', async () => {
+  const { world, parameters, pass, publish } = await watching('web');
+  await publish(east, 2);
+  await parameters.write(endpointParameter, JSON.stringify({ ...recordOf(east, 3), primary: foreign }));
+  await parameters.write('/failover/sessions/primary', foreign);
+  await pass(event);
+  expect(world.calls).toEqual([]);
+  await publish(east, 4);
+  await pass(event);
+  expect(world.calls).toEqual(['web']);
 });
 
 test('one page says that the services follow, when the last rollout has ended', async () => {
