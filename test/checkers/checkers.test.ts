@@ -2,7 +2,6 @@ import { expect, test } from '@jest/globals';
 import { type TrueState, trueStateAt } from '../../sandbox/checkers/reading/true-state.ts';
 import { checkAll, checkers, describeViolation } from '../../sandbox/checkers.ts';
 import type { Entry } from '../../sandbox/history.ts';
-import { configOf } from '../simulation/assembly/shapes.ts';
 import { at, blackout, calm, cut, east, failover, fault, noOutage, west } from './a-run.ts';
 import { recordOf } from './judged.ts';
 
@@ -66,11 +65,7 @@ test.each<[string, (trueState: TrueState) => boolean, Entry[], boolean]>([
   expect(holds(trueStateAt(recordOf(faults), at(100)))).toBe(expected);
 });
 
-test('the failure of a cache under backups is no failure of a datastore', () => {
-  const { backups } = configOf('backups');
-  const cluster = backups?.catalog?.replicationGroups[west];
-  const record = recordOf([fault(10, 'redis:down', { region: west, cluster })]);
-  expect(serves(trueStateAt({ ...record, config: { ...record.config, ...(backups && { backups }) } }, at(100)))).toBe(
-    true,
-  );
+test('the failure of another cluster is no failure of a datastore', () => {
+  const record = recordOf([fault(10, 'redis:down', { region: west, cluster: 'catalog-usw2-test' })]);
+  expect(serves(trueStateAt(record, at(100)))).toBe(true);
 });

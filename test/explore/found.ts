@@ -806,4 +806,17 @@ export const found: readonly {
       ],
     },
   },
+  {
+    fault: 'The checkers count a separated Region as a third member, whose promotion must wait for the API.',
+    profile: 'economy',
+    shape: 'three',
+    sequence: {
+      automation: 'auto',
+      lastsMinutes: 10,
+      steps: [
+        { act: '@ is separated in the console', region: 1, after: 'the beginning', seconds: 0, minutes: 0 },
+        { act: '@ is dark', region: 0, after: 'the beginning', seconds: 600, minutes: 10 },
+      ],
+    },
+  },
 ];

@@ -133,6 +133,11 @@ test.each<[kind: string, what: string, told: Told]>([
   ['clients follow: not those of the key', 'one is astray for four minutes', until(9, { astray })],
   ['nothing', 'it follows after three', until(8, { astray })],
   [
+    'clients follow: not those of the key, while a link is cut',
+    'it follows a minute after the link is back',
+    { looks: until(10, { astray }).looks?.map((look) => ({ ...look, isPartitioned: look.at < 9 * minute })) ?? [] },
+  ],
+  [
     'clients follow: not those of the key',
     'automation is only paused',
     { ...until(9, { astray }), events: [fault, paused] },

@@ -1,7 +1,17 @@
 import type { Guard } from '../../../functions/contract/request.ts';
 import type { Entry } from '../../history.ts';
 import type { RunRecord } from '../checker.ts';
-import { byGroup, datastoresOf, entriesOf, isOurs, memo, type Named, regionOfCluster, text } from './entries.ts';
+import {
+  byGroup,
+  datastoresOf,
+  entriesOf,
+  isOurs,
+  memberRegions,
+  memo,
+  type Named,
+  regionOfCluster,
+  text,
+} from './entries.ts';
 import { type Run, runBehind, runOf } from './executions.ts';
 import { incidentAt, type SeenIntent } from './journal.ts';
 
@@ -181,8 +191,9 @@ export const wasAhead = (
   const call = promotionsOf(record).findLast(
     ({ named, at, by, to }) => named.name === datastore && at <= window.to && (by !== 'people' || to !== region),
   );
-  if (call?.to !== region || call.by === 'people' || Object.keys(call.named.datastore.replicationGroups).length > 2)
-    return false;
+  if (call?.to !== region || call.by === 'people') return false;
+  const { separated } = rolesAt(record, datastore, call.at);
+  if (memberRegions(call.named).filter((each) => !separated.has(each)).length > 2) return false;
   const hasEnded = groupEffects(record, datastore, 'promotion-forgotten').some(
     ({ at }) => at > call.at && at < window.from,
   );

@@ -1,4 +1,3 @@
-import { clustersOf } from '../../../functions/contract/backup-clusters.ts';
 import type { Entry } from '../../history.ts';
 import type { RunRecord } from '../checker.ts';
 import { datastoresOf, entriesOf, memo, object, regionOfCluster, text } from './entries.ts';
@@ -137,13 +136,15 @@ const changes: Readonly<Record<string, Change>> = {
   'api:up': removes('api', regionOf),
 };
 
-/** The datastore or cache whose servers a fault affects: the fault names it, or one of its clusters; undefined means all. */
-export const datastoreOfFault = (record: RunRecord, fault: Entry): string | undefined =>
-  text(fault, 'datastore') ||
-  datastoresOf(record).find((named) => regionOfCluster(named, text(fault, 'cluster')) !== undefined)?.name ||
-  Object.entries(record.config.backups ?? {}).find(([, cache]) =>
-    clustersOf(cache).some(({ id }) => id === text(fault, 'cluster')),
-  )?.[0];
+/**
+ * The datastore whose servers a fault affects: the fault names it, or one of its clusters. Any other cluster stands for
+ * itself, such as that of a restore test. Undefined means all.
+ */
+export const datastoreOfFault = (record: RunRecord, fault: Entry): string | undefined => {
+  const cluster = text(fault, 'cluster');
+  const owner = datastoresOf(record).find((named) => regionOfCluster(named, cluster) !== undefined);
+  return text(fault, 'datastore') || owner?.name || cluster || undefined;
+};
 
 const nothingBroken: Broken = { since: Number.NEGATIVE_INFINITY, words: [] };
 

@@ -14,7 +14,8 @@ export const clientsFollow = (story: Story): readonly Finding[] => {
     since = new Map();
     for (const client of astray.filter((each) => !isExcused(story, each, look))) {
       const { of, region, restarts, epoch } = client;
-      const id = [of, region, restarts, writer].join();
+      // A repair may have to wait for the link, so the time begins anew when that is back.
+      const id = [of, region, restarts, writer, isPartitioned].join();
       const from = before.get(id) ?? at;
       since.set(id, from);
       const kind = `not those of the ${of}${isPartitioned ? ', while a link is cut' : ''}`;
