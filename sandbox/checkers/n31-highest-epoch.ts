@@ -4,7 +4,7 @@ import { clock, datastoresOf } from './reading/entries.ts';
 import { runOf } from './reading/executions.ts';
 import { acceptedIntents, compareEpochs, said, sameEpoch } from './reading/journal.ts';
 import { type Written, writtenRecords } from './reading/publications.ts';
-import { rolesOf } from './reading/roles.ts';
+import { rolesOf, wasAhead } from './reading/roles.ts';
 import { clockAhead, clockBehind } from './reading/true-state.ts';
 
 /** A Region's first publication of one of its own epochs. `movedAt`: when that Region had last become the primary. */
@@ -40,7 +40,10 @@ const flawOf = (record: RunRecord, { earlier, later }: Record<'earlier' | 'later
   const wasPublished = originalsOf(record, later.named.name).some(
     ({ region, at }) => region === later.region && at >= later.movedAt && at < earlier.at,
   );
-  const isReplaced = roles?.primary === earlier.region && later.movedAt < earlier.movedAt;
+  // One that was never demoted accepts writes as soon as it has called for its own promotion (N13).
+  const { at, region, named } = later;
+  const isPromoted = wasAhead(record, { datastore: named.name, region }, { from: at, to: at });
+  const isReplaced = roles?.primary === earlier.region && later.movedAt < earlier.movedAt && !isPromoted;
   return isReplaced && wasPublished && !wasOverridden(record, later) ? 'above its successor' : undefined;
 };
 

@@ -232,5 +232,6 @@ refuses([
 accepts([
   ['N31', 'a failback', [...home, republished(210, 6)]],
   ['N31', 'a replaced primary that stays below', [...replaced, republished(70, 2)]],
+  ['N31', 'a failback before the demotion', [...replaced, accepted(69, { to: east }), republished(70, 6)]],
   ['N31', 'an override', [...replaced, ...overridden, republished(70, 6)]],
 ]);

@@ -57,6 +57,11 @@ const stoppedBy = (guard: string): Told => ({
   commands: [ran(20, 'gdf failover', { result: guard, page: page(19, 'held') })],
 });
 
+const failedOver = { ...page(20, 'failedOver'), region: west };
+const promoting = (to: string, until: number): Told => ({
+  promotions: [{ at: 19 * minute, until: until * minute, to }],
+});
+
 const examples: Readonly<Record<string, Example>> = {
   'a restore that only a lost Region knows of': {
     kind: 'cache, status is true: it exits with 0, and clients of the parameters cannot write',
@@ -151,6 +156,11 @@ const examples: Readonly<Record<string, Example>> = {
       { pages: [difference(1, 'ParameterEdited'), page(5, 'over', { ends: ['DIFFERENCE/ParameterEdited'] })] },
       stoppedBy('CoolingDown'),
     ],
+  },
+  'a promotion of an old primary that was never demoted': {
+    kind: 'true: "can write", to a replaced primary',
+    told: { ...promoting(west, 21), pages: [{ ...difference(15, 'NotDemoted'), region: west }, failedOver] },
+    nearMisses: [promoting(east, 21), promoting(west, 19.5), { pages: [failedOver] }],
   },
   'an edited key that names a silent Region': {
     kind: 'clients follow: not those of the key',

@@ -15,7 +15,7 @@ import {
   stopsAtLoss,
   topicOf,
 } from './readings/pages.ts';
-import { dataFromIn, rumouredIn } from './readings/statements.ts';
+import { dataFromIn, isNotDemoted, rumouredIn } from './readings/statements.ts';
 import { lacks } from './services.ts';
 import { type Finding, faultsIn, hasHappened, isUnproven, looksIn, MINUTE_MS, type Story } from './story.ts';
 
@@ -236,6 +236,17 @@ export const limits: readonly Limit[] = [
     applies: (story, at) =>
       story.pages.some((page) => page.at === at && topicOf(page) === 'ApprovalDeclined') &&
       looksIn(story, at - 1.5 * MINUTE_MS, at).some(({ down }) => down.length > 0),
+  },
+  {
+    name: 'a promotion of an old primary that was never demoted',
+    place: 'docs/safety.md#limits',
+    words: 'An old primary that you promote again before it was demoted is published at once',
+    kinds: /^true: "can write", to a replaced primary/,
+    applies: (story, at) => {
+      const { region } = story.pages.find((page) => page.at === at) ?? {};
+      const isCalled = story.promotions.some((each) => each.to === region && each.at <= at && at < each.until);
+      return isCalled && story.pages.some((page) => page.at < at && page.region === region && isNotDemoted(page));
+    },
   },
   {
     name: 'a publication that the switch forbids',

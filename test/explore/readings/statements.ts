@@ -54,7 +54,7 @@ export const rumouredIn = reading(
 /** The commands of the page are only for the case that clients cannot write. */
 export const doubtsOutage = anyOf([advises('FailOverIfLost'), advises('AskClients'), states('MayBeCutLink')]);
 
-const isNotDemoted = reports('NotDemoted');
+export const isNotDemoted = reports('NotDemoted');
 
 /** It gives up all that the writer lacks. */
 export const givesUpAll = anyOf([states('AllLost'), reports('CameBackEmpty')]);
