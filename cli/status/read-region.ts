@@ -52,14 +52,7 @@ export const readRegion = async (session: Session, subject: DatastoreIn): Promis
   ]);
   const configured = valueIfAnswered(report.deployed)?.automation;
   const automation = automationKnown({ configured, read: flag }, Date.now());
-  const published = unlessEdited(report.published, valueIfAnswered(paged.memory)?.reported);
-  return { ...report, ...paged, published, automation, switch: valueIfAnswered(flag), acknowledged, lag };
-};
-
-/** A value with a stranger's host says nothing about the datastore, and no advice may repeat that host. */
-const unlessEdited = (published: PublishedResult, reported: ReconcileMemory['reported']): PublishedResult => {
-  const parameter = valueIfAnswered(published);
-  return parameter && hasOtherEndpoints(parameter, reported) ? refuted(parameter) : published;
+  return { ...report, ...paged, automation, switch: valueIfAnswered(flag), acknowledged, lag };
 };
 
 /** The part of `readRegion` that shows who can write. `inTime` limits the time of each call. */
@@ -70,14 +63,22 @@ export const readReport = async (
   const world = session.world(region);
   const inRegion = <T>(asked: Promise<CallResult<T>>): Promise<CallResult<T>> => inTime(region, asked);
   const journal = journalIn(session, region);
-  const [group, published, probe, incident, deployed] = await Promise.all([
+  const [group, stored, probe, incident, memory, deployed] = await Promise.all([
     inRegion(topologyAskedOnce(world).readGroup(region, datastore.globalReplicationGroupId)),
     inRegion(readPublishedIn({ parameters: parameters(world) }, { region, name })),
     inRegion(attempt(async () => (await journal).readProbe(name))),
     inRegion(attempt(async () => (await journal).readIncident(name))),
+    inRegion(attempt(async () => (await journal).readReconcile(name))),
     inRegion(readDeployed(session, region, name)),
   ]);
+  const published = unlessEdited(stored, valueIfAnswered(memory)?.reported);
   return { region, group, published, deployed, probe, incident };
+};
+
+/** A value with a stranger's host says nothing about the datastore, and no advice may repeat that host. */
+const unlessEdited = (published: PublishedResult, reported: ReconcileMemory['reported']): PublishedResult => {
+  const parameter = valueIfAnswered(published);
+  return parameter && hasOtherEndpoints(parameter, reported) ? refuted(parameter) : published;
 };
 
 /** The datastore with its deployed profile, which decides how old a check may be. Pure. */

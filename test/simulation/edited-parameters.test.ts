@@ -148,6 +148,13 @@ test('gdf status believes no edit, also while automation is off', () =>
     expect(subjects).toEqual(expect.arrayContaining(['ParameterEdited', 'AutomationOff']));
   }));
 
+test('gdf failover takes no edit for a takeover by the standby', () =>
+  told('two', async (stage, gdf) => {
+    for (const region of stage.regions) await stage.people.turnSwitch(region, 'off');
+    await edit(stage, west, [host, separated, naming(west)]);
+    expect((await gdf(`gdf failover sessions --region ${east} --dry-run`)).text).not.toContain('has taken over');
+  }));
+
 test.each([
   ['a host', [host, higher]],
   ['invalid text', [invalid]],
