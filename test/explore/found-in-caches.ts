@@ -199,4 +199,20 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
       ),
     ),
   },
+  {
+    fault: 'The search misses a move whose parameter is edited a second later.',
+    shape: 'cache',
+    sequence: {
+      ...story(
+        chapter(25, step('people roll back in @', inUse, { seconds: 360 })),
+        chapter(
+          8,
+          step('people move to @ with a fresh backup', other, { seconds: 420 }),
+          step('the parameter of @ is forged', other, { after: 'it was published', seconds: 1 }),
+        ),
+      ),
+      dns: 'none',
+      ecsServices: true,
+    },
+  },
 ];

@@ -807,6 +807,23 @@ export const found: readonly {
     },
   },
   {
+    fault: 'The search counts the loss of the new primary, seconds after a failover, as part of the outage before it.',
+    profile: 'economy',
+    shape: 'default',
+    sequence: {
+      automation: 'approve',
+      onCall: 'follows',
+      lastsMinutes: 20,
+      dns: 'none',
+      ecsServices: true,
+      steps: [
+        { act: '@ is dark', region: 0, after: 'the beginning', seconds: 0, minutes: 10 },
+        { act: 'the cache of @ is down', region: 1, after: 'a page came', seconds: 90, minutes: 0 },
+        { act: 'ECS of @ fails', region: 1, after: 'the beginning', seconds: 0, minutes: 2 },
+      ],
+    },
+  },
+  {
     fault: 'The checkers count a separated Region as a third member, whose promotion must wait for the API.',
     profile: 'economy',
     shape: 'three',

@@ -3,11 +3,13 @@ import { namesIn } from '../../functions/contract/deployment.ts';
 import type { Epoch } from '../../functions/contract/epoch.ts';
 import { isGdfDryRun } from '../../functions/contract/execution-name.ts';
 import { proofKey } from '../../functions/contract/kinds.ts';
-import type { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
+import { parseJson } from '../../functions/contract/parse-json.ts';
+import { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import { isPausing } from '../../functions/paging/pages/game-day-lines.ts';
 import { compareEpochs, highestEpoch, parseEpoch, sameEpoch } from '../../functions/shared/epoch.ts';
 import { highestOf, targetOf } from '../../functions/state/published-parameter.ts';
 import type { ClusterRef } from '../../sandbox/aws/services/elasticache.ts';
+import { isOurs } from '../../sandbox/checkers/reading/entries.ts';
 import type { Entry } from '../../sandbox/history.ts';
 import type { Site } from '../stage/clusters.ts';
 import type { Stage } from '../stage/stage.ts';
@@ -180,7 +182,7 @@ const snapshotOf = (
   }: Led & { readonly story: Story; readonly applications: readonly Applications[] },
 ): Snapshot => {
   const { regions, see } = stage;
-  const site = story.isCache ? (inUse ?? clusterNamed(stage, story.looks.at(-1)?.cluster)) : writerOf(stage, story);
+  const site = story.isCache ? (inUse ?? lastInUse(stage, story)) : writerOf(stage, story);
   const cluster = site === undefined ? undefined : stage.caches.clusterIn(site);
   const writer = cluster?.region;
   // The pause of a switchover is no outage. That of a game day's outage is one.
@@ -204,6 +206,19 @@ const snapshotOf = (
     services: servicesNow(stage, inUse),
     hasRefuge: regions.some((region) => region !== writer && !see.isDark(region) && isRefuge(stage, region)),
   };
+};
+
+/** The cluster of a cache whose parameters name none. An edit may have replaced a move before any look has seen it. */
+const lastInUse = (stage: Stage, story: Story): ClusterRef | undefined => {
+  const { at = 0, cluster } = story.looks.at(-1) ?? {};
+  const { entries } = stage.history;
+  const published = entries.slice(entries.findLastIndex((entry) => entry.at < at) + 1).flatMap((entry) => {
+    if (entry.kind !== 'effect' || entry.name !== 'ssm:PutParameter' || !isOurs(entry)) return [];
+    const { data } = PublishedEndpoint.safeParse(parseJson(String(entry.detail?.value)));
+    return data?.datastore === story.name && data.primaryRegion === entry.region ? data : [];
+  });
+  const moved = highestOf(published);
+  return moved ? stage.see.clusterAt(targetOf(moved)) : clusterNamed(stage, cluster);
 };
 
 const heldBy = (stage: Stage, site: Site | undefined): Contents | undefined => {

@@ -7,6 +7,7 @@ import {
   faultsIn,
   type Group,
   isAttended,
+  lookEveryMs,
   MINUTE_MS,
   type Snapshot,
   type Story,
@@ -69,9 +70,13 @@ const unwoken = (story: Story): readonly Finding[] => {
         const latest = story.events.filter(({ at }) => at > lastAt && at <= look.at);
         const isNewFault = latest.some(({ by }) => by === 'fault');
         const isNew = look.at - lastAt > (isNewFault ? 15_000 : 30_000);
-        // The last failure may have ended only seconds before an edit, between two looks.
-        const isEdited = group === 'the key' && latest.some((event) => isA(event, 'keyEdited') && !event.isInVain);
-        if (isNew || isEdited || isExcused(story, look)) dueAt = look.at + withinMs;
+        // Clients may have been served for only seconds, between two looks.
+        const isRelapse = latest.some(
+          (event) =>
+            (event.by === 'fault' || (group === 'the key' && isA(event, 'keyEdited'))) &&
+            own.some(({ resolvedAt }) => resolvedAt <= event.at && resolvedAt > event.at - lookEveryMs),
+        );
+        if (isNew || isRelapse || isExcused(story, look)) dueAt = look.at + withinMs;
         // After a move, a cache is watched anew. The parameter of another Region follows once the API shows the roles.
         const movedAt = moves.findLast(({ at }) => at <= look.at)?.at ?? 0;
         const graceMs = story.isCache ? withinMs : group.startsWith('the parameter of') ? SAME_OUTAGE_MS : 0;
