@@ -191,7 +191,7 @@ const ofPublished = (observation: Observation, seen: PublishedEvidence): Signs =
   }
   // This Region's view of the roles may be stale. A write to the published primary is newer evidence.
   if (unread !== undefined && !write?.wrote) {
-    const unclear = `ElastiCache here shows ${unread} as the primary, and its parameter is missing or cannot be read`;
+    const unclear = `ElastiCache here shows ${unread} as the primary, and its parameter is missing, not valid or cannot be read`;
     return { here, primary: unread, unclear };
   }
   if (published === here) return ofOwnCache(observation, evidence);

@@ -281,7 +281,7 @@ export const findings = {
     summary: 'somebody edited a parameter that gives clients their host',
     todo: 'Find out in CloudTrail who called PutParameter. Once the parameter is repaired, restart the applications that have read the edited value.',
     changed:
-      "The repair restarts no application. It waits while automation is off, or the primary's Region does not answer. If the host is not yours, change the password of the cache.",
+      'The repair may have to wait for a Region that does not answer. If the host is not yours, change the password of the cache.',
     wakes: true,
     isEvent: true,
     afterEnd:

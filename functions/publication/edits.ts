@@ -52,7 +52,7 @@ export const endpointEdit = (
   const hosts = [primary, configuration].filter((host) => host !== undefined).join(' and ');
   const value = `${hosts}:${port}${reader === undefined ? '' : ` (reader: ${reader})`}`;
   const claim = `${separated ? 'separated cluster' : 'primary'} in ${primaryRegion}`;
-  return `${names.endpointParameter(name)} was set to ${value}, and ElastiCache has reported no such ${claim}`;
+  return `${names.endpointParameter(name)} was set to ${value}, and ElastiCache has reported no ${claim} with these endpoints`;
 };
 
 /**

@@ -176,6 +176,24 @@ test("an edit of a cache's parameter wakes people while the Region that it names
     expect([plainHosts(stage, west), wokenIn(stage)]).toEqual([before, [west]]);
   }));
 
+test('a false move of a cache to a Region that does not answer is repaired without that Region', () =>
+  keepsPromises({ shape: 'cache' }, async (stage) => {
+    stage.network.blackout(west);
+    await isRepaired(stage, east, [host, naming(west)]);
+  }));
+
+test('a false acknowledgement that names a silent Region is paged, and moves no client', () =>
+  keepsPromises({}, async (stage) => {
+    const before = stage.see.published(east);
+    stage.network.blackout(west);
+    const value = { epoch: 9, region: west, promotedAt: new Date(stage.now()).toISOString(), by: 'ada' };
+    await stage.people.putParameter(east, '/failover/sessions/acknowledged', JSON.stringify(value));
+    await stage.advance(5 * minuteMs);
+    const messages = stage.see.pages(east).map(({ detail }) => detail?.message);
+    expect(messages).toContainEqual(expect.stringContaining('an acknowledgement says that us-west-2 has taken over'));
+    expect(stage.see.published(east)).toEqual(before);
+  }));
+
 describe('an edit of a plain parameter is repaired, and restarts nothing', () => {
   test.each<[Shape, boolean, string]>([
     ['two', true, 'primary'],

@@ -3,6 +3,7 @@ import type { BackedUpCache } from '../../contract/backups.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
 import type { CallResult, MemberView } from '../../ports.ts';
+import { hasForeignHost } from '../../publication/edits.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
 import { compareEpochs, formatEpoch } from '../../shared/epoch.ts';
 import { isNoSuchCluster } from '../../shared/errors.ts';
@@ -71,6 +72,10 @@ export const isForeign = (parameter: PublishedEndpoint): boolean => groupIdOf(ta
 const judgeEndpoints = (parameter: PublishedEndpoint, { cache, published, noted, member }: Sources): Verdict => {
   const there = parameter.primaryRegion;
   const { id } = clusterNamedBy(cache, parameter);
+  const isMove = noted !== undefined && noted.primaryRegion !== there;
+  // A Region may not answer for hours. For that long, a false move would disqualify the backups of the cluster in use.
+  if (isMove && member?.outcome !== 'answered' && hasForeignHost(parameter, targetOf(noted)))
+    return refuted('no restore publishes a host outside ElastiCache');
   if (!member) return unknown(`${there} does not answer`);
   if (isAbsent(member)) {
     // If every Region agrees, clients were moved there before the cluster was deleted. People decide what follows.

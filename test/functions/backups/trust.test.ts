@@ -31,6 +31,15 @@ test.each([
   expect(judgeParameter(parameter, { ...usual, ...sources } as never).verdict).toBe(verdict);
 });
 
+test.each([
+  ['refuted', 'moves clients', away],
+  ['unknown', 'keeps them in the same Region', home],
+])('while its Region does not answer, a host outside ElastiCache is %s if it %s', (verdict, _, primaryRegion) => {
+  const noted = { ...parameter, primaryRegion, primary: 'master.catalog.x.use1.cache.amazonaws.com' };
+  const sources = { cache: catalog, earlier: [], member: undefined, noted, ...published(denied) };
+  expect(judgeParameter({ ...parameter, primary: 'a.example' }, sources as never).verdict).toBe(verdict);
+});
+
 test('a wrong parameter misleads clients until a higher one replaces it', () => {
   const higher = {
     region: away,

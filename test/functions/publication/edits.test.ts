@@ -42,9 +42,9 @@ test.each<[string, Partial<Parameter> | undefined, unknown]>([
   [
     'a host',
     json({ reader: foreign }),
-    expect.stringMatching(/:6379 \(reader: cache.stranger.example\).*no such primary in us-east-1/),
+    expect.stringMatching(/:6379 \(reader: cache.stranger.example\).*no primary in us-east-1 with these endpoints/),
   ],
-  ['a separation', json({ separated: true, reader: undefined }), expect.stringContaining('no such separated cluster')],
+  ['a separation', json({ separated: true, reader: undefined }), expect.stringContaining('no separated cluster')],
   ['an unknown member', json({ owner: 'x' }), '/failover/sessions/endpoint was set to an invalid value'],
   ['a SecureString, which has a page of its own', { isEncrypted: true }, undefined],
   ['a deletion, which names no host', undefined, undefined],
