@@ -14,17 +14,33 @@ import { isStandalone, memberIn } from './roles.ts';
  * they have seen, so the next publication must outrank it. All of this file is pure.
  */
 
-/** Marks the parameters that the members contradict, as ElastiCache has just described them. `reported` has those. */
-export const withRefuted = (observation: Observation, members: ReadonlyMap<Region, MemberView>): Observation => ({
+/** What was read to judge the parameters that name a Region. */
+export interface Sources {
+  /** The members as ElastiCache has just described them. `reported` has their endpoints. */
+  readonly members: ReadonlyMap<Region, MemberView>;
+  /** The earlier versions of the own parameter of each Region in `suspectSeparations`. */
+  readonly earlier?: ReadonlyMap<Region, readonly PublishedEndpoint[]>;
+}
+
+/** Marks the parameters that the sources contradict. */
+export const withRefuted = (observation: Observation, sources: Sources): Observation => ({
   ...observation,
   published: new Map(
     [...observation.published].map(([region, result]) => {
       const parameter = valueIfAnswered(result);
-      const isRefuted = parameter && contradicts(observation, parameter, members.get(parameter.primaryRegion));
-      return [region, isRefuted ? refuted(parameter) : result];
+      return [region, parameter && contradicts(observation, parameter, sources) ? refuted(parameter) : result];
     }),
   ),
 });
+
+/** The Regions that a suspect value calls separated, and whose own parameter can be read. */
+export const suspectSeparations = (observation: Observation): readonly Region[] => {
+  const values = [...observation.published.values()].flatMap((result) => valueIfAnswered(result) ?? []);
+  const named = values.filter((each) => each.separated && isSuspect(observation, each));
+  return [...observation.published].flatMap(([region, { outcome }]) =>
+    outcome === 'answered' && named.some(({ primaryRegion }) => primaryRegion === region) ? region : [],
+  );
+};
 
 /**
  * Whether a parameter names other endpoints than ElastiCache has reported for its Region. Such a value is never passed
@@ -40,15 +56,20 @@ export const highestCredible = (observation: Observation): PublishedEndpoint | u
     [...observation.published.values()].map(valueIfAnswered).filter((each) => each && !isSuspect(observation, each)),
   );
 
-const contradicts = (
-  observation: Observation,
-  parameter: PublishedEndpoint,
-  member: MemberView | undefined,
-): boolean => {
-  // The separation is true, whatever the hosts are. Without it, the old primary would publish itself again.
-  if (parameter.separated && member && isStandalone(member)) return false;
+const contradicts = (observation: Observation, parameter: PublishedEndpoint, sources: Sources): boolean => {
+  const member = sources.members.get(parameter.primaryRegion);
+  // A published separation stays, whatever the hosts are. Without it, the old primary would publish itself again.
+  if (parameter.separated && member && isStandalone(member))
+    return isSuspect(observation, parameter) && wasNeverSeparated(observation, parameter.primaryRegion, sources);
   const isDescribed = hostsOf(member).length > 0 || namesNoMember(observation, parameter);
   return (isDescribed && isSuspect(observation, parameter)) || isDisowned(observation, parameter);
+};
+
+/** Whether a Region's own parameter shows that no separation was published. People may have separated its cluster by hand. */
+const wasNeverSeparated = ({ published, reported }: Observation, region: Region, { earlier }: Sources): boolean => {
+  const versions = [valueIfAnswered(published.get(region)) ?? [], earlier?.get(region) ?? []].flat();
+  const real = versions.filter((each) => isReported(each, reported));
+  return real.length > 0 && !real.some(({ separated }) => separated);
 };
 
 /**

@@ -241,9 +241,9 @@ const restoringIn = ({ see, caches, elasticache, datastore }: Stage): string | u
 const writerOf = ({ regions, see, elasticache }: Stage, { looks }: Story): string | undefined => {
   const hasLeft = (region: string) =>
     !elasticache.truth(elasticache.id)?.members.some((each) => each.region === region);
-  const isInUse = (region: string) =>
-    looks.at(-1)?.writer === region ||
-    (see.published(region)?.separated && see.published(region)?.primaryRegion === region);
+  const isPublished = (region: string, parameter = see.published(region)) =>
+    parameter?.separated && see.clusterAt(targetOf(parameter))?.region === region;
+  const isInUse = (region: string) => looks.at(-1)?.writer === region || isPublished(region);
   return regions.find((region) => isInUse(region) && hasLeft(region)) ?? see.writer();
 };
 

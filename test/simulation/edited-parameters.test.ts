@@ -92,6 +92,24 @@ describe('an edit of the endpoint parameter is repaired, reaches nothing else, a
   );
 });
 
+test.each([east, west])('a separation by hand is not published by a foreign host in %s', (region) =>
+  keepsPromises({}, async (stage) => {
+    await stage.people.disassociate(west);
+    await stage.advance(6 * minuteMs);
+    await isRepaired(stage, region, [host, separated, naming(west)]);
+  }),
+);
+
+test('a separation by hand is not announced in the key for a foreign host', () =>
+  keepsPromises({ shape: 'two' }, async (stage) => {
+    await stage.people.disassociate(west);
+    await stage.advance(6 * minuteMs);
+    await stage.people.turnSwitch(east, 'off');
+    await edit(stage, west, [host, separated, naming(west)]);
+    await stage.advance(3 * minuteMs);
+    expect(stage.see.announced(west)).toBe(`1 ${east}`);
+  }));
+
 test.each([
   ['the primary', notSeparated],
   ['separated', separated],

@@ -17,5 +17,5 @@ export const judged = (facts: Facts, described: Readonly<Record<string, MemberVi
   const members = Object.entries({ ...usual, ...described }).flatMap(([region, member]) =>
     member ? [[region, member] as const] : [],
   );
-  return withRefuted({ ...observation(facts), reported }, new Map(members));
+  return withRefuted({ ...observation(facts), reported }, { members: new Map(members) });
 };

@@ -1,9 +1,9 @@
 import { type Cluster, idsIn } from '../../contract/backup-clusters.ts';
 import type { Region } from '../../contract/region.ts';
 import type { CallResult, MemberView, Ports } from '../../ports.ts';
-import { earlierParameters } from '../../publication/io/dns-record.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
 import { highestEpoch } from '../../shared/epoch.ts';
+import { earlierParameters } from '../../state/io/earlier-parameters.ts';
 import { clusterNamedBy } from '../../state/named-cluster.ts';
 import { highestPublished } from '../../state/published-parameter.ts';
 import type { CacheHere } from '../catalog.ts';

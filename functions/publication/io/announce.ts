@@ -9,6 +9,7 @@ import { readPublishedIn } from '../../state/io/read-published.ts';
 import { type TouchOrder, touchCaches } from '../../state/io/touch-caches.ts';
 import type { Observation, Subject } from '../../state/observation.ts';
 import { announcementIn, localShards } from '../../state/own-region.ts';
+import { namesEndpointsOf } from '../../state/published-parameter.ts';
 import { asReported } from '../../state/targets.ts';
 import { nextAnnouncement } from '../announcement.ts';
 
@@ -76,7 +77,8 @@ export const announceIfLost = async (
   const { here, name } = subject;
   const found = announcementIn(touch);
   if (!found || found.epoch?.region === here || !localShards(touch).some(({ beat }) => beat)) return;
-  const published = valueIfAnswered(await readPublishedIn(ports, { region: here, name }))?.epoch;
-  if (published?.region === here)
-    await announce(ports, subject, { cache: { member }, found, published, isCertain: false });
+  const parameter = valueIfAnswered(await readPublishedIn(ports, { region: here, name }));
+  // An edit must not move the clients of the key to a cluster that has only left its Global Datastore.
+  if (parameter?.epoch.region === here && member && namesEndpointsOf(parameter, member, parameter.tls))
+    await announce(ports, subject, { cache: { member }, found, published: parameter.epoch, isCertain: false });
 };

@@ -3,12 +3,11 @@ import { RecordConflict, Superseded } from '../../contract/errors.ts';
 import type { DnsUpdated } from '../../contract/execution.ts';
 import { names } from '../../contract/names.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
-import type { Region } from '../../contract/region.ts';
 import type { Ports } from '../../ports.ts';
 import { attempt, valueIfAnswered } from '../../shared/call-result.ts';
 import { describeError } from '../../shared/errors.ts';
 import type { Observation } from '../../state/observation.ts';
-import { hostsOf, parsePublished, targetOf } from '../../state/published-parameter.ts';
+import { hostsOf, targetOf } from '../../state/published-parameter.ts';
 import type { DnsChange } from '../dns-change.ts';
 import { dnsChange, isTooLong } from '../dns-change.ts';
 
@@ -112,22 +111,6 @@ export const obstacleTo = async (
   const locked = valueIfAnswered(await attempt(() => records.protected(dns.zone, dns.record))) ?? [];
   const found = ours.filter((name) => locked.includes(name));
   return found.length === 0 ? undefined : `${found.join(' and ')}: Route 53 protects it from changes`;
-};
-
-/** How many earlier versions are read. A cache moves seldom, and each move makes one version. */
-const maxVersions = 5;
-
-/** The values that a Region's parameter held before its present one, as far as they can be read. */
-export const earlierParameters = async (
-  { parameters }: Pick<Ports, 'parameters'>,
-  region: Region,
-  datastore: string,
-): Promise<PublishedEndpoint[]> => {
-  const name = names.endpointParameter(datastore);
-  const last = valueIfAnswered(await parameters.read(region, name))?.version ?? 0;
-  const versions = Array.from({ length: maxVersions }, (_, index) => last - 1 - index).filter((version) => version > 0);
-  const results = await Promise.all(versions.map((version) => parameters.read(region, `${name}:${version}`)));
-  return results.flatMap((result) => valueIfAnswered(parsePublished(result, datastore)) ?? []);
 };
 
 /** The endpoint was published, but the DNS record did not follow. Only clients that read Parameter Store move. */

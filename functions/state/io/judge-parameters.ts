@@ -3,10 +3,11 @@ import type { ReportedEndpoints } from '../../contract/journal.ts';
 import type { Region } from '../../contract/region.ts';
 import type { Ports } from '../../ports.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
-import { withRefuted } from '../edited-parameter.ts';
+import { suspectSeparations, withRefuted } from '../edited-parameter.ts';
 import type { Observation } from '../observation.ts';
 import { hasOtherEndpoints, rememberEndpoints } from '../reported-endpoints.ts';
 import { byRegion } from './by-region.ts';
+import { earlierParameters } from './earlier-parameters.ts';
 
 interface Memory {
   readonly remembered: readonly ReportedEndpoints[] | undefined;
@@ -19,11 +20,11 @@ interface Memory {
  * only if a parameter names other endpoints than it has reported. Changes nothing, and never throws.
  */
 export const judgeParameters = async (
-  { topology }: Pick<Ports, 'topology'>,
+  ports: Pick<Ports, 'parameters' | 'topology'>,
   observation: Observation,
   { remembered = [], remembers }: Memory,
 ): Promise<Observation> => {
-  const { here, datastore, groups, published, member, separatedMembers = new Map() } = observation;
+  const { here, name, datastore, groups, published, member, separatedMembers = new Map() } = observation;
   const parameters = [...published.values()].flatMap((result) => valueIfAnswered(result) ?? []);
   const isInQuestion = (region: Region): boolean =>
     parameters.some((each) => each.primaryRegion === region && hasOtherEndpoints(each, remembered)) ||
@@ -32,11 +33,13 @@ export const judgeParameters = async (
   const asked = [...groups].flatMap(([region, { outcome }]) =>
     region !== here && !separatedMembers.has(region) && outcome !== 'dark' && isInQuestion(region) ? region : [],
   );
-  const others = await byRegion(asked, (region) => topology.readMember(region, groupIdIn(datastore, region)));
+  const others = await byRegion(asked, (region) => ports.topology.readMember(region, groupIdIn(datastore, region)));
   const members = new Map(
     [[here, member] as const, ...separatedMembers, ...others].flatMap(([region, result]) =>
       result.outcome === 'answered' ? [[region, result.value] as const] : [],
     ),
   );
-  return withRefuted({ ...observation, reported: rememberEndpoints(remembered, members) }, members);
+  const described = { ...observation, reported: rememberEndpoints(remembered, members) };
+  const earlier = await byRegion(suspectSeparations(described), (region) => earlierParameters(ports, region, name));
+  return withRefuted(described, { members, earlier });
 };

@@ -1,7 +1,12 @@
 import { expect, test } from '@jest/globals';
 import type { PublishedEndpoint } from '../../../functions/contract/published-endpoint.ts';
 import type { MemberView } from '../../../functions/ports.ts';
-import { highestCredible, isSuspect } from '../../../functions/state/edited-parameter.ts';
+import {
+  highestCredible,
+  isSuspect,
+  suspectSeparations,
+  withRefuted,
+} from '../../../functions/state/edited-parameter.ts';
 import { refutedValue } from '../../../functions/state/published-parameter.ts';
 import { isReported, rememberEndpoints } from '../../../functions/state/reported-endpoints.ts';
 import { separatedRegion } from '../../../functions/state/roles.ts';
@@ -90,6 +95,19 @@ test.each<[string, string | undefined, Facts, Record<string, MemberView | undefi
   ['a true later epoch ends it', undefined, { mine: separated, theirs: recordOf(east, 3) }, left],
 ])('the published separation: %s', (_, region, facts, described = {}) => {
   expect(separatedRegion(judged(facts, described))).toBe(region);
+});
+
+const misnamed = { ...separated, primary: foreign };
+
+test.each<[isRefuted: boolean, what: string, earlier: PublishedEndpoint[]]>([
+  [true, 'its Region has published only the old primary', [misnamed, recordOf(east, 1)]],
+  [false, 'its Region has published that separation', [separated, recordOf(east, 1)]],
+  [false, 'no real version is left', [misnamed]],
+])('a foreign host of a cluster that has left is refuted: %s, if %s', (isRefuted, _, earlier) => {
+  const seen = judged({ mine: misnamed }, left);
+  expect(suspectSeparations(seen)).toEqual([west]);
+  const sources = { members: new Map(Object.entries(left)), earlier: new Map([[west, earlier]]) };
+  expect(refutedValue(withRefuted(seen, sources).published.get(west)) !== undefined).toBe(isRefuted);
 });
 
 test('the highest credible value is neither refuted nor suspect', () => {
