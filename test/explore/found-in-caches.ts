@@ -215,4 +215,63 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
       ecsServices: true,
     },
   },
+  {
+    fault: 'The search takes a true loss for a false one, if it is paged seconds after a move to that cluster.',
+    shape: 'cache-both-ways',
+    sequence: {
+      automation: 'approve',
+      before: [
+        {
+          steps: [
+            { act: 'a backup is due in @', region: 0, minutes: 0, after: 'the beginning', seconds: 0, of: 'catalog' },
+            {
+              act: 'people roll back in @',
+              region: 0,
+              minutes: 0,
+              after: 'the beginning',
+              seconds: 360,
+              of: 'catalog',
+            },
+            {
+              act: 'the cache of @ restarts empty',
+              of: 'catalog',
+              region: 0,
+              after: 'it was published',
+              seconds: 0,
+              minutes: 0,
+            },
+          ],
+          lastsMinutes: 12,
+          onCall: 'follows',
+        },
+        {
+          steps: [
+            {
+              act: 'the first shard of @ is down',
+              of: 'catalog',
+              region: 0,
+              after: 'the beginning',
+              seconds: 0,
+              minutes: 0,
+            },
+          ],
+          lastsMinutes: 20,
+          onCall: 'follows',
+        },
+      ],
+      steps: [
+        {
+          act: 'people move the clients to the cluster in @',
+          of: 'catalog',
+          region: 1,
+          after: 'it was published',
+          seconds: 0,
+          minutes: 0,
+        },
+      ],
+      lastsMinutes: 20,
+      onCall: 'follows',
+      dns: 'none',
+    },
+  },
 ];

@@ -836,4 +836,42 @@ export const found: readonly {
       ],
     },
   },
+  {
+    fault: 'The search blames a failover for the keys that the new primary loses in a restart, seconds later.',
+    profile: 'economy',
+    shape: 'default',
+    sequence: {
+      automation: 'auto',
+      before: [
+        {
+          steps: [
+            {
+              act: 'the service in @ is scaled to zero',
+              of: 'sessions',
+              region: 0,
+              after: 'the beginning',
+              seconds: 0,
+              minutes: 0,
+            },
+          ],
+          lastsMinutes: 20,
+          onCall: 'approves',
+        },
+      ],
+      steps: [
+        { act: '@ is dark', of: 'sessions', region: 0, after: 'the beginning', seconds: 0, minutes: 10 },
+        {
+          act: 'the cache of @ restarts empty',
+          of: 'sessions',
+          region: 1,
+          after: 'it was published',
+          seconds: 0,
+          minutes: 2,
+        },
+      ],
+      lastsMinutes: 20,
+      onCall: 'follows',
+      ecsServices: true,
+    },
+  },
 ];

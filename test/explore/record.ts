@@ -342,6 +342,8 @@ const truthIn = (stage: Stage, story: Story, region: string): SeenPage['truth'] 
   const running = see.executions().filter(isAtWork);
   const parameter = see.published(region);
   const led = see.clusterAt(parameter && targetOf(parameter));
+  // Clients may have moved since the last look.
+  const used = [...story.looks.slice(-RECENT_LOOKS).map(({ cluster }) => cluster), led?.id];
   return {
     ...lossOf(stage, story, region),
     wholeLossMs: lossOf(stage, { ...story, emptiedAt: {} }, region).lossMs,
@@ -350,20 +352,23 @@ const truthIn = (stage: Stage, story: Story, region: string): SeenPage['truth'] 
     keys: stage.caches.keys(region),
     isBehind: !sameEpoch(parameter?.epoch, highestOf(stage.regions.map(see.published))?.epoch),
     leadsRight: led !== undefined && see.takesWrites(led),
-    isUnharmed: story.looks.slice(-RECENT_LOOKS).every(({ cluster = '' }) => story.emptiedAt[cluster] === undefined),
+    isUnharmed: used.every((cluster = '') => story.emptiedAt[cluster] === undefined),
   };
 };
 
 /** Counts only writes that the old primary took since it last became the writer, and since its last empty restart. */
 const lossOf = (
-  { see }: Stage,
-  { writes, emptiedAt, looks }: Story,
+  { see, caches }: Stage,
+  { writes, emptiedAt, looks, promotions }: Story,
   region: string,
 ): Pick<SeenPage['truth'], 'lossMs' | 'idleMs'> => {
   // A primary that was replaced earlier, and is cut off, may still take writes. They are no loss of this promotion.
   const last = looks.findLast(({ writer }) => writer !== region);
   const old = last?.writer;
   if (!last || old === undefined) return { lossMs: 0, idleMs: 0 };
+  // A new primary that has restarted empty since no longer shows which writes it had got.
+  const promotedAt = promotions.findLast(({ to }) => to === region)?.until ?? Infinity;
+  if (promotedAt < (emptiedAt[caches.clusterIn(region).id] ?? 0)) return { lossMs: 0, idleMs: 0 };
   // A promotion that was taken back makes the old primary the writer again, without a promotion of its own.
   const awayAt = looks.findLast(({ at, writer }) => at < last.at && writer !== old)?.at ?? 0;
   const since = awayAt + lookEveryMs;
