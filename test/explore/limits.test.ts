@@ -162,6 +162,11 @@ const examples: Readonly<Record<string, Example>> = {
     told: { ...promoting(west, 21), pages: [{ ...difference(15, 'NotDemoted'), region: west }, failedOver] },
     nearMisses: [promoting(east, 21), promoting(west, 19.5), { pages: [failedOver] }],
   },
+  'a Region that is lost during a restore': {
+    kind: 'cache, advice works: "To see what a restore in @ would do instead" calls a lost Region',
+    told: { ...until(20, { restoring: west }), ...lostAt(15) },
+    nearMisses: [lostAt(4), until(17, { restoring: west })],
+  },
   'an edited key that names a silent Region': {
     kind: 'clients follow: not those of the key',
     told: {

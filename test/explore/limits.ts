@@ -102,6 +102,17 @@ export const limits: readonly Limit[] = [
     },
   },
   {
+    name: 'a Region that is lost during a restore',
+    place: 'docs/safety.md#limits',
+    words: 'A restore reads the other Region only when it begins.',
+    kinds: /^cache, advice works: "To see what a restore in @ would do instead" calls a lost Region/,
+    applies: (story, at) => {
+      const lostAt = faultsIn(story, at, at).find((fault) => isA(fault, 'dark'))?.at ?? at;
+      const since = looksIn(story, lostAt - MINUTE_MS / 2, at - MINUTE_MS / 2);
+      return since.length > 0 && since.every(({ restoring }) => restoring !== undefined);
+    },
+  },
+  {
     name: 'a loss of keys while no check runs',
     place: 'docs/backups.md#backups-in-doubt',
     words: 'or `WatchCaches` does not run',

@@ -234,7 +234,7 @@ const restoringIn = ({ see, caches, elasticache, datastore }: Stage): string | u
     (cluster) =>
       !see.isDark(cluster.region) &&
       elasticache.status(cluster) === 'creating' &&
-      see.executions(cluster.region).some((run) => isAtWork(run) && run.arn.includes(`:restore:${datastore}`)),
+      see.executions(cluster.region).some((run) => isAtWork(run) && run.arn.includes(`restore:${datastore}`)),
   )?.region;
 
 /** A cluster that has left its Global Datastore is the writer from its publication on, whatever ElastiCache says of the rest. */

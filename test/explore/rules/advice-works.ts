@@ -53,7 +53,11 @@ const toLostRegion = (story: Story, page: SeenPage): readonly Finding[] =>
     );
     return lost === undefined || isNew || isForLater(offer)
       ? []
-      : { kind: `"${purposeOf(offer)}" calls a lost Region`, text: `"${page.subject}" at ${clockOf(story, page.at)}` };
+      : {
+          kind: `"${purposeOf(offer)}" calls a lost Region`,
+          at: page.at,
+          text: `"${page.subject}" at ${clockOf(story, page.at)}`,
+        };
   });
 
 /** The dry run of an offered command is refused. Or it holds, although the page names no condition. */
