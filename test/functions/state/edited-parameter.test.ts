@@ -90,6 +90,7 @@ test.each<[string, string | undefined, Facts, Record<string, MemberView | undefi
   ['a foreign host fakes none', undefined, { theirs: { ...edited, separated: true } }],
   ['a foreign host ends none', west, { mine: separated, theirs: recordOf(east, 9, { primary: foreign }) }, left],
   ['a true one stays although its host is edited', west, { mine: { ...separated, primary: foreign } }, left],
+  ['it stays if only an edited copy is left', west, { mine: 'none', theirs: { ...separated, primary: foreign } }, left],
   ['it stays while its API is down', west, { mine: { ...separated, primary: foreign } }, { [west]: undefined }],
   ['it stays if one value of its epoch has it', west, { mine: separated, theirs: recordOf(west, 2) }, left],
   ['a true later epoch ends it', undefined, { mine: separated, theirs: recordOf(east, 3) }, left],
