@@ -59,7 +59,11 @@ const readHost = async (
   if (!endpoint || !parameter) return undefined;
   const host = { address: addressOf(parameter), publishedAt: endpoint.at };
   // The first sight does not wait for the plain parameters. They may come only with the first move.
-  if (!known) return { ...host, changedAt: endpoint.at };
+  if (!known) {
+    // If an edit were noted, its repair would count as a change.
+    const isEdited = hasForeignHost(parameter, (await read(plainHostOf(parameter)))?.value);
+    return isEdited ? undefined : { ...host, changedAt: endpoint.at };
+  }
   if (endpoint.at <= known.publishedAt) return undefined;
   // Somebody may have edited the plain parameters too, and a restart would give that host to every task.
   if (hasForeignHost(parameter, known.address.replace(/:\d+$/, ''))) return undefined;
@@ -78,10 +82,10 @@ const hadOtherHost = async (
   read: Read,
   { parameter, since }: { parameter: PublishedEndpoint; since: string },
 ): Promise<boolean> => {
-  const { datastore: name, configuration } = parameter;
+  const { datastore: name } = parameter;
   const [endpoints, copies] = await Promise.all([
     earlierVersions(read, names.endpointParameter(name)),
-    earlierVersions(read, names.plainParameter(name, configuration === undefined ? 'primary' : 'configuration')),
+    earlierVersions(read, plainHostOf(parameter)),
   ]);
   return endpoints
     .filter(({ at }) => at > since)
@@ -89,6 +93,9 @@ const hadOtherHost = async (
     .map(targetOf)
     .some((host) => host !== targetOf(parameter) && copies.some(({ value, at }) => value === host && at > since));
 };
+
+const plainHostOf = ({ datastore, configuration }: PublishedEndpoint): string =>
+  names.plainParameter(datastore, configuration === undefined ? 'primary' : 'configuration');
 
 /** Two parameters share one call, which takes ten names. */
 const maxVersions = 5;

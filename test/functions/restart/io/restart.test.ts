@@ -20,6 +20,7 @@ const watching = async (...names: string[]) => {
   const services = new Map<string, ServiceView | undefined>(names.map((name) => [name, aService()]));
   const world = {
     config: listed(...names),
+    installation: 'first',
     calls: [] as string[],
     /** The version that a read of the endpoint parameter still shows, such as `:1`. */
     lag: '',
@@ -62,7 +63,7 @@ const watching = async (...names: string[]) => {
   const pass = (input = {}) =>
     restart(
       { ...ports, ecs, parameters, restartJournal },
-      { config: world.config, region: west, installation: 'first' },
+      { config: world.config, region: west, installation: world.installation },
     )(input);
   const minutes = async (count: number) => {
     for (let each = 0; each < count; each++) {
@@ -147,6 +148,17 @@ test('a host outside ElastiCache restarts nothing, although all parameters have 
   await publish(east, 4);
   await pass(event);
   expect(world.calls).toEqual(['web']);
+});
+
+test('an edit that is there when the note begins anew is not noted, so its repair restarts nothing', async () => {
+  const { world, parameters, pass, publish } = await watching('web');
+  await publish(east, 2);
+  await parameters.write(endpointParameter, JSON.stringify({ ...recordOf(east, 3), primary: foreign }));
+  world.installation = 'second';
+  await pass();
+  await publish(east, 4);
+  await pass();
+  expect(world.calls).toEqual([]);
 });
 
 test('one page says that the services follow, when the last rollout has ended', async () => {
