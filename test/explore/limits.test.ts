@@ -139,7 +139,7 @@ const examples: Readonly<Record<string, Example>> = {
     },
     nearMisses: [{ events: [] }, { promotions: [{ at: 0, to: east, until: minute }] }],
   },
-  'an edit behind a cut link': {
+  "an edit in another Region's parameter": {
     kind: 'cache, true: "can write", and those of the parameters cannot',
     told: { ...moved(), pages: [{ ...difference(15, 'ParameterEdited'), region: east }, standbyAway] },
     nearMisses: [

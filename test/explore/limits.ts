@@ -6,13 +6,14 @@ import { forbiddenIn } from './readings/offers.ts';
 import {
   doubtsBackup,
   endsProblem,
+  executionIn,
   isDataLoss,
   isDifference,
   isEdit,
   isPlainFailover,
+  lacksTestWrite,
   namesCooldown,
   reports,
-  stopsAtLoss,
   topicOf,
 } from './readings/pages.ts';
 import { dataFromIn, isNotDemoted, rumouredIn } from './readings/statements.ts';
@@ -189,27 +190,29 @@ export const limits: readonly Limit[] = [
       ),
   },
   {
-    name: 'an edit behind a cut link',
+    name: "an edit in another Region's parameter",
     place: 'docs/safety.md#limits',
-    words: 'A Region does not know of an edit in a parameter that it cannot read',
+    words: 'A page may say that clients are served, although the parameter of another Region is edited.',
     kinds: /^(cache, )?true: "can write", and those of the parameters cannot/,
     applies: (story, at) => {
-      const { region } = story.pages.find((page) => page.at === at) ?? {};
+      const page = story.pages.find((each) => each.at === at);
       const { isPartitioned = false, down = [] } = looksIn(story, 0, at).at(-1) ?? {};
-      const isPaged = story.pages.some((page) => page.at < at && page.region !== region && isEdit(page));
-      return isPartitioned && isPaged && !down.includes(`the parameter of ${region}`);
+      const isUnread = isPartitioned || (page !== undefined && executionIn(page) !== undefined);
+      const isPaged = story.pages.some((each) => each.at < at && each.region !== page?.region && isEdit(each));
+      return isUnread && isPaged && !down.includes(`the parameter of ${page?.region}`);
     },
   },
   {
     name: 'an outage while an edit stops the test writes',
     place: 'docs/safety.md#limits',
     words: 'A Region makes no test write while its parameter has a false host.',
-    kinds: /^advice works: gdf failover does not end the outage/,
-    applies: ({ commands, pages }, at) => {
-      const command = commands.find((each) => each.at === at);
-      const own = pages.filter((page) => page.at < at && page.region === command?.page?.region);
+    kinds: /^advice works: (gdf failover does not end the outage|"To fail over to @" holds at once)/,
+    applies: ({ commands, tried, pages }, at) => {
+      const command = commands.find((each) => each.at === at && each.page) ?? tried.find(({ page }) => page.at === at);
+      // The next check pages an edit within a minute.
+      const own = pages.filter((page) => page.at < at + MINUTE_MS && page.region === command?.page?.region);
       const last = own.findLast((page) => isEdit(page) || isEditOver(page));
-      return command !== undefined && stopsAtLoss(command) && last !== undefined && isDifference(last);
+      return command !== undefined && lacksTestWrite(command) && last !== undefined && isDifference(last);
     },
   },
   {

@@ -90,8 +90,8 @@ const namesGuard = (guard: Guard): Reading<boolean> =>
 
 export const namesCooldown = namesGuard('CoolingDown');
 
-export const stopsAtLoss = reading('the guard LossAboveLimit, in an answer of gdf', ({ result = '' }) =>
-  result.includes('LossAboveLimit' satisfies Guard),
+export const lacksTestWrite = reading('a guard that needs test writes, in an answer of gdf', ({ result = '' }) =>
+  (['LossAboveLimit', 'TooFewConfirmations'] satisfies Guard[]).some((guard) => result.includes(guard)),
 );
 
 /** The name of an error is never reworded either. */

@@ -30,7 +30,7 @@ const hasLeftHome = (story: Story, from: number, to: number): boolean => {
 
 const offersMove: Check = (story, text) => {
   const { confinedTo: home } = story;
-  const isAway = (line: string) => ![undefined, home].includes(/--region (\S+)/.exec(line)?.[1]);
+  const isAway = (line: string) => ![undefined, home].includes(/--region ([\w-]+)/.exec(line)?.[1]);
   const moves = restoresIn(text).filter((line) => isAway(line) && !/--(test|dry-run|keep-clients)/.test(line));
   const isAtHome = looksIn(story, text.at - MINUTE_MS, text.at + lookEveryMs).every(({ writer }) => writer === home);
   return moves.length > 0 && isAtHome ? `not in an offer of ${text.line ? 'gdf' : 'a page'}` : undefined;
