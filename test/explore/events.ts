@@ -96,7 +96,8 @@ export const actsByCode = {
   paused,
   switchedOff: [...paused, 'the switch of @ is turned to observe', 'the switch of @ says nothing that is known'],
   keyRaised,
-  keyLost: keyReplaced,
+  lastEpoch: [lastEpoch],
+  keyLost: [...keyReplaced, ...nodesLost, flush],
   keyEdited: [...keyRaised, ...keyReplaced],
   parameterEdited: [
     'the parameter of @ is overwritten with nonsense',

@@ -7,7 +7,7 @@ import { reports } from './readings/pages.ts';
 import { warnsOfStrayWrites } from './readings/statements.ts';
 import type { Story } from './story.ts';
 
-const isOfKey = reports('PrimaryNotAnnounced');
+export const isOfKey = reports('PrimaryNotAnnounced');
 
 /** Whether the key lost the last epoch that somebody had written, before a time. Then only its clients know that epoch. */
 export const wasFalseEpochLost = ({ events }: Story, before: number): boolean => {

@@ -62,6 +62,8 @@ const promoting = (to: string, until: number): Told => ({
   promotions: [{ at: 19 * minute, until: until * minute, to }],
 });
 
+const heldInEast = { ...page(20, 'held'), region: east };
+
 const examples: Readonly<Record<string, Example>> = {
   'a restore that only a lost Region knows of': {
     kind: 'cache, status is true: it exits with 0, and clients of the parameters cannot write',
@@ -166,6 +168,32 @@ const examples: Readonly<Record<string, Example>> = {
     kind: 'cache, advice works: "To see what a restore in @ would do instead" calls a lost Region',
     told: { ...until(20, { restoring: west }), ...lostAt(15) },
     nearMisses: [lostAt(4), until(17, { restoring: west })],
+  },
+  'the last counter in the key': {
+    kind: 'status is true: it exits with 0, and clients of the key cannot write',
+    told: {
+      events: [event(1, 'the key gets the last epoch of @')],
+      promotions: [{ at: 4 * minute, to: west, until: 5 * minute }],
+      pages: [difference(6, 'PrimaryNotAnnounced')],
+    },
+    nearMisses: [{ events: [] }, { promotions: [] }, { pages: [difference(2, 'PrimaryNotAnnounced')] }],
+  },
+  'an edit before the API shows a promotion': {
+    kind: 'true: "cannot write", and they can',
+    told: {
+      ...moved(),
+      ...during('the API shows a promotion after 25 minutes'),
+      pages: [{ ...difference(15, 'ParameterEdited'), region: west }, heldInEast],
+    },
+    nearMisses: [{ events: [] }, { pages: [heldInEast] }, moved({ writer: east })],
+  },
+  'a Region that is lost right after a rollback': {
+    kind: 'cache, data is kept: a restore brings back what people rolled back',
+    told: {
+      tasks: [{ line: 'gdf restore --backup b', at: minute, until: 10 * minute, isDone: true }],
+      ...lostAt(10.5),
+    },
+    nearMisses: [lostAt(12), { tasks: [] }],
   },
   'an edited key that names a silent Region': {
     kind: 'clients follow: not those of the key',

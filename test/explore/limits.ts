@@ -1,6 +1,6 @@
 import { isAheadOfClock } from '../../functions/publication/announcement.ts';
 import { isA } from './events.ts';
-import { wasFalseEpochLost } from './false-epoch.ts';
+import { isOfKey, wasFalseEpochLost } from './false-epoch.ts';
 import { foreign } from './parameter-acts.ts';
 import { forbiddenIn } from './readings/offers.ts';
 import {
@@ -216,6 +216,41 @@ export const limits: readonly Limit[] = [
     },
   },
   {
+    name: 'the last counter in the key',
+    place: 'docs/safety.md#epochs',
+    words: 'Clients that saw the counter with another Region may stay there until they restart.',
+    kinds: /^status is true: it exits with 0, and clients of the key/,
+    applies: (story, at) => {
+      const movedAt = story.promotions.findLast(({ until }) => until <= at)?.until ?? at;
+      const isPaged = story.pages.some((page) => page.at > movedAt && page.at < at && isOfKey(page));
+      return isPaged && hasHappened(story, 'lastEpoch', movedAt);
+    },
+  },
+  {
+    name: 'an edit before the API shows a promotion',
+    place: 'docs/safety.md#limits',
+    words: "If the new primary's parameter is edited before ElastiCache shows the new roles",
+    kinds: /^true: "cannot write", and they can/,
+    applies: (story, at) => {
+      const { writer } = looksIn(story, 0, at).at(-1) ?? {};
+      const last = story.pages.findLast(
+        (page) => page.at < at && page.region === writer && (isEdit(page) || isEditOver(page)),
+      );
+      const isOfOther = story.pages.some((page) => page.at === at && page.region !== writer);
+      return isOfOther && hasHappened(story, 'slowApi', at) && last !== undefined && isDifference(last);
+    },
+  },
+  {
+    name: 'a Region that is lost right after a rollback',
+    place: 'docs/safety.md#limits',
+    words: 'If a Region is lost right after a rollback',
+    kinds: /^cache, data is kept: a restore brings back what people rolled back/,
+    applies: (story, at) => {
+      const doneAt = story.tasks.findLast(({ line, until }) => line.includes('--backup') && until < at)?.until ?? 0;
+      return faultsIn(story, at, at).some((fault) => isA(fault, 'dark') && Math.abs(fault.at - doneAt) < MINUTE_MS);
+    },
+  },
+  {
     name: 'a task that drains in a service at zero',
     place: 'docs/safety.md#limits',
     words: 'A service that was scaled to zero before the change counts as following at once',
@@ -372,7 +407,10 @@ export const limits: readonly Limit[] = [
     applies: (story, at) =>
       story.events.some((event) => {
         // The act that restores a journal does so four minutes later.
-        const lostAt = event.at + (isA(event, 'journalRestored') ? 4 * MINUTE_MS : 0);
+        const goneAt = event.at + (isA(event, 'journalRestored') ? 4 * MINUTE_MS : 0);
+        // A new note begins only with the next pass.
+        const stopped = faultsIn(story, goneAt, goneAt).find((fault) => isA(fault, 'restartBlind', event.region));
+        const lostAt = Math.min(stopped?.until ?? goneAt, at);
         const own = looksIn(story, lostAt, at).flatMap((look) =>
           (look.services ?? []).filter(
             // The host may change only after the loss, but before the next pass has noted the old one again.

@@ -317,6 +317,11 @@ const end = async (run: Run): Promise<void> => {
   if (well < 5) await stage.advance(5 * MINUTE_MS);
   // A Region that was dark gets its new host only after the healing.
   await restartForgotten(run);
+  if (subjects.some((each) => problemsOf(each).length > 0 && each.story.pages.some(isEdit))) {
+    // The page asks for this. No repair outranks the epoch of an edit that was replaced before any check.
+    for (const each of subjects) each.stage.restartClients();
+    await stage.advance(MINUTE_MS);
+  }
   run.onCall = 'follows';
   for (let attempt = 0; attempt < 3 && subjects.some((each) => problemsOf(each).length > 0); attempt += 1) {
     for (const subject of subjects) if (problemsOf(subject).length > 0) stage.after(0, () => followNewest(subject));

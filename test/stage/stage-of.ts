@@ -147,6 +147,7 @@ export const stageOf = (options: StageOptions, name?: string): Stage => {
         await administratorCall(world.dynamodb, 'UpdateItem', { region, input, account: config.account });
       },
     },
+    restartClients: () => clients.find((each) => each.datastore === datastore)?.restart(),
     see: views,
     differences: (site) => differencesIn(viewOf(world, datastore, site)),
     withdraw: (from, matches, instead) => {

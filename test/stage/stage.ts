@@ -199,6 +199,8 @@ export interface Stage {
   readonly events: StageEvents;
   readonly clocks: StageClocks;
   readonly journals: StageJournals;
+  /** The application's clients forget the epochs that they have seen. */
+  readonly restartClients: () => void;
   /** The true state of the world, for `until` and for assertions. */
   readonly see: StageViews;
   /** What has not converged, if this cluster is the primary. */

@@ -60,6 +60,7 @@ const unwoken = (story: Story): readonly Finding[] => {
           at >= Math.min(cutAt, from - SAME_OUTAGE_MS) ||
           (group.startsWith('the parameter of') && key.endsWith('NotFollowing') && at >= promotedAt) ||
           (group === `the parameter of ${region}` && key.endsWith('Unconfirmed') && at >= promotedAt) ||
+          (group === 'DNS' && key.endsWith('AutomationOff') && at >= promotedAt) ||
           // The same holds for a DNS record that still leads to the old cluster of a cache.
           (group === 'DNS' && key.endsWith('RecordNotChanged') && at >= leftAt - MINUTE_MS),
       );

@@ -21,6 +21,8 @@ export interface Clients {
   /** Acknowledged writes by tag, oldest first. A tag is unique across datastores. */
   readonly acknowledged: ReadonlyMap<string, Acknowledged>;
   readonly start: () => void;
+  /** Makes the clients forget the epochs that they have seen. */
+  readonly restart: () => void;
   readonly stop: () => void;
 }
 
@@ -39,6 +41,7 @@ export const createClients = (
 ): Clients => {
   const { config, clock, network } = world;
   const acknowledged = new Map<string, Acknowledged>();
+  const restarts: (() => void)[] = [];
   let stopped = false;
   const failed = new Map<string, number>();
   const servedAt = new Map<string, number>();
@@ -55,9 +58,13 @@ export const createClients = (
 
   const clientIn = (region: string, index: number): void => {
     const client = world.redis.clientFrom(region);
-    const source = index % 2 === 0 ? parameters(world, { region, datastore }) : record(world, { region, datastore });
+    const open = (): Source => (index % 2 === 0 ? parameters : record)(world, { region, datastore });
+    let source = open();
+    restarts.push(() => {
+      source = open();
+    });
     let count = 0;
-    void every(lookEveryMs, 500 * index, source.look);
+    void every(lookEveryMs, 500 * index, () => source.look());
     void every(writeEveryMs, 500 * index + 100, async () => {
       const target = source.target();
       if (!target || network.isDark(region)) return;
@@ -85,6 +92,9 @@ export const createClients = (
     acknowledged,
     start: () => {
       for (const [index, region] of config.regions.entries()) clientIn(region, index);
+    },
+    restart: () => {
+      for (const restart of restarts) restart();
     },
     stop: () => {
       stopped = true;
