@@ -166,8 +166,8 @@ const examples: Readonly<Record<string, Example>> = {
   },
   'a Region that is lost during a restore': {
     kind: 'cache, advice works: "To see what a restore in @ would do instead" calls a lost Region',
-    told: { ...until(20, { restoring: west }), ...lostAt(15) },
-    nearMisses: [lostAt(4), until(17, { restoring: west })],
+    told: { commands: [ran(10, 'gdf restore', { endedAt: 20 * minute })], ...lostAt(15) },
+    nearMisses: [lostAt(4), { commands: [ran(10, 'gdf restore')] }],
   },
   'the last counter in the key': {
     kind: 'status is true: it exits with 0, and clients of the key cannot write',

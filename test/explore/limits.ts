@@ -109,8 +109,9 @@ export const limits: readonly Limit[] = [
     kinds: /^cache, advice works: "To see what a restore in @ would do instead" calls a lost Region/,
     applies: (story, at) => {
       const lostAt = faultsIn(story, at, at).find((fault) => isA(fault, 'dark'))?.at ?? at;
-      const since = looksIn(story, lostAt - MINUTE_MS / 2, at - MINUTE_MS / 2);
-      return since.length > 0 && since.every(({ restoring }) => restoring !== undefined);
+      return story.commands.some(
+        ({ line, at: beganAt, endedAt }) => line.startsWith('gdf restore') && beganAt < lostAt && endedAt >= at,
+      );
     },
   },
   {
