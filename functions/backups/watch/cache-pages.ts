@@ -155,10 +155,10 @@ export const recordFollowsPage = ({ name, cache, here, record, from, endpoint }:
   ends: ['DIFFERENCE/RecordNotChanged'],
 });
 
-/** A parameter that `WatchCaches` can neither confirm nor repair. */
 /** `published` shows which Regions do not answer. */
 type Seen = CacheHere & { readonly published?: Recalled['published'] | undefined };
 
+/** A parameter that `WatchCaches` can neither confirm nor repair. */
 export interface Unconfirmed extends Seen {
   readonly doubted: Doubted;
   /** The cluster that clients shall use, by the parameters that nothing contradicts. */
