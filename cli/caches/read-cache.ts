@@ -39,7 +39,7 @@ import { minuteMs } from '../../functions/shared/time.ts';
 import { readPublishedIn } from '../../functions/state/io/read-published.ts';
 import { clusterNamedBy } from '../../functions/state/named-cluster.ts';
 import type { PublishedResult } from '../../functions/state/observation.ts';
-import { highestOf, isGarbled, targetOf } from '../../functions/state/published-parameter.ts';
+import { highestOf, isEncrypted, isGarbled, targetOf } from '../../functions/state/published-parameter.ts';
 import { journalIn } from '../aws/journal-in.ts';
 import { askInTime } from '../aws/reach-aws.ts';
 import { datastoresNamed, type Named, subjectNamed } from '../datastores.ts';
@@ -208,7 +208,9 @@ export const unreadAmong = (regions: readonly CacheRegion[]): readonly Region[] 
 /** Whether a Region's parameter holds invalid text, or a host outside ElastiCache. Pure. */
 export const isEdited = ({ published, notes }: CacheRegion): boolean => {
   const [parameter, confirmed] = [valueIfAnswered(published), valueIfAnswered(notes)?.confirmed];
-  return parameter ? hasForeignHost(parameter, confirmed && targetOf(confirmed)) : isGarbled(published);
+  if (parameter) return hasForeignHost(parameter, confirmed && targetOf(confirmed));
+  // No function can repair a SecureString, so nobody must be told to wait for that.
+  return isGarbled(published) && !isEncrypted(published);
 };
 
 /** A new alarm has no data for some minutes. In that time, the first publication shows that `WatchCaches` runs. Pure. */

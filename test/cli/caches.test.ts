@@ -286,3 +286,11 @@ test('gdf ready names the outage of a cache, and leads to gdf status', () => {
     /^catalog: Clients cannot write in us-east-1 .*\n.*gdf status catalog --sandbox$/,
   );
 });
+
+test.each([
+  ['invalid text', true, {}],
+  ['a SecureString', false, { isEncrypted: true }],
+] as const)('people are told to wait for the repair of %s: %s', (_, isRepaired, more) => {
+  const published = { outcome: 'unknown', detail: 'not valid', garbled: true, ...more } as const;
+  expect(todoOf(reading({}, { published }), '').includes('Once it is repaired')).toBe(isRepaired);
+});
