@@ -14,3 +14,7 @@ export const groupIdOf = (host: string): string | undefined => {
 /** Whether a host has the name that ElastiCache gives an endpoint of that replication group. */
 export const isEndpointOf = (replicationGroupId: string | undefined, host: string): boolean =>
   replicationGroupId !== undefined && groupIdOf(host) === replicationGroupId;
+
+/** The wanted hosts in a text, such as a URL, each once. Nothing else of the text is returned: it may hold a password. */
+export const hostsIn = (text: string, isWanted: (host: string) => boolean): readonly string[] =>
+  [...new Set(text.split(/[^\w.-]+/).map(normalizeHost))].filter(isWanted);
