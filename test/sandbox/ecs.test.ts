@@ -108,6 +108,21 @@ test.each([
   expect(await deployments()).toMatchObject([{ rolloutState }, { runningCount: 2 }]);
 });
 
+test.each([false, true])(
+  'a rollback brings back the task definition from before a release. It renews the date: %s',
+  async (rollbackRenewsDate) => {
+    const { ecs, pass, hosts, deployments } = await setUp({ rollbackRenewsDate });
+    const [before] = (await deployments()) ?? [];
+    ecs.release(web, { secrets: {}, environment: { HOST: 'fixed' } });
+    await pass(minute);
+    expect(hosts()).toEqual(['old', 'old', 'fixed', 'fixed']);
+    ecs.rollBack(web);
+    await pass(minute);
+    const createdAt = rollbackRenewsDate ? new Date(start + 6 * minute) : before?.createdAt;
+    expect(await deployments()).toMatchObject([{ id: before?.id, taskDefinition: before?.taskDefinition, createdAt }]);
+  },
+);
+
 test('a dark Region replaces its dead tasks only when it returns', async () => {
   const { ecs, pass, region, hosts } = await setUp();
   region.isDark = true;

@@ -4,6 +4,7 @@ import type { Network } from '../../network.ts';
 import type { Service } from '../service.ts';
 import {
   type EcsDelays,
+  type Revision,
   type ServiceRef,
   type ServiceSettings,
   type ServiceState,
@@ -24,6 +25,8 @@ export interface Ecs {
   readonly removeService: (ref: ServiceRef) => void;
   /** Changes settings without a deployment. Tasks that run stay as they are. */
   readonly change: (ref: ServiceRef, settings: Partial<ServiceSettings>) => void;
+  /** Deploys another revision of the task definition, as a pipeline or Terraform does. A rollback undoes that. */
+  readonly release: (ref: ServiceRef, revision: Partial<Revision>) => void;
   /** Rolls back the deployment that is under way, as an alarm of the service does. */
   readonly rollBack: (ref: ServiceRef) => void;
   /** Every task dies. Their successors read the parameters again, without a new deployment. */
@@ -73,6 +76,7 @@ export const createEcs = (dependencies: EcsDependencies): Ecs => {
       servicesAt(ref)?.delete(ref.service);
     },
     change: (ref, settings) => schedulerOf(ref).change(settings),
+    release: (ref, revision) => void schedulerOf(ref).release(revision),
     rollBack: (ref) => schedulerOf(ref).fail('ECS deployment failed: alarm detected.', { rollback: true }),
     killTasks: (ref) => schedulerOf(ref).killTasks(),
     stateOf: (ref) => servicesAt(ref)?.get(ref.service)?.scheduler.state,

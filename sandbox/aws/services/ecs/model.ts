@@ -43,8 +43,18 @@ export interface ServiceSettings {
   readonly image: string;
   /** The name or ARN of a parameter, by the name of its variable. */
   readonly secrets: Readonly<Record<string, string>>;
+  /** The variables whose values stand in the task definition. */
+  readonly environment: Environment;
   readonly runTask: RunTask;
+  /**
+   * Whether a deployment that a rollback revives gets a new `createdAt`. AWS does not document that, and one published
+   * answer has a new date.
+   */
+  readonly rollbackRenewsDate: boolean;
 }
+
+/** What a revision of the task definition holds. */
+export type Revision = Pick<ServiceSettings, 'image' | 'secrets' | 'environment'>;
 
 export const usualSettings: ServiceSettings = {
   desiredCount: 2,
@@ -58,7 +68,9 @@ export const usualSettings: ServiceSettings = {
   },
   image: 'registry.example.com/application:1.0.0',
   secrets: {},
+  environment: {},
   runTask: idleTask,
+  rollbackRenewsDate: false,
 };
 
 /** In milliseconds. */
@@ -89,7 +101,7 @@ export const noEcsDelays: EcsDelays = { provision: 0, healthCheck: 0, drain: 0, 
 
 export interface Deployment {
   readonly id: string;
-  readonly createdAt: number;
+  createdAt: number;
   rolloutState: 'IN_PROGRESS' | 'COMPLETED' | 'FAILED';
   rolloutStateReason: string;
   /** Tasks that failed since the last one became healthy. */

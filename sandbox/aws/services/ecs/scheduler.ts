@@ -1,4 +1,4 @@
-import type { Deployment, Rollout, ServiceSettings, ServiceState, Task } from './model.ts';
+import type { Deployment, Revision, Rollout, ServiceSettings, ServiceState, Task } from './model.ts';
 import { countToLaunch, failureThreshold, isSteady, tasksToStop } from './next-steps.ts';
 import { environmentOf, type Surroundings, Tasks } from './tasks.ts';
 
@@ -17,6 +17,8 @@ export class Scheduler {
   /** The deployments that the PRIMARY one replaces, as long as they have tasks. */
   #replaced: readonly Deployment[] = [];
   #lastCompleted: Deployment | undefined;
+  /** The revision of that deployment, once a release has replaced it. */
+  #lastRevision: Revision | undefined;
   /** No task is launched before the parameters first exist, for a while after a task failed, or after the end. */
   #launching: 'not-yet' | 'yes' | 'after-a-pause' | 'never-again' = 'not-yet';
 
@@ -54,12 +56,20 @@ export class Scheduler {
     return this.#primary.id;
   }
 
+  /** Deploys another revision of the task definition. A rollback brings the present one back. */
+  release(revision: Partial<Revision>): string {
+    const { image, secrets, environment } = this.#settings;
+    this.#lastRevision ??= { image, secrets, environment };
+    this.#settings = { ...this.#settings, ...revision };
+    return this.deploy();
+  }
+
   change(settings: Partial<ServiceSettings>): void {
     this.#settings = { ...this.#settings, ...settings };
     this.#step();
   }
 
-  /** Fails the deployment that is under way. With `rollback`, the last completed one returns, with its old date. */
+  /** Fails the deployment that is under way. With `rollback`, the last completed one returns, with its id. */
   fail(reason: string, { rollback }: { readonly rollback: boolean }): void {
     const [failed, earlier, [rollout]] = [this.#primary, this.#lastCompleted, this.#rollouts];
     if (failed.rolloutState !== 'IN_PROGRESS') return;
@@ -68,6 +78,8 @@ export class Scheduler {
       rollout.status = 'ROLLBACK_IN_PROGRESS';
       this.#replaced = [failed, ...this.#replaced.filter((each) => each !== earlier)];
       this.#primary = earlier;
+      this.#settings = { ...this.#settings, ...this.#lastRevision };
+      if (this.#settings.rollbackRenewsDate) earlier.createdAt = this.#around.now();
       this.#setState('IN_PROGRESS', `ECS deployment circuit breaker: rolling back to deploymentId ${earlier.id}.`);
     } else this.#finishRollout(rollout?.status === 'ROLLBACK_IN_PROGRESS' ? 'ROLLBACK_FAILED' : 'STOPPED');
     this.#step();
@@ -129,6 +141,7 @@ export class Scheduler {
 
   #complete(): void {
     this.#lastCompleted = this.#primary;
+    this.#lastRevision = undefined;
     this.#setState('COMPLETED', `ECS deployment ${this.#primary.id} completed.`);
     this.#finishRollout(this.#rollouts[0]?.status === 'IN_PROGRESS' ? 'SUCCESSFUL' : 'ROLLBACK_SUCCESSFUL');
   }

@@ -62,9 +62,10 @@ export class Tasks {
   #run(task: Task): void {
     if (!this.#tasks.has(task)) return;
     const { ref, delays, later, note, parameter } = this.#around;
-    const { secrets, runTask } = this.#owner.settings();
-    const environment = environmentOf(secrets, parameter);
-    if (!environment) return void this.#fail(task, 'ResourceInitializationError: unable to pull secrets');
+    const { secrets, environment: plain, runTask } = this.#owner.settings();
+    const pulled = environmentOf(secrets, parameter);
+    if (!pulled) return void this.#fail(task, 'ResourceInitializationError: unable to pull secrets');
+    const environment = { ...plain, ...pulled };
     Object.assign(task, { state: 'running', environment });
     note('ecs:TaskStarted', { task: task.id, deployment: task.deployment, environment });
     const stop = runTask(

@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib';
 import type { Service, ServiceDeploymentBrief, TaskDefinition } from '@aws-sdk/client-ecs';
-import type { ServiceRef, ServiceState, Task } from './model.ts';
+import type { Revision, ServiceRef, ServiceState, Task } from './model.ts';
 
 /** A service as the API shows it. */
 
@@ -11,8 +11,8 @@ const arnOf = ({ region, account }: Placed, resource: string): string => `arn:aw
 export const serviceArn = (at: Placed): string => arnOf(at, `service/${at.cluster}/${at.service}`);
 
 /** A revision never changes, and callers rely on that. So its number is derived from what it holds. */
-const revisionOf = ({ image, secrets }: ServiceState['settings']): number =>
-  crc32(JSON.stringify([image, secrets])) >>> 8;
+const revisionOf = ({ image, secrets, environment }: Revision): number =>
+  crc32(JSON.stringify([image, secrets, environment])) >>> 8;
 
 /** Each service has a family of task definitions of its own. */
 export const taskDefinitionArn = (at: Placed, settings: ServiceState['settings']): string =>
@@ -41,7 +41,7 @@ const toDeployments = (at: Placed, { deployments, tasks, settings }: ServiceStat
     const own = tasks.filter((task) => task.deployment === deployment.id);
     return {
       ...deployment,
-      status: index === 0 ? 'PRIMARY' : 'ACTIVE',
+      status: index === 0 ? 'PRIMARY' : deployment.rolloutState === 'FAILED' ? 'DRAINING' : 'ACTIVE',
       taskDefinition: taskDefinitionArn(at, settings),
       createdAt: new Date(createdAt),
       desiredCount: index === 0 ? settings.desiredCount : own.filter(({ state }) => state !== 'draining').length,
@@ -65,6 +65,7 @@ export const toTaskDefinition = (at: Placed, { settings }: ServiceState): TaskDe
       name: at.service,
       image: settings.image,
       secrets: Object.entries(settings.secrets).map(([name, valueFrom]) => ({ name, valueFrom })),
+      environment: Object.entries(settings.environment).map(([name, value]) => ({ name, value })),
     },
   ],
 });
