@@ -101,7 +101,9 @@ export const hostMembers = ['primary', 'reader', 'configuration'] as const;
 export const plainMembers = [...hostMembers, 'port'] as const;
 /** Only with `ecsServices`. An IAM token is signed for the id and the Region of the cluster that the host leads to. */
 export const loginMembers = ['cluster-id', 'region'] as const;
-export type PlainMember = (typeof plainMembers | typeof loginMembers)[number];
+/** The host that accepts writes and its port, in one value: as a URL, and as `host:port`. Every kind of cache has both. */
+export const addressMembers = ['url', 'address'] as const;
+export type PlainMember = (typeof plainMembers | typeof loginMembers | typeof addressMembers)[number];
 
 /** The metrics of this project. Their only dimension is `Datastore`, unless noted otherwise. */
 export const metrics = {

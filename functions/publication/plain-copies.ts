@@ -3,6 +3,7 @@ import { names, type PlainMember } from '../contract/names.ts';
 import { type Copying, copiedMembers } from '../contract/plain-parameters.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import { clusterNamedBy } from '../state/named-cluster.ts';
+import { targetOf } from '../state/published-parameter.ts';
 
 /** The plain parameters, for clients that cannot parse JSON. */
 
@@ -27,6 +28,8 @@ export const copiesOf = ({ datastore, parameter }: Copied): { name: string; valu
 
 const valueOfMember = (member: PlainMember, { datastore, parameter }: Copied): string | number | undefined => {
   if (member === 'region') return parameter.primaryRegion;
+  if (member === 'address') return `${targetOf(parameter)}:${parameter.port}`;
+  if (member === 'url') return `${parameter.tls ? 'rediss' : 'redis'}://${targetOf(parameter)}:${parameter.port}`;
   if (member !== 'cluster-id') return parameter[member];
   // A Region that was deployed later may know one member more.
   return parameter.primaryRegion in datastore.replicationGroups ? clusterNamedBy(datastore, parameter).id : undefined;

@@ -86,7 +86,9 @@ const inPlainParameters = (
   goal: Goal,
 ): readonly string[] => {
   if (!published) return [];
-  const values = { ...published, region: goal.region, 'cluster-id': goal.id };
+  const address = `${writeHost(published)}:${published.port}`;
+  const url = `${published.tls ? 'rediss' : 'redis'}://${address}`;
+  const values = { ...published, region: goal.region, 'cluster-id': goal.id, address, url };
   return copiedMembers(settings).flatMap((member) => {
     const plain = names.plainParameter(name, member);
     const [wanted, found] = [values[member], parameter(plain)];

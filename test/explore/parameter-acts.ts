@@ -1,5 +1,4 @@
-import { hasServices } from '../../functions/contract/ecs-services.ts';
-import { names, type PlainMember } from '../../functions/contract/names.ts';
+import { hostMembers, names, type PlainMember } from '../../functions/contract/names.ts';
 import { copiedMembers } from '../../functions/contract/plain-parameters.ts';
 import type { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import type { Stage } from '../stage/stage.ts';
@@ -44,6 +43,8 @@ const plainEdits: Readonly<Record<PlainMember, string>> = {
   port: '6380',
   'cluster-id': 'stranger',
   region: 'ap-south-1',
+  url: `redis://${foreign}:6379`,
+  address: `${foreign}:6379`,
 };
 
 /** A cache has either a configuration endpoint, or the other two. */
@@ -51,7 +52,7 @@ const exists = (stage: Stage, region: string, member: string): boolean => {
   const published = stage.see.published(region);
   const cache = subjectIn(stage, stage.datastore);
   if (!published || !cache || !copiedMembers(cache).some((each) => each === member)) return false;
-  return member in published || (hasServices(cache) && ['cluster-id', 'region'].includes(member));
+  return member in published || !hostMembers.some((each) => each === member);
 };
 
 export const plainActs: readonly Act[] = Object.entries(plainEdits).map(([member, value]) =>
