@@ -22,11 +22,14 @@ export interface ServiceView {
   /** Tasks that run or start, in all deployments. */
   readonly tasks: number;
   readonly deployments: readonly DeploymentView[];
+  /** That of the primary deployment. */
   readonly taskDefinition: string | undefined;
   /** `ECS`, `CODE_DEPLOY` or `EXTERNAL`. */
   readonly controller: string;
   /** `ROLLING`, `BLUE_GREEN`, `LINEAR` or `CANARY`. */
   readonly strategy: string;
+  /** Each deployment waits for a person. */
+  readonly hasPauseHook: boolean;
   readonly isDaemon: boolean;
   readonly minimumHealthyPercent: number;
   readonly maximumPercent: number;
@@ -34,11 +37,19 @@ export interface ServiceView {
   readonly rollbackAlarms: readonly string[];
 }
 
+/** A host of ElastiCache that is written into a task definition. The rest of the value may hold a password, and is not kept. */
+export interface FixedHost {
+  /** Absent if the host is in the command or the entry point. */
+  readonly variable?: string | undefined;
+  readonly host: string;
+}
+
 export interface ContainerView {
   readonly name: string;
   readonly image: string;
   /** The `valueFrom` of each of its `secrets`: the name or the ARN of a parameter or a secret. */
   readonly reads: readonly string[];
+  readonly fixedHosts: readonly FixedHost[];
 }
 
 /** ECS in this Region. Its reads may lag behind its changes. */

@@ -45,7 +45,8 @@ export const cacheStatusLines = (reading: CacheReading, flags: string): readonly
 
 const leadOf = (reading: CacheReading, flags: string): Lead => {
   const { state, detail: line } = clientsOfCache(reading);
-  return leadWith({ state, line, todo: todoOf(reading, flags) }, reading, { flags, config: reading.deployment });
+  const subject = { ...reading, inUse: regionInUse(reading.regions) };
+  return leadWith({ state, line, todo: todoOf(reading, flags) }, subject, { flags, config: reading.deployment });
 };
 
 /** Whether the exit status of `gdf status` is 0 for this cache. Pure. */

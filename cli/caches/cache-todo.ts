@@ -9,11 +9,13 @@ import { lastingObstacles, pathLines } from '../../functions/backups/checks/refu
 import { clusterOf, idIfNeeded, isSame } from '../../functions/backups/clusters.ts';
 import { print } from '../../functions/contract/advice.ts';
 import type { InUse } from '../../functions/contract/restore.ts';
+import { noHelpLine } from '../../functions/health/service-reach.ts';
 import { optionsOf } from '../../functions/paging/pages/gdf-command.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { dateOf } from '../../functions/shared/time.ts';
 import { lookAgain } from '../look-again.ts';
 import { gdf } from '../programs.ts';
+import { seenOf } from '../services/service-status.ts';
 import { clientsOfCache, differencesIn, isCacheServed, judgeCache, lossOf, outageOf } from './cache-clients.ts';
 import { clusterInUse, refugeFor, seenClusters, viewOf } from './cache-clusters.ts';
 import { cacheReadiness } from './cache-readiness.ts';
@@ -78,7 +80,8 @@ const inOutage = (reading: InOutage, words: Words): string => {
     CorrectFindings: hindered,
     Restore: `${staying}If that lasts, restore it${path && ` in ${refuge}`}: ${command('restore')}`,
   };
-  return `${movingSteps.includes(step) ? path : ''}${sentences[step]}`;
+  const warning = noHelpLine(cache, { to, ...seenOf(reading.services) });
+  return `${movingSteps.includes(step) ? `${warning ? `${warning} ` : ''}${path}` : ''}${sentences[step]}`;
 };
 
 const afterDeletion = (region: string, { command }: Words): string =>

@@ -6,6 +6,7 @@ import { deletionWithSnapshot } from '../../functions/backups/deletion.ts';
 import { lostSettings } from '../../functions/backups/restore/create-cluster-request.ts';
 import { hasServices } from '../../functions/contract/ecs-services.ts';
 import type { Restoration, RestoreReport } from '../../functions/contract/restore.ts';
+import { noHelpLine } from '../../functions/health/service-reach.ts';
 import { holdApplies } from '../../functions/paging/pages/after-move.ts';
 import { onlyAfterRestart } from '../../functions/paging/pages/applications.ts';
 import { gdfCommand } from '../../functions/paging/pages/gdf-command.ts';
@@ -40,6 +41,7 @@ export const planned = (
     summary: `Dry run: ${found.some(isWarning) ? 'the move would start, but read the warnings' : 'nothing was found against the move'}. Nothing changed.`,
     facts: [
       `The move backs up ${from.id} in ${from.region}, restores that as ${to.id} in ${to.region}${order?.nodeType ? ` on ${order.nodeType}` : ''}, and moves the clients there.`,
+      ...[noHelpLine(cache, { to: to.region }) ?? []].flat(),
       ...pathLines(cache, { from: from.region, to: to.region }),
       ...older.map(({ id }) => `${id} stays as it is, and the move takes none of its keys.`),
       'What clients write after the snapshot is lost. To lose nothing, stop your writers until they have moved.',

@@ -1,6 +1,9 @@
 import { nothingToDo } from '../../functions/advice/words.ts';
 import type { Audience } from '../../functions/contract/advice.ts';
 import { serviceName } from '../../functions/contract/ecs-services.ts';
+import type { Region } from '../../functions/contract/region.ts';
+import { type Listing, noServiceLine, type Question } from '../../functions/health/service-reach.ts';
+import { isBlocking } from '../../functions/problems/problem.ts';
 import { hasHost, type PlacedState } from '../../functions/restart/service-state.ts';
 import { whereToRead } from '../audience.ts';
 import { gdf } from '../programs.ts';
@@ -22,6 +25,9 @@ interface Hints {
 interface Subject {
   readonly name: string;
   readonly services?: readonly PlacedState[];
+  readonly cache: Listing;
+  /** The Region of the cluster that clients use. */
+  readonly inUse: Region | undefined;
 }
 
 /** A Region that does not answer is no reason to doubt the others, as for its clients of the parameter. */
@@ -30,26 +36,50 @@ const openAmong = (services: readonly PlacedState[]): readonly PlacedState[] =>
 
 export const doAllFollow = (services: readonly PlacedState[] = []): boolean => openAmong(services).length === 0;
 
+/** What gdf knows of the services beyond the configuration. */
+export const seenOf = (services: readonly PlacedState[] = []): Required<Omit<Question, 'to'>> => {
+  const all = [...Map.groupBy(services, ({ region }) => region)];
+  const where = (holds: (each: PlacedState) => unknown): Region[] =>
+    all.flatMap(([region, those]) => (those.every(holds) ? region : []));
+  return { silent: where(({ isSilent }) => isSilent), idle: where(({ isIdle }) => isIdle) };
+};
+
 /** An outage is over only when the applications write again. Trouble of the cache itself comes first. */
 export const leadWith = (
   { state, line, todo }: Clients & { readonly todo: string },
-  { name, services = [] }: Subject,
+  { name, services = [], cache, inUse: to }: Subject,
   hints: Hints,
 ): Lead => {
   const open = openAmong(services);
-  if (open.length === 0) {
-    const silent = [...new Set(services.flatMap(({ region, isSilent }) => (isSilent ? region : [])))];
-    const doubt = `Whether the ECS services in ${silent.join(' and ')} follow is not known.`;
-    return { state, line: silent.length > 0 && state === 'served' ? `${line} ${doubt}` : line, todos: [todo] };
-  }
-  const own = todoOf(open, { ...hints, name });
+  const seen = seenOf(services);
+  const unused = state === 'served' && to !== undefined ? noServiceLine(cache, { to, ...seen }) : undefined;
   const others = todo === nothingToDo ? [] : [todo];
-  const states = [...Map.groupBy(open, (each) => each.state)].map(([word, those]) => `${those.length} ${word}`);
-  const count = `Not all ECS services are known to follow: ${states.join(', ')}.`;
-  return state === 'served'
-    ? { state: 'unknown', line: `The cache takes writes. ${count}`, todos: [own, ...others] }
-    : { state, line: `${line} ${count}`, todos: [...others, own] };
+  if (open.length > 0) {
+    const own = todoOf(open, { ...hints, name });
+    const states = [...Map.groupBy(open, (each) => each.state)].map(([word, those]) => `${those.length} ${word}`);
+    const count = `Not all ECS services are known to follow: ${states.join(', ')}.`;
+    return state === 'served'
+      ? { state: 'unknown', line: [takesWrites, unused ?? [], count].flat().join(' '), todos: [own, ...others] }
+      : { state, line: `${line} ${count}`, todos: [...others, own] };
+  }
+  const correct = services.some(({ findings }) => findings?.some(isBlocking))
+    ? [
+        `An ECS service would not follow the next move. Correct the finding below. See: ${whereToRead(hints.config, 'RestartWouldFail')}`,
+      ]
+    : [];
+  if (unused) {
+    const own = `If your application cannot write, ${seen.idle.some((each) => each === to) ? 'scale it up' : 'start it'} in ${to}.`;
+    return { state, line: `${takesWrites} ${unused}`, todos: [own, ...others, ...correct] };
+  }
+  const doubt = `Whether the ECS services in ${seen.silent.join(' and ')} follow is not known.`;
+  return {
+    state,
+    line: seen.silent.length > 0 && state === 'served' ? `${line} ${doubt}` : line,
+    todos: correct.length > 0 ? [...others, ...correct] : [todo],
+  };
 };
+
+const takesWrites = 'The cache takes writes.';
 
 const todoOf = (open: readonly PlacedState[], { name, flags, config }: Hints & { name: string }): string => {
   const see = (heading: string): string => `See: ${whereToRead(config, heading)}`;
@@ -77,9 +107,37 @@ export const serviceLines = (services: readonly PlacedState[] = []): readonly Li
     { text: each.state, style: styles[each.state] },
     each.detail,
   ]);
-  return rows.length === 0 ? [] : ['', ...table(['ECS SERVICE', 'REGION', 'STATE', 'DETAIL'], rows).map(indented)];
+  if (rows.length === 0) return [];
+  return [
+    '',
+    ...[...table(['ECS SERVICE', 'REGION', 'STATE', 'DETAIL'], rows), ...findingLines(services)].map(indented),
+  ];
+};
+
+/** A hundred services may each have the tag `latest`. */
+const maxFindings = 5;
+
+/** What would hinder the next restart, the most serious first. The row of a stuck service has its cause already. */
+const findingLines = (services: readonly PlacedState[]): readonly Line[] => {
+  const all = services
+    .flatMap(({ region, state, findings = [] }) =>
+      findings
+        .map((each) => ({ ...each, region, blocks: isBlocking(each) }))
+        .filter(({ blocks }) => !blocks || state !== 'stuck'),
+    )
+    .toSorted((a, b) => Number(b.blocks) - Number(a.blocks));
+  const more = all.length - maxFindings;
+  return [
+    ...all.slice(0, maxFindings).map(
+      ({ reason, region, detail, blocks }): Line => ({
+        text: `${reason} in ${region}: ${detail}`,
+        style: blocks ? 'bad' : 'warn',
+      }),
+    ),
+    ...(more > 0 ? [`${gdf} ready shows ${more} more.`] : []),
+  ];
 };
 
 /** The member `services` of the JSON. Absent without services. */
 export const serviceData = (services: readonly PlacedState[] = []) =>
-  services.length === 0 ? undefined : services.map(({ isSilent: _, ...rest }) => rest);
+  services.length === 0 ? undefined : services.map(({ isSilent: _, isIdle: __, ...rest }) => rest);

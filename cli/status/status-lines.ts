@@ -8,7 +8,7 @@ import { pendingQuestion } from '../../functions/reconcile/question.ts';
 import { isDenial, valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { sameEpoch } from '../../functions/shared/epoch.ts';
 import { mayAct } from '../../functions/state/automation-switch.ts';
-import { isGarbled } from '../../functions/state/published-parameter.ts';
+import { highestOf, isGarbled } from '../../functions/state/published-parameter.ts';
 import { whereToRead } from '../audience.ts';
 import { onOtherConfiguration } from '../deployed.ts';
 import { switchText } from '../operator/switch-text.ts';
@@ -61,8 +61,14 @@ export const statusLines = (status: Status, hints: Hints): readonly Line[] => {
 };
 
 /** The first lines. Pure. */
-export const leadOf = (status: Status, hints: Hints): Lead =>
-  leadWith({ ...clientsOf(status), todo: todoOf(status, hints) }, status, hints);
+export const leadOf = (status: Status, hints: Hints): Lead => {
+  const inUse = highestOf(status.regions.map(({ published }) => valueIfAnswered(published)))?.primaryRegion;
+  return leadWith(
+    { ...clientsOf(status), todo: todoOf(status, hints) },
+    { ...status, cache: status.datastore, inUse },
+    hints,
+  );
+};
 
 const warning = (text: string): Piece => ({ text, style: 'warn' });
 

@@ -1,4 +1,5 @@
 import {
+  type ContainerDefinition,
   type Deployment,
   DescribeServicesCommand,
   DescribeTaskDefinitionCommand,
@@ -10,6 +11,7 @@ import {
 import type { Adapter } from '../middleware/runtime.ts';
 import type { ContainerView, DeploymentView, Ecs, ServiceView } from '../restart-ports.ts';
 import { attempt } from '../shared/call-result.ts';
+import { groupIdOf, hostsIn } from '../shared/host.ts';
 import { whileThrottled } from '../shared/while-throttled.ts';
 import { clientsOf } from './clients.ts';
 import { given, unless } from './given.ts';
@@ -41,13 +43,7 @@ export const ecs: Adapter<Ecs> = (runtime) => {
   const definitions = new Map<string, readonly ContainerView[]>();
   const readContainers = async (arn: string): Promise<readonly ContainerView[]> => {
     const { taskDefinition } = await client(region).send(new DescribeTaskDefinitionCommand({ taskDefinition: arn }));
-    const containers = given(taskDefinition?.containerDefinitions, 'containers').map(
-      ({ name, image, secrets = [] }) => ({
-        name: given(name, 'a name'),
-        image: given(image, 'an image'),
-        reads: secrets.flatMap(({ valueFrom }) => valueFrom ?? []),
-      }),
-    );
+    const containers = given(taskDefinition?.containerDefinitions, 'containers').map(containerOf);
     definitions.set(arn, containers);
     return containers;
   };
@@ -87,6 +83,7 @@ const viewOf = (service: Service): ServiceView => {
     minimumHealthyPercent = 100,
     maximumPercent = 200,
     alarms,
+    lifecycleHooks = [],
   } = {
     ...service.deploymentConfiguration,
   };
@@ -94,13 +91,29 @@ const viewOf = (service: Service): ServiceView => {
     desired: given(service.desiredCount, 'a desired count'),
     tasks: given(service.runningCount, 'a count of tasks') + (service.pendingCount ?? 0),
     deployments: (service.deployments ?? []).map(deploymentOf),
-    taskDefinition: service.taskDefinition,
+    // In Express Mode, only the deployment names it.
+    taskDefinition:
+      service.deployments?.find(({ status }) => status === 'PRIMARY')?.taskDefinition ?? service.taskDefinition,
     controller: service.deploymentController?.type ?? 'ECS',
     strategy,
+    hasPauseHook: lifecycleHooks.some(({ targetType }) => targetType === 'PAUSE'),
     isDaemon: service.schedulingStrategy === 'DAEMON',
     minimumHealthyPercent,
     maximumPercent,
     rollbackAlarms: (alarms?.enable && alarms.rollback && alarms.alarmNames) || [],
+  };
+};
+
+const containerOf = (container: ContainerDefinition): ContainerView => {
+  const { secrets = [], environment = [], entryPoint = [], command = [] } = container;
+  const texts = [...environment, { name: undefined, value: [...entryPoint, ...command].join(' ') }];
+  return {
+    name: given(container.name, 'a name'),
+    image: given(container.image, 'an image'),
+    reads: secrets.flatMap(({ valueFrom }) => valueFrom ?? []),
+    fixedHosts: texts.flatMap(({ name: variable, value = '' }) =>
+      hostsIn(value, (host) => groupIdOf(host) !== undefined).map((host) => ({ variable, host })),
+    ),
   };
 };
 

@@ -19,11 +19,16 @@ const Restart = z.object({
   changedAt: Instant,
   /**
    * `due`: ECS is to be called. `called`: the outcome of the call is not known. `rolling`: ECS replaces the tasks, and
-   * is never called again for this change. `follows`: the rollout has ended.
+   * is never called again for this change. `follows`: the rollout has ended, and new tasks get the host.
    */
   state: z.enum(['due', 'called', 'rolling', 'follows']),
-  /** When that state began. For `due`, the time until which the changes of further caches are gathered. */
+  /**
+   * When that state began, or people's repair of a stuck rollout. For `due`, the time until which the changes of further
+   * caches are gathered.
+   */
   at: Instant,
+  /** Set while it is `rolling` again, because a later task definition has lost the host: when it first ended. */
+  followedAt: Instant.optional(),
   /** The deployment that ECS made for the call. */
   deployment: z.string().optional(),
   /** How far the rollout is, for people. */
@@ -39,12 +44,24 @@ const ServiceNote = z.object({
   earlier: z.array(Restart).optional(),
   /** What would hinder the next restart. Absent until the service was checked. */
   findings: z.array(Obstacle).optional(),
+  /** When each deployment was created, by its id, as first seen. A rollback may give an old one a new date. */
+  deployments: z.record(z.string(), Instant).optional(),
+  /** It is scaled to zero. */
+  isIdle: z.literal(true).optional(),
+  /** For people: where its task definition has a host of the cache that is not the published one. */
+  otherHost: z.string().optional(),
 });
 export type ServiceNote = z.infer<typeof ServiceNote>;
 
 /** A host that this Region publishes. Both times are those of Parameter Store. */
 const Host = z.object({
   address: z.string(),
+  /**
+   * The Region of its cluster, and the members of the publication that hold a host. They are noted, because the parameter
+   * may be edited or unreadable when a service is judged. A note of release 0.5.0 lacks both until the next pass.
+   */
+  region: z.string().optional(),
+  members: z.array(z.string()).optional(),
   /** When the last parameter of its change was written. */
   changedAt: Instant,
   /** When the endpoint parameter was written, as last seen. A read that shows no later time proves nothing. */

@@ -60,10 +60,10 @@ export const withHosts = (note: RestartNote, { services, hosts, now }: Sighting)
   // A reading may be older than the note: Parameter Store may lag, and passes overlap.
   const news = Object.entries(hosts).flatMap(([cache, { awayUntil, ...seen }]) => {
     const known = hostIn(note, cache);
-    if (known && seen.publishedAt <= known.publishedAt) return [];
+    if (known && !isNewer(seen, known)) return [];
     // Another pass may have noted the way back already, from an earlier publication of the same host.
     const isChange = known && (known.address !== seen.address || (awayUntil ?? '') > known.changedAt);
-    return { cache, isChange, host: known && !isChange ? { ...known, publishedAt: seen.publishedAt } : seen };
+    return { cache, isChange, host: known && !isChange ? { ...seen, changedAt: known.changedAt } : seen };
   });
   const changes = news.flatMap(({ cache, host, isChange }) => (isChange ? [[cache, host] as const] : []));
   const due = services.flatMap((service): [string, ServiceNote][] => {
@@ -81,6 +81,10 @@ export const withHosts = (note: RestartNote, { services, hosts, now }: Sighting)
     untold: [...new Set([...note.untold, ...changes.map(([cache]) => cache)])],
   };
 };
+
+/** Whether a reading adds to the noted host. The same publication does so only if release 0.5.0 has noted it. */
+export const isNewer = ({ publishedAt, address }: Pick<Host, 'publishedAt' | 'address'>, known: Host): boolean =>
+  publishedAt > known.publishedAt || (!known.members && publishedAt === known.publishedAt && address === known.address);
 
 /** A cache may be called `constructor`. */
 export const hostIn = ({ hosts }: Pick<RestartNote, 'hosts'>, cache: string): Host | undefined =>

@@ -1,84 +1,99 @@
 import { type ListedService, serviceName } from '../contract/ecs-services.ts';
-import { hostMembers, loginMembers, names, type PlainMember } from '../contract/names.ts';
+import { hostMembers, loginMembers } from '../contract/names.ts';
 import type { Region } from '../contract/region.ts';
 import type { CallResult } from '../ports.ts';
 import type { Finding } from '../problems/problem.ts';
 import type { ContainerView, ServiceView } from '../restart-ports.ts';
 import { isDenial } from '../shared/call-result.ts';
+import { whyFailing } from './rollout.ts';
+import {
+  type Definition,
+  fixedHostsOf,
+  type Publication,
+  parametersOf,
+  placeOfFixed,
+  publishedMembers,
+  readAmong,
+  readsHost,
+  readsOneOf,
+} from './task-definition.ts';
 
-/** What would keep a restart from bringing the new host to a service. Each detail has its remedy. */
+/**
+ * What would keep a restart from bringing the new host to a service. Each detail has its remedy. `RestartWouldFail`
+ * wakes people and blocks game days, so it is only for what cannot work.
+ */
 
-/** Where a service runs, and what its caches demand. */
-export interface Place {
-  readonly account: string;
-  readonly region: Region;
-  /** The datastores and caches with an IAM login. */
-  readonly withIam: readonly string[];
-}
-
-/** What ECS said about a service. */
+/** What ECS said about a service, and what its Region publishes. */
 export interface Inspection {
   readonly service: ListedService;
+  readonly region: Region;
   readonly read: CallResult<ServiceView | undefined>;
-  /** Undefined if the service has no task definition of its own. */
-  readonly containers: CallResult<readonly ContainerView[]> | undefined;
+  /** Undefined if ECS names no task definition. */
+  readonly definition: CallResult<Definition> | undefined;
+  /** One for each datastore and cache that lists the service. */
+  readonly publications: readonly Publication[];
 }
 
 /** The most serious comes first. */
-export const findingsOf = ({ service, read, containers }: Inspection, place: Place): readonly Finding[] => {
+export const findingsOf = ({ service, region, read, definition, publications }: Inspection): readonly Finding[] => {
   const as = (reason: Finding['reason']) => (text: string) => ({ reason, detail: `${serviceName(service)} ${text}` });
   const [fails, risks] = [as('RestartWouldFail'), as('RestartRisky')];
   const unchecked = ({ code, detail }: { code?: string; detail: string }): Finding =>
     as(isDenial(code) ? 'RestartWouldFail' : 'CheckFailed')(`cannot be read: ${detail}`);
 
   if (read.outcome !== 'answered') return [unchecked(read)];
-  if (!read.value) return [fails(`does not exist in ${place.region}: create the service, or correct ecsServices`)];
+  if (!read.value) return [fails(`does not exist in ${region}: create the service, or correct ecsServices`)];
   const view = read.value;
   if (view.controller !== 'ECS')
     return [fails(`has the deployment controller ${view.controller}, so ECS refuses a restart: change it to ECS`)];
-  if (containers?.outcome !== 'answered')
-    return [...stalls(view).map(fails), ...(containers ? [unchecked(containers)] : []), ...delays(view).map(risks)];
-  const definition = { service, containers: containers.value, place };
+  const blocked = [...stalls(view), ...failingRollout(view)].map(fails);
+  if (definition?.outcome !== 'answered')
+    return [
+      ...blocked,
+      unchecked(definition ?? { detail: 'ECS names no task definition' }),
+      ...delays(view).map(risks),
+    ];
+  const found = (check: Check): readonly string[] => publications.flatMap((each) => check(definition.value, each));
   return [
-    ...[...stalls(view), ...unreadHosts(definition)].map(fails),
-    ...[...movingTags(containers.value), ...unreadLogins(definition), ...delays(view)].map(risks),
+    ...found(unreadHost).map(fails),
+    ...blocked,
+    ...[fixedHosts, unpublishedHosts, unreadLogin].flatMap(found).map(risks),
+    ...[...movingTags(definition.value.containers), ...delays(view)].map(risks),
   ];
 };
 
-/** The caches whose host a task does not get from this Region's parameters. */
-export const cachesNotRead = (definition: Definition): readonly string[] =>
-  definition.service.caches.filter((cache) => !readsOneOf(definition, cache, hostMembers));
+type Check = (definition: Definition, publication: Publication) => readonly string[];
 
-interface Definition {
-  readonly service: ListedService;
-  readonly containers: readonly ContainerView[];
-  readonly place: Place;
-}
-
-/** The JSON parameter has everything. A `valueFrom` with a version or a label never changes, and does not count. */
-const readsOneOf = ({ containers, place }: Definition, cache: string, members: readonly PlainMember[]): boolean => {
-  const wanted = [names.endpointParameter(cache), ...members.map((member) => names.plainParameter(cache, member))];
-  const arn = new RegExp(`^arn:[\\w-]+:ssm:${place.region}:${place.account}:parameter`);
-  return containers.some(({ reads }) => reads.some((from) => wanted.includes(from.replace(arn, ''))));
+const unreadHost: Check = (definition, publication) => {
+  if (readsHost(definition, publication)) return [];
+  const { cache } = publication;
+  const members = publishedMembers(publication).filter((member) => member !== 'reader');
+  const choice = parametersOf(cache, [...members, 'url']).join(' or ');
+  return [
+    `does not read the host of ${cache} in ${definition.region}: add ${choice} to the secrets of its task definition`,
+  ];
 };
 
-const unreadHosts = (definition: Definition): readonly string[] =>
-  cachesNotRead(definition).map((cache) => {
-    const [primary, configuration] = [
-      names.plainParameter(cache, 'primary'),
-      names.plainParameter(cache, 'configuration'),
-    ];
-    return `does not read the host of ${cache} in ${definition.place.region}: add ${primary} to the secrets of its task definition, or ${configuration} in cluster mode`;
-  });
+/** It may be meant, such as the replica of this Region beside the parameter. */
+const fixedHosts: Check = (definition, publication) =>
+  [...new Set(fixedHostsOf(definition, publication).map(placeOfFixed))].map(
+    (place) =>
+      `has a fixed host of ${publication.cache} in ${place}, which no restart changes: read it from a parameter`,
+  );
 
-const unreadLogins = (definition: Definition): readonly string[] =>
-  definition.service.caches
-    .filter((cache) => definition.place.withIam.includes(cache))
-    .flatMap((cache) => {
-      const missing = loginMembers.filter((member) => !readsOneOf(definition, cache, [member]));
-      const list = missing.map((member) => names.plainParameter(cache, member)).join(' and ');
-      return missing.length > 0 ? `does not read ${list}: an IAM token must be signed for the new cluster` : [];
-    });
+const unpublishedHosts: Check = (definition, publication) => {
+  const { cache } = publication;
+  const others = hostMembers.filter((member) => !publishedMembers(publication).includes(member));
+  return readAmong(definition, parametersOf(cache, others)).map(
+    (name) => `reads ${name}, which ${cache} does not publish: remove it, or tasks get an old host or do not start`,
+  );
+};
+
+const unreadLogin: Check = (definition, { cache, hasIamLogin }) => {
+  const missing = hasIamLogin ? loginMembers.filter((member) => !readsOneOf(definition, cache, [member])) : [];
+  const list = parametersOf(cache, missing).join(' and ');
+  return missing.length > 0 ? [`does not read ${list}: an IAM token must be signed for the new cluster`] : [];
+};
 
 /**
  * ECS rounds the minimum up and the maximum down. With no room on either side, it replaces no task.
@@ -93,13 +108,20 @@ const stalls = (view: ServiceView): readonly string[] => {
   ];
 };
 
+/** A restart starts the same tasks. The text has no count, so that the note is not written each minute. */
+const failingRollout = (view: ServiceView): readonly string[] =>
+  view.desired > 0 && whyFailing(view) !== undefined
+    ? ['cannot start the tasks of its newest deployment: see why they stop, or deploy the last release that worked']
+    : [];
+
 /** A forced deployment pulls the tag again. No other moving tag can be told from a fixed one. */
 const movingTags = (containers: readonly ContainerView[]): readonly string[] =>
   containers
     .filter(({ image }) => !image.includes('@') && (/:([^:/]+)$/.exec(image)?.[1] ?? 'latest') === 'latest')
     .map(({ name, image }) => `would ship the newest ${image} in its container ${name}: use a fixed tag or a digest`);
 
-const delays = ({ strategy, isDaemon, rollbackAlarms }: ServiceView): readonly string[] => [
+const delays = ({ strategy, hasPauseHook, isDaemon, rollbackAlarms }: ServiceView): readonly string[] => [
+  ...(hasPauseHook ? ['has a lifecycle hook of the type PAUSE: a restart waits until somebody continues it'] : []),
   ...(strategy === 'ROLLING' ? [] : [`has the strategy ${strategy}: old tasks stay until all its waits are over`]),
   ...(isDaemon ? ['is a daemon: ECS stops each task before it starts the new one'] : []),
   ...(rollbackAlarms.length > 0

@@ -1,4 +1,4 @@
-import { aws, gdf, stating } from '../contract/advice.ts';
+import { type Advice, aws, gdf, stating } from '../contract/advice.ts';
 import { noVerdict } from '../contract/availability.ts';
 import { type ListedService, serviceName } from '../contract/ecs-services.ts';
 import type { PageCommand } from '../contract/message.ts';
@@ -9,7 +9,7 @@ import { transientMs } from '../problems/catalogue.ts';
 import { isProblemName, nameOf, type Problem, rowOf, sectionOf, wakes, withoutRegion } from '../problems/problem.ts';
 import { ended } from '../shared/sentence.ts';
 import { hostIn } from './changes.ts';
-import { lineOf, stateOfRestart } from './service-state.ts';
+import { lineOf, stateOfService } from './service-state.ts';
 
 /** What people are told about the services of one datastore or cache in one Region. */
 
@@ -19,6 +19,8 @@ export interface Subject {
   /** The services that list this cache. */
   readonly services: readonly ListedService[];
   readonly note: RestartNote;
+  /** The Region of the published cluster, if the configuration names no path to it. */
+  readonly noPathTo?: Region | undefined;
 }
 
 export interface ServiceProblem extends Problem {
@@ -41,6 +43,8 @@ export const problemsOf = ({ cache, services, note }: Subject): readonly Service
     return [...stuck, ...found];
   });
 
+const readParameter = 'Deploy a task definition that reads the host from its parameter.';
+
 const stuckProblem = (service: ListedService, { stuck, changedAt }: Restart): readonly ServiceProblem[] => {
   if (!stuck) return [];
   const isUncalled = stuck.reason === 'NotCalled';
@@ -51,6 +55,7 @@ const stuckProblem = (service: ListedService, { stuck, changedAt }: Restart): re
       of: `${serviceName(service)}, ${changedAt}`,
       service,
       detail: ended(`${stuck.reason}: ${stuck.detail}`),
+      ...(stuck.reason === 'HostNotRead' && { todo: readParameter }),
       facts: [
         isUncalled ? 'The call is tried again every minute.' : 'No further deployment is forced for this change.',
       ],
@@ -65,7 +70,7 @@ export const isSettled = ({ services, note }: Subject): boolean =>
 
 export const problemPage = (subject: Subject, problem: ServiceProblem): Page => {
   const { cache, region } = subject;
-  const { reason, service, detail, facts = [] } = problem;
+  const { reason, service, detail, facts = [], todo = rowOf(problem).todo } = problem;
   const name = serviceName(service);
   const isStuck = reason === 'RestartStuck';
   const others = subject.services.filter((each) => each !== service);
@@ -79,10 +84,11 @@ export const problemPage = (subject: Subject, problem: ServiceProblem): Page => 
         ? `The ECS service ${name} in ${region} does not follow ${cache}: its tasks may still use the old host.`
         : `This page reports no outage. The problem with the ECS service ${name}: ${rowOf(problem).summary}.`,
     ),
-    todo: rowOf(problem).todo,
+    todo,
     facts: isStuck
       ? [
           stating('ServiceStuck', detail, name),
+          ...pathLines(subject),
           ...facts,
           hostLine(subject),
           ...stateLines({ ...subject, services: others }),
@@ -100,16 +106,37 @@ export const followPage = (subject: Subject, stuck: readonly string[]): Page => 
   kind: 'over',
   datastore: subject.cache,
   region: subject.region,
-  headline: 'its ECS services follow',
-  clients: noVerdict(`The listed ECS services of ${subject.cache} in ${subject.region} follow: no old task is left.`),
-  todo: 'Check that your application can write. Each Region reports its own services.',
+  ...followVerdict(subject),
   facts: [
+    ...pathLines(subject),
     stating('ServicesFollow', hostLine(subject), hostIn(subject.note, subject.cache)?.address),
     ...stateLines(subject),
   ],
   about: ['After a restart'],
   ends: stuck.map(troubleOf),
 });
+
+const followVerdict = (subject: Subject): Pick<Page, 'headline' | 'clients' | 'todo'> => {
+  const { cache, region, services, note, noPathTo } = subject;
+  const all = services.map((service) => ({ ...note.services[serviceName(service)] }));
+  const these = `The listed ECS services of ${cache} in ${region}`;
+  const others = 'Each Region reports its own services.';
+  if (all.every(({ isIdle }) => isIdle))
+    return {
+      headline: 'its ECS services have no tasks',
+      clients: noVerdict(`${these} have no tasks.`),
+      todo: `Scale them up if this Region is to serve. ${others}`,
+    };
+  const caveats = [
+    ...(noPathTo === undefined ? [] : [`They may be unable to reach it in ${noPathTo}.`]),
+    ...(all.some(({ otherHost }) => otherHost) ? ['A task definition also has a fixed host: see below.'] : []),
+  ];
+  return {
+    headline: 'its ECS services follow',
+    clients: noVerdict([`${these} follow: no old task is left.`, ...caveats].join(' ')),
+    todo: `Check that your application can write. ${others}`,
+  };
+};
 
 /** Problems have ended without a restart: a service was corrected, or is no longer listed. */
 export const overPage = ({ cache, region }: Subject, names: readonly string[]): Page => ({
@@ -129,10 +156,20 @@ const troubleOf = (name: string): Trouble => `DIFFERENCE/${name}`;
 const hostLine = ({ note, cache }: Subject): string =>
   `New tasks get ${hostIn(note, cache)?.address ?? 'the published host'}.`;
 
+const pathLines = ({ region, noPathTo }: Subject): readonly Advice[] =>
+  noPathTo === undefined
+    ? []
+    : [
+        stating(
+          'NeedsPath',
+          `The cache is in ${noPathTo}, and the configuration names no path there from ${region} (reachesOthers). Without one, these tasks cannot use it.`,
+        ),
+      ];
+
 const stateLines = ({ services, region, note }: Subject): readonly string[] =>
   services.flatMap((service) => {
-    const restart = note.services[serviceName(service)]?.restart;
-    return restart ? ended(lineOf({ ...service, region, ...stateOfRestart(restart) })) : [];
+    const noted = note.services[serviceName(service)];
+    return noted?.restart ? ended(lineOf({ ...service, region, ...stateOfService(noted) })) : [];
   });
 
 const repairCommands = ({ cluster, service }: ListedService, { cache, region }: Subject): readonly PageCommand[] => {

@@ -1,7 +1,8 @@
 import { type EcsService, serviceName } from '../contract/ecs-services.ts';
+import type { Obstacle } from '../contract/journal.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
-import type { Restart, RestartNote } from '../contract/restarts.ts';
+import type { Restart, RestartNote, ServiceNote } from '../contract/restarts.ts';
 import type { CallResult } from '../ports.ts';
 import { ageOf, durationOf, minuteMs } from '../shared/time.ts';
 import { addressOf, hostIn } from './changes.ts';
@@ -32,6 +33,9 @@ export interface PlacedState extends EcsService, ServiceState {
   readonly region: Region;
   /** Its Region does not answer. */
   readonly isSilent?: true;
+  readonly isIdle?: true;
+  /** What would hinder its next restart. Absent if nothing was found. */
+  readonly findings?: readonly Obstacle[];
 }
 
 interface Question {
@@ -49,7 +53,9 @@ export const statesIn = ({ regions, published, now }: Question): readonly Placed
       if (note.outcome === 'dark') return { ...unknown('its Region does not answer'), isSilent: true };
       if (note.outcome !== 'answered') return unknown(`the note of Restart cannot be read: ${note.detail}`);
       if (!published) return unknown('no published host was read');
-      return { ...service, region, ...serviceState(note.value, { service, published, now }) };
+      const { isIdle, findings = [] } = { ...note.value?.services[serviceName(service)] };
+      const state = serviceState(note.value, { service, published, now });
+      return { ...service, region, ...state, ...(isIdle && { isIdle }), ...(findings.length > 0 && { findings }) };
     }),
   );
 
@@ -66,16 +72,23 @@ export const serviceState = (
 ): ServiceState => {
   const host = note && hostIn(note, published.datastore);
   if (!note || !host) return { state: 'unknown', detail: 'Restart has not seen a host there yet' };
-  const restart = note.services[serviceName(service)]?.restart;
   if (isOverdue(note, now)) return { state: 'unknown', detail: 'Restart has not run there lately' };
   if (host.address !== addressOf(published))
     return { state: 'behind', detail: `new tasks there still get ${host.address}` };
-  return restart
-    ? stateOfRestart(restart)
-    : { state: 'unchanged', detail: 'the host has not changed since it was listed' };
+  return stateOfService({ ...note.services[serviceName(service)] });
 };
 
 /** The state of a service against the hosts that its own Region publishes. */
+export const stateOfService = ({ restart, isIdle, otherHost }: ServiceNote): ServiceState => {
+  const found: ServiceState = restart
+    ? stateOfRestart(restart)
+    : { state: 'unchanged', detail: 'the host has not changed since it was listed' };
+  if (!hasHost(found)) return found;
+  if (isIdle) return { ...found, detail: 'it has no tasks' };
+  return otherHost === undefined ? found : { ...found, detail: `${found.detail}, but ${otherHost}` };
+};
+
+/** The same by its restart alone, which may be one of the past. */
 export const stateOfRestart = ({ state, stuck, progress, changedAt, at }: Restart): ServiceState => {
   if (state === 'follows')
     return {

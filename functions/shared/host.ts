@@ -15,6 +15,10 @@ export const groupIdOf = (host: string): string | undefined => {
 export const isEndpointOf = (replicationGroupId: string | undefined, host: string): boolean =>
   replicationGroupId !== undefined && groupIdOf(host) === replicationGroupId;
 
+/** The same for any host of that cluster: also that of its readers, or of one node. Ids have no special characters. */
+export const isHostOfCluster = (id: string, host: string): boolean =>
+  new RegExp(`^${id}(-ro|(-\\d{4})?-\\d{3})?$`).test(groupIdOf(host.replace(/^replica\./, '')) ?? '');
+
 /** The wanted hosts in a text, such as a URL, each once. Nothing else of the text is returned: it may hold a password. */
 export const hostsIn = (text: string, isWanted: (host: string) => boolean): readonly string[] =>
   [...new Set(text.split(/[^\w.-]+/).map(normalizeHost))].filter(isWanted);

@@ -62,3 +62,41 @@ test('the services of a cache are restarted when a restore moves its clients', (
     expect(await gdf('gdf status catalog')).toMatchObject(saying(0, /production\/web +us-east-1 +follows/));
     expect((await gdf('gdf report catalog --json')).result).toContain('Restart of the ECS services');
   }));
+
+test('gdf status shows what became of a service after it had followed', () =>
+  told({ ecsServices: true }, async ({ advance, ecs, see }, gdf) => {
+    const status = async (minutes: number) => {
+      await advance(minutes * minuteMs);
+      return gdf('gdf status sessions');
+    };
+    const { secrets = {} } = { ...ecs.stateOf(ecs.web(away))?.settings };
+    const environment = { SESSIONS_HOST: see.host(home) };
+    await advance(3 * minuteMs);
+    ecs.release(ecs.web(away), { secrets: {}, environment });
+    expect(await status(4)).toMatchObject(
+      saying(0, /would not follow the next move.*RestartWouldFail in us-west-2: production\/web does not read/s),
+    );
+    ecs.release(ecs.web(away), {
+      secrets,
+      environment: { QUEUE_URL: `rediss://:an-invented-password@${see.host(home)}` },
+    });
+    await gdf(`gdf switchover sessions --region ${away}`);
+    const beside = await status(6);
+    expect(beside).toMatchObject(
+      saying(0, /us-west-2 +follows .*, but QUEUE_URL of its container web has the fixed host/),
+    );
+    expect(JSON.stringify([beside, see.pages(away)])).not.toContain('an-invented-password');
+
+    ecs.release(ecs.web(away), { secrets: {}, environment });
+    expect(await status(1.5)).toMatchObject(saying(1, /us-west-2 +stuck +the task definition does not read the host/));
+    await advance(20 * minuteMs);
+    ecs.release(ecs.web(away), { secrets, environment: {} });
+    expect(await status(1.5)).toMatchObject(saying(1, /us-west-2 +restarting/));
+    expect(await status(4)).toMatchObject(saying(0, /Nothing to do.*us-west-2 +follows/s));
+    expect(ecs.restarts(away)).toHaveLength(1);
+
+    for (const region of [home, away]) ecs.change(ecs.web(region), { desiredCount: 0 });
+    expect(await status(3)).toMatchObject(
+      saying(0, /^sessions +The cache takes writes\. No listed ECS service is known .*\n.*scale it up in us-west-2/),
+    );
+  }));

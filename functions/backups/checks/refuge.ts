@@ -6,6 +6,7 @@ import type { Deployment } from '../../contract/deployment.ts';
 import { maxIdLength } from '../../contract/kinds.ts';
 import type { Region } from '../../contract/region.ts';
 import type { RestoreCheck, RestoreFinding } from '../../contract/restore-checks.ts';
+import { namesPath } from '../../health/service-reach.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import { isUsable } from '../catalog.ts';
 import { idIfNeeded, isSame } from '../clusters.ts';
@@ -126,10 +127,10 @@ const howToFree = (
 
 /** The warning for a move to the other Region. Empty if the configuration names a path. */
 export const pathLines = (
-  { network }: Pick<BackedUpCache, 'network'>,
+  cache: Pick<BackedUpCache, 'network'>,
   { from, to }: Record<'from' | 'to', Region>,
 ): readonly Advice[] =>
-  from === to || network[from]?.reachesOthers
+  namesPath(cache, { from, to })
     ? []
     : [
         stating(

@@ -5,6 +5,7 @@ import type { Config } from '../../contract/config.ts';
 import { traitsOf } from '../../contract/kinds.ts';
 import type { CachePublished, Restoration, RestoreReport } from '../../contract/restore.ts';
 import type { CaughtError } from '../../contract/run-state.ts';
+import { noHelpLine } from '../../health/service-reach.ts';
 import { afterMove } from '../../paging/pages/after-move.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
@@ -109,7 +110,7 @@ export const restorePage = (report: RestoreReport, { execution, error, published
       facts: factsOf(result, rollback.facts),
     }),
   };
-  const warned = withPath(page, result);
+  const warned = withServiceWarning(withPath(page, result), result);
   return outcome === 'restored' || outcome === 'published' ? withLeftovers(afterMove(warned), result) : warned;
 };
 
@@ -128,6 +129,13 @@ const withPath = (page: Offering, { region, outcome, asked, inUse, follows, conf
   if (warning === undefined) return page;
   const todo = isThere ? advice`Check that your application can write. ${page.todo}` : page.todo;
   return { ...page, todo, facts: [warning, ...page.facts] };
+};
+
+/** A dry run says first if the restore may help none of the listed services. */
+const withServiceWarning = (page: Page, { region, outcome, asked, inUse, follows, configured }: Result): Page => {
+  if (!configured || follows || asked?.test || outcome !== 'planned') return page;
+  const warning = noHelpLine(configured, { to: region, silent: inUse?.condition === 'unseen' ? [inUse.region] : [] });
+  return warning ? { ...page, facts: [warning, ...page.facts] } : page;
 };
 
 /** What is left after a move, and can wait. */

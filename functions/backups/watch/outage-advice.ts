@@ -5,6 +5,7 @@ import type { PageCommand, PageRequest } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
 import type { Region } from '../../contract/region.ts';
 import type { RestoreFinding } from '../../contract/restore-checks.ts';
+import { noHelpLine } from '../../health/service-reach.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
 import { storedAdvice } from '../../shared/stored-advice.ts';
@@ -127,6 +128,8 @@ const withOtherRegion = (way: Guidance, seen: Advised & { readonly step: CacheSt
     });
   const isOffered = [...(way.requests ?? []), ...offers].some(({ region }) => region === abroad);
   const path = isOffered ? pathLines(cache, { from: published, to: abroad }) : [];
+  const silent = seen.availability.isRegionSilent ? [published] : [];
+  const warning = isOffered ? noHelpLine(cache, { to: abroad, silent }) : undefined;
   const isStranding = path.length > 0 && refuge === abroad && published === here;
   const mayStay = isStranding && cache.restore[here] !== undefined;
   const setting = isStranding && !mayStay ? [`To restore it in ${here} instead, ${settingsToAdd(name, cache)}`] : [];
@@ -138,7 +141,7 @@ const withOtherRegion = (way: Guidance, seen: Advised & { readonly step: CacheSt
   return {
     ...way,
     todo: mayStay ? advice`${way.todo} If your application cannot reach ${abroad}, restore it in ${here}.` : way.todo,
-    facts: [...path, ...setting, ...way.facts],
+    facts: [...(warning ? [warning] : []), ...path, ...setting, ...way.facts],
     ...(requests.length > 0 && { requests }),
   };
 };

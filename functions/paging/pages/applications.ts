@@ -9,6 +9,7 @@ import {
   type WithServices,
 } from '../../contract/ecs-services.ts';
 import type { Page, PageKind } from '../../contract/page.ts';
+import { noHelpLine, noServiceLine } from '../../health/service-reach.ts';
 import { gdfCommand } from './gdf-command.ts';
 import { clientsLine } from './lines.ts';
 
@@ -27,19 +28,27 @@ export const withApplications = (page: Page, config: Config): Page => {
   if (name === undefined || !cache || !hasServices(cache)) return adding(...byHand);
 
   const status = gdfCommand('status', name);
-  if (page.kind === 'dryRun' || page.kind === 'question')
-    return adding(`A new host would restart these ECS services, which takes minutes: ${listOf(cache)}.`);
+  const to = page.region;
+  if (page.kind === 'dryRun' || page.kind === 'question') {
+    // The dry run of a restore warns by itself, because it knows which Region is silent.
+    const warning = Object.hasOwn(config.datastores, name) ? (noHelpLine(cache, { to }) ?? []) : [];
+    return adding(
+      `A new host would restart these ECS services, which takes minutes: ${listOf(cache)}.`,
+      ...[warning].flat(),
+    );
+  }
   if (!isMove(page))
     return page.kind === 'over' && page.outage !== undefined
       ? adding(advice`To see whether the listed ECS services follow: ${status}`)
       : page;
+  const caveat = (moves.includes(page.kind) && noServiceLine(cache, { to })) || onlyAfterRestart;
   return {
     ...adding(
       `A new host restarts these ECS services: ${listOf(cache)}.`,
       advice`Each Region then pages when its services follow, or when one is stuck. To see them: ${status}`,
       ...byHand,
     ),
-    clients: { ...page.clients, line: `${clientsLine(page.clients)} ${onlyAfterRestart}` },
+    clients: { ...page.clients, line: `${clientsLine(page.clients)} ${caveat}` },
   };
 };
 

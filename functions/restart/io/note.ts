@@ -1,8 +1,9 @@
 import type { Restart, RestartNote } from '../../contract/restarts.ts';
 import type { Ports } from '../../ports.ts';
-import type { RestartJournal } from '../../restart-ports.ts';
+import type { RestartJournal, ServiceView } from '../../restart-ports.ts';
 import { canonical } from '../../state/published-parameter.ts';
 import { type Listing, noteFor } from '../changes.ts';
+import { withDeployments } from '../deployments.ts';
 import { fitted } from '../fit-note.ts';
 
 /** Changes the note, and returns the result. `change` runs again if another pass has written in between. */
@@ -33,6 +34,8 @@ export interface Move {
   readonly name: string;
   readonly from: Restart;
   readonly to: Restart;
+  /** What ECS showed before a call, so that its deployments are noted before a rollback can revive one. */
+  readonly view?: ServiceView | undefined;
 }
 
 /** Stores the moves whose restart is still what it was, and returns those. So only one pass makes each move. */
@@ -44,7 +47,10 @@ export const storeMoves = async <T extends Move>(
   if (moves.length === 0) return made;
   await changeNote((note) => {
     made = moves.filter(({ name, from }) => canonical(note.services[name]?.restart) === canonical(from));
-    const services = made.map(({ name, to }) => [name, { ...note.services[name], restart: to }]);
+    const services = made.map(({ name, to, view }) => [
+      name,
+      { ...withDeployments(note.services[name], view), restart: to },
+    ]);
     return { ...note, services: { ...note.services, ...Object.fromEntries(services) } };
   });
   return made;

@@ -1,6 +1,7 @@
 import { protectedCaches } from '../../contract/ecs-services.ts';
 import type { Standing } from '../../contract/journal.ts';
 import type { RestartNote } from '../../contract/restarts.ts';
+import { namesPath } from '../../health/service-reach.ts';
 import { notifyProblems } from '../../paging/io/notify-problems.ts';
 import { reasonOf } from '../../problems/problem.ts';
 import { forEvery } from '../../state/io/for-every.ts';
@@ -20,7 +21,7 @@ export const pageServices = async (ports: Used, pass: Pass, note: RestartNote): 
   const all = [...caches].map((cache) => [cache, stored.get(cache) ?? []] as const);
   await forEvery(all, async (cache, before) => {
     const services = pass.services.filter((service) => service.caches.includes(cache));
-    const subject = { cache, region: pass.here, services, note };
+    const subject = { cache, region: pass.here, services, note, noPathTo: unreachable(pass, { cache, note }) };
     const isUntold = note.untold.includes(cache);
     const isDone = isUntold && isSettled(subject) && (await isCurrent(ports, { pass, subject }));
     const standing = isDone ? await tell(ports, { pass, subject, standing: before }) : before;
@@ -34,6 +35,14 @@ export const pageServices = async (ports: Used, pass: Pass, note: RestartNote): 
       endOf: isSettled(subject) && (isDone || !isUntold) ? (names) => overPage(subject, names) : undefined,
     });
   });
+};
+
+const unreachable = ({ config, here }: Pass, { cache, note }: Pick<Subject, 'cache' | 'note'>): string | undefined => {
+  const to = hostIn(note, cache)?.region ?? here;
+  const isCutOff = protectedCaches(config).some(
+    ([name, each]) => name === cache && !namesPath(each, { from: here, to }),
+  );
+  return isCutOff ? to : undefined;
 };
 
 /** A Region that has returned may publish a replaced host. Its services follow only once they have the newest one. */

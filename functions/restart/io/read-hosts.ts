@@ -1,5 +1,5 @@
 import { protectedCaches } from '../../contract/ecs-services.ts';
-import { names } from '../../contract/names.ts';
+import { hostMembers, names } from '../../contract/names.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Host, RestartNote } from '../../contract/restarts.ts';
 import type { Parameter } from '../../ports.ts';
@@ -8,7 +8,7 @@ import { type Copied, copiesOf } from '../../publication/plain-copies.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
 import { messageOf } from '../../shared/errors.ts';
 import { parsePublished, targetOf } from '../../state/published-parameter.ts';
-import { addressOf, hostIn, type SeenHost } from '../changes.ts';
+import { addressOf, hostIn, isNewer, type SeenHost } from '../changes.ts';
 import type { Pass, RestartPorts } from './pass.ts';
 
 interface Hosts {
@@ -57,14 +57,15 @@ const readHost = async (
   const endpoint = await read(names.endpointParameter(name));
   const parameter = publishedIn(endpoint, name);
   if (!endpoint || !parameter) return undefined;
-  const host = { address: addressOf(parameter), publishedAt: endpoint.at };
+  const members = hostMembers.filter((member) => parameter[member] !== undefined);
+  const host = { address: addressOf(parameter), region: parameter.primaryRegion, members, publishedAt: endpoint.at };
   // The first sight does not wait for the plain parameters. They may come only with the first move.
   if (!known) {
     // If an edit were noted, its repair would count as a change.
     const isEdited = hasForeignHost(parameter, (await read(plainHostOf(parameter)))?.value);
     return isEdited ? undefined : { ...host, changedAt: endpoint.at };
   }
-  if (endpoint.at <= known.publishedAt) return undefined;
+  if (!isNewer(host, known)) return undefined;
   // Somebody may have edited the plain parameters too, and a restart would give that host to every task.
   if (hasForeignHost(parameter, known.address.replace(/:\d+$/, ''))) return undefined;
 

@@ -1,8 +1,9 @@
 import { type ListedService, serviceName } from '../../contract/ecs-services.ts';
-import type { Restart, RestartNote } from '../../contract/restarts.ts';
+import type { Restart, RestartNote, ServiceNote } from '../../contract/restarts.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
 import { answered, begun, isUnsettled, settled } from '../call.ts';
 import { isGathering, withHosts } from '../changes.ts';
+import { withFirstDates } from '../deployments.ts';
 import { type Move, storeMoves } from './note.ts';
 import type { Pass, RestartPorts } from './pass.ts';
 import { readHosts } from './read-hosts.ts';
@@ -41,14 +42,15 @@ export const restartServices = async (ports: RestartPorts, pass: Pass, caches: r
 };
 
 /** A service and its restart, as this pass read it. */
-interface Found extends Omit<Move, 'to'> {
+interface Found extends Pick<Move, 'name' | 'from'> {
   readonly service: ListedService;
+  readonly noted: ServiceNote;
 }
 
 const restartsIn = (note: RestartNote, services: readonly ListedService[]): readonly Found[] =>
   services.flatMap((service) => {
-    const from = note.services[serviceName(service)]?.restart;
-    return from ? { name: serviceName(service), service, from } : [];
+    const noted = note.services[serviceName(service)];
+    return noted?.restart ? { name: serviceName(service), service, noted, from: noted.restart } : [];
   });
 
 const moved = (all: readonly Found[], next: (found: Found) => Promise<Restart>): Promise<(Found & Move)[]> =>
@@ -59,8 +61,12 @@ const call = async (
   { ecs, clock, log }: RestartPorts,
   { pass, due }: { pass: Pass; due: readonly Found[] },
 ): Promise<void> => {
-  const moves = await moved(due, async ({ service, from }) =>
-    begun(from, { view: valueIfAnswered(await ecs.read(service)), now: clock.now() }),
+  const moves = await Promise.all(
+    due.map(async (found) => {
+      const view = valueIfAnswered(await ecs.read(found.service));
+      const to = begun(found.from, { view: view && withFirstDates(view, found.noted), now: clock.now() });
+      return { ...found, view, to };
+    }),
   );
   const calls = madeInto('called', await storeMoves(pass.changeNote, moves));
   const results = await moved(calls, async ({ name, service, from }) => {
@@ -86,4 +92,6 @@ const settle = async (
 };
 
 const madeInto = (state: Restart['state'], moves: readonly (Found & Move)[]): readonly Found[] =>
-  moves.filter(({ to }) => to.state === state).map(({ name, service, to }) => ({ name, service, from: to }));
+  moves
+    .filter(({ to }) => to.state === state)
+    .map(({ name, service, noted, to }) => ({ name, service, noted, from: to }));

@@ -1,12 +1,15 @@
+import { clustersOf } from '../../contract/backup-clusters.ts';
 import { type ListedService, protectedCaches, serviceName } from '../../contract/ecs-services.ts';
 import type { RestartNote } from '../../contract/restarts.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
 import { ageOf } from '../../shared/time.ts';
 import { canonical } from '../../state/published-parameter.ts';
-import { cachesNotRead, findingsOf, type Inspection, type Place } from '../findings.ts';
+import { hostIn } from '../changes.ts';
+import type { Inspection } from '../findings.ts';
 import { fitted } from '../fit-note.ts';
-import { judged } from '../rollout.ts';
+import { inspected, restartAfter } from '../inspected.ts';
 import { renewMs } from '../service-state.ts';
+import type { Publication } from '../task-definition.ts';
 import { storeMoves } from './note.ts';
 import type { Pass, RestartPorts } from './pass.ts';
 
@@ -15,26 +18,24 @@ type Used = Pick<RestartPorts, 'clock' | 'ecs'>;
 /** Reads every service, judges its rollout, and checks whether the next restart would work. Changes nothing in ECS. */
 export const watchServices = async (ports: Used, pass: Pass): Promise<RestartNote> => {
   // The note is read first, so no restart is judged by a reading from before its call.
-  const { services: noted } = await pass.changeNote((note) => note);
-  const inspections = await Promise.all(pass.services.map((service) => inspect(ports, service)));
-  const place = placeOf(pass);
+  const before = await pass.changeNote((note) => note);
+  const all = publicationsIn(pass, before);
+  const inspections = await Promise.all(pass.services.map((service) => inspect(ports, { pass, service, all })));
   const now = ports.clock.now();
 
-  const moves = inspections.flatMap(({ service, read, containers: result }) => {
-    const name = serviceName(service);
-    const from = noted[name]?.restart;
-    if (from?.state !== 'rolling') return [];
-    const containers = valueIfAnswered(result);
-    const unread =
-      containers && cachesNotRead({ service, containers, place }).find((each) => from.caches.includes(each));
-    return { name, from, to: judged(from, { read, unread, now }) };
+  const moves = inspections.flatMap((each) => {
+    const name = serviceName(each.service);
+    const { restart, ...noted } = { ...before.services[name] };
+    if (!restart) return [];
+    const to = restartAfter({ ...noted, restart }, { ...each, now });
+    return to === restart ? [] : { name, from: restart, to };
   });
   await storeMoves(pass.changeNote, moves);
 
   return pass.changeNote((note) => {
     const checked = inspections.map((each) => {
       const name = serviceName(each.service);
-      return [name, { ...note.services[name], findings: findingsOf(each, place) }];
+      return [name, inspected(note.services[name], each)];
     });
     const { services } = fitted({ ...note, services: Object.fromEntries(checked) });
     // On a day when nothing changes, most passes write nothing.
@@ -44,16 +45,24 @@ export const watchServices = async (ports: Used, pass: Pass): Promise<RestartNot
   });
 };
 
-const inspect = async ({ ecs }: Used, service: ListedService): Promise<Inspection> => {
+const inspect = async (
+  { ecs }: Used,
+  { pass: { config, here: region }, service, all }: { pass: Pass; service: ListedService; all: readonly Publication[] },
+): Promise<Inspection> => {
   const read = await ecs.read(service);
-  const definition = valueIfAnswered(read)?.taskDefinition;
-  return { service, read, containers: definition === undefined ? undefined : await ecs.readContainers(definition) };
+  const arn = valueIfAnswered(read)?.taskDefinition;
+  const containers = arn === undefined ? undefined : await ecs.readContainers(arn);
+  const definition =
+    containers?.outcome === 'answered'
+      ? { ...containers, value: { containers: containers.value, account: config.account, region } }
+      : containers;
+  return { service, region, read, definition, publications: all.filter(({ cache }) => service.caches.includes(cache)) };
 };
 
-const placeOf = ({ config, here }: Pass): Place => ({
-  account: config.account,
-  region: here,
-  withIam: protectedCaches(config).flatMap(([name, { access }]) =>
-    access.auth !== 'none' && 'iam' in access.auth ? name : [],
-  ),
-});
+const publicationsIn = ({ config }: Pass, note: RestartNote): readonly Publication[] =>
+  protectedCaches(config).map(([cache, configured]) => ({
+    cache,
+    host: hostIn(note, cache),
+    ids: clustersOf(configured).map(({ id }) => id),
+    hasIamLogin: configured.access.auth !== 'none' && 'iam' in configured.access.auth,
+  }));

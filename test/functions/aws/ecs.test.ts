@@ -48,6 +48,39 @@ test('services are read ten at a time, with the defaults of ECS', async () => {
   expect(reads[10]).toMatchObject({ value: { tasks: 2, controller: 'ECS', strategy: 'ROLLING', maximumPercent: 200 } });
 });
 
+test('in Express Mode, the primary deployment names the task definition', async () => {
+  const deployments = ['ACTIVE', 'PRIMARY'].map((status) => ({
+    id: status,
+    status,
+    createdAt: new Date(),
+    taskDefinition: `of-${status}`,
+  }));
+  const deploymentConfiguration = { lifecycleHooks: [{ targetType: 'PAUSE' }] };
+  const { port } = answering('DescribeServices', () => ({
+    services: [
+      { serviceName: 'web', status: 'ACTIVE', desiredCount: 2, runningCount: 2, deployments, deploymentConfiguration },
+    ],
+  }));
+  expect(await port.read(web)).toMatchObject({ value: { taskDefinition: 'of-PRIMARY', hasPauseHook: true } });
+});
+
+test('of the variables and the command of a container, only the hosts of ElastiCache are kept', async () => {
+  const host = 'master.carts.abc123.use1.cache.amazonaws.com';
+  const environment = [
+    { name: 'REDIS_URL', value: `rediss://:an-invented.password@${host}:6379` },
+    { name: 'DATABASE', value: 'db.example.com' },
+  ];
+  const { port } = answering('DescribeTaskDefinition', () => ({
+    taskDefinition: {
+      containerDefinitions: [{ name: 'web', image: 'web:1', environment, command: ['serve', '-h', host] }],
+    },
+  }));
+  expect(await port.readContainers('web:1')).toEqual({
+    outcome: 'answered',
+    value: [{ name: 'web', image: 'web:1', reads: [], fixedHosts: [{ variable: 'REDIS_URL', host }, { host }] }],
+  });
+});
+
 test('an empty page of deployments is not the end of the list', async () => {
   const { port } = answering(
     'ListServiceDeployments',

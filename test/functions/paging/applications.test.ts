@@ -3,7 +3,7 @@ import { stating } from '../../../functions/contract/advice.ts';
 import { withApplications } from '../../../functions/paging/pages/applications.ts';
 import type { Page } from '../../../functions/paging/pages/page.ts';
 import { messageOf } from '../../support/printed.ts';
-import { config, configWith, east, instant, now, west } from '../../support/sessions.ts';
+import { config, configWith, east, instant, now, sessions, west } from '../../support/sessions.ts';
 
 const web = { cluster: 'production', service: 'web' };
 const listing = configWith({ ecsServices: { [east]: [], [west]: [web, { ...web, service: 'worker' }] } });
@@ -44,3 +44,13 @@ test('a dry run and a request for approval name the services, and the end of an 
 test.each(['over', 'held'] as const)('another page of the kind %s stays as it is', (kind) =>
   expect(withApplications({ ...page, kind }, listing)).toEqual({ ...page, kind }),
 );
+
+test('a move that helps no listed service is warned of before, and its first line says so afterwards', () => {
+  const network = Object.fromEntries(
+    Object.entries(sessions.network).map(([region, each]) => [region, { ...each, reachesOthers: false }]),
+  );
+  const apart = configWith({ ecsServices: { [east]: [web] }, network });
+  for (const kind of ['dryRun', 'question'] as const)
+    expect(bodyOf({ kind }, apart)).toContain('A move to us-west-2 may help no listed ECS service');
+  expect(bodyOf({}, apart)).toMatch(/^Clients are served: it takes writes\. No listed ECS service is known to use/);
+});

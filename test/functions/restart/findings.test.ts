@@ -1,25 +1,35 @@
 import { expect, test } from '@jest/globals';
 import { findingsOf, type Inspection } from '../../../functions/restart/findings.ts';
-import type { ContainerView, ServiceView } from '../../../functions/restart-ports.ts';
-import { answer, aService, noAnswer, web } from './fixtures.ts';
+import type { ServiceView } from '../../../functions/restart-ports.ts';
+import { anInspection, answer, aPublication, aService, container, deployed, hostOf, noAnswer } from './fixtures.ts';
 
 const host = '/failover/sessions/primary';
 const arn = (region: string, account = '111122223333') => `arn:aws:ssm:${region}:${account}:parameter${host}`;
-const container = (parts: Partial<ContainerView> = {}) => ({
-  containers: answer([{ name: 'web', image: 'registry:5000/web:1.2', reads: [host], ...parts }]),
-});
 const service = (parts: Partial<ServiceView>) => ({ read: answer(aService(parts)) });
+const reading = (...members: string[]) => container({ reads: members.map((each) => `/failover/sessions/${each}`) });
+const serverless = { publications: [aPublication({}, ['configuration'])] };
+const failing = [deployed(0, { rollout: 'IN_PROGRESS', running: 0, failed: 3 }), deployed(-9, { isPrimary: false })];
 
-const found = (parts: Partial<Inspection>, withIam: string[] = []) =>
-  findingsOf(
-    { service: web, ...service({}), ...container(), ...parts },
-    { account: '111122223333', region: 'us-west-2', withIam },
-  ).map(({ reason, detail }) => `${reason}: ${detail}`);
+const found = (parts: Partial<Inspection>) =>
+  findingsOf(anInspection(parts)).map(({ reason, detail }) => `${reason}: ${detail}`);
 
 test.each<[string, Partial<Inspection>]>([
   ['reads the host by name', {}],
   ['reads the host by its ARN', container({ reads: [arn('us-west-2')] })],
-  ['reads the host of cluster mode', container({ reads: ['/failover/sessions/configuration'] })],
+  ['reads the host of cluster mode', { ...reading('configuration'), ...serverless }],
+  ['reads only the host of the readers', reading('reader')],
+  ['reads the URL', reading('url')],
+  ['reads the address of a serverless cache', { ...reading('address'), ...serverless }],
+  ['reads a host before any is published', { publications: [aPublication({ host: undefined })] }],
+  [
+    'has a fixed host of another cache',
+    container({ fixedHosts: [{ host: hostOf('usw2').replace('sessions', 'carts') }] }),
+  ],
+  [
+    'has gone back from a release that failed',
+    service({ deployments: failing.map((each) => ({ ...each, isPrimary: !each.isPrimary })) }),
+  ],
+  ['was scaled to zero after a release that failed', service({ desired: 0, deployments: failing })],
   ['reads the whole endpoint', container({ reads: ['/failover/sessions/endpoint'] })],
   ['has a digest beside the tag latest', container({ image: 'web:latest@sha256:0a' })],
   ['can stop one of two tasks', service({ minimumHealthyPercent: 50, maximumPercent: 100 })],
@@ -43,18 +53,40 @@ test.each<[RegExp, Partial<Inspection>]>([
     { read: { outcome: 'refused', code: 'AccessDeniedException', detail: 'no' } },
   ],
   [/^CheckFailed.*cannot be read/, { read: noAnswer }],
-  [/^CheckFailed.*cannot be read/, { containers: noAnswer }],
+  [/^CheckFailed.*cannot be read/, { definition: noAnswer }],
+  [/^CheckFailed.*names no task definition/, { definition: undefined }],
+  [/^RestartWouldFail.*cannot start the tasks of its newest deployment/, service({ deployments: failing })],
+  [/^RestartWouldFail.*cannot start the tasks/, service({ deployments: [deployed(0, { rollout: 'FAILED' })] })],
+  [
+    /^RestartRisky.*fixed host of sessions in QUEUE_URL of its container web/,
+    container({ fixedHosts: [{ variable: 'QUEUE_URL', host: hostOf('usw2') }] }),
+  ],
+  [
+    /^RestartRisky.*fixed host of sessions in the command of/,
+    container({ fixedHosts: [{ host: hostOf('use1') }, { host: hostOf('usw2') }] }),
+  ],
+  [
+    /^RestartRisky.*reads \/failover\/sessions\/reader, which sessions does not publish/,
+    { ...reading('url', 'reader'), ...serverless },
+  ],
+  [/^RestartRisky.*PAUSE/, service({ hasPauseHook: true })],
   [/^RestartRisky.*newest web:latest in its container web/, container({ image: 'web:latest' })],
   [/^RestartRisky.*newest registry:5000\/web /, container({ image: 'registry:5000/web' })],
   [/^RestartRisky.*strategy LINEAR/, service({ strategy: 'LINEAR', maximumPercent: 100 })],
   [/^RestartRisky.*daemon/, service({ isDaemon: true, maximumPercent: 100 })],
-  [/^RestartRisky.*alarms errors/, { ...service({ rollbackAlarms: ['errors'] }), containers: undefined }],
+  [/^RestartRisky.*alarms errors/, service({ rollbackAlarms: ['errors'] })],
 ])('%s', (words, parts) => expect(found(parts)).toEqual([expect.stringMatching(words)]));
 
+test('a parameter that the cache does not publish does not count, and the remedy names only those that it has', () =>
+  expect(found({ ...reading('primary'), ...serverless })).toEqual([
+    expect.stringMatching(/^RestartWouldFail.*add \/failover\/sessions\/configuration or \/failover\/sessions\/url to/),
+    expect.stringMatching(/^RestartRisky.*reads \/failover\/sessions\/primary/),
+  ]));
+
 test('with an IAM login, a service needs the id and the Region of the cluster too', () => {
-  const reads = [host, '/failover/sessions/region'];
-  expect(found(container({ reads }), ['sessions'])).toEqual([
+  const iam = { publications: [aPublication({ hasIamLogin: true })] };
+  expect(found({ ...reading('primary', 'region'), ...iam })).toEqual([
     expect.stringMatching(/^RestartRisky.*does not read \/failover\/sessions\/cluster-id:/),
   ]);
-  expect(found(container({ reads: [...reads, '/failover/sessions/cluster-id'] }), ['sessions'])).toEqual([]);
+  expect(found({ ...reading('primary', 'region', 'cluster-id'), ...iam })).toEqual([]);
 });

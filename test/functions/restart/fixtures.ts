@@ -1,5 +1,7 @@
 import type { Restart, RestartNote } from '../../../functions/contract/restarts.ts';
-import type { DeploymentView, ServiceView } from '../../../functions/restart-ports.ts';
+import type { Inspection } from '../../../functions/restart/findings.ts';
+import type { Publication } from '../../../functions/restart/task-definition.ts';
+import type { ContainerView, DeploymentView, ServiceView } from '../../../functions/restart-ports.ts';
 import { instant, now } from '../../support/sessions.ts';
 
 /** The time `seconds` after the change of host. */
@@ -47,9 +49,42 @@ export const aService = (parts: Partial<ServiceView> = {}): ServiceView => ({
   taskDefinition: 'web:1',
   controller: 'ECS',
   strategy: 'ROLLING',
+  hasPauseHook: false,
   isDaemon: false,
   minimumHealthyPercent: 100,
   maximumPercent: 200,
   rollbackAlarms: [],
+  ...parts,
+});
+
+/** Both Regions use the id `sessions`. */
+export const hostOf = (code: string) => `master.sessions.abc123.${code}.cache.amazonaws.com`;
+
+/** `sessions` without cluster mode, in us-west-2. */
+export const aPublication = (parts: Partial<Publication> = {}, members = ['primary', 'reader']): Publication => ({
+  cache: 'sessions',
+  host: { address: `${hostOf('usw2')}:6379`, members, changedAt: at(0), publishedAt: at(0) },
+  ids: ['sessions'],
+  hasIamLogin: false,
+  ...parts,
+});
+
+/** A task definition with one container, which reads the host. */
+export const container = (parts: Partial<ContainerView> = {}) => ({
+  definition: answer({
+    containers: [
+      { name: 'web', image: 'registry:5000/web:1.2', reads: ['/failover/sessions/primary'], fixedHosts: [], ...parts },
+    ],
+    account: '111122223333',
+    region: 'us-west-2',
+  }),
+});
+
+export const anInspection = (parts: Partial<Inspection> = {}): Inspection => ({
+  service: web,
+  region: 'us-west-2',
+  read: answer(aService()),
+  ...container(),
+  publications: [aPublication()],
   ...parts,
 });

@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
 import type { ServiceNote } from '../../../functions/contract/restarts.ts';
-import { isSettled, problemPage, problemsOf, type Subject } from '../../../functions/restart/pages.ts';
+import { followPage, isSettled, problemPage, problemsOf, type Subject } from '../../../functions/restart/pages.ts';
 import { messageOf } from '../../support/printed.ts';
-import { west } from '../../support/sessions.ts';
+import { east, west } from '../../support/sessions.ts';
 import { aNote, aRestart, web } from './fixtures.ts';
 
 const shared = { ...web, caches: ['sessions', 'carts'] } as const;
@@ -40,3 +40,29 @@ test('the findings of a service share one page, which a stuck restart mutes', ()
 
 test('a service that was listed after the change does not hold back the page that the others follow', () =>
   expect(isSettled(subjectOf('sessions', { restart: aRestart({ state: 'follows' }) }))).toBe(true));
+
+const followed = { restart: aRestart({ state: 'follows' }) };
+const followBody = (noted: ServiceNote, parts: Partial<Subject> = {}) => {
+  const { subject, body } = messageOf(
+    followPage({ ...subjectOf('sessions', noted), services: [shared], ...parts }, []),
+  );
+  return `${subject}\n${body}`;
+};
+
+test.each<[ServiceNote, RegExp]>([
+  [followed, /services follow\n.* follow: no old task is left\.\nCheck/],
+  [{ ...followed, isIdle: true }, /services have no tasks\n.* have no tasks\.\nScale them up/],
+  [{ ...followed, otherHost: 'X has it' }, /services follow\n.*also has a fixed host.*, but X has it\./s],
+])('the first line of the page after a rollout says what is left: %#', (noted, words) =>
+  expect(followBody(noted)).toMatch(words),
+);
+
+test('both pages of a rollout name the path that the configuration lacks', () => {
+  const path = /names no path there from us-west-2 \(reachesOthers\)/;
+  const subject = { ...subjectOf('sessions', stuckBy('sessions')), noPathTo: east };
+  expect(problemsOf(subject).map((each) => messageOf(problemPage(subject, each)).body)).toEqual([
+    expect.stringMatching(path),
+  ]);
+  expect(followBody(followed, { noPathTo: east })).toMatch(path);
+  expect(followBody(followed, { noPathTo: east })).toMatch(/is left\. They may be unable to reach it in us-east-1/);
+});

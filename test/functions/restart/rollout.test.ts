@@ -8,7 +8,7 @@ const old = deployed(-3600, { isPrimary: false });
 const going = { rollout: 'IN_PROGRESS' };
 
 const verdictOf = ({ state, stuck }: Restart) => stuck?.reason ?? state;
-const look = (deployments: readonly DeploymentView[], second: number, unread?: string) =>
+const look = (deployments: readonly DeploymentView[], second: number, unread: string[] = []) =>
   judged(aRestart({ deployment: 'ours' }), { read: answer(aService({ deployments })), unread, now: after(second) });
 
 test.each<[string, DeploymentView[], number, string]>([
@@ -44,7 +44,7 @@ test('a stuck rollout stays rolling, with its progress and the reason of ECS', (
   }));
 
 test('a service that does not read the host never follows, however well its rollout ends', () =>
-  expect(verdictOf(look([deployed(0)], 60, 'sessions'))).toBe('HostNotRead'));
+  expect(verdictOf(look([deployed(0)], 60, ['sessions']))).toBe('HostNotRead'));
 
 const draining = aService({ desired: 0, tasks: 0, deployments: [deployed(0), old] });
 const stuck = aRestart({ stuck: { reason: 'RolledBack', detail: 'd' }, progress: 'p' });
@@ -57,12 +57,71 @@ test.each([
   ['still cannot be read', aRestart(), noAnswer, 900, 'Stalled'],
   ['was stuck, and cannot be read', stuck, noAnswer, 60, 'RolledBack'],
 ])('a service that %s', (_, restart, read, second, verdict) =>
-  expect(verdictOf(judged(restart, { read, unread: undefined, now: after(second) }))).toBe(verdict),
+  expect(verdictOf(judged(restart, { read, unread: [], now: after(second) }))).toBe(verdict),
 );
 
 test('a stuck service follows once people have deployed it', () => {
   const read = answer(aService({ deployments: [deployed(1000)] }));
-  expect(judged(stuck, { read, unread: undefined, now: after(1200) })).toEqual(
-    aRestart({ state: 'follows', at: at(1200) }),
-  );
+  expect(judged(stuck, { read, unread: [], now: after(1200) })).toEqual(aRestart({ state: 'follows', at: at(1200) }));
 });
+
+const again = (restart: Restart, deployments: DeploymentView[], second: number, unread: string[] | undefined) =>
+  judged(restart, { read: answer(aService({ deployments })), unread, now: after(second) });
+
+test('a deployment that repairs a stuck restart gets 15 minutes of its own', () => {
+  const repair = [deployed(1200, going), old];
+  const begun = again(stuck, repair, 1290, []);
+  expect([begun, again(begun, repair, 2099, []), again(begun, repair, 2100, [])].map(verdictOf)).toEqual([
+    'rolling',
+    'rolling',
+    'Stalled',
+  ]);
+});
+
+test('a release during the rollout does not put off the page', () =>
+  expect(verdictOf(again(aRestart(), [deployed(800, going), old], 900, []))).toBe('Stalled'));
+
+test('a stalled rollout names a hook that waits for a person', () => {
+  const read = answer(aService({ hasPauseHook: true, deployments: [deployed(0, going), old] }));
+  expect(judged(aRestart(), { read, unread: [], now: after(900) }).stuck?.detail).toContain('PAUSE hook');
+});
+
+test('no service follows while its task definition cannot be read, and what is known stays', () => {
+  const verdicts = [aRestart(), stuck].map((each) => verdictOf(again(each, [deployed(0)], 60, undefined)));
+  expect(verdicts).toEqual(['rolling', 'RolledBack']);
+});
+
+const followed = aRestart({ state: 'follows', at: at(200) });
+
+test.each([
+  ['still reads the host', answer(aService()), []],
+  ['has a task definition that cannot be read', answer(aService()), undefined],
+  ['cannot be read', noAnswer, undefined],
+  ['has lost the host, but has no tasks', answer(aService({ desired: 0, tasks: 0 })), ['sessions']],
+])('a service that has followed, and %s, stays as it is', (_, read, unread) =>
+  expect(judged(followed, { read, unread, now: after(5000) })).toBe(followed),
+);
+
+test('a restart that waits for its call is not judged', () => {
+  const due = aRestart({ state: 'due' });
+  expect(again(due, [deployed(-9)], 5, ['sessions'])).toBe(due);
+});
+
+test('a service that loses the host later is stuck, and follows only when no task of that release is left', () => {
+  const reverted = again(followed, [deployed(5000)], 5060, ['sessions']);
+  expect(verdictOf(reverted)).toBe('HostNotRead');
+  const repaired = again(
+    reverted,
+    [deployed(9000, { ...going, running: 1 }), deployed(5000, { isPrimary: false })],
+    9060,
+    [],
+  );
+  expect([verdictOf(repaired), repaired.progress]).toEqual(['rolling', 'new tasks: 1 of 2, old tasks: 2']);
+  // The report of the move keeps its time.
+  expect(again(repaired, [deployed(9000)], 9200, [])).toEqual(followed);
+});
+
+test('the rollback of such a release ends it too, also to a deployment that had no tasks at the move', () =>
+  expect(again(again(followed, [deployed(5000, going), old], 5060, ['sessions']), [deployed(-3600)], 5200, [])).toEqual(
+    followed,
+  ));

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { Restart, RestartNote } from '../../../functions/contract/restarts.ts';
 import type { CallResult } from '../../../functions/ports.ts';
-import { lineOf, statesIn } from '../../../functions/restart/service-state.ts';
+import { lineOf, stateOfService, statesIn } from '../../../functions/restart/service-state.ts';
 import { recordOf } from '../../support/readings.ts';
 import { east, endpointOf, west } from '../../support/sessions.ts';
 import { after, aNote, answer, aRestart, at, noAnswer, web } from './fixtures.ts';
@@ -40,3 +40,17 @@ test.each<[string, CallResult<RestartNote | undefined>]>([
 
 test('without a published host, nothing is known', () =>
   expect(linesOf(noted(west, { state: 'follows' }), [])).toEqual([expect.stringContaining('is not known to follow')]));
+
+test('the state of a service without tasks stays, and its findings come with it', () => {
+  const findings = [{ reason: 'RestartRisky', detail: 'why' }];
+  const note = answer({ ...noted(west).value, services: { 'production/web': { isIdle: true as const, findings } } });
+  const regions = [{ region: east, services: [web], note }];
+  expect(statesIn({ regions, published: recordOf(west, 2), now: after(0) })).toMatchObject([
+    { state: 'unchanged', detail: 'it has no tasks', isIdle: true, findings },
+  ]);
+});
+
+test('a fixed host does not hide why a service is stuck', () => {
+  const restart = aRestart({ stuck: { reason: 'Stalled', detail: 'why' } });
+  expect(stateOfService({ restart, otherHost: 'X has it' })).toEqual({ state: 'stuck', detail: 'why' });
+});

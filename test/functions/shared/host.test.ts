@@ -1,4 +1,5 @@
-import { groupIdOf, hostsIn } from '../../../functions/shared/host.ts';
+import { expect, test } from '@jest/globals';
+import { groupIdOf, hostsIn, isHostOfCluster } from '../../../functions/shared/host.ts';
 
 const host = 'master.carts.abc123.use1.cache.amazonaws.com';
 const isOfCache = (name: string) => groupIdOf(name) !== undefined;
@@ -13,6 +14,22 @@ test.each([
   `--redis-host=${host}`,
 ])('the host is found in %s, and nothing else of the text', (text) => {
   expect(hostsIn(text, isOfCache)).toEqual([host]);
+});
+
+test.each([
+  ['master.carts.abc123.use1', true],
+  ['replica.carts.abc123.use1', true],
+  ['clustercfg.carts.abc123.use1', true],
+  ['carts.abc123.ng.0001.use1', true],
+  ['carts-ro.abc123.ng.0001.use1', true],
+  ['carts-002.abc123.0001.use1', true],
+  ['carts-0001-002.carts.abc123.use1', true],
+  ['carts-x1y2z3.serverless.use1', true],
+  ['master.carts-b.abc123.use1', false],
+  ['old-carts.abc123.ng.0001.use1', false],
+])('%s is a host of the cluster carts: %s', (name, isSo) => {
+  expect(isHostOfCluster('carts', `${name}.cache.amazonaws.com`)).toBe(isSo);
+  expect(isHostOfCluster('carts', `${name}.example.com`)).toBe(false);
 });
 
 test('a longer name that contains the host is another host', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { noteRequest, type RestartNote } from '../../../../functions/contract/restarts.ts';
+import { type Host, noteRequest, type RestartNote } from '../../../../functions/contract/restarts.ts';
 import { restart } from '../../../../functions/handlers/restart.ts';
 import type { CallResult, Parameters } from '../../../../functions/ports.ts';
 import { publishParameter } from '../../../../functions/publication/io/parameter.ts';
@@ -22,13 +22,14 @@ const watching = async (...names: string[]) => {
     config: listed(...names),
     installation: 'first',
     calls: [] as string[],
+    reads: ['/failover/sessions/primary'],
     /** The version that a read of the endpoint parameter still shows, such as `:1`. */
     lag: '',
     refusal: undefined as CallResult<never> | undefined,
   };
   const ecs: Ecs = {
     read: async ({ service }) => answer(services.get(service)),
-    readContainers: async () => answer([{ name: 'app', image: 'app:1', reads: ['/failover/sessions/primary'] }]),
+    readContainers: async () => answer([{ name: 'app', image: 'app:1', reads: world.reads, fixedHosts: [] }]),
     wasDeployedSince: async () => answer(false),
     restart: async ({ service }) => {
       world.calls.push(service);
@@ -80,7 +81,7 @@ const watching = async (...names: string[]) => {
     services.set(name, aService({ deployments: [deployed((reality.now - now) / 1000)] }));
   // The setting was just turned on, so there are no plain parameters yet.
   await pass();
-  return { world, ports, parameters, reality, pages, services, pass, minutes, publish, finish };
+  return { world, ports, parameters, reality, pages, services, pass, minutes, publish, finish, restartJournal };
 };
 
 const event = { detail: { name: '/failover/sessions/primary' } };
@@ -215,6 +216,59 @@ test('a rollback wakes people and is not forced again, and its repair resolves t
   finish('web');
   await minutes(5);
   expect(pages.map(({ pager }) => pager.resolves)).toEqual([[], [pages[0]?.pager.opens?.key]]);
+});
+
+test('a task definition that loses the host after a move wakes people in the next pass, and restarts nothing', async () => {
+  const { world, pages, minutes, publish, finish } = await watching('web');
+  await publish(west, 2);
+  await minutes(1);
+  finish('web');
+  await minutes(100);
+  const { reads } = world;
+  world.reads = [];
+  await minutes(1);
+  expect(pages[1]?.body).toMatch(/does not follow.*\nDeploy a task definition that reads the host.*HostNotRead/s);
+  world.reads = reads;
+  finish('web');
+  await minutes(4);
+  expect([world.calls, pages.length, pages[2]?.pager.resolves]).toEqual([['web'], 3, [pages[1]?.pager.opens?.key]]);
+});
+
+test.each(['before', 'after'])(
+  'an old deployment that a rollback renews %s the call is not taken for a new one',
+  async (when) => {
+    const { world, pages, services, reality, pass, minutes, publish } = await watching('web');
+    await publish(west, 2);
+    if (when === 'after') await pass(event);
+    services.set('web', aService({ deployments: [{ ...deployed(-3600), createdAt: new Date(reality.now + 1000) }] }));
+    await minutes(4);
+    expect([world.calls, subjectsOf(pages)]).toEqual([
+      ['web'],
+      ['DIFFERENCE: sessions in us-west-2: RestartStuck web'],
+    ]);
+  },
+);
+
+test('so is one that was created since the last check', async () => {
+  const { pages, services, reality, pass, minutes, publish } = await watching('web');
+  services.set('web', aService({ deployments: [deployed(-5)] }));
+  await publish(west, 2);
+  await pass(event);
+  services.set('web', aService({ deployments: [{ ...deployed(-5), createdAt: new Date(reality.now + 1000) }] }));
+  await minutes(4);
+  expect(subjectsOf(pages)).toEqual(['DIFFERENCE: sessions in us-west-2: RestartStuck web']);
+});
+
+test('a note of release 0.5.0 is completed by the next pass, which restarts nothing', async () => {
+  const { world, restartJournal, minutes, publish } = await watching('web');
+  await publish(east, 2);
+  await minutes(1);
+  const { note, revision } = (await restartJournal.read()) as { note: RestartNote; revision: string };
+  const { region, members, ...released } = note.hosts.sessions as Host;
+  await restartJournal.replace({ ...note, hosts: { sessions: released }, services: {} }, revision);
+  await minutes(1);
+  expect([region, members]).toEqual([east, expect.arrayContaining(['primary'])]);
+  expect([world.calls, (await restartJournal.read())?.note.hosts]).toEqual([[], note.hosts]);
 });
 
 test('the next stuck restart has an incident of its own', async () => {

@@ -1,0 +1,62 @@
+import { expect, test } from '@jest/globals';
+import type { ServiceNote } from '../../../functions/contract/restarts.ts';
+import type { Inspection } from '../../../functions/restart/findings.ts';
+import { inspected, restartAfter } from '../../../functions/restart/inspected.ts';
+import {
+  after,
+  anInspection,
+  answer,
+  aPublication,
+  aRestart,
+  aService,
+  at,
+  container,
+  deployed,
+  hostOf,
+  noAnswer,
+} from './fixtures.ts';
+
+const fixed = (code: string, reads: string[] = []) =>
+  container({ reads, fixedHosts: [{ variable: 'REDIS_URL', host: hostOf(code) }] });
+const verdictOf = (parts: Partial<Inspection>, noted: ServiceNote = {}) => {
+  const { state, stuck } = restartAfter(
+    { restart: aRestart({ state: 'follows' }), ...noted },
+    { ...anInspection(parts), now: after(600) },
+  );
+  return stuck?.reason ?? state;
+};
+const both = { publications: [aPublication(), aPublication({ cache: 'carts', ids: ['carts'] })] };
+
+test.each<[string, Partial<Inspection>, string]>([
+  ['has no host that ECS shows', container({ reads: [] }), 'HostNotRead'],
+  ['has the old host, of a cluster with the same id', fixed('use1'), 'HostNotRead'],
+  [
+    'reads a parameter that is left from the old cluster',
+    { publications: [aPublication({}, ['configuration'])] },
+    'HostNotRead',
+  ],
+  ['has the new host written out', fixed('usw2'), 'follows'],
+  ['has its local replica beside the parameter', fixed('use1', ['/failover/sessions/url']), 'follows'],
+  ['does not read another cache, which has not moved', both, 'follows'],
+  ['cannot be read', { read: noAnswer, definition: undefined }, 'follows'],
+])('after a move, a service that %s', (_, parts, verdict) => expect(verdictOf(parts)).toBe(verdict));
+
+test('a service must also keep the host of a cache that moved before its last restart', () =>
+  expect(verdictOf(both, { earlier: [aRestart({ caches: ['carts'] })] })).toBe('HostNotRead'));
+
+const renewed = { read: answer(aService({ deployments: [deployed(300, { id: 'old' })] })) };
+
+test('a deployment keeps its first date, and is forgotten once ECS no longer shows it', () => {
+  const deployments = { old: at(-3600), ours: at(0) };
+  expect(verdictOf(renewed, { restart: aRestart(), deployments })).toBe('RolledBack');
+  expect(inspected({ deployments }, anInspection(renewed)).deployments).toEqual({ old: at(-3600) });
+});
+
+test('the note says that a service has no tasks or another host, for as long as that is so or cannot be read', () => {
+  const idle = { read: answer(aService({ desired: 0, tasks: 0 })) };
+  const noted = inspected(undefined, anInspection({ ...idle, ...fixed('use1') }));
+  const found = { isIdle: true, otherHost: `REDIS_URL of its container web has the fixed host ${hostOf('use1')}` };
+  expect(noted).toMatchObject(found);
+  expect(inspected(noted, anInspection({ read: noAnswer, definition: undefined }))).toMatchObject(found);
+  expect(Object.keys(inspected(noted, anInspection(fixed('usw2'))))).toEqual(['deployments', 'findings']);
+});
