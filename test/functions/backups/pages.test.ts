@@ -399,3 +399,20 @@ test('an open incident of such a return does not swallow that of the next one', 
 test('a move of clients resolves each incident of the outage, also one that woke people again', () => {
   expect(cacheFollowsPage(left(1, 1)).ends).toEqual(['ALARM', 'ALARM/again']);
 });
+
+test('before a restore that may help no listed service, the page of the outage and the dry run say so', () => {
+  const listing = (...regions: string[]) =>
+    ({
+      ...catalog,
+      network: { [home]: { reachesOthers: true }, [away]: { reachesOthers: true } },
+      ecsServices: Object.fromEntries(regions.map((region) => [region, [{ cluster: 'production', service: 'web' }]])),
+    }) as typeof catalog;
+  const warned = (cache: typeof catalog, isRegionSilent: boolean) =>
+    [
+      cacheDownPage({ ...answering({ isRegionSilent }), cache }),
+      ending({ ...dryRun, ...inUse(isRegionSilent ? 'unseen' : 'dead') }, {}, cache),
+    ].map((page) => messageOf(page).body.includes('A move to us-west-2 may help no listed ECS service'));
+  expect(warned(listing(home), true)).toEqual([true, true]);
+  expect(warned(listing(home), false)).toEqual([false, false]);
+  expect(warned(listing(home, away), true)).toEqual([false, false]);
+});
