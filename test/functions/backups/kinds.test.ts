@@ -189,7 +189,7 @@ test('the long id of a lone node is found once the node is gone', () => {
 
 test('the page of an outage offers a dry run instead of deleting a serverless cache that no restore made', () => {
   const seen = { name: 'catalog', cache: serverless, here: home, published: home, refuge: home, id: atHome.id, now };
-  const beside = { ...seen, inUse: a.spare, held: a.counted(home, 500), ifItLasts: 'Then' };
+  const beside = { ...seen, inUse: a.spare, held: a.counted(home, 500), ifItLasts: 'Then', availability: {} };
   const adviceOn = (unused: object) => JSON.stringify(guidanceFor('CompareClusters', { ...beside, unused } as never));
   expect(adviceOn(original)).not.toMatch(/delet/i);
   expect(adviceOn({ ...original, backup: 'older' })).toContain('delete-serverless-cache');
@@ -308,7 +308,7 @@ test.each([
   [{ status: 'create-failed' }, 0],
 ])('the page of an outage has the deletion of a cluster %j: %i', (unused, count) => {
   const seen = { name: 'catalog', cache: serverless, published: home, refuge: home, id: a.spare.id, unused };
-  expect(guidanceFor('ClearRefuge', seen as never).commands).toHaveLength(count);
+  expect(guidanceFor('ClearRefuge', { ...seen, availability: {} } as never).commands).toHaveLength(count);
 });
 
 test.each([
