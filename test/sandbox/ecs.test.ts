@@ -56,6 +56,19 @@ test('tasks keep their host until a deployment, whose tasks start before the old
   expect(await deployments()).toMatchObject([{ rolloutState: 'COMPLETED', runningCount: 2 }]);
 });
 
+test("the lists have only their own Region's clusters and services, ten services to a page", async () => {
+  const { ecs } = await setUp();
+  for (let count = 1; count <= 10; count++) ecs.putService({ ...web, service: `worker-${count}` });
+  ecs.putService({ ...web, region: 'us-east-1', cluster: 'east' });
+  const call = callService(ecs.service, web.region);
+  const arn = 'arn:aws:ecs:us-west-2:111122223333';
+  expect(await call('ListClusters', {})).toEqual({ clusterArns: [`${arn}:cluster/production`] });
+  const { nextToken } = await call('ListServices', { cluster: 'production' });
+  expect(await call('ListServices', { cluster: 'production', nextToken })).toEqual({
+    serviceArns: [`${arn}:service/production/worker-10`],
+  });
+});
+
 test('reads show a new deployment only after their lag', async () => {
   const { force, pass, deployments, rollouts } = await setUp();
   await force();

@@ -3,8 +3,12 @@ import type {
   DescribeServicesResponse,
   DescribeTaskDefinitionRequest,
   DescribeTaskDefinitionResponse,
+  ListClustersRequest,
+  ListClustersResponse,
   ListServiceDeploymentsRequest,
   ListServiceDeploymentsResponse,
+  ListServicesRequest,
+  ListServicesResponse,
   UpdateServiceRequest,
   UpdateServiceResponse,
 } from '@aws-sdk/client-ecs';
@@ -34,6 +38,8 @@ export const clusterKey = (region: string, cluster: string): string => `${region
 export const operationsOf = (clusters: Clusters): Service['operations'] => ({
   DescribeServices: (request: DescribeServicesRequest, call: Call) => describe(clusters, request, call),
   DescribeTaskDefinition: (request: DescribeTaskDefinitionRequest, call: Call) => definition(clusters, request, call),
+  ListClusters: (request: ListClustersRequest, call: Call) => listClusters(clusters, request, call),
+  ListServices: (request: ListServicesRequest, call: Call) => listServices(clusters, request, call),
   ListServiceDeployments: (request: ListServiceDeploymentsRequest, call: Call) =>
     listDeployments(find(clusters, request, call), request),
   UpdateService: (request: UpdateServiceRequest, call: Call) => update(find(clusters, request, call), request, call),
@@ -71,15 +77,37 @@ const definition = (
   return { taskDefinition: toTaskDefinition(found.at, found.state) };
 };
 
+const listClusters = (clusters: Clusters, request: ListClustersRequest, call: Call): ListClustersResponse => {
+  const prefix = clusterKey(call.region, '');
+  const arns = [...clusters.keys()]
+    .filter((key) => key.startsWith(prefix))
+    .map((key) => `arn:aws:ecs:${call.region}:${call.account}:cluster/${key.slice(prefix.length)}`);
+  const { items: clusterArns, ...next } = pageOf(arns, request, 100);
+  return { clusterArns, ...next };
+};
+
+const listServices = (clusters: Clusters, request: ListServicesRequest, call: Call): ListServicesResponse => {
+  const arns = [...servicesIn(clusters, request, call).values()].map(({ at }) => serviceArn(at));
+  const { items: serviceArns, ...next } = pageOf(arns, request, 10);
+  return { serviceArns, ...next };
+};
+
+const pageOf = <Item>(all: readonly Item[], { maxResults, nextToken = '0' }: ListClustersRequest, usual: number) => {
+  const size = maxResults ?? usual;
+  if (size < 1 || size > 100) throw invalid('maxResults must be from 1 to 100.');
+  const end = Number(nextToken) + size;
+  return { items: all.slice(Number(nextToken), end), ...(end < all.length && { nextToken: String(end) }) };
+};
+
 const listDeployments = (
   { at, scheduler }: Registered,
-  { createdAt: { after, before } = {}, status, maxResults = 20, nextToken = '0' }: ListServiceDeploymentsRequest,
+  { createdAt: { after, before } = {}, status, ...paging }: ListServiceDeploymentsRequest,
 ): ListServiceDeploymentsResponse => {
   const all = toServiceDeployments(at, scheduler.visibleState)
     .filter(({ createdAt = new Date(0) }) => (!after || createdAt > after) && (!before || createdAt < before))
     .filter((each) => !status || status.some((wanted) => wanted === each.status));
-  const end = Number(nextToken) + maxResults;
-  return { serviceDeployments: all.slice(Number(nextToken), end), ...(end < all.length && { nextToken: String(end) }) };
+  const { items: serviceDeployments, ...next } = pageOf(all, paging, 20);
+  return { serviceDeployments, ...next };
 };
 
 const update = (
