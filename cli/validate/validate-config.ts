@@ -11,7 +11,7 @@ import { terminal } from '../terminal.ts';
 interface Findings {
   readonly synthesised: boolean;
   readonly problems: readonly string[];
-  /** Settings that are valid, but that not every way of deploying accepts. */
+  /** Settings that are valid, but that not every way of deploying accepts, or that page nobody. */
   readonly warnings: readonly string[];
   readonly notChecked: readonly string[];
 }
@@ -57,11 +57,12 @@ const read = async (
 };
 
 const checkStacks = async (config: Config): Promise<Findings> => {
-  const warnings = networksWithoutIds(config);
-  if (warnings.length > 0)
+  const withoutIds = networksWithoutIds(config);
+  const warnings = [...withoutIds, ...onPaging(config)];
+  if (withoutIds.length > 0)
     return { ...withoutStacks('Only your CDK app has their VPC, so run cdk synth there.'), warnings };
   const missingCdk = await whyNot(loadCdk());
-  if (missingCdk !== undefined) return withoutStacks(capital(missingCdk));
+  if (missingCdk !== undefined) return { ...withoutStacks(capital(missingCdk)), warnings };
   const problem = await whyNot(synthesise(config));
   return {
     synthesised: problem === undefined,
@@ -89,6 +90,14 @@ const withoutStacks = (remedy: string): Findings => ({
   warnings: [],
   notChecked: [`whether the stacks synthesise and fit AWS's size limits. ${remedy}`, theAccount],
 });
+
+/** Somebody may subscribe to the topic outside the configuration, so this is no mistake. */
+const onPaging = ({ pageTo, pager, chat }: Config): readonly string[] =>
+  pageTo.length > 0 || pager || chat
+    ? []
+    : [
+        'pageTo: is empty, and neither pager nor chat is set, so nobody would be paged. Add an address, unless you subscribe to the topic yourself: see docs/paging.md',
+      ];
 
 const networksWithoutIds = (config: Config): readonly string[] =>
   (['datastores', 'backups'] as const).flatMap((kind) =>

@@ -51,3 +51,18 @@ test('a network without ids is valid, with a warning, and the stacks are not che
 test('the configuration of another deployment is refused', async () => {
   expect(await validate(valid, '--deployment', 'trial')).toMatchObject({ status: 2, out: '' });
 });
+
+test.each([
+  ['nobody', {}, 1],
+  ['an address', { pageTo: ['on-call@example.com'] }, 0],
+  ['a pager', { pager: true }, 0],
+  ['a chat', { chat: true }, 0],
+])('a configuration that pages %s is valid, and only the first gets a warning', async (_, paging, warnings) => {
+  const config = JSON.stringify({ ...demo, pageTo: [], pager: false, chat: false, ...paging });
+  // Without the ids of a network, no time is spent on the stacks.
+  const { status, out } = await validate(config.replace(/"vpc".*?(?="reachesOthers")/, ''), '--json');
+  expect(status).toBe(0);
+  expect(JSON.parse(out).warnings.filter((line: string) => line.includes('nobody would be paged'))).toHaveLength(
+    warnings,
+  );
+});
