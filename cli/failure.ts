@@ -94,12 +94,19 @@ const denial = (text: string, place: Place): string => {
   return `the permission ${action} is missing in ${place.region}${resource === '*' ? '' : ` on ${resource}`}: ${whoHas(action, place)}`;
 };
 
+const managedPolicies: ReadonlyMap<string, string> = new Map([
+  ['elasticache', 'AmazonElastiCacheReadOnlyAccess'],
+  ['lambda', 'AWSLambda_ReadOnlyAccess'],
+  ['route53', 'AmazonRoute53ReadOnlyAccess'],
+]);
+
 const whoHas = (action: string, { isBeforeDeployment }: Place): string => {
   const inOutput = (output: string): string => `the policy in the output ${output} of the stack has it`;
   if (/^sts:/.test(action)) return "the role's trust policy must allow it, and so must the caller's own policy";
-  if (isBeforeDeployment && /^lambda:/.test(action)) return "AWS's policy AWSLambda_ReadOnlyAccess has it";
-  if (isBeforeDeployment)
-    return `AWS's policy ${/^route53:/.test(action) ? 'AmazonRoute53ReadOnlyAccess' : 'AmazonElastiCacheReadOnlyAccess'} has it`;
+  if (isBeforeDeployment) {
+    const policy = managedPolicies.get(action.replace(/:.*/, ''));
+    return policy ? `AWS's policy ${policy} has it` : 'docs/cli.md lists the permissions of gdf init';
+  }
   if (/^states:SendTask/.test(action)) return inOutput('ApproverPolicyArn');
   if (/^states:Start|^ssm:(Put|Delete)|^lambda:Invoke|^cloudwatch:Set/.test(action))
     return inOutput('OperatorPolicyArn');

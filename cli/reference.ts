@@ -36,6 +36,8 @@ not with \`NO_COLOR\`. Scripts should read \`--json\`, because the text may chan
 add the operators' or the approvers'. \`gdf init\` runs before those exist, and needs AWS's
 \`AmazonElastiCacheReadOnlyAccess\` and \`AmazonRoute53ReadOnlyAccess\`. With \`lambda:ListFunctions\` it sees what is
 deployed, with \`kms:DescribeKey\` the replica of a multi-Region key, and with \`ec2:DescribeSubnets\` the VPC of a serverless cache.
+With that and \`ec2:DescribeSecurityGroups\` it checks the security groups. To find your services, it needs \`ecs:ListClusters\`,
+\`ecs:ListServices\`, \`ecs:DescribeServices\` and \`ecs:DescribeTaskDefinition\`. If one of these is missing, it warns and still writes its file.
 
 **Completion:** \`source <(gdf complete zsh)\` or \`source <(gdf complete bash)\`.
 

@@ -5,6 +5,7 @@ import { UsageError } from '../usage-error.ts';
 const services = [
   'CloudWatch',
   'DynamoDB',
+  'ECS',
   'ElastiCache',
   'Lambda',
   'Route 53',

@@ -14,11 +14,9 @@ interface Lists {
 export const cachesIn = (region: Region, lists: Lists): Omit<RegionEstate, 'region' | 'globals'> => {
   const { groups, nodes = [], serverless = [], networks = [] } = lists;
   const lone = nodes.filter(({ ReplicationGroupId }) => !ReplicationGroupId);
-  const nodeOf = (group: ReplicationGroup) =>
-    nodes.find(({ ReplicationGroupId }) => ReplicationGroupId === group.ReplicationGroupId);
   return {
     clusters: [
-      ...groups.map((group) => ({ group, ...settingsOf(nodeOf(group), networks) })),
+      ...groups.map((group) => fromGroup(group, { nodes, networks })),
       ...lone.filter((node) => !isMemcached(node)).map((node) => fromNode(node, networks)),
       ...serverless.filter((cache) => !isMemcached(cache)).map((cache) => fromServerless(cache, networks)),
     ].map((cluster) => ({ region, ...cluster })),
@@ -32,6 +30,15 @@ export const cachesIn = (region: Region, lists: Lists): Omit<RegionEstate, 'regi
 };
 
 const isMemcached = ({ Engine }: CacheCluster | ServerlessCache): boolean => Engine?.toLowerCase() === 'memcached';
+
+const fromGroup = (
+  group: ReplicationGroup,
+  { nodes, networks }: { readonly nodes: readonly CacheCluster[]; readonly networks: readonly CacheSubnetGroup[] },
+): Omit<Cluster, 'region'> => {
+  const own = nodes.filter(({ ReplicationGroupId }) => ReplicationGroupId === group.ReplicationGroupId);
+  const nodeHosts = own.flatMap(({ CacheNodes = [] }) => CacheNodes.flatMap(({ Endpoint }) => Endpoint?.Address ?? []));
+  return { group, nodeHosts, ...settingsOf(own[0], networks) };
+};
 
 const fromNode = (node: CacheCluster, networks: readonly CacheSubnetGroup[]): Omit<Cluster, 'region'> => ({
   kind: 'node',

@@ -15,6 +15,8 @@ interface FoundInAccount {
   readonly records: readonly FoundRecord[];
   readonly caches?: readonly Surveyed[];
   readonly estates?: readonly RegionEstate[];
+  /** Whether the rules of every security group could be judged. */
+  readonly areRulesKnown?: boolean;
 }
 
 /** One line for each setting that AWS did not dictate, with the reason for its value. Pure. */
@@ -27,7 +29,7 @@ export const choicesIn = (config: ConfigInput, account: FoundInAccount): readonl
   config.fewerWakes
     ? 'fewerWakes: true and wakeOnCompositeAlarms: false, so that a pager wakes you less often'
     : 'fewerWakes and wakeOnCompositeAlarms: not set, because a configuration is deployed already. They change what wakes you',
-  "network: the functions run in the caches' own subnets and security groups. A group must allow the cache's port from itself (ingress) and to itself (egress); a cache's group often has no egress rule",
+  `network: the functions run in the caches' own subnets and security groups${account.areRulesKnown ? '' : ". gdf could not check every group. Each must allow the cache's port from itself (ingress) and to itself (egress); a cache's group often has no egress rule"}`,
 ];
 
 const onDatastores = (
@@ -37,10 +39,11 @@ const onDatastores = (
   witness === undefined
     ? `witness: none, because ${whyNoWitness(regions)}`
     : `witness: ${witness}, which has no member and accepts these credentials. It gets a small stack`,
-  ...Object.entries(datastores).flatMap(([name, { globalReplicationGroupId, preference, functionMemory }]) => {
+  ...Object.entries(datastores).flatMap(([name, { globalReplicationGroupId, preference, access, functionMemory }]) => {
     const clusters = clustersOf(found, globalReplicationGroupId);
     return [
       `preference: ${preference?.join(', ')}; the present primary comes last`,
+      ...onLogin(access.auth),
       ...(functionMemory ? [`functionMemory: ${functionMemory} MB, to read ${shardsOf(clusters)} shards in time`] : []),
       ...onRecords(chooseRecord(clusters, records)).map((line) => `dns: ${line}`),
     ].map((line) => `${name}.${line}`);
@@ -70,7 +73,6 @@ const onCache = (
     own.kmsKey && !abroad.kmsKey && 'a KMS key, as at home',
   ].filter(Boolean);
   const { reasons } = networkAbroad(cache, estates);
-  const auth = access?.auth ?? 'none';
   return [
     cluster.kind === 'node' && "kind: 'node', so a restore makes a replication group of one node, with another host",
     cluster.vpc !== '' &&
@@ -80,13 +82,19 @@ const onCache = (
     away && lacking.length > 0 && `restore.${away}: create or name ${lacking.join(', and ')}`,
     !spare.startsWith(idOf(cluster)) &&
       `restore.${cluster.region}.spare: ${spare}, because the first id leaves no room. Your policies must match both ids`,
-    auth !== 'none' &&
-      ('iam' in auth
-        ? 'access: IAM, because no user of the cache has a password. The user needs the commands in docs/deploy.md#permissions-in-the-cache'
-        : 'access: the cache needs a login. Keep it in Secrets Manager in both Regions, and fill in the ARNs'),
+    ...onLogin(access?.auth),
     functionMemory && `functionMemory: ${functionMemory} MB, to read ${shardsOf([cluster])} shards in time`,
     ...onRecords(chooseRecord([cluster], records)).map((line) => `dns: ${line}`),
   ].filter((line) => typeof line === 'string');
+};
+
+const onLogin = (auth: ConfigInput['datastores'][string]['access']['auth'] = 'none'): readonly string[] => {
+  if (auth === 'none') return [];
+  return 'iam' in auth
+    ? [
+        'access: IAM, because no user of the cache has a password. The user needs the commands in docs/deploy.md#permissions-in-the-cache',
+      ]
+    : ['access: the cache needs a login. Keep it in Secrets Manager in each Region, and fill in the ARNs'];
 };
 
 /** Settings that gdf cannot find in the account, and that most users want. */

@@ -1,10 +1,10 @@
-import type { User } from '@aws-sdk/client-elasticache';
 import type { ConfigInput } from '../../functions/contract/config.ts';
 import { toFillIn } from '../../functions/contract/placeholders.ts';
 import { functionMemoryFor } from '../../functions/readiness/function-memory.ts';
 import { idAbroad, idOf, spareOf } from './cache-names.ts';
 import { clusterModeOf, dnsOf, functionsNetwork, orToFillIn, shardsOf } from './compose-config.ts';
 import type { FoundRecord } from './find-record.ts';
+import { loginOf } from './login.ts';
 import { networkAbroad } from './network-abroad.ts';
 import type { Network, RegionEstate } from './read-estate.ts';
 import type { Surveyed } from './read-settings.ts';
@@ -55,7 +55,7 @@ export const composeBackups = (caches: readonly Surveyed[], { estates, records, 
         }),
         [away]: restoreOf(there, { ...settingsAbroad(cache), kind, spare: newId(away, (ids) => spareOf(id, ids)) }),
       },
-      access: { tls: cluster.group.TransitEncryptionEnabled === true, auth: loginOf(cache, [home, away]) },
+      access: { tls: cluster.group.TransitEncryptionEnabled === true, auth: loginOf([cache], [home, away]) },
       network: { [home]: networkOf(cluster), [away]: networkOf(there) },
       ...(functionMemory && { functionMemory }),
       dns: dnsOf([cluster], records),
@@ -92,22 +92,3 @@ const restoreOf = (
   ...(userGroup && { userGroups: [userGroup] }),
   ...(kmsKey && { kmsKey }),
 });
-
-/** ElastiCache does not know where a password is kept, nor which of several users is meant for the functions. */
-const loginOf = (
-  { cluster: { group }, users = [] }: Surveyed,
-  regions: readonly string[],
-): CacheInput['access']['auth'] => {
-  if (!group.AuthTokenEnabled && !group.UserGroupIds?.length) return 'none';
-  const enabled = users.filter(({ AccessString = '' }) => !AccessString.split(' ').includes('off'));
-  const withIam = enabled.filter(logsInBy('iam'));
-  if (withIam.length > 0 && !enabled.some(logsInBy('password')))
-    return { iam: { user: (withIam.length === 1 && withIam[0]?.UserId) || toFillIn } };
-  const isOpen = enabled.every(logsInBy('no-password')) && enabled.some(({ UserName }) => UserName === 'default');
-  return isOpen ? 'none' : { secret: Object.fromEntries(regions.map((region) => [region, toFillIn])) };
-};
-
-const logsInBy =
-  (type: string) =>
-  ({ Authentication }: User): boolean =>
-    Authentication?.Type?.startsWith(type) === true;

@@ -1,9 +1,11 @@
+import type { User } from '@aws-sdk/client-elasticache';
 import type { ConfigInput } from '../../functions/contract/config.ts';
 import { toFillIn } from '../../functions/contract/placeholders.ts';
 import { mostOfAFunction } from '../../functions/contract/unusable-values.ts';
 import { functionMemoryFor } from '../../functions/readiness/function-memory.ts';
 import { chooseRecord } from './choose-record.ts';
 import type { FoundRecord } from './find-record.ts';
+import { loginOf } from './login.ts';
 import type { Cluster, Network, RegionEstate } from './read-estate.ts';
 
 type DatastoreInput = ConfigInput['datastores'][string];
@@ -62,6 +64,8 @@ interface Surroundings {
   readonly all?: readonly Found[];
   readonly account: string;
   readonly records: readonly FoundRecord[];
+  /** The users of each member's user group, if they could be read. */
+  readonly users?: ReadonlyMap<Cluster, readonly User[] | undefined>;
   /** The Regions that listed their caches. Others may be disabled, or denied by a policy. */
   readonly answering?: readonly string[];
   /** Whether this deployment exists already. */
@@ -72,7 +76,16 @@ interface Surroundings {
 /** The configuration for these Global Datastores and `backups`, before it is validated. Pure. */
 export const composeConfig = (
   found: readonly Found[],
-  { name, all = found, account, records, answering = [], isDeployed = false, backups = {} }: Surroundings,
+  {
+    name,
+    all = found,
+    account,
+    records,
+    users = new Map(),
+    answering = [],
+    isDeployed = false,
+    backups = {},
+  }: Surroundings,
 ): ConfigInput => {
   const backedUp = Object.values(backups).flatMap(({ replicationGroups }) => Object.keys(replicationGroups));
   const regions = [...new Set([...regionsOf(found), ...backedUp])];
@@ -93,7 +106,7 @@ export const composeConfig = (
     pageTo: [],
     ...onCall,
     datastores: Object.fromEntries(
-      found.map((each) => [uniqueName(each, all), { ...datastoreOf(each, records), ...announcing }]),
+      found.map((each) => [uniqueName(each, all), { ...datastoreOf(each, { records, users }), ...announcing }]),
     ),
     ...(backedUp.length > 0 && { backups }),
   };
@@ -126,18 +139,24 @@ export const dnsOf = (clusters: readonly Cluster[], records: readonly FoundRecor
   return taken ? { zone: taken.zone, record: taken.record, ttl: Math.max(1, Math.min(taken.ttl, shortTtl)) } : 'none';
 };
 
-const datastoreOf = ({ id, clusters }: Found, records: readonly FoundRecord[]): DatastoreInput => {
+const datastoreOf = (
+  { id, clusters }: Found,
+  { records, users }: Required<Pick<Surroundings, 'records' | 'users'>>,
+): DatastoreInput => {
   const perRegion = <T>(value: (cluster: Cluster) => T): Record<string, T> =>
     Object.fromEntries(clusters.map((cluster) => [cluster.region, value(cluster)]));
   const functionMemory = functionMemoryFor(shardsOf(clusters));
-  const hasLogin = clusters.some(({ group }) => group.AuthTokenEnabled || group.UserGroupIds?.length);
+  const members = clusters.map((cluster) => ({ cluster, users: users.get(cluster) }));
   return {
     globalReplicationGroupId: id,
     replicationGroups: perRegion(({ group }) => group.ReplicationGroupId ?? ''),
     ...clusterModeOf(clusters),
     access: {
       tls: clusters.some(({ group }) => group.TransitEncryptionEnabled),
-      auth: hasLogin ? { secret: perRegion(() => toFillIn) } : 'none',
+      auth: loginOf(
+        members,
+        clusters.map(({ region }) => region),
+      ),
     },
     network: perRegion(functionsNetwork),
     ...(functionMemory && { functionMemory }),

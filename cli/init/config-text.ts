@@ -34,9 +34,15 @@ const comments: Readonly<Record<string, string>> = {
   policy:
     "'approve' asks you before each promotion. 'auto' needs two ways to confirm an outage, and a witness is one. Add a client alarm, or set reachesOthers if the VPCs are peered. See docs/deploy.md#turn-on-automatic-failover.",
   profile: "'fast' checks the caches every 10 s. 'economy' checks every 60 s, and costs less.",
+  ecsServices:
+    'The ECS services to restart when the host changes. Each must read its host from our parameters, or RestartWouldFail pages you an hour after the deployment. See docs/restart.md.',
   announcePrimary:
     "Keeps the primary's Region in the key failover:primary, so that clients can ask the caches where to write. See docs/clients.md.",
 };
+
+/** A datastore's choice, which gdf cannot make: it does not see whether the VPCs are peered. */
+export const onPeering =
+  "You need no restart if there is no peering between the VPCs, and each Region has a service on its own cluster's endpoint. Then leave out `ecsServices`, and keep the task definitions as they are. If you have peering, set `reachesOthers` in each `network`.";
 
 /** Optional settings that are worth knowing. They are written as comments, below the setting that has their key. */
 const optional: Readonly<Record<string, readonly string[]>> = {
@@ -52,29 +58,82 @@ const optional: Readonly<Record<string, readonly string[]>> = {
 /** Comment lines to put at the end of `dns`, by the name of its record. */
 type Proposals = ReadonlyMap<string, readonly string[]>;
 
+/** What the text has besides the values. */
+interface Extras {
+  readonly proposals: Proposals;
+  /** The expression that stands for a value, by the value's identity. */
+  readonly references: ReadonlyMap<unknown, string>;
+}
+
 /** The text of a configuration file that the user can go on editing. Pure. */
-export const configText = (config: ConfigInput, from: string, proposals: Proposals = new Map()): string =>
-  [
+export const configText = (config: ConfigInput, from: string, proposals: Proposals = new Map()): string => {
+  const open = openGroupsIn(config);
+  const references = new Map(
+    open.flatMap(({ key, lists }) => lists.map((list) => [list, `securityGroups[${quoted(key)}]`] as const)),
+  );
+  const shared = [
+    '// The security groups of a restored cluster, and of the functions that connect to it.',
+    'const securityGroups = {',
+    ...open.map(({ key }) => `  ${quoted(key)}: [${quoted(toFillIn)}],`),
+    '};',
+    '',
+  ];
+  return [
     `import { defineConfig } from '${from}';`,
     '',
+    ...(open.length > 0 ? shared : []),
     '/** Written by gdf init from what is in the account: check it, then deploy. */',
-    `export default defineConfig(${literal(config, '', proposals)});`,
+    `export default defineConfig(${literal(config, '', { proposals, references })});`,
     '',
   ].join('\n');
+};
 
-const literal = (value: unknown, indent: string, proposals: Proposals): string => {
+/** The unknown security groups that both `restore` and `network` need, so that the user fills each in once. */
+const openGroupsIn = ({ backups = {} }: ConfigInput) =>
+  Object.entries(backups).flatMap(([name, { restore, network }]) =>
+    Object.entries(restore)
+      .map(([region, { securityGroups }]) => ({
+        key: `${name} in ${region}`,
+        lists: [securityGroups, network[region]?.securityGroups],
+      }))
+      .filter(({ lists }) => lists.every((list) => list?.includes(toFillIn))),
+  );
+
+const literal = (value: unknown, indent: string, extras: Extras): string => {
   const inner = `${indent}  `;
-  if (Array.isArray(value)) return `[${value.map((each) => literal(each, inner, proposals)).join(', ')}]`;
+  if (Array.isArray(value)) return extras.references.get(value) ?? listOf(value, indent);
   if (typeof value !== 'object' || value === null) return quoted(value);
   if (Object.keys(value).length === 0) return '{}';
   const members = Object.entries(value).map(([key, member]) => {
-    const line = `${inner}${nameOf(key)}: ${literal(member, inner, proposals)},\n`;
+    const line = `${inner}${nameOf(key)}: ${literal(member, inner, extras)},\n`;
     // A cache may have the name of a setting, such as `profile`.
-    const isCache = 'replicationGroups' in Object(member);
-    return isCache ? line : `${commentOn(key, inner)}${line}${optionalBelow(key, inner)}`;
+    if ('replicationGroups' in Object(member)) return line;
+    const above = key === 'ecsServices' ? onServices(value, inner) : comment(comments[key], inner);
+    return `${above}${line}${optionalBelow(key, inner)}`;
   });
-  const proposed = (proposals.get(Object(value).record) ?? []).map((line) => `${inner}// ${line}\n`);
-  return `{\n${[...members, ...proposed].join('')}${indent}}`;
+  const proposed = (extras.proposals.get(Object(value).record) ?? []).map((line) => `${inner}// ${line}\n`);
+  return `{\n${[...members, ...proposed].join('')}${servicesExample(value, inner)}${indent}}`;
+};
+
+const onServices = (cache: object, indent: string): string =>
+  comment(comments.ecsServices, indent) + ('globalReplicationGroupId' in cache ? comment(onPeering, indent) : '');
+
+/** For a cache in which no service was found, because a secret may hold its host. */
+const servicesExample = (value: object, indent: string): string => {
+  const [region] = Object.keys(Object(value).replicationGroups ?? {});
+  if (region === undefined || 'ecsServices' in value) return '';
+  const example = `ecsServices: { ${quoted(region)}: [{ cluster: 'production', service: 'web' }] },`;
+  return `${onServices(value, indent)}${indent}// ${example}\n`;
+};
+
+/** Plain values share a line. An object, such as a service, gets its own. */
+const listOf = (items: readonly unknown[], indent: string): string => {
+  if (!items.some((item) => typeof item === 'object')) return `[${items.map(quoted).join(', ')}]`;
+  const lines = items.map((item) => {
+    const members = Object.entries(Object(item)).map(([key, member]) => `${nameOf(key)}: ${quoted(member)}`);
+    return `${indent}  { ${members.join(', ')} },\n`;
+  });
+  return `[\n${lines.join('')}${indent}]`;
 };
 
 const quoted = (value: unknown): string =>
@@ -90,8 +149,8 @@ const nameOf = (key: string): string => (/^[A-Za-z_]\w*$/.test(key) ? key : quot
 const optionalBelow = (key: string, indent: string): string =>
   (optional[key] ?? []).map((line) => `${indent}// ${line}\n`).join('');
 
-const commentOn = (key: string, indent: string): string =>
-  (comments[key]?.match(/.{1,100}(\s|$)/g) ?? []).map((line) => `${indent}// ${line.trimEnd()}\n`).join('');
+const comment = (text: string | undefined, indent: string): string =>
+  (text?.match(/.{1,100}(\s|$)/g) ?? []).map((line) => `${indent}// ${line.trimEnd()}\n`).join('');
 
 /**
  * Comment lines that propose `dns.takeover`, by the name of the DNS record. It is only proposed, because it costs money,

@@ -31,6 +31,8 @@ export interface Cluster extends Network {
   readonly kind?: Kind;
   /** For another kind: the same facts under the names that a replication group has for them. */
   readonly group: ReplicationGroup;
+  /** The endpoints of the single nodes of a replication group. */
+  readonly nodeHosts?: readonly string[];
   /** Absent for a default group, which every Region has. */
   readonly parameterGroup?: string | undefined;
   /** A node of EC2-Classic is in no VPC. */

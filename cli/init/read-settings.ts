@@ -9,6 +9,8 @@ import { DescribeKeyCommand, KMSClient } from '@aws-sdk/client-kms';
 import { allItems } from '../../functions/aws/paginate.ts';
 import { type Aws, askInTime } from '../aws/reach-aws.ts';
 import type { Candidate } from './cache-names.ts';
+import type { Found } from './compose-config.ts';
+import type { Cluster } from './read-estate.ts';
 import { despiteThrottling, type Unread } from './unread.ts';
 
 /** A cache to back up, and its second Region if people have named one. */
@@ -24,11 +26,18 @@ export interface Surveyed extends Planned {
   readonly abroad: Readonly<Partial<Record<'parameterGroup' | 'userGroup' | 'kmsKey', string | undefined>>>;
 }
 
+interface Survey {
+  readonly caches: readonly Surveyed[];
+  /** The users of each member of a Global Datastore. */
+  readonly users: ReadonlyMap<Cluster, Surveyed['users']>;
+  readonly unread: readonly Unread[];
+}
+
 /** Looks up only what these clusters use, and each list once. Changes nothing, and never rejects. */
 export const survey = async (
   aws: Aws,
-  planned: readonly Planned[],
-): Promise<{ readonly caches: readonly Surveyed[]; readonly unread: readonly Unread[] }> => {
+  { planned, found }: { readonly planned: readonly Planned[]; readonly found: readonly Found[] },
+): Promise<Survey> => {
   const unread: Unread[] = [];
   const once = <T>(what: string, call: (aws: Aws, region: string) => Promise<T>) => {
     const answers = new Map<string, Promise<T | undefined>>();
@@ -49,15 +58,16 @@ export const survey = async (
   const userGroups = once('the user groups', userGroupsIn);
   const parameterGroups = once('the parameter groups', parameterGroupsIn);
 
+  const usersOf = async ({ region, group: { UserGroupIds: [own] = [] } }: Cluster) =>
+    own ? (await users(region))?.filter(({ UserGroupIds = [] }) => UserGroupIds.includes(own)) : undefined;
   const surveyed = async (cache: Planned): Promise<Surveyed> => {
     const { away, cluster } = cache;
     const { UserGroupIds: [userGroup] = [], KmsKeyId: key } = cluster.group;
     const alsoAbroad = async (name: string | undefined, list: typeof userGroups) =>
       away && name && (await list(away))?.includes(name) ? name : undefined;
-    const all = userGroup ? await users(cluster.region) : undefined;
     return {
       ...cache,
-      users: all?.filter(({ UserGroupIds = [] }) => UserGroupIds.some((id) => id === userGroup)),
+      users: await usersOf(cluster),
       abroad: {
         parameterGroup: await alsoAbroad(cluster.parameterGroup, parameterGroups),
         userGroup: await alsoAbroad(userGroup, userGroups),
@@ -65,7 +75,8 @@ export const survey = async (
       },
     };
   };
-  return { caches: await Promise.all(planned.map(surveyed)), unread };
+  const members = found.flatMap(({ clusters }) => clusters).map(async (each) => [each, await usersOf(each)] as const);
+  return { caches: await Promise.all(planned.map(surveyed)), users: new Map(await Promise.all(members)), unread };
 };
 
 const usersIn = (aws: Aws, region: string): Promise<readonly User[]> => {

@@ -2,7 +2,6 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { awsRegions, partitionOf } from '../../functions/contract/aws-regions.ts';
 import type { ConfigInput } from '../../functions/contract/config.ts';
-import { defineConfig, InvalidConfig } from '../../functions/contract/define-config.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import { toFillIn } from '../../functions/contract/placeholders.ts';
 import { DeploymentName } from '../../functions/contract/region.ts';
@@ -11,24 +10,30 @@ import { readAccount } from '../aws/account.ts';
 import { type Access, type Aws, reachAws, within } from '../aws/reach-aws.ts';
 import { configFileOf } from '../config.ts';
 import { concernsAllCalls, explain, type Place } from '../failure.ts';
-import { gdf } from '../programs.ts';
 import { terminal } from '../terminal.ts';
 import { linesOf, rendered } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
+import { cacheHosts, type NamedCache } from './cache-hosts.ts';
 import { choicesIn, openChoicesIn, worthAdding } from './choices.ts';
+import { chooseServices, withServices } from './choose-services.ts';
 import { composeBackups, regionToFillIn } from './compose-backups.ts';
-import { composeConfig, type Found, regionsOf } from './compose-config.ts';
+import { composeConfig, type Found, regionsOf, uniqueName } from './compose-config.ts';
+import { problemsOf } from './config-problems.ts';
 import { configText, takeoverProposals } from './config-text.ts';
-import { findRecords } from './find-record.ts';
+import { type FoundRecord, findRecords } from './find-record.ts';
 import { overviewOf } from './overview.ts';
 import type { RegionEstate } from './read-estate.ts';
+import { readFirewall } from './read-firewall.ts';
 import { onReplacing, onTakenNames, readProtected } from './read-protected.ts';
 import { type Planned, survey } from './read-settings.ts';
 import { readVpcs } from './read-vpcs.ts';
 import { sayList, sayWhatIsLeft, sayWhatIsUnproven, warn } from './say.ts';
 import { search } from './search.ts';
+import { searchServices } from './search-services.ts';
 import { regionsIn, withSecondRegions } from './second-region.ts';
+import { connectionsOf, missingRules } from './security-rules.ts';
 import { type Choices, select } from './select.ts';
+import { servicesText } from './services-text.ts';
 import { describeUnread } from './unread.ts';
 
 interface Wanted extends Access {
@@ -92,13 +97,34 @@ interface Taken {
   readonly place: Place;
 }
 
-/** Reads what else the configuration needs, delivers it, and says what is left to do. Returns the exit status. */
+/** Completes the configuration, delivers it, and says what is left to do. Returns the exit status. */
 const complete = async (aws: Aws, taken: Taken, wanted: Wanted): Promise<number> => {
+  const { estates, choices, found } = taken;
+  const { draft, near, deployed, ...read } = await compose(aws, taken, wanted);
+  const { clients, rules } = await readConnections(aws, taken, { draft, records: read.records });
+  const config = withServices(draft, clients);
+  deliver(config, wanted, found);
+  sayList('Chosen for you:', choicesIn(config, { ...read, found, estates, areRulesKnown: rules.isComplete }));
+  sayList('Worth adding:', worthAdding(config));
+  terminal.say(...servicesText(clients, config));
+  sayList(
+    'Security group rules that the functions need. Add each where you define its group, or run its command:',
+    rules.lines,
+  );
+  const problems = [...problemsOf(config), ...onTakenNames(near, config), ...openChoicesIn(config, { ...read, found })];
+  sayWhatIsLeft(problems, onReplacing(deployed, namesOf(config)), { ...wanted, config });
+  terminal.say(...overviewOf(choices, taken));
+  sayWhatIsUnproven(config, wanted.to);
+  return problems.length > 0 ? 1 : 0;
+};
+
+/** Reads what else the configuration needs, and composes it without `ecsServices`. */
+const compose = async (aws: Aws, taken: Taken, wanted: Wanted) => {
   const { estates, choices, found, planned, account, place } = taken;
   const aways = [...new Set(planned.flatMap(({ away }) => away ?? []))];
-  const [{ records, unread }, { caches, ...surveyed }, { vpcs, ...networks }, abroad] = await Promise.all([
+  const [{ records, unread }, { caches, users, ...surveyed }, { vpcs, ...networks }, abroad] = await Promise.all([
     findRecords(aws, wanted.region),
-    survey(aws, planned),
+    survey(aws, taken),
     readVpcs(aws, taken),
     readProtected(
       aws,
@@ -109,27 +135,37 @@ const complete = async (aws: Aws, taken: Taken, wanted: Wanted): Promise<number>
   const regions = [...regionsOf(choices.all), ...planned.map(({ cluster }) => cluster.region), ...aways];
   const near = [...choices.deployed, ...abroad.deployed].filter(({ region }) => regions.includes(region));
   const deployed = near.filter(({ deployment }) => deployment === wanted.deployment);
-  const config = composeConfig(found, {
+  const draft = composeConfig(found, {
     name: wanted.deployment,
     all: choices.all,
     account,
     records,
+    users,
     answering: estates.map(({ region }) => region),
     isDeployed: deployed.length > 0,
     backups: composeBackups(caches, { estates, records, vpcs }),
   });
-  deliver(config, wanted, found);
-  sayList('Chosen for you:', choicesIn(config, { found, records, caches, estates }));
-  sayList('Worth adding:', worthAdding(config));
-  const problems = [
-    ...problemsOf(config),
-    ...onTakenNames(near, config),
-    ...openChoicesIn(config, { found, records, caches, isAllDnsRead: unread.length === 0 }),
+  return { draft, near, deployed, records, caches, isAllDnsRead: unread.length === 0 };
+};
+
+/** Reads what connects to the caches: the user's ECS services, and our functions through their security groups. */
+const readConnections = async (
+  aws: Aws,
+  { choices, found, planned, account, place }: Taken,
+  { draft, records }: { readonly draft: ConfigInput; readonly records: readonly FoundRecord[] },
+) => {
+  const caches: readonly NamedCache[] = [
+    ...found.map((one) => ({ name: uniqueName(one, choices.all), clusters: one.clusters })),
+    ...planned.map(({ name, cluster }) => ({ name, clusters: [cluster] })),
   ];
-  sayWhatIsLeft(problems, onReplacing(deployed, namesOf(config)), { ...wanted, config });
-  terminal.say(...overviewOf(choices, taken));
-  sayWhatIsUnproven(config, wanted.to);
-  return problems.length > 0 ? 1 : 0;
+  const connections = connectionsOf(draft, caches);
+  const regions = draft.regions.filter((region) => region !== regionToFillIn);
+  const [{ services, unread }, firewall] = await Promise.all([
+    searchServices(aws, { regions, account, hosts: cacheHosts(caches, records) }),
+    readFirewall(aws, connections),
+  ]);
+  warn(describeUnread([...unread, ...firewall.unread], place));
+  return { clients: chooseServices(services, draft), rules: missingRules(connections, firewall) };
 };
 
 const nothingIn = (
@@ -195,21 +231,4 @@ const importedFrom = (): string => {
   const manifest = existsSync('package.json') ? parseJson(readFileSync('package.json', 'utf8')) : undefined;
   const isCheckout = Object(manifest).name === 'global-datastore-failover';
   return isCheckout ? './functions/contract/define-config.ts' : 'global-datastore-failover';
-};
-
-const problemsOf = (config: ConfigInput): readonly string[] => {
-  const open = Object.entries(config.backups ?? {}).filter(([, cache]) => regionToFillIn in cache.replicationGroups);
-  // Validation would tell this one gap in five lines for each cache.
-  if (open.length > 0)
-    return [
-      `no second Region is named for ${open.map(([name]) => name).join(', ')}. Run this again without the file and with --backup-region REGION, so that gdf looks for the network there. If caches are in that Region too, name two: REGION,REGION`,
-      `or replace ${regionToFillIn} and each ${toFillIn} yourself. ${gdf} validate lists what is left`,
-    ];
-  try {
-    defineConfig(config);
-    return [];
-  } catch (error) {
-    if (!(error instanceof InvalidConfig)) throw error;
-    return error.problems;
-  }
 };

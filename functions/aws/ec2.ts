@@ -19,8 +19,8 @@ export const isSecurityGroupIn = async (client: ElastiCacheClient, { id, vpc }: 
 };
 
 /**
- * The VPC of a subnet. Undefined if there is none: a filter finds nothing, and does not fail. `endpoint` is a URL in
- * the place of EC2's own.
+ * The VPC of a subnet, and its IPv4 CIDR block. Undefined if there is none: a filter finds nothing, and does not fail.
+ * `endpoint` is a URL in the place of EC2's own.
  */
 export const readSubnet = async (client: ElastiCacheClient, id: string, endpoint?: string) => {
   const form = {
@@ -31,8 +31,50 @@ export const readSubnet = async (client: ElastiCacheClient, id: string, endpoint
   };
   const { DescribeSubnetsResponse: answer } = await askEc2(client, form, endpoint);
   const subnet = answer.subnetSet?.item;
-  return subnet?.subnetId === id ? { vpc: String(subnet.vpcId) } : undefined;
+  if (subnet?.subnetId !== id) return undefined;
+  const range: string | undefined = subnet.cidrBlock;
+  return { vpc: String(subnet.vpcId), ...(range && { range }) };
 };
+
+/** A rule of a security group. The protocol `-1` stands for all, and has no ports. */
+export interface SecurityRule {
+  readonly protocol: string;
+  readonly fromPort: number;
+  readonly toPort: number;
+  /** The security groups and IPv4 CIDR blocks on the other side. */
+  readonly groups: readonly string[];
+  readonly ranges: readonly string[];
+  readonly hasPrefixList: boolean;
+}
+
+export type SecurityGroupRules = Readonly<Record<'ingress' | 'egress', readonly SecurityRule[]>>;
+
+/** The rules of a security group. Undefined if the answer does not show them. */
+export const readSecurityGroup = async (
+  client: ElastiCacheClient,
+  id: string,
+  endpoint?: string,
+): Promise<SecurityGroupRules | undefined> => {
+  const filter = { 'Filter.1.Name': 'group-id', 'Filter.1.Value.1': id };
+  const form = { Action: 'DescribeSecurityGroups', Version: '2016-11-15', ...filter };
+  const { DescribeSecurityGroupsResponse: answer } = await askEc2(client, form, endpoint);
+  const group = answer.securityGroupInfo?.item;
+  if (group?.groupId !== id || group.ipPermissions === undefined) return undefined;
+  return { ingress: rulesIn(group.ipPermissions), egress: rulesIn(group.ipPermissionsEgress) };
+};
+
+const rulesIn = (permissions: unknown): readonly SecurityRule[] =>
+  itemsOf(permissions).map(({ ipProtocol, fromPort, toPort, groups, ipRanges, prefixListIds }) => ({
+    protocol: String(ipProtocol),
+    fromPort: Number(fromPort),
+    toPort: Number(toPort),
+    groups: itemsOf(groups).map(({ groupId }) => String(groupId)),
+    ranges: itemsOf(ipRanges).map(({ cidrIp }) => String(cidrIp)),
+    hasPrefixList: itemsOf(prefixListIds).length > 0,
+  }));
+
+/** The parser makes an array only of several items. */
+const itemsOf = (list: unknown): readonly Record<string, unknown>[] => [Object(list).item ?? []].flat();
 
 /** Uses the Region, the signer and the deadlines of another client. EC2's own would add 570 KB to a bundle. */
 const askEc2 = async ({ config }: ElastiCacheClient, form: Record<string, string>, endpoint?: string) => {

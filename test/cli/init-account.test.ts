@@ -87,10 +87,11 @@ const init = async ({ records = [], shards = 1, functions, owner, refuse }: Acco
     const action = new URLSearchParams(await text(request)).get('Action') ?? '';
     const [, , region = '', service = ''] = request.headers.authorization?.split('/') ?? [];
     const [code, message = ''] = refuse?.({ region, service, action }) ?? [];
-    if (code && service === 'lambda')
+    if (code && ['lambda', 'ecs'].includes(service))
       return response.writeHead(403, { 'x-amzn-errortype': code }).end(JSON.stringify({ message }));
     if (code)
       return response.writeHead(400).end(tag('ErrorResponse Error', tag('Code', code), tag('Message', message)));
+    if (service === 'ecs') return response.end('{}');
     if (service === 'route53') return response.end(route53(request.url ?? '', records));
     if (service === 'lambda') return response.end(lambda(request.url ?? '', { functions, owner }));
     const found =
@@ -185,6 +186,7 @@ test('gdf init writes what it found, names what it could not read, and takes no 
       .filter((line) => line.startsWith('Could not read'))
       .sort(),
   ).toEqual([
+    expect.stringMatching(/the ECS clusters in us-east-1: .*service control policy/),
     expect.stringMatching(/the account from STS/),
     expect.stringMatching(
       /the caches in af-south-1: .* not enabled; nor in \d+ Regions: .*explicit deny in a service control policy.* Read only in ca-central-1, us-west-2$/,

@@ -61,8 +61,9 @@ test('gdf init leaves open what the second Region lacks, or what it may not read
     securityGroups: ['FILL IN'],
   });
   expect(empty.err).toMatch(
-    /there is no subnet group.*create or name a parameter group like tuned.*To correct.*subnetGroup/s,
+    /there is no subnet group.*create or name a parameter group like tuned.*To correct.*replace each FILL IN in catalog/s,
   );
+  expect(empty.err.match(/FILL IN/g)).toHaveLength(1);
   expect(unread.config.backups.catalog).toMatchObject({
     restore: { [away]: open },
     access: { auth: { secret: { [away]: 'FILL IN' } } },

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { names } from '../../functions/contract/names.ts';
+import { type MockService, mockEcs } from './mock-ecs.ts';
 import { runGdf } from './run-gdf.ts';
 
 export const [home, away] = ['us-east-1', 'us-west-2'];
@@ -23,6 +24,15 @@ interface Account {
   readonly denied?: readonly string[];
   /** By Region: a name that is protected there, and its deployment. */
   readonly deployed?: Readonly<Record<string, readonly string[]>>;
+  /** The ECS services of each Region. */
+  readonly services?: Readonly<Record<string, readonly MockService[]>>;
+  /** The rules of each security group, as EC2 shows them. Other groups do not exist. */
+  readonly securityGroups?: Readonly<Record<string, object>>;
+  /** Sees each call, and may return another body for its answer. */
+  readonly intercept?: (call: {
+    readonly action: string;
+    readonly body: string;
+  }) => Promise<string | undefined> | string | undefined;
   readonly environment?: Readonly<Record<string, string>>;
 }
 
@@ -123,20 +133,49 @@ const denialOf = (service: string): readonly [number, string] => {
   return [403, xml({ ErrorResponse: { Error: { Code: 'AccessDenied' } } })];
 };
 
+/** Each subnet has the block 10.0.1.0/24. */
+const ec2 = (query: URLSearchParams, { securityGroups = {} }: Account): object => {
+  const id = query.get('Filter.1.Value.1') ?? '';
+  const subnet = { subnetId: id, vpcId: id.replace('subnet', 'vpc'), cidrBlock: '10.0.1.0/24' };
+  const group = securityGroups[id] && { groupId: id, ...securityGroups[id] };
+  return query.get('Action') === 'DescribeSubnets'
+    ? { DescribeSubnetsResponse: { subnetSet: { item: subnet } } }
+    : { DescribeSecurityGroupsResponse: { securityGroupInfo: { item: group } } };
+};
+
+const ecsAnswer = (ask: () => object): readonly [number, string] => {
+  try {
+    return [200, JSON.stringify(ask())];
+  } catch (error) {
+    return [400, JSON.stringify({ __type: Object(error).name, message: Object(error).message })];
+  }
+};
+
 /** Answers as AWS would for this account. The subnet `subnet-x` is in `vpc-x`, unless a subnet group has it. */
-export const serverOf = (account: Account): Server =>
-  createServer(async (request, response) => {
-    const { regions, denied = [], deployed = {} } = account;
-    const query = new URLSearchParams(await text(request));
+export const serverOf = (account: Account): Server => {
+  const { regions, denied = [], deployed = {}, services = {} } = account;
+  const ecs = new Map(Object.entries(services).map(([region, these]) => [region, mockEcs(these, { denied })]));
+  return createServer(async (request, response) => {
+    const body = await text(request);
+    const query = new URLSearchParams(body);
     const [, , region = '', service = ''] = request.headers.authorization?.split('/') ?? [];
-    const action = query.get('Action') ?? service;
+    const action =
+      service === 'ecs'
+        ? String(request.headers['x-amz-target']).replace(/.*\./, '')
+        : (query.get('Action') ?? service);
+    const replaced = await account.intercept?.({ action, body });
+    if (replaced !== undefined) return response.end(replaced);
+    if (service === 'ecs') {
+      const [status, answer] = ecsAnswer(() =>
+        (ecs.get(region) ?? mockEcs([], { denied })).answer(action, JSON.parse(body)),
+      );
+      return response.writeHead(status).end(answer);
+    }
     const [status, denial] = denialOf(service);
     if (denied.includes(action)) return response.writeHead(status).end(denial);
     if (service === 'route53') return response.end(xml({ Response: route53(request.url ?? '', account) }));
     if (service === 'kms') return response.end('{"KeyMetadata":{"Enabled":true}}');
-    const subnetId = query.get('Filter.1.Value.1');
-    const item = { subnetId, vpcId: subnetId?.replace('subnet', 'vpc') };
-    if (service === 'ec2') return response.end(xml({ DescribeSubnetsResponse: { subnetSet: { item } } }));
+    if (service === 'ec2') return response.end(xml(ec2(query, account)));
     const [name, DEPLOYMENT_NAME] = deployed[region] ?? [];
     const Functions = name
       ? [{ FunctionName: names.touchCache(name), Environment: { Variables: { DEPLOYMENT_NAME } } }]
@@ -145,13 +184,14 @@ export const serverOf = (account: Account): Server =>
     const result = service === 'sts' ? { Account: '111122223333' } : pageOf(query, regions[region] ?? []);
     return response.end(xml({ [`${action}Response`]: { [`${action}Result`]: result } }));
   });
+};
 
 /** Runs `gdf init` against this account. */
-export const init = async (account: Account, more: readonly string[] = []) => {
+export const init = async (account: Account, more: readonly string[] = [], name = 'failover.config.json') => {
   const server = serverOf(account);
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const folder = mkdtempSync(path.join(tmpdir(), 'gdf-init-'));
-  const file = path.join(folder, 'failover.config.json');
+  const file = path.join(folder, name);
   try {
     const ran = await runGdf(['init', '--to', file, '--timeout', '60', ...more], {
       AWS_ACCESS_KEY_ID: 'key',
@@ -159,7 +199,8 @@ export const init = async (account: Account, more: readonly string[] = []) => {
       AWS_ENDPOINT_URL: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
       ...account.environment,
     });
-    return { ...ran, config: existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : undefined };
+    const written = existsSync(file) ? readFileSync(file, 'utf8') : undefined;
+    return { ...ran, written, config: written && name.endsWith('.json') ? JSON.parse(written) : undefined };
   } finally {
     server.close();
     rmSync(folder, { recursive: true });

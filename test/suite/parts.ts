@@ -50,6 +50,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
   'Mistakes and odd accounts. Each case starts gdf or the sandbox in a new process.': [
     'test/cli/init-account.test.ts',
     'test/cli/init-backups.test.ts',
+    'test/cli/init-connections.test.ts',
     'test/cli/mistakes.test.ts',
     'test/cli/reaching-aws.test.ts',
     'test/script/commands.world.test.ts',

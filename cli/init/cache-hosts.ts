@@ -1,0 +1,44 @@
+import { normalizeHost } from '../../functions/shared/host.ts';
+import type { FoundRecord } from './find-record.ts';
+import type { Cluster } from './read-estate.ts';
+
+/** A datastore or a cache under `backups`, by its name in the configuration. */
+export interface NamedCache {
+  readonly name: string;
+  readonly clusters: readonly Cluster[];
+}
+
+/** What is behind a host name. */
+export interface CacheHost {
+  readonly cache: string;
+  readonly cluster: Cluster;
+  /** The parameter that replaces this host. */
+  readonly member: 'primary' | 'reader' | 'configuration';
+}
+
+/** Every endpoint of these caches, and every DNS record that leads to one, also through other records. Pure. */
+export const cacheHosts = (
+  caches: readonly NamedCache[],
+  records: readonly Pick<FoundRecord, 'record' | 'host'>[],
+): ReadonlyMap<string, CacheHost> => {
+  const hosts = new Map(caches.flatMap(({ name, clusters }) => clusters.flatMap((each) => endpointsOf(name, each))));
+  const aliases = Map.groupBy(records, ({ host }) => host);
+  // The loop also visits the entries that it adds.
+  for (const [host, behind] of hosts)
+    for (const { record } of aliases.get(host) ?? []) if (!hosts.has(record)) hosts.set(record, behind);
+  return hosts;
+};
+
+export const portOf = ({ group }: Cluster): number =>
+  (group.ConfigurationEndpoint ?? group.NodeGroups?.[0]?.PrimaryEndpoint)?.Port ?? 6379;
+
+const endpointsOf = (cache: string, cluster: Cluster): readonly (readonly [string, CacheHost])[] => {
+  const { ConfigurationEndpoint: configuration, NodeGroups: [shard] = [] } = cluster.group;
+  const as = (member: CacheHost['member'], hosts: readonly (string | undefined)[]) =>
+    hosts.flatMap((host) => (host ? [[normalizeHost(host), { cache, cluster, member }] as const] : []));
+  // A node's role changes, so its clients get the host that accepts writes.
+  const writers = [configuration?.Address, shard?.PrimaryEndpoint?.Address, ...(cluster.nodeHosts ?? [])];
+  return configuration
+    ? as('configuration', writers)
+    : [...as('primary', writers), ...as('reader', [shard?.ReaderEndpoint?.Address])];
+};

@@ -1,0 +1,88 @@
+import type { ConfigInput } from '../../functions/contract/config.ts';
+import { EcsService, serviceName } from '../../functions/contract/ecs-services.ts';
+import { addressMembers, hostMembers } from '../../functions/contract/names.ts';
+import type { ContainerUses } from './cache-uses.ts';
+import type { FoundService } from './read-services.ts';
+
+/** A service that uses a cache. Its containers hold only what concerns that cache. */
+export interface CacheClient extends FoundService {
+  readonly cache: string;
+  /** Why `ecsServices` does not list it, with the remedy. Undefined if it does. */
+  readonly whyUnlisted?: string | undefined;
+}
+
+/** The most that a configuration may list in one Region. */
+const maxServices = 100;
+
+/** The services that use each cache of a configuration, and whether they can be restarted for it. Pure. */
+export const chooseServices = (services: readonly FoundService[], config: ConfigInput): readonly CacheClient[] => {
+  const caches = Object.entries({ ...config.datastores, ...config.backups });
+  const clients = services
+    .toSorted((a, b) => `${a.region} ${serviceName(a)}`.localeCompare(`${b.region} ${serviceName(b)}`, 'en'))
+    .flatMap((service) =>
+      caches.flatMap(([cache, { replicationGroups }]) => {
+        const client = { ...service, cache, containers: service.containers.map((each) => about(cache, each)) };
+        if (!client.containers.some(usesHost)) return [];
+        return [{ ...client, whyUnlisted: objectionTo(client, Object.keys(replicationGroups)) }];
+      }),
+    );
+  const kept = withinLimit(clients.filter(({ whyUnlisted }) => whyUnlisted === undefined));
+  const tooMany = `a configuration can list ${maxServices} services in a Region. See docs/restart.md#limits`;
+  return clients.map((each) => (each.whyUnlisted || kept.has(each) ? each : { ...each, whyUnlisted: tooMany }));
+};
+
+/** The configuration with `ecsServices` in each cache that has any. Pure. */
+export const withServices = (config: ConfigInput, clients: readonly CacheClient[]): ConfigInput => {
+  const added = <Cache extends object>(caches: Readonly<Record<string, Cache>>): Record<string, Cache> =>
+    Object.fromEntries(
+      Object.entries(caches).map(([name, cache]) => {
+        const listed = clients.filter((each) => each.cache === name && each.whyUnlisted === undefined);
+        const ecsServices = [...Map.groupBy(listed, ({ region }) => region)].map(([region, these]) => [
+          region,
+          these.map(({ cluster, service }) => ({ cluster, service })),
+        ]);
+        return [name, listed.length > 0 ? { ...cache, ecsServices: Object.fromEntries(ecsServices) } : cache];
+      }),
+    );
+  return { ...config, datastores: added(config.datastores), ...(config.backups && { backups: added(config.backups) }) };
+};
+
+/** Whether a service gets its host from its own Region's parameter already. Pure. */
+export const readsHost = ({ containers }: CacheClient): boolean =>
+  containers.some(({ reads }) => reads.some(({ member, isPinned }) => withHost.includes(member) && !isPinned));
+
+/** The parameters that hold a host. `endpoint` is the JSON one. */
+const withHost: readonly string[] = ['endpoint', ...hostMembers, ...addressMembers];
+
+const about = (cache: string, { container, fixed, reads }: ContainerUses): ContainerUses => ({
+  container,
+  fixed: fixed.filter(({ host }) => host.cache === cache),
+  reads: reads.filter((each) => each.cache === cache),
+});
+
+export const usesHost = ({ fixed, reads }: ContainerUses): boolean =>
+  fixed.length > 0 || reads.some(({ member }) => withHost.includes(member));
+
+const objectionTo = (client: CacheClient, regions: readonly string[]): string | undefined => {
+  const { region, cluster, service, controller, hasShortArn, containers } = client;
+  const writers = containers.flatMap(({ fixed }) => fixed).filter(({ host }) => host.member !== 'reader');
+  if (!regions.includes(region))
+    return `only ${regions.join(' and ')} publish the host of this cache. Run the service there, or see docs/clients.md`;
+  if (new Set(writers.map(({ host }) => host.cluster.region)).size > 1 && !readsHost(client))
+    return 'it has the endpoints of several members, so it probably chooses the primary itself. If not, list it: see docs/restart.md';
+  if (controller !== 'ECS')
+    return `ECS cannot force a deployment under the controller ${controller}. Change the controller to ECS, or see docs/clients.md`;
+  if (hasShortArn)
+    return 'its ARN has the old format without the cluster, which the permission for the restart would not match. Migrate it to the long ARN format, then list it';
+  return EcsService.safeParse({ cluster, service }).success ? undefined : 'ecsServices does not accept this name';
+};
+
+/** A service with several caches counts once. Those that read a parameter already come first. */
+const withinLimit = (clients: readonly CacheClient[]): ReadonlySet<CacheClient> => {
+  const readyFirst = clients.toSorted((a, b) => Number(readsHost(b)) - Number(readsHost(a)));
+  return new Set(
+    [...Map.groupBy(readyFirst, ({ region }) => region).values()].flatMap((these) =>
+      [...Map.groupBy(these, serviceName).values()].slice(0, maxServices).flat(),
+    ),
+  );
+};

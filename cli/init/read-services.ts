@@ -1,0 +1,157 @@
+import {
+  DescribeServicesCommand,
+  DescribeTaskDefinitionCommand,
+  ECSClient,
+  ListClustersCommand,
+  ListServicesCommand,
+  type Service,
+} from '@aws-sdk/client-ecs';
+import { allPages } from '../../functions/aws/paginate.ts';
+import type { EcsService } from '../../functions/contract/ecs-services.ts';
+import type { CallResult, Clock } from '../../functions/ports.ts';
+import { attempt, isDenial } from '../../functions/shared/call-result.ts';
+import type { Aws } from '../aws/reach-aws.ts';
+import { atMost, rateLimit } from '../in-turns.ts';
+import { type ContainerUses, type Searching, usesIn } from './cache-uses.ts';
+import { despiteThrottling, type Unread } from './unread.ts';
+
+/** An ECS service, and how its task definition refers to the caches. */
+export interface FoundService extends EcsService, Definition {
+  readonly region: string;
+  readonly controller: string;
+  /** Services from before 2021 may have an ARN without their cluster. */
+  readonly hasShortArn: boolean;
+}
+
+interface Definition {
+  readonly containers: readonly ContainerUses[];
+  readonly hasExecutionRole: boolean;
+}
+
+interface Search extends Searching {
+  readonly clock: Clock;
+  /** Called after each answer. */
+  readonly onProgress: (text: string) => void;
+}
+
+/**
+ * ECS allows 20 reads a second for each account and Region. The rest is left for the account's deployments.
+ * https://docs.aws.amazon.com/AmazonECS/latest/APIReference/request-throttling.html
+ */
+const callsPerSecond = 15;
+/** Enough to keep that rate while an answer takes half a second. */
+const callsAtOnce = 8;
+/** The most that a list returns, and the most that `DescribeServices` accepts. */
+const [maxResults, maxDescribed] = [100, 10];
+
+/** Reads the ECS services of one Region, and each task definition once. Changes nothing, and never rejects. */
+export const readServices = async (
+  aws: Pick<Aws, 'connect'>,
+  search: Search,
+): Promise<{ readonly services: readonly FoundService[]; readonly unread: readonly Unread[] }> => {
+  const { region, clock } = search;
+  const client = aws.connect(ECSClient, region);
+  const nextTurn = rateLimit(clock, callsPerSecond);
+  const ecs: Ecs = (call) => despiteThrottling(() => nextTurn().then(() => call(client)));
+  const clusters = await attempt(() => clustersIn(ecs));
+  if (clusters.outcome !== 'answered')
+    return { services: [], unread: [{ what: 'the ECS clusters', region, detail: clusters.detail }] };
+  const listed = await servicesOf(ecs, clusters.value, search);
+  const arns = [...new Set(listed.services.flatMap(({ described }) => definitionOf(described) ?? []))];
+  const { definitions, unread } = await definitionsOf(ecs, arns, search);
+  const services = listed.services.flatMap(({ cluster, described }) => {
+    const definition = definitions.get(definitionOf(described) ?? '');
+    const { serviceName: service = '', serviceArn = '', deploymentController } = described;
+    const hasShortArn = serviceArn.split('/').length === 2;
+    return definition
+      ? [{ region, cluster, service, controller: deploymentController?.type ?? 'ECS', hasShortArn, ...definition }]
+      : [];
+  });
+  const without = listed.services.filter(({ described }) => !definitionOf(described));
+  const what = `the ECS services ${someOf(without.map(({ cluster, described }) => `${cluster}/${described.serviceName}`))}`;
+  const unnamed = without.length > 0 ? [{ what, region, detail: `${region} shows no task definition for them` }] : [];
+  return { services, unread: [...listed.unread, ...unnamed, ...unread] };
+};
+
+/** Makes a call when its turn has come. */
+type Ecs = <T>(call: (client: ECSClient) => Promise<T>) => Promise<T>;
+
+const clustersIn = async (ecs: Ecs): Promise<readonly string[]> => {
+  const pages = await allPages(
+    (nextToken) => ecs((client) => client.send(new ListClustersCommand({ maxResults, nextToken }))),
+    (page) => page.nextToken,
+  );
+  return pages.flatMap(({ clusterArns = [] }) => clusterArns.map((arn) => arn.slice(arn.indexOf('/') + 1)));
+};
+
+const servicesOf = async (ecs: Ecs, clusters: readonly string[], { region, onProgress }: Search) => {
+  const services: { readonly cluster: string; readonly described: Service }[] = [];
+  const readCluster = async (cluster: string): Promise<void> => {
+    const pages = await allPages(
+      (nextToken) => ecs((client) => client.send(new ListServicesCommand({ cluster, maxResults, nextToken }))),
+      (page) => page.nextToken,
+    );
+    const arns = [...new Set(pages.flatMap(({ serviceArns = [] }) => serviceArns))];
+    for (let at = 0; at < arns.length; at += maxDescribed) {
+      const batch = { cluster, services: arns.slice(at, at + maxDescribed) };
+      const { services: all = [] } = await ecs((client) => client.send(new DescribeServicesCommand(batch)));
+      // ECS shows a deleted service for a while.
+      services.push(...all.filter(({ status }) => status === 'ACTIVE').map((described) => ({ cluster, described })));
+      onProgress(`found ${services.length} services`);
+    }
+  };
+  // A policy may allow some clusters and deny any number of others.
+  const { failed, detail } = await readEach(clusters, { read: readCluster, countsDenials: false });
+  const what = `the services of the ECS cluster${failed.length > 1 ? 's' : ''} ${someOf(failed)}`;
+  return { services, unread: detail === undefined ? [] : [{ what, region, detail }] };
+};
+
+/** In Express Mode only the deployments name a task definition, and under an external controller only the task sets. */
+const definitionOf = ({ taskDefinition, deployments = [], taskSets = [] }: Service): string | undefined =>
+  taskDefinition ??
+  ([...deployments, ...taskSets].find(({ status }) => status === 'PRIMARY') ?? taskSets[0])?.taskDefinition;
+
+const definitionsOf = async (ecs: Ecs, arns: readonly string[], search: Search) => {
+  const definitions = new Map<string, Definition>();
+  const read = async (arn: string): Promise<void> => {
+    const command = new DescribeTaskDefinitionCommand({ taskDefinition: arn });
+    const { taskDefinition } = await ecs((client) => client.send(command)).catch(withoutContent);
+    definitions.set(arn, {
+      containers: (taskDefinition?.containerDefinitions ?? []).map((each) => usesIn(each, search)),
+      hasExecutionRole: Boolean(taskDefinition?.executionRoleArn),
+    });
+    search.onProgress(`read ${definitions.size} of ${arns.length} task definitions`);
+  };
+  const { failed, detail } = await readEach(arns, { read, countsDenials: true });
+  const what = `${failed.length < arns.length ? `${failed.length} of the ${arns.length}` : 'the'} ECS task definitions`;
+  return { definitions, unread: detail === undefined ? [] : [{ what, region: search.region, detail }] };
+};
+
+/** The error of a JSON parser quotes the answer, which may hold a password. */
+const withoutContent = (error: unknown): never => {
+  const isOfParser = error instanceof SyntaxError || Object(error).$metadata?.httpStatusCode === 200;
+  throw isOfParser ? new Error('the answer is incomplete or malformed') : error;
+};
+
+/** After so many failures in a row the rest is skipped, or a missing permission would cost minutes. */
+const maxFailures = 10;
+
+/** Returns the items that were not read, and the first failure. */
+const readEach = async (
+  items: readonly string[],
+  { read, countsDenials }: { readonly read: (item: string) => Promise<void>; readonly countsDenials: boolean },
+): Promise<{ readonly failed: readonly string[]; readonly detail: string | undefined }> => {
+  let failuresInARow = 0;
+  const results = await atMost(callsAtOnce, items, async (item): Promise<CallResult<void> | undefined> => {
+    if (failuresInARow >= maxFailures) return undefined;
+    const result = await attempt(() => read(item));
+    if (result.outcome === 'answered') failuresInARow = 0;
+    else if (countsDenials || !isDenial(result.code)) failuresInARow++;
+    return result;
+  });
+  const [detail] = results.flatMap((result) => (result && result.outcome !== 'answered' ? result.detail : []));
+  return { failed: items.filter((_, at) => results[at]?.outcome !== 'answered'), detail };
+};
+
+const someOf = (names: readonly string[], most = 5): string =>
+  `${names.slice(0, most).join(', ')}${names.length > most ? ` and ${names.length - most} more` : ''}`;

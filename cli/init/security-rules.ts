@@ -1,0 +1,89 @@
+import { BlockList } from 'node:net';
+import type { SecurityGroupRules, SecurityRule } from '../../functions/aws/ec2.ts';
+import type { ConfigInput } from '../../functions/contract/config.ts';
+import { type NamedCache, portOf } from './cache-hosts.ts';
+
+/** How our functions connect to a cache in one Region. They run in the cache's subnets. */
+export interface Connection {
+  readonly region: string;
+  readonly port: number;
+  readonly subnets: readonly string[];
+  /** The security groups of the functions, and those of the cache. */
+  readonly from: readonly string[];
+  readonly to: readonly string[];
+}
+
+/** What EC2 has shown, by id. */
+export interface Firewall {
+  readonly groups: ReadonlyMap<string, SecurityGroupRules>;
+  /** The IPv4 CIDR block of each subnet. */
+  readonly ranges: ReadonlyMap<string, string>;
+}
+
+/** One for each cache and Region. Where a restore would create the cluster, it gets the groups under `restore`. Pure. */
+export const connectionsOf = (config: ConfigInput, caches: readonly NamedCache[]): readonly Connection[] =>
+  caches.flatMap(({ name, clusters }) =>
+    Object.entries({ ...config.datastores, ...config.backups }[name]?.network ?? {}).map(([region, network]) => {
+      const { subnets = [], securityGroups: from = [] } = network;
+      const cluster = clusters.find((each) => each.region === region);
+      const to = cluster?.securityGroups ?? config.backups?.[name]?.restore[region]?.securityGroups ?? [];
+      const [port = 6379] = (cluster ? [cluster] : clusters).map(portOf);
+      return { region, port, subnets, from, to };
+    }),
+  );
+
+/** A line for each rule that a group lacks, and whether every connection could be judged. Pure. */
+export const missingRules = (
+  connections: readonly Connection[],
+  firewall: Firewall,
+): { readonly lines: readonly string[]; readonly isComplete: boolean } => {
+  const judged = connections.flatMap((connection) =>
+    (['ingress', 'egress'] as const).map((direction) => {
+      const sides = sidesOf(connection, direction);
+      return { sides, isAllowed: isAllowed(sides, firewall) };
+    }),
+  );
+  return {
+    lines: [...new Set(judged.filter((each) => each.isAllowed === false).map(({ sides }) => onMissing(sides)))],
+    isComplete: judged.every((each) => each.isAllowed !== undefined),
+  };
+};
+
+type Sides = ReturnType<typeof sidesOf>;
+
+/** `own` are the groups that need the rule, and `peers` those that it may name. */
+const sidesOf = ({ from, to, ...connection }: Connection, direction: 'ingress' | 'egress') => ({
+  ...connection,
+  direction,
+  ...(direction === 'ingress' ? { own: to, peers: from } : { own: from, peers: to }),
+});
+
+/** Undefined if that depends on something that was not read, such as a prefix list. */
+const isAllowed = (sides: Sides, { groups, ranges }: Firewall): boolean | undefined => {
+  const { own, peers, direction, port, subnets } = sides;
+  const rules = own.flatMap((id) => groups.get(id)?.[direction] ?? []).filter((rule) => opens(rule, port));
+  const blocks = rules.flatMap((rule) => rule.ranges);
+  const isCovered = (subnet: string): boolean => blocks.some((block) => contains(block, ranges.get(subnet)));
+  if (rules.some((rule) => rule.groups.some((id) => peers.includes(id))) || subnets.every(isCovered)) return true;
+  const isUnknown =
+    own.length === 0 ||
+    peers.length === 0 ||
+    own.some((id) => !groups.has(id)) ||
+    rules.some((rule) => rule.hasPrefixList) ||
+    (blocks.length > 0 && subnets.some((subnet) => !ranges.has(subnet)));
+  return isUnknown ? undefined : false;
+};
+
+const opens = ({ protocol, fromPort, toPort }: SecurityRule, port: number): boolean =>
+  protocol === '-1' || (['tcp', '6'].includes(protocol) && fromPort <= port && port <= toPort);
+
+/** Whether one IPv4 CIDR block holds all of another. Only `0.0.0.0/0` is sure to hold an unknown one. */
+const contains = (outer: string, inner = '0.0.0.0/0'): boolean => {
+  const [[network = '', bits], [address = '', innerBits]] = [outer.split('/'), inner.split('/')];
+  const list = new BlockList();
+  list.addSubnet(network, Number(bits));
+  return Number(bits) <= Number(innerBits) && list.check(address);
+};
+
+const onMissing = ({ region, port, direction, own: [group], peers: [peer] }: Sides): string =>
+  `${group} in ${region} needs an ${direction === 'ingress' ? 'inbound' : 'outbound'} rule: aws ec2 authorize-security-group-${direction} --region ${region} --group-id ${group} --protocol tcp --port ${port} --source-group ${peer}`;

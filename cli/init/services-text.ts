@@ -1,0 +1,119 @@
+import { partitionOf } from '../../functions/contract/aws-regions.ts';
+import type { ConfigInput } from '../../functions/contract/config.ts';
+import { serviceName } from '../../functions/contract/ecs-services.ts';
+import { names } from '../../functions/contract/names.ts';
+import { gdf } from '../programs.ts';
+import { hang, type Line } from '../text.ts';
+import type { CacheClient } from './choose-services.ts';
+import { onPeering } from './config-text.ts';
+import { type Change, changesOf, hasIamLogin } from './service-changes.ts';
+
+const notSearched =
+  'gdf cannot see hosts in secrets, files or images, and searches only ECS services. For your other clients, see docs/deploy.md#connect-your-applications';
+
+/** What was found among the ECS services, what to paste into each, and in which order. Pure. */
+export const servicesText = (clients: readonly CacheClient[], config: ConfigInput): readonly Line[] => {
+  const listed = clients.filter(({ whyUnlisted }) => whyUnlisted === undefined);
+  const unfound = Object.keys({ ...config.datastores, ...config.backups }).filter(
+    (name) => !clients.some(({ cache }) => cache === name),
+  );
+  const none = unfound.length > 0 ? `gdf found no host of ${unfound.join(', ')} in a task definition. ` : '';
+  return [
+    ...[...Map.groupBy(listed, ({ cache }) => cache)].flatMap(([cache, these]) => onCache(cache, these, config)),
+    ...onUnlisted(clients),
+    ...(listed.length > 0 ? steps(listed, config) : []),
+    '',
+    `${none}${notSearched}`,
+  ];
+};
+
+const onCache = (cache: string, clients: readonly CacheClient[], config: ConfigInput): readonly Line[] => {
+  const changes = clients.flatMap((client) =>
+    changesOf(client, config).map(({ container, change }) => ({
+      ...client,
+      change,
+      detail: client.containers.length > 1 ? `container ${container}` : undefined,
+    })),
+  );
+  const ready = clients.filter((client) => changesOf(client, config).length === 0);
+  const blocks = [...Map.groupBy(changes, ({ change }) => JSON.stringify(change)).values()];
+  const roleless = clients.filter((each) => !each.hasExecutionRole && !ready.includes(each));
+  return [
+    '',
+    { text: `ECS services that use ${cache}, listed in its ecsServices:`, style: 'strong' },
+    ...(Object.hasOwn(config.datastores, cache) ? [at(2, onPeering)] : []),
+    ...(ready.length > 0 ? [item(`No change is needed in ${named(ready)}`)] : []),
+    ...blocks.flatMap((same) => [item(named(same)), ...same.slice(0, 1).flatMap(({ change }) => changeText(change))]),
+    ...(blocks.length > 0 ? [item('Add this statement to their execution roles:'), ...statement(cache, config)] : []),
+    ...(roleless.length > 0 ? [item(`Create an execution role for ${named(roleless)}`)] : []),
+  ];
+};
+
+const changeText = ({ moved, secrets, notes }: Change): readonly Line[] => {
+  const entries = secrets.map(
+    ({ name, valueFrom }, index) =>
+      `{"name": ${JSON.stringify(name)}, "valueFrom": ${JSON.stringify(valueFrom)}}${index < secrets.length - 1 ? ',' : ''}`,
+  );
+  const lead = moved.length > 0 ? `Remove ${moved.join(', ')} from "environment", and add` : 'Add';
+  return [
+    ...(entries.length > 0 ? [at(4, `${lead} to "secrets":`), ...entries.map((entry) => at(6, entry))] : []),
+    ...notes.map((note) => at(4, note)),
+  ];
+};
+
+/** One role often serves several Regions, and no parameter of ours holds a secret. */
+const statement = (cache: string, { account, regions: [region = ''] }: ConfigInput): readonly Line[] =>
+  [
+    '{"Effect": "Allow", "Action": "ssm:GetParameters", "Resource":',
+    ` "arn:${partitionOf(region)}:ssm:*:${account}:parameter${names.parametersOf(cache)}"}`,
+  ].map((line) => at(6, line));
+
+const onUnlisted = (clients: readonly CacheClient[]): readonly Line[] => {
+  const unlisted = clients.filter(({ whyUnlisted }) => whyUnlisted !== undefined);
+  if (unlisted.length === 0) return [];
+  return [
+    '',
+    { text: 'ECS services that use a cache, but will not be restarted:', style: 'strong' },
+    ...[...Map.groupBy(unlisted, ({ cache, whyUnlisted }) => `for ${cache}: ${whyUnlisted}`)].map(([why, these]) =>
+      item(`${named(these)}, ${why}`),
+    ),
+  ];
+};
+
+const steps = (listed: readonly CacheClient[], config: ConfigInput): readonly Line[] => {
+  const changed = listed.filter((client) => changesOf(client, config).length > 0);
+  const paging = 'An hour after the deployment, RestartWouldFail pages you for each listed service that';
+  if (changed.length === 0) return ['', `${paging} cannot be restarted. ${gdf} ready names them at once.`];
+  // Only `ecsServices` brings the parameters of an IAM login.
+  const canWait = !changed.some(({ cache }) => hasIamLogin(config, cache));
+  const longer = canWait
+    ? 'If you need longer, deploy with plainParameters: true in place of ecsServices until step 2 is done.'
+    : 'If you need longer, list only the services that you change now.';
+  return [
+    '',
+    { text: 'Change the services in this order:', style: 'strong' },
+    ...[
+      'Deploy this configuration. Its parameters exist two minutes later. A task that reads one earlier does not start.',
+      'Change the execution roles, then the task definitions, and deploy the services.',
+      `Check them with ${gdf} ready`,
+    ].map((text, index) => [`  ${index + 1}. `, hang, text]),
+    [
+      '  ',
+      hang,
+      { text: `${paging} does not read its parameter yet, or cannot be restarted. ${longer}`, style: 'warn' },
+    ],
+  ];
+};
+
+/** Such as `production/web, production/api (container app) in us-east-1; production/web in us-west-2`. */
+const named = (clients: readonly (CacheClient & { readonly detail?: string | undefined })[]): string =>
+  [...Map.groupBy(clients, ({ region }) => region)]
+    .map(([region, these]) => {
+      const labels = these.map((each) => `${serviceName(each)}${each.detail ? ` (${each.detail})` : ''}`);
+      return `${labels.join(', ')} in ${region}`;
+    })
+    .join('; ');
+
+const item = (text: string): Line => ['  - ', hang, text];
+
+const at = (margin: number, text: string): Line => [' '.repeat(margin), hang, text];

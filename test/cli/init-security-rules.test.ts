@@ -1,0 +1,45 @@
+import { expect, test } from '@jest/globals';
+import { missingRules } from '../../cli/init/security-rules.ts';
+import type { SecurityRule } from '../../functions/aws/ec2.ts';
+
+const connection = { region: 'us-east-1', port: 6379, subnets: ['a', 'b'], from: ['sg-1'], to: ['sg-1', 'sg-2'] };
+const ranges = new Map(Object.entries({ a: '10.0.1.0/24', b: '10.0.2.0/24' }));
+const fromItself = {
+  protocol: 'tcp',
+  fromPort: 6379,
+  toPort: 6379,
+  groups: ['sg-1'],
+  ranges: [],
+  hasPrefixList: false,
+};
+
+/** The first group allows all egress, and the second has this inbound rule. */
+const judged = (rule: Partial<SecurityRule>, known = ranges) => {
+  const groups = new Map([
+    ['sg-1', { ingress: [], egress: [{ ...fromItself, protocol: '-1', groups: [], ranges: ['0.0.0.0/0'] }] }],
+    ['sg-2', { ingress: [{ ...fromItself, ...rule }], egress: [] }],
+  ]);
+  const { lines, isComplete } = missingRules([connection, connection], { groups, ranges: known });
+  return lines.length === 1 ? 'missing' : lines.length === 0 && (isComplete ? 'allowed' : 'unknown');
+};
+
+test.each<[Partial<SecurityRule>, string]>([
+  [{}, 'allowed'],
+  [{ protocol: '-1', fromPort: Number.NaN, toPort: Number.NaN }, 'allowed'],
+  [{ groups: [], ranges: ['10.0.0.0/16'] }, 'allowed'],
+  [{ groups: [], ranges: ['10.0.1.0/24', '10.0.2.0/24'] }, 'allowed'],
+  [{ protocol: 'udp' }, 'missing'],
+  [{ toPort: 6378 }, 'missing'],
+  [{ fromPort: 6380 }, 'missing'],
+  [{ groups: ['sg-application'] }, 'missing'],
+  [{ groups: [], ranges: ['10.0.1.0/24'] }, 'missing'],
+  [{ groups: [], ranges: ['10.0.1.0/25', '10.0.2.0/24'] }, 'missing'],
+  [{ groups: [], hasPrefixList: true }, 'unknown'],
+])("with the inbound rule %j, the functions' access is %s", (rule, verdict) => {
+  expect(judged(rule)).toBe(verdict);
+});
+
+test('no rule is called missing for a subnet or a group that could not be read', () => {
+  expect(judged({ groups: [], ranges: ['10.0.0.0/16'] }, new Map())).toBe('unknown');
+  expect(missingRules([connection], { groups: new Map(), ranges })).toEqual({ lines: [], isComplete: false });
+});

@@ -1,0 +1,214 @@
+import type { ContainerDefinition } from '@aws-sdk/client-ecs';
+import { expect, test } from '@jest/globals';
+import { cacheHosts } from '../../cli/init/cache-hosts.ts';
+import { usesIn } from '../../cli/init/cache-uses.ts';
+import { cachesIn } from '../../cli/init/caches-in.ts';
+import { chooseServices, withServices } from '../../cli/init/choose-services.ts';
+import { composeConfig } from '../../cli/init/compose-config.ts';
+import { configText } from '../../cli/init/config-text.ts';
+import type { FoundService } from '../../cli/init/read-services.ts';
+import { changesOf } from '../../cli/init/service-changes.ts';
+import { servicesText } from '../../cli/init/services-text.ts';
+import { rendered } from '../../cli/text.ts';
+import { defineConfig } from '../../functions/contract/define-config.ts';
+import { container } from './mock-ecs.ts';
+
+const [east, west, account] = ['us-east-1', 'us-west-2', '111122223333'];
+const hostOf = (label: string, region = east) => `${label}.sessions.abc123.${region}.cache.amazonaws.com`;
+const [primary, reader, node] = [hostOf('master'), hostOf('replica'), hostOf('sessions-002')];
+const [sharded, serverless] = ['clustercfg.scores.abc123.use1.cache.amazonaws.com', 'carts-a1.serverless.example.com'];
+
+const member = (region: string) =>
+  cachesIn(region, {
+    groups: [
+      {
+        ReplicationGroupId: 'sessions',
+        TransitEncryptionEnabled: true,
+        NodeGroups: [
+          {
+            PrimaryEndpoint: { Address: hostOf('master', region), Port: 6379 },
+            ReaderEndpoint: { Address: hostOf('replica', region) },
+          },
+        ],
+      },
+    ],
+    nodes: ['001', '002'].map((id) => ({
+      ReplicationGroupId: 'sessions',
+      CacheNodes: [{ Endpoint: { Address: hostOf(`sessions-${id}`, region) } }],
+    })),
+    serverless: [],
+    networks: [],
+  }).clusters.map((each) => ({ ...each, vpc: 'vpc-1', subnets: ['subnet-1'], securityGroups: ['sg-1'] }));
+const clusters = [...member(east), ...member(west)];
+const others = cachesIn(east, {
+  groups: [{ ReplicationGroupId: 'scores', ConfigurationEndpoint: { Address: sharded, Port: 7000 } }],
+  nodes: [],
+  serverless: [{ ServerlessCacheName: 'carts', Endpoint: { Address: serverless, Port: 6379 } }],
+  networks: [],
+}).clusters;
+const hosts = cacheHosts(
+  [{ name: 'sessions', clusters }, ...others.map((each) => ({ name: 'other', clusters: [each] }))],
+  [
+    { record: 'alias.example.internal', host: 'cache.example.internal' },
+    { record: 'cache.example.internal', host: primary },
+    { record: 'loop.example.internal', host: 'loop.example.internal' },
+  ],
+);
+const config = composeConfig([{ id: 'ldgnf-sessions', clusters }], { account, records: [] });
+
+const found = (
+  containers: ContainerDefinition | readonly ContainerDefinition[],
+  { region = east, ...more }: Partial<FoundService> = {},
+): FoundService => ({
+  ...{ region, cluster: 'production', service: 'web', controller: 'ECS', hasShortArn: false, hasExecutionRole: true },
+  containers: [containers].flat().map((each) => usesIn(each, { hosts, account, region })),
+  ...more,
+});
+const textOf = (services: readonly FoundService[], chosen = config) =>
+  servicesText(chooseServices(services, chosen), chosen)
+    .map((line) => rendered(line, false))
+    .join('\n');
+const changeOf = (definition: ContainerDefinition, chosen = config) =>
+  chooseServices([found(definition)], chosen).flatMap((each) => changesOf(each, chosen))[0]?.change;
+const listedOf = (services: readonly FoundService[]) =>
+  defineConfig(withServices(config, chooseServices(services, config))).datastores.sessions?.ecsServices;
+
+const fixed = container({ REDIS_HOST: primary });
+const following = container({}, { REDIS_URL: '/failover/sessions/url' });
+
+test.each([
+  [primary, 'primary'],
+  [`${primary.toUpperCase()}.`, 'primary'],
+  [node, 'primary'],
+  ['alias.example.internal', 'primary'],
+  [reader, 'reader'],
+  [sharded, 'configuration'],
+  [serverless, 'configuration'],
+  [`${primary}:6379`, 'address'],
+  [`${sharded}:7000`, 'address'],
+  [`rediss://${primary}:6379`, 'url'],
+  [`rediss://${primary}`, 'url'],
+  [`rediss://${primary}:6379/0`, 'url'],
+  [`redis://${sharded}:7000`, 'url'],
+  [`rediss://${serverless}:6379`, 'url'],
+  [`redis://${primary}:6379`, undefined],
+  [`rediss://${primary}:6379/2`, undefined],
+  [`rediss://${primary}:6379/`, undefined],
+  [`rediss://:secret@${primary}:6379`, undefined],
+  [`rediss://${primary}:6379?timeout=1`, undefined],
+  [`rediss://${reader}:6379`, undefined],
+  [`${serverless}:6380`, undefined],
+  [`{"host":"${primary}"}`, undefined],
+])('the parameter that means the same as %s is %s', (value, replacement) => {
+  const uses = usesIn(container({ CACHE: value }), { hosts, account, region: east });
+  expect(uses.fixed).toEqual([expect.objectContaining({ place: { variable: 'CACHE' }, replacement })]);
+});
+
+test.each<[string, ContainerDefinition, boolean]>([
+  ['a host in a variable', fixed, true],
+  ['a host in its command', { command: ['worker', `--redis=${primary}:6379`] }, true],
+  ['a host in its entry point', { entryPoint: ['sh', '-c', `HOST=${reader} run`] }, true],
+  ['our parameter', following, true],
+  ['our JSON parameter', container({}, { A: '/failover/sessions/endpoint' }), true],
+  ['a longer host', container({ A: `x${primary}`, B: `${primary}.example.com` }), false],
+  ['only our port', container({}, { A: '/failover/sessions/port' }), false],
+  ['the parameter of another cache', container({}, { A: '/failover/sessions-old/url' }), false],
+])('a service with %s is listed or not', (_, definition, isListed) => {
+  expect(listedOf([found(definition)])).toEqual(
+    isListed ? { [east]: [{ cluster: 'production', service: 'web' }] } : undefined,
+  );
+});
+
+test.each<[Partial<FoundService>, string]>([
+  [{ controller: 'CODE_DEPLOY' }, 'the controller CODE_DEPLOY'],
+  [{ controller: 'EXTERNAL' }, 'the controller EXTERNAL'],
+  [{ hasShortArn: true }, 'Migrate it to the long ARN format'],
+  [{ region: 'eu-west-1' }, 'only us-east-1 and us-west-2 publish the host'],
+  [{ service: "o'brien" }, 'does not accept this name'],
+  [found(container({ EAST: primary, WEST: hostOf('master', west) })), 'the endpoints of several members'],
+])('a service that a restart cannot help is named, and not listed: %#', (facts, why) => {
+  expect(listedOf([found(fixed, facts)])).toBeUndefined();
+  expect(textOf([found(fixed, facts)])).toMatch(new RegExp(`will not be restarted:\n.*production/.*${why}`));
+});
+
+test('of 101 services in a Region, one that must still change is left out, and another Region has its own limit', () => {
+  const many = Array.from({ length: 100 }, (_, at) => found(following, { service: `worker-${at}` }));
+  const services = [found(fixed, { service: 'api' }), ...many, found(fixed, { region: west })];
+  expect(Object.values(listedOf(services) ?? {}).map(({ length }) => length)).toEqual([100, 1]);
+  expect(textOf(services)).toMatch(/production\/api in us-east-1, for sessions: .* 100 services in a Region/);
+});
+
+test.each([
+  [`arn:aws:ssm:${east}:${account}:parameter/failover/sessions/primary`, false],
+  [`arn:aws:ssm:${west}:${account}:parameter/failover/sessions/primary`, true],
+  [`arn:aws:ssm:${east}:444455556666:parameter/failover/sessions/primary`, true],
+  ['/failover/sessions/primary:3', true],
+])("a secret from %s is replaced unless it follows this Region's parameter", (from, isReplaced) => {
+  expect(changeOf(container({}, { HOST: from }))?.secrets).toEqual(
+    isReplaced ? [{ name: 'HOST', valueFrom: '/failover/sessions/primary' }] : undefined,
+  );
+});
+
+test.each([
+  [reader, undefined],
+  [primary, ['LOCAL']],
+])("beside our parameter, only the reader of the service's own Region may stay: %s", (LOCAL, moved) => {
+  expect(changeOf(container({ LOCAL }, { HOST: '/failover/sessions/primary' }))?.moved).toEqual(moved);
+});
+
+test('with an IAM login, a service also gets those of cluster-id and region that it lacks', () => {
+  const access = { tls: true, auth: { iam: { user: 'failover' } } };
+  const withIam = { ...config, datastores: { sessions: Object({ ...config.datastores.sessions, access }) } };
+  const sourcesOf = (secrets: Record<string, string>) =>
+    changeOf(container({}, secrets), withIam)?.secrets.map(({ valueFrom }) => valueFrom.split('/').at(-1));
+  expect(sourcesOf({ A: '/failover/sessions/url' })).toEqual(['cluster-id', 'region']);
+  expect(sourcesOf({ A: '/failover/sessions/url', B: '/failover/sessions/region' })).toEqual(['cluster-id']);
+  expect(sourcesOf({ A: '/failover/sessions/endpoint' })).toBeUndefined();
+  // Without `ecsServices` these two do not exist, and a task that reads them would not start.
+  expect(textOf([found(fixed)], withIam)).not.toContain('plainParameters');
+  expect(textOf([found(fixed)])).toContain('plainParameters');
+});
+
+test('services with the same change share one block, which is JSON to paste', () => {
+  const both = container({ REDIS_URL: `rediss://${primary}`, READER: reader });
+  const text = textOf([
+    found(both),
+    found([{ name: 'logs' }, both], { service: 'api' }),
+    found(both, { region: west, hasExecutionRole: false }),
+    found(following, { service: 'done' }),
+  ]);
+  expect(text).toContain(
+    '- production/api (container app), production/web in us-east-1; production/web in us-west-2\n',
+  );
+  expect(text).toContain('No change is needed in production/done in us-east-1\n');
+  expect(text).toContain('Create an execution role for production/web in us-west-2\n');
+  expect((text.match(/(^ {6}.*\n)+/gm) ?? []).map((block) => JSON.parse(`[${block}]`))).toEqual([
+    [
+      { name: 'READER', valueFrom: '/failover/sessions/reader' },
+      { name: 'REDIS_URL', valueFrom: '/failover/sessions/url' },
+    ],
+    [
+      {
+        Effect: 'Allow',
+        Action: 'ssm:GetParameters',
+        Resource: `arn:aws:ssm:*:${account}:parameter/failover/sessions/*`,
+      },
+    ],
+  ]);
+});
+
+test('whenever a service is listed, the output says what pages, and a change comes after the deployment', () => {
+  expect(textOf([found(fixed)])).toMatch(/1\. Deploy this conf.*2\. Change .*An hour after .* RestartWouldFail pages/s);
+  expect(textOf([found(following)])).toMatch(/An hour after .* RestartWouldFail pages/);
+});
+
+test('if nothing is found, the output says what cannot be seen', () => {
+  expect(textOf([])).toMatch(/found no host of sessions in a task definition.* cannot see hosts in secrets, files/);
+});
+
+test.each([[[found(fixed)]], [[]]])("a datastore's comment has both conditions and the other way: %#", (services) => {
+  const text = configText(withServices(config, chooseServices(services, config)), 'x').replace(/\n *\/\//g, '');
+  expect(text).toMatch(
+    /no restart if there is no peering .*, and each Region has a service on its own cluster's endpoint\..* If you have peering, set `reachesOthers`.*\s+ecsServices: /,
+  );
+});
