@@ -21,6 +21,7 @@ const measurements: Readonly<Record<string, () => Promise<Measure>>> = {
   evacuation: async () => (await import('./whole-region.ts')).evacuation,
   restore: async () => (await import('./restore.ts')).restore,
   restart: async () => (await import('./restart.ts')).restart,
+  init: async () => (await import('./init.ts')).init,
   fencing: async () => (await import('./fencing.ts')).fencing,
   wakes: async () => (await import('./wakes.ts')).wakes,
   cost: async () => (await import('./cost.ts')).cost,

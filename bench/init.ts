@@ -1,0 +1,48 @@
+import { setTimeout } from 'node:timers/promises';
+import { away, datastore, home, init as runInit, subnets } from '../test/cli/mock-account.ts';
+import { service } from '../test/cli/mock-ecs.ts';
+import { printTable } from './table.ts';
+
+const [count, clusters, latencyMs] = [1000, 10, 40];
+const host = 'master.sessions.abc123.use1.cache.amazonaws.com';
+const password = 'an-invented-password';
+
+/** How long `gdf init` searches a large account, in real time. Every tenth service uses the cache. */
+export const init = async (): Promise<void> => {
+  const services = Array.from({ length: count }, (_, at) =>
+    service(
+      `web-${at}`,
+      at % 10 === 0 ? { REDIS_URL: `redis://:${password}@${host}:6379/2` } : { PASSWORD: password },
+      {
+        cluster: `team-${Math.floor((at * clusters) / count)}`,
+      },
+    ),
+  );
+  const endpoint = { NodeGroups: { NodeGroup: { PrimaryEndpoint: { Address: host } } } };
+  let definitionReads = 0;
+  const began = performance.now();
+  const { out, err, written, config } = await runInit({
+    regions: {
+      [home]: [...datastore('sessions', endpoint), subnets('caches')],
+      [away]: [...datastore('sessions'), subnets('caches')],
+    },
+    services: { [home]: services },
+    intercept: ({ action }) => {
+      if (action === 'DescribeTaskDefinition') definitionReads++;
+      return setTimeout(latencyMs, undefined);
+    },
+  });
+  const row = {
+    'use the cache': count / 10,
+    listed: config?.datastores.sessions.ecsServices?.[home]?.length ?? 0,
+    seconds: Math.round((performance.now() - began) / 1000),
+    'reads of task definitions': definitionReads,
+    'lines of progress': err.match(/^ {2}us-east-1: /gm)?.length ?? 0,
+    'passwords shown': `${out}${err}${written}`.split(password).length - 1,
+  };
+  printTable(
+    `gdf init among ${count} ECS services in ${clusters} clusters, each with its own task definition`,
+    [row],
+    [`A mock on loopback answers after ${latencyMs} ms, and throttles as ECS documents it.`],
+  );
+};
