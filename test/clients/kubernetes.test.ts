@@ -7,6 +7,7 @@ import { west } from '../support/sessions.ts';
 
 const read = (file: string) => readFileSync(`docs/clients/kubernetes/${file}`, 'utf8');
 const manifest = read('external-secrets.yaml');
+const page = readFileSync('docs/kubernetes.md', 'utf8');
 
 test('the manifest reads the published parameter, and the role may read it', () => {
   const parameter = names.endpointParameter('sessions');
@@ -15,11 +16,11 @@ test('the manifest reads the published parameter, and the role may read it', () 
 });
 
 test('the Secret has only published values that a new epoch of the same host leaves as they are', () => {
-  const members = [...manifest.matchAll(/\{\{.* \.(\w+).*\}\}/g)].map(([, member = '']) => member);
+  const members = [...manifest.matchAll(/\{\{[^}]* \.(\w+)[^}]*\}\}/g)].map(([, member = '']) => member);
   const secretAt = (counter: number, promotedAt: string) =>
     members.map((member) => Reflect.get(recordOf(west, counter, { promotedAt }), member));
   expect(secretAt(5, '2026-01-01T00:00:00.000Z')).toEqual(secretAt(6, '2026-02-01T00:00:00.000Z'));
-  expect(secretAt(5, '2026-01-01T00:00:00.000Z')).toEqual(Array(4).fill(expect.anything()));
+  expect(secretAt(5, '2026-01-01T00:00:00.000Z')).toEqual(Array(7).fill(expect.anything()));
 });
 
 test.each([false, true])('the template finds the id in a host with TLS (cluster mode: %s)', (clusterEnabled) => {
@@ -36,5 +37,44 @@ test('the expression for a serverless cache finds its name in its host', () => {
 test('the Deployment reads the Secret that the manifest writes, and restarts for it', () => {
   const [, secret] = /target:\s+name: (\S+)/.exec(manifest) ?? [];
   expect(read('deployment.yaml')).toContain(`secret.reloader.stakater.com/reload: ${secret}\n`);
-  expect(read('deployment.yaml')).toMatch(new RegExp(`secretRef:\\s+name: ${secret}\n`));
+  const keys = [...manifest.matchAll(/^ +(REDIS_\w+):/gm)].map(([, key]) => key);
+  const variables = read('deployment.yaml').matchAll(
+    /- name: (\w+)\s+valueFrom:\s+secretKeyRef: \{ name: (\S+), key: (\w+) \}/g,
+  );
+  expect([...variables].map(([, ...entry]) => entry)).toEqual(keys.map((key) => [key, secret, key]));
+});
+
+test("the Deployment has no envFrom, which an entry of the user's own would override", () => {
+  expect(read('deployment.yaml')).not.toMatch(/^ *envFrom:/m);
+});
+
+test('the Secret outlives its ExternalSecret and its parameter', () => {
+  expect(manifest).toMatch(/^ {4}creationPolicy: Orphan\n {4}deletionPolicy: Retain/m);
+});
+
+test.each([
+  [true, 'rediss'],
+  [false, 'redis'],
+])('with tls: %s, REDIS_URL has the scheme %s, the host and the port', (tls, scheme) => {
+  const record = { ...recordOf(west, 5), tls };
+  // External Secrets hands each member of the JSON to the template as text.
+  const textOf = (member: string) => String(Reflect.get(record, member));
+  const [, template = ''] = /REDIS_URL: '(.*)'/.exec(manifest) ?? [];
+  const url = template
+    .replace(/\{\{ if eq \.(\w+) "(\w+)" \}\}(\w+)\{\{ else \}\}(\w+)\{\{ end \}\}/, (_, member, text, yes, no) =>
+      textOf(member) === text ? yes : no,
+    )
+    .replace(/\{\{ \.(\w+) \}\}/g, (_, member) => textOf(member));
+  expect(url).toBe(`${scheme}://${record.primary}:${record.port}`);
+});
+
+test('the page requires the settings of both controllers, and an alert on an old refresh', () => {
+  const [before = ''] = page.split('1. Copy the files');
+  for (const needed of ['--reload-strategy=annotations', '--concurrent', 'status.refreshTime'])
+    expect(before).toContain(needed);
+});
+
+test("the page's check asks each pod of the Deployment", () => {
+  const [, key, value] = /matchLabels: \{ (\w+): (\w+) \}/.exec(read('deployment.yaml')) ?? [];
+  expect(page).toMatch(new RegExp(`for pod in .* pods -l ${key}=${value} .* exec -n app "\\$pod" -- printenv`));
 });

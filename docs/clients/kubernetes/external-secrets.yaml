@@ -30,6 +30,8 @@ spec:
         key: /failover/sessions/endpoint
   target:
     name: sessions-endpoint
+    # The Secret outlives this ExternalSecret. A Secret that is created again would restart no pod.
+    creationPolicy: Orphan
     deletionPolicy: Retain # If somebody deletes the parameter, the pods keep their host.
     template:
       engineVersion: v2
@@ -39,6 +41,7 @@ spec:
       data:
         REDIS_HOST: "{{ .primary }}"
         REDIS_PORT: "{{ .port }}"
+        REDIS_URL: '{{ if eq .tls "true" }}rediss{{ else }}redis{{ end }}://{{ .primary }}:{{ .port }}'
         # Only an IAM login needs these two. It also needs TLS, and the second label of a host with TLS is the id.
         # For a serverless cache, put this between the braces: regexReplaceAll "-[^-.]+[.].*" .configuration ""
         REDIS_CLUSTER_ID: '{{ index (splitList "." .primary) 1 }}'
