@@ -1,5 +1,5 @@
 import type { ConfigInput } from '../../functions/contract/config.ts';
-import { EcsService, serviceName } from '../../functions/contract/ecs-services.ts';
+import { EcsService, maxServices, serviceName } from '../../functions/contract/ecs-services.ts';
 import { addressMembers, hostMembers } from '../../functions/contract/names.ts';
 import type { ContainerUses } from './cache-uses.ts';
 import type { FoundService } from './read-services.ts';
@@ -10,9 +10,6 @@ export interface CacheClient extends FoundService {
   /** Why `ecsServices` does not list it, with the remedy. Undefined if it does. */
   readonly whyUnlisted?: string | undefined;
 }
-
-/** The most that a configuration may list in one Region. */
-const maxServices = 100;
 
 /** The services that use each cache of a configuration, and whether they can be restarted for it. Pure. */
 export const chooseServices = (services: readonly FoundService[], config: ConfigInput): readonly CacheClient[] => {

@@ -19,7 +19,7 @@ export const EcsService = z.strictObject({ cluster: ecsName('cluster'), service:
 export type EcsService = Readonly<z.infer<typeof EcsService>>;
 
 /** The notes of a Region's services share one item of the journal, and their ARNs one role. */
-const maxServices = 100;
+export const maxServices = 100;
 
 export const EcsServices = z.record(
   Region,
