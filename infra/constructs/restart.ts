@@ -11,7 +11,7 @@ import type { Paging } from './alarms/parts.ts';
 import { pageIfUnwatched } from './alarms/unwatched.ts';
 import { EveryMinute, onlyNow, untraced } from './every-minute.ts';
 import type { Granted } from './grants/vocabulary.ts';
-import type { RegionContext } from './region-context.ts';
+import { arns, type RegionContext } from './region-context.ts';
 import { TaskFunction } from './task-function.ts';
 
 export const hasRestart = ({ config, region }: RegionContext): boolean => servicesIn(config, region).length > 0;
@@ -50,7 +50,11 @@ export class Restart extends Construct {
       eventPattern: {
         source: ['aws.ssm'],
         detailType: ['Parameter Store Change'],
-        detail: { name: hostMembers.flatMap((member) => Match.wildcard(names.plainParameter('*', member))) },
+        // A bus takes only 30 rules with a wildcard, and the names of many caches would outgrow a pattern. So one
+        // member matches the beginning of the name, and another its end.
+        // https://docs.aws.amazon.com/eventbridge/latest/userguide/eb-quota.html
+        resources: Match.prefix(arns(context).parameter(names.anyParameter.slice(0, -1))),
+        detail: { name: hostMembers.flatMap((member) => Match.suffix(`/${member}`)) },
       },
       targets: [new LambdaFunction(restart, onlyNow)],
     });

@@ -19,6 +19,18 @@ test('without ecsServices, a stack has nothing of the restart', async () => {
   expect(text).not.toMatch(/"ecs:|failover-Restart|aws\.ssm|\/cluster-id|CopiesToWrite|AwaitServicesRole/);
 });
 
+test("a change of a host starts Restart, by a rule that takes none of the bus's 30 places for wildcards", () => {
+  const rules = memberStack(listing, 'us-west-2').ofType('AWS::Events::Rule');
+  const patterns = rules.map(({ Properties }) => Properties.EventPattern);
+  expect(JSON.stringify(patterns)).not.toContain('wildcard');
+  expect(patterns).toContainEqual(
+    expect.objectContaining({
+      resources: [{ prefix: `arn:aws:ssm:us-west-2:${demo.account}:parameter/failover/` }],
+      detail: { name: [{ suffix: '/primary' }, { suffix: '/reader' }, { suffix: '/configuration' }] },
+    }),
+  );
+});
+
 test('only Restart may change a service, and only the listed one in its own Region', () => {
   const updatesIn = (region: string) =>
     grantsIn(memberStack(listing, region))

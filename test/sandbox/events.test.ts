@@ -59,13 +59,13 @@ test('each invalid entry fails alone, and valid ones are accepted', async () => 
   expect(history.entries).toHaveLength(1);
 });
 
-test('a rule without an input hands on each event that matches its wildcard', () => {
+test('a rule without an input hands on each event that matches its prefix and its suffix', () => {
   const { putRule, emit, delivered } = eventsBench();
-  const pattern = { detail: { name: [{ wildcard: '/fail.over/*/primary' }] } };
+  const pattern = { resources: [{ prefix: '/failover/' }], detail: { name: [{ suffix: '/primary' }] } };
   putRule({ region: 'us-west-2', arn: 'arn:rule', functionArn: 'arn:function', pattern });
-  for (const name of ['/fail.over/a/primary', '/fail.over/a/primary/b', '/fail-over/a/primary', undefined])
-    emit('us-west-2', { source: 'aws.ssm', detail: { name } });
-  expect(delivered).toEqual([{ source: 'aws.ssm', detail: { name: '/fail.over/a/primary' } }]);
+  for (const name of ['/failover/a/primary', '/failover/a/primary/b', '/a/failover/primary', undefined])
+    emit('us-west-2', { source: 'aws.ssm', resources: ['other', name], detail: { name } });
+  expect(delivered).toMatchObject([{ source: 'aws.ssm', detail: { name: '/failover/a/primary' } }]);
 });
 
 test('a rule invokes its function for matching events of its Region, until it is removed', () => {

@@ -8,12 +8,12 @@ import type { Clock } from '../../clock.ts';
 import type { History } from '../../history.ts';
 import { AwsError, type Call, type Service } from '../service.ts';
 
-/** What an event must contain: for each member that the pattern names, one of the listed values. In a `wildcard`, `*` is any text. */
+/** What an event must contain: for each member that the pattern names, one of the listed values. Of a list in the event, one item must match. */
 export interface Pattern {
   readonly [member: string]: readonly Wanted[] | Pattern;
 }
 
-type Wanted = string | { readonly wildcard: string };
+type Wanted = string | { readonly prefix: string } | { readonly suffix: string };
 
 /** An `AWS::Events::Rule` on the default bus. Each event that matches invokes the function. */
 interface Rule {
@@ -44,9 +44,9 @@ const isDefaultBus = ({ EventBusName = 'default' }: PutEventsRequestEntry): bool
   EventBusName.split('/').at(-1) === 'default';
 
 const isWanted = (found: unknown, wanted: Wanted): boolean => {
+  if (Array.isArray(found)) return found.some((item) => isWanted(item, wanted));
   if (typeof wanted === 'string' || typeof found !== 'string') return found === wanted;
-  const literals = wanted.wildcard.split('*').map((part) => part.replaceAll(/\W/g, '\\$&'));
-  return new RegExp(`^${literals.join('.*')}$`).test(found);
+  return 'prefix' in wanted ? found.startsWith(wanted.prefix) : found.endsWith(wanted.suffix);
 };
 
 const fits = (event: unknown, pattern: Pattern): boolean =>
