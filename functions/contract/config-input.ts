@@ -144,7 +144,7 @@ type DatastoreInput = {
   /** Allows game days: rehearsals in AWS, in which the primary moves away and back. */
   gameDays?: GameDaysInput | undefined;
   /**
-   * Also publishes the hosts and the port as plain text, without an epoch, for clients that cannot parse JSON.
+   * Also publishes the hosts, the port and a URL as plain text, without an epoch, for clients that cannot parse JSON.
    * @default false
    */
   plainParameters?: boolean | undefined;
@@ -444,7 +444,7 @@ type BackedUpCacheInput = {
   /** The DNS record that clients use, or `'none'` if they read only the parameter. */
   dns: 'none' | DnsInput;
   /**
-   * Also publishes the hosts and the port as plain text.
+   * Also publishes the hosts, the port and a URL as plain text.
    * @default false
    */
   plainParameters?: boolean | undefined;

@@ -1,6 +1,6 @@
 import { hasServices } from '../contract/ecs-services.ts';
 import type { Standing } from '../contract/journal.ts';
-import { hostMembers, names, plainMembers } from '../contract/names.ts';
+import { addressMembers, hostMembers, names, plainMembers } from '../contract/names.ts';
 import type { Copying } from '../contract/plain-parameters.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Parameter } from '../ports.ts';
@@ -71,22 +71,22 @@ export interface DifferingCopy {
 }
 
 /**
- * Describes the hosts and the port that were edited. A publication writes its plain parameters after the endpoint
+ * Describes the hosts, ports and URLs that were edited. A publication writes its plain parameters after the endpoint
  * parameter. So one that differs and is older has only not followed yet, and one that is newer was written by others.
  */
 export const plainEdit = (
   copies: readonly DifferingCopy[],
   { datastore, publishedAt }: { readonly datastore: string; readonly publishedAt: Date | undefined },
 ): string | undefined => {
-  const addresses = plainMembers.map((member) => names.plainParameter(datastore, member));
+  const addresses = [...plainMembers, ...addressMembers].map((member) => names.plainParameter(datastore, member));
   const edits = copies.flatMap(({ name, found: { value = '', changedAt, isEncrypted: isSecure } = {} }) =>
     addresses.includes(name) && !isSecure && changedAt && publishedAt && changedAt > publishedAt
-      ? `${name} was set to ${isHostOrPort(value) ? value : 'another value'} at ${timeOf(changedAt.getTime())}`
+      ? `${name} was set to ${isPrintable(value) ? value : 'another value'} at ${timeOf(changedAt.getTime())}`
       : [],
   );
   return edits.join('; ') || undefined;
 };
 
-/** Any other text may hold a password, or a command for the reader of the page. */
-const isHostOrPort = (value: string): boolean =>
-  value.length <= 253 && /^(\d+|[a-z0-9-]+(\.[a-z0-9-]+)+)$/i.test(value);
+/** A port, or a host with at most a scheme and a port. Any other text may hold a password, or a command for the reader. */
+const isPrintable = (value: string): boolean =>
+  value.length <= 253 && /^(\d+|(rediss?:\/\/)?[a-z0-9-]+(\.[a-z0-9-]+)+(:\d{1,5})?)$/i.test(value);

@@ -3,13 +3,15 @@ import { bounds } from './bounds.ts';
 import type { Checker, RunRecord, Violation } from './checker.ts';
 import { pagesBetween } from './reading/agreement.ts';
 import { clock, text } from './reading/entries.ts';
-import { hostedFor } from './reading/hosts.ts';
+import { hostedFor, hostInValue } from './reading/hosts.ts';
 import { type HostChange, hostChanges, type Listed, listedServices, valuesOfTasks } from './reading/restarts.ts';
 
 /** A host of another cluster of the cache, if a task still has one at the end. */
 const oldHostOf = (record: RunRecord, service: Listed, { cache, host }: HostChange): string | undefined => {
   const others = hostedFor(record, cache).flatMap(({ hosts }) => (hosts.includes(host) ? [] : hosts));
-  return valuesOfTasks(record, service).find((value) => others.includes(value));
+  return valuesOfTasks(record, service)
+    .map(hostInValue)
+    .find((each) => others.includes(each));
 };
 
 const leftBehind = (record: RunRecord, service: Listed, change: HostChange): readonly Violation[] => {

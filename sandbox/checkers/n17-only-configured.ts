@@ -1,6 +1,6 @@
 import { clustersOf, testClusterOf } from '../../functions/contract/backup-clusters.ts';
 import { hasServices } from '../../functions/contract/ecs-services.ts';
-import { loginMembers, names, plainMembers } from '../../functions/contract/names.ts';
+import { addressMembers, loginMembers, names, plainMembers } from '../../functions/contract/names.ts';
 import type { Entry } from '../history.ts';
 import type { Checker, RunRecord } from './checker.ts';
 import { bareName, clock, datastoresOf, entriesOf, isOurs, object, recordNames, text } from './reading/entries.ts';
@@ -27,7 +27,7 @@ const knownIn = (record: RunRecord): Known => {
     parameters: new Set(
       all.flatMap(({ name, datastore }) => [
         names.endpointParameter(name),
-        ...[...plainMembers, ...(hasServices(datastore) ? loginMembers : [])].map((member) =>
+        ...[...plainMembers, ...addressMembers, ...(hasServices(datastore) ? loginMembers : [])].map((member) =>
           names.plainParameter(name, member),
         ),
       ]),

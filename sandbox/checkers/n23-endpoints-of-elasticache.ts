@@ -1,8 +1,8 @@
-import { hostMembers, names } from '../../functions/contract/names.ts';
+import { addressMembers, hostMembers, names } from '../../functions/contract/names.ts';
 import type { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import type { Checker, RunRecord, Violation } from './checker.ts';
 import { bareName, clock, datastoresOf, entriesOf, isOurs, recordNames, text } from './reading/entries.ts';
-import { hostedFor } from './reading/hosts.ts';
+import { hostedFor, hostInValue } from './reading/hosts.ts';
 import {
   batchesOf,
   cachesOf,
@@ -32,14 +32,14 @@ const parameters = (record: RunRecord): readonly Violation[] =>
 const plainParameters = (record: RunRecord): readonly Violation[] => {
   const owners = new Map(
     [...datastoresOf(record), ...cachesOf(record)].flatMap((named) =>
-      hostMembers.map((member) => [names.plainParameter(named.name, member), named] as const),
+      [...hostMembers, ...addressMembers].map((member) => [names.plainParameter(named.name, member), named] as const),
     ),
   );
   return entriesOf(record, 'effect', 'ssm:PutParameter').flatMap((entry) => {
-    const [parameter, host] = [text(entry, 'parameter'), text(entry, 'value')];
+    const [parameter, value] = [text(entry, 'parameter'), text(entry, 'value')];
     const named = owners.get(parameter);
-    if (!named || !isOurs(entry) || regionsOfHost(record, named, host).length > 0) return [];
-    const what = `${entry.region} wrote ${host} to ${parameter} at ${clock(record, entry.at)}; ElastiCache names no such endpoint`;
+    if (!named || !isOurs(entry) || regionsOfHost(record, named, hostInValue(value)).length > 0) return [];
+    const what = `${entry.region} wrote ${value} to ${parameter} at ${clock(record, entry.at)}; ElastiCache names no such endpoint`;
     return [{ id: 'N23', at: entry.at, what, entries: [entry] }];
   });
 };

@@ -6,7 +6,12 @@ import { recordOf } from './judged.ts';
 
 const host = hostOf(west);
 const settings = { ...recordOf([]).config.datastores.sessions, plainParameters: true, announcePrimary: true };
-const plain: Record<string, string> = { '/failover/sessions/primary': host, '/failover/sessions/port': '6379' };
+const plain: Record<string, string> = {
+  '/failover/sessions/primary': host,
+  '/failover/sessions/port': '6379',
+  '/failover/sessions/url': `redis://${host}:6379`,
+  '/failover/sessions/address': `${host}:6379`,
+};
 const value = (counter: number, more = {}) => PublishedEndpoint.parse(JSON.parse(published(counter, west, more)));
 
 const agreeing = (region: string): RegionView => ({
@@ -51,6 +56,8 @@ test.each<[string, Partial<View>]>([
   ['us-east-1 publishes epoch 2', differs(west, { published: value(3) })],
   [`us-east-1 publishes x${host}`, differs(east, { published: value(2, { primary: `x${host}` }) })],
   ['/port of us-east-1 says nothing', differs(east, { parameter: () => undefined })],
+  [`:6379, not rediss://${host}:6379`, differs(east, { published: value(2, { tls: true }) })],
+  ['/address of us-east-1 says nothing', differs(east, { parameter: () => undefined })],
   ['a run still holds the lock', differs(east, { journal: { epoch: undefined, lockedBy: 'a run' } })],
   ['the journal of us-west-2 is at epoch 3', differs(west, ahead)],
   ['a task in us-east-1 has old', differs(east, { taskHosts: [host, 'old'] })],

@@ -60,6 +60,8 @@ const plain = (port: string): Entry[] =>
   [east, west].flatMap((region) => [
     put(900, region, hostOf(west), { parameter: 'primary' }),
     put(900, region, port, { parameter: 'port' }),
+    put(900, region, `redis://${hostOf(west)}:6379`, { parameter: 'url' }),
+    put(900, region, `${hostOf(west)}:6379`, { parameter: 'address' }),
   ]);
 
 const sources = [

@@ -68,6 +68,7 @@ refuses([
     'from outside',
     { hostile },
   ],
+  ['N23', 'a foreign URL', [put(1, west, 'redis://evil.example.com:6379', { parameter: 'url' })], 'wrote redis://evil'],
   ['N23', 'a foreign endpoint', [put(1, west, published(2, west, evil))], 'published evil.example.com for sessions'],
   [
     'N23',
@@ -102,6 +103,7 @@ accepts([
   ['N21', 'an alarm that was read back', starts('sessions')],
   ['N22', 'a hostile name in a message to people', [...failover(), tells], { hostile }],
   ['N23', 'what people publish', [put(1, west, published(2, west, evil), { by: 'people' })]],
+  ['N23', 'a URL with a real host', [put(1, west, `rediss://${hostOf(east)}:6379`, { parameter: 'url' })]],
   ['N23', 'a plain parameter with a real host', [put(1, west, hostOf(east), { parameter: 'primary' })]],
   ['N24', 'the task token in the page that asks', [asks]],
   ['N27', 'a restore of a whole backup', [completes, restores]],

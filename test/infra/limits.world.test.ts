@@ -9,6 +9,7 @@ import { roomFor } from '../../infra/not-synthesised.ts';
 import { cheapCaches } from '../support/cheap-caches.ts';
 import { manyDatastores } from '../support/many-datastores.ts';
 import { cacheOf } from './configurations.ts';
+import { holdersIn } from './holder.ts';
 import { memberStack, synthesise, templatesOf } from './synthesised.ts';
 import { policiesIn, stackOf } from './templates.ts';
 
@@ -90,6 +91,21 @@ test('the promised number of caches fits, with long names, spares, and all kinds
   const { text } = memberStack(config, 'us-west-2');
   expect(Buffer.byteLength(text)).toBeLessThanOrEqual(1_000_000);
   expect(Object.keys(JSON.parse(text).Outputs).length).toBeLessThanOrEqual(200);
+});
+
+test('plain parameters take no room from many caches, and each function may still write only those of its caches', () => {
+  const stackWith = (plainParameters: boolean) => {
+    const caches = Array.from({ length: 12 }, (_, index) => [
+      `c${index}`.padEnd(24, 'x'),
+      { ...cacheOf(undefined, `c${index}`), plainParameters },
+    ]);
+    return memberStack(defineConfig({ ...demo, backups: Object.fromEntries(caches) }), 'us-west-2');
+  };
+  const [without, plain] = [stackWith(false), stackWith(true)];
+  expect(Object.keys(plain.resources).length).toBeLessThanOrEqual(Object.keys(without.resources).length);
+  const { call } = holdersIn(plain, 'us-west-2')('WatchCachesRole');
+  const mayWrite = (name: string) => call('ssm:PutParameter', { Name: `/failover/${name}/url` }).verdict.allowed;
+  expect(['c0'.padEnd(24, 'x'), 'c0'.padEnd(25, 'x'), 'sessions'].map(mayWrite)).toEqual([true, false, false]);
 });
 
 test('the count of caches refuses only what no stack has room for', () => {

@@ -137,7 +137,7 @@ export interface People {
   /** Deletes the epoch beside the record. */
   readonly deleteEpochRecord: () => Promise<void>;
   /** Overwrites any parameter; undefined removes it. */
-  readonly putParameter: (region: string, name: string, value: string | undefined) => Promise<void>;
+  readonly putParameter: (region: string, name: string, value: string | undefined, type?: string) => Promise<void>;
   /** Overwrites a Region's secret with a text, which should be JSON. */
   readonly putSecret: (region: string, text: string) => void;
 }

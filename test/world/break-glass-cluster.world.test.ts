@@ -45,10 +45,11 @@ withTools('the block finds cluster mode, works with TLS, a login and plain param
   const { configuration } = cluster.hosts[west] ?? {};
   expect(published(world, west)).toMatchObject({ epoch: { counter: 10, region: west }, configuration, tls: true });
   expect(published(world, west)).not.toHaveProperty('primary');
-  const plain = ['configuration', 'region', 'cluster-id'].map((each) =>
+  const plain = ['configuration', 'region', 'cluster-id', 'url', 'address'].map((each) =>
     world.ssm.value(west, `/failover/sessions/${each}`),
   );
-  expect(plain).toEqual([configuration, west, 'sessions-usw2']);
+  const address = `${configuration}:${published(world, west)?.port}`;
+  expect(plain).toEqual([configuration, west, 'sessions-usw2', `rediss://${address}`, address]);
   expect(seen.promotions()).toEqual([west]);
   expect(await primary()?.exists(key)).toBe(0);
 });
@@ -77,3 +78,9 @@ for (const [what, command, value, counter] of keys)
     expect(published(world, west)).toMatchObject({ epoch: { counter, region: west } });
     expect([await primary()?.get(key), await primary()?.ttl(key)]).toEqual([`${counter} ${west}`, -1]);
   });
+
+withTools("a user's SecureString with the name url does not stop the block", async () => {
+  const url = `--region ${west} --name /failover/sessions/url`;
+  await shell.paste(`aws ssm delete-parameter ${url}; aws ssm put-parameter ${url} --type SecureString --value own`);
+  expect(await breakGlass({ plain: 'ecs', group: '', zone: '' })).toMatch(/url was not written\.\nPublished/);
+});

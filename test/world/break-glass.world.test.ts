@@ -84,6 +84,7 @@ withTools(
     expect(await announced()).toBe(`${byHand?.epoch.counter} ${west}`);
     for (const host of ['primary', 'reader'] as const)
       expect(world.ssm.value(west, `/failover/sessions/${host}`)).toBe(byHand?.[host]);
+    expect(world.ssm.value(west, '/failover/sessions/url')).toBe(`redis://${byHand?.primary}:${byHand?.port}`);
     expect(record()).toMatchObject([{ data: byHand?.primary }]);
     expect(record('sessions-ha.example.internal')).toMatchObject([{ data: byHand?.primary }]);
     await putBack();

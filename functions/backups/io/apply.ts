@@ -6,7 +6,6 @@ import { valueIfAnswered } from '../../shared/call-result.ts';
 import { formatEpoch } from '../../shared/epoch.ts';
 import { clusterNamedBy } from '../../state/named-cluster.ts';
 import { canonical, targetOf } from '../../state/published-parameter.ts';
-import type { CacheHere } from '../catalog.ts';
 import { recordFollowsPage, unreportedMovePage } from '../watch/cache-pages.ts';
 import type { CacheObservation } from '../watch/observation.ts';
 import type { ParameterPlan } from '../watch/plan-parameter.ts';
@@ -65,11 +64,11 @@ const pageUnreported = async (
 /** Writes the plain parameters of a confirmed value. */
 export const repairCopies = async (
   ports: WatchPorts,
-  { here, cache }: CacheHere,
+  { here, cache, copies: { addsAddresses } }: CacheObservation,
   parameter: PublishedEndpoint,
 ): Promise<void> => {
   try {
-    await publishParameter(ports, { here, datastore: cache, parameter });
+    await publishParameter(ports, { here, datastore: cache, parameter, addsAddresses });
   } catch (error) {
     // A restore has published since this pass began.
     if (!(error instanceof Superseded)) throw error;

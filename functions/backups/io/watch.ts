@@ -62,7 +62,7 @@ export const watchCache = async (
   const cache = withKnownSpares(seen.cache, { reported, inUse: plan.checked });
   await notify(ports, { ...pass, ...plan, followed, config }, cache);
   // After the pages, so that a refused write hides no outage.
-  if (confirmed && seen.copies.differ && !planned.write) await repairCopies(ports, watched, confirmed);
+  if (confirmed && seen.copies.differ && !planned.write) await repairCopies(ports, seen, confirmed);
   // Route 53's control plane may be down for as long as a Region is. Any other failure raises `caches-unwatched`.
   if (followed.failure !== undefined && failureKindOf(followed.failure) !== 'dark') throw followed.failure;
   return plan.outcome;

@@ -4,7 +4,7 @@ import { names } from '../../contract/names.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
 import type { CallResult, Parameter, Ports } from '../../ports.ts';
-import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
+import { attemptOrUnknown, isThrottled, valueIfAnswered } from '../../shared/call-result.ts';
 import { compareEpochs, formatEpoch } from '../../shared/epoch.ts';
 import { describeError } from '../../shared/errors.ts';
 import { clusterNamedBy } from '../../state/named-cluster.ts';
@@ -18,9 +18,9 @@ import {
 } from '../../state/published-parameter.ts';
 import { isReported } from '../../state/reported-endpoints.ts';
 import { type DifferingCopy, plainEdit } from '../edits.ts';
-import { type Copied, type Copies, copiesOf } from '../plain-copies.ts';
+import { addressCopiesOf, type Copied, type Copies, type Copy, copiesOf } from '../plain-copies.ts';
 
-interface Publication extends Copied {
+interface Publication extends Copied, Pick<Copies, 'addsAddresses'> {
   readonly here: Region;
   /** If the value is published already, a plain parameter that was edited since is left to the check that pages it. */
   readonly leavesEdits?: true;
@@ -61,7 +61,7 @@ const readAndWrite = async (ports: PublishPorts, publication: Publication): Prom
     const current = currentVersion(read, parameter);
     if (current && samePublished(current.parameter, parameter)) {
       const editedAfter = publication.leavesEdits && valueIfAnswered(read)?.changedAt;
-      await writePlainCopies(parameters, { here, datastore, parameter, editedAfter });
+      await writePlainCopies(parameters, { ...publication, editedAfter });
       return current.version;
     }
     const version = await writeParameter(parameters, name, canonical(parameter));
@@ -156,17 +156,26 @@ const writeParameter = async (
  */
 export const writePlainCopies = async (
   parameters: Ports['parameters'],
-  { editedAfter, ...publication }: Publication & { readonly editedAfter?: Date | undefined },
+  { editedAfter, addsAddresses, ...publication }: Publication & { readonly editedAfter?: Date | undefined },
 ): Promise<void> => {
-  const copies = copiesOf(publication);
-  const found = hasServices(publication.datastore)
-    ? await Promise.all(copies.map(({ name }) => parameters.read(publication.here, name)))
-    : [];
-  for (const [index, { name, value }] of copies.entries()) {
+  const addresses = addressCopiesOf(publication);
+  const copies = addsAddresses ? addresses : [...addresses, ...copiesOf(publication)];
+  const found =
+    addsAddresses || hasServices(publication.datastore)
+      ? await Promise.all(copies.map(({ name }) => parameters.read(publication.here, name)))
+      : [];
+  for (const [index, copy] of copies.entries()) {
     const read = found[index];
     const { value: held, changedAt } = { ...(read && valueIfAnswered(read)) };
-    const isEdited = editedAfter && changedAt && changedAt > editedAfter;
-    if (held !== value && !isEdited) await writeParameter(parameters, name, value);
+    if (held === copy.value || (editedAfter && changedAt && changedAt > editedAfter)) continue;
+    try {
+      await writeParameter(parameters, copy.name, copy.value);
+    } catch (error) {
+      // A user's own SecureString of that name must not keep the hosts from being written.
+      const isUsers = error instanceof ParameterEncrypted && addresses.includes(copy);
+      // After an upgrade, all caches write in the same second. The next pass writes what is left.
+      if (!isUsers && !(addsAddresses && isThrottled(Object(error).cause))) throw error;
+    }
   }
 };
 
@@ -180,16 +189,47 @@ export const compareCopies = async (
   }: Omit<Publication, 'parameter'> & { readonly parameter: PublishedEndpoint | undefined },
 ): Promise<Copies> => {
   if (!parameter) return { differ: false };
-  const reads = copiesOf({ datastore, parameter }).map(async ({ name, value }): Promise<DifferingCopy[]> => {
-    const read = await parameters.read(here, name);
-    return read.outcome === 'answered' && read.value?.value !== value ? [{ name, found: read.value }] : [];
-  });
-  const differing = (await Promise.all(reads)).flat();
+  const read: Read = (name) => parameters.read(here, name);
+  const compared = await Promise.all([
+    ...addressCopiesOf({ datastore, parameter }).map((copy) => compareAddress(read, copy)),
+    ...copiesOf({ datastore, parameter }).map((copy) => compareCopy(read, copy)),
+  ]);
+  const differing = compared.filter((each) => each !== undefined);
   if (differing.length === 0) return { differ: false };
   // The plain parameters may be those of a publication that has replaced `parameter` since it was read.
-  const read = await parameters.read(here, names.endpointParameter(parameter.datastore));
-  const current = valueIfAnswered(parsePublished(read, parameter.datastore));
+  const endpoint = await read(names.endpointParameter(parameter.datastore));
+  const current = valueIfAnswered(parsePublished(endpoint, parameter.datastore));
   if (!current || !samePublished(current, parameter)) return { differ: false };
-  const publishedAt = valueIfAnswered(read)?.changedAt;
-  return { differ: true, edit: plainEdit(differing, { datastore: parameter.datastore, publishedAt }) };
+  const changed = differing.filter(({ isNew }) => !isNew);
+  if (changed.length === 0) return { differ: true, addsAddresses: true };
+  const publishedAt = valueIfAnswered(endpoint)?.changedAt;
+  return { differ: true, edit: plainEdit(changed, { datastore: parameter.datastore, publishedAt }) };
+};
+
+type Read = (name: string) => Promise<CallResult<Parameter | undefined>>;
+
+/** `isNew`: the parameter has not had its value yet. */
+type Compared = (DifferingCopy & { readonly isNew?: boolean }) | undefined;
+
+const compareCopy = async (read: Read, { name, value }: Copy): Promise<Compared> => {
+  const result = await read(name);
+  return result.outcome === 'answered' && result.value?.value !== value ? { name, found: result.value } : undefined;
+};
+
+/** One call reads ten names. */
+const maxEarlier = 10;
+
+/**
+ * A user may have had a parameter of this name before the upgrade. So another value is an edit only if an earlier
+ * version had ours. A SecureString is left to its owner.
+ */
+const compareAddress = async (read: Read, copy: Copy): Promise<Compared> => {
+  const differing = await compareCopy(read, copy);
+  if (!differing || differing.found?.isEncrypted) return undefined;
+  const last = (differing.found?.version ?? 1) - 1;
+  const versions = Array.from({ length: Math.min(maxEarlier, last) }, (_, index) => last - index);
+  const earlier = await Promise.all(versions.map((version) => read(`${copy.name}:${version}`)));
+  if (earlier.some((each) => valueIfAnswered(each)?.value === copy.value)) return differing;
+  // A repair would hide an edit that the unread versions show.
+  return earlier.every(({ outcome }) => outcome === 'answered') ? { ...differing, isNew: true } : undefined;
 };

@@ -39,8 +39,9 @@ interface Work extends Planned {
  */
 export const applyAction = async (ports: ReconcilePorts, work: Work): Promise<string | undefined> => {
   const { action, observation, pass } = work;
-  const ahead =
-    action.kind === 'settled' && work.copies.differ ? ifReported(work, publishedHere(observation)) : undefined;
+  // An upgrade must not page whoever has turned automation off. The new parameters wait until it is on.
+  const isDue = work.copies.differ && (!work.copies.addsAddresses || mayAct(observation.automation));
+  const ahead = action.kind === 'settled' && isDue ? ifReported(work, publishedHere(observation)) : undefined;
   if (action.kind === 'settled' && !ahead && !needsDnsChange(work, action.parameter)) return undefined;
   if (!mayAct(observation.automation)) return describeAction(work, ahead);
 
@@ -87,11 +88,16 @@ const repair = async (
   work: Work,
   { parameter, ahead }: Record<'parameter' | 'ahead', PublishedEndpoint | undefined>,
 ): Promise<void> => {
-  const { observation, readiness } = work;
+  const { observation, readiness, copies } = work;
   const { here, datastore } = observation;
   if (ahead) {
     await stopWhileOff(ports, observation);
-    await writePlainCopies(ports.parameters, { here, datastore, parameter: ahead });
+    await writePlainCopies(ports.parameters, {
+      here,
+      datastore,
+      parameter: ahead,
+      addsAddresses: copies.addsAddresses,
+    });
   }
   if (!parameter || !needsDnsChange(work, parameter)) return;
   await stopWhileOff(ports, observation);

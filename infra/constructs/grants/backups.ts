@@ -19,7 +19,7 @@ import { arns, cachesAt, regionsOf } from '../region-context.ts';
 import { touchCaches, useCredentials } from './caches.ts';
 import { type Grant, grant, type Statement, together } from './grant.ts';
 import { arnOf, clustersAt, describing } from './kinds.ts';
-import { hasManyCaches } from './own-names.ts';
+import { hasManyCaches, isLarge } from './own-names.ts';
 import { recordGrants } from './records.ts';
 import {
   checkAhead,
@@ -132,12 +132,8 @@ export const backupGrants = (context: RegionContext) => {
     publishEndpoint: grant({
       sid: 'PublishCacheEndpoint',
       actions: ['ssm:PutParameter'],
-      resources: [
-        ...endpoints([region]),
-        ...caches.flatMap(([name, cache]) =>
-          copiedMembers(cache).map((member) => arn.parameter(names.plainParameter(name, member))),
-        ),
-      ],
+      resources: caches.flatMap((each) => publishedOf(context, each)).map((name) => arn.parameter(name)),
+      ...(isLarge(context) && { because: longList }),
     }),
     ...recordGrants(
       context,
@@ -233,3 +229,11 @@ export const backupGrants = (context: RegionContext) => {
   };
 };
 export type BackupGrants = ReturnType<typeof backupGrants>;
+
+/** The parameters that clients of a cache read. A cache has no switch and no acknowledgement beside them. */
+const publishedOf = (context: RegionContext, [name, cache]: readonly [string, BackedUpCache]): string[] => {
+  const copies = copiedMembers(cache).map((member) => names.plainParameter(name, member));
+  return copies.length > 0 && isLarge(context)
+    ? [names.parametersOf(name)]
+    : [names.endpointParameter(name), ...copies];
+};

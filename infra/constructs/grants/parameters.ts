@@ -7,7 +7,7 @@ import type { Region } from '../../../functions/contract/region.ts';
 import type { RegionContext } from '../region-context.ts';
 import { arns, datastoresAt, otherRegions } from '../region-context.ts';
 import { grant } from './grant.ts';
-import { nameOrPattern } from './own-names.ts';
+import { isLarge, nameOrPattern } from './own-names.ts';
 
 /** Stands for any datastore. One pattern for all keeps the policies short, and `/failover/` holds nothing else. */
 const any = '*';
@@ -17,10 +17,12 @@ const because = 'One pattern below /failover/ stands for the same parameter of e
 export const parameterGrants = (context: RegionContext) => {
   const arn = arns(context);
   const here = datastoresAt(context);
-  const copies = (datastores: typeof here): string[] =>
-    [...new Set(datastores.flatMap(([, each]) => copiedMembers(each)))].map((member) =>
-      arn.parameter(names.plainParameter(any, member)),
-    );
+  /** For reading. A large deployment has one pattern, which leaves room for the list of those that it writes. */
+  const copies = (datastores: typeof here): string[] => {
+    const members = [...new Set(datastores.flatMap(([, each]) => copiedMembers(each)))];
+    if (members.length > 0 && isLarge(context)) return [arn.parameter(names.anyParameter)];
+    return members.map((member) => arn.parameter(names.plainParameter(any, member)));
+  };
   const endpoint = (region: Region) => arn.parameter(names.endpointParameter(any), region);
   const everywhere = (name: string) =>
     [context.region, ...otherRegions(context)].map((region) => arn.parameter(name, region));

@@ -51,3 +51,6 @@ const hosted = (byRegion: Readonly<Record<string, MemberHosts>> | undefined, isS
     ...{ region, isSpare },
     hosts: Object.values(hosts).flatMap((host) => (host === undefined ? [] : bareName(String(host)))),
   }));
+
+/** The host in the value of a plain parameter, also in that of `url` or `address`. */
+export const hostInValue = (value: string): string => value.replace(/^rediss?:\/\//, '').replace(/:\d+$/, '');

@@ -64,6 +64,16 @@ test.each<[string, string, Partial<Parameter> | undefined, unknown]>([
     { changedAt: later, value: 'redis://:secret@a.b' },
     expect.stringContaining('set to another value'),
   ],
+  ['a URL', 'url', { changedAt: later, value: 'rediss://a.b:1' }, expect.stringContaining('to rediss://a.b:1 at ')],
+  ['an address', 'address', { changedAt: later, value: 'a.b:6380' }, expect.stringContaining('to a.b:6380 at ')],
+  ...['redis://me:secret@a.b:1', 'redis://a.b:1?password=secret', 'a.b:1,password=secret', 'a.b:1234567890123456'].map(
+    (value): [string, string, Partial<Parameter>, unknown] => [
+      value,
+      'url',
+      { changedAt: later, value },
+      expect.stringContaining('url was set to another value at '),
+    ],
+  ),
   ['an older host, which has not followed yet', 'primary', { changedAt: earlier }, undefined],
   ['a missing one', 'primary', undefined, undefined],
   ['a SecureString', 'primary', { changedAt: later, isEncrypted: true }, undefined],

@@ -48,8 +48,8 @@ export const createPeople = (world: SimulatedWorld, datastore: string): People =
     await ask(services.states.service, 'SendTaskFailure', { region, input });
   };
 
-  const putParameter: People['putParameter'] = async (region, Name, Value) => {
-    const input = Value === undefined ? { Name } : { Name, Value, Type: 'String', Overwrite: true };
+  const putParameter: People['putParameter'] = async (region, Name, Value, Type = 'String') => {
+    const input = Value === undefined ? { Name } : { Name, Value, Type, Overwrite: true };
     await ask(services.ssm, Value === undefined ? 'DeleteParameter' : 'PutParameter', { region, input });
   };
 

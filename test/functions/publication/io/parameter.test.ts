@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { compareCopies, publishParameter } from '../../../../functions/publication/io/parameter.ts';
-import { copiesOf } from '../../../../functions/publication/plain-copies.ts';
+import { addressCopiesOf, copiesOf } from '../../../../functions/publication/plain-copies.ts';
 import { canonical } from '../../../../functions/state/published-parameter.ts';
 import { reported } from '../../../support/edits.ts';
 import type { Stage } from '../../../support/ports.ts';
@@ -113,14 +113,24 @@ const writtenBy = async (it: Stage, ...published: Parameters<typeof publishParam
 
 test('without ecsServices, each publication writes primary and then reader, as copies of restart-service.yaml expect', async () => {
   const publication = { here: west, datastore: { ...sessions, plainParameters: true }, parameter };
-  expect(await writtenBy(stage(), publication)).toEqual(['endpoint', 'primary', 'reader', 'port']);
+  expect(await writtenBy(stage(), publication)).toEqual(['endpoint', 'url', 'address', 'primary', 'reader', 'port']);
 });
 
 test('with ecsServices, the hosts are written after the values of a login, and nothing is written twice', async () => {
   const it = stage();
   const publication = { here: west, datastore: withServices, parameter };
   const written = await writtenBy(it, publication, publication, { ...publication, parameter: recordOf(west, 6) });
-  expect(written).toEqual(['endpoint', 'cluster-id', 'region', 'port', 'primary', 'reader', 'endpoint']);
+  expect(written).toEqual([
+    'endpoint',
+    'url',
+    'address',
+    'cluster-id',
+    'region',
+    'port',
+    'primary',
+    'reader',
+    'endpoint',
+  ]);
   const plain = (member: string) => it.ports.parameters.current(west, `/failover/sessions/${member}`)?.value;
   expect(['cluster-id', 'region'].map(plain)).toEqual([sessions.replicationGroups[west], west]);
 });
@@ -131,4 +141,23 @@ test.each([
 ])('the id of the cluster for %s', (_, datastore, id) => {
   const copies = copiesOf({ datastore, parameter: { ...parameter, primary: 'master.b.x.usw2.cache.amazonaws.com' } });
   expect(copies.find(({ name }) => name.endsWith('/cluster-id'))?.value).toBe(id);
+});
+
+test.each([
+  ['without TLS', { primary: 'a.example', reader: 'b.example' }, ['redis://a.example:6379', 'a.example:6379']],
+  ['with TLS', { primary: 'a.example', tls: true, port: 6380 }, ['rediss://a.example:6380', 'a.example:6380']],
+  ['in cluster mode', { primary: undefined, configuration: 'c.example' }, ['redis://c.example:6379', 'c.example:6379']],
+])('url and address lead to the host that accepts writes, %s', (_, members, values) => {
+  const copies = addressCopiesOf({ datastore: withServices, parameter: { ...parameter, ...members } });
+  expect(copies.map(({ value }) => value)).toEqual(values);
+});
+
+test('an edited url is no difference while its earlier versions cannot be read, so no repair hides the edit', async () => {
+  const [it, publication] = [stage(), { here: west, datastore: withServices, parameter }];
+  await publishParameter(it.ports, publication);
+  it.ports.parameters.set(west, '/failover/sessions/url', 'redis://a.example:6379');
+  const read: Parameters<typeof compareCopies>[0]['read'] = async (region, name) =>
+    name.includes(':') ? { outcome: 'unknown', detail: 'throttled' } : it.ports.parameters.read(region, name);
+  expect(await compareCopies({ ...it.ports.parameters, read }, publication)).toEqual({ differ: false });
+  expect(await compareCopies(it.ports.parameters, publication)).toMatchObject({ differ: true });
 });

@@ -134,7 +134,7 @@ test('Reconcile corrects the DNS record only if it points to an endpoint that wa
 
 test('Reconcile writes missing or outdated plain parameters once', async () => {
   const config = configWith({ plainParameters: true });
-  const copies = ['primary', 'reader', 'port'].map((member) => `write /failover/sessions/${member}`);
+  const copies = ['url', 'address', 'primary', 'reader', 'port'].map((member) => `write /failover/sessions/${member}`);
   const wanted = calm({ config });
   expect(await turn(wanted)).toBe('settled');
   expect(wanted.hooks.changes).toEqual(copies);
