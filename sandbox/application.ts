@@ -2,6 +2,7 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { clustersOf } from '../functions/contract/backup-clusters.ts';
+import { withAddresses } from './application/addresses.ts';
 import type { Plan } from './application/plan.ts';
 import { type ProcessGroup, startGroup } from './application/process-group.ts';
 import { trusting } from './application/trust.ts';
@@ -9,7 +10,7 @@ import type { Environment, RunTask, TaskReports } from './aws/services/ecs/model
 import { startWatchdog } from './redis/server.ts';
 import { freePort } from './world/datastores.ts';
 import { hostVariable } from './world/ecs-services.ts';
-import type { DatastoreServers, World } from './world.ts';
+import type { World } from './world.ts';
 
 /** One run of the command. */
 export interface Task {
@@ -31,6 +32,13 @@ export interface Listener {
   readonly onEnd?: (task: Task, how: string | undefined) => void;
 }
 
+export interface Played {
+  readonly plan: Plan;
+  readonly command: string;
+  /** Whether a task reaches the caches of other Regions. @default true */
+  readonly hasPeering?: boolean;
+}
+
 /**
  * A command as the ECS services of a plan, with one task in each Region. A task learns its host only from its
  * environment, and only when it starts. No process outlives this one, however this one ends.
@@ -41,6 +49,7 @@ export class Application {
   readonly #world: World;
   readonly #plan: Plan;
   readonly #command: string;
+  readonly #hasPeering: boolean;
   readonly #listener: Listener;
   readonly #inherited: NodeJS.ProcessEnv;
   readonly #running = new Map<Task, ProcessGroup>();
@@ -48,10 +57,11 @@ export class Application {
   readonly #unfollow: () => void;
   #stopped: Promise<void> | undefined;
 
-  constructor(world: World, { plan, command, ...listener }: { plan: Plan; command: string } & Listener) {
+  constructor(world: World, { plan, command, hasPeering = true, ...listener }: Played & Listener) {
     this.#world = world;
     this.#plan = plan;
     this.#command = command;
+    this.#hasPeering = hasPeering;
     this.#listener = listener;
     const folder = mkdtempSync(path.join(tmpdir(), 'gdf-'));
     this.#watchdog = startWatchdog(folder);
@@ -99,7 +109,8 @@ export class Application {
     const { onStart, onLine, onEnd } = this.#listener;
     this.tasks.push(task);
     onStart?.(task);
-    const env = { ...this.#inherited, PORT: String(task.port), ...withAddresses(this.#world, environment) };
+    const reach = { addresses: addressesIn(this.#world), onlyIn: this.#hasPeering ? undefined : task.region };
+    const env = { ...this.#inherited, PORT: String(task.port), ...withAddresses(environment, reach) };
     const group = startGroup(this.#command, { env, onLine: (line) => onLine?.(task, line) });
     this.#running.set(task, group);
     this.#guard();
@@ -132,22 +143,9 @@ interface Start {
   readonly isRetired: () => boolean;
 }
 
-/**
- * Puts the loopback address of each host in its place, because no resolver of this machine knows the hosts. The
- * certificates cover these addresses. No two clusters that exist share one, so a task stays with its cluster.
- */
-const withAddresses = (world: World, environment: Environment): Environment => {
-  const addresses = new Map(allServers(world).flatMap(({ names }) => [...names()]));
-  const addressOf = (value: string): string => addresses.get(value) ?? (isAwsHost(value) ? nowhere : value);
-  return Object.fromEntries(Object.entries(environment).map(([name, value]) => [name, addressOf(value)]));
-};
-
-const allServers = ({ config, serversOf }: World): readonly DatastoreServers[] =>
-  Object.values({ ...config.datastores, ...config.backups })
-    .flatMap(clustersOf)
-    .flatMap((cluster) => serversOf(cluster) ?? []);
-
-const isAwsHost = (value: string): boolean => value.endsWith('.amazonaws.com');
-
-/** For the host of a deleted cluster. No name under `invalid` resolves (RFC 6761). */
-const nowhere = 'deleted-cluster.invalid';
+const addressesIn = ({ config, serversOf }: World): ReadonlyMap<string, string> =>
+  new Map(
+    Object.values({ ...config.datastores, ...config.backups })
+      .flatMap(clustersOf)
+      .flatMap((cluster) => [...(serversOf(cluster)?.names() ?? [])]),
+  );

@@ -7,6 +7,7 @@ export const sandbox = passing('sandbox', {
   examples: [
     'gdf sandbox up',
     "gdf sandbox up --run 'node app.js'",
+    "gdf sandbox up --run 'node app.js' --env REDIS_URL=url --no-peering",
     'gdf sandbox blackout us-east-1',
     'gdf sandbox heal us-east-1',
     'gdf sandbox kill catalog',

@@ -3,7 +3,7 @@ import type { BackedUpCache } from '../../functions/contract/backups.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import { listed } from '../../functions/contract/config-problem.ts';
 import { hasServices, serviceName, servicesOf } from '../../functions/contract/ecs-services.ts';
-import { names, type PlainMember } from '../../functions/contract/names.ts';
+import { addressMembers, names, type PlainMember } from '../../functions/contract/names.ts';
 import type { Environment } from '../aws/services/ecs/model.ts';
 import { UsageError } from '../commands/command-line.ts';
 import { type PlannedService, plannedServices } from '../world/ecs-services.ts';
@@ -71,6 +71,10 @@ export const chosenCache = (config: Config, { cache }: Wanted): string => {
 export const cachesNamedIn = (config: Config, wanted: Wanted): readonly string[] =>
   askedIn(config, wanted).map(({ cache }) => cache);
 
+/** Whether `--env` gives this variable a value. Throws `UsageError`. */
+export const isMapped = (config: Config, wanted: Wanted, variable: string): boolean =>
+  askedIn(config, wanted).some(({ name }) => name === variable);
+
 const demoService = { cluster: 'sandbox', service: 'application' };
 
 type Cache = Pick<BackedUpCache, 'access' | 'clusterMode' | 'ecsServices' | 'kind' | 'replicationGroups'>;
@@ -102,6 +106,7 @@ interface Variable {
 const sourcesOf = ({ access: { auth }, ...cache }: Cache): readonly Source[] => [
   ...(hasClusterMode(cache) ? (['configuration'] as const) : (['primary', 'reader'] as const)),
   'port',
+  ...addressMembers,
   'cluster-id',
   'region',
   ...(auth !== 'none' && 'secret' in auth ? (['password'] as const) : []),

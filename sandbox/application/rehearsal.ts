@@ -5,17 +5,17 @@ import { columns, hang, indented, type Line, type Piece } from '../../cli/text.t
 import type { Config } from '../../functions/contract/config.ts';
 import { serviceName } from '../../functions/contract/ecs-services.ts';
 import { lengthOf } from '../../report/format.ts';
-import { Application, type Listener, type Task } from '../application.ts';
+import { Application, type Listener, type Played, type Task } from '../application.ts';
 import { UsageError } from '../commands/command-line.ts';
 import { SandboxError } from '../world/options.ts';
 import type { World } from '../world.ts';
+import type { Asked } from './cautions.ts';
 import { openLoadBalancer } from './load-balancer.ts';
-import { cachesNamedIn, chosenCache, type Plan, planOf, type Wanted, withService } from './plan.ts';
+import { cachesNamedIn, chosenCache, type Plan, planOf, withService } from './plan.ts';
 
 /** `gdf sandbox up --run`: the user's own command, with its output in the terminal. */
 
-interface Flags extends Wanted {
-  readonly run?: string | undefined;
+interface Flags extends Asked {
   /** Standard output is kept for the JSON. */
   readonly json?: boolean | undefined;
   readonly isDemo: boolean;
@@ -39,6 +39,9 @@ export const rehearsalOf = (written: Config, flags: Flags): Rehearsal => {
   const { run: command, cache, env, isDemo, json } = flags;
   if (command === undefined && (cache ?? env) !== undefined)
     throw new UsageError("--cache and --env belong to your application: add --run 'COMMAND'");
+  const hasPeering = !flags['no-peering'];
+  if (command === undefined && !hasPeering)
+    throw new UsageError("--no-peering cuts the path of your application: add --run 'COMMAND'");
   if (command === undefined) return { config: written, start: async () => undefined };
   if (command.trim() === '') throw new UsageError("--run takes the command of your application, such as 'node app.js'");
   const caches = isDemo ? [chosenCache(written, flags), ...cachesNamedIn(written, flags)] : [];
@@ -47,7 +50,7 @@ export const rehearsalOf = (written: Config, flags: Flags): Rehearsal => {
   const print = json ? terminal.say : terminal.print;
   const start: Rehearsal['start'] = async (world, ending) => {
     try {
-      const application = await startCommand(world, { plan, command, print, ending });
+      const application = await startCommand(world, { plan, command, hasPeering, print, ending });
       const addresses = await openAddresses(world, { application, plan, ending });
       print(...bannerOf(world, { plan, addresses }));
       return addresses;
@@ -68,7 +71,7 @@ const patienceMs = 90_000;
 
 const startCommand = async (
   world: World,
-  { plan, command, print, ending }: { plan: Plan; command: string; print: Print; ending: Ending },
+  { print, ending, ...played }: Played & { print: Print; ending: Ending },
 ): Promise<Application> => {
   const { delays } = world.services.ecs;
   const usual = { ...delays };
@@ -79,7 +82,7 @@ const startCommand = async (
     if (how !== undefined) failure ??= `--run: the command ended with ${how} in ${task.region}. ${remedyFor(how)}`;
     shown.onEnd(task, how);
   };
-  const application = new Application(world, { plan, command, ...shown, onEnd });
+  const application = new Application(world, { ...played, ...shown, onEnd });
   ending.push(() => application.stop());
   const deadline = world.clock.now() + patienceMs;
   while (!application.isSteady() && failure === undefined && world.clock.now() < deadline) await wait(100);

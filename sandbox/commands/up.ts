@@ -19,6 +19,7 @@ const options = {
   run: { type: 'string' },
   cache: { type: 'string' },
   env: { type: 'string', multiple: true },
+  'no-peering': { type: 'boolean' },
 } as const;
 
 /** Starts a sandbox and keeps it running until a signal ends it, with all its processes. */
@@ -37,16 +38,18 @@ export const up: Command = {
       for (const end of ending.reverse()) await end();
     });
     // Imported only here, so that the other commands start fast.
-    const [{ configInFolder }, { played }, { notPlayedLines }, { rehearsalOf }] = await Promise.all([
+    const [{ configInFolder }, { played }, { notPlayedLines }, { rehearsalOf }, { cautionsOf }] = await Promise.all([
       import('../../cli/config.ts'),
       import('./played-config.ts'),
       import('./not-played.ts'),
       import('../application/rehearsal.ts'),
+      import('../application/cautions.ts'),
     ]);
     const file = values.demo ? undefined : (values.config ?? configInFolder(deployment));
     const toPlay = await played({ config: file, deployment, tls: values.tls });
     const rehearsal = rehearsalOf(toPlay.config, { ...values, isDemo: file === undefined });
     if (file !== undefined) terminal.say(...notPlayedLines(toPlay.config));
+    terminal.say(...cautionsOf(rehearsal.config, values, process.env));
     const onStep = values.json && !process.stderr.isTTY ? () => {} : showStep;
     const world = await start({ ...toPlay, config: rehearsal.config, ...ports, onStep }, ending);
     const application = await rehearsal.start(world, ending);

@@ -2,6 +2,8 @@ import { expect, test } from '@jest/globals';
 import demo from '../../failover.config.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
 import { configurationHash } from '../../functions/contract/deployed-settings.ts';
+import { withAddresses } from '../../sandbox/application/addresses.ts';
+import { cautionsOf } from '../../sandbox/application/cautions.ts';
 import { planOf, withService } from '../../sandbox/application/plan.ts';
 import { startGroup } from '../../sandbox/application/process-group.ts';
 import { rehearsalOf } from '../../sandbox/application/rehearsal.ts';
@@ -28,6 +30,8 @@ test('the default variables name the host that the cache has, and a password onl
 
 test.each([
   ['REDIS_HOST=reader', { REDIS_HOST: '/failover/sessions/reader' }],
+  ['REDIS_URL=url', { REDIS_URL: '/failover/sessions/url' }],
+  ['OTHER=catalog/address', { OTHER: '/failover/catalog/address' }],
   ['OTHER=catalog/port', { OTHER: '/failover/catalog/port', REDIS_PORT: '/failover/sessions/port' }],
   ['OTHER=/failover/catalog/region', { OTHER: '/failover/catalog/region' }],
 ])('--env %s adds or replaces a variable', (env, secrets) => {
@@ -48,10 +52,39 @@ test.each([
   [{ env: ['A'] }, /^--env takes VARIABLE=parameter/],
   [{ run: ' ' }, /^--run takes the command/],
   [{ run: undefined, env: ['A=port'] }, /add --run/],
+  [{ run: undefined, 'no-peering': true }, /^--no-peering .* add --run/],
 ])('with a configuration of the user, %j gets one line', (flags, line) => {
   const read = () => rehearsalOf(listed, { run: 'app', isDemo: false, ...flags });
   expect(read).toThrow(UsageError);
   expect(read).toThrow(line);
+});
+
+const [inEast, inWest] = ['a.sbx001.ng.0001.use1.cache.amazonaws.com', 'master.a.sbx001.usw2.cache.amazonaws.com'];
+test.each([
+  [inEast, undefined, '127.0.1.1'],
+  [`rediss://${inWest}:6379`, undefined, 'rediss://127.0.2.1:6379'],
+  [`${inWest}:6379`, 'us-west-2', '127.0.2.1:6379'],
+  [`redis://${inEast}:6379`, 'us-west-2', 'redis://no-peering.invalid:6379'],
+  [`redis://gone-${inEast}:6379`, undefined, 'redis://deleted-cluster.invalid:6379'],
+  ['us-east-1', 'us-west-2', 'us-east-1'],
+])('for %s, a task that reaches only %s gets %s', (value, onlyIn, expected) => {
+  const addresses = new Map(Object.entries({ [inEast]: '127.0.1.1', [inWest]: '127.0.2.1' }));
+  expect(withAddresses({ value }, { addresses, onlyIn })).toEqual({ value: expected });
+});
+
+const real = { REDIS_URL: 'redis://:secret@real.example' };
+const alone = { run: 'app', 'no-peering': true };
+test.each([
+  ['no services', demo, {}, real, []],
+  ['services', listed, {}, real, [/assumes a path .* use --run with --no-peering/]],
+  ['a command', listed, { run: 'app' }, {}, [/assumes a path .* add --no-peering/]],
+  ['an inherited URL', listed, alone, real, [/^Your command inherits REDIS_URL .* --env REDIS_URL=url/]],
+  ['an inherited URL beside another', listed, { ...alone, env: ['URL=url'] }, real, [/inherits REDIS_URL/]],
+  ['an inherited URL that is replaced', listed, { ...alone, env: ['REDIS_URL=url'] }, real, []],
+])('what the start says with %s, without any inherited value', (_, config, flags, inherited, expected) => {
+  const said = cautionsOf(config, flags, inherited);
+  expect(said).toMatchObject(expected.map((words) => ({ text: expect.stringMatching(words) })));
+  expect(JSON.stringify(said)).not.toMatch(/secret|real\.example/);
 });
 
 const started = async (command: string) => {

@@ -52,6 +52,9 @@ const regionCode = (region: string): string => {
   return area + compass.map((word) => (word.length === 2 ? word : word.charAt(0))).join('');
 };
 
+/** Whether a host name of ElastiCache is one of this Region. */
+export const isHostIn = (host: string, region: string): boolean => host.endsWith(`.${regionCode(region)}.${domain}`);
+
 /**
  * Every host name of a cluster. With cluster mode, only a configuration endpoint and the nodes have names. A lone node
  * and a serverless cache have one name for everything.

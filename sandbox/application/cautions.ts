@@ -1,0 +1,25 @@
+import type { Line } from '../../cli/text.ts';
+import type { Config } from '../../functions/contract/config.ts';
+import { servicesIn } from '../../functions/contract/ecs-services.ts';
+import { isMapped, type Wanted } from './plan.ts';
+
+export interface Asked extends Wanted {
+  readonly run?: string | undefined;
+  readonly 'no-peering'?: boolean | undefined;
+}
+
+/** What could make a rehearsal mislead, or reach a real cache. Shows no value of `inherited`. Pure. */
+export const cautionsOf = (config: Config, asked: Asked, inherited: NodeJS.ProcessEnv): readonly Line[] => {
+  const hasServices = config.regions.some((region) => servicesIn(config, region).length > 0);
+  const isRun = asked.run !== undefined;
+  const cautions = [
+    hasServices &&
+      !asked['no-peering'] &&
+      `The sandbox assumes a path between your VPCs, such as peering. If you have none, ${isRun ? 'add' : 'use --run with'} --no-peering.`,
+    isRun &&
+      inherited.REDIS_URL &&
+      !isMapped(config, asked, 'REDIS_URL') &&
+      'Your command inherits REDIS_URL from this shell, so it may write to a real cache: add --env REDIS_URL=url, or unset it.',
+  ];
+  return cautions.flatMap((text) => (text ? [{ text, style: 'warn' } as const] : []));
+};
