@@ -17,6 +17,7 @@ import { sceneOf } from '../../sandbox/drill/scene.ts';
 import { makeFirstBackups } from '../../sandbox/world/first-backups.ts';
 import { makeFirstChecks } from '../../sandbox/world/first-checks.ts';
 import { assemblyOf, noWorldDelays, startWorld, type World } from '../../sandbox/world.ts';
+import { entryPoint } from '../docs/entry-point.ts';
 import { eventually } from '../support/eventually.ts';
 import { east, failOver, published, reconcile, west } from '../support/world.ts';
 
@@ -121,6 +122,24 @@ test("the user's server answers at each Region's address, with its variables, an
   for (const end of ending.reverse()) await end();
   expect(started.length).toBeGreaterThanOrEqual(4);
   await eventually(() => !started.some(isAlive));
+});
+
+test("after the failover, the manual's entry point logs in with REDIS_URL alone. Without peering, only beside the primary", async () => {
+  const ending: (() => Promise<void>)[] = [];
+  const client = `new (require('ioredis'))(env.REDIS_URL, { retryStrategy: null }).on('error', (error) => { said = error.message })`;
+  const server = `const { env } = process; let said = 'no path';
+    if (!env.REDIS_URL.includes('no-peering')) ${client}.ping().then((pong) => { said = pong }, () => {});
+    http.createServer((_, answer) => answer.end(said)).listen(env.PORT, '127.0.0.1')`;
+  const words = [...entryPoint, process.execPath, '-e', server];
+  const run = words.map((word) => `'${word.replaceAll("'", "'\\''")}'`).join(' ');
+  const flags = { run, env: ['REDIS_URL=url'], 'no-peering': true, isDemo: false, json: true };
+  const addresses = await rehearsalOf(config, flags).start(world, ending);
+  const answers = () => Promise.all([east, west].map(async (each) => (await fetch(addresses?.[each] ?? '')).text()));
+  try {
+    await eventually(async () => expect(await answers()).toEqual(['no path', 'PONG']));
+  } finally {
+    for (const end of ending.reverse()) await end();
+  }
 });
 
 test('a command that ends at once ends the sandbox, with one line', async () => {
