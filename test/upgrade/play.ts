@@ -308,10 +308,15 @@ const playOne = async (
     ...(run.failure ? [String(run.failure)] : []),
     ...(made === promotions ? [] : [`${made} promotions`]),
     ...refused.map(({ name: each, region, detail }) => `${each} in ${region}: ${detail?.error}`),
-    // No key is created beside a Region that runs a release.
-    ...run.differences.filter((each) => !(/^the key .* nothing$/.test(each) && ['us-east-1', 'us-west-2'].some(isOld))),
+    ...run.differences.filter(
+      (each) => !['us-east-1', 'us-west-2'].some((region) => isOld(region) && isLacking(each, region)),
+    ),
   ];
 };
+
+/** No key is created beside a Region that runs a release, and that Region writes neither `url` nor `address`. */
+const isLacking = (difference: string, region: string): boolean =>
+  new RegExp(`^the key .* nothing$|/(url|address) of ${region} says nothing,`).test(difference);
 
 /** A release has no `Restart`, but runs under the templates of this version. */
 const notDeployed: Code = { inWorld: () => async () => ({}) };
