@@ -1,6 +1,6 @@
 import type { ConfigInput } from '../../functions/contract/config.ts';
 import { EcsService, maxServices, serviceName } from '../../functions/contract/ecs-services.ts';
-import { addressMembers, hostMembers } from '../../functions/contract/names.ts';
+import { membersWithHost } from '../../functions/restart/task-definition.ts';
 import type { ContainerUses } from './cache-uses.ts';
 import type { FoundService } from './read-services.ts';
 
@@ -49,7 +49,7 @@ export const readsHost = ({ containers }: CacheClient): boolean =>
   containers.some(({ reads }) => reads.some(({ member, isPinned }) => withHost.includes(member) && !isPinned));
 
 /** The parameters that hold a host. `endpoint` is the JSON one. */
-const withHost: readonly string[] = ['endpoint', ...hostMembers, ...addressMembers];
+const withHost: readonly string[] = ['endpoint', ...membersWithHost];
 
 const about = (cache: string, { container, fixed, reads }: ContainerUses): ContainerUses => ({
   container,

@@ -57,7 +57,7 @@ export type ServiceNote = z.infer<typeof ServiceNote>;
 const Host = z.object({
   address: z.string(),
   /**
-   * The Region of its cluster, and the members of the publication that hold a host. They are noted, because the parameter
+   * The Region of its cluster, and the plain parameters that have its hosts. They are noted, because the parameter
    * may be edited or unreadable when a service is judged. A note of release 0.5.0 lacks both until the next pass.
    */
   region: z.string().optional(),

@@ -60,7 +60,7 @@ export const withHosts = (note: RestartNote, { services, hosts, now }: Sighting)
   // A reading may be older than the note: Parameter Store may lag, and passes overlap.
   const news = Object.entries(hosts).flatMap(([cache, { awayUntil, ...seen }]) => {
     const known = hostIn(note, cache);
-    if (known && !isNewer(seen, known)) return [];
+    if (known && seen.publishedAt <= known.publishedAt && !isNoted(seen, known)) return [];
     // Another pass may have noted the way back already, from an earlier publication of the same host.
     const isChange = known && (known.address !== seen.address || (awayUntil ?? '') > known.changedAt);
     return { cache, isChange, host: known && !isChange ? { ...seen, changedAt: known.changedAt } : seen };
@@ -82,9 +82,9 @@ export const withHosts = (note: RestartNote, { services, hosts, now }: Sighting)
   };
 };
 
-/** Whether a reading adds to the noted host. The same publication does so only if release 0.5.0 has noted it. */
-export const isNewer = ({ publishedAt, address }: Pick<Host, 'publishedAt' | 'address'>, known: Host): boolean =>
-  publishedAt > known.publishedAt || (!known.members && publishedAt === known.publishedAt && address === known.address);
+/** Whether a reading is of the noted publication. */
+export const isNoted = ({ publishedAt, address }: Pick<Host, 'publishedAt' | 'address'>, known: Host): boolean =>
+  publishedAt === known.publishedAt && address === known.address;
 
 /** A cache may be called `constructor`. */
 export const hostIn = ({ hosts }: Pick<RestartNote, 'hosts'>, cache: string): Host | undefined =>

@@ -1,5 +1,5 @@
 import { type ListedService, serviceName } from '../contract/ecs-services.ts';
-import { hostMembers, loginMembers } from '../contract/names.ts';
+import { loginMembers } from '../contract/names.ts';
 import type { Region } from '../contract/region.ts';
 import type { CallResult } from '../ports.ts';
 import type { Finding } from '../problems/problem.ts';
@@ -9,6 +9,7 @@ import { whyFailing } from './rollout.ts';
 import {
   type Definition,
   fixedHostsOf,
+  membersWithHost,
   type Publication,
   parametersOf,
   placeOfFixed,
@@ -67,8 +68,8 @@ type Check = (definition: Definition, publication: Publication) => readonly stri
 const unreadHost: Check = (definition, publication) => {
   if (readsHost(definition, publication)) return [];
   const { cache } = publication;
-  const members = publishedMembers(publication).filter((member) => member !== 'reader');
-  const choice = parametersOf(cache, [...members, 'url']).join(' or ');
+  const members = publishedMembers(publication).filter((member) => member !== 'reader' && member !== 'address');
+  const choice = parametersOf(cache, members).join(' or ');
   return [
     `does not read the host of ${cache} in ${definition.region}: add ${choice} to the secrets of its task definition`,
   ];
@@ -83,7 +84,7 @@ const fixedHosts: Check = (definition, publication) =>
 
 const unpublishedHosts: Check = (definition, publication) => {
   const { cache } = publication;
-  const others = hostMembers.filter((member) => !publishedMembers(publication).includes(member));
+  const others = membersWithHost.filter((member) => !publishedMembers(publication).includes(member));
   return readAmong(definition, parametersOf(cache, others)).map(
     (name) => `reads ${name}, which ${cache} does not publish: remove it, or tasks get an old host or do not start`,
   );

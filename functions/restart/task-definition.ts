@@ -36,13 +36,16 @@ export const readsOneOf = (definition: Definition, cache: string, members: reado
 export const parametersOf = (cache: string, members: readonly PlainMember[]): readonly string[] =>
   members.map((member) => names.plainParameter(cache, member));
 
-/** The hosts that the publication has. The parameter of any other one does not exist, or is left from an old cluster. */
+/** The plain parameters that may hold a host. */
+export const membersWithHost: readonly PlainMember[] = [...hostMembers, ...addressMembers];
+
+/** Those that the publication has. Any other one does not exist, is left from an old cluster, or is not ours. */
 export const publishedMembers = ({ host }: Publication): readonly PlainMember[] =>
-  hostMembers.filter((member) => host?.members?.includes(member) ?? true);
+  membersWithHost.filter((member) => host?.members?.includes(member) ?? true);
 
 /** Whether a new task reads its host from a parameter that follows a move. */
 export const readsHost = (definition: Definition, publication: Publication): boolean =>
-  readsOneOf(definition, publication.cache, [...publishedMembers(publication), ...addressMembers]);
+  readsOneOf(definition, publication.cache, publishedMembers(publication));
 
 export interface FixedInContainer extends FixedHost {
   readonly container: string;

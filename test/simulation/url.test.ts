@@ -118,6 +118,16 @@ test.each(withAndWithoutServices.slice(0, 2))(
     }),
 );
 
+test("a service that reads a user's SecureString named url does not follow a move", () =>
+  keepsPromises({ ecsServices: true }, async (stage) => {
+    await asBeforeUpgrade(stage, ['own'], 'SecureString');
+    stage.ecs.release(stage.ecs.web(west), { secrets: { REDIS_URL: nameOf(stage, 'url') } });
+    await stage.people.start(west, { mode: 'switchover' });
+    await untilPublished(stage, west);
+    await stage.advance(2 * minuteMs);
+    expect(JSON.stringify(stage.see.pages(west))).toContain('HostNotRead');
+  }));
+
 test('while automation is off, the upgrade writes nothing and pages nobody', () =>
   keepsPromises({}, async (stage) => {
     await stage.people.turnSwitch(west, 'off');

@@ -1,5 +1,5 @@
 import { protectedCaches } from '../../contract/ecs-services.ts';
-import { hostMembers, names } from '../../contract/names.ts';
+import { addressMembers, hostMembers, names } from '../../contract/names.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Host, RestartNote } from '../../contract/restarts.ts';
 import type { Parameter } from '../../ports.ts';
@@ -8,11 +8,11 @@ import { type Copied, copiesOf } from '../../publication/plain-copies.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
 import { messageOf } from '../../shared/errors.ts';
 import { parsePublished, targetOf } from '../../state/published-parameter.ts';
-import { addressOf, hostIn, isNewer, type SeenHost } from '../changes.ts';
+import { addressOf, hostIn, isNoted, type SeenHost } from '../changes.ts';
 import type { Pass, RestartPorts } from './pass.ts';
 
 interface Hosts {
-  /** The publications that are newer than the noted ones, by datastore or cache. */
+  /** The publications that add to the noted ones, by datastore or cache. */
   readonly hosts: Readonly<Record<string, SeenHost>>;
   /** Why a parameter could not be read. */
   readonly failures: readonly string[];
@@ -57,15 +57,17 @@ const readHost = async (
   const endpoint = await read(names.endpointParameter(name));
   const parameter = publishedIn(endpoint, name);
   if (!endpoint || !parameter) return undefined;
-  const members = hostMembers.filter((member) => parameter[member] !== undefined);
-  const host = { address: addressOf(parameter), region: parameter.primaryRegion, members, publishedAt: endpoint.at };
+  const host = { address: addressOf(parameter), region: parameter.primaryRegion, publishedAt: endpoint.at };
   // The first sight does not wait for the plain parameters. They may come only with the first move.
   if (!known) {
     // If an edit were noted, its repair would count as a change.
     const isEdited = hasForeignHost(parameter, (await read(plainHostOf(parameter)))?.value);
-    return isEdited ? undefined : { ...host, changedAt: endpoint.at };
+    return isEdited ? undefined : { ...host, members: await membersOf(read, parameter), changedAt: endpoint.at };
   }
-  if (!isNewer(host, known)) return undefined;
+  // After a first deployment or an upgrade, `url` and `address` come without a new publication.
+  if (isNoted(host, known) && !addressMembers.every((member) => known.members?.includes(member)))
+    return { ...known, ...host, members: await membersOf(read, parameter) };
+  if (endpoint.at <= known.publishedAt) return undefined;
   // Somebody may have edited the plain parameters too, and a restart would give that host to every task.
   if (hasForeignHost(parameter, known.address.replace(/:\d+$/, ''))) return undefined;
 
@@ -75,7 +77,16 @@ const readHost = async (
   const changedAt = found.reduce((last, each) => (each && each.at > last ? each.at : last), endpoint.at);
   const wasAway = host.address === known.address && (await hadOtherHost(read, { parameter, since: known.publishedAt }));
   const awayUntil = wasAway ? found.findLast((each) => each?.value === targetOf(parameter))?.at : undefined;
-  return { ...host, changedAt, awayUntil };
+  return { ...host, members: await membersOf(read, parameter), changedAt, awayUntil };
+};
+
+/** The plain parameters that have a host of this publication. A SecureString named `url` is the user's own. */
+const membersOf = async (read: Read, parameter: PublishedEndpoint): Promise<string[]> => {
+  const found = await Promise.all(addressMembers.map((each) => read(names.plainParameter(parameter.datastore, each))));
+  return [
+    ...hostMembers.filter((member) => parameter[member] !== undefined),
+    ...addressMembers.filter((_, index) => found[index] && !found[index].isEncrypted),
+  ];
 };
 
 /** Whether the endpoint parameter and the plain one both named another host. A task that started then still has it. */

@@ -7,7 +7,7 @@ const host = '/failover/sessions/primary';
 const arn = (region: string, account = '111122223333') => `arn:aws:ssm:${region}:${account}:parameter${host}`;
 const service = (parts: Partial<ServiceView>) => ({ read: answer(aService(parts)) });
 const reading = (...members: string[]) => container({ reads: members.map((each) => `/failover/sessions/${each}`) });
-const serverless = { publications: [aPublication({}, ['configuration'])] };
+const serverless = { publications: [aPublication({}, ['configuration', 'url', 'address'])] };
 const failing = [deployed(0, { rollout: 'IN_PROGRESS', running: 0, failed: 3 }), deployed(-9, { isPrimary: false })];
 
 const found = (parts: Partial<Inspection>) =>

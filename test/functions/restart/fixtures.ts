@@ -61,7 +61,10 @@ export const aService = (parts: Partial<ServiceView> = {}): ServiceView => ({
 export const hostOf = (code: string) => `master.sessions.abc123.${code}.cache.amazonaws.com`;
 
 /** `sessions` without cluster mode, in us-west-2. */
-export const aPublication = (parts: Partial<Publication> = {}, members = ['primary', 'reader']): Publication => ({
+export const aPublication = (
+  parts: Partial<Publication> = {},
+  members = ['primary', 'reader', 'url', 'address'],
+): Publication => ({
   cache: 'sessions',
   host: { address: `${hostOf('usw2')}:6379`, members, changedAt: at(0), publishedAt: at(0) },
   ids: ['sessions'],

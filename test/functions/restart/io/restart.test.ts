@@ -259,6 +259,40 @@ test('so is one that was created since the last check', async () => {
   expect(subjectsOf(pages)).toEqual(['DIFFERENCE: sessions in us-west-2: RestartStuck web']);
 });
 
+test('the parameter url counts once this Region has written it', async () => {
+  const { world, ports, pass, minutes } = await watching('web');
+  const findings = async () => {
+    await minutes(1);
+    return (await pass(noteRequest)).note?.services['production/web']?.findings?.map(({ reason }) => reason);
+  };
+  world.reads = ['/failover/sessions/url'];
+  expect(await findings()).toEqual(['RestartWouldFail', 'RestartRisky']);
+  ports.parameters.set(west, '/failover/sessions/url', `rediss://${endpointOf(east)}:6379`);
+  expect([await findings(), world.calls]).toEqual([[], []]);
+});
+
+test.each([true, false])(
+  'with reachesOthers %s, the page about a cache in another Region says whether a path is named',
+  async (reachesOthers) => {
+    const { world, pages, minutes, publish, finish } = await watching('web');
+    const network = {
+      ...sessions.network,
+      [west]: { ...sessions.network[west], reachesOthers },
+    } as typeof sessions.network;
+    world.config = configWith({ ...world.config.datastores.sessions, network });
+    for (const [region, counter] of [
+      [west, 2],
+      [east, 3],
+    ] as const) {
+      await publish(region, counter);
+      await minutes(1);
+      finish('web');
+      await minutes(1);
+    }
+    expect(pages.map(({ body }) => body.includes('names no path'))).toEqual([false, !reachesOthers]);
+  },
+);
+
 test('a note of release 0.5.0 is completed by the next pass, which restarts nothing', async () => {
   const { world, restartJournal, minutes, publish } = await watching('web');
   await publish(east, 2);
