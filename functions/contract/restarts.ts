@@ -66,6 +66,8 @@ const Host = z.object({
   changedAt: Instant,
   /** When the endpoint parameter was written, as last seen. A read that shows no later time proves nothing. */
   publishedAt: Instant,
+  /** Another Region was seen to publish another host under a higher epoch. The next publication here removes this. */
+  isReplaced: z.literal(true).optional(),
 });
 export type Host = z.infer<typeof Host>;
 

@@ -874,4 +874,20 @@ export const found: readonly {
       ecsServices: true,
     },
   },
+  {
+    fault: 'A paused Region says that its services follow a replaced host, as soon as the new primary goes dark.',
+    profile: 'economy',
+    sequence: {
+      automation: 'approve',
+      ecsServices: true,
+      lastsMinutes: 3,
+      steps: [
+        { act: 'people switch over to @', region: 1, after: 'the beginning', seconds: 0, minutes: 0 },
+        { act: 'the service in @ has no room for a task', region: 1, after: 'the beginning', seconds: 0, minutes: 10 },
+        { act: 'the switch of @ is turned off', region: 1, after: 'the beginning', seconds: 120, minutes: 0 },
+        { act: '@ is promoted in the console', region: 0, after: 'the beginning', seconds: 420, minutes: 0 },
+        { act: '@ is dark', region: 0, after: 'the beginning', seconds: 960, minutes: 0 },
+      ],
+    },
+  },
 ];

@@ -45,13 +45,27 @@ const unreachable = ({ config, here }: Pass, { cache, note }: Pick<Subject, 'cac
   return isCutOff ? to : undefined;
 };
 
-/** A Region that has returned may publish a replaced host. Its services follow only once they have the newest one. */
+/**
+ * A Region that is paused or has returned may publish a replaced host. Its services follow only once they have the newest
+ * one. The Region that has shown the successor may stop answering, so the note remembers what was seen.
+ */
 const isCurrent = async (ports: Used, { pass, subject }: { pass: Pass; subject: Subject }): Promise<boolean> => {
+  const { cache } = subject;
   const reads = protectedCaches(pass.config)
-    .filter(([name]) => name === subject.cache)
+    .filter(([name]) => name === cache)
     .map(([name, datastore]) => readPublished(ports, { here: pass.here, name, datastore }));
-  const [highest] = (await Promise.all(reads)).map((published) => highestPublished({ published }));
-  return highest !== undefined && addressOf(highest) === hostIn(subject.note, subject.cache)?.address;
+  const [published] = await Promise.all(reads);
+  const highest = published && highestPublished({ published });
+  const host = hostIn(subject.note, cache);
+  if (!highest || !host) return false;
+  if (addressOf(highest) === host.address)
+    return !host.isReplaced || [...published.values()].every(({ outcome }) => outcome === 'answered');
+  await pass.changeNote((note) =>
+    hostIn(note, cache)?.publishedAt === host.publishedAt
+      ? { ...note, hosts: { ...note.hosts, [cache]: { ...host, isReplaced: true } } }
+      : note,
+  );
+  return false;
 };
 
 /** Sends the page that the services follow. Returns the problems that remain. */

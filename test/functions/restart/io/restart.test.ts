@@ -3,13 +3,14 @@ import { type Host, noteRequest, type RestartNote } from '../../../../functions/
 import { restart } from '../../../../functions/handlers/restart.ts';
 import type { CallResult, Parameters } from '../../../../functions/ports.ts';
 import { publishParameter } from '../../../../functions/publication/io/parameter.ts';
-import type { Ecs, RestartJournal, ServiceView } from '../../../../functions/restart-ports.ts';
+import type { Ecs, ServiceView } from '../../../../functions/restart-ports.ts';
 import { foreign } from '../../../support/edits.ts';
 import { manyDatastores } from '../../../support/many-datastores.ts';
 import { endpointParameter, stage } from '../../../support/ports.ts';
 import { recordOf } from '../../../support/readings.ts';
 import { configWith, east, endpointOf, now, sessions, west } from '../../../support/sessions.ts';
 import { answer, aService, deployed } from '../fixtures.ts';
+import { restartJournalTwin, withDates } from './twins.ts';
 
 const listed = (...names: string[]) =>
   configWith({ ecsServices: { [west]: names.map((service) => ({ cluster: 'production', service })) } });
@@ -36,30 +37,11 @@ const watching = async (...names: string[]) => {
       return world.refusal ?? answer('ours');
     },
   };
-  let stored: { note: RestartNote; revision: string } | undefined;
-  const restartJournal: RestartJournal = {
-    read: async () => structuredClone(stored),
-    replace: async (note, from) => {
-      if (JSON.stringify(note).length > 400_000) throw new Error('Item size has exceeded the maximum allowed size');
-      if (stored?.revision !== from) return false;
-      stored = { note, revision: `${from}+` };
-      return true;
-    },
-  };
-  const dates = new Map<string, Date>();
-  const date = (name: string, version = 0): Date => dates.get(`${name}:${version}`) ?? new Date(now);
+  const restartJournal = restartJournalTwin();
+  const dated = withDates(ports.parameters, () => ++reality.now);
   const parameters: Parameters = {
-    ...ports.parameters,
-    write: async (name, value) => {
-      const version = await ports.parameters.write(name, value);
-      dates.set(`${name}:${version}`, new Date(++reality.now));
-      return version;
-    },
-    read: async (region, name) => {
-      const read = await ports.parameters.read(region, name === endpointParameter ? `${name}${world.lag}` : name);
-      if (read.outcome !== 'answered' || !read.value) return read;
-      return answer({ ...read.value, changedAt: date(name.replace(/:.*/, ''), read.value.version) });
-    },
+    ...dated,
+    read: (region, name) => dated.read(region, name === endpointParameter ? `${name}${world.lag}` : name),
   };
   const pass = (input = {}) =>
     restart(
@@ -194,15 +176,37 @@ test('a move that comes while that page is sent gets a page of its own', async (
   expect(pages.map(({ body }) => /New tasks get (\S+):/.exec(body)?.[1])).toEqual([endpointOf(west), endpointOf(east)]);
 });
 
-test('no page says so while another Region publishes a newer host', async () => {
-  const { ports, reality, pages, minutes, publish, finish } = await watching('web');
+/** The rollout has ended, and a pass has seen that us-east-1 publishes a newer host. Then that Region goes dark. */
+const replaced = async () => {
+  const watched = await watching('web');
+  const { ports, reality, minutes, publish, finish } = watched;
   await publish(west, 2);
   await minutes(1);
   finish('web');
   reality.dark.clear();
   ports.parameters.set(east, endpointParameter, JSON.stringify(recordOf(east, 3)));
   await minutes(2);
-  expect(pages).toEqual([]);
+  reality.dark.add(east);
+  await minutes(2);
+  return watched;
+};
+
+test('no page says so while another Region publishes a newer host, nor once that Region is dark', async () =>
+  expect((await replaced()).pages).toEqual([]));
+
+test('the page comes once its own Region publishes the host again', async () => {
+  const { pages, minutes, publish } = await replaced();
+  await publish(west, 4);
+  await minutes(1);
+  expect(subjectsOf(pages)).toEqual(['OK: sessions in us-west-2: its ECS services follow']);
+});
+
+test('the page comes once the other Region answers with the same host', async () => {
+  const { ports, reality, pages, minutes } = await replaced();
+  reality.dark.clear();
+  ports.parameters.set(east, endpointParameter, JSON.stringify(recordOf(west, 2)));
+  await minutes(1);
+  expect(subjectsOf(pages)).toEqual(['OK: sessions in us-west-2: its ECS services follow']);
 });
 
 test('a rollback wakes people and is not forced again, and its repair resolves the incident', async () => {
