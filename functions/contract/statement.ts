@@ -30,6 +30,8 @@ type StatementCode =
   | 'RestartClients'
   /** The listed ECS services of the page's Region have no task left without this `host:port`. */
   | 'ServicesFollow'
+  /** None of them has tasks. */
+  | 'NoTasks'
   /** The value is the name of an ECS service whose restart does not end. */
   | 'ServiceStuck'
   /** The primary has moved, although the kind of the page does not say so. */

@@ -125,7 +125,7 @@ const followVerdict = (subject: Subject): Pick<Page, 'headline' | 'clients' | 't
     return {
       headline: 'its ECS services have no tasks',
       clients: noVerdict(`${these} have no tasks.`),
-      todo: `Scale them up if this Region is to serve. ${others}`,
+      todo: stating('NoTasks', `Scale them up if this Region is to serve. ${others}`),
     };
   const caveats = [
     ...(noPathTo === undefined ? [] : [`They may be unable to reach it in ${noPathTo}.`]),

@@ -78,13 +78,15 @@ export const serviceState = (
   return stateOfService({ ...note.services[serviceName(service)] });
 };
 
+export const noTasks = 'it has no tasks';
+
 /** The state of a service against the hosts that its own Region publishes. */
 export const stateOfService = ({ restart, isIdle, otherHost }: ServiceNote): ServiceState => {
   const found: ServiceState = restart
     ? stateOfRestart(restart)
     : { state: 'unchanged', detail: 'the host has not changed since it was listed' };
   if (!hasHost(found)) return found;
-  if (isIdle) return { ...found, detail: 'it has no tasks' };
+  if (isIdle) return { ...found, detail: noTasks };
   return otherHost === undefined ? found : { ...found, detail: `${found.detail}, but ${otherHost}` };
 };
 

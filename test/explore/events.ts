@@ -65,6 +65,11 @@ export const actsByCode = {
   ],
   restartNoteLost: ['the note of Restart in @ is lost', journalRestored],
   scaledToZero: ['the service in @ is scaled to zero'],
+  reverted: [
+    'the task definition in @ is reverted to the old host',
+    'the task definition in @ gets the published host',
+  ],
+  unpeered: ['no task reaches another Region'],
   modifying: ['the datastore is shown as modifying'],
   slowApi: ['the API shows a promotion after 25 minutes'],
   promotionsHang: [promotionsHang],

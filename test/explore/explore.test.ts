@@ -9,12 +9,14 @@ import { configIn, type World } from './play.ts';
 import { rarePages } from './rare-pages.ts';
 import { offersIn } from './readings/offers.ts';
 import { blindOn, told } from './readings/reading.ts';
-import { type Sequence, sequenceOf } from './sequence.ts';
+import { type Sequence, type Step, sequenceOf } from './sequence.ts';
 
 const corrected = [
   ...found.map(({ shape = 'two', profile, ...story }) => ({ ...story, world: { shape, profile } })),
   ...foundInCaches.map(({ shape, ...story }) => ({ ...story, world: { shape, profile: 'economy' as const } })),
 ];
+
+const step = (act: string, seconds = 0): Step => ({ act, region: 1, after: 'the beginning', seconds, minutes: 0 });
 
 /** A rollout after a switchover is rolled back. */
 const stuckRestart: Sequence = {
@@ -22,13 +24,24 @@ const stuckRestart: Sequence = {
   ecsServices: true,
   lastsMinutes: 8,
   onCall: 'follows',
-  steps: ['new tasks in @ fail', 'people switch over to @'].map((act) => ({
-    act,
-    region: 1,
-    after: 'the beginning',
-    seconds: 0,
-    minutes: 0,
-  })),
+  steps: [step('new tasks in @ fail'), step('people switch over to @')],
+};
+
+/** After a switchover, the service beside the new primary has no tasks, and the other one cannot reach it. */
+const unpeered: Sequence = {
+  ...stuckRestart,
+  lastsMinutes: 10,
+  steps: [
+    step('no task reaches another Region'),
+    step('the service in @ is scaled to zero'),
+    step('people switch over to @', 90),
+  ],
+};
+
+/** The old host returns after the rollout has ended. */
+const reverted: Sequence = {
+  ...stuckRestart,
+  steps: [step('people switch over to @'), step('the task definition in @ is reverted to the old host', 480)],
 };
 
 /** People want to move a serverless cache, and may only after a test. In the end, most of its keys expire. */
@@ -40,6 +53,7 @@ const provenFirst: Sequence = {
   steps: provenAndMoved,
 };
 const serverless = { shape: 'serverless', profile: 'economy' } as const;
+const unconnected = { shape: 'default', profile: 'economy' } as const;
 const two = { shape: 'two', profile: 'economy' } as const;
 
 const played = new Map<Sequence, ReturnType<typeof judged>>();
@@ -55,11 +69,19 @@ test.each(corrected)('corrected: $fault', async ({ sequence, world }) => {
   expect((await judgedOnce(sequence, world)).findings).toEqual([]);
 });
 
-test('people are woken for a stuck restart, and the service follows once they have repaired it', async () => {
-  const { findings, stories } = await judgedOnce(stuckRestart, two);
-  expect(findings).toEqual([]);
-  expect(stories[0]?.serviceAlerts).toMatchObject(['ALARM', 'OK'].map((state) => ({ region: 'us-west-2', state })));
-});
+test.each([
+  ['a stuck restart', stuckRestart, two, 'us-west-2'],
+  ['a rollback that renews the date', { ...stuckRestart, rollbackRenewsDate: true as const }, two, 'us-west-2'],
+  ['a reverted task definition', reverted, two, 'us-west-2'],
+  ['a missing path', unpeered, unconnected, 'us-east-1'],
+])(
+  'people are woken for %s, and the service follows once they have repaired it',
+  async (_, sequence, world, region) => {
+    const { findings, stories } = await judgedOnce(sequence, world);
+    expect(findings).toEqual([]);
+    expect(stories[0]?.serviceAlerts).toMatchObject(['ALARM', 'OK'].map((state) => ({ region, state })));
+  },
+);
 
 test('a planned move of a serverless cache starts only once a test has proven it', async () => {
   const { findings, stories } = await judgedOnce(provenFirst, serverless);
@@ -77,6 +99,7 @@ test('each reading matches something that the product says', async () => {
   for (const { sequence, world } of [
     ...corrected,
     { sequence: stuckRestart, world: two },
+    { sequence: unpeered, world: unconnected },
     { sequence: provenFirst, world: serverless },
   ])
     for (const { pages, commands, tried } of (await judgedOnce(sequence, world)).stories)

@@ -1,5 +1,9 @@
 import { expect, test } from '@jest/globals';
+import { stating } from '../../functions/contract/advice.ts';
+import { noTasks } from '../../functions/restart/service-state.ts';
 import { difference, east, event, incident, page, ran, stated, story, type Told, west } from './a-story.ts';
+import { idleIsTold } from './rules/idle-is-told.ts';
+import { pathIsTold } from './rules/path-is-told.ts';
 import { servicesFollow } from './rules/services-follow.ts';
 import type { ServiceLook } from './services.ts';
 import { MINUTE_MS as minute } from './story.ts';
@@ -21,7 +25,10 @@ const rolling = { hosts: ['old', 'new'], rollout: 'running' } as const;
 const rolledBack = until(15, { hosts: ['old'], rollout: 'failed' });
 const behind = until(15, { hosts: ['old'], published: 'old' });
 const follows = (at: number, host: string) => [page(at, 'over', stated('ServicesFollow', `${host}:6379`))];
-const status = [ran(10, 'gdf status', { result: `  production/web  ${west}  follows  since then` })];
+const statusAt = (at: number, detail = 'since then') => [
+  ran(at, 'gdf status', { result: `  production/web  ${west}  follows  ${detail}` }),
+];
+const status = statusAt(10);
 const woken = (from: number, to: number): Told => ({
   serviceAlerts: incident(from, to).map((alert) => ({ ...alert, subject: '', text: '' })),
 });
@@ -48,4 +55,65 @@ test.each<[string, Told, string[]]>([
   ['gdf believes a stale Region', { ...behind, commands: status }, ['gdf says "follows", and an old task runs']],
 ])('a service: %s', (_, told, kinds) => {
   expect(servicesFollow(story(told)).map(({ kind }) => kind)).toEqual(kinds);
+});
+
+/** The Region published another host in the first minute. */
+const moved = ({ looks = [] }: Told): Told => ({
+  looks: looks.map((look) =>
+    look.at < minute ? { ...look, services: [{ ...following, region: west, hosts: ['old'], published: 'old' }] } : look,
+  ),
+});
+const reverted = moved(until(15, { hosts: ['old'], fixed: 'old' }));
+const blindUntil = (to: number): Told => ({ events: [{ ...event(0, 'ECS of @ fails', west), until: to * minute }] });
+const [asleep, untrue] = ['nobody is woken after a revert', 'gdf says "follows", and an old task runs'];
+
+test.each<[string, Told, string[]]>([
+  ['wakes nobody', reverted, [asleep]],
+  ['wakes people after four minutes', { ...reverted, ...woken(9, 16) }, [asleep]],
+  ['wakes people after two minutes', { ...reverted, ...woken(7, 16) }, []],
+  ['wakes people once ECS can be read', { ...reverted, ...blindUntil(10), ...woken(12, 16) }, []],
+  ['comes before any move', until(15, { hosts: ['old'], fixed: 'old' }), []],
+  ['has the published host', moved(until(15, { fixed: 'new' })), []],
+  ['has no tasks', moved(until(15, { hosts: [], fixed: 'old', isIdle: true })), []],
+  ['follows in gdf status', { ...reverted, ...woken(7, 16), commands: status }, [untrue]],
+  ['follows in gdf status until the next pass', { ...reverted, ...woken(7, 16), commands: statusAt(5.5) }, []],
+  [
+    'is paged before its first task starts',
+    { ...moved(until(7, { fixed: 'old', rollout: 'running' })), pages: [difference(4.9, 'RestartStuck')] },
+    [],
+  ],
+])('a reverted task definition %s', (_, told, kinds) => {
+  expect(servicesFollow(story(told)).map(({ kind }) => kind)).toEqual(kinds);
+});
+
+const idle = until(15, { hosts: [], isIdle: true });
+const followsAnd = (code: 'NoTasks' | 'NeedsPath') => [
+  page(10, 'over', { ...stated('ServicesFollow', 'new:6379'), todo: stating(code, '') }),
+];
+
+test.each<[string, Told, string[]]>([
+  ['a page omits that', { ...idle, pages: follows(10, 'new') }, ['a page says "follows", and no task runs']],
+  ['gdf omits that', { ...idle, commands: status }, ['gdf says "follows", and no task runs']],
+  ['both say so', { ...idle, pages: followsAnd('NoTasks'), commands: statusAt(10, noTasks) }, []],
+  ['gdf is faster than the next pass', { ...idle, commands: statusAt(4.5) }, []],
+  ['ECS cannot be read', { ...idle, ...blindUntil(12), commands: status }, []],
+  [
+    'gdf says so after a scale-up',
+    { ...idle, commands: statusAt(20, noTasks) },
+    ['gdf says "no tasks", and it has some'],
+  ],
+])('a service has no tasks: %s', (_, told, kinds) => {
+  expect(idleIsTold(story(told)).map(({ kind }) => kind)).toEqual(kinds);
+});
+
+const apart = until(15, { lacksPath: true });
+
+test.each<[string, Told, boolean]>([
+  ['follows, and no path is named', { ...apart, pages: follows(10, 'new') }, false],
+  ['is stuck, and no path is named', { ...apart, pages: [difference(10, 'RestartStuck')] }, false],
+  ['follows, if it has a path', { ...apart, pages: followsAnd('NeedsPath') }, true],
+  ['is stuck for lack of a path', { ...apart, pages: [difference(10, 'RestartStuck', stated('NeedsPath'))] }, true],
+  ['is stuck beside the cache', { ...apart, pages: [difference(20, 'RestartStuck')] }, true],
+])('without reachesOthers, a page says that a service %s', (_, told, isRight) => {
+  expect(pathIsTold(story(told)).map(({ kind }) => kind)).toEqual(isRight ? [] : ['not in the page of a restart']);
 });

@@ -18,6 +18,7 @@ import { asked } from './rules/asked.ts';
 import { clientsFollow } from './rules/clients-follow.ts';
 import { copyHasNoClients } from './rules/copy-has-no-clients.ts';
 import { dataIsKept } from './rules/data-is-kept.ts';
+import { idleIsTold } from './rules/idle-is-told.ts';
 import { leftAsleep } from './rules/left-asleep.ts';
 import { lossIsTold } from './rules/loss-is-told.ts';
 import { pathIsTold } from './rules/path-is-told.ts';
@@ -122,6 +123,7 @@ const rules: readonly (readonly [string, (story: Story) => readonly Finding[]])[
   ['woken', woken],
   ['clients follow', clientsFollow],
   ['services follow', servicesFollow],
+  ['idle is told', idleIsTold],
   ['loss is told', lossIsTold],
   ['asked', asked],
   ['left asleep', leftAsleep],

@@ -6,6 +6,7 @@ import { difference, east, event, page, ran, stated, story, type Told, until, we
 import { abilitiesOf } from './answers.ts';
 import { limitOf, limits } from './limits.ts';
 import { foreign } from './parameter-acts.ts';
+import type { ServiceLook } from './services.ts';
 import { MINUTE_MS as minute, type Snapshot } from './story.ts';
 import { summaryOf } from './summary.ts';
 
@@ -37,6 +38,13 @@ const forbidden = during('INFO and ROLE are forbidden in @');
 const expiring = during('the application stores many keys in @ that expire in ten minutes');
 const [edited, dark] = [during('the key gets a high epoch of @', west), during('@ is dark', west)];
 const oldTasks = { region: west, hosts: ['old'], published: 'new', newest: 'new', rollout: 'failed' } as const;
+const [renewed, reverted] = [{ hosts: ['new'] }, { fixed: 'old' }];
+/** How the service differs from `oldTasks` in each minute. */
+const serviceBy = (change: (minutes: number) => Partial<ServiceLook>): Told => ({
+  looks: story({}).looks.map((look) => ({ ...look, services: [{ ...oldTasks, ...change(look.at / minute) }] })),
+});
+const noteLost = event(10, 'the note of Restart in @ is lost', west);
+const revert = { ...event(14, 'the task definition in @ is reverted to the old host', west), until: 18 * minute };
 
 const farEpoch = event(1, 'the key gets a far epoch of @');
 /** These stories play in 1970, so only a negative counter is behind their clock. */
@@ -291,11 +299,28 @@ const examples: Readonly<Record<string, Example>> = {
   },
   'a restart whose note is lost': {
     kind: 'services follow: nobody is woken after the rollout has failed',
-    told: { ...until(30, { services: [oldTasks] }), events: [event(10, 'the note of Restart in @ is lost', west)] },
+    told: { ...until(30, { services: [oldTasks] }), events: [noteLost] },
     nearMisses: [
       { events: [event(10, 'the note of Restart in @ is lost', east)] },
       until(30, { services: [{ ...oldTasks, hosts: ['new'] }] }),
     ],
+  },
+  'a revert after the note of the move was lost': {
+    kind: 'services follow: nobody is woken after a revert',
+    told: { ...serviceBy((at) => (at < 15 ? renewed : reverted)), events: [noteLost] },
+    nearMisses: [
+      { events: [] },
+      serviceBy((at) => (at < 15 ? { published: 'old', newest: 'old' } : reverted)),
+      serviceBy((at) => (at < 15 ? renewed : {})),
+    ],
+  },
+  'a revert that no pass has seen': {
+    kind: 'services follow: gdf says "follows", and an old task runs',
+    told: {
+      ...serviceBy((at) => (at < 18 ? reverted : {})),
+      events: [revert, { ...event(13, 'ECS of @ fails', west), until: 19 * minute }],
+    },
+    nearMisses: [{ events: [revert] }, serviceBy((at) => (at < 18 ? reverted : at < 19 ? renewed : {}))],
   },
   'a promotion that ElastiCache does not finish': {
     kind: 'advice works: gdf approve does not end the outage',

@@ -17,7 +17,8 @@ import {
   topicOf,
 } from './readings/pages.ts';
 import { dataFromIn, isNotDemoted, rumouredIn } from './readings/statements.ts';
-import { lacks } from './services.ts';
+import { couldSee, PASS_MS } from './rules/service-looks.ts';
+import { isReverted, lacks, type ServiceLook } from './services.ts';
 import { type Finding, faultsIn, hasHappened, isUnproven, looksIn, MINUTE_MS, type Story } from './story.ts';
 
 /** Something that the product cannot know or do, as the manual says. */
@@ -58,6 +59,12 @@ const isMoveUnknown: Limit['applies'] = (story, at) => {
   const isLost = faultsIn(story, at, at).some((fault) => isA(fault, 'dark', writer));
   return isLost && unaware.length === story.regions.length - 1 && unaware.some((region) => taking.includes(region));
 };
+
+const serviceLooks = (
+  story: Story,
+  { region, from, to }: { region: string | undefined; from: number; to: number },
+): readonly ServiceLook[] =>
+  looksIn(story, from, to).flatMap(({ services = [] }) => services.filter((each) => each.region === region));
 
 export const limits: readonly Limit[] = [
   {
@@ -420,6 +427,36 @@ export const limits: readonly Limit[] = [
         );
         return isA(event, 'restartNoteLost') && own.length > 0 && own.every((each) => lacks(each, each.newest));
       }),
+  },
+  {
+    name: 'a revert after the note of the move was lost',
+    place: 'docs/safety.md#limits',
+    words: 'Until the next move, a task definition that loses the host is then only `RestartWouldFail`',
+    kinds: /^(cache, )?services follow: (gdf says "follows"|nobody is woken)/,
+    applies: (story, at) =>
+      story.events
+        .filter((event) => isA(event, 'restartNoteLost'))
+        .some(({ region, at: lostAt }) => {
+          const since = serviceLooks(story, { region, from: lostAt + MINUTE_MS, to: at });
+          const last = since.at(-1);
+          const isWrong = last !== undefined && (isReverted(last) || lacks(last, last.published));
+          return isWrong && since.some(isReverted) && since.every(({ published }) => published === last.published);
+        }),
+  },
+  {
+    name: 'a revert that no pass has seen',
+    place: 'docs/safety.md#limits',
+    words: 'If one with an old host is released and replaced between two checks',
+    kinds: /^(cache, )?services follow: (gdf says "follows"|nobody is woken (while|after the rollout))/,
+    applies: (story, at) =>
+      story.events
+        .filter((event) => isA(event, 'reverted'))
+        .some(({ region = '', at: releasedAt, until = Infinity }) => {
+          const isSeen = looksIn(story, releasedAt + PASS_MS, until).some((look) => couldSee(story, region, look.at));
+          const { fixed } = { ...serviceLooks(story, { region, from: releasedAt, to: until }).findLast(isReverted) };
+          const since = serviceLooks(story, { region, from: until, to: at });
+          return !isSeen && since.length > 0 && since.every(({ hosts }) => hosts.some((host) => host === fixed));
+        }),
   },
   {
     name: 'a promotion that ElastiCache does not finish',

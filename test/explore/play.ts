@@ -100,6 +100,8 @@ export const play = async (sequence: Sequence, world: World): Promise<Played> =>
       // Route 53 fails by an act of its own, unless a takeover or a restore is meant to do without it.
       const route53 = world.takeover || stage.config.backups ? 'shares-fate' : 'up';
       stage.network.route53(route53);
+      if (sequence.rollbackRenewsDate)
+        for (const region of stage.regions) stage.ecs.change(stage.ecs.web(region), { rollbackRenewsDate: true });
       const gdf = openGdf(stage);
       const events: Event[] = [];
       const subjects = (await filled(stage)).map((each) => {

@@ -6,11 +6,12 @@ import { isConditional, isFor, isForLater, type Offer, offersToGdf } from './rea
 import { anyOf, executionIn, isRecordConflict, statesBadRestore } from './readings/pages.ts';
 import { type Told, told } from './readings/reading.ts';
 import { isRestartStuck } from './readings/services.ts';
+import { warnsOfPath } from './readings/statements.ts';
 import { deletionsIn, hasCreatedCluster, restoresIn, staleSecretIn, warnsOfFewKeys } from './readings/words.ts';
 import { isAtWork, type Recording } from './record.ts';
 import type { Chapter } from './sequence.ts';
 import { repairService } from './service-acts.ts';
-import { type Command, isAttended, MINUTE_MS, type SeenPage, type Task } from './story.ts';
+import { type Command, faultsIn, isAttended, MINUTE_MS, type SeenPage, type Task } from './story.ts';
 
 /** The truth against which a person checks each "if" of a page. */
 interface Known {
@@ -123,6 +124,9 @@ export const readerOf = (recording: Recording, gdf: Gdf): Reader => {
       );
     }
     if (isRestartStuck(page)) {
+      // Whoever is on call does not peer VPCs.
+      const isUnpeered = faultsIn(story, stage.now(), stage.now()).some((fault) => isA(fault, 'unpeered'));
+      if (isUnpeered && warnsOfPath(page)) return false;
       tell(page, 'repairs the service, and restarts it');
       return repairService(stage, page.region).then(() => true);
     }

@@ -27,7 +27,7 @@ import {
   outageDay,
 } from './plots.ts';
 import { interruptionActs } from './restore-acts.ts';
-import { serviceActs } from './service-acts.ts';
+import { ownersActs, serviceActs } from './service-acts.ts';
 
 /** One action in a chapter. Each step has its own timing, independent of the other steps. */
 export interface Step {
@@ -66,6 +66,8 @@ export interface Sequence extends Chapter {
   readonly fewerWakes?: true;
   /** Each Region has an ECS service, which lists every datastore and cache. */
   readonly ecsServices?: true;
+  /** A deployment that a rollback revives gets a new date. */
+  readonly rollbackRenewsDate?: true;
   /** The name of the deployment. */
   readonly deployment?: string;
   readonly separation?: 'approve';
@@ -109,7 +111,7 @@ const withServerless = (sequence: Sequence, { config, dice }: Pick<Setting, 'con
   return { ...sequence, answers: answersOf(dice), before: [...tests, ...(sequence.before ?? [])] };
 };
 
-/** Each chapter gets up to two more steps. Most of them wait for a rollout, or are in force when it begins. */
+/** Each chapter gets up to three more steps. Most of them wait for a rollout, or are in force when it begins. */
 const withServices = (sequence: Sequence, { config, dice }: Pick<Setting, 'config' | 'dice'>): Sequence => {
   const [datastore = ''] = Object.keys({ ...config.datastores, ...config.backups });
   const step = (): Step => ({
@@ -119,9 +121,26 @@ const withServices = (sequence: Sequence, { config, dice }: Pick<Setting, 'confi
   });
   const chapters = chaptersOf(sequence).map((chapter) => ({
     ...chapter,
-    steps: [...chapter.steps, ...Array.from({ length: oneOf([0, 1, 1, 2], dice) }, step)],
+    steps: [
+      ...chapter.steps,
+      ...Array.from({ length: oneOf([0, 1, 1, 2], dice) }, step),
+      ...(dice() < 0.7 ? [ownersStep(chapter.steps[0]?.of ?? datastore, { config, dice })] : []),
+    ],
   }));
-  return { ...sequence, ecsServices: true, before: chapters.slice(0, -1), ...chapters.at(-1) };
+  return {
+    ...{ ...sequence, ecsServices: true, before: chapters.slice(0, -1), ...chapters.at(-1) },
+    ...(dice() < 0.5 && { rollbackRenewsDate: true }),
+  };
+};
+
+/** It concerns the cache that the chapter may move. An old host exists only after a move, so that revert waits for one. */
+const ownersStep = (of: string, { config, dice }: Pick<Setting, 'config' | 'dice'>): Step => {
+  const datastore = originalOf({ config, datastore: of }) ?? of;
+  const step = stepOf(ownersActs, { config, datastore, dice, lacksDns: false });
+  const minutes = oneOf([0, 0, 10, 'lasting'] as const, dice);
+  return step.act.includes('old host') || dice() < 0.2
+    ? { ...step, minutes, after: 'a service was restarted', seconds: oneOf([60, 200, 300, 420], dice) }
+    : { ...step, minutes, after: 'the beginning', seconds: 0 };
 };
 
 const plainSequenceOf = (config: Config, dice: () => number): Sequence => {
@@ -272,13 +291,14 @@ export const chaptersOf = ({ before = [], steps, lastsMinutes, onCall }: Sequenc
 
 /** Simpler variants that may reproduce the same finding, the simplest first. */
 const simpler = (sequence: Sequence): readonly Sequence[] => {
-  const { automation, dns, separation, ecsServices, answers, readinessOf } = sequence;
+  const { automation, dns, separation, ecsServices, rollbackRenewsDate, answers, readinessOf } = sequence;
   const chapters = chaptersOf(sequence);
   const told = (those: readonly Chapter[], last = readinessOf && { readinessOf }): Sequence => ({
     ...{ automation, before: those.slice(0, -1), ...(those.at(-1) as Chapter) },
     ...(dns && { dns }),
     ...(separation && { separation }),
     ...(ecsServices && { ecsServices }),
+    ...(rollbackRenewsDate && { rollbackRenewsDate }),
     ...(answers && { answers }),
     ...last,
   });

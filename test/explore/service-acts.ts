@@ -1,35 +1,95 @@
-import { failingTask, type ServiceSettings, usualSettings } from '../../sandbox/aws/services/ecs/model.ts';
+import {
+  failingTask,
+  type RunTask,
+  type ServiceSettings,
+  usualSettings,
+} from '../../sandbox/aws/services/ecs/model.ts';
 import type { Fault } from '../../sandbox/faults.ts';
+import { hostVariable } from '../../sandbox/world/ecs-services.ts';
 import type { Stage } from '../stage/stage.ts';
+import { subjectIn } from '../stage/subject.ts';
 import { type Act, fault, routine } from './act.ts';
+import { publishedHost } from './services.ts';
+import { MINUTE_MS } from './story.ts';
 
 /** What may happen to the ECS service of a Region, and to the function that restarts it. */
 
-const { secrets: _, ...sound } = usualSettings;
+const { desiredCount, deploymentConfiguration, runTask } = usualSettings;
+const sound = { desiredCount, deploymentConfiguration, runTask };
 
 /** What people do after the page that a restart is stuck. */
-export const repairService = ({ ecs }: Stage, region: string): Promise<unknown> => {
+export const repairService = async (stage: Stage, region: string): Promise<void> => {
+  const { ecs } = stage;
   ecs.change(ecs.web(region), sound);
-  return ecs.redeploy(region);
+  if (hasFixedHost(stage, region)) ecs.undoRevert(region);
+  else await ecs.redeploy(region);
 };
 
+/** Whether the task definition has a fixed host of any datastore or cache. */
+const hasFixedHost = ({ ecs }: Stage, region: string): boolean =>
+  Object.keys({ ...ecs.stateOf(ecs.web(region))?.settings.environment }).length > 0;
+
+/** Its end leaves the settings of other acts alone. */
 const having =
-  (settings: Partial<ServiceSettings>): Act['begin'] =>
-  ({ ecs }, region) => {
+  (settings: Partial<Pick<ServiceSettings, keyof typeof sound>>) =>
+  ({ ecs }: Stage, region: string): (() => void) => {
     ecs.change(ecs.web(region), settings);
-    return () => ecs.change(ecs.web(region), sound);
+    return () =>
+      ecs.change(ecs.web(region), Object.fromEntries(Object.entries(sound).filter(([name]) => name in settings)));
   };
+
+const revertedTo =
+  (hostOf: (stage: Stage, region: string) => string | undefined): Act['begin'] =>
+  (stage, region) => {
+    const host = hostOf(stage, region);
+    if (host === undefined || stage.see.isDark(region)) return undefined;
+    stage.ecs.revert(region, host);
+    return () => hasFixedHost(stage, region) && stage.ecs.undoRevert(region);
+  };
+
+/** The host that tasks had before the published one. Before the first move, the published one. */
+const oldHost = (stage: Stage, region: string): string | undefined => {
+  const published = publishedHost(stage, region);
+  const had = stage.history.entries
+    .filter((entry) => entry.name === 'ecs:TaskStarted' && entry.region === region)
+    .map(({ detail }) => String(Object(detail?.environment)[hostVariable(stage.datastore)]));
+  return had.findLast((host) => host !== published && stage.see.clusterAt(host)) ?? published;
+};
+
+/** The health check of each new task uses the cache, and the VPCs are not peered until the act ends. */
+const unpeered: Act['begin'] = (stage) => {
+  const checked: RunTask = ({ region, environment }, { healthy, exited }) => {
+    if (stage.see.clusterAt(environment[hostVariable(stage.datastore)])?.region === region) healthy();
+    else stage.after(MINUTE_MS, () => exited('Task failed container health checks'));
+    return () => {};
+  };
+  const ends = stage.regions.map((region) => having({ runTask: checked })(stage, region));
+  return () => {
+    for (const end of ends) end();
+  };
+};
+
+const namesNoPath: Act['fits'] = (stage) =>
+  Object.values({ ...subjectIn(stage, stage.datastore)?.network }).every(({ reachesOthers }) => !reachesOthers);
 
 const atNextCall =
   (kind: Exclude<Fault['kind'], 'slow' | 'stale'>): Act['begin'] =>
   ({ faults }, region) =>
     faults.add({ service: 'ecs', operation: 'UpdateService', region, times: 1 }, { kind });
 
+/** What keeps tasks from using the cache after a move, although ECS and `Restart` work. */
+export const ownersActs: readonly Act[] = [
+  fault(2, 'the task definition in @ is reverted to the old host', revertedTo(oldHost)),
+  fault(1, 'the task definition in @ gets the published host', revertedTo(publishedHost)),
+  fault(1, 'the service in @ is scaled to zero', having({ desiredCount: 0 })),
+  { ...fault(3, 'no task reaches another Region', unpeered), fits: namesNoPath },
+];
+
 export const serviceActs: readonly Act[] = [
+  ...ownersActs.map((act) => ({ ...act, weight: 1 })),
   fault(3, 'new tasks in @ fail', having({ runTask: failingTask })),
   fault(1, 'new tasks in @ fail without a breaker', having({ runTask: failingTask, deploymentConfiguration: {} })),
   fault(1, 'the service in @ has no room for a task', having({ deploymentConfiguration: { maximumPercent: 100 } })),
-  fault(1, 'the service in @ is scaled to zero', having({ desiredCount: 0 })),
   fault(2, 'an alarm rolls back the service in @', ({ ecs }, region) => ecs.rollBack(ecs.web(region))),
   fault(2, 'the tasks in @ die', ({ ecs }, region) => ecs.killTasks(ecs.web(region))),
   fault(2, 'ECS of @ fails', ({ faults }, region) => faults.add({ service: 'ecs', region }, { kind: '500-before' })),

@@ -13,29 +13,50 @@ export interface ServiceLook {
   readonly published: string | undefined;
   /** The host of the highest epoch. */
   readonly newest: string | undefined;
+  /** The host that stands in its task definition, in place of the parameter. */
+  readonly fixed?: string | undefined;
+  /** It is scaled to zero, and its last task has stopped. */
+  readonly isIdle?: boolean;
+  /** The published cluster is in another Region, and the configuration has no `reachesOthers` here. */
+  readonly lacksPath?: boolean;
   /** Whether its last rollout was rolled back or has failed, runs, or has ended well. */
   readonly rollout: 'failed' | 'running' | 'ended';
 }
 
 export const servicesNow = (stage: Stage, inUse: ClusterRef | undefined): readonly ServiceLook[] => {
   const { regions, see, ecs } = stage;
-  if (!hasServices(subjectIn(stage, stage.datastore) ?? {})) return [];
+  const subject = subjectIn(stage, stage.datastore);
+  if (!subject || !hasServices(subject)) return [];
   return regions
     .filter((region) => !see.isDark(region))
     .map((region) => {
-      const parameter = see.published(region);
-      const host = parameter && targetOf(parameter);
-      const status = ecs.stateOf(ecs.web(region))?.rollouts[0]?.status;
+      const published = publishedHost(stage, region);
+      const state = ecs.stateOf(ecs.web(region));
+      const status = state?.rollouts[0]?.status;
       return {
         region,
         hosts: ecs.hosts(region),
-        published: see.clusterAt(host) && host,
+        published,
         newest: inUse && see.host(inUse),
+        fixed: ecs.fixedHost(region),
+        isIdle: state?.settings.desiredCount === 0 && state.tasks.length === 0,
+        lacksPath: (see.clusterAt(published)?.region ?? region) !== region && !subject.network[region]?.reachesOthers,
         rollout: status === 'SUCCESSFUL' ? 'ended' : status === 'IN_PROGRESS' ? 'running' : 'failed',
       };
     });
 };
 
+/** The host that a Region publishes, if that is one of the clusters. */
+export const publishedHost = ({ see }: Stage, region: string): string | undefined => {
+  const parameter = see.published(region);
+  const host = parameter && targetOf(parameter);
+  return see.clusterAt(host) && host;
+};
+
 /** Whether a task has another host than this one. */
 export const lacks = ({ hosts }: ServiceLook, host: string | undefined): boolean =>
   host !== undefined && hosts.some((each) => each !== host);
+
+/** Whether new tasks get another host than the published one. */
+export const isReverted = ({ fixed, published, isIdle }: ServiceLook): boolean =>
+  !isIdle && fixed !== undefined && published !== undefined && fixed !== published;

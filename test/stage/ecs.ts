@@ -2,7 +2,7 @@ import { restartKey } from '../../functions/contract/restarts.ts';
 import type { ServiceRef } from '../../sandbox/aws/services/ecs/model.ts';
 import type { Ecs } from '../../sandbox/aws/services/ecs.ts';
 import { administratorCall } from '../../sandbox/world/administrator.ts';
-import { hostVariable } from '../../sandbox/world/ecs-services.ts';
+import { hostVariable, plannedServices } from '../../sandbox/world/ecs-services.ts';
 import { webService } from '../simulation/assembly/shapes.ts';
 import type { SimulatedWorld } from '../simulation/world.ts';
 
@@ -14,23 +14,41 @@ export interface StageEcs extends Ecs {
   readonly hosts: (region: string) => readonly string[];
   /** What people do to restart the service, or to ship a release. */
   readonly redeploy: (region: string) => Promise<unknown>;
+  /** Deploys a task definition that has this host in place of the parameter, as Terraform does with an old one. */
+  readonly revert: (region: string, host: string) => void;
+  /** The host that stands in the present task definition. Undefined while that reads the parameter. */
+  readonly fixedHost: (region: string) => string | undefined;
+  /** Deploys the task definition that reads each host from its parameter. */
+  readonly undoRevert: (region: string) => void;
   /** Deletes the item that `Restart` keeps in the journal. */
   readonly forgetNote: (region: string) => void;
   /** When our functions forced a deployment of the service. */
   readonly restarts: (region: string) => readonly number[];
 }
 
-export const ecsOf = ({ services: { ecs, dynamodb }, history, config }: SimulatedWorld, cache: string): StageEcs => {
+export const ecsOf = ({ services, history, config, layout }: SimulatedWorld, cache: string): StageEcs => {
+  const { ecs, dynamodb } = services;
+  const variable = hostVariable(cache);
   const web = (region: string): ServiceRef => ({ region, ...webService });
   return {
     ...ecs,
     web,
     hosts: (region) => [
-      ...new Set(ecs.stateOf(web(region))?.tasks.flatMap(({ environment }) => environment[hostVariable(cache)] ?? [])),
+      ...new Set(ecs.stateOf(web(region))?.tasks.flatMap(({ environment }) => environment[variable] ?? [])),
     ],
     redeploy: (region) => {
       const input = { ...webService, forceNewDeployment: true };
       return administratorCall(ecs.service, 'UpdateService', { input, region, account: config.account });
+    },
+    revert: (region, host) => {
+      const { secrets, environment } = { ...ecs.stateOf(web(region))?.settings };
+      const { [variable]: _, ...others } = { ...secrets };
+      ecs.release(web(region), { secrets: others, environment: { ...environment, [variable]: host } });
+    },
+    fixedHost: (region) => ecs.stateOf(web(region))?.settings.environment[variable],
+    undoRevert: (region) => {
+      const { secrets = {} } = { ...plannedServices(config, layout).find((each) => each.region === region) };
+      ecs.release(web(region), { secrets, environment: {} });
     },
     forgetNote: (region) => dynamodb.forget(region, restartKey),
     restarts: (region) =>

@@ -42,6 +42,7 @@ export const advisesRestart = states('RestartClients');
 export const saysWouldFail = states('WouldFail');
 export const seesData = states('SeenByGdf');
 export const warnsOfPath = states('NeedsPath');
+export const saysNoTasks = states('NoTasks');
 export const leavesCauseOpen = states('CauseOpen');
 export const defers = advises('DeferTo');
 

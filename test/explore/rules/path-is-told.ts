@@ -1,19 +1,22 @@
 import { isOk, reportsMove } from '../readings/pages.ts';
+import { followedIn, isRestartStuck } from '../readings/services.ts';
 import { warnsOfPath } from '../readings/statements.ts';
 import { saysCanWrite } from '../readings/verdicts.ts';
 import { printsPathWarning, restoresIn } from '../readings/words.ts';
 import { clockOf, type Finding, lookEveryMs, looksIn, MINUTE_MS, type Story } from '../story.ts';
+import { always, couldSee, PASS_MS } from './service-looks.ts';
 import { type Text, textsOf } from './texts.ts';
 
 /**
  * An application without a path to the other Region cannot follow a move there. So whatever offers, makes or reports such
- * a move warns of that.
+ * a move warns of that. So does a page about the restart of an ECS service there.
  */
 export const pathIsTold = (story: Story): readonly Finding[] =>
-  (story.confinedTo === undefined ? [] : textsOf(story))
+  textsOf(story)
     .filter((text) => !warnsOfPath(text) && !printsPathWarning(text))
     .flatMap((text) => {
       const { at, source } = text;
+      const checks = [reportsRestart, ...(story.confinedTo === undefined ? [] : [offersMove, makesMove, claimsServed])];
       const kind = checks.map((check) => check(story, text)).find((found) => found !== undefined);
       return kind === undefined ? [] : { kind, at, text: `"${source}" at ${clockOf(story, at)}` };
     });
@@ -52,4 +55,9 @@ const claimsServed: Check = (story, text) =>
     ? '"served", and the application has no path'
     : undefined;
 
-const checks: readonly Check[] = [offersMove, makesMove, claimsServed];
+const reportsRestart: Check = (story, text) => {
+  const { at, region = '' } = text;
+  if (!isRestartStuck(text) && !followedIn(text)) return undefined;
+  const lacksPath = always(story, { region, from: at - PASS_MS, to: at }, (each) => each.lacksPath);
+  return lacksPath && couldSee(story, region, at) ? 'not in the page of a restart' : undefined;
+};

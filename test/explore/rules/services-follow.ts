@@ -1,36 +1,23 @@
 import { isA } from '../events.ts';
 import { incidentsOf } from '../pager.ts';
 import { followedIn, followingIn, isRestartStuck } from '../readings/services.ts';
-import { lacks, type ServiceLook } from '../services.ts';
+import { isReverted, lacks, type ServiceLook } from '../services.ts';
 import { clockOf, type Finding, faultsIn, lookEveryMs, looksIn, MINUTE_MS, type Story } from '../story.ts';
+import { always, couldSee, isBlind, PASS_MS } from './service-looks.ts';
 
 /** How long tasks may keep an old host before somebody is woken: while a rollout runs, and after it has failed. */
 const SLOW_MS = 19 * MINUTE_MS;
 const FAILED_MS = 5 * MINUTE_MS;
+/** The same after a move, from the release of a task definition that gives tasks another host. */
+const REVERTED_MS = 3 * MINUTE_MS;
 
 /** ECS services get the host of their Region, or somebody is woken. All that is said of them is true. */
 export const servicesFollow = (story: Story): readonly Finding[] => [
   ...story.regions.flatMap((region) => unwoken(story, region)),
+  ...story.regions.flatMap((region) => unwokenByRevert(story, region)),
   ...untruePages(story),
   ...untrueStatus(story),
 ];
-
-/** Whether something held for the service of a Region in every snapshot of a time, in which that Region lived. */
-const always = (
-  story: Story,
-  { region, from, to }: { region: string; from: number; to: number },
-  holds: (service: ServiceLook) => boolean,
-): boolean => {
-  const looks = looksIn(story, from, to);
-  return (
-    looks.length > 0 &&
-    looks.every(({ services = [] }) => services.some((each) => each.region === region && holds(each)))
-  );
-};
-
-/** Without these, `Restart` cannot see a change or a rollback. The alarm `services-unwatched` pages if that lasts. */
-const isBlind = (story: Story, region: string, at: number): boolean =>
-  faultsIn(story, at, at).some((fault) => isA(fault, 'restartBlind', region));
 
 const phases = {
   running: 'while the rollout is running',
@@ -39,7 +26,7 @@ const phases = {
 };
 
 const unwoken = (story: Story, region: string): readonly Finding[] => {
-  const incidents = incidentsOf({ alerts: story.serviceAlerts ?? [] }).filter((each) => each.region === region);
+  const isOpen = incidentIn(story, region);
   let since = { host: '', old: 0, failed: 0 };
   for (const { at, services = [] } of story.looks) {
     const service = services.find((each) => each.region === region);
@@ -47,12 +34,33 @@ const unwoken = (story: Story, region: string): readonly Finding[] => {
     if (!service || !lacks(service, service.published) || host !== since.host) since = { host, old: at, failed: at };
     if (service?.rollout !== 'failed' || isBlind(story, region, at)) since.failed = at;
     const isLate = at - since.old > SLOW_MS || at - since.failed > FAILED_MS;
-    const isOpen = incidents.some((each) => each.at <= at && each.resolvedAt > at - MINUTE_MS);
-    if (!isLate || isOpen) continue;
+    if (!isLate || isOpen(at)) continue;
     const text = `tasks in ${region} lack ${host} from ${clockOf(story, since.old)} on, and no incident of that is open at ${clockOf(story, at)}`;
     return [{ kind: `nobody is woken ${phases[service?.rollout ?? 'ended']}`, at, text }];
   }
   return [];
+};
+
+const unwokenByRevert = (story: Story, region: string): readonly Finding[] => {
+  const isOpen = incidentIn(story, region);
+  const published = new Set<string>();
+  let since = 0;
+  for (const { at, services = [] } of story.looks) {
+    const service = services.find((each) => each.region === region);
+    if (service?.published) published.add(service.published);
+    const isWrong = published.size > 1 && service && isReverted(service);
+    if (!isWrong || isBlind(story, region, at)) since = at;
+    if (at - since <= REVERTED_MS || isOpen(at)) continue;
+    const text = `new tasks in ${region} get ${service?.fixed} from ${clockOf(story, since)} on, and no incident of that is open at ${clockOf(story, at)}`;
+    return [{ kind: 'nobody is woken after a revert', at, text }];
+  }
+  return [];
+};
+
+/** Tells whether an incident about the services of a Region is open at a time. */
+const incidentIn = (story: Story, region: string): ((at: number) => boolean) => {
+  const incidents = incidentsOf({ alerts: story.serviceAlerts ?? [] }).filter((each) => each.region === region);
+  return (at) => incidents.some((each) => each.at <= at && each.resolvedAt > at - MINUTE_MS);
 };
 
 const untruePages = (story: Story): readonly Finding[] =>
@@ -68,7 +76,7 @@ const untruePages = (story: Story): readonly Finding[] =>
       '"stuck", and it has followed':
         isRestartStuck(page) &&
         !isBlind(story, region, at) &&
-        always(story, lately, (each) => each.rollout === 'ended' && !lacks(each, each.published)),
+        always(story, { ...lately, to: around.to }, (each) => each.rollout === 'ended' && !lacks(each, each.published)),
     };
     const text = `${clockOf(story, at)} "${page.subject}"`;
     return Object.entries(kinds).flatMap(([kind, isSo]) => (isSo ? { kind, at, text } : []));
@@ -85,7 +93,13 @@ const untrueStatus = (story: Story): readonly Finding[] =>
       looksIn(story, from, to).every(({ services }) => services?.length === story.regions.length) &&
       !faultsIn(story, from, to).some((fault) => isA(fault, 'parameterStoreFails')) &&
       !story.events.some((event) => isA(event, 'parameterEdited') && event.at <= to);
+    // gdf reads the note of the last pass, which knows no later release.
+    const isNews = (region: string): boolean =>
+      looksIn(story, from, to).some(({ services }) =>
+        services?.some((each) => each.region === region && isReverted(each)),
+      ) && !(couldSee(story, region, at) && always(story, { region, from: at - PASS_MS, to: at }, isReverted));
     return followingIn(command)
+      .filter((region) => !isNews(region))
       .filter((region) => always(story, { region, from, to }, readsAll ? isBehind : isOld))
       .map((region) => ({
         kind: 'gdf says "follows", and an old task runs',

@@ -1,0 +1,28 @@
+import { followedIn, followingIn, idleIn } from '../readings/services.ts';
+import { saysNoTasks } from '../readings/statements.ts';
+import { clockOf, type Finding, type Story } from '../story.ts';
+import { always, couldSee, PASS_MS } from './service-looks.ts';
+import { textsOf } from './texts.ts';
+
+/**
+ * An ECS service without tasks serves nobody. So a page or a row of `gdf status` that it follows says that it has none,
+ * and says so of no other service. Both may be as old as the last pass of `Restart`.
+ */
+export const idleIsTold = (story: Story): readonly Finding[] =>
+  textsOf(story).flatMap((text) => {
+    const { at, source, region: own } = text;
+    const claims =
+      own !== undefined && followedIn(text)
+        ? [{ region: own, isTold: saysNoTasks(text) }]
+        : followingIn(text).map((region) => ({ region, isTold: idleIn(text).includes(region) }));
+    return claims
+      .filter(({ region }) => couldSee(story, region, at))
+      .filter(({ region, isTold }) =>
+        always(story, { region, from: at - PASS_MS, to: at }, ({ isIdle = false }) => isIdle !== isTold),
+      )
+      .map(({ region, isTold }) => ({
+        kind: `${own ? 'a page' : 'gdf'} says ${isTold ? '"no tasks", and it has some' : '"follows", and no task runs'}`,
+        at,
+        text: `"${source}" of ${region} at ${clockOf(story, at)}`,
+      }));
+  });
