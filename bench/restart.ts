@@ -1,12 +1,11 @@
 import { hostChanges, listedServices } from '../sandbox/checkers/reading/restarts.ts';
-import { losePrimary, minute, second, untilPublished } from '../test/scenarios/moves.ts';
-import { type Scenario, type SimulationRun, type Stage, simulateRun } from '../test/simulation.ts';
+import { minute, second } from '../test/scenarios/moves.ts';
+import type { Scenario } from '../test/simulation.ts';
+import { printFollows } from './restart/follows.ts';
+import { failOver, inSeconds, played, runs, standby } from './restart/runs.ts';
 import { largest, median, printTable, type Row } from './table.ts';
 
-const runs = 20;
-const standby = 'us-west-2';
-
-/** When ECS is called after a change of host, and how often for a service with several caches. */
+/** When ECS is called after a change of host, how often for a service with several caches, and whether `follows` is true. */
 export const restart = async (): Promise<void> => {
   const rows: Row[] = [];
   for (const [story, play] of Object.entries(stories)) rows.push(await delayRow(story, play));
@@ -14,11 +13,7 @@ export const restart = async (): Promise<void> => {
     'The simulation delivers the event of Parameter Store at once. AWS promises no time for that, and it comes on top.',
   ]);
   printTable(`Restarts of a service with three datastores`, await gatheringRows());
-};
-
-const failOver = (stage: Stage): Promise<void> => {
-  losePrimary(stage);
-  return untilPublished(stage);
+  await printFollows();
 };
 
 const stories: Readonly<Record<string, Scenario['play']>> = {
@@ -85,14 +80,3 @@ const gatheringRows = async (): Promise<readonly Row[]> => {
     ),
   ];
 };
-
-const played = async (seed: number, shape: 'two' | 'several', story: Scenario['play']): Promise<SimulationRun> => {
-  const play = (stage: Stage): Promise<void> => stage.advance(stage.random() * minute).then(() => story(stage));
-  const pace = { writeEveryMs: 10 * second, lookEveryMs: minute };
-  const scenario = { name: 'restart', about: '', shape, pace, ecsServices: true, play } as const;
-  const run = await simulateRun({ seed, scenario, patienceMs: 0 });
-  if (run.failure) throw new Error(`seed ${seed}: ${run.failure.message}`);
-  return run;
-};
-
-const inSeconds = (ms: number): number => Number((ms / second).toFixed(1));
