@@ -276,6 +276,7 @@ const heal = async (run: Run): Promise<void> => {
   stage.network.route53('up');
   stage.faults.clear();
   await restartForgotten(run);
+  await restartRolledBack(run);
   for (const datastore of Object.keys(stage.config.datastores))
     for (const region of stage.regions)
       for (const name of [
@@ -297,6 +298,17 @@ const restartForgotten = async ({ stage, subjects, events }: Run): Promise<void>
   ))
     if (events.some((event) => isA(event, 'restartNoteLost', region)) || edits.some((page) => page.region === region))
       await repairService(stage, region);
+};
+
+/** After a move back, the tasks that a rollback has kept have the right host. Nobody knows that, so people follow the page. */
+const restartRolledBack = async ({ stage, subjects }: Run): Promise<void> => {
+  const regions = subjects.flatMap(({ story }) =>
+    (story.looks.at(-1)?.services ?? [])
+      .filter((each) => each.rollout === 'failed' && !lacks(each, each.published))
+      .map(({ region }) => region)
+      .filter((region) => awaited(story).some((incident) => incident.region === region && isRestartStuck(incident))),
+  );
+  for (const region of new Set(regions)) await repairService(stage, region);
 };
 
 /**
