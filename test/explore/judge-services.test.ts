@@ -96,6 +96,15 @@ test.each<[string, Told, string[]]>([
   ['gdf omits that', { ...idle, commands: status }, ['gdf says "follows", and no task runs']],
   ['both say so', { ...idle, pages: followsAnd('NoTasks'), commands: statusAt(10, noTasks) }, []],
   ['gdf is faster than the next pass', { ...idle, commands: statusAt(4.5) }, []],
+  [
+    'gdf says so while the last one drains',
+    {
+      ...until(0, {}),
+      events: [{ ...event(10, 'the service in @ is scaled to zero', west), until: Infinity }],
+      commands: statusAt(10, noTasks),
+    },
+    [],
+  ],
   ['ECS cannot be read', { ...idle, ...blindUntil(12), commands: status }, []],
   [
     'gdf says so after a scale-up',

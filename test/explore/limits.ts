@@ -19,7 +19,16 @@ import {
 import { dataFromIn, isNotDemoted, rumouredIn } from './readings/statements.ts';
 import { couldSee, PASS_MS } from './rules/service-looks.ts';
 import { isReverted, lacks, type ServiceLook } from './services.ts';
-import { type Finding, faultsIn, hasHappened, isUnproven, looksIn, MINUTE_MS, type Story } from './story.ts';
+import {
+  type Finding,
+  faultsIn,
+  hasHappened,
+  isUnproven,
+  lookEveryMs,
+  looksIn,
+  MINUTE_MS,
+  type Story,
+} from './story.ts';
 
 /** Something that the product cannot know or do, as the manual says. */
 export interface Limit {
@@ -446,15 +455,16 @@ export const limits: readonly Limit[] = [
   {
     name: 'a revert that no pass has seen',
     place: 'docs/safety.md#limits',
-    words: 'If one with an old host is released and replaced between two checks',
-    kinds: /^(cache, )?services follow: (gdf says "follows"|nobody is woken (while|after the rollout))/,
+    words: 'It misses one with an old host while ECS cannot be read, or if that is replaced before the next check',
+    kinds: /^(cache, )?services follow: (gdf says "follows"|nobody is woken (?!after a revert))/,
     applies: (story, at) =>
       story.events
         .filter((event) => isA(event, 'reverted'))
-        .some(({ region = '', at: releasedAt, until = Infinity }) => {
-          const isSeen = looksIn(story, releasedAt + PASS_MS, until).some((look) => couldSee(story, region, look.at));
-          const { fixed } = { ...serviceLooks(story, { region, from: releasedAt, to: until }).findLast(isReverted) };
-          const since = serviceLooks(story, { region, from: until, to: at });
+        .some(({ region = '', at: from, until = Infinity }) => {
+          const to = Math.min(until, at - lookEveryMs);
+          const isSeen = looksIn(story, from + PASS_MS, to).some((look) => couldSee(story, region, look.at));
+          const { fixed } = { ...serviceLooks(story, { region, from, to }).findLast(isReverted) };
+          const since = serviceLooks(story, { region, from: to, to: at });
           return !isSeen && since.length > 0 && since.every(({ hosts }) => hosts.some((host) => host === fixed));
         }),
   },

@@ -1,6 +1,7 @@
+import { isA } from '../events.ts';
 import { followedIn, followingIn, idleIn } from '../readings/services.ts';
 import { saysNoTasks } from '../readings/statements.ts';
-import { clockOf, type Finding, type Story } from '../story.ts';
+import { clockOf, type Finding, faultsIn, type Story } from '../story.ts';
 import { always, couldSee, PASS_MS } from './service-looks.ts';
 import { textsOf } from './texts.ts';
 
@@ -17,9 +18,14 @@ export const idleIsTold = (story: Story): readonly Finding[] =>
         : followingIn(text).map((region) => ({ region, isTold: idleIn(text).includes(region) }));
     return claims
       .filter(({ region }) => couldSee(story, region, at))
-      .filter(({ region, isTold }) =>
-        always(story, { region, from: at - PASS_MS, to: at }, ({ isIdle = false }) => isIdle !== isTold),
-      )
+      .filter(({ region, isTold }) => {
+        const lately = { region, from: at - PASS_MS, to: at };
+        // ECS counts no task that drains.
+        const isScaledDown = faultsIn(story, lately.from, at).some((fault) => isA(fault, 'scaledToZero', region));
+        return isTold
+          ? !isScaledDown && always(story, lately, ({ isIdle }) => !isIdle)
+          : always(story, lately, ({ isIdle }) => isIdle);
+      })
       .map(({ region, isTold }) => ({
         kind: `${own ? 'a page' : 'gdf'} says ${isTold ? '"no tasks", and it has some' : '"follows", and no task runs'}`,
         at,

@@ -4,8 +4,8 @@ import { faultsIn, looksIn, type Story } from '../story.ts';
 
 /** What was true of the ECS service of a Region, and whether `Restart` could know it. */
 
-/** Within this time, a pass of `Restart` has read ECS and written its note. */
-export const PASS_MS = 90_000;
+/** Within this time, a pass of `Restart` has read ECS and written its note. A schedule fires at any second of its minute. */
+export const PASS_MS = 130_000;
 
 /** Whether something held for the service of a Region in every snapshot of a time, in which that Region lived. */
 export const always = (
