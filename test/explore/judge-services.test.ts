@@ -47,6 +47,11 @@ test.each<[string, Told, string[]]>([
   ['a page is too early', { ...until(15, rolling), pages: follows(10, 'new') }, ['"follow", and an old task runs']],
   ['a page names a stale host', { ...behind, pages: follows(10, 'old') }, ['"follow", to a replaced host']],
   [
+    'a page comes seconds after the move',
+    { ...until(15, { hosts: [], published: 'next', newest: 'next' }), pages: follows(4.9, 'next') },
+    [],
+  ],
+  [
     'a page is too late',
     { ...until(0, {}), pages: [difference(10, 'RestartStuck')] },
     ['"stuck", and it has followed'],

@@ -68,7 +68,8 @@ const untruePages = (story: Story): readonly Finding[] =>
     const { at, region } = page;
     const host = followedIn(page);
     const around = { region, from: at - lookEveryMs, to: at + lookEveryMs };
-    const lately = { region, from: at - 3 * MINUTE_MS, to: at };
+    // The cause of a page may come after the last snapshot before it.
+    const lately = { region, from: at - 3 * MINUTE_MS, to: around.to };
     const couldKnow = looksIn(story, lately.from, at).every(({ informed }) => informed.includes(region));
     const kinds = {
       '"follow", and an old task runs': always(story, around, (each) => lacks(each, host)),
@@ -76,7 +77,7 @@ const untruePages = (story: Story): readonly Finding[] =>
       '"stuck", and it has followed':
         isRestartStuck(page) &&
         !isBlind(story, region, at) &&
-        always(story, { ...lately, to: around.to }, (each) => each.rollout === 'ended' && !lacks(each, each.published)),
+        always(story, lately, (each) => each.rollout === 'ended' && !lacks(each, each.published)),
     };
     const text = `${clockOf(story, at)} "${page.subject}"`;
     return Object.entries(kinds).flatMap(([kind, isSo]) => (isSo ? { kind, at, text } : []));
