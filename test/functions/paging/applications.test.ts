@@ -52,5 +52,8 @@ test('a move that helps no listed service is warned of before, and its first lin
   const apart = configWith({ ecsServices: { [east]: [web] }, network });
   for (const kind of ['dryRun', 'question'] as const)
     expect(bodyOf({ kind }, apart)).toContain('A move to us-west-2 may help no listed ECS service');
+  // The dry run of a restore has that warning already.
+  const backedUp = { ...apart, datastores: {}, backups: apart.datastores } as unknown as typeof apart;
+  expect(bodyOf({ kind: 'dryRun' }, backedUp)).not.toContain('may help no');
   expect(bodyOf({}, apart)).toMatch(/^Clients are served: it takes writes\. No listed ECS service is known to use/);
 });
