@@ -42,7 +42,7 @@ const comments: Readonly<Record<string, string>> = {
 
 /** A datastore's choice, which gdf cannot make: it does not see whether the VPCs are peered. */
 export const onPeering =
-  "You need no restart if there is no peering between the VPCs, and each Region has a service on its own cluster's endpoint. Then leave out `ecsServices`, and keep the task definitions as they are. If you have peering, set `reachesOthers` in each `network`.";
+  "You need no restart if there is no peering between the VPCs, and each Region has a service on its own cluster's endpoint. Then leave out `ecsServices`, unless a service reads our parameters. If you have peering, set `reachesOthers` in each `network`.";
 
 /** Optional settings that are worth knowing. They are written as comments, below the setting that has their key. */
 const optional: Readonly<Record<string, readonly string[]>> = {

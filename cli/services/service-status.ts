@@ -1,6 +1,6 @@
 import { nothingToDo } from '../../functions/advice/words.ts';
 import type { Audience } from '../../functions/contract/advice.ts';
-import { serviceName } from '../../functions/contract/ecs-services.ts';
+import { regionsWithServices, serviceName } from '../../functions/contract/ecs-services.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { type Listing, noServiceLine, type Question } from '../../functions/health/service-reach.ts';
 import { isBlocking } from '../../functions/problems/problem.ts';
@@ -28,6 +28,8 @@ interface Subject {
   readonly cache: Listing;
   /** The Region of the cluster that clients use. */
   readonly inUse: Region | undefined;
+  /** The status of a backed-up cache has its own lines about the way home. */
+  readonly canSwitchOver?: true;
 }
 
 /** A Region that does not answer is no reason to doubt the others, as for its clients of the parameter. */
@@ -47,19 +49,25 @@ export const seenOf = (services: readonly PlacedState[] = []): Required<Omit<Que
 /** An outage is over only when the applications write again. Trouble of the cache itself comes first. */
 export const leadWith = (
   { state, line, todo }: Clients & { readonly todo: string },
-  { name, services = [], cache, inUse: to }: Subject,
+  subject: Subject,
   hints: Hints,
 ): Lead => {
+  const { name, services = [], cache, inUse: to } = subject;
   const open = openAmong(services);
   const seen = seenOf(services);
   const unused = state === 'served' && to !== undefined ? noServiceLine(cache, { to, ...seen }) : undefined;
   const others = todo === nothingToDo ? [] : [todo];
+  const remedy = unused ? [howToServe(subject, hints)] : [];
   if (open.length > 0) {
     const own = todoOf(open, { ...hints, name });
     const states = [...Map.groupBy(open, (each) => each.state)].map(([word, those]) => `${those.length} ${word}`);
     const count = `Not all ECS services are known to follow: ${states.join(', ')}.`;
     return state === 'served'
-      ? { state: 'unknown', line: [takesWrites, unused ?? [], count].flat().join(' '), todos: [own, ...others] }
+      ? {
+          state: 'unknown',
+          line: [takesWrites, unused ?? [], count].flat().join(' '),
+          todos: [...remedy, own, ...others],
+        }
       : { state, line: `${line} ${count}`, todos: [...others, own] };
   }
   const correct = services.some(({ findings }) => findings?.some(isBlocking))
@@ -67,16 +75,21 @@ export const leadWith = (
         `An ECS service would not follow the next move. Correct the finding below. See: ${whereToRead(hints.config, 'RestartWouldFail')}`,
       ]
     : [];
-  if (unused) {
-    const own = `If your application cannot write, ${seen.idle.some((each) => each === to) ? 'scale it up' : 'start it'} in ${to}.`;
-    return { state, line: `${takesWrites} ${unused}`, todos: [own, ...others, ...correct] };
-  }
+  if (unused) return { state, line: `${takesWrites} ${unused}`, todos: [...remedy, ...others, ...correct] };
   const doubt = `Whether the ECS services in ${seen.silent.join(' and ')} follow is not known.`;
   return {
     state,
     line: seen.silent.length > 0 && state === 'served' ? `${line} ${doubt}` : line,
     todos: correct.length > 0 ? [...others, ...correct] : [todo],
   };
+};
+
+const howToServe = ({ name, services, cache, inUse, canSwitchOver }: Subject, { flags }: Hints): string => {
+  const { silent, idle } = seenOf(services);
+  const here = `${idle.some((each) => each === inUse) ? 'scale it up' : 'start it'} in ${inUse}`;
+  const running = regionsWithServices(cache).find((each) => ![...silent, ...idle].includes(each));
+  const back = canSwitchOver && running && `${gdf} switchover ${name} --region ${running} --dry-run${flags}`;
+  return `If your application cannot write, ${here}${back ? `, or check a move of the primary to it: ${back}` : '.'}`;
 };
 
 const takesWrites = 'The cache takes writes.';

@@ -65,7 +65,7 @@ export const leadOf = (status: Status, hints: Hints): Lead => {
   const inUse = highestOf(status.regions.map(({ published }) => valueIfAnswered(published)))?.primaryRegion;
   return leadWith(
     { ...clientsOf(status), todo: todoOf(status, hints) },
-    { ...status, cache: status.datastore, inUse },
+    { ...status, cache: status.datastore, inUse, canSwitchOver: true },
     hints,
   );
 };

@@ -1,4 +1,6 @@
 import type { Config, Datastore } from '../../functions/contract/config.ts';
+import { protectedCaches } from '../../functions/contract/ecs-services.ts';
+import { noHelpLine } from '../../functions/health/service-reach.ts';
 import { loadCdk } from '../../infra/load-cdk.ts';
 import { NotSynthesised } from '../../infra/not-synthesised.ts';
 import { synthesise } from '../../infra/synthesise.ts';
@@ -11,7 +13,7 @@ import { terminal } from '../terminal.ts';
 interface Findings {
   readonly synthesised: boolean;
   readonly problems: readonly string[];
-  /** Settings that are valid, but that not every way of deploying accepts, or that page nobody. */
+  /** Settings that are valid, but that not every way of deploying accepts, that page nobody, or that strand services. */
   readonly warnings: readonly string[];
   readonly notChecked: readonly string[];
 }
@@ -58,7 +60,7 @@ const read = async (
 
 const checkStacks = async (config: Config): Promise<Findings> => {
   const withoutIds = networksWithoutIds(config);
-  const warnings = [...withoutIds, ...onPaging(config)];
+  const warnings = [...withoutIds, ...onPaging(config), ...onServices(config)];
   if (withoutIds.length > 0)
     return { ...withoutStacks('Only your CDK app has their VPC, so run cdk synth there.'), warnings };
   const missingCdk = await whyNot(loadCdk());
@@ -71,6 +73,15 @@ const checkStacks = async (config: Config): Promise<Findings> => {
     notChecked: [theAccount],
   };
 };
+
+/** A move that would help no listed service is better known before the outage. */
+const onServices = (config: Config): readonly string[] =>
+  protectedCaches(config).flatMap(([name, cache]) =>
+    Object.keys(cache.replicationGroups).flatMap((to) => {
+      const line = noHelpLine(cache, { to });
+      return line ? `${name}: ${line} See docs/restart.md#without-peering` : [];
+    }),
+  );
 
 const whyNot = async (work: Promise<unknown>): Promise<string | undefined> => {
   try {

@@ -128,11 +128,11 @@ const followVerdict = (subject: Subject): Pick<Page, 'headline' | 'clients' | 't
       todo: stating('NoTasks', `Scale them up if this Region is to serve. ${others}`),
     };
   const caveats = [
-    ...(noPathTo === undefined ? [] : [`They may be unable to reach it in ${noPathTo}.`]),
+    ...(noPathTo === undefined ? [] : [`They may be unable to reach the cache in ${noPathTo}.`]),
     ...(all.some(({ otherHost }) => otherHost) ? ['A task definition also has a fixed host: see below.'] : []),
   ];
   return {
-    headline: 'its ECS services follow',
+    headline: `its ECS services follow${noPathTo === undefined ? '' : ', but may lack a path'}`,
     clients: noVerdict([`${these} follow: no old task is left.`, ...caveats].join(' ')),
     todo: `Check that your application can write. ${others}`,
   };

@@ -16,6 +16,7 @@ export const cautionsOf = (config: Config, asked: Asked, inherited: NodeJS.Proce
     hasServices &&
       !asked['no-peering'] &&
       `The sandbox assumes a path between your VPCs, such as peering. If you have none, ${isRun ? 'add' : 'use --run with'} --no-peering.`,
+    asked['no-peering'] && 'Without peering, a task gets no-peering.invalid in place of each host in another Region.',
     isRun &&
       inherited.REDIS_URL &&
       !isMapped(config, asked, 'REDIS_URL') &&

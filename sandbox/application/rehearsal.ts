@@ -121,7 +121,7 @@ const bannerOf = ({ services }: World, { plan, addresses }: { plan: Plan; addres
 const remedyFor = (how: string): string =>
   how === 'status 127' || how === 'status 126'
     ? 'The shell could not run it: check its name and its path'
-    : 'It must keep running: see its output above. Several tasks share this machine, so a server must listen on $PORT';
+    : 'It must keep running: see its output above. Several tasks share this machine, so a server must listen on $PORT. If it needs a URL, add --env REDIS_URL=url';
 
 const showing = (print: Print): Required<Listener> => {
   const prefixOf = ({ region, number }: Task): Piece => ({ text: `${region} task ${number} | `, style: 'dim' });

@@ -66,3 +66,18 @@ test.each([
     warnings,
   );
 });
+
+test.each([
+  [false, 1],
+  [true, 0],
+])('with services in one Region and reachesOthers %s, a move to the other gets %i warnings', async (path, count) => {
+  const { sessions } = demo.datastores;
+  const network = Object.fromEntries(
+    Object.keys({ ...sessions?.network }).map((region) => [region, { reachesOthers: path }]),
+  );
+  const ecsServices = { 'us-east-1': [{ cluster: 'production', service: 'web' }] };
+  const config = { ...demo, datastores: { sessions: { ...sessions, network, ecsServices } } };
+  const { status, out } = await validate(JSON.stringify(config), '--json');
+  const warning = /^sessions: A move to us-west-2 may help no listed ECS service/;
+  expect([status, JSON.parse(out).warnings.filter((line: string) => warning.test(line)).length]).toEqual([0, count]);
+});

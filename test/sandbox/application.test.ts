@@ -73,14 +73,15 @@ test.each([
 });
 
 const real = { REDIS_URL: 'redis://:secret@real.example' };
+const cutOff = /^Without peering, a task gets no-peering\.invalid/;
 const alone = { run: 'app', 'no-peering': true };
 test.each([
   ['no services', demo, {}, real, []],
   ['services', listed, {}, real, [/assumes a path .* use --run with --no-peering/]],
   ['a command', listed, { run: 'app' }, {}, [/assumes a path .* add --no-peering/]],
-  ['an inherited URL', listed, alone, real, [/^Your command inherits REDIS_URL .* --env REDIS_URL=url/]],
-  ['an inherited URL beside another', listed, { ...alone, env: ['URL=url'] }, real, [/inherits REDIS_URL/]],
-  ['an inherited URL that is replaced', listed, { ...alone, env: ['REDIS_URL=url'] }, real, []],
+  ['an inherited URL', listed, alone, real, [cutOff, /^Your command inherits REDIS_URL .* --env REDIS_URL=url/]],
+  ['an inherited URL beside another', listed, { ...alone, env: ['URL=url'] }, real, [cutOff, /inherits REDIS_URL/]],
+  ['an inherited URL that is replaced', listed, { ...alone, env: ['REDIS_URL=url'] }, real, [cutOff]],
 ])('what the start says with %s, without any inherited value', (_, config, flags, inherited, expected) => {
   const said = cautionsOf(config, flags, inherited);
   expect(said).toMatchObject(expected.map((words) => ({ text: expect.stringMatching(words) })));

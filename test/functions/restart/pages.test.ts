@@ -64,5 +64,7 @@ test('both pages of a rollout name the path that the configuration lacks', () =>
     expect.stringMatching(path),
   ]);
   expect(followBody(followed, { noPathTo: east })).toMatch(path);
-  expect(followBody(followed, { noPathTo: east })).toMatch(/is left\. They may be unable to reach it in us-east-1/);
+  expect(followBody(followed, { noPathTo: east })).toMatch(
+    /follow, but may lack a path\n.*is left\. They may be unable to reach the cache in us-east-1/,
+  );
 });
