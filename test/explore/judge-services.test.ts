@@ -56,6 +56,11 @@ test.each<[string, Told, string[]]>([
     { ...until(0, {}), pages: [difference(10, 'RestartStuck')] },
     ['"stuck", and it has followed'],
   ],
+  [
+    'it is stuck while its first tasks start with a fixed host',
+    { ...until(11, { hosts: [], fixed: 'old' }), pages: [difference(10, 'RestartStuck')] },
+    [],
+  ],
   ['gdf is too early', { ...until(15, rolling), commands: status }, ['gdf says "follows", and an old task runs']],
   ['gdf believes a stale Region', { ...behind, commands: status }, ['gdf says "follows", and an old task runs']],
 ])('a service: %s', (_, told, kinds) => {

@@ -39,8 +39,9 @@ const leftGoodCache: Check = (story, command) => {
   const isAdvised = isPlain(command) || command.endsOutage;
   if (!isAdvised || !move) return undefined;
   // A move on purpose that succeeds at the same time has made that move.
-  if (story.commands.some((each) => isRestore(each) && each.line.includes('--fresh') && moveBy(story, each) === move))
-    return undefined;
+  const isMeant = (each: Command): boolean =>
+    each.line.includes('--fresh') || (each !== command && each.line.includes('--accept'));
+  if (story.commands.some((each) => isRestore(each) && isMeant(each) && moveBy(story, each) === move)) return undefined;
   return looksIn(story, command.at - MINUTE_MS, move.at - 1).every(({ contents }) => contents?.isWhole)
     ? 'clients are moved from a cache that has its data'
     : undefined;

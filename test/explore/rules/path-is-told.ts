@@ -58,6 +58,7 @@ const claimsServed: Check = (story, text) =>
 const reportsRestart: Check = (story, text) => {
   const { at, region = '' } = text;
   if (!isRestartStuck(text) && !followedIn(text)) return undefined;
-  const lacksPath = always(story, { region, from: at - PASS_MS, to: at }, (each) => each.lacksPath);
+  // The cache may have come to this Region after the last snapshot before the page.
+  const lacksPath = always(story, { region, from: at - PASS_MS, to: at + lookEveryMs }, (each) => each.lacksPath);
   return lacksPath && couldSee(story, region, at) ? 'not in the page of a restart' : undefined;
 };

@@ -77,7 +77,7 @@ const untruePages = (story: Story): readonly Finding[] =>
       '"stuck", and it has followed':
         isRestartStuck(page) &&
         !isBlind(story, region, at) &&
-        always(story, lately, (each) => each.rollout === 'ended' && !lacks(each, each.published)),
+        always(story, lately, (each) => each.rollout === 'ended' && !lacks(each, each.published) && !isReverted(each)),
     };
     const text = `${clockOf(story, at)} "${page.subject}"`;
     return Object.entries(kinds).flatMap(([kind, isSo]) => (isSo ? { kind, at, text } : []));
