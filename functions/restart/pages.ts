@@ -43,6 +43,7 @@ export const problemsOf = ({ cache, services, note }: Subject): readonly Service
     return [...stuck, ...found];
   });
 
+/** That deployment is the restart, so the page offers no other one. */
 const readParameter = 'Deploy a task definition that reads the host from its parameter.';
 
 const stuckProblem = (service: ListedService, { stuck, changedAt }: Restart): readonly ServiceProblem[] => {
@@ -55,7 +56,7 @@ const stuckProblem = (service: ListedService, { stuck, changedAt }: Restart): re
       of: `${serviceName(service)}, ${changedAt}`,
       service,
       detail: ended(`${stuck.reason}: ${stuck.detail}`),
-      ...(stuck.reason === 'HostNotRead' && { todo: readParameter }),
+      ...(stuck.reason === 'HostNotRead' && { todo: readParameter, commands: [] }),
       facts: [
         isUncalled ? 'The call is tried again every minute.' : 'No further deployment is forced for this change.',
       ],
@@ -94,7 +95,7 @@ export const problemPage = (subject: Subject, problem: ServiceProblem): Page => 
           ...stateLines({ ...subject, services: others }),
         ]
       : [detail],
-    commands: isStuck ? repairCommands(service, subject) : [],
+    commands: problem.commands ?? (isStuck ? repairCommands(service, subject) : []),
     about: [sectionOf(reason)],
     opens: troubleOf(nameOf(problem)),
     wakes: wakes(problem),
@@ -154,7 +155,7 @@ export const overPage = ({ cache, region }: Subject, names: readonly string[]): 
 const troubleOf = (name: string): Trouble => `DIFFERENCE/${name}`;
 
 const hostLine = ({ note, cache }: Subject): string =>
-  `New tasks get ${hostIn(note, cache)?.address ?? 'the published host'}.`;
+  `This Region publishes ${hostIn(note, cache)?.address ?? 'no host yet'}.`;
 
 const pathLines = ({ region, noPathTo }: Subject): readonly Advice[] =>
   noPathTo === undefined

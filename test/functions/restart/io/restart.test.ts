@@ -173,7 +173,10 @@ test('a move that comes while that page is sent gets a page of its own', async (
   await minutes(1);
   finish('web');
   await minutes(1);
-  expect(pages.map(({ body }) => /New tasks get (\S+):/.exec(body)?.[1])).toEqual([endpointOf(west), endpointOf(east)]);
+  expect(pages.map(({ body }) => /This Region publishes (\S+):/.exec(body)?.[1])).toEqual([
+    endpointOf(west),
+    endpointOf(east),
+  ]);
 });
 
 /** The rollout has ended, and a pass has seen that us-east-1 publishes a newer host. Then that Region goes dark. */
@@ -232,6 +235,7 @@ test('a task definition that loses the host after a move wakes people in the nex
   world.reads = [];
   await minutes(1);
   expect(pages[1]?.body).toMatch(/does not follow.*\nDeploy a task definition that reads the host.*HostNotRead/s);
+  expect(pages[1]?.body).not.toContain('--force-new-deployment');
   world.reads = reads;
   finish('web');
   await minutes(4);
