@@ -1,4 +1,5 @@
-import { awaited, troubleOf } from '../pager.ts';
+import { isA } from '../events.ts';
+import { awaited, isDelayedSwitch, troubleOf } from '../pager.ts';
 import { showsUnserved } from '../readings/verdicts.ts';
 import { showsNothingToDo } from '../readings/words.ts';
 import {
@@ -6,6 +7,7 @@ import {
   clockOf,
   excerptOf,
   type Finding,
+  faultsIn,
   lookEveryMs,
   looksIn,
   MINUTE_MS,
@@ -38,6 +40,11 @@ const hasServedUnseen = ({ moves, events }: Story, at: number): boolean =>
       events.some((each) => each.by === 'fault' && each.at <= move.at && each.at > move.at - lookEveryMs),
     );
 
+/** With `fewerWakes`, `checks-stopped` wakes people in place of `caches-unwatched`. Neither then concerns a datastore. */
+const isAboutCaches = (story: Story, incident: { readonly key: string }, at: number): boolean =>
+  incident.key.includes('caches-unwatched') ||
+  (isDelayedSwitch(incident) && faultsIn(story, at, at).some((fault) => isA(fault, 'unwatched')));
+
 const untruthOf = (story: Story, { at, status, ...answer }: Command): string | undefined => {
   // Clients of DNS follow a changed record within its TTL.
   const lately = looksIn(story, at - RECENT_MS, at + MINUTE_MS);
@@ -48,7 +55,7 @@ const untruthOf = (story: Story, { at, status, ...answer }: Command): string | u
     return '"cannot write", and they can';
   // The page that resolves an incident comes some minutes after its cause has ended.
   const open = awaited(story, at - MINUTE_MS).find(
-    ({ key, resolvedAt }) => resolvedAt > at + 6 * MINUTE_MS && (story.isCache || !key.includes('caches-unwatched')),
+    (incident) => incident.resolvedAt > at + 6 * MINUTE_MS && (story.isCache || !isAboutCaches(story, incident, at)),
   );
   return open && showsNothingToDo(answer) ? `"Nothing to do" beside ${troubleOf(story, open)}` : undefined;
 };
