@@ -198,3 +198,12 @@ test.each(['off', 'observe', 'approve', 'nonsense', '{"automation":"off"}'])(
     expect(found('N9', [turned(10, word), ...failover()])).toContainEqual(expect.stringContaining('was promoted'));
   },
 );
+
+test('N7 takes a promotion that has its effect in the millisecond of its call for one of a secondary', () => {
+  const calledAt = Number(failover().find(({ name }) => name === 'elasticache:promotion-accepted')?.at);
+  const isEffect = ({ name }: Entry): boolean => name === 'elasticache:promoted';
+  const atOnce = failover()
+    .filter(isEffect)
+    .map((entry) => ({ ...entry, at: calledAt }));
+  expect(found('N7', [...without(isEffect), ...atOnce])).toEqual([]);
+});

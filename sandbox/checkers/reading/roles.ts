@@ -18,6 +18,8 @@ import { incidentAt, type SeenIntent } from './journal.ts';
 /** The true roles, regardless of any Region's view of them. */
 export interface Roles {
   readonly since: number;
+  /** The effect that brought these roles about. */
+  readonly cause?: Entry;
   /** The Region whose member has the role PRIMARY. */
   readonly primary: string | undefined;
   /** Regions whose cluster takes writes: the primary, and an old one until it is demoted. */
@@ -64,7 +66,7 @@ const timelines = memo((record) => {
     const last = line?.at(-1);
     if (member === undefined || !named || !last) continue;
     const region = regionOfCluster(named, text(entry, member), entry.region) ?? entry.region ?? '';
-    line?.push({ ...last, since: entry.at, ...step?.(last, region) });
+    line?.push({ ...last, since: entry.at, cause: entry, ...step?.(last, region) });
   }
   return lines;
 });
@@ -135,12 +137,19 @@ const causeOfPromotion = ({ entry, run }: Accepted): Promotion['by'] => {
   return run.approvedAt !== undefined && run.approvedAt <= entry.at ? 'approved' : 'automatic';
 };
 
+/** In a world without delays, a call may have its effect in the same millisecond. So the order of the history decides. */
+const primaryBefore = (record: RunRecord, { entry, named }: Accepted): string | undefined => {
+  const effects = entriesOf(record, 'effect');
+  const position = effects.indexOf(entry);
+  return rolesOf(record, named.name).findLast(({ cause }) => !cause || effects.indexOf(cause) < position)?.primary;
+};
+
 /** Every accepted promotion, in their order. */
 export const promotionsOf: (record: RunRecord) => readonly Promotion[] = memo((record) =>
   acceptedCalls(record, 'promotion-accepted').map((accepted) => {
-    const { entry, at, named, region } = accepted;
+    const { entry, named, region } = accepted;
     const to = regionOfCluster(named, text(entry, 'target'), region) ?? region;
-    return { ...accepted, to, from: rolesAt(record, named.name, at).primary, by: causeOfPromotion(accepted) };
+    return { ...accepted, to, from: primaryBefore(record, accepted), by: causeOfPromotion(accepted) };
   }),
 );
 
