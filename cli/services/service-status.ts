@@ -89,7 +89,7 @@ const howToServe = ({ name, services, cache, inUse, canSwitchOver }: Subject, { 
   const here = `${idle.some((each) => each === inUse) ? 'scale it up' : 'start it'} in ${inUse}`;
   const running = regionsWithServices(cache).find((each) => ![...silent, ...idle].includes(each));
   const back = canSwitchOver && running && `${gdf} switchover ${name} --region ${running} --dry-run${flags}`;
-  return `If your application cannot write, ${here}${back ? `, or check a move of the primary to it: ${back}` : '.'}`;
+  return `If your application cannot write, ${here}${back ? `, or check a switchover to ${running}: ${back}` : '.'}`;
 };
 
 const takesWrites = 'The cache takes writes.';
