@@ -25,7 +25,7 @@ export const namesPath = (
  * Why no listed service is known to use a cluster. Undefined if none is listed, or if one has tasks, in a Region that
  * answers, beside the cluster or with a path to it.
  */
-export const whyNoService = (cache: Listing, { to, silent = [], idle = [] }: Question): string | undefined => {
+const whyNoService = (cache: Listing, { to, silent = [], idle = [] }: Question): string | undefined => {
   const reasons = regionsWithServices(cache).map((from) => {
     if (silent.includes(from)) return `those in ${from} may be down with their Region`;
     if (idle.includes(from)) return `those in ${from} have no tasks`;
