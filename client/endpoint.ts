@@ -1,26 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { isNewer, type PublishedEndpoint, readPublished } from './published.ts';
+import { type EndpointOptions, isNewer, type PublishedEndpoint, readPublished } from './published.ts';
 
-export type { PublishedEndpoint } from './published.ts';
-
-export interface EndpointOptions {
-  /** The name of the datastore in the configuration. */
-  readonly datastore: string;
-  /**
-   * Every member Region. One is not enough: a lost Region does not answer, and after its return it may still name
-   * itself as the primary.
-   */
-  readonly regions: readonly string[];
-  /**
-   * The hosts that the parameter may name: whole names, or endings that begin with a dot, such as
-   * `.cache.amazonaws.com`. A value with another host is ignored. Set this if the client logs in, because whoever may
-   * write the parameter in one Region could otherwise have the password sent to a host of theirs.
-   * @default - any host
-   */
-  readonly hosts?: readonly string[];
-  /** @default - those that the AWS SDK finds in the environment, a profile or a role */
-  readonly credentials?: () => Promise<{ accessKeyId: string; secretAccessKey: string; sessionToken?: string }>;
-}
+export type { EndpointOptions, PublishedEndpoint } from './published.ts';
 
 export interface Endpoint {
   /** The endpoint of the primary, from memory once a Region has answered. Rejects as long as no Region has answered. */

@@ -1,5 +1,23 @@
 import { GetParametersCommand, SSMClient } from '@aws-sdk/client-ssm';
-import type { EndpointOptions } from './endpoint.ts';
+
+export interface EndpointOptions {
+  /** The name of the datastore in the configuration. */
+  readonly datastore: string;
+  /**
+   * Every member Region. One is not enough: a lost Region does not answer, and after its return it may still name
+   * itself as the primary.
+   */
+  readonly regions: readonly string[];
+  /**
+   * The hosts that the parameter may name: whole names, or endings that begin with a dot, such as
+   * `.cache.amazonaws.com`. A value with another host is ignored. Set this if the client logs in, because whoever may
+   * write the parameter in one Region could otherwise have the password sent to a host of theirs.
+   * @default - any host
+   */
+  readonly hosts?: readonly string[];
+  /** @default - those that the AWS SDK finds in the environment, a profile or a role */
+  readonly credentials?: () => Promise<{ accessKeyId: string; secretAccessKey: string; sessionToken?: string }>;
+}
 
 /** The value that each member Region publishes in Parameter Store. */
 export interface PublishedEndpoint {

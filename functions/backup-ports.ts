@@ -138,3 +138,19 @@ export interface BackupPorts extends Ports {
   readonly restores: Restores;
   readonly snapshots: Snapshots;
 }
+
+/** The ports of `WatchCaches`. */
+export type WatchPorts = Pick<
+  BackupPorts,
+  | 'clock'
+  | 'clusters'
+  | 'functions'
+  | 'journal'
+  | 'log'
+  | 'pager'
+  | 'parameters'
+  | 'records'
+  | 'restores'
+  | 'secrets'
+  | 'topology'
+>;

@@ -1,6 +1,6 @@
 import { normalizeHost } from '../../functions/shared/host.ts';
 import type { FoundRecord } from './find-record.ts';
-import type { Cluster } from './read-estate.ts';
+import type { Cluster } from './inventory.ts';
 
 /** A datastore or a cache under `backups`, by its name in the configuration. */
 export interface NamedCache {

@@ -1,6 +1,6 @@
 import { areMistakable } from '../../functions/contract/backup-clusters.ts';
 import { maxIdLength } from '../../functions/contract/kinds.ts';
-import type { Cluster } from './read-estate.ts';
+import type { Cluster } from './inventory.ts';
 
 /** A cluster that `backups` can protect, with the name that it gets there. */
 export interface Candidate {

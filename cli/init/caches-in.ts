@@ -1,6 +1,6 @@
 import type { CacheCluster, CacheSubnetGroup, ReplicationGroup, ServerlessCache } from '@aws-sdk/client-elasticache';
 import type { Region } from '../../functions/contract/region.ts';
-import type { Cluster, RegionEstate, SubnetGroup } from './read-estate.ts';
+import type { Cluster, RegionEstate, SubnetGroup } from './inventory.ts';
 
 /** What ElastiCache lists in a Region. A list that could not be read is undefined. */
 interface Lists {

@@ -6,8 +6,8 @@ import { chooseRecord, type RecordChoice } from './choose-record.ts';
 import { ownSettings } from './compose-backups.ts';
 import { type Found, shardsOf, shortTtl } from './compose-config.ts';
 import type { FoundRecord } from './find-record.ts';
+import type { RegionEstate } from './inventory.ts';
 import { networkAbroad } from './network-abroad.ts';
-import type { RegionEstate } from './read-estate.ts';
 import type { Surveyed } from './read-settings.ts';
 
 interface FoundInAccount {

@@ -1,5 +1,5 @@
 import type { FoundRecord } from './find-record.ts';
-import type { Cluster } from './read-estate.ts';
+import type { Cluster } from './inventory.ts';
 
 /** The record that a failover shall move, and what became of the others that lead to a member. */
 export interface RecordChoice {

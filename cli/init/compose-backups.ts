@@ -4,9 +4,9 @@ import { functionMemoryFor } from '../../functions/readiness/function-memory.ts'
 import { idAbroad, idOf, spareOf } from './cache-names.ts';
 import { clusterModeOf, dnsOf, functionsNetwork, orToFillIn, shardsOf } from './compose-config.ts';
 import type { FoundRecord } from './find-record.ts';
+import type { Network, RegionEstate } from './inventory.ts';
 import { loginOf } from './login.ts';
 import { networkAbroad } from './network-abroad.ts';
-import type { Network, RegionEstate } from './read-estate.ts';
 import type { Surveyed } from './read-settings.ts';
 import type { Vpcs } from './read-vpcs.ts';
 

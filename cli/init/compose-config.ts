@@ -5,8 +5,8 @@ import { mostOfAFunction } from '../../functions/contract/unusable-values.ts';
 import { functionMemoryFor } from '../../functions/readiness/function-memory.ts';
 import { chooseRecord } from './choose-record.ts';
 import type { FoundRecord } from './find-record.ts';
+import type { Cluster, Network, RegionEstate } from './inventory.ts';
 import { loginOf } from './login.ts';
-import type { Cluster, Network, RegionEstate } from './read-estate.ts';
 
 type DatastoreInput = ConfigInput['datastores'][string];
 

@@ -1,6 +1,6 @@
 import type { GlobalReplicationGroup, ReplicationGroup } from '@aws-sdk/client-elasticache';
 import { idOf } from './cache-names.ts';
-import type { Cluster, RegionEstate } from './read-estate.ts';
+import type { Cluster, RegionEstate } from './inventory.ts';
 import type { Protected } from './read-protected.ts';
 
 /** A cache that no configuration of `gdf init` can protect. */

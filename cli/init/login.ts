@@ -1,7 +1,7 @@
 import type { User } from '@aws-sdk/client-elasticache';
 import type { ConfigInput } from '../../functions/contract/config.ts';
 import { toFillIn } from '../../functions/contract/placeholders.ts';
-import type { Cluster } from './read-estate.ts';
+import type { Cluster } from './inventory.ts';
 
 type Login = NonNullable<ConfigInput['datastores'][string]['access']['auth']>;
 

@@ -1,5 +1,5 @@
 import { idOf } from './cache-names.ts';
-import type { Cluster, Network, RegionEstate } from './read-estate.ts';
+import type { Cluster, Network, RegionEstate } from './inventory.ts';
 
 /** Where a restored cluster goes in the second Region. What the account does not show is empty. */
 export interface NetworkAbroad extends Network {

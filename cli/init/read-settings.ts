@@ -10,7 +10,7 @@ import { allItems } from '../../functions/aws/paginate.ts';
 import { type Aws, askInTime } from '../aws/reach-aws.ts';
 import type { Candidate } from './cache-names.ts';
 import type { Found } from './compose-config.ts';
-import type { Cluster } from './read-estate.ts';
+import type { Cluster } from './inventory.ts';
 import { despiteThrottling, type Unread } from './unread.ts';
 
 /** A cache to back up, and its second Region if people have named one. */

@@ -2,8 +2,8 @@ import { ElastiCacheClient } from '@aws-sdk/client-elasticache';
 import { readSubnet } from '../../functions/aws/ec2.ts';
 import { endpointOf } from '../aws/endpoints.ts';
 import { type Aws, askInTime } from '../aws/reach-aws.ts';
+import type { RegionEstate } from './inventory.ts';
 import { networkAbroad } from './network-abroad.ts';
-import type { RegionEstate } from './read-estate.ts';
 import type { Planned } from './read-settings.ts';
 import { despiteThrottling, type Unread } from './unread.ts';
 

@@ -4,8 +4,8 @@ import { gdf } from '../programs.ts';
 import { UsageError } from '../usage-error.ts';
 import { type Candidate, idOf } from './cache-names.ts';
 import { type Found, regionsOf, uniqueName } from './compose-config.ts';
+import type { Cluster } from './inventory.ts';
 import type { LeftOut } from './left-out.ts';
-import type { Cluster } from './read-estate.ts';
 import type { Protected } from './read-protected.ts';
 
 /** All caches of the account, by what can protect them. */

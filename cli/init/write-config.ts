@@ -21,8 +21,8 @@ import { composeConfig, type Found, regionsOf, uniqueName } from './compose-conf
 import { problemsOf } from './config-problems.ts';
 import { configText, takeoverProposals } from './config-text.ts';
 import { type FoundRecord, findRecords } from './find-record.ts';
+import type { RegionEstate } from './inventory.ts';
 import { overviewOf } from './overview.ts';
-import type { RegionEstate } from './read-estate.ts';
 import { readFirewall } from './read-firewall.ts';
 import { onReplacing, onTakenNames, readProtected } from './read-protected.ts';
 import { type Planned, survey } from './read-settings.ts';

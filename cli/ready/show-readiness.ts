@@ -18,7 +18,7 @@ import { type Connection, openSession, type Session } from '../session.ts';
 import { canAllWrite, clientsOf } from '../status/clients.ts';
 import { factsOfStatus } from '../status/facts.ts';
 import { obstaclesOf } from '../status/obstacles.ts';
-import { type Paged, pagingAlarms, readPaged } from '../status/open-problems.ts';
+import { type Paged, pagingAlarms, readPaged } from '../status/read-paged.ts';
 import { readStatus, type Status } from '../status/read-status.ts';
 import { type Hints, todoOf } from '../status/todo.ts';
 import { terminal } from '../terminal.ts';

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { protectedCaches } from '../../functions/contract/ecs-services.ts';
+import { protectedCaches } from '../../functions/contract/protected-caches.ts';
 import { attempt } from '../../functions/shared/call-result.ts';
 import type { Connect } from '../../report/aws/connect.ts';
 import { dnsFailureOf, knownOf } from '../../report/compose/known.ts';

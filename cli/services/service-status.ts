@@ -7,7 +7,7 @@ import { isBlocking } from '../../functions/problems/problem.ts';
 import { hasHost, type PlacedState } from '../../functions/restart/service-state.ts';
 import { whereToRead } from '../audience.ts';
 import { gdf } from '../programs.ts';
-import type { Clients } from '../status/clients.ts';
+import type { Clients } from '../status/client-state.ts';
 import { indented, type Line, table } from '../text.ts';
 
 /** The ECS services in `gdf status`, for datastores and caches alike. All of it is pure. */

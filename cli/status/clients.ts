@@ -7,16 +7,10 @@ import { clientsLine } from '../../functions/paging/pages/lines.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { highestOf, hostsOf, isGarbled, isHostOf } from '../../functions/state/published-parameter.ts';
 import { ofTakeover } from '../takeover/flag-status.ts';
+import type { Clients } from './client-state.ts';
 import { openProblemsIn, pagedProblemsIn } from './open-problems.ts';
 import { type RegionReading, roleOf } from './read-region.ts';
 import { regionBehind, type Status } from './read-status.ts';
-
-/** Who can write. Clients of each Region's parameter and clients of the DNS record may differ. */
-export interface Clients {
-  /** `served` only if every group of clients is known to reach the primary. */
-  readonly state: 'served' | 'unserved' | 'unknown';
-  readonly line: string;
-}
 
 /** Pure. */
 export const clientsOf = (status: Status): Clients => {

@@ -1,59 +1,15 @@
-import { monitoring } from '../../functions/aws/monitoring.ts';
-import { type Deployment, namesIn } from '../../functions/contract/deployment.ts';
-import type { ReconcileMemory, Standing } from '../../functions/contract/journal.ts';
-import { names } from '../../functions/contract/names.ts';
+import type { Standing } from '../../functions/contract/journal.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { recentCheck } from '../../functions/health/signs-of-probes.ts';
 import { pagesSinceEnd } from '../../functions/paging/outage-log.ts';
-import type { CallResult } from '../../functions/ports.ts';
 import { detailOf, openProblems } from '../../functions/problems/memory.ts';
 import { isDaily, keepsFromFollowing, rowOf, sectionOf } from '../../functions/problems/problem.ts';
-import { attempt, valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { assessAcknowledgement } from '../../functions/state/acknowledgement.ts';
 import { newestPromotion } from '../../functions/state/published-parameter.ts';
-import { journalIn } from '../aws/journal-in.ts';
-import type { Session } from '../session.ts';
+import { type PagingAlarm, pagingAlarms } from './read-paged.ts';
 import type { RegionReading } from './read-region.ts';
 import type { Status } from './read-status.ts';
-
-/** What a Region has paged people about: by its notifier, and by its alarms. */
-export interface Paged {
-  readonly memory: CallResult<ReconcileMemory | undefined>;
-  /** Those that are in ALARM, by their sections in the runbook. */
-  readonly alarms: CallResult<readonly PagingAlarm[]>;
-}
-
-/** The alarms that page for as long as their cause lasts. */
-export const pagingAlarms = {
-  'reconcile-failing': {
-    nameOf: (_: string, deployment: Deployment) => namesIn(deployment).operationAlarm('reconcile-failing'),
-    means: 'Reconcile fails',
-  },
-  'probe-ran': { nameOf: names.probeRanAlarm, means: 'no health check is complete' },
-  'primary-down': { nameOf: names.primaryDownAlarm, means: 'no data arrives, and no test write passes' },
-  'replication-broken': { nameOf: names.replicationBrokenAlarm, means: 'no data arrives from the primary' },
-} as const;
-type PagingAlarm = keyof typeof pagingAlarms;
-
-/** Never rejects, and takes at most `--timeout`. */
-export const readPaged = async (session: Session, region: Region, name: string): Promise<Paged> => {
-  const all = (Object.keys(pagingAlarms) as PagingAlarm[]).map((alarm) => ({
-    alarm,
-    alarmName: pagingAlarms[alarm].nameOf(name, session.config),
-  }));
-  const alarmNames = all.map(({ alarmName }) => alarmName);
-  const [memory, read] = await Promise.all([
-    session.inTime(
-      region,
-      attempt(async () => (await journalIn(session, region)).readReconcile(name)),
-    ),
-    session.inTime(region, monitoring(session.world(region)).readAlarms(region, alarmNames)),
-  ]);
-  if (read.outcome !== 'answered') return { memory, alarms: read };
-  const raised = read.value.flatMap((each) => (each.state === 'ALARM' ? each.name : []));
-  const value = all.flatMap(({ alarm, alarmName }) => (raised.includes(alarmName) ? alarm : []));
-  return { memory, alarms: { outcome: 'answered', value } };
-};
 
 /** Something that people were paged about, and that goes on. */
 export interface OpenProblem {

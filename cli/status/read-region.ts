@@ -17,7 +17,7 @@ import { journalIn } from '../aws/journal-in.ts';
 import { type Deployed, readDeployed } from '../deployed.ts';
 import { automationKnown, type Known } from '../operator/switch-text.ts';
 import type { Session } from '../session.ts';
-import { type Paged, readPaged } from './open-problems.ts';
+import { type Paged, readPaged } from './read-paged.ts';
 
 /** What one Region says about who can write. */
 interface Report extends RegionReport {

@@ -1,6 +1,6 @@
 import { nothingToDo } from '../../functions/advice/words.ts';
 import type { Line } from '../text.ts';
-import type { Clients } from './clients.ts';
+import type { Clients } from './client-state.ts';
 
 /** What the status of a datastore or cache begins with. */
 export interface Summary {

@@ -5,7 +5,7 @@ import { takeoverOf } from '../../functions/contract/takeover.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import { attempt } from '../../functions/shared/call-result.ts';
 import type { Session } from '../session.ts';
-import type { Clients } from '../status/clients.ts';
+import type { Clients } from '../status/client-state.ts';
 
 /** The flag of `dns.takeover`. gdf reads it in S3, because a laptop seldom resolves a private zone. */
 export interface FlagReading {

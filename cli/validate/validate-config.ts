@@ -1,5 +1,5 @@
 import type { Config, Datastore } from '../../functions/contract/config.ts';
-import { protectedCaches } from '../../functions/contract/ecs-services.ts';
+import { protectedCaches } from '../../functions/contract/protected-caches.ts';
 import { noHelpLine } from '../../functions/health/service-reach.ts';
 import { loadCdk } from '../../infra/load-cdk.ts';
 import { NotSynthesised } from '../../infra/not-synthesised.ts';

@@ -1,8 +1,6 @@
 import * as z from 'zod';
-import type { BackedUpCache } from './backups.ts';
-import type { Config, Datastore } from './config.ts';
 import { listed, type Problem, shown } from './config-problem.ts';
-import { type DatastoreName, Region } from './region.ts';
+import { Region } from './region.ts';
 
 /** The setting `ecsServices`: the services that are restarted when their Region publishes another host. */
 
@@ -28,7 +26,10 @@ export const EcsServices = z.record(
 );
 
 /** A datastore, or a cache under `backups`. */
-export type WithServices = Pick<Datastore, 'ecsServices' | 'replicationGroups'>;
+export interface WithServices {
+  readonly ecsServices?: Readonly<Record<Region, readonly EcsService[]>> | undefined;
+  readonly replicationGroups: Readonly<Record<Region, unknown>>;
+}
 
 /** The name of a service in pages and in the journal: `production/web`. */
 export const serviceName = ({ cluster, service }: EcsService): string => `${cluster}/${service}`;
@@ -42,28 +43,6 @@ export const regionsWithServices = (cache: Pick<WithServices, 'ecsServices'>): r
   Object.keys(cache.ecsServices ?? {}).filter((region) => servicesOf(cache, region).length > 0);
 
 export const hasServices = (cache: Pick<WithServices, 'ecsServices'>): boolean => regionsWithServices(cache).length > 0;
-
-/** The datastores and the caches under `backups`. No two of them share a name. */
-export const protectedCaches = ({
-  datastores,
-  backups,
-}: Config): readonly (readonly [string, Datastore | BackedUpCache])[] => Object.entries({ ...datastores, ...backups });
-
-/** A service, and the datastores and caches that list it. */
-export interface ListedService extends EcsService {
-  readonly caches: readonly [DatastoreName, ...DatastoreName[]];
-}
-
-/** The services of a Region, each once. */
-export const servicesIn = (config: Config, region: Region): readonly ListedService[] => {
-  const byName = new Map<string, ListedService>();
-  for (const [name, cache] of protectedCaches(config))
-    for (const service of servicesOf(cache, region)) {
-      const known = byName.get(serviceName(service));
-      byName.set(serviceName(service), { ...service, caches: known ? [...known.caches, name] : [name] });
-    }
-  return [...byName.values()];
-};
 
 /** Only a Region of `replicationGroups` publishes the host. Paths begin at the datastore or cache. */
 export const checkServices = ({ ecsServices = {}, replicationGroups }: WithServices): readonly Problem[] =>

@@ -1,4 +1,5 @@
-import { type ListedService, serviceName } from '../contract/ecs-services.ts';
+import { serviceName } from '../contract/ecs-services.ts';
+import type { ListedService } from '../contract/protected-caches.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Host, Restart, RestartNote, ServiceNote } from '../contract/restarts.ts';
 import { targetOf } from '../state/published-parameter.ts';

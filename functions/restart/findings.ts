@@ -1,5 +1,6 @@
-import { type ListedService, serviceName } from '../contract/ecs-services.ts';
+import { serviceName } from '../contract/ecs-services.ts';
 import { loginMembers } from '../contract/names.ts';
+import type { ListedService } from '../contract/protected-caches.ts';
 import type { Region } from '../contract/region.ts';
 import type { CallResult } from '../ports.ts';
 import type { Finding } from '../problems/problem.ts';

@@ -1,8 +1,9 @@
 import { type Advice, aws, gdf, stating } from '../contract/advice.ts';
 import { noVerdict } from '../contract/availability.ts';
-import { type ListedService, serviceName } from '../contract/ecs-services.ts';
+import { serviceName } from '../contract/ecs-services.ts';
 import type { PageCommand } from '../contract/message.ts';
 import type { Page, Trouble } from '../contract/page.ts';
+import type { ListedService } from '../contract/protected-caches.ts';
 import type { Region } from '../contract/region.ts';
 import type { Restart, RestartNote } from '../contract/restarts.ts';
 import { transientMs } from '../problems/catalogue.ts';

@@ -1,6 +1,6 @@
 import type { Line } from '../../cli/text.ts';
 import type { Config } from '../../functions/contract/config.ts';
-import { servicesIn } from '../../functions/contract/ecs-services.ts';
+import { servicesIn } from '../../functions/contract/protected-caches.ts';
 import { isMapped, type Wanted } from './plan.ts';
 
 export interface Asked extends Wanted {

@@ -1,6 +1,6 @@
 import type { Config } from '../../functions/contract/config.ts';
-import { servicesIn } from '../../functions/contract/ecs-services.ts';
 import { names } from '../../functions/contract/names.ts';
+import { servicesIn } from '../../functions/contract/protected-caches.ts';
 import type { ServiceRef, ServiceSettings } from '../aws/services/ecs/model.ts';
 import { hasClusterMode } from './layouts.ts';
 

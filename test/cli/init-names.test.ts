@@ -4,8 +4,8 @@ import fc from 'fast-check';
 import { named, spareOf } from '../../cli/init/cache-names.ts';
 import { composeBackups } from '../../cli/init/compose-backups.ts';
 import { composeConfig } from '../../cli/init/compose-config.ts';
+import type { Cluster } from '../../cli/init/inventory.ts';
 import { monthlyUsd, totalUsd } from '../../cli/init/overview.ts';
-import type { Cluster } from '../../cli/init/read-estate.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
 
 const network = { subnetGroup: 'caches', vpc: 'vpc-1', subnets: ['subnet-1'], securityGroups: ['sg-1'] };

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import demo from '../../failover.config.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
-import { servicesIn } from '../../functions/contract/ecs-services.ts';
+import { servicesIn } from '../../functions/contract/protected-caches.ts';
 
 const { sessions } = demo.datastores;
 const { catalog } = demo.backups ?? {};

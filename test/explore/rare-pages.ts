@@ -1,5 +1,6 @@
 import { whyRisky } from '../../functions/backups/restore/compare-clusters.ts';
-import { type CacheOutageSeen, cacheDownPage } from '../../functions/backups/watch/outage-pages.ts';
+import { cacheDownPage } from '../../functions/backups/watch/outage-pages.ts';
+import type { CacheOutageSeen } from '../../functions/backups/watch/outage-seen.ts';
 import type { Evidence } from '../../functions/contract/evidence.ts';
 import type { Page } from '../../functions/contract/page.ts';
 import { differencePage, finishedPage, settledPage } from '../../functions/paging/pages/difference.ts';

@@ -1,3 +1,4 @@
+import type { WatchPorts } from '../../backup-ports.ts';
 import type { Cluster } from '../../contract/backup-clusters.ts';
 import { Superseded } from '../../contract/errors.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
@@ -14,7 +15,6 @@ import { keepLastPublished, readLastPublished } from './notes.ts';
 import { noteMove, pageMove } from './notify.ts';
 import { changeOwnRecord, successorInDns } from './publish.ts';
 import { readRuns } from './runs.ts';
-import type { WatchPorts } from './watch.ts';
 
 /** Writes this Region's parameter and its note, as planned. */
 export const applyParameter = async (

@@ -1,3 +1,4 @@
+import type { WatchPorts } from '../../backup-ports.ts';
 import { type Cluster, spareIn } from '../../contract/backup-clusters.ts';
 import { groupIdIn } from '../../contract/config-regions.ts';
 import type { Outage } from '../../contract/journal.ts';
@@ -15,13 +16,12 @@ import { type CacheHere, isUsable } from '../catalog.ts';
 import { lastingObstacles, refugeOf } from '../checks/refuge.ts';
 import { isSame } from '../clusters.ts';
 import { cacheFollowsPage } from '../watch/cache-pages.ts';
-import type { CacheOutageSeen, WaysOut } from '../watch/outage-pages.ts';
 import { cacheDownPage, cacheUpPage } from '../watch/outage-pages.ts';
+import type { CacheOutageSeen, WaysOut } from '../watch/outage-seen.ts';
 import { planOutage } from '../watch/plan-outage.ts';
 import { countBoth, countKeys } from './count-keys.ts';
 import { readLastCheck } from './notes.ts';
 import { readRunOrStopped } from './runs.ts';
-import type { WatchPorts } from './watch.ts';
 
 type Checked = Pick<CacheOutageSeen, 'availability' | 'inUse' | 'hasDoubt'>;
 

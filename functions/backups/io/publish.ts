@@ -20,9 +20,9 @@ import { hostsOf, isGarbled, samePublished } from '../../state/published-paramet
 import { type CacheHere, isHostOf } from '../catalog.ts';
 import { refugeOf } from '../checks/refuge.ts';
 import { isSame } from '../clusters.ts';
-import type { OwnClusters, ReadCluster } from '../parameter/own-cluster.ts';
+import type { OwnClusters } from '../parameter/own-cluster.ts';
 import { isForeign, type Judged, judgeParameter } from '../parameter/trust.ts';
-import type { Recalled } from '../watch/observation.ts';
+import type { ReadCluster, Recalled } from '../watch/observation.ts';
 
 interface CacheToPublish extends CacheHere {
   /** What every Region publishes now. */

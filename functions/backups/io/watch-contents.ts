@@ -1,3 +1,4 @@
+import type { WatchPorts } from '../../backup-ports.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Availability } from '../../health/availability.ts';
 import { emptiedPage } from '../../paging/pages/outage.ts';
@@ -12,7 +13,6 @@ import type { CacheObservation } from '../watch/observation.ts';
 import { movedAtOf } from './lineage.ts';
 import { holderOf } from './notes.ts';
 import { loggingInTo } from './touch-cluster.ts';
-import type { WatchPorts } from './watch.ts';
 
 interface OwnClusters extends Pick<CacheObservation, 'clusters' | 'own'> {
   readonly availability: Availability;

@@ -1,4 +1,4 @@
-import type { BackupPorts } from '../../backup-ports.ts';
+import type { WatchPorts } from '../../backup-ports.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import { primaryLogLine } from '../../contract/names.ts';
 import { primaryRow } from '../../paging/primary-row.ts';
@@ -23,21 +23,6 @@ import { recallEdited, recallParameter, traceClients } from './recall.ts';
 import { noteReleases } from './releases.ts';
 import { findRemovedSpare, noteSpares } from './spares.ts';
 import { watchContents } from './watch-contents.ts';
-
-export type WatchPorts = Pick<
-  BackupPorts,
-  | 'clock'
-  | 'clusters'
-  | 'functions'
-  | 'journal'
-  | 'log'
-  | 'pager'
-  | 'parameters'
-  | 'records'
-  | 'restores'
-  | 'secrets'
-  | 'topology'
->;
 
 /**
  * Publishes the confirmed endpoint of the highest epoch in this Region. Pages while clients are not served, or a

@@ -1,14 +1,7 @@
-import type { Cluster } from '../../contract/backup-clusters.ts';
-import type { CallResult, MemberView } from '../../ports.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
 import { clusterNamedBy } from '../../state/named-cluster.ts';
-import type { Recalled } from '../watch/observation.ts';
+import type { ReadCluster, Recalled } from '../watch/observation.ts';
 import { believedOf, isAbsent, type Judged } from './trust.ts';
-
-/** A cluster, as ElastiCache describes it. */
-export interface ReadCluster extends Cluster {
-  readonly member: CallResult<MemberView>;
-}
 
 /** The first cluster of a Region, and its spare if it has one. */
 export type OwnClusters = readonly [ReadCluster, ...ReadCluster[]];

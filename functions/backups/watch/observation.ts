@@ -1,13 +1,13 @@
+import type { Cluster } from '../../contract/backup-clusters.ts';
 import type { Epoch } from '../../contract/epoch.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
 import type { Resolved } from '../../contract/touch.ts';
 import type { Availability } from '../../health/availability.ts';
-import type { CallResult } from '../../ports.ts';
+import type { CallResult, MemberView } from '../../ports.ts';
 import type { Copies } from '../../publication/plain-copies.ts';
 import type { PublishedResult } from '../../state/observation.ts';
 import type { CacheHere } from '../catalog.ts';
-import type { ReadCluster } from '../parameter/own-cluster.ts';
 import type { Judged } from '../parameter/trust.ts';
 
 type ByRegion = ReadonlyMap<Region, PublishedResult>;
@@ -29,6 +29,11 @@ export interface Traced {
   readonly epoch: Epoch | undefined;
   /** Why clients may use the other Region. */
   readonly doubt?: string | undefined;
+}
+
+/** A cluster, as ElastiCache describes it. */
+export interface ReadCluster extends Cluster {
+  readonly member: CallResult<MemberView>;
 }
 
 /** What a pass of `WatchCaches` reads before it changes anything. */

@@ -17,7 +17,7 @@ import { pathLines, refugeOf, settingsToAdd } from '../checks/refuge.ts';
 import { idIfNeeded } from '../clusters.ts';
 import { deletionOf, deletionWithSnapshot } from '../deletion.ts';
 import { isEmpty, keysLine } from '../restore/compare-clusters.ts';
-import type { CacheOutageSeen } from './outage-pages.ts';
+import type { CacheOutageSeen } from './outage-seen.ts';
 
 interface Advised extends Omit<CacheOutageSeen, 'refuge'> {
   /** The Region of the cluster in use. */

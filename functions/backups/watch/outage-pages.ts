@@ -1,55 +1,22 @@
-import type { ClusterView, RestoreExecution } from '../../backup-ports.ts';
 import { advice, stating } from '../../contract/advice.ts';
 import { noVerdict } from '../../contract/availability.ts';
 import type { Cluster } from '../../contract/backup-clusters.ts';
-import type { RestoreFinding } from '../../contract/restore-checks.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
 import { areAnyStranded, dnsTodo, strandedLine } from '../../publication/dns-lines.ts';
 import { ended } from '../../shared/sentence.ts';
 import { firstIn } from '../../state/named-cluster.ts';
 import { conditionOf } from '../advice/condition.ts';
-import type { CacheOutage, CacheStep } from '../advice/next-step.ts';
+import type { CacheStep } from '../advice/next-step.ts';
 import { isWorthResuming, nextCacheStep } from '../advice/next-step.ts';
 import { cutLinkLine, runLine } from '../advice/words.ts';
-import type { CacheHere } from '../catalog.ts';
 import { isUsable } from '../catalog.ts';
 import { pathLines, refugeOf } from '../checks/refuge.ts';
 import { idIfNeeded, placeOf } from '../clusters.ts';
-import type { Counted } from '../restore/compare-clusters.ts';
 import type { CacheAvailability } from './observation.ts';
 import { guidanceFor } from './outage-advice.ts';
+import type { CacheOutageSeen, WaysOut } from './outage-seen.ts';
 import { inDoubt } from './plan-problems.ts';
-
-/** What a page knows of the ways out of an outage. */
-export interface WaysOut {
-  readonly used?: CacheOutage['used'];
-  /** The cluster that a restore would create. Default: the first one of the Region that clients do not use. */
-  readonly refuge?: Cluster;
-  /** The cluster that has its id, if there is one. */
-  readonly unused?: ClusterView | undefined;
-  /** What that cluster holds, if it is available. */
-  readonly held?: Counted | undefined;
-  /** The Region of that cluster does not answer. */
-  readonly isRefugeSilent?: boolean;
-  /** `refuge` is in the Region of the clients, and the other Region has a free id too. */
-  readonly isFreeAbroad?: boolean;
-  /** What the last check found against a restore. */
-  readonly obstacles?: readonly RestoreFinding[] | undefined;
-  /** The restore that runs, or else one that somebody has just stopped. */
-  readonly run?: RestoreExecution | undefined;
-  readonly stopped?: RestoreExecution | undefined;
-}
-
-export interface CacheOutageSeen extends CacheHere, WaysOut {
-  /** The cluster to which clients are directed. */
-  readonly inUse: Cluster;
-  readonly availability: CacheAvailability;
-  /** Some clients may follow a parameter that is not confirmed. */
-  readonly hasDoubt?: boolean;
-  readonly outage: string | undefined;
-  readonly now: Date;
-}
 
 /** A cache without a standby takes no writes. */
 export const cacheDownPage = (seen: CacheOutageSeen): Page => {

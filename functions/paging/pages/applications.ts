@@ -2,13 +2,13 @@ import { type Advice, advice, statementsIn } from '../../contract/advice.ts';
 import type { Config } from '../../contract/config.ts';
 import {
   hasServices,
-  protectedCaches,
   regionsWithServices,
   serviceName,
   servicesOf,
   type WithServices,
 } from '../../contract/ecs-services.ts';
 import type { Page, PageKind } from '../../contract/page.ts';
+import { protectedCaches } from '../../contract/protected-caches.ts';
 import { noHelpLine, noServiceLine } from '../../health/service-reach.ts';
 import { gdfCommand } from './gdf-command.ts';
 import { clientsLine } from './lines.ts';

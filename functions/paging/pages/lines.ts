@@ -7,7 +7,7 @@ import type { Verdict } from '../../contract/availability.ts';
 import type { Datastore } from '../../contract/config.ts';
 import { groupIdIn } from '../../contract/config-regions.ts';
 import type { Confirmation, Evidence, Objection } from '../../contract/evidence.ts';
-import type { Terms } from '../../contract/message.ts';
+import type { PageRequest, Terms } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
 import type { Region } from '../../contract/region.ts';
 import { isShardLost, verdictOf } from '../../decision/confirmations.ts';
@@ -18,7 +18,6 @@ import { areAnyStranded, followingSentence, misledClients, strandedLine } from '
 import { ended, sentenceOf } from '../../shared/sentence.ts';
 import { inSeconds } from '../../shared/time.ts';
 import { statedTime } from './figures.ts';
-import type { PageRequest } from './page.ts';
 
 /** The first line of a page: who can write to the endpoint that is published for them, and who cannot. */
 export const clientsLine = (availability: Verdict): string => {

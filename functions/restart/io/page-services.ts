@@ -1,5 +1,5 @@
-import { protectedCaches } from '../../contract/ecs-services.ts';
 import type { Standing } from '../../contract/journal.ts';
+import { protectedCaches } from '../../contract/protected-caches.ts';
 import type { RestartNote } from '../../contract/restarts.ts';
 import { namesPath } from '../../health/service-reach.ts';
 import { notifyProblems } from '../../paging/io/notify-problems.ts';

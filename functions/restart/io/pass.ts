@@ -1,5 +1,5 @@
 import type { Config } from '../../contract/config.ts';
-import type { ListedService } from '../../contract/ecs-services.ts';
+import type { ListedService } from '../../contract/protected-caches.ts';
 import type { Region } from '../../contract/region.ts';
 import type { Ports } from '../../ports.ts';
 import type { Ecs, RestartJournal } from '../../restart-ports.ts';

@@ -1,5 +1,5 @@
-import { protectedCaches } from '../../contract/ecs-services.ts';
 import { addressMembers, hostMembers, names } from '../../contract/names.ts';
+import { protectedCaches } from '../../contract/protected-caches.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Host, RestartNote } from '../../contract/restarts.ts';
 import type { Parameter } from '../../ports.ts';

@@ -1,4 +1,5 @@
-import { type ListedService, serviceName } from '../../contract/ecs-services.ts';
+import { serviceName } from '../../contract/ecs-services.ts';
+import type { ListedService } from '../../contract/protected-caches.ts';
 import type { Restart, RestartNote, ServiceNote } from '../../contract/restarts.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
 import { answered, begun, isUnsettled, settled } from '../call.ts';

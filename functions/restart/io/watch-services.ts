@@ -1,5 +1,6 @@
 import { clustersOf } from '../../contract/backup-clusters.ts';
-import { type ListedService, protectedCaches, serviceName } from '../../contract/ecs-services.ts';
+import { serviceName } from '../../contract/ecs-services.ts';
+import { type ListedService, protectedCaches } from '../../contract/protected-caches.ts';
 import type { RestartNote } from '../../contract/restarts.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
 import { ageOf } from '../../shared/time.ts';

@@ -1,12 +1,8 @@
 import { namesIn } from '../../../functions/contract/deployment.ts';
-import {
-  protectedCaches,
-  regionsWithServices,
-  servicesIn,
-  servicesOf,
-} from '../../../functions/contract/ecs-services.ts';
+import { regionsWithServices, servicesOf } from '../../../functions/contract/ecs-services.ts';
 import { awayOf } from '../../../functions/contract/game-day-setup.ts';
 import { names } from '../../../functions/contract/names.ts';
+import { protectedCaches, servicesIn } from '../../../functions/contract/protected-caches.ts';
 import { arns, type RegionContext } from '../region-context.ts';
 import { grant, together } from './grant.ts';
 

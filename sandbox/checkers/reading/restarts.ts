@@ -1,5 +1,5 @@
-import { type ListedService, servicesIn } from '../../../functions/contract/ecs-services.ts';
 import { names } from '../../../functions/contract/names.ts';
+import { type ListedService, servicesIn } from '../../../functions/contract/protected-caches.ts';
 import { PublishedEndpoint } from '../../../functions/contract/published-endpoint.ts';
 import type { Entry } from '../../history.ts';
 import type { RunRecord } from '../checker.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import type { ListedService } from '../../../functions/contract/ecs-services.ts';
+import type { ListedService } from '../../../functions/contract/protected-caches.ts';
 import type { RestartNote } from '../../../functions/contract/restarts.ts';
 import { noteFor, withHosts } from '../../../functions/restart/changes.ts';
 import { after, aNote, aRestart, at, web } from './fixtures.ts';

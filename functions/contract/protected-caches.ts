@@ -1,0 +1,26 @@
+import type { BackedUpCache } from './backups.ts';
+import type { Config, Datastore } from './config.ts';
+import { type EcsService, serviceName, servicesOf } from './ecs-services.ts';
+import type { DatastoreName, Region } from './region.ts';
+
+/** The datastores and the caches under `backups`. No two of them share a name. */
+export const protectedCaches = ({
+  datastores,
+  backups,
+}: Config): readonly (readonly [string, Datastore | BackedUpCache])[] => Object.entries({ ...datastores, ...backups });
+
+/** A service, and the datastores and caches that list it. */
+export interface ListedService extends EcsService {
+  readonly caches: readonly [DatastoreName, ...DatastoreName[]];
+}
+
+/** The services of a Region, each once. */
+export const servicesIn = (config: Config, region: Region): readonly ListedService[] => {
+  const byName = new Map<string, ListedService>();
+  for (const [name, cache] of protectedCaches(config))
+    for (const service of servicesOf(cache, region)) {
+      const known = byName.get(serviceName(service));
+      byName.set(serviceName(service), { ...service, caches: known ? [...known.caches, name] : [name] });
+    }
+  return [...byName.values()];
+};
