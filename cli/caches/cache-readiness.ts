@@ -19,24 +19,19 @@ import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { ended } from '../../functions/shared/sentence.ts';
 import { storedAdvice } from '../../functions/shared/stored-advice.ts';
 import { durationOf, hourMs } from '../../functions/shared/time.ts';
-import { shownIn, typedIn, whereToRead } from '../audience.ts';
+import { shownIn, typedIn } from '../audience.ts';
 import { lookAgain } from '../look-again.ts';
 import { gdf } from '../programs.ts';
+import { type Conclusion, type LastCheck, rowLines } from '../ready/readiness.ts';
 import type { Session } from '../session.ts';
 import { type Line, placesOf } from '../text.ts';
 import { clientsOfCache, isCacheServed, outageOf } from './cache-clients.ts';
 import { clusterInUse, seenClusters, viewOf } from './cache-clusters.ts';
 import { type CacheReading, type CacheRegion, isUnwatched, regionInUse, unreadAmong } from './read-cache.ts';
 
-/** Whether a Region could restore a cache. It has the members of a datastore's readiness, so that scripts can read both. */
-interface CacheReadiness {
-  readonly datastore: string;
+/** Whether a Region could restore a cache. `checkedAt` is the last check of `MeasureBackups`. */
+interface CacheReadiness extends LastCheck<RestoreFinding> {
   readonly kind: 'backups';
-  readonly region: Region;
-  /** When `MeasureBackups` checked last. Absent if it has not checked yet, or if the journal could not be read. */
-  readonly checkedAt: string | undefined;
-  readonly findings: readonly (RestoreFinding & { readonly isBlocking: boolean })[];
-  readonly failure?: string;
   /** The failure is that gdf could not read enough to judge. */
   readonly isUnread?: true;
   /** The time of the data in the newest complete backup. */
@@ -203,18 +198,19 @@ export const outageLines = (reading: CacheReading, flags: string): readonly Line
     : [];
 
 /** Whether the caches are ready for a restore, in one line. None if there are no caches. Pure. */
-export const cacheReadinessVerdict = (all: readonly CacheReadiness[]): readonly Line[] => {
+export const cacheReadinessVerdict = (all: readonly CacheReadiness[]): readonly Conclusion[] => {
   const unready = all.filter(({ isReady, isUnread }) => !isReady && !isUnread);
-  if (unready.length > 0) return [{ text: `Not ready for a restore: ${placesOf(unready)}.`, style: 'bad' }];
+  if (unready.length > 0) return [{ state: 'unready', text: `Not ready for a restore: ${placesOf(unready)}.` }];
   const unread = all.filter(({ isUnread }) => isUnread);
   if (unread.length > 0)
-    return [{ text: `Whether a restore would work is not known: ${placesOf(unread)}.`, style: 'bad' }];
+    return [{ state: 'unready', text: `Whether a restore would work is not known: ${placesOf(unread)}.` }];
   const unchecked = all.filter(({ checkedAt }) => checkedAt === undefined);
-  if (unchecked.length > 0) return [{ text: `Not checked yet for a restore: ${placesOf(unchecked)}.`, style: 'warn' }];
+  if (unchecked.length > 0)
+    return [{ state: 'unconfirmed', text: `Not checked yet for a restore: ${placesOf(unchecked)}.` }];
   const names = [...new Set(all.flatMap(({ isUnproven, datastore }) => (isUnproven ? datastore : [])))];
   if (names.length > 0)
-    return [{ text: `Unproven until a restore test has loaded the data: ${names.join(', ')}.`, style: 'warn' }];
-  return all.length > 0 ? [{ text: 'Ready for a restore.', style: 'good' }] : [];
+    return [{ state: 'unconfirmed', text: `Unproven until a restore test has loaded the data: ${names.join(', ')}.` }];
+  return all.length > 0 ? [{ state: 'ready', text: 'Ready for a restore.' }] : [];
 };
 
 /** What people read about the next restore in a Region. Pure. */
@@ -228,15 +224,20 @@ export const cacheReadinessLines = (
   const verdict = isReady ? whenReady : 'a restore would not work';
   const unchecked = isReady ? 'MeasureBackups has not checked yet' : verdict;
   const head = checkedAt ? `${verdict} (last full check ${ago(checkedAt)} ago)` : unchecked;
-  return [
-    { text: `${datastore} in ${region}: ${failure ?? head}`, style: isReady ? (checkedAt ? 'good' : 'warn') : 'bad' },
-    ...(readiness.isUnread ? [`  ${lookAgain(`ready ${datastore}`, session.flags)}`] : []),
-    ...(dataFrom === undefined ? [] : [`  The newest backup is ${ago(dataFrom)} old.`]),
-    ...(lastPass ? [`  A restore test ${describePass(lastPass, now)}.`] : []),
-    ...findings.flatMap(({ reason, detail, todo, isBlocking }): readonly Line[] => [
-      { text: `  ${reason}: ${shownIn(session, storedAdvice(ended(detail)))}`, style: isBlocking ? 'bad' : 'warn' },
-      `    ${typedIn(session, storedAdvice(todo))}`,
-      { text: `    ${whereToRead(session.config, reason)}`, style: 'dim' },
-    ]),
-  ];
+  return rowLines(session.config, {
+    where: `${datastore} in ${region}`,
+    state: isReady ? (checkedAt ? 'ready' : 'unconfirmed') : 'unready',
+    text: failure ?? head,
+    notes: [
+      ...(readiness.isUnread ? [lookAgain(`ready ${datastore}`, session.flags)] : []),
+      ...(dataFrom === undefined ? [] : [`The newest backup is ${ago(dataFrom)} old.`]),
+      ...(lastPass ? [`A restore test ${describePass(lastPass, now)}.`] : []),
+    ],
+    findings: findings.map(({ reason, detail, todo, isBlocking }) => ({
+      text: `${reason}: ${shownIn(session, storedAdvice(ended(detail)))}`,
+      isBlocking,
+      hints: [typedIn(session, storedAdvice(todo))],
+      section: reason,
+    })),
+  });
 };

@@ -1,5 +1,6 @@
 import { refusalsAmong, refuseBadCredentials } from '../failure.ts';
 import { onWrongClusterMode } from '../ready/cluster-mode.ts';
+import type { Conclusion } from '../ready/readiness.ts';
 import type { Session } from '../session.ts';
 import type { Summary } from '../status/verdict.ts';
 import type { Line } from '../text.ts';
@@ -38,7 +39,7 @@ export const statusOfCaches = async (
 export const readinessOfCaches = async (
   session: Session,
   caches: Caches,
-): Promise<Shown & { readonly verdict: readonly Line[] }> => {
+): Promise<Shown & { readonly verdict: readonly Conclusion[] }> => {
   const { readings, failures } = await read(session, caches);
   const data = readings.flatMap(cacheReadiness);
   const blocks = [

@@ -4,11 +4,9 @@ import { waitForFirstChecks } from '../../functions/advice/words.ts';
 import { print } from '../../functions/contract/advice.ts';
 import type { Obstacle } from '../../functions/contract/journal.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { onDenial } from '../../functions/paging/pages/page.ts';
 import { isCheckOverdue, obstaclesIn } from '../../functions/problems/memory.ts';
-import { describeFinding, isBlocking, sectionOf } from '../../functions/problems/problem.ts';
+import { describeFinding, isBlocking } from '../../functions/problems/problem.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { whereToRead } from '../audience.ts';
 import { subjectsNamed } from '../caches/read-cache.ts';
 import { readinessOfCaches } from '../caches/show-caches.ts';
 import type { Named } from '../datastores.ts';
@@ -18,22 +16,26 @@ import { type Connection, openSession, type Session } from '../session.ts';
 import { canAllWrite, clientsOf } from '../status/clients.ts';
 import { factsOfStatus } from '../status/facts.ts';
 import { obstaclesOf } from '../status/obstacles.ts';
-import { type Paged, pagingAlarms, readPaged } from '../status/read-paged.ts';
+import { type Paged, type PagingAlarm, pagingAlarms, readPaged } from '../status/read-paged.ts';
 import { readStatus, type Status } from '../status/read-status.ts';
 import { type Hints, todoOf } from '../status/todo.ts';
 import { terminal } from '../terminal.ts';
 import { type Line, placesOf, timeText } from '../text.ts';
 import { onWrongClusterMode } from './cluster-mode.ts';
+import {
+  type Conclusion,
+  checked,
+  conclusionLine,
+  type Finding,
+  findingOf,
+  type LastCheck,
+  rowLines,
+} from './readiness.ts';
 
-interface Readiness {
-  readonly datastore: string;
-  readonly region: Region;
-  /** When `Reconcile` checked last. Absent if it has not checked yet, or if the journal could not be read. */
-  readonly checkedAt: string | undefined;
-  readonly findings: readonly (Obstacle & { readonly isBlocking: boolean })[];
-  readonly failure?: string;
+/** What `Reconcile` in a Region found at its last check. */
+interface Readiness extends LastCheck {
   /** The alarm that shows that this Region does not watch the primary. */
-  readonly unwatched?: keyof typeof pagingAlarms;
+  readonly unwatched?: PagingAlarm;
   /** Why the alarms could not be read. */
   readonly unreadAlarms?: string;
   /** The verdict of `gdf status`, if that is not that all clients can write. */
@@ -64,7 +66,7 @@ export const showReadiness = async (connection: Connection, name: string | undef
   else terminal.print(...blocks.flat(), '');
   terminal.say(...backedUp.failures, ...found.flatMap(onSettings));
   const verdicts = withServiceVerdict([...readinessVerdict(all), ...backedUp.verdict], services);
-  if (!isJson) terminal.print(...found.flatMap((each) => nowLines(each, session)), ...verdicts);
+  if (!isJson) terminal.print(...found.flatMap((each) => nowLines(each, session)), ...verdicts.map(conclusionLine));
   const counted = services.filter(
     ({ datastore }) => caches.doCount || Object.hasOwn(session.config.datastores, datastore),
   );
@@ -87,7 +89,7 @@ export const isReady = ({ checkedAt, findings, unwatched, clients }: Readiness, 
  * Whether the datastores are ready for a failover. None if there are no datastores. A check may be an hour old, so a
  * good verdict has the time of the oldest check.
  */
-export const readinessVerdict = (all: readonly Readiness[]): readonly Line[] => {
+export const readinessVerdict = (all: readonly Readiness[]): readonly Conclusion[] => {
   if (all.length === 0) return [];
   const unready = all.filter((each) => !isReady(each, Date.now()));
   if (unready.length > 0) {
@@ -97,13 +99,13 @@ export const readinessVerdict = (all: readonly Readiness[]): readonly Line[] => 
       inOutage.size > 0 && `Not ready: ${[...inOutage].join(', ')} may be in an outage now. The next step is above.`,
       others && `Not ready for a failover: ${others}.`,
     ];
-    return lines.flatMap((text) => (text ? { text, style: 'bad' } : []));
+    return lines.flatMap((text) => (text ? { state: 'unready', text } : []));
   }
   const unread = all.some(({ unreadAlarms }) => unreadAlarms) ? ', as far as gdf could read' : '';
   const rest = all.some(({ findings }) => findings.length > 0) ? ' No finding above would stop one.' : '';
   const oldest = Math.min(...all.map(({ checkedAt = '' }) => Date.parse(checkedAt)));
   const asOf = timeText(oldest, Date.now());
-  return [{ text: `Ready for a failover, as of ${asOf}${unread}.${rest}`, style: unread ? 'warn' : 'good' }];
+  return [{ state: unread ? 'unconfirmed' : 'ready', text: `Ready for a failover, as of ${asOf}${unread}.${rest}` }];
 };
 
 /** What `Reconcile` in a Region last found. Never rejects. */
@@ -169,39 +171,21 @@ export const readinessLines = (
   { datastore, region, checkedAt, findings, failure, unwatched, unreadAlarms }: Readiness,
 ): readonly Line[] => {
   const where = `${datastore} in ${region}`;
-  if (failure) return [{ text: `${where}: ${failure}`, style: 'bad' }];
-  if (!checkedAt)
-    return [
-      { text: `${where}: not checked yet. Reconcile checks within a minute once clients can write`, style: 'warn' },
-    ];
-  const link = (section: string): Line => ({
-    text: `    ${whereToRead(config, section)}`,
-    style: 'dim',
-  });
-  const ofAlarm: readonly Line[] = unwatched
-    ? [
-        {
-          text: `  Would stop a failover: ${pagingAlarms[unwatched].means} (alarm ${unwatched})`,
-          style: 'bad',
-        },
-        ...(unwatched === 'probe-ran' ? [`    ${waitForFirstChecks(region)}`] : []),
-        link(unwatched),
-      ]
-    : [];
-  const at = timeText(checkedAt, Date.now());
-  const heading: Line = isCheckOverdue(checkedAt, Date.now())
-    ? { text: `${where}: not checked since ${at}. See the log of Reconcile`, style: 'warn' }
-    : findings.length === 0 && !unwatched && !unreadAlarms
-      ? { text: `${where}: all checks passed at ${at}`, style: 'good' }
-      : { text: `${where}: checked at ${at}`, style: 'dim' };
-  return [
-    heading,
-    ...ofAlarm,
-    ...(unreadAlarms ? [`  Whether its health checks run is not known: ${unreadAlarms}`] : []),
-    ...findings.flatMap((finding): readonly Line[] => [
-      { text: `  ${print(config, describeFinding(finding))}`, style: finding.isBlocking ? 'bad' : 'warn' },
-      ...onDenial([finding.detail]).map((line) => `    ${line}`),
-      link(sectionOf(finding.reason)),
-    ]),
-  ];
+  if (failure) return rowLines(config, { where, state: 'unready', text: failure });
+  const unchecked = 'not checked yet. Reconcile checks within a minute once clients can write';
+  if (!checkedAt) return rowLines(config, { where, state: 'unconfirmed', text: unchecked });
+  const notes = unreadAlarms ? [`Whether its health checks run is not known: ${unreadAlarms}`] : [];
+  const shown = findings.map((each) => findingOf(each, print(config, describeFinding(each))));
+  const all = unwatched ? [alarmFinding(unwatched, region), ...shown] : shown;
+  const heading: Conclusion = isCheckOverdue(checkedAt, Date.now())
+    ? { state: 'unconfirmed', text: `not checked since ${timeText(checkedAt, Date.now())}. See the log of Reconcile` }
+    : checked(checkedAt, all.length === 0 && !unreadAlarms);
+  return rowLines(config, { where, ...heading, notes, findings: all });
 };
+
+const alarmFinding = (alarm: PagingAlarm, region: Region): Finding => ({
+  text: `Would stop a failover: ${pagingAlarms[alarm].means} (alarm ${alarm})`,
+  isBlocking: true,
+  hints: alarm === 'probe-ran' ? [waitForFirstChecks(region)] : [],
+  section: alarm,
+});

@@ -1,25 +1,16 @@
 import { serviceName, type WithServices } from '../../functions/contract/ecs-services.ts';
-import type { Obstacle } from '../../functions/contract/journal.ts';
-import type { Region } from '../../functions/contract/region.ts';
-import { onDenial } from '../../functions/paging/pages/page.ts';
-import { isBlocking, sectionOf } from '../../functions/problems/problem.ts';
+import { isBlocking } from '../../functions/problems/problem.ts';
 import { hostIn } from '../../functions/restart/changes.ts';
 import { isOverdue, type RegionServices } from '../../functions/restart/service-state.ts';
-import { whereToRead } from '../audience.ts';
 import { explain } from '../failure.ts';
+import { type Conclusion, checked, findingOf, type LastCheck, rowLines } from '../ready/readiness.ts';
 import type { Session } from '../session.ts';
-import { type Line, placesOf, timeText } from '../text.ts';
+import { type Line, placesOf } from '../text.ts';
 import { readServices } from './read-services.ts';
 
-/** Whether the ECS services of a Region would follow. It has the members of a datastore's readiness. */
-export interface ServiceReadiness {
-  readonly datastore: string;
+/** Whether the ECS services of a Region would follow. `Restart` checks every minute; `checkedAt` lags by up to five. */
+export interface ServiceReadiness extends LastCheck {
   readonly kind: 'ecsServices';
-  readonly region: Region;
-  /** When `Restart` checked last, to within five minutes. It checks every minute. */
-  readonly checkedAt: string | undefined;
-  readonly findings: readonly (Obstacle & { readonly isBlocking: boolean })[];
-  readonly failure?: string;
   readonly isReady: boolean;
 }
 
@@ -52,14 +43,14 @@ export const serviceReadiness = (
     };
 
   const findings = services.map(serviceName).flatMap((name) => {
-    const { restart, findings: found = [] } = { ...note.services[name] };
+    const { restart, findings: noted = [] } = { ...note.services[name] };
     const stuck = restart?.stuck ? [{ reason: 'RestartStuck', detail: `${name}: ${restart.stuck.detail}` }] : [];
-    return [...stuck, ...found].map((each) => ({ ...each, isBlocking: isBlocking(each) }));
+    return [...stuck, ...noted].map((each) => ({ ...each, isBlocking: isBlocking(each) }));
   });
-  const checked = { ...base, checkedAt: note.checkedAt, findings };
-  if (isOverdue(note, now)) return { ...checked, failure: 'Restart has not run lately. See its log and its schedule' };
-  if (!hostIn(note, datastore)) return { ...checked, failure: 'no host is published there yet' };
-  return { ...checked, isReady: !findings.some((each) => each.isBlocking) };
+  const found = { ...base, checkedAt: note.checkedAt, findings };
+  if (isOverdue(note, now)) return { ...found, failure: 'Restart has not run lately. See its log and its schedule' };
+  if (!hostIn(note, datastore)) return { ...found, failure: 'no host is published there yet' };
+  return { ...found, isReady: !findings.some((each) => each.isBlocking) };
 };
 
 /** Pure. */
@@ -68,26 +59,20 @@ export const serviceReadinessLines = (
   { datastore, region, checkedAt = '', findings, failure }: ServiceReadiness,
 ): readonly Line[] => {
   const where = `ECS services of ${datastore} in ${region}`;
-  if (failure) return [{ text: `${where}: ${failure}`, style: 'bad' }];
-  const at = timeText(checkedAt, Date.now());
-  if (findings.length === 0) return [{ text: `${where}: all checks passed at ${at}`, style: 'good' }];
-  return [
-    { text: `${where}: checked at ${at}`, style: 'dim' },
-    ...findings.flatMap(({ reason, detail, isBlocking: blocks }): readonly Line[] => [
-      { text: `  ${blocks ? 'Would not follow' : 'To check'}: ${reason}: ${detail}`, style: blocks ? 'bad' : 'warn' },
-      ...onDenial([detail]).map((line) => `    ${line}`),
-      { text: `    ${whereToRead(config, sectionOf(reason))}`, style: 'dim' },
-    ]),
-  ];
+  if (failure) return rowLines(config, { where, state: 'unready', text: failure });
+  const shown = findings.map((each) =>
+    findingOf(each, `${each.isBlocking ? 'Would not follow' : 'To check'}: ${each.reason}: ${each.detail}`),
+  );
+  return rowLines(config, { where, ...checked(checkedAt, findings.length === 0), findings: shown });
 };
 
 /** The last lines of `gdf ready`. None of them says "ready" while an application would not follow. Pure. */
-export const withServiceVerdict = (verdicts: readonly Line[], all: readonly ServiceReadiness[]): readonly Line[] => {
+export const withServiceVerdict = (
+  verdicts: readonly Conclusion[],
+  all: readonly ServiceReadiness[],
+): readonly Conclusion[] => {
   const places = placesOf(all.filter(({ isReady }) => !isReady));
   if (!places) return verdicts;
-  const isBad = (line: Line): boolean => typeof line === 'object' && 'style' in line && line.style === 'bad';
-  return [
-    ...verdicts.filter(isBad),
-    { text: `Not ready: the ECS services of ${places} may not follow a move.`, style: 'bad' },
-  ];
+  const text = `Not ready: the ECS services of ${places} may not follow a move.`;
+  return [...verdicts.filter(({ state }) => state === 'unready'), { state: 'unready', text }];
 };

@@ -251,8 +251,11 @@ test('gdf ready does not say that all checks passed while none runs', () => {
 test('a good verdict of gdf ready has the time of the oldest check', () => {
   const times = [5, 50, 20].map((minutes) => new Date(Date.now() - minutes * 60_000).toISOString());
   const all = times.map((checkedAt) => ({ datastore: 'sessions', region: west, checkedAt, findings: [] }));
-  expect(readinessVerdict(all).map((line) => rendered(line, false))).toEqual([
-    expect.stringMatching(`^Ready for a failover, as of .*${times[1]?.slice(11, 19)} UTC\\.$`),
+  expect(readinessVerdict(all)).toEqual([
+    {
+      state: 'ready',
+      text: expect.stringMatching(`^Ready for a failover, as of .*${times[1]?.slice(11, 19)} UTC\\.$`),
+    },
   ]);
 });
 

@@ -1,0 +1,67 @@
+import type { Audience } from '../../functions/contract/advice.ts';
+import type { Obstacle } from '../../functions/contract/journal.ts';
+import type { Region } from '../../functions/contract/region.ts';
+import { onDenial } from '../../functions/paging/pages/page.ts';
+import { sectionOf } from '../../functions/problems/problem.ts';
+import { whereToRead } from '../audience.ts';
+import { type Line, timeText } from '../text.ts';
+
+/** The members that every entry of `gdf ready --output json` has, so that scripts can read all kinds alike. */
+export interface LastCheck<Found = Obstacle> {
+  readonly datastore: string;
+  readonly region: Region;
+  /** Absent if the Region has not checked yet, or if its journal could not be read. */
+  readonly checkedAt: string | undefined;
+  readonly findings: readonly (Found & { readonly isBlocking: boolean })[];
+  readonly failure?: string;
+}
+
+const styles = { ready: 'good', unconfirmed: 'warn', unready: 'bad', seeBelow: 'dim' } as const;
+
+/** The heading of a row, or one of the last lines of `gdf ready`. */
+export interface Conclusion {
+  readonly state: keyof typeof styles;
+  readonly text: string;
+}
+
+export interface Finding {
+  readonly text: string;
+  readonly isBlocking: boolean;
+  readonly hints: readonly string[];
+  /** The heading of its section in the runbook. */
+  readonly section: string;
+}
+
+/** What people read about a datastore, a cache or its ECS services in one Region. */
+interface Row extends Conclusion {
+  readonly where: string;
+  readonly notes?: readonly string[];
+  readonly findings?: readonly Finding[];
+}
+
+/** Pure. */
+export const rowLines = (config: Audience, { where, state, text, notes = [], findings = [] }: Row): readonly Line[] => [
+  conclusionLine({ state, text: `${where}: ${text}` }),
+  ...notes.map((note) => `  ${note}`),
+  ...findings.flatMap((finding): readonly Line[] => [
+    { text: `  ${finding.text}`, style: finding.isBlocking ? 'bad' : 'warn' },
+    ...finding.hints.map((hint) => `    ${hint}`),
+    { text: `    ${whereToRead(config, finding.section)}`, style: 'dim' },
+  ]),
+];
+
+export const conclusionLine = ({ state, text }: Conclusion): Line => ({ text, style: styles[state] });
+
+/** The heading of a row whose last check is recent. */
+export const checked = (instant: string, isClean: boolean): Conclusion => ({
+  state: isClean ? 'ready' : 'seeBelow',
+  text: `${isClean ? 'all checks passed' : 'checked'} at ${timeText(instant, Date.now())}`,
+});
+
+/** A problem that `Reconcile` or `Restart` found, under the text that describes it. Pure. */
+export const findingOf = ({ reason, detail, isBlocking }: LastCheck['findings'][number], text: string): Finding => ({
+  text,
+  isBlocking,
+  hints: onDenial([detail]),
+  section: sectionOf(reason),
+});

@@ -1,0 +1,37 @@
+import { expect, test } from '@jest/globals';
+import { type Conclusion, rowLines } from '../../cli/ready/readiness.ts';
+import { withServiceVerdict } from '../../cli/services/service-readiness.ts';
+import { unnamedDeployment } from '../../functions/contract/deployment.ts';
+
+test('a row of gdf ready has its heading, its notes, and each finding with its hints and its runbook section', () => {
+  const findings = [
+    { text: 'blocking', isBlocking: true, hints: ['hint'], section: 'First' },
+    { text: 'minor', isBlocking: false, hints: [], section: 'Second' },
+  ];
+  const row = { where: 'sessions in us-west-2', state: 'unready', text: 'heading', notes: ['note'], findings } as const;
+  expect(rowLines(unnamedDeployment, row)).toEqual([
+    { text: 'sessions in us-west-2: heading', style: 'bad' },
+    '  note',
+    { text: '  blocking', style: 'bad' },
+    '    hint',
+    { text: expect.stringMatching(/^ {4}\S.* explain First$/), style: 'dim' },
+    { text: '  minor', style: 'warn' },
+    { text: expect.stringMatching(/^ {4}\S.* explain Second$/), style: 'dim' },
+  ]);
+});
+
+test('while ECS services would not follow, gdf ready ends only with what is not ready', () => {
+  const verdicts = (['ready', 'unconfirmed', 'unready'] as const).map((state): Conclusion => ({ state, text: state }));
+  const services = {
+    datastore: 'sessions',
+    kind: 'ecsServices',
+    region: 'us-west-2',
+    checkedAt: undefined,
+    findings: [],
+  } as const;
+  expect(withServiceVerdict(verdicts, [{ ...services, isReady: true }])).toEqual(verdicts);
+  expect(withServiceVerdict(verdicts, [{ ...services, isReady: false }])).toEqual([
+    { state: 'unready', text: 'unready' },
+    { state: 'unready', text: 'Not ready: the ECS services of sessions in us-west-2 may not follow a move.' },
+  ]);
+});
