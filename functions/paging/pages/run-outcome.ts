@@ -220,23 +220,34 @@ const whyNot = ({ outcome, state, availability }: OutcomePageInput): Pick<Page, 
   // Its ages would contradict the first line. The request for approval has shown this evidence.
   const isOld = outcome.heldBy === 'ApprovalDeclined' && isOutdated(state.assessment, new Date(outcome.closedAt));
   const isEndedByRun = (reason: string): boolean => reason === 'PromotionUntried' && state.run.mode === 'switchover';
+  const loss = isOpen ? lossLines(evidence) : [];
+  const why = [...reasonLines(outcome, decision), ...askedAgainLines(outcome, state.run, availability)];
+  const dating = datingLine({ outcome, state, availability });
+  const found = [
+    ...objections.map(guardLine),
+    ...(isOpen ? riskLines(evidence) : []),
+    ...(evidence && outcome.outcome === 'planned' && state.run.mode === 'switchover' ? pathLines(evidence) : []),
+    ...byPeople(outcome),
+    ...(evidence && outcome.outcome === 'planned' ? situationLines(situationIn(evidence, availability)) : []),
+    ...(outcome.readiness ?? []).filter((finding) => !isEndedByRun(finding.reason)).map(describeFinding),
+  ];
+  const assessed = [...loss, ...found];
   return {
-    facts: [
-      ...(isOpen ? lossLines(evidence) : []),
-      ...reasonLines(outcome, decision),
-      ...askedAgainLines(outcome, state.run, availability),
-      ...objections.map(guardLine),
-      ...(isOpen ? riskLines(evidence) : []),
-      ...(evidence && outcome.outcome === 'planned' && state.run.mode === 'switchover' ? pathLines(evidence) : []),
-      ...byPeople(outcome),
-      ...(evidence && outcome.outcome === 'planned' ? situationLines(situationIn(evidence, availability)) : []),
-      ...(outcome.readiness ?? []).filter((finding) => !isEndedByRun(finding.reason)).map(describeFinding),
-    ],
+    facts: dating && assessed.length > 0 ? [...why, dating, ...assessed] : [...loss, ...why, ...found],
     details: [
       ...(evidence && (isOpen || isUnconfirmed) && !isOld ? evidenceLines(evidence) : []),
       ...(outcome.plan ?? []).map(({ call, before, after }) => `Would call ${call}: ${before} -> ${after}`),
     ],
   };
+};
+
+/** Dates the run's evidence if the first line is not based on it. Its ages and its tense are those of the assessment. */
+const datingLine = ({ outcome, state: { assessment }, availability }: OutcomePageInput): string | undefined => {
+  if (!assessment) return undefined;
+  const hasRecovered = availability.state === 'served' && !wasServed(assessment.evidence);
+  return hasRecovered || outcome.heldBy === 'ClaimLost' || isOutdated(assessment, new Date(outcome.closedAt))
+    ? `The rest is from this run's last check, at ${timeOf(assessment.assessedAt)}, and may be out of date:`
+    : undefined;
 };
 
 const askedAgainLines = ({ heldBy, closedAt }: Outcome, { trigger, waits }: Run, { state }: Availability): string[] =>

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { Evidence } from '../../../functions/contract/evidence.ts';
-import type { Run } from '../../../functions/contract/execution.ts';
+import type { Outcome, Run } from '../../../functions/contract/execution.ts';
 import type { Guard } from '../../../functions/contract/request.ts';
 import type { RunState } from '../../../functions/contract/run-state.ts';
 import { assessObservation } from '../../../functions/health/assessed.ts';
@@ -288,6 +288,31 @@ test.each<[fewerWakes: boolean, expected: object]>([
   expect({ wakes: page.wakes, ends: page.ends }).toEqual(expected);
   expect(page.details).toEqual([]);
   expect(page.facts).toContainEqual(expect.stringContaining('you are asked again after'));
+});
+
+const stillArriving = { guard: 'DataStillArriving', reason: 'the last data arrived 0 s ago' } as const;
+
+test.each<[what: string, afterSeconds: number, Partial<Outcome>, Availability['state']]>([
+  ['a late decline', 360, { heldBy: 'ApprovalDeclined' }, 'unserved'],
+  ['no answer', 900, { heldBy: 'Unanswered' }, 'unserved'],
+  ['an override', 900, { heldBy: 'Unanswered', objections: [], waived: [stillArriving] }, 'unknown'],
+  ['a lost claim', 5, { heldBy: 'ClaimLost' }, 'unknown'],
+  ['the end of the outage', 5, { heldBy: 'ApprovalDeclined' }, 'served'],
+])('after %s, the evidence stands under the time of its check', (_, afterSeconds, parts, verdict) => {
+  const closedAt = instant(ago(-afterSeconds));
+  const outcome = heldBy('DataStillArriving', { objections: [stillArriving], closedAt, ...parts });
+  const state = { run: aRun(), assessment: assessmentOf() };
+  const { facts } = outcomePage({ outcome, state, availability: clients(verdict) });
+  const [present, past] = facts.map(printed).join('\n').split('at 12:00:00 UTC');
+  expect(present).not.toMatch(/Expected loss|0 s ago/);
+  expect(past).toMatch(/Expected loss.*0 s ago/s);
+});
+
+test('fresh evidence is not dated', () => {
+  const outcome = heldBy('DataStillArriving', { closedAt: instant(now) });
+  const state = { run: aRun(), assessment: assessmentOf() };
+  const { facts } = outcomePage({ outcome, state, availability: clients('unserved') });
+  expect(facts.map(printed).join()).not.toContain('last check');
 });
 
 test('a primary whose own Region cannot write to it is not said to take writes', () => {
