@@ -2,6 +2,7 @@ import type { Facts, Remark, UnderWay } from '../../functions/advice/facts.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { isCallOpen, newestIntent } from '../../functions/decision/promoted.ts';
 import { recentCheck } from '../../functions/health/signs-of-probes.ts';
+import { hasEnded } from '../../functions/paging/outage-log.ts';
 import { isCheckOverdue } from '../../functions/problems/memory.ts';
 import { isBlocking } from '../../functions/problems/problem.ts';
 import { pendingQuestion } from '../../functions/reconcile/question.ts';
@@ -141,12 +142,19 @@ const remarkOnMemory = (reading: RegionReading, status: Status): Remark | undefi
   const { region, memory } = reading;
   if (memory.outcome !== 'answered') return undefined;
   const { checkedAheadAt, standing = [] } = memory.value ?? {};
-  if (isCheckOverdue(checkedAheadAt, status.readAt)) return { code: 'CheckReconcile', region };
+  if (isCheckOverdue(checkedAheadAt, status.readAt))
+    return { code: areChecksSuspended(reading, status.readAt) ? 'AwaitRecheck' : 'CheckReconcile', region };
   const obstacle = obstaclesOf(reading, status).find(isBlocking);
   if (obstacle) return { code: 'WatchObstacle', reason: obstacle.reason, region };
   const ended = standing.find(({ pagedAt }) => pagedAt);
   if (ended) return { code: 'AwaitEnd', reason: ended.reason, region };
   return checkedAheadAt === undefined ? { code: 'AwaitReadiness', region } : undefined;
+};
+
+/** `Reconcile` skips its readiness checks in an outage, and for some minutes after the move that ends it. */
+const areChecksSuspended = ({ incident }: RegionReading, now: number): boolean => {
+  const { outage } = valueIfAnswered(incident) ?? {};
+  return outage !== undefined && !hasEnded(outage, now);
 };
 
 const deployedIn = (regions: readonly RegionReading[]): Facts['deployed'] => {

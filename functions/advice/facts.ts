@@ -80,7 +80,13 @@ export interface Located {
 export type Remark =
   | ({ readonly code: 'CheckClients' | 'ReadAlarm' | 'WatchObstacle' | 'AwaitEnd' } & Located)
   | {
-      readonly code: 'CheckLink' | 'AwaitOutageEnd' | 'AwaitRegion' | 'CheckReconcile' | 'AwaitReadiness';
+      readonly code:
+        | 'CheckLink'
+        | 'AwaitOutageEnd'
+        | 'AwaitRegion'
+        | 'CheckReconcile'
+        | 'AwaitReadiness'
+        | 'AwaitRecheck';
       readonly region: Region;
     }
   | { readonly code: 'EndCooldown'; readonly until: number };

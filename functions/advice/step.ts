@@ -56,6 +56,7 @@ export interface StepArguments {
   AwaitOutageEnd: In;
   AwaitRegion: In;
   AwaitReadiness: In;
+  AwaitRecheck: In;
   CheckReconcile: In;
   Resume: In;
   EndCooldown: { readonly until: number };

@@ -88,6 +88,8 @@ const words: { readonly [Code in StepCode]: (step: Step<Code>) => Advice } = {
   AwaitOutageEnd: ({ region }) => `${region} has not seen the end of its outage. If that lasts, read its last page.`,
   AwaitRegion: ({ region }) => `Wait for ${region}, the old primary. It cannot take over until it is back.`,
   AwaitReadiness: ({ region }) => `${region} has not checked yet whether a failover would work. Wait a minute.`,
+  AwaitRecheck: ({ region }) =>
+    `Reconcile in ${region} skips its readiness checks during an outage. They resume within ten minutes of its end.`,
   CheckReconcile: ({ region }) =>
     `Reconcile in ${region} has not checked for two hours. See whether its schedule is enabled.`,
   Resume: ({ region }) => `The switch restricts automation in ${region}.`,

@@ -191,6 +191,10 @@ const promoted = {
 };
 const given = JSON.stringify({ epoch: 1, region: east, promotedAt: at(60), by: 'ada' });
 const outage = { since: at(600), told: [{ topic: 'held:', at: at(300) }], revision: 1 };
+const uncheckedIn = (parts: { servedSince?: string }): Partial<RegionReading> => ({
+  ...remembering(undefined, { checkedAheadAt: at(7201), standing: [] }),
+  incident: answered({ datastore: 'sessions', outage: { since: at(7000), told: [], revision: 1, ...parts } }),
+});
 
 test.each<[what: string, standby: Partial<RegionReading>, says: RegExp]>([
   [
@@ -208,6 +212,9 @@ test.each<[what: string, standby: Partial<RegionReading>, says: RegExp]>([
     remembering(undefined, { checkedAheadAt: at(7201) }),
     /has not checked for two hours/,
   ],
+  ['checks that an outage suspends', uncheckedIn({}), /skips its readiness checks during an outage/],
+  ['checks that wait for a move to settle', uncheckedIn({ servedSince: at(240) }), /skips its readiness checks/],
+  ['checks that did not resume', uncheckedIn({ servedSince: at(660) }), /has not checked for two hours/],
   ['a problem that may still pass', remembering(), /StandbyDown in us-west-2 would stop a failover now/],
   ['an alarm', { alarms: answered(['replication-broken']) }, /\n +The alarm replication-broken fires in us-west-2\./],
   [
