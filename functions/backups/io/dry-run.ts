@@ -45,14 +45,14 @@ export const withFindings = async (ports: RestorePorts, settings: Settings, plan
 const findWarnings = async (
   ports: RestorePorts,
   settings: Settings,
-  { restoration, subject, clients }: Planned,
+  { restoration, subject, clients, facts }: Planned,
 ): Promise<readonly Finding[]> => {
-  const { test, existing, backup, manifest } = restoration;
+  const { test, existing, backup } = restoration;
   if (test) return [];
   const planned = { ...subject, parameter: clients?.parameter };
   const takesNewest = !existing && backup === undefined && clients?.inUse.condition !== 'unseen';
   const found = await Promise.all([
-    takesNewest ? findNewerBackup(ports, settings, { ...planned, manifest }) : [],
+    takesNewest ? findNewerBackup(ports, settings, { ...planned, found: facts.found }) : [],
     clients ? findDnsObstacle(ports, planned) : [],
   ]);
   return found.flat();

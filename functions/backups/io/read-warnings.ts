@@ -1,7 +1,6 @@
 import type { BackupPorts } from '../../backup-ports.ts';
 import type { Cluster } from '../../contract/backup-clusters.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
-import type { Restoration } from '../../contract/restore.ts';
 import type { Settings } from '../../contract/settings.ts';
 import { obstacleTo, readDnsRecord } from '../../publication/io/dns-record.ts';
 import { attempt, valueIfAnswered } from '../../shared/call-result.ts';
@@ -11,6 +10,7 @@ import { type CacheHere, isHostOf } from '../catalog.ts';
 import type { Finding } from '../checks/findings.ts';
 import { refugeOf } from '../checks/refuge.ts';
 import { doubtingLeftClusters, newestBackup } from '../choose-backup.ts';
+import type { RestoreFacts } from '../restore/restore-facts.ts';
 import { dnsWarnings, newerBackupWarnings, type Present } from '../restore/warnings.ts';
 import { readBackups } from './read-backups.ts';
 
@@ -33,7 +33,7 @@ interface Planned extends CacheHere {
 export const findNewerBackup = async (
   { objects }: Pick<BackupPorts, 'objects'>,
   { config }: Settings,
-  { here, name, cache, parameter, manifest }: Planned & Pick<Restoration, 'manifest'>,
+  { here, name, cache, parameter, found }: Planned & Pick<RestoreFacts, 'found'>,
 ): Promise<readonly Finding[]> => {
   const there = refugeOf(cache, here);
   const abroad: typeof objects = {
@@ -42,10 +42,10 @@ export const findNewerBackup = async (
     read: (bucket, key) => objects.read(bucket, key, there),
   };
   const newest = await attempt(async () => {
-    const found = await readBackups({ objects: abroad }, { config, region: there }, name);
-    return newestBackup(doubtingLeftClusters(found, parameter))?.manifest;
+    const theirs = await readBackups({ objects: abroad }, { config, region: there }, name);
+    return newestBackup(doubtingLeftClusters(theirs, parameter))?.manifest;
   });
-  return newerBackupWarnings(manifest, { cache, there, newest });
+  return newerBackupWarnings(found, { cache, there, newest });
 };
 
 /** Whether the DNS record could follow a move. Only for dry runs: Route 53 may be down with a Region. Never rejects. */

@@ -7,6 +7,7 @@ import type { CallResult, MemberView } from '../../ports.ts';
 import { dateOf } from '../../shared/time.ts';
 import { canonical } from '../../state/published-parameter.ts';
 import type { Finding } from '../checks/findings.ts';
+import { type FoundBackup, isComplete, newestBackup } from '../choose-backup.ts';
 
 /** What would not stop a restore, but would surprise people afterwards. All of this file is pure. */
 
@@ -90,9 +91,9 @@ interface Abroad {
   readonly newest: CallResult<Manifest | undefined>;
 }
 
-/** ElastiCache loads only files of its own Region, so a backup whose copy is late is out of reach. */
+/** ElastiCache loads only files of its own Region, so a backup whose copy is late is out of reach. `found` is what is here. */
 export const newerBackupWarnings = (
-  chosen: Manifest | undefined,
+  found: readonly FoundBackup[],
   { cache, there, newest }: Abroad,
 ): readonly Finding[] => {
   const subject = 'newerBackup';
@@ -100,8 +101,12 @@ export const newerBackupWarnings = (
     const detail = `whether ${there} has a newer backup: ${newest.detail}`;
     return [{ reason: 'NotChecked', subject, detail, todo: 'List the backups to see those of both Regions.' }];
   }
-  if (!newest.value || (chosen && Date.parse(newest.value.dataFrom) <= Date.parse(chosen.dataFrom))) return [];
+  if (!newest.value) return [];
   const { backup, dataFrom } = newest.value;
+  const best = newestBackup(found)?.manifest;
+  // This Region may have the copy, and distrust it.
+  const isCopied = found.filter(isComplete).some(({ manifest }) => manifest.dataFrom === dataFrom);
+  if (isCopied || (best && Date.parse(dataFrom) <= Date.parse(best.dataFrom))) return [];
   return warning(
     subject,
     `${there} has the newer backup ${backup}, with the data of ${dateOf(dataFrom)}. S3 has not copied it here`,

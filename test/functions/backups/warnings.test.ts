@@ -6,6 +6,7 @@ import {
   newerBackupWarnings,
   sizeWarnings,
 } from '../../../functions/backups/restore/warnings.ts';
+import type { Manifest } from '../../../functions/contract/manifest.ts';
 import { ago, answered, catalog, denied, home, manifest, withSpare } from './a-backup.ts';
 
 test.each([
@@ -41,16 +42,29 @@ test.each([
   );
 });
 
-const newer = answered({ ...manifest, backup: 'newer', dataFrom: ago(0) });
+const later = { ...manifest, backup: 'newer', dataFrom: ago(0) };
+const newer = answered(later);
+const copyOf = (own: Manifest, missing: string[] = []) => ({
+  name: own.backup,
+  bucket: 'b',
+  keys: [],
+  at: Date.parse(own.dataFrom),
+  manifest: own,
+  missing,
+});
+const older = [copyOf(manifest)];
 
 test.each([
-  ['^$', manifest, answered(manifest), catalog],
-  ['^$', manifest, answered(undefined), catalog],
-  ['newer backup newer.*wait for the copy.$', manifest, newer, catalog],
-  ['newer backup newer.*or restore in us-east-1', undefined, newer, withSpare],
-  ['whether us-east-1 has a newer backup: AccessDenied', manifest, denied, catalog],
-])('a dry run names a newer backup that it cannot reach: %s', (words, chosen, newest, cache) => {
-  expect(newerBackupWarnings(chosen, { cache, there: home, newest }).map(describe).join()).toMatch(new RegExp(words));
+  ['^$', older, answered(manifest), catalog],
+  ['^$', older, answered(undefined), catalog],
+  ['^$', [copyOf(later)], answered(manifest), catalog],
+  ['^$', [...older, copyOf({ ...later, doubt: 'clients got an older one' })], newer, catalog],
+  ['S3 has not copied it', [...older, copyOf(later, ['a.rdb'])], newer, catalog],
+  ['newer backup newer.*wait for the copy.$', older, newer, catalog],
+  ['newer backup newer.*or restore in us-east-1', [], newer, withSpare],
+  ['whether us-east-1 has a newer backup: AccessDenied', older, denied, catalog],
+])('a dry run names a newer backup that it cannot reach: %s', (words, found, newest, cache) => {
+  expect(newerBackupWarnings(found, { cache, there: home, newest }).map(describe).join()).toMatch(new RegExp(words));
 });
 
 test.each([
