@@ -9,8 +9,8 @@ export const notesOn = (manifest: Manifest, { now, test, request }: RestoreFacts
   return [
     `The backup ${backup} has the data of ${dateOf(dataFrom)} (${durationOf(now.getTime() - Date.parse(dataFrom))} old${request.dryRun ? '' : ' when the run began'}).`,
     ...(test ? [] : ['It lacks all later writes. Keys that were deleted later come back.']),
-    keys === undefined ? 'Its keys were not counted.' : `It has ${keys} keys${expired(share)}.`,
-    ...(doubt === undefined ? [] : [`It is in doubt: ${doubt}.`]),
+    keys === undefined ? 'The keys of the backup were not counted.' : `The backup has ${keys} keys${expired(share)}.`,
+    ...(doubt === undefined ? [] : [`The backup is in doubt: ${doubt}.`]),
   ];
 };
 

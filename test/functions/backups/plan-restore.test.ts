@@ -112,8 +112,8 @@ test.each<[string, Partial<RestoreFacts>]>([
   ],
   ['^The restored cluster would run on cache.r7g.large', { present: { nodeType: 'cache.m7g.large' } }],
   ['^The backup', { ...asking({ nodeType: 'cache.t4g.small' }), present: { nodeType: 'cache.m7g.large' } }],
-  ['not counted', { found: [{ ...backupOf(), manifest: uncounted }] }],
-  ['expired is not known', { found: [backupOf({ expiring: 5 })] }],
+  ['The keys of the backup were not counted', { found: [{ ...backupOf(), manifest: uncounted }] }],
+  ['The backup has \\d+ keys; .*expired is not known', { found: [backupOf({ expiring: 5 })] }],
   ['about 50 % have expired', { found: [backupOf({ expiring: 5, averageTtlMs: 1000 })] }],
   ['lacks what the cache had: IPv6', { found: [backupOf({ settings: { networkType: 'dual_stack' } })] }],
 ])('a run goes on, and says: %s', (words, facts) => {
