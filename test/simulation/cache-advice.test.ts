@@ -36,6 +36,21 @@ test('whoever would move clients back to a full cluster reads that first', () =>
     expect(await gdf(`gdf restore --existing --region ${home} --dry-run`)).toMatchObject(saying(0, warning));
   }));
 
+test('the page of an outage has the command that moves clients to an outdated cluster, behind the one that checks', () =>
+  told('cache', async (stage, gdf) => {
+    await gdf('gdf restore --fresh');
+    await stage.advance(65 * minuteMs);
+    await backUp(stage, gdf);
+    stage.caches.kill(away);
+    await stage.advance(6 * minuteMs);
+    const page = String(stage.see.pages(away).at(-1)?.detail?.message);
+    const [checking = '', accepting = ''] = page.match(/^gdf restore .*--existing.*$/gm) ?? [];
+    expect(await gdf(checking)).toMatchObject(saying(1, /catalog-use1 lacks the writes since/));
+    expect(page).toMatch(/the run stops if.*:\ngdf restore .*--existing\n/);
+    expect(await gdf(accepting)).toMatchObject(saying(0, /The request accepts that catalog-use1 lacks/));
+    expect(stage.see.published(home)?.primaryRegion).toBe(home);
+  }));
+
 test('with one dead shard, pages say that the others still have their data', () =>
   told('cache-both-ways', async (stage, gdf) => {
     await backUp(stage, gdf);

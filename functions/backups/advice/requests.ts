@@ -43,3 +43,6 @@ export const existingRequest = (
     input: { cache: name, existing: true, ...(clusterId && { clusterId }) },
   };
 };
+
+/** For the label of such a move, if its page lacks the backups and the history by which the run judges the cluster. */
+export const mayStop = '(the run stops if it finds a risk, such as old data or too few keys)';

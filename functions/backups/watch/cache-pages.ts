@@ -11,7 +11,7 @@ import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
 import { followLine } from '../../publication/dns-lines.ts';
 import { ended } from '../../shared/sentence.ts';
-import { existingRequest } from '../advice/requests.ts';
+import { existingRequest, mayStop } from '../advice/requests.ts';
 import { type CacheHere, clusterIn } from '../catalog.ts';
 import { pathLines, refugeOf, settingsToAdd } from '../checks/refuge.ts';
 import type { Doubted } from '../parameter/trust.ts';
@@ -67,7 +67,7 @@ export const cacheFollowsPage = ({
             ...existingRequest(
               { name, cache },
               left,
-              `To move clients back to ${left.id} without what they have written since, if its data is not damaged`,
+              `To move clients back to ${left.id} without what they have written since, if its data is not damaged ${mayStop}`,
             ),
             condition: 'if',
           },
@@ -216,7 +216,7 @@ const pathFromHome = (cache: BackedUpCache): readonly Advice[] =>
 
 const moveOfAll = ({ published, ...subject }: Omit<Seen, 'here'>, cluster: Cluster): PageRequest => {
   const isDark = published?.get(cluster.region)?.outcome === 'dark';
-  const why = `To move all clients to ${cluster.id}, if it has the current data${isDark ? ', once its Region answers' : ''}`;
+  const why = `To move all clients to ${cluster.id}, if it has the current data${isDark ? ', once its Region answers' : ''} ${mayStop}`;
   return { ...existingRequest(subject, cluster, why), purpose: 'PointClients', condition: isDark ? 'once' : 'if' };
 };
 

@@ -10,7 +10,7 @@ import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
 import { storedAdvice } from '../../shared/stored-advice.ts';
 import type { CacheStep } from '../advice/next-step.ts';
-import { dryRunRequest, existingRequest, restoreRequest, restoreRequests } from '../advice/requests.ts';
+import { dryRunRequest, existingRequest, mayStop, restoreRequest, restoreRequests } from '../advice/requests.ts';
 import { awaitCluster, endRefusal } from '../advice/words.ts';
 import { describe } from '../checks/findings.ts';
 import { pathLines, refugeOf, settingsToAdd } from '../checks/refuge.ts';
@@ -201,6 +201,9 @@ const besideCluster = (seen: Advised): Guidance => {
   const isUnseen = published !== seen.here;
   const ifUsable = isEmpty(held) ? 'an empty cache is better than none' : 'its data is recent enough, and not damaged';
   const ifGone = isUnseen ? `, and the cache in ${published} does not answer` : '';
+  const accepting = moveThere(
+    `Once that run has stopped, to move them anyway, if you accept the risk it names${ifGone}`,
+  );
   return {
     todo: ways.length > 0 ? `${ifItLasts}, ${ways.join(', or ')}.` : `Repair the cluster in ${published}.`,
     facts: [
@@ -211,11 +214,12 @@ const besideCluster = (seen: Advised): Guidance => {
     ],
     requests: [
       {
-        ...moveThere(`To move clients to ${target}, if ${ifUsable}${ifGone}`),
+        ...moveThere(`To move clients to ${target}, if ${ifUsable}${ifGone} ${mayStop}`),
         ...(held.refusal === undefined
           ? { purpose: isUnseen ? 'LeaveWrites' : 'EndOutage', condition: 'if' }
           : { condition: 'once' }),
       },
+      { ...accepting, input: { ...accepting.input, accept: true }, condition: 'once' },
       ...(canRestore ? [mayDelete ? restoreAfterDeletion(seen) : rehearsal] : []),
     ],
     commands: mayDelete ? [{ why: `If you need nothing that ${id} holds, delete it`, command: deletion }] : [],

@@ -105,7 +105,7 @@ test.each<[string, Page]>([
     }),
   ],
   [
-    'ALARM|||still answers.*gdf status catalog.*and the cache in us-east-1 does not answer:',
+    'ALARM|||still answers.*gdf status catalog.*us-east-1 does not answer .the run stops.*us-east-1 does not answer:.*--accept',
     cacheDownPage({ ...seen, unused: { status: 'available' }, held: counted(away, 9) }),
   ],
   [
@@ -320,6 +320,8 @@ test.each<[string, Page]>([
     'OK|old connection|Decide|use1 in us-east-1 holds 90 keys.*holds 100 keys.*no Region can restore.*add this to.*--existing',
     cacheFollowsPage(left(90, 100)),
   ],
+  ['OK|||move clients back.*the run stops if(?!.*--accept)', cacheFollowsPage(left(90, 100))],
+  ['Unconfirmed|||move all clients.*the run stops if(?!.*--accept)', cacheUnconfirmedPage(doubted)],
   ['OK|||no backup can be restored', cacheFollowsPage({ ...left(90, 100), cache: both })],
   ['OK||Do not delete catalog-use1 yet|holds 1 key now', cacheFollowsPage(left(100, 1))],
   [
