@@ -1,5 +1,5 @@
 import { serviceName } from '../contract/ecs-services.ts';
-import { loginMembers } from '../contract/names.ts';
+import { addressMembers, hostMembers, loginMembers, type PlainMember } from '../contract/names.ts';
 import type { ListedService } from '../contract/protected-caches.ts';
 import type { Region } from '../contract/region.ts';
 import type { CallResult } from '../ports.ts';
@@ -10,7 +10,6 @@ import { whyFailing } from './rollout.ts';
 import {
   type Definition,
   fixedHostsOf,
-  membersWithHost,
   type Publication,
   parametersOf,
   placeOfFixed,
@@ -68,6 +67,8 @@ type Check = (definition: Definition, publication: Publication) => readonly stri
 
 const unreadHost: Check = (definition, publication) => {
   if (readsHost(definition, publication)) return [];
+  const unwritten = unwrittenAddresses(definition, publication);
+  if (unwritten.length > 0) return unwritten;
   const { cache } = publication;
   const members = publishedMembers(publication).filter((member) => member !== 'reader' && member !== 'address');
   const choice = parametersOf(cache, members).join(' or ');
@@ -85,10 +86,28 @@ const fixedHosts: Check = (definition, publication) =>
 
 const unpublishedHosts: Check = (definition, publication) => {
   const { cache } = publication;
-  const others = membersWithHost.filter((member) => !publishedMembers(publication).includes(member));
-  return readAmong(definition, parametersOf(cache, others)).map(
-    (name) => `reads ${name}, which ${cache} does not publish: remove it, or tasks get an old host or do not start`,
+  return [
+    ...readButUnpublished(definition, { publication, members: hostMembers }).map(
+      (name) => `reads ${name}, which ${cache} does not publish: remove it, or tasks get an old host or do not start`,
+    ),
+    // Without another host, `unreadHost` reports them.
+    ...(readsHost(definition, publication) ? unwrittenAddresses(definition, publication) : []),
+  ];
+};
+
+/** Every cache publishes `url` and `address`. The note does not say whether one is missing or is the user's SecureString. */
+const unwrittenAddresses: Check = (definition, publication) =>
+  readButUnpublished(definition, { publication, members: addressMembers }).map(
+    (name) =>
+      `reads ${name}, which ${definition.region} has not written yet, so tasks do not start or do not follow a move: if that lasts, check whether automation is off, or a SecureString has that name`,
   );
+
+const readButUnpublished = (
+  definition: Definition,
+  { publication, members }: { readonly publication: Publication; readonly members: readonly PlainMember[] },
+): readonly string[] => {
+  const absent = members.filter((member) => !publishedMembers(publication).includes(member));
+  return readAmong(definition, parametersOf(publication.cache, absent));
 };
 
 const unreadLogin: Check = (definition, { cache, hasIamLogin }) => {

@@ -39,7 +39,7 @@ export const parametersOf = (cache: string, members: readonly PlainMember[]): re
 /** The plain parameters that may hold a host. */
 export const membersWithHost: readonly PlainMember[] = [...hostMembers, ...addressMembers];
 
-/** Those that the publication has. Any other one does not exist, is left from an old cluster, or is not ours. */
+/** Those that the publication has. Any other one does not exist (yet), is left from an old cluster, or is not ours. */
 export const publishedMembers = ({ host }: Publication): readonly PlainMember[] =>
   membersWithHost.filter((member) => host?.members?.includes(member) ?? true);
 

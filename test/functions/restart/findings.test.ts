@@ -83,6 +83,16 @@ test('a parameter that the cache does not publish does not count, and the remedy
     expect.stringMatching(/^RestartRisky.*reads \/failover\/sessions\/primary/),
   ]));
 
+test.each([
+  ['RestartWouldFail', ['url']],
+  ['RestartWouldFail', ['address']],
+  ['RestartRisky', ['url', 'primary']],
+])('%s: nobody is told to replace a parameter that is only not written yet, in %j', (reason, members) =>
+  expect(found({ ...reading(...members), publications: [aPublication({}, ['primary', 'reader'])] })).toEqual([
+    expect.stringMatching(`^${reason}.*reads /failover/sessions/${members[0]}, which us-west-2 has not written yet`),
+  ]),
+);
+
 test('with an IAM login, a service needs the id and the Region of the cluster too', () => {
   const iam = { publications: [aPublication({ hasIamLogin: true })] };
   expect(found({ ...reading('primary', 'region'), ...iam })).toEqual([

@@ -274,7 +274,7 @@ test('the parameter url counts once this Region has written it', async () => {
     return (await pass(noteRequest)).note?.services['production/web']?.findings?.map(({ reason }) => reason);
   };
   world.reads = ['/failover/sessions/url'];
-  expect(await findings()).toEqual(['RestartWouldFail', 'RestartRisky']);
+  expect(await findings()).toEqual(['RestartWouldFail']);
   ports.parameters.set(west, '/failover/sessions/url', `rediss://${endpointOf(east)}:6379`);
   expect([await findings(), world.calls]).toEqual([[], []]);
 });
