@@ -1,70 +1,80 @@
 import { isUsable } from '../../functions/backups/catalog.ts';
 import { idIfNeeded, isSame, placeOf } from '../../functions/backups/clusters.ts';
 import { openLoss } from '../../functions/backups/take/doubt.ts';
+import type { Group, Verdict } from '../../functions/contract/availability.ts';
+import type { Cluster } from '../../functions/contract/backup-clusters.ts';
 import type { Outage } from '../../functions/contract/journal.ts';
 import type { Loss } from '../../functions/contract/lineage.ts';
+import type { Region } from '../../functions/contract/region.ts';
 import type { InUse } from '../../functions/contract/restore.ts';
 import type { Availability } from '../../functions/health/availability.ts';
+import { type Known, leadOf } from '../../functions/paging/lead/lead.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { describeRefusal } from '../../functions/shared/redis-errors.ts';
 import { dateOf } from '../../functions/shared/time.ts';
 import { clusterInUse } from './cache-clusters.ts';
 import { type CacheReading, type CacheRegion, isEdited, isUnwatched, regionInUse } from './read-cache.ts';
 
-/** Whether the clients of a cache can write, by what `WatchCaches` has noted and ElastiCache says. Pure. */
-export const clientsOfCache = ({
-  cache,
-  regions,
-  follows,
-  now,
-}: CacheReading): Pick<Availability, 'state' | 'detail'> => {
-  if (follows !== undefined) return { state: 'unknown', detail: `Clients use the datastore ${follows}.` };
+/** What is known of the clients of a cache but the services, by the notes of `WatchCaches` and by ElastiCache. Pure. */
+export const verdictOfCache = (reading: CacheReading): Pick<Known, 'clients' | 'summary'> => {
+  const { cache, regions, follows, now } = reading;
+  if (follows !== undefined)
+    return { clients: { state: 'unchecked' }, summary: `Clients use the datastore ${follows}.` };
   const inUse = clusterInUse({ cache, regions });
   const own = regions.find(({ region }) => region === inUse?.region);
   if (!inUse || !own) {
     const isRead = regions.every(({ published }) => published.outcome === 'answered');
-    const why = isRead ? 'no parameter names a cluster' : 'gdf could not read which cluster they use';
-    return { state: 'unknown', detail: `Whether clients can write is not known: ${why}.` };
+    const detail = isRead ? 'no parameter names a cluster' : 'gdf could not read which cluster they use';
+    return { clients: { state: 'unknown', detail } };
   }
-  const there = inUse.region;
-  const place = placeOf({ region: there, id: idIfNeeded(cache, inUse) });
   const outage = outageOf({ regions, now });
-  if (outage) {
-    const refusal = outage.cause?.refusal;
-    const why = refusal === undefined ? '' : `: the cache answers ${describeRefusal({ refusal })}`;
-    return {
-      state: 'unserved',
-      detail: `Clients cannot write in ${there} since ${dateOf(outage.downSince ?? outage.since)}${why}.`,
-    };
-  }
-  const edited = regions.find(isEdited);
-  if (edited)
-    return {
-      state: 'unserved',
-      detail: `Clients that read the parameter of ${edited.region} do not reach the cache: somebody edited it.`,
-    };
-  if (isUnwatched(own, now))
-    return {
-      state: 'unknown',
-      detail: `Whether clients can write in ${there} is not known: the alarm caches-unwatched is not OK there.`,
-    };
-  const differences = differencesIn(regions);
-  if (differences.includes('RecordNotChanged'))
-    return {
-      state: 'unserved',
-      detail: `Clients that read Parameter Store use ${place}. Clients of the DNS record do not: it could not be changed.`,
-    };
-  if (differences.includes('Unconfirmed'))
-    return { state: 'unknown', detail: 'Whether all clients can write is not known: a parameter is not confirmed.' };
-  const behind = regions.find((each) => !isSame(clusterInUse({ cache, regions: [each] }) ?? inUse, inUse));
-  if (behind)
-    return {
-      state: 'unserved',
-      detail: `Clients use ${place}, but not those that read only the parameter of ${behind.region}.`,
-    };
-  if (seemsUp(own)) return { state: 'served', detail: `Clients use ${place}. No failed write is noted.` };
-  return { state: 'unknown', detail: `Whether clients can write in ${there} is not known.` };
+  return { clients: outage ? inOutage(outage, inUse) : withoutOutage(reading, { inUse, own }) };
 };
+
+/** The same in words: the member `clients` of the JSON. Pure. */
+export const clientsOfCache = (reading: CacheReading): Pick<Availability, 'state' | 'detail'> => {
+  const { clients, summary } = verdictOfCache(reading);
+  const { state, line } = leadOf({ summary, clients: { ...clients, services: [] } }, reading.cache);
+  return { state, detail: line };
+};
+
+const inOutage = ({ cause, since, downSince = since }: Outage, { region }: Cluster): Verdict => {
+  const refusal = cause?.refusal;
+  const why = refusal === undefined ? '' : `, and the cache answers ${describeRefusal({ refusal })}`;
+  return { state: 'unserved', detail: `writes to ${region} have failed since ${dateOf(downSince)}${why}` };
+};
+
+const withoutOutage = (
+  { cache, regions, now }: CacheReading,
+  { inUse, own }: { inUse: Cluster; own: CacheRegion },
+): Verdict => {
+  const edited = regions
+    .filter(isEdited)
+    .map(({ region }) => ({ ...stranded(region, 'somebody edited the parameter'), mayBeHighest: true }) as const);
+  if (isUnwatched(own, now))
+    return { state: 'unknown', detail: `the alarm caches-unwatched is not OK in ${own.region}`, groups: edited };
+  const differences = differencesIn(regions);
+  const unchanged =
+    differences.includes('RecordNotChanged') &&
+    ({ state: 'unserved', why: 'the record could not be changed' } as const);
+  const record =
+    cache.dns === 'none' ? [] : [{ kind: 'dns', name: cache.dns.record, state: 'served', ...unchanged } as const];
+  if (differences.includes('Unconfirmed'))
+    return { state: 'unknown', detail: 'a parameter is not confirmed', groups: [...edited, ...record] };
+  const parameters = regions.map(
+    (each): Group =>
+      isSame(clusterInUse({ cache, regions: [each] }) ?? inUse, inUse)
+        ? { kind: 'parameter', name: each.region, state: 'served' }
+        : stranded(each.region, 'the parameter points elsewhere'),
+  );
+  const groups = [...edited, ...parameters, ...record];
+  const place = placeOf({ region: own.region, id: idIfNeeded(cache, inUse) });
+  return seemsUp(own)
+    ? { state: 'served', isDoubtful: true, detail: `${place} is in use, and no failed write is noted`, groups }
+    : { state: 'unknown', detail: `${place} is in use, and gdf has not seen that it works`, groups };
+};
+
+const stranded = (name: Region, why: string): Group => ({ kind: 'parameter', name, state: 'unserved', why });
 
 const seemsUp = ({ notes, cluster }: CacheRegion): boolean => {
   const status = valueIfAnswered(cluster)?.status;

@@ -1,41 +1,30 @@
-import { nothingToDo } from '../../functions/advice/words.ts';
 import { isFree, type SeenCluster } from '../../functions/backups/advice/refuges.ts';
 import { isUsable } from '../../functions/backups/catalog.ts';
 import { describePass } from '../../functions/backups/checks/findings.ts';
-import { pathLines } from '../../functions/backups/checks/refuge.ts';
 import { idIfNeeded } from '../../functions/backups/clusters.ts';
-import { print } from '../../functions/contract/advice.ts';
+import type { Lead } from '../../functions/paging/lead/lead.ts';
+import { namesPath } from '../../functions/paging/lead/reach.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { durationOf } from '../../functions/shared/time.ts';
 import { clusterNamedBy } from '../../functions/state/named-cluster.ts';
 import { gdf } from '../programs.ts';
-import { doAllFollow, type Lead, leadWith, serviceData, serviceLines } from '../services/service-status.ts';
+import { doAllFollow, serviceData, serviceLines } from '../services/service-status.ts';
+import { leadLines, statusLead } from '../status/lead.ts';
 import type { Summary } from '../status/verdict.ts';
-import { availabilityStyles, hang, indented, type Line, type Piece, table } from '../text.ts';
-import { clientsOfCache, isCacheServed, judgeCache, lossOf, outageOf } from './cache-clients.ts';
+import { indented, type Line, type Piece, table } from '../text.ts';
+import { clientsOfCache, isCacheServed, judgeCache, lossOf, verdictOfCache } from './cache-clients.ts';
 import { seenClusters } from './cache-clusters.ts';
-import { todoOf } from './cache-todo.ts';
+import { adviceOf } from './cache-todo.ts';
 import { type CacheReading, type CacheRegion, isEdited, regionInUse } from './read-cache.ts';
 
 /** The state of a cache for people: who can write, what to do, and one line for each Region. Pure. */
 export const cacheStatusLines = (reading: CacheReading, flags: string): readonly Line[] => {
-  const { name, follows, regions } = reading;
-  const { state, line: detail, todos } = leadOf(reading, flags);
+  const { name, deployment, regions } = reading;
   const head = ['REGION', 'CLUSTER', 'PARAMETER POINTS TO', 'NEWEST BACKUP', 'LAST RESTORE TEST'];
   const rows = regions.map((each) => rowOf(each, reading));
   return [
-    [
-      { text: name, style: 'strong' },
-      '  ',
-      hang,
-      {
-        text: detail,
-        style: follows ? undefined : availabilityStyles[state],
-        of: outageOf(reading) && { state, line: detail },
-      },
-    ],
-    ...todos.map((todo) => `  ${todo}`),
+    ...leadLines(name, leadOfCache(reading, flags), deployment),
     ...abroadLines(reading, flags),
     '',
     ...table(head, rows).map(indented),
@@ -43,18 +32,21 @@ export const cacheStatusLines = (reading: CacheReading, flags: string): readonly
   ];
 };
 
-const leadOf = (reading: CacheReading, flags: string): Lead => {
-  const { state, detail: line } = clientsOfCache(reading);
+/** The first lines. Pure. */
+export const leadOfCache = (reading: CacheReading, flags: string): Lead => {
   const subject = { ...reading, inUse: regionInUse(reading.regions) };
-  return leadWith({ state, line, todo: todoOf(reading, flags) }, subject, { flags, config: reading.deployment });
+  return statusLead({ ...verdictOfCache(reading), ...adviceOf(reading, flags) }, subject, {
+    flags,
+    config: reading.deployment,
+  });
 };
 
 /** Whether the exit status of `gdf status` is 0 for this cache. Pure. */
 export const isCacheWell = (reading: CacheReading): boolean => isCacheServed(reading) && doAllFollow(reading.services);
 
-/** No check sees an application that cannot reach the Region of its cache. */
+/** These follow the warning of a missing path. No check sees an application that cannot reach its cache. */
 const abroadLines = (reading: CacheReading, flags: string): readonly Line[] => {
-  const { deployment, name, cache, regions } = reading;
+  const { name, cache, regions } = reading;
   const { home } = cache;
   const atHome = seenClusters(reading).filter(({ region }) => region === home);
   const command = (how: string): string => `${gdf} restore ${name} ${how} --region ${home} --dry-run${flags}`;
@@ -64,17 +56,14 @@ const abroadLines = (reading: CacheReading, flags: string): readonly Line[] => {
     : atHome.some(isFree) && cache.restore[home]
       ? [`  If yours cannot, see how to go home: ${command('--fresh')}`]
       : [];
-  return pathLines(cache, { from: home, to: regionInUse(regions) ?? home }).flatMap((line) => [
-    `  ${print(deployment, line)}`,
-    ...waysHome,
-  ]);
+  return namesPath(cache, { from: home, to: regionInUse(regions) ?? home }) ? [] : waysHome;
 };
 
 /** For the last line of `gdf status`. The clients of a datastore's copy count with that datastore. Pure. */
 export const cacheSummary = (reading: CacheReading): Summary => ({
   name: reading.name,
-  state: reading.follows === undefined ? leadOf(reading, '').state : 'served',
-  hasTodo: !leadOf(reading, '').todos.includes(nothingToDo),
+  ...leadOfCache(reading, ''),
+  ...(reading.follows !== undefined && { state: 'served' }),
 });
 
 const rowOf = (read: CacheRegion, { cache, now }: CacheReading): readonly Piece[] => {

@@ -1,21 +1,25 @@
-import { nothingToDo } from '../../functions/advice/words.ts';
-import type { RestoreExecution } from '../../functions/backup-ports.ts';
 import type { CacheOutage, CacheStep } from '../../functions/backups/advice/next-step.ts';
 import { isWorthResuming, nextCacheStep } from '../../functions/backups/advice/next-step.ts';
 import type { SeenCluster } from '../../functions/backups/advice/refuges.ts';
-import { awaitCluster, endRefusal, onProblem, runLine } from '../../functions/backups/advice/words.ts';
+import {
+  afterDeletion,
+  inTheWayLine,
+  onProblem,
+  runLine,
+  stayLine,
+  wordsOfStep,
+} from '../../functions/backups/advice/words.ts';
 import { isUsable } from '../../functions/backups/catalog.ts';
-import { lastingObstacles, pathLines } from '../../functions/backups/checks/refuge.ts';
+import { lastingObstacles } from '../../functions/backups/checks/refuge.ts';
 import { clusterOf, idIfNeeded, isSame } from '../../functions/backups/clusters.ts';
-import { print } from '../../functions/contract/advice.ts';
+import type { Move } from '../../functions/contract/page.ts';
 import type { InUse } from '../../functions/contract/restore.ts';
-import { noHelpLine } from '../../functions/health/service-reach.ts';
+import { namesPath } from '../../functions/paging/lead/reach.ts';
 import { optionsOf } from '../../functions/paging/pages/gdf-command.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { dateOf } from '../../functions/shared/time.ts';
 import { lookAgain } from '../look-again.ts';
 import { gdf } from '../programs.ts';
-import { seenOf } from '../services/service-status.ts';
 import { clientsOfCache, differencesIn, isCacheServed, judgeCache, lossOf, outageOf } from './cache-clients.ts';
 import { clusterInUse, refugeFor, seenClusters, viewOf } from './cache-clusters.ts';
 import { cacheReadiness } from './cache-readiness.ts';
@@ -23,23 +27,29 @@ import { type CacheReading, type CacheRegion, isEdited, isUnwatched, regionInUse
 
 /**
  * The next step for a cache. A restore loses writes, so it is advised only for a noted outage, and only in a Region
- * that gdf has read. "Nothing to do" needs every read. Pure.
+ * that gdf has read. `todos` is empty only after every read. Pure.
  */
-export const todoOf = (reading: CacheReading, flags: string): string => {
+export const adviceOf = (reading: CacheReading, flags: string): Advised => {
   const command = (verb: string): string => `${gdf} ${verb} ${reading.name}${flags}`;
   const unread = `Not everything in ${unreadAmong(reading.regions).join(' and ')} could be read. ${lookAgain(`status ${reading.name}`, flags)}`;
   const words = { command, unread, hindered: `A restore would not work. See why: ${command('ready')}` };
   const inUse = judgeCache(reading);
   if (inUse && outageOf(reading)) return inOutage({ ...reading, inUse }, words);
-  if (reading.run) return awaitRun(reading, words);
+  if (reading.run) return { todos: [`${runLine(reading.run)} Wait for it. To see it: ${command('history')}`] };
   // A cluster may take writes for minutes after its deletion has begun.
   const used = reading.follows === undefined ? clusterInUse(reading) : undefined;
   const isDeleting = used && viewOf(reading, used)?.status === 'deleting';
-  return isDeleting ? afterDeletion(used.region, words) : withoutOutage(reading, words);
+  if (isDeleting) return { todos: [`${afterDeletion(used)} To choose one: ${command('backups')}`] };
+  return { todos: [withoutOutage(reading, words) ?? []].flat() };
 };
 
-const awaitRun = ({ run }: CacheReading, { command }: Words): string =>
-  `${run && runLine(run)} Wait for it. To see it: ${command('history')}`;
+interface Advised {
+  readonly todos: readonly string[];
+  /** Set in an outage. */
+  readonly step?: CacheStep;
+  /** The move that the step offers. */
+  readonly move?: Move | undefined;
+}
 
 interface Words {
   readonly command: (verb: string) => string;
@@ -49,50 +59,77 @@ interface Words {
 
 type InOutage = CacheReading & { readonly inUse: InUse };
 
-const inOutage = (reading: InOutage, words: Words): string => {
-  const { command, unread, hindered } = words;
-  const { region: there, refusal } = reading.inUse;
-  const { cache, deployment, inUse } = reading;
-  const seen = refugeFor(reading, { ...clusterOf(cache, inUse), condition: inUse.condition });
-  const refuge = seen.region;
-  const compare = optionsOf({ existing: true, region: refuge, clusterId: idIfNeeded(cache, seen), dryRun: true });
-  const step = nextCacheStep(outageIn(reading, seen));
-  const to = (step === 'ResumeRestore' && reading.stopped?.region) || refuge;
-  const path = pathLines(cache, { from: there, to })
-    .map((line) => `${print(deployment, line)} `)
-    .join('');
-  const mayStay = path !== '' && inUse.condition === 'dead' && cache.restore[there] !== undefined;
-  const staying = mayStay
-    ? `If yours cannot, check a restore in ${there} (${command('restore')} --region ${there} --dry-run). `
-    : '';
-  const sentences: Readonly<Record<CacheStep, string>> = {
-    EndRefusal: endRefusal(refusal, cache),
-    AwaitRun: awaitRun(reading, words),
-    AwaitCluster: awaitCluster(there),
-    ChooseBackup: afterDeletion(there, words),
-    ReadRefuge: unread,
-    ResumeRestore: reading.stopped
-      ? resumeStopped(reading.stopped, words)
-      : `ElastiCache is creating the cluster in ${refuge}, but no run is seen. To continue: ${command('restore')}`,
-    CompareClusters: `If that lasts, see what ${seen.id} in ${refuge} holds: ${command('restore')} ${compare.join(' ')}`,
-    ConfigureRestore: hindered,
-    ClearRefuge: `${seen.id} is ${valueIfAnswered(seen.found)?.status}, and has the id that a restore needs. See what to do: ${command('restore')} --region ${refuge} --dry-run`,
-    CorrectFindings: hindered,
-    Restore: `${staying}If that lasts, restore it${path && ` in ${refuge}`}: ${command('restore')}`,
+const inOutage = (reading: InOutage, words: Words): Advised => {
+  const { cache, inUse: judged, stopped } = reading;
+  const inUse = clusterOf(cache, judged);
+  const target = refugeFor(reading, { ...inUse, condition: judged.condition });
+  const step = nextCacheStep(outageIn(reading, target));
+  const isUnseen = judged.condition === 'unseen';
+  const todo = wordsOfStep(step, {
+    cache,
+    inUse,
+    target,
+    refusal: judged.refusal,
+    stoppedIn: stopped?.region,
+    isUnseen,
+  });
+  const to = (step === 'ResumeRestore' && stopped?.region) || target.region;
+  const move = { stage: 'offered', from: inUse.region, to } as const;
+  const mayStay = step === 'Restore' && !namesPath(cache, move) && !isUnseen && cache.restore[move.from] !== undefined;
+  return {
+    step,
+    todos: [
+      [todo, howTo(step, { reading, target }, words) ?? []].flat().join(' '),
+      ...(mayStay
+        ? [`${stayLine(move)} To check that: ${words.command('restore')} --region ${move.from} --dry-run`]
+        : []),
+    ],
+    move: movingSteps.includes(step) ? move : undefined,
   };
-  const warning = noHelpLine(cache, { to, ...seenOf(reading.services) });
-  return `${movingSteps.includes(step) ? `${warning ? `${warning} ` : ''}${path}` : ''}${sentences[step]}`;
 };
 
-const afterDeletion = (region: string, { command }: Words): string =>
-  `Somebody has deleted the cluster. Once it is gone, restore a backup by its name in ${region}. To choose one: ${command('backups')}`;
+/** What to type for a step. */
+const howTo = (
+  step: CacheStep,
+  { reading: { cache, run, stopped }, target }: { readonly reading: InOutage; readonly target: SeenCluster },
+  { command, unread }: Words,
+): string | undefined => {
+  const restore = (options = {}): string => [command('restore'), ...optionsOf(options)].join(' ');
+  const { region, id, found } = target;
+  switch (step) {
+    case 'AwaitRun':
+      return `${run && runLine(run)} To see it: ${command('history')}`;
+    case 'ChooseBackup':
+      return `To choose one: ${command('backups')}`;
+    case 'ReadRefuge':
+      return unread;
+    // The same request continues a restore. Another one may restore another backup.
+    case 'ResumeRestore':
+      return stopped
+        ? `Somebody has stopped it. To continue: ${restore({ region: stopped.region, ...stopped.asked })}`
+        : `ElastiCache is creating its cluster, but no run is seen. To continue: ${restore()}`;
+    case 'CompareClusters':
+      return `To see that: ${restore({ existing: true, region, clusterId: idIfNeeded(cache, target), dryRun: true })}`;
+    case 'ConfigureRestore':
+    case 'CorrectFindings':
+      return `To see what it needs: ${command('ready')}`;
+    case 'ClearRefuge':
+      return `${inTheWayLine(id, valueIfAnswered(found)?.status)} See what to do: ${restore({ region, dryRun: true })}`;
+    case 'Restore':
+      return `To do that: ${restore()}`;
+    default:
+      return undefined;
+  }
+};
 
 /** The steps whose command may lead the clients to the other Region. */
-const movingSteps: readonly CacheStep[] = ['ResumeRestore', 'CompareClusters', 'Restore'];
-
-/** The same request continues it. Another one may restore another backup. */
-const resumeStopped = ({ region, asked }: RestoreExecution, { command }: Words): string =>
-  `Somebody has stopped a restore in ${region}. If the outage lasts, continue it: ${[command('restore'), ...optionsOf({ region, ...asked })].join(' ')}`;
+const movingSteps: readonly CacheStep[] = [
+  'ResumeRestore',
+  'CompareClusters',
+  'ClearRefuge',
+  'CorrectFindings',
+  'Restore',
+];
 
 const outageIn = ({ cache, regions, run, stopped, inUse }: InOutage, seen: SeenCluster): CacheOutage => {
   const [refuge] = regions
@@ -119,7 +156,7 @@ const refugeIn = ({ cluster, published, backup, notes }: CacheRegion): CacheOuta
   return { status: cluster.value?.status, isConfigured: backup !== undefined, isHindered };
 };
 
-const withoutOutage = (reading: CacheReading, { command, unread, hindered }: Words): string => {
+const withoutOutage = (reading: CacheReading, { command, unread, hindered }: Words): string | undefined => {
   const { regions, now } = reading;
   const loss = lossOf(reading);
   if (loss)
@@ -145,7 +182,7 @@ const withoutOutage = (reading: CacheReading, { command, unread, hindered }: Wor
   const open = findings.find(({ pagedAt, reason }) => pagedAt || reason === 'backup-age');
   if (open) return `${open.reason} is open. See what to do: ${command('ready')}`;
   const untested = readiness.find((each) => each.findings.some(({ reason }) => reason === 'RestoreUntested'));
-  if (!untested) return nothingToDo;
+  if (!untested) return undefined;
   const inUse = clusterInUse(reading);
   const unused = seenClusters(reading).find(
     (each) => each.region === untested.region && valueIfAnswered(each.found) && !isSame(inUse, each),

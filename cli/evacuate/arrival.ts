@@ -4,8 +4,7 @@ import { theDatastore } from '../datastores.ts';
 import { paced, pause } from '../in-turns.ts';
 import { doAllFollow } from '../services/service-status.ts';
 import type { Session } from '../session.ts';
-import type { Clients } from '../status/client-state.ts';
-import { clientsOf, ofRecord } from '../status/clients.ts';
+import { type Clients, clientsOf, ofRecord } from '../status/clients.ts';
 import { readStatus, type Status } from '../status/read-status.ts';
 import { hasLeft, primariesIn } from './datastore-state.ts';
 

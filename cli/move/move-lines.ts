@@ -1,19 +1,17 @@
 import { adoptionLine } from '../../functions/backups/advice/words.ts';
 import { describePass, isWarning } from '../../functions/backups/checks/findings.ts';
-import { pathLines } from '../../functions/backups/checks/refuge.ts';
 import { besideOf } from '../../functions/backups/clusters.ts';
 import { deletionWithSnapshot } from '../../functions/backups/deletion.ts';
 import { lostSettings } from '../../functions/backups/restore/create-cluster-request.ts';
+import { type Advice, stating } from '../../functions/contract/advice.ts';
 import { hasServices } from '../../functions/contract/ecs-services.ts';
 import type { Restoration, RestoreReport } from '../../functions/contract/restore.ts';
-import { noHelpLine } from '../../functions/health/service-reach.ts';
-import { holdApplies } from '../../functions/paging/pages/after-move.ts';
-import { onlyAfterRestart } from '../../functions/paging/pages/applications.ts';
+import { type Lead, leadOf } from '../../functions/paging/lead/lead.ts';
 import { gdfCommand } from '../../functions/paging/pages/gdf-command.ts';
 import { ended } from '../../functions/shared/sentence.ts';
 import { storedAdvice } from '../../functions/shared/stored-advice.ts';
 import { dateOf } from '../../functions/shared/time.ts';
-import { shownIn, typedIn } from '../audience.ts';
+import { typedIn } from '../audience.ts';
 import { viewOf } from '../caches/cache-clusters.ts';
 import type { CacheReading } from '../caches/read-cache.ts';
 import { pageLines } from '../runs/page-lines.ts';
@@ -33,6 +31,7 @@ export const planned = (
   const { now } = reading;
   const beside = from.region === to.region ? undefined : besideOf(cache, to);
   const older = beside && viewOf(reading, beside) ? [beside] : [];
+  const { warnings, notes } = caveatsOf(move, 'offered');
   const lost = manifest && order ? lostSettings(manifest, order) : [];
   // The new backup will have the present layout, and its copy is awaited.
   const found = findings.filter(({ subject }) => !['layout', 'newerBackup'].includes(subject));
@@ -41,11 +40,11 @@ export const planned = (
     summary: `Dry run: ${found.some(isWarning) ? 'the move would start, but read the warnings' : 'nothing was found against the move'}. Nothing changed.`,
     facts: [
       `The move backs up ${from.id} in ${from.region}, restores that as ${to.id} in ${to.region}${order?.nodeType ? ` on ${order.nodeType}` : ''}, and moves the clients there.`,
-      ...[noHelpLine(cache, { to: to.region }) ?? []].flat(),
-      ...pathLines(cache, { from: from.region, to: to.region }),
+      ...warnings,
       ...older.map(({ id }) => `${id} stays as it is, and the move takes none of its keys.`),
       'What clients write after the snapshot is lost. To lose nothing, stop your writers until they have moved.',
-      ...(hasServices(cache) ? [`${onlyAfterRestart} What they write until then is lost too.`] : []),
+      ...notes,
+      ...(hasServices(cache) ? ['What they write until then is lost too.'] : []),
       ...(lost.length > 0 ? [`The restored cluster lacks what the cache had: ${lost.join(', ')}.`] : []),
       ...found.map(({ detail }) => storedAdvice(ended(detail))),
       ...(lastPass ? [`A restore test ${describePass(lastPass, now)}.`] : []),
@@ -67,6 +66,8 @@ export const moved = (move: Move, { backup, dataFrom, report, reading }: Arrival
   const { degraded, endpoint, closedAt } = report;
   const { name, cache, from, to } = move;
   const { id } = from;
+  const restart = `${degraded.length > 0 ? 'When a page says that the record follows, restart' : 'Restart'} the clients that keep their connections: they still use ${id}. Then start the writers that you stopped.`;
+  const { warnings, notes } = caveatsOf(move, 'done', [stating('RestartClients', restart)]);
   // Clients of a DNS record that has not followed still use the old cluster.
   const isUnused = degraded.length === 0 && viewOf(reading, from)?.globalReplicationGroupId === undefined;
   const deletion: Offer = [
@@ -78,12 +79,14 @@ export const moved = (move: Move, { backup, dataFrom, report, reading }: Arrival
     summary: `${name} has moved to ${placeIn(move, to)}, with the data of ${dateOf(dataFrom)}. ${leftToDo}`,
     facts: [
       `The parameter points to ${endpoint}.`,
-      ...pathLines(cache, { from: from.region, to: to.region }),
+      ...warnings,
       ...degraded.map((each) => `Not done: ${ended(each)} Clients of the DNS record still use ${id}.`),
       `What clients wrote to ${id} after the backup ${backup} has not moved.`,
-      `${degraded.length > 0 ? 'When a page says that the record follows, restart' : 'Restart'} the clients that keep their connections: they still use ${id}. Then start the writers that you stopped.`,
-      ...(hasServices(cache) ? [`${onlyAfterRestart} Until then they write to ${id}.`] : []),
-      holdApplies,
+      restart,
+      ...(hasServices(cache)
+        ? [`The listed ECS services write to ${id} until their restart, which takes minutes.`]
+        : []),
+      ...notes,
       adoptionLine(to.id),
     ],
     offers: [...(isUnused ? [deletion] : []), ['To see what the next restore needs', gdfCommand('ready', name)]],
@@ -91,10 +94,17 @@ export const moved = (move: Move, { backup, dataFrom, report, reading }: Arrival
 };
 
 /** A move that has stopped offers the way on, so it needs the warning of its plan too. Pure. */
-export const withPathWarning = ({ cache, from, to }: Move, ending: Ending): Ending =>
+export const withPathWarning = (move: Move, ending: Ending): Ending =>
   isWell(ending.outcome) || !ending.offers?.length
     ? ending
-    : { ...ending, facts: [...(ending.facts ?? []), ...pathLines(cache, { from: from.region, to: to.region })] };
+    : { ...ending, facts: [...(ending.facts ?? []), ...caveatsOf(move, 'offered').warnings] };
+
+/** A move prints no page of its own, but has the same caveats. */
+const caveatsOf = ({ name, cache, from, to }: Move, stage: 'offered' | 'done', todos?: readonly Advice[]): Lead =>
+  leadOf(
+    { datastore: name, clients: { state: 'unchecked' }, todos, move: { stage, from: from.region, to: to.region } },
+    cache,
+  );
 
 /** The end of a move for people. What stopped it comes before the way on. Pure. */
 export const endingLines = (
@@ -103,7 +113,7 @@ export const endingLines = (
 ): readonly Line[] => {
   const verdict: readonly Line[] = ['', { text: summary, style: styles[outcome] }];
   const rest = [
-    ...(facts.length > 0 ? ['', ...facts.map((fact) => shownIn(session, fact))] : []),
+    ...(facts.length > 0 ? ['', ...facts.map((fact) => typedIn(session, fact))] : []),
     ...offers.flatMap(([why, command]) => ['', `${why}:`, `  ${typedIn(session, command)}`]),
   ];
   return [

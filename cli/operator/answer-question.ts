@@ -1,9 +1,9 @@
 import { questionsThrough } from '../../functions/aws/questions.ts';
 import { taskAnswerOf, whyNotSecondPerson } from '../../functions/decision/answer.ts';
 import { deadlineOf } from '../../functions/paging/deadline.ts';
+import { gameDayLines } from '../../functions/paging/lead/game-day.ts';
+import { clientsLine } from '../../functions/paging/lead/lead.ts';
 import { questionPage, whatToAnswer } from '../../functions/paging/pages/approval.ts';
-import { gameDayLines } from '../../functions/paging/pages/game-day-lines.ts';
-import { clientsLine } from '../../functions/paging/pages/lines.ts';
 import { membersNamed, theDatastore } from '../datastores.ts';
 import { changed } from '../failure.ts';
 import { gdf } from '../programs.ts';
@@ -42,7 +42,7 @@ export const answerQuestion = async (session: Session, answer: Answer, name: str
   if (!answer.dryRun) {
     checkAnswerable(answer.yes);
     // The first line may have scrolled away.
-    const despite = !answer.decline && question.clients.state === 'served' ? ', although clients can write now' : '';
+    const despite = !answer.decline && question.clients.state === 'served' ? ', although the cache accepts writes' : '';
     if (!answer.yes) await confirm(`You will ${verb} as ${answer.by}${despite}.`, datastore);
     await sendAnswer(session, question, answer);
   }

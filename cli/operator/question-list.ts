@@ -1,7 +1,7 @@
 import { whyNotSecondPerson } from '../../functions/decision/answer.ts';
 import { whoCanWrite } from '../../functions/health/availability.ts';
 import { signsOf } from '../../functions/health/signs.ts';
-import { gameDayLines } from '../../functions/paging/pages/game-day-lines.ts';
+import { gameDayLines } from '../../functions/paging/lead/game-day.ts';
 import { riskLines } from '../../functions/paging/pages/lines.ts';
 import { isStandIn, standInLine } from '../../functions/paging/pages/stand-in.ts';
 import { inSeconds } from '../../functions/shared/time.ts';

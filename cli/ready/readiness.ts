@@ -1,8 +1,8 @@
 import type { Audience } from '../../functions/contract/advice.ts';
 import type { Obstacle } from '../../functions/contract/journal.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { onDenial } from '../../functions/paging/pages/page.ts';
 import { sectionOf } from '../../functions/problems/problem.ts';
+import { onDenial } from '../../functions/shared/denial.ts';
 import { whereToRead } from '../audience.ts';
 import { type Line, timeText } from '../text.ts';
 

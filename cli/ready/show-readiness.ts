@@ -133,11 +133,12 @@ const isDoubtedByRegions = (status: Status): boolean =>
   status.availability.state !== 'served' && nextStep(factsOfStatus(status)).code !== 'LookAgain';
 
 /** The lines of each Region say what these steps say. */
-const saidAbove: readonly StepCode[] = ['Nothing', 'Correct', 'WatchObstacle', 'AwaitReadiness', 'CheckReconcile'];
+const saidAbove: readonly StepCode[] = ['Correct', 'WatchObstacle', 'AwaitReadiness', 'CheckReconcile'];
 
 /** What `gdf status` begins with, if it adds to the findings. */
 const nowLines = (status: Status, hints: Hints): readonly Line[] => {
   const todo = todoOf(status, hints);
+  if (todo === undefined) return [];
   if (isInOutage(status)) return [{ text: `${status.name}: ${clientsOf(status).line}`, style: 'bad' }, `  ${todo}`];
   const isSaid = saidAbove.includes(nextStep(factsOfStatus(status)).code);
   return isSaid ? [] : [{ text: `${status.name}: ${todo}`, style: 'warn' }];
@@ -178,7 +179,10 @@ export const readinessLines = (
   const shown = findings.map((each) => findingOf(each, print(config, describeFinding(each))));
   const all = unwatched ? [alarmFinding(unwatched, region), ...shown] : shown;
   const heading: Conclusion = isCheckOverdue(checkedAt, Date.now())
-    ? { state: 'unconfirmed', text: `not checked since ${timeText(checkedAt, Date.now())}. See the log of Reconcile` }
+    ? {
+        state: 'unconfirmed',
+        text: `not checked since ${timeText(checkedAt, Date.now())}. Reconcile skips these checks in an outage. Otherwise see its log`,
+      }
     : checked(checkedAt, all.length === 0 && !unreadAlarms);
   return rowLines(config, { where, ...heading, notes, findings: all });
 };

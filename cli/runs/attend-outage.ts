@@ -6,7 +6,7 @@ import { type GameDay, GameDayState, type HeldOutage } from '../../functions/con
 import { knownParts } from '../../functions/contract/known-parts.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { isPausing } from '../../functions/paging/pages/game-day-lines.ts';
+import { isPausing } from '../../functions/paging/lead/game-day.ts';
 import { messageOf } from '../../functions/shared/errors.ts';
 import { askInTime } from '../aws/reach-aws.ts';
 import { reconcileVariables } from '../aws/reconcile-variables.ts';

@@ -1,23 +1,22 @@
 import type { Advice } from '../../functions/contract/advice.ts';
-import { withApplications } from '../../functions/paging/pages/applications.ts';
+import { composePage } from '../../functions/paging/pages/compose.ts';
 import { commandOf } from '../../functions/paging/pages/gdf-command.ts';
-import { clientsLine } from '../../functions/paging/pages/lines.ts';
-import { onDenial, type Page, withReplicaAdvice } from '../../functions/paging/pages/page.ts';
+import type { Page } from '../../functions/paging/pages/page.ts';
 import { type Reader, typedIn, whereToRead } from '../audience.ts';
 import type { Session } from '../session.ts';
 import type { Line } from '../text.ts';
 
 /** The lines of a page for the terminal. The requests in it are shown as gdf commands. Pure. */
 export const pageLines = (given: Page, session: Reader & Pick<Session, 'config'>): readonly Line[] => {
-  const page = withReplicaAdvice(withApplications(given, session.config));
-  const { clients, todo, details = [], requests = [], commands = [], execution } = page;
+  const page = composePage(given, session.config);
+  const { line, denial, todo, details = [], requests = [], commands, execution } = page;
   // People paste the commands within sentences too. Without its options, one from a sandbox would go to AWS.
   const shown = (text: Advice): string => typedIn(session, text);
   const offer = (why: Advice, command: Advice): string[] => ['', `${shown(why)}:`, `  ${shown(command)}`];
   const facts = [...page.facts, ...details];
   return [
-    { text: clientsLine(clients), style: 'strong', of: page },
-    ...[...onDenial(facts), todo].map((text) => ({ text: shown(text), style: 'strong' as const })),
+    { text: line, style: 'strong', of: page },
+    ...[...denial, todo].map((text) => ({ text: shown(text), style: 'strong' as const })),
     '',
     ...facts.map(shown),
     ...requests.flatMap((request) => offer(request.why, commandOf(request))),

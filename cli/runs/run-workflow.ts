@@ -1,7 +1,6 @@
 import type { Advice } from '../../functions/contract/advice.ts';
-import { noVerdict } from '../../functions/contract/availability.ts';
 import type { Config } from '../../functions/contract/config.ts';
-import { clientsLine } from '../../functions/paging/pages/lines.ts';
+import { clientsLine } from '../../functions/paging/lead/lead.ts';
 import type { Page } from '../../functions/paging/pages/page.ts';
 import { errorMessage, remedyOf } from '../../functions/shared/errors.ts';
 import { storedAdvice } from '../../functions/shared/stored-advice.ts';
@@ -110,7 +109,7 @@ export const failedPage = ({ flags }: Pick<Session, 'flags'>, { arn, end }: Ende
     kind: 'failed',
     datastore: undefined,
     region: arn.split(':')[3] ?? '',
-    clients: noVerdict(`Whether clients can write was not checked: see ${gdf} status${flags}`),
+    clients: { state: 'unchecked', detail: `\`${gdf} status${flags}\` shows it` },
     todo: remedyOf(error.Error) ?? 'Read the cause below, and the history of the execution.',
     facts: [storedAdvice(`${error.Error}: ${errorMessage(error)}`)],
     execution: arn,

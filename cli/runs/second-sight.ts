@@ -1,11 +1,10 @@
 import { hasItsData } from '../../functions/backups/advice/condition.ts';
 import { endRefusal } from '../../functions/backups/advice/words.ts';
 import { advice, machineName, stating } from '../../functions/contract/advice.ts';
-import { noVerdict } from '../../functions/contract/availability.ts';
 import { knownParts } from '../../functions/contract/known-parts.ts';
 import { names } from '../../functions/contract/names.ts';
 import { type InUse, RestoreReport } from '../../functions/contract/restore.ts';
-import { clientsLine } from '../../functions/paging/pages/lines.ts';
+import { composePage } from '../../functions/paging/pages/compose.ts';
 import type { Page } from '../../functions/paging/pages/page.ts';
 import { storedAdvice } from '../../functions/shared/stored-advice.ts';
 import { shownIn } from '../audience.ts';
@@ -28,16 +27,16 @@ export const secondSightPage = (
   { report, seen }: { readonly report: RestoreReport; readonly seen: InUse },
 ): Page => {
   const { cache, region, asked, inUse, notes, obstacles } = report;
-  const clients = noVerdict(
-    `gdf sees that the cache in ${seen.region} has its data: ${seen.detail}. The run in ${region} does not see that.`,
-  );
+  const summary = `gdf sees that the cache in ${seen.region} has its data: ${seen.detail}. The run in ${region} does not see that.`;
+  const sight = { clients: { state: 'unchecked' }, summary } as const;
   if (asked?.existing)
-    return { ...page, clients, facts: [`Clients that move lose what only ${seen.region} holds.`, ...page.facts] };
-  if (asked?.keepClients || obstacles.length > 0) return { ...page, clients, todo: stating('SeenByGdf', page.todo) };
+    return { ...page, ...sight, facts: [`Clients that move lose what only ${seen.region} holds.`, ...page.facts] };
+  if (asked?.keepClients || obstacles.length > 0)
+    return { ...page, ...sight, todo: page.todo && stating('SeenByGdf', page.todo) };
   const why = `To create the cluster all the same, if clients cannot reach ${seen.region}`;
   return {
     ...page,
-    clients,
+    ...sight,
     todo:
       seen.condition === 'refusing'
         ? endRefusal(seen.refusal, report)
@@ -71,7 +70,8 @@ export const withSecondSight = (workflow: Plan['workflow'], sight: InUse | undef
       const [page, more] = [await workflow.pageOf(session, run), beyond(run)];
       // The JSON is the run's own output, which cannot say why gdf stops.
       const shown = more ? secondSightPage(page, more) : page;
-      if (more && session.output === 'json') terminal.say(clientsLine(shown.clients), shownIn(session, shown.todo));
+      const { line, todo } = composePage(shown, session.config);
+      if (more && session.output === 'json') terminal.say(line, shownIn(session, todo));
       return shown;
     },
   };

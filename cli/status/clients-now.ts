@@ -3,6 +3,7 @@ import type { ProbeMemory } from '../../functions/contract/journal.ts';
 import { lastMovedAt } from '../../functions/decision/heartbeat.ts';
 import { type Availability, whoCanWrite } from '../../functions/health/availability.ts';
 import { type RegionReport, signsOfProbes } from '../../functions/health/signs-of-probes.ts';
+import { clientsLine } from '../../functions/paging/lead/lead.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import type { Named } from '../datastores.ts';
 import { pause } from '../in-turns.ts';
@@ -81,8 +82,8 @@ export const servedLines = (
   { datastore, target }: { readonly datastore: string; readonly target: string },
   clients: ClientsNow,
 ): readonly Line[] => {
-  const { primary, detail } = clients;
+  const { primary } = clients;
   if (primary === undefined) return [];
   const risk = primary === target ? '' : ` If ${target} takes over, the writes that have not reached it are lost.`;
-  return [{ text: `Clients of ${datastore} can write now: ${detail}.${risk}`, style: 'warn', of: clients }];
+  return [{ text: `${datastore}: ${clientsLine(clients)}${risk}`, style: 'warn', of: clients }];
 };

@@ -1,4 +1,3 @@
-import { nothingToDo } from '../../functions/advice/words.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { subjectsNamed } from '../caches/read-cache.ts';
 import { statusOfCaches } from '../caches/show-caches.ts';
@@ -11,8 +10,8 @@ import { isLagCurrent } from './lag.ts';
 import { openProblemsIn } from './open-problems.ts';
 import { type RegionReading, roleOf } from './read-region.ts';
 import { readStatus, type Status } from './read-status.ts';
-import { leadOf, statusLines } from './status-lines.ts';
-import { type Summary, statusVerdict } from './verdict.ts';
+import { leadOfStatus, statusLines } from './status-lines.ts';
+import { statusVerdict } from './verdict.ts';
 
 /**
  * Returns a function that reads and prints the state of one datastore, or of all. Its result is the exit status: 1 if
@@ -40,14 +39,15 @@ export const showStatus = async (
     terminal.print(...blocks.flatMap((lines, index) => (index > 0 ? ['', ...lines] : lines)));
     terminal.say(...new Set([...found.flatMap((status) => failuresIn(session, status)), ...backedUp.failures]));
     if (blocks.length > 1)
-      terminal.print('', statusVerdict([...found.map((each) => summaryOf(each, session)), ...backedUp.summaries]));
+      terminal.print(
+        '',
+        statusVerdict([
+          ...found.map((each) => ({ name: each.name, ...leadOfStatus(each, session) })),
+          ...backedUp.summaries,
+        ]),
+      );
     return backedUp.isWell && found.every(isWell) ? 0 : 1;
   };
-};
-
-const summaryOf = (status: Status, session: Session): Summary => {
-  const { state, todos } = leadOf(status, session);
-  return { name: status.name, state, hasTodo: !todos.includes(nothingToDo) };
 };
 
 const isWell = (status: Status): boolean => canAllWrite(status) && doAllFollow(status.services);

@@ -1,23 +1,23 @@
-import { nothingToDo } from '../../functions/advice/words.ts';
-import { noVerdict } from '../../functions/contract/availability.ts';
 import { type Incident, type Intent, isPromotion } from '../../functions/contract/journal.ts';
 import { deadlineOf } from '../../functions/paging/deadline.ts';
-import { gameDayLines } from '../../functions/paging/pages/game-day-lines.ts';
+import { gameDayLines } from '../../functions/paging/lead/game-day.ts';
+import type { Lead } from '../../functions/paging/lead/lead.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import { pendingQuestion } from '../../functions/reconcile/question.ts';
 import { isDenial, valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { sameEpoch } from '../../functions/shared/epoch.ts';
 import { mayAct } from '../../functions/state/automation-switch.ts';
-import { highestOf, isGarbled } from '../../functions/state/published-parameter.ts';
+import { isGarbled } from '../../functions/state/published-parameter.ts';
 import { whereToRead } from '../audience.ts';
 import { onOtherConfiguration } from '../deployed.ts';
 import { switchText } from '../operator/switch-text.ts';
-import { doAllFollow, type Lead, leadWith, serviceLines } from '../services/service-status.ts';
+import { serviceLines } from '../services/service-status.ts';
 import { flagText } from '../takeover/flag-status.ts';
-import { availabilityStyles, columns, hang, indented, type Line, type Piece, table, timeText } from '../text.ts';
+import { columns, indented, type Line, type Piece, table, timeText } from '../text.ts';
 import { gameDayLine } from '../under-way/game-day.ts';
-import { clientsOf, highestPublishedIn, primariesIn } from './clients.ts';
+import { highestPublishedIn, primariesIn, verdictOf } from './clients.ts';
 import { lagText } from './lag.ts';
+import { leadLines, statusLead } from './lead.ts';
 import { cooldownEnd, openProblemsIn } from './open-problems.ts';
 import { type RegionReading, roleOf } from './read-region.ts';
 import { regionBehind, type Status } from './read-status.ts';
@@ -27,19 +27,8 @@ type Row = readonly Piece[];
 
 /** The state of a datastore for people: who can write, what to do, and one line for each Region. Pure. */
 export const statusLines = (status: Status, hints: Hints): readonly Line[] => {
-  const { state, line, todos } = leadOf(status, hints);
   return [
-    [
-      { text: status.name, style: 'strong' },
-      '  ',
-      hang,
-      {
-        text: line,
-        style: availabilityStyles[state],
-        of: doAllFollow(status.services) || state !== 'unknown' ? status.availability : noVerdict(line),
-      },
-    ],
-    ...todos.map((todo) => indented({ text: todo, style: todo === nothingToDo ? undefined : 'strong' })),
+    ...leadLines(status.name, leadOfStatus(status, hints), hints.config),
     ...[...onGameDay(status), ...onPrimaries(status), ...onDeployment(status)].map((text) => indented(warning(text))),
     '',
     ...table(
@@ -61,13 +50,10 @@ export const statusLines = (status: Status, hints: Hints): readonly Line[] => {
 };
 
 /** The first lines. Pure. */
-export const leadOf = (status: Status, hints: Hints): Lead => {
-  const inUse = highestOf(status.regions.map(({ published }) => valueIfAnswered(published)))?.primaryRegion;
-  return leadWith(
-    { ...clientsOf(status), todo: todoOf(status, hints) },
-    { ...status, cache: status.datastore, inUse, canSwitchOver: true },
-    hints,
-  );
+export const leadOfStatus = (status: Status, hints: Hints): Lead => {
+  const inUse = highestPublishedIn(status.regions)?.primaryRegion;
+  const found = { clients: verdictOf(status), todos: [todoOf(status, hints) ?? []].flat() };
+  return statusLead(found, { ...status, cache: status.datastore, inUse, canSwitchOver: true }, hints);
 };
 
 const warning = (text: string): Piece => ({ text, style: 'warn' });

@@ -1,6 +1,6 @@
 import { nextStep } from '../../functions/advice/next-step.ts';
 import type { Step } from '../../functions/advice/step.ts';
-import { wordsOf } from '../../functions/advice/words.ts';
+import { todoFor } from '../../functions/advice/words.ts';
 import { print } from '../../functions/contract/advice.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import type { Deployment } from '../../functions/contract/deployment.ts';
@@ -18,10 +18,11 @@ export interface Hints {
   readonly config: Pick<Config, 'runbook'> & Deployment;
 }
 
-/** The next step, with what to type for it. Pure. */
-export const todoOf = (status: Status, hints: Hints): string => {
+/** The next step, with what to type for it. Undefined if there is none. Pure. */
+export const todoOf = (status: Status, hints: Hints): string | undefined => {
   const step = nextStep(factsOfStatus(status));
-  return [print(hints.config, wordsOf(step)), howTo(step, { ...hints, name: status.name }) ?? []].flat().join(' ');
+  const words = todoFor(step);
+  return words && [print(hints.config, words), howTo(step, { ...hints, name: status.name }) ?? []].flat().join(' ');
 };
 
 const howTo = (step: Step, { name, flags, config }: Hints & { readonly name: string }): string | undefined => {

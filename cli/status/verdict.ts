@@ -1,12 +1,11 @@
-import { nothingToDo } from '../../functions/advice/words.ts';
+import { print } from '../../functions/contract/advice.ts';
+import { unnamedDeployment } from '../../functions/contract/deployment.ts';
+import type { Lead } from '../../functions/paging/lead/lead.ts';
 import type { Line } from '../text.ts';
-import type { Clients } from './client-state.ts';
 
 /** What the status of a datastore or cache begins with. */
-export interface Summary {
+export interface Summary extends Pick<Lead, 'state' | 'todo' | 'isIdle'> {
   readonly name: string;
-  readonly state: Clients['state'];
-  readonly hasTodo: boolean;
 }
 
 /** The last line of a status with several parts, whose first ones scroll away. Pure. */
@@ -15,12 +14,12 @@ export const statusVerdict = (all: readonly Summary[]): Line => {
     all.flatMap((each) => (matches(each) ? each.name : [])).join(', ');
   const unserved = those(({ state }) => state === 'unserved');
   const unknown = those(({ state }) => state === 'unknown');
-  const todo = those(({ hasTodo }) => hasTodo);
+  const todo = those(({ isIdle }) => !isIdle);
   const sentences = [
     unserved && `Some or all clients of ${unserved} cannot write.`,
     unknown && `Whether the clients of ${unknown} can write is not known.`,
     !unserved && !unknown && 'The last checks found no outage.',
-    todo ? `See the advice for ${todo} above.` : nothingToDo,
+    todo ? `See the advice for ${todo} above.` : print(unnamedDeployment, all[0]?.todo ?? ''),
   ];
   return { text: sentences.filter(Boolean).join(' '), style: unserved ? 'bad' : unknown || todo ? 'warn' : 'good' };
 };

@@ -1,6 +1,7 @@
+import { joined, print } from '../../functions/contract/advice.ts';
 import type { Config, Datastore } from '../../functions/contract/config.ts';
 import { protectedCaches } from '../../functions/contract/protected-caches.ts';
-import { noHelpLine } from '../../functions/health/service-reach.ts';
+import { pathWarning, serviceWarning } from '../../functions/paging/lead/reach.ts';
 import { loadCdk } from '../../infra/load-cdk.ts';
 import { NotSynthesised } from '../../infra/not-synthesised.ts';
 import { synthesise } from '../../infra/synthesise.ts';
@@ -78,7 +79,9 @@ const checkStacks = async (config: Config): Promise<Findings> => {
 const onServices = (config: Config): readonly string[] =>
   protectedCaches(config).flatMap(([name, cache]) =>
     Object.keys(cache.replicationGroups).flatMap((to) => {
-      const line = noHelpLine(cache, { to });
+      const move = { stage: 'offered', to } as const;
+      const warning = serviceWarning(cache, move);
+      const line = warning && print(config, joined([warning, pathWarning(cache, move) ?? ''], ' '));
       return line ? `${name}: ${line} See docs/restart.md#without-peering` : [];
     }),
   );

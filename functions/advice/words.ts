@@ -1,19 +1,18 @@
-import { type Advice, advice, gdf, stackName, statementsIn, stating } from '../contract/advice.ts';
+import { type Advice, advice, gdf, stackName, stating } from '../contract/advice.ts';
 import type { Region } from '../contract/region.ts';
 import { rowOf } from '../problems/problem.ts';
 import { strandedTodo } from '../publication/dns-lines.ts';
 import { timeOf } from '../shared/time.ts';
 import type { Step, StepCode } from './step.ts';
 
+type Task = Exclude<StepCode, 'Nothing'>;
+
 /** A step for people. The words are the same on a page and in a terminal. Each of the two adds its own commands. */
-export const wordsOf = <Code extends StepCode>(step: Step<Code>): Advice =>
+export const wordsOf = <Code extends Task>(step: Step<Code>): Advice =>
   stating('Step', words[step.code](step), step.code);
 
-/** Whether advice is the words of the step `Nothing`. */
-export const isNothingToDo = (todo: Advice): boolean =>
-  statementsIn(todo).some(({ code, value }) => code === 'Step' && value === 'Nothing');
-
-export const nothingToDo = 'Nothing to do.';
+/** The same for any step. `Nothing` has no words, because only `leadOf` may say that there is nothing to do. */
+export const todoFor = (step: Step): Advice | undefined => (step.code === 'Nothing' ? undefined : wordsOf(step));
 
 export const freeMemory =
   'Free memory in the cache: delete keys, let it evict keys (maxmemory-policy), or use larger nodes.';
@@ -22,8 +21,7 @@ export const freeMemory =
 export const waitForFirstChecks = (region: Region): string =>
   `If ${region} was just deployed or has just come back, wait ten minutes.`;
 
-const words: { readonly [Code in StepCode]: (step: Step<Code>) => Advice } = {
-  Nothing: () => nothingToDo,
+const words: { readonly [Code in Task]: (step: Step<Code>) => Advice } = {
   LookAgain: ({ unread }) => `${new Intl.ListFormat('en-GB').format(unread)} could not be read from here.`,
   Deploy: () => advice`Deploy this datastore: npx cdk deploy "${stackName('*')}", or apply the export.`,
   AwaitPublication: () => 'After a first deployment, wait for Reconcile, which runs every minute.',

@@ -30,10 +30,44 @@ export interface Availability {
   readonly refusal?: string;
 }
 
-/** Line 1 of a page. `clientsLine` prints it. With `line`, it has words of its own, which must say what the rest says. */
-export type Verdict =
-  | (Availability & { readonly line?: undefined })
-  | (Omit<Availability, 'detail'> & { readonly line: string });
+/** Clients that find the cache in the same way. */
+export interface Group {
+  /** `parameter` and `region` are named by their Region, and `dns` by the name that clients resolve. */
+  readonly kind: 'parameter' | 'region' | 'dns' | 'key' | 'services';
+  readonly name?: string;
+  /** Whether they reach the cluster that accepts writes. `following`: DNS was just changed. */
+  readonly state: Availability['state'] | 'following';
+  /** What was found. Absent if nobody has read it, or if it needs no words. */
+  readonly why?: string;
+  /** This parameter may have the highest epoch. Then it also misleads clients that read all parameters. */
+  readonly mayBeHighest?: true | undefined;
+}
 
-/** A first line that says neither that clients can write, nor that they cannot. */
-export const noVerdict = (line: string): Verdict => ({ state: 'unknown', line });
+/** A listed ECS service, by the note of its Region. */
+export interface SeenService {
+  readonly region: Region;
+  /**
+   * `unchanged`: no host has changed since the service was listed. `behind`: its Region does not publish the host of the
+   * highest epoch yet. `unknown`: its Region does not answer, or `Restart` does not run there.
+   */
+  readonly state: 'unchanged' | 'restarting' | 'follows' | 'stuck' | 'behind' | 'unknown';
+  /** Its Region does not answer. */
+  readonly isSilent?: true;
+  readonly isIdle?: true;
+}
+
+/** What was observed now. `isLikelyDown`: a sign of an outage that is not confirmed. */
+export type Observed = Availability & { readonly isLikelyDown?: true };
+
+/** What a page or gdf knows of who can write: of the cache itself, and of the groups that it has read. */
+export type Verdict = (
+  | Observed
+  /** The cache in `writer` accepted writes at an earlier time. `when` begins a sentence. */
+  | { readonly state: 'earlier'; readonly when: string; readonly writer: Region; readonly dns?: DnsClients | undefined }
+  | { readonly state: 'unchecked'; readonly detail?: string }
+  /** The page is about something that clients do not use, such as a backup. */
+  | { readonly state: 'unaffected' }
+) & { readonly groups?: readonly Group[]; readonly services?: readonly SeenService[] | undefined };
+
+export const isObserved = (verdict: Verdict): verdict is Verdict & Observed =>
+  verdict.state === 'served' || verdict.state === 'unserved' || verdict.state === 'unknown';

@@ -1,5 +1,6 @@
 import type { Advice } from './advice.ts';
 import type { Verdict } from './availability.ts';
+import type { GameDayPause } from './journal.ts';
 import type { PageCommand, PageRequest } from './message.ts';
 import type { Region } from './region.ts';
 
@@ -39,7 +40,7 @@ export const subjectPrefixes = {
 } as const;
 export type PageKind = keyof typeof subjectPrefixes;
 
-/** The content of a page, as data. `renderPage` turns it into text. */
+/** What a page has to report, as data. `composePage` adds what it may claim, and `renderPage` turns it into text. */
 export interface Page {
   readonly kind: PageKind;
   readonly datastore: string | undefined;
@@ -48,10 +49,19 @@ export interface Page {
   readonly outage?: string | undefined;
   /** Additional text at the end of the subject. */
   readonly headline?: string | undefined;
-  /** Line 1: who can write, and who cannot. */
+  /** What is known of who can write. */
   readonly clients: Verdict;
-  /** Line 2: the one thing to do now, or that there is none. */
-  readonly todo: Advice;
+  /** What has happened, for line 1. It never says who can write. */
+  readonly summary?: string | undefined;
+  /** The one thing to do about it. Without one, line 2 follows from the other members. */
+  readonly todo?: Advice | undefined;
+  /** The sender's other problems that were paged, and go on. */
+  readonly open?: readonly string[];
+  readonly move?: Move | undefined;
+  /** The pause of a game day that the journal has noted, and the time of the page. */
+  readonly gameDay?: { readonly pause: GameDayPause; readonly now: number } | undefined;
+  /** The error code with which the cache refuses writes, if `clients` does not have it. */
+  readonly refusal?: string | undefined;
   /** The most important fact comes first. */
   readonly facts: readonly Advice[];
   /** Lines that belong together, such as the evidence. They follow the facts if there is room, or else the commands. */
@@ -69,6 +79,25 @@ export interface Page {
   readonly wakes?: boolean;
   /** Makes the key of an incident unique, if people must resolve it. Default: the name of the execution. */
   readonly occasion?: string;
+}
+
+/** A move of clients to another cluster. */
+export interface Move {
+  /** `offered`: nothing has moved. `done`: this page reports the move. `past`: clients use `to` already. */
+  readonly stage: 'offered' | 'done' | 'past';
+  readonly from?: Region | undefined;
+  readonly to: Region;
+  /** `silent`: the Region `from` does not answer. `lost`: a witness confirms that. */
+  readonly origin?: 'silent' | 'lost' | undefined;
+  readonly cooldown?: Cooldown | undefined;
+  /** The switch has paused automation. */
+  readonly isPaused?: boolean;
+}
+
+/** The cooldown that a move has started. */
+export interface Cooldown {
+  readonly promotedAt: string;
+  readonly cooldownSeconds: number;
 }
 
 /**

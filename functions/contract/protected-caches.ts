@@ -7,7 +7,8 @@ import type { DatastoreName, Region } from './region.ts';
 export const protectedCaches = ({
   datastores,
   backups,
-}: Config): readonly (readonly [string, Datastore | BackedUpCache])[] => Object.entries({ ...datastores, ...backups });
+}: Pick<Config, 'datastores' | 'backups'>): readonly (readonly [string, Datastore | BackedUpCache])[] =>
+  Object.entries({ ...datastores, ...backups });
 
 /** A service, and the datastores and caches that list it. */
 export interface ListedService extends EcsService {

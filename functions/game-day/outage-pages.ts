@@ -1,5 +1,5 @@
 import { type Advice, advice, gdf, quoted } from '../contract/advice.ts';
-import { noVerdict, type Verdict } from '../contract/availability.ts';
+import type { Verdict } from '../contract/availability.ts';
 import type { Datastore } from '../contract/config.ts';
 import type { GameDay, GameDayReport, GameDayState, OutageEnd, OutageReport } from '../contract/game-day.ts';
 import { gdfCommand } from '../paging/pages/gdf-command.ts';
@@ -29,10 +29,8 @@ export const outageBeginsPage = (day: GameDay, { gameDays, policy }: Datastore):
     datastore,
     region: away,
     headline: 'an outage begins',
-    clients: {
-      state: 'unserved',
-      line: 'Clients cannot write in a few seconds: a game day pauses their writes on purpose.',
-    },
+    clients: { state: 'unchecked' },
+    summary: 'A game day will pause the writes of all clients in a few seconds.',
     todo: `Answer the pages of ${away} as in a real outage.`,
     facts: [
       ...pauseLines(day, { limit: gameDays?.outageLimit ?? 0, freeze: policy.freeze }),
@@ -76,10 +74,10 @@ const unplayed =
 const real = advice`Run ${gdf('status')}, and follow the pages of the outage: it may be real. The game day moves nothing home.`;
 
 /** What to do after an outage that led to no soak. `isMeant`: people chose this end, or it shows no fault. */
-const afterEnd: Readonly<Record<OutageEnd, { readonly todo: Advice; readonly isMeant?: true }>> = {
+const afterEnd: Readonly<Record<OutageEnd, { readonly todo?: Advice; readonly isMeant?: true }>> = {
   NotPaused: { todo: 'Start the game day again. If the cause below lasts, remove it first.', isMeant: true },
   ReplicationWentOn: { todo: unplayed, isMeant: true },
-  Declined: { todo: 'Nothing to do.', isMeant: true },
+  Declined: { isMeant: true },
   SwitchedOff: { todo: advice`When automation may act again, run ${gdf('resume')}.`, isMeant: true },
   LimitPassed: {
     todo: 'Read the pages of the outage, and find out why no failover began. A real one may wait as well.',
@@ -91,34 +89,37 @@ const afterEnd: Readonly<Record<OutageEnd, { readonly todo: Advice; readonly isM
   Promoted: { todo: real },
 };
 
-/** The verdict of a game day with an outage, from the page that any game day would get. */
-export const withOutage = (page: Page, { report, state }: { report: GameDayReport; state: GameDayState }): Page => {
+/** What the verdict of a game day says of its outage. */
+export const outageFacts = ({ outage }: GameDayReport, { movedAway }: GameDayState): readonly string[] => {
+  if (outage) return [outageLine(outage)];
+  return movedAway?.held ? [diedLine] : [];
+};
+
+/** The parts of a verdict that an outage decides: an end without a move, and the cooldown after a failover. */
+export const afterOutage = (report: GameDayReport, state: GameDayState): Partial<Page> => {
   const { outage } = report;
-  const { day, movedAway } = state;
-  if (!outage) return movedAway?.held ? { ...page, facts: [...page.facts, diedLine] } : page;
-  const told = { ...page, facts: [...page.facts, outageLine(outage)] };
-  if (movedAway?.isMoved) return withCooldown(told, { report, state });
+  if (!outage) return {};
+  return { ...(!state.movedAway?.isMoved && withoutMove(outage, state)), ...onCooldown(report, state) };
+};
+
+const withoutMove = (outage: OutageReport, { day, movedAway }: GameDayState): Partial<Page> => {
   const { todo, isMeant } = afterEnd[outage.end];
   const isServed = movedAway?.isServed === true;
-  const unmoved = {
-    ...told,
+  return {
     ...(isUnplayed(outage) && { headline: 'could not be played' }),
     clients: clientsAfter(outage.end, { isServed, away: day.away }),
     todo: isServed ? todo : real,
     wakes: !(isMeant && isServed),
   };
-  return withCooldown(unmoved, { report, state });
 };
 
 const clientsAfter = (end: OutageEnd, { isServed, away }: { isServed: boolean; away: string }): Verdict => {
   if (end === 'NotPublished')
-    return noVerdict(
-      'Whether clients can write is not known: the promotion has not ended, and writes to the old primary may be lost.',
-    );
-  if (!isServed) return noVerdict('Whether clients can write is not known: no test write passed at the end.');
+    return { state: 'unknown', detail: 'the promotion has not ended, and writes to the old primary may be lost' };
+  if (!isServed) return { state: 'unknown', detail: 'no test write passed at the end' };
   const detail = 'a test write passed at the end';
   return promotions.includes(end)
-    ? noVerdict(`Clients that read the parameter of ${away} can write: ${detail}.`)
+    ? { state: 'unchecked', groups: [{ kind: 'parameter', name: away, state: 'served', why: detail }] }
     : { state: 'served', detail };
 };
 
@@ -126,14 +127,13 @@ const clientsAfter = (end: OutageEnd, { isServed, away }: { isServed: boolean; a
 export const diedLine =
   'The pause of writes ends by itself. If a promotion was under way, acknowledged writes may be lost.';
 
-const withCooldown = (page: Page, { report, state }: { report: GameDayReport; state: GameDayState }): Page => {
+const onCooldown = (report: GameDayReport, state: GameDayState): Partial<Page> => {
   const { datastore, away: region } = state.day;
   const endsAt = report.outage?.cooldownEndsAt;
   const call = state.movedAway?.held?.call;
-  if (endsAt === undefined || !call) return page;
+  if (endsAt === undefined || !call) return {};
   const why = `Until ${timeOf(endsAt)}, automation starts no other failover. To end this cooldown`;
   return {
-    ...page,
     ...(report.verdict === 'passed' && { todo: 'Acknowledge the failover with the command below.' }),
     commands: [{ why, ...acknowledgeCommand({ datastore, region, epoch: call.epoch, promotedAt: call.calledAt }) }],
   };

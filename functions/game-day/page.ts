@@ -1,10 +1,10 @@
-import { noVerdict, type Verdict } from '../contract/availability.ts';
+import type { Group, Verdict } from '../contract/availability.ts';
 import type { GameDayReport, GameDayState, Move } from '../contract/game-day.ts';
 import type { Region } from '../contract/region.ts';
 import type { Page, PageRequest } from '../paging/pages/page.ts';
 import { ended, sentenceOf } from '../shared/sentence.ts';
 import { minuteMs } from '../shared/time.ts';
-import { withOutage } from './outage-pages.ts';
+import { afterOutage, outageFacts } from './outage-pages.ts';
 
 interface GameDayPageInput {
   readonly report: GameDayReport;
@@ -17,14 +17,14 @@ export const gameDayPage = ({ report, state, region }: GameDayPageInput): Page =
   const { datastore, verdict, reason, criteria, primary } = report;
   const { day } = state;
   const isHome = primary === day.home && !mayLeave(state);
-  const page: Page = {
+  return {
     kind: 'gameDay',
     datastore,
     region,
     headline: verdict,
     clients: clientsOf(state, report),
     todo: todoOf(report, isHome),
-    facts: [sentenceOf(reason), ...whatWentWrong(state)],
+    facts: [sentenceOf(reason), ...whatWentWrong(state), ...outageFacts(report, state)],
     details: criteria.map(
       ({ criterion, value = 'not measured', limit, passed }) =>
         `${passed ? 'passed' : 'FAILED'}: ${criterion}: ${value} (limit: ${limit})`,
@@ -42,17 +42,15 @@ export const gameDayPage = ({ report, state, region }: GameDayPageInput): Page =
     about: ['Game days'],
     wakes: verdict === 'failed',
     ...(state.movedHome?.end && overtaken(report)),
+    ...afterOutage(report, state),
   };
-  return day.outage ? withOutage(page, { report, state }) : page;
 };
 
 /** Somebody else has moved the primary, and that move has its own pages. Only a fault before it needs people. */
 const overtaken = ({ criteria }: GameDayReport): Partial<Page> => {
   const wakes = criteria.some(({ passed }) => !passed);
   return {
-    clients: noVerdict(
-      'Whether clients can write now was not checked: the game day has ended early, and moves nothing more.',
-    ),
+    clients: { state: 'unchecked', detail: 'the game day has ended early, and moves nothing more' },
     todo: wakes ? repair : 'Hold the game day again when it suits you.',
     wakes,
   };
@@ -91,54 +89,47 @@ const clientsOf = (
 ): Verdict => {
   const { day, movedAway, soak, movedHome, rollouts } = state;
   const rollout = movedHome?.isMoved ? rollouts?.home : rollouts?.away;
+  const unknown = (detail: string): Verdict => ({ state: 'unknown', detail });
+  const unchecked = (detail: string): Verdict => ({ state: 'unchecked', detail });
   if (day.hasServices && movedAway?.isMoved && rollout?.followedMs === undefined)
-    return noVerdict(
-      `Whether applications can write is not known: ${rollout?.detail ?? 'the ECS services were not seen to follow'}.`,
-    );
+    return unknown(rollout?.detail ?? 'the ECS services were not seen to follow');
   if (movedHome?.isMoved && primary === day.home) return servedAfter(movedHome, `${day.home} is the primary again`);
   if (movedHome?.isOver === false)
-    return noVerdict(
-      `Whether clients can write is not known: a run may still move the primary to ${day.home}, and writes wait while it does.`,
-    );
+    return unknown(`a run may still move the primary to ${day.home}, and writes wait while it does`);
   if (soak?.alarm !== undefined)
-    return noVerdict(
-      `Whether clients can write is not known: the last check, with ${day.away} as the primary, found that ${soak.alarm}.`,
-    );
+    return unknown(`the last check, with ${day.away} as the primary, found that ${soak.alarm}`);
   const isRecent = soak !== undefined && Date.parse(closedAt) - Date.parse(soak.until) < writeCountsForMs;
   if (soak && soak.failed === 0 && isRecent && primary === day.away)
     return servedAfter(movedAway, `${day.away} is the primary, and took the last write`);
-  if (soak && soak.failed === 0)
-    return noVerdict(
-      `Whether clients can write now was not checked. They could write to ${day.away} before the move home.`,
-    );
-  if (soak)
-    return noVerdict(
-      `Whether clients can write is not known: ${soak.failed} of ${soak.writes} writes failed while ${day.away} was the primary.`,
-    );
-  if (mayLeave(state))
-    return noVerdict(`Whether clients can write was not checked: a run may still move the primary to ${day.away}.`);
-  if (movedAway?.isMoved)
-    return noVerdict(`Whether clients can write was not checked since the primary moved to ${day.away}.`);
-  return movedAway
-    ? noVerdict(`Whether clients can write was not checked: the move to ${day.away} did not succeed.`)
-    : noVerdict('Whether clients can write was not checked: the primary was not moved, and nothing was changed.');
+  if (soak && soak.failed === 0) return { state: 'earlier', when: 'Before the move home', writer: day.away };
+  if (soak) return unknown(`${soak.failed} of ${soak.writes} writes failed while ${day.away} was the primary`);
+  if (mayLeave(state)) return unchecked(`a run may still move the primary to ${day.away}`);
+  if (movedAway?.isMoved) return unchecked(`no test write followed the move to ${day.away}`);
+  return unchecked(
+    movedAway ? `the move to ${day.away} did not succeed` : 'the primary was not moved, and nothing was changed',
+  );
 };
 
-/** A game day writes only through the parameter. About DNS it knows only what the move reported. */
-const servedAfter = (move: Move | undefined, detail: string): Verdict =>
-  move?.degraded
-    ? {
-        state: 'served',
-        isDnsUnknown: true,
-        line: `Clients that read Parameter Store can write: ${detail}. Whether clients of the DNS record can write is not known.`,
-      }
-    : { state: 'served', detail };
+/** A game day has waited for the services. It writes only through the parameter, and knows of DNS what the move reported. */
+const servedAfter = (move: Move | undefined, detail: string): Verdict => ({
+  state: 'served',
+  detail,
+  groups: [{ kind: 'services', state: 'served' }, ...(move?.degraded ? [unsureRecord] : [])],
+  ...(move?.degraded && { isDnsUnknown: true }),
+});
 
-const todoOf = ({ verdict }: GameDayReport, isHome: boolean): string => {
+const unsureRecord: Group = {
+  kind: 'dns',
+  name: 'the DNS record',
+  state: 'unknown',
+  why: 'the move left something undone',
+};
+
+const todoOf = ({ verdict }: GameDayReport, isHome: boolean): string | undefined => {
   if (verdict === 'held') return 'The game day did not start. Remove the cause below, and start it again.';
   if (!isHome)
     return 'Find out why the primary is not back in its home Region. Then move it there with the command below.';
-  return verdict === 'failed' ? repair : 'Nothing to do.';
+  return verdict === 'failed' ? repair : undefined;
 };
 
 /** The switchover that ends a game day which left the primary away. */

@@ -17,6 +17,7 @@ import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll, pageOnce } from '../paging/io/notify.ts';
 import { pager } from '../paging/io/pager.ts';
+import { isPausing } from '../paging/lead/game-day.ts';
 import { type OutcomePageInput, outcomePage, wasServed } from '../paging/pages/run-outcome.ts';
 import { whyRunIsSilent } from '../paging/should-page.ts';
 import { logSilence } from '../paging/silence.ts';
@@ -131,7 +132,7 @@ const pageOutcome = async (ports: Used, facts: Omit<OutcomePageInput, 'availabil
     since: isDryRun(run) || isNoOutage ? undefined : evidence?.badSince,
     replaced: isHeld || isNoOutage || outcome.outcome === 'adopted' ? undefined : replaced,
     movingSince: run.trigger === 'planned' && !isHeld ? Date.parse(run.openedAt) : undefined,
-    page: (outage, servedSince) => {
+    page: (outage, servedSince, pause) => {
       const availability = whoCanWrite(
         signsAtClose(assessment, {
           ...later,
@@ -141,7 +142,8 @@ const pageOutcome = async (ports: Used, facts: Omit<OutcomePageInput, 'availabil
         }),
       );
       const named = run.trigger === 'planned' ? undefined : outage;
-      return outcomePage({ ...facts, availability, outage: named });
+      const isGameDay = isPausing(pause, ports.clock.now().getTime());
+      return outcomePage({ ...facts, availability, outage: named, isGameDay });
     },
   });
 };

@@ -3,7 +3,6 @@ import { executions } from '../aws/executions.ts';
 import { journal } from '../aws/journal.ts';
 import { objects } from '../aws/objects.ts';
 import type { BackupPorts } from '../backup-ports.ts';
-import { pathLines } from '../backups/checks/refuge.ts';
 import { noteRecordPaged } from '../backups/io/differences.ts';
 import { noteArrival } from '../backups/io/lineage.ts';
 import { keepLastPublished, noteTest } from '../backups/io/notes.ts';
@@ -13,10 +12,10 @@ import { restorePage } from '../backups/restore/restore-pages.ts';
 import { restoreReport } from '../backups/restore/restore-report.ts';
 import { restoreSummary } from '../backups/summary.ts';
 import { hasMovedClients } from '../backups/watch/held.ts';
-import type { Advice } from '../contract/advice.ts';
 import { datastoreBehind } from '../contract/backup-clusters.ts';
 import { isGdfDryRun } from '../contract/execution-name.ts';
 import { names } from '../contract/names.ts';
+import type { Move } from '../contract/page.ts';
 import { Asked, CloseRestoreInput, type Restoration, type RestoreReport } from '../contract/restore.ts';
 import type { Settings } from '../contract/settings.ts';
 import { withSummary } from '../contract/summary.ts';
@@ -42,7 +41,7 @@ export const closeRestore =
       const { cache = 'a cache', dryRun } = state;
       const asked = { ...Asked.parse(state), dryRun };
       const run = { workflow: names.restore, cache, asked, region, execution: id, error };
-      const refused = await pageRefused(ports, { ...run, warnings: asked.test ? [] : pathFromHome(settings, cache) });
+      const refused = await pageRefused(ports, { ...run, move: asked.test ? undefined : moveOf(settings, cache) });
       return withSummary('The restore could not begin.', refused);
     }
     const report = restoreReport({ ...state, restore }, clock.now().toISOString());
@@ -87,11 +86,9 @@ const startBackup = (ports: Used, { cache, openedAt }: Restoration): Promise<unk
   ports.executions.start(`${cache}-after-move-${Date.parse(openedAt)}`, JSON.stringify({ cache, afterMove: true }));
 
 /** A run that did not begin has not read where the clients are. The request may name any cache. */
-const pathFromHome = ({ config, region }: Settings, name: string): readonly Advice[] => {
+const moveOf = ({ config, region }: Settings, name: string): Move | undefined => {
   const [, cache] = Object.entries(config.backups ?? {}).find(([each]) => each === name) ?? [];
-  return cache && datastoreBehind(config, cache) === undefined
-    ? pathLines(cache, { from: cache.home, to: region })
-    : [];
+  return cache && datastoreBehind(config, cache) === undefined ? { stage: 'offered', to: region } : undefined;
 };
 
 export const closeRestoreStep = step(

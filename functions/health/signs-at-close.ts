@@ -82,7 +82,7 @@ export const signsAtClose = (assessment: Assessment | undefined, close: Close): 
     return {
       ...none,
       isDnsUnknown: true,
-      write: { outcome: 'passed', detail: `their outage ended at ${timeOf(servedSince)}` },
+      write: { outcome: 'passed', detail: `the outage ended at ${timeOf(servedSince)}` },
     };
   if (assessment === undefined) return { ...none, unclear: 'this run made no check' };
   // Whoever took the claim may have published another primary since the assessment.

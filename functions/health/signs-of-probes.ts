@@ -172,7 +172,10 @@ export const hasWrittenTo = ({ report, probe }: RecentProbe, primary: Region): b
 /** What remains of the Global Datastore shows nothing about a cluster that left it. Only its own `Probe` does. */
 const ofSeparated = ({ probe }: RecentProbe, { datastore, now, primary }: WithPrimary): ProbeSigns =>
   probe.role === 'PRIMARY' && isReached(probe, datastore)
-    ? { here: primary, write: { outcome: 'passed', detail: `${primary} takes writes on its own ${ago(probe, now)}` } }
+    ? {
+        here: primary,
+        write: { outcome: 'passed', detail: `a test write to the separated ${primary} passed ${ago(probe, now)}` },
+      }
     : {
         here: primary,
         unclear: `${primary} left its Global Datastore, and no test write passed there ${ago(probe, now)}`,
@@ -206,7 +209,7 @@ const ofMember = ({ report, probe }: RecentProbe, { datastore, now, primary }: W
     return { here, unclear: `the parameter of ${here} points to ${tested}, but the primary is ${primary}` };
   if (here === primary && probe.role === 'SECONDARY') return ofNewPrimary({ report, probe }, now);
   if (probe.badSince === undefined && !hasUnwritableShard(probe) && isReached(probe, datastore))
-    return { here, write: { outcome: 'passed', detail: `${primary} takes writes ${ago(probe, now)}` } };
+    return { here, write: { outcome: 'passed', detail: `a test write to ${primary} passed ${ago(probe, now)}` } };
   if (probe.role === 'PRIMARY') return { here, unclear: `no test write passed in ${here} ${ago(probe, now)}` };
   if (wasRefused(probe))
     return {
@@ -230,7 +233,7 @@ const ofMember = ({ report, probe }: RecentProbe, { datastore, now, primary }: W
 const ofNewPrimary = ({ report: { region: here, incident }, probe }: RecentProbe, now: number): ProbeSigns => {
   const lookedAt = Date.parse(valueIfAnswered(incident)?.intent?.verifiedAt ?? '');
   return lookedAt >= probe.lookedAt
-    ? { here, write: { outcome: 'passed', detail: `${here} takes writes ${ago({ lookedAt }, now)}` } }
+    ? { here, write: { outcome: 'passed', detail: `a test write to ${here} passed ${ago({ lookedAt }, now)}` } }
     : { here, unclear: `${here} is the new primary, and its first health check has not run yet` };
 };
 

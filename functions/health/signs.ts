@@ -98,9 +98,9 @@ const writeIn = (seen: Confirmation | undefined, { roles, badSince, dataArriving
   if (code === 'LoginRefused') return { outcome: 'inconclusive', detail };
   if (verdict === 'down') return { outcome: 'cutOff', detail: `a test write to ${primary} fails` };
   if (verdict === 'unknown') return undefined;
-  if (isDelegated) return { outcome: 'passedThere', detail: `${primary} takes writes` };
+  if (isDelegated) return { outcome: 'passedThere', detail: `a test write to ${primary} passed` };
   return badSince === undefined
-    ? { outcome: 'passed', detail: `${primary} takes writes` }
+    ? { outcome: 'passed', detail: `a test write to ${primary} passed` }
     : { outcome: 'inconclusive', detail };
 };
 
@@ -222,7 +222,7 @@ const ofOwnCache = (observation: Observation, { here, roles }: Evidence): Signs 
   const remote = valueIfAnswered(observation.touch)?.remote;
   const own = { here, primary: here };
   if (takesWrites(observation) || remote?.wrote)
-    return { ...own, write: { outcome: 'passed', detail: `every shard of ${here} takes writes` } };
+    return { ...own, write: { outcome: 'passed', detail: `a test write passed on every shard of ${here}` } };
   if (remote === undefined && roles.here === 'SECONDARY' && hasWritableNode(observation)) {
     const unclear = `ElastiCache shows ${here} as a secondary, its nodes are not demoted yet, and no write was tried`;
     return { ...own, unclear };
@@ -293,7 +293,7 @@ export const isCutOff = (write: TestWrite | undefined): boolean =>
  */
 export const answerTo = (write: TestWrite | undefined, primary: Region): Write | undefined => {
   const { wrote, refusal, detail, delegatedTo } = write ?? {};
-  if (wrote) return { outcome: delegatedTo ? 'passedThere' : 'passed', detail: `${primary} takes writes` };
+  if (wrote) return { outcome: delegatedTo ? 'passedThere' : 'passed', detail: `a test write to ${primary} passed` };
   if (isLoginRefusal(refusal) || refusal === undefined) return undefined;
   return { outcome: 'refused', detail: `${primary} answers ${describeRefusal({ refusal, detail })}`, refusal };
 };

@@ -1,6 +1,6 @@
 import type { ApprovalRequest } from '../contract/approval.ts';
 import type { GameDayPause } from '../contract/journal.ts';
-import { isPausing } from './pages/game-day-lines.ts';
+import { isPausing } from './lead/game-day.ts';
 
 /** Until when an approval is of use. A game day may end its outage before the request expires. Pure. */
 export const deadlineOf = ({ expiresAt }: ApprovalRequest, pause: GameDayPause | undefined, now: number): string => {

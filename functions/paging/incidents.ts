@@ -46,8 +46,8 @@ interface Noted {
   readonly wakesAt?: Date | undefined;
 }
 
-/** A page about an outage, with the troubles that it opens and ends. Pure. */
-export const withTroubles = (page: Page, { topic, before, isNoted, wakesAt }: Noted): Page => {
+/** The troubles that a page about an outage opens and ends. Pure. */
+export const troublesOf = (page: Page, { topic, before, isNoted, wakesAt }: Noted): Pick<Page, 'opens' | 'ends'> => {
   const open = openIncidents(before);
   const ending = (troubles: readonly Trouble[]) => [...new Set([...troubles, ...(page.ends ?? [])])];
   if (isEnd(topic)) {
@@ -56,17 +56,16 @@ export const withTroubles = (page: Page, { topic, before, isNoted, wakesAt }: No
     const opens = page.opens?.startsWith('DIFFERENCE/') ? page.opens : undefined;
     // The journal may have missed a page, so an end resolves every key that an outage can have.
     const separation = open.includes('APPROVE') ? (['SEPARATE'] as const) : [];
-    return { ...page, opens, ends: ending(isNoneOpen ? [] : [...outageTroubles, ...separation, ...open]) };
+    return { opens, ends: ending(isNoneOpen ? [] : [...outageTroubles, ...separation, ...open]) };
   }
-  if (!isNoted || page.wakes === false) return { ...page, opens: undefined };
+  if (!isNoted || page.wakes === false) return { opens: undefined, ends: page.ends };
   // People have acknowledged the incident of the first question. So a separation needs its own to wake them.
   const trouble = page.opens === 'SEPARATE' ? page.opens : troubleOf(topic);
   const further = open.filter((key) => key.startsWith(`${trouble}/`));
-  if (wakesAt && open.includes(trouble))
-    return { ...page, opens: `${trouble}/${wakesAt.toISOString()}`, ends: ending(further) };
+  if (wakesAt && open.includes(trouble)) return { opens: `${trouble}/${wakesAt.toISOString()}`, ends: ending(further) };
   // A promotion resolves the earlier incidents of its outage. What goes wrong afterwards must wake them again.
   const answered = topic === 'began' ? open.filter((key) => !key.startsWith('ALARM')) : [];
-  return { ...page, opens: further[0] ?? trouble, ends: ending(answered) };
+  return { opens: further[0] ?? trouble, ends: ending(answered) };
 };
 
 /** The incidents of an outage that are open after a page. */

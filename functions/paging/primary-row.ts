@@ -5,7 +5,7 @@ import { areAnyStranded } from '../publication/dns-lines.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { formatEpoch } from '../shared/epoch.ts';
 import type { Observation } from '../state/observation.ts';
-import { clientsLine } from './pages/lines.ts';
+import { clientsLine } from './lead/lead.ts';
 
 /** What one check has seen of a datastore or cache. Only a datastore has `groups` and a `successor`. */
 interface Seen extends Pick<Observation, 'here' | 'name' | 'published'>, Partial<Pick<Observation, 'groups'>> {

@@ -1,6 +1,6 @@
 import { factsOfEvidence } from '../advice/facts-of-evidence.ts';
 import { insteadOfFailover } from '../advice/next-step.ts';
-import { wordsOf } from '../advice/words.ts';
+import { todoFor } from '../advice/words.ts';
 import { decide } from '../decision/decide.ts';
 import { describeUndone, isUndone, newestIntent } from '../decision/promoted.ts';
 import { hasWritableNode } from '../decision/replication.ts';
@@ -129,7 +129,7 @@ const ignoredOutage = ({ observation, assessed, isClaimed }: Planned, now: Date)
         ? overrideRequest(region, override, { isOutage: true })
         : { why: `To fail over to ${region}`, purpose: 'EndOutage', region, input: { datastore } },
     ],
-    ...(instead && { todo: wordsOf(instead), requests: [] }),
+    ...(instead && { todo: todoFor(instead), requests: [] }),
   };
 };
 

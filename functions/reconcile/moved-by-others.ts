@@ -1,5 +1,5 @@
+import type { Cooldown } from '../contract/page.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
-import type { Cooldown } from '../paging/pages/after-move.ts';
 import { lastPagedAt } from '../problems/memory.ts';
 import type { Problem } from '../problems/problem.ts';
 import { dnsDiffers } from '../publication/dns-change.ts';

@@ -8,8 +8,8 @@ import { isAlone } from '../health/standby.ts';
 import { deadlineOf } from '../paging/deadline.ts';
 import { worseSince } from '../paging/gravity.ts';
 import { openIncidents } from '../paging/incidents.ts';
+import { isPausing } from '../paging/lead/game-day.ts';
 import { differencePage } from '../paging/pages/difference.ts';
-import { isPausing, withGameDay } from '../paging/pages/game-day-lines.ts';
 import { pausedPage, reminderPage } from '../paging/pages/outage.ts';
 import { unservedPage } from '../paging/pages/unavailable.ts';
 import { isPageDue, isWakeOwed, wasFailurePaged } from '../paging/repeat.ts';
@@ -45,7 +45,10 @@ export const isFirst = (observation: Observation, evidence: Evidence): boolean =
 };
 
 /** The page about an outage that lasts, or why this pass sends none. */
-export const whileDown = (applied: Applied, { outage, now, fewerWakes }: OutageNow): DuePage | Silence => {
+export const whileDown = (
+  applied: Applied,
+  { outage, now, fewerWakes, approveInConsole }: OutageNow,
+): DuePage | Silence => {
   const { observation, assessed, memory, retrigger, hasPublished } = applied;
   const { policy } = observation.datastore;
   const decision = decide(assessed.evidence, policy, now);
@@ -71,7 +74,8 @@ export const whileDown = (applied: Applied, { outage, now, fewerWakes }: OutageN
   if (hasPublished) return 'Publishing';
   if (isStarted) return 'RunWillPage';
   if (successorToPage(applied) || isCoveredByDifference(applied, since)) return 'OtherPageTells';
-  const due = ofGameDay(applied, { outage, now, fewerWakes }) ?? pageOf(applied, { outage, decision, now });
+  const due =
+    ofGameDay(applied, { outage, now, fewerWakes }) ?? pageOf(applied, { outage, decision, now, approveInConsole });
   if (typeof due === 'string') return due;
   if (worse !== undefined || (due.page.wakes !== false && isWakeOwed(outage, now))) return { ...due, wakesAgain: true };
   // The page of a failed run already says what to do. That page still applies while a change is under way, if nothing
@@ -116,17 +120,17 @@ const shouldTakeOver = ({ observation, assessed: { evidence, situation } }: Appl
  */
 const ofGameDay = (applied: Applied, { outage, now, fewerWakes }: OutageNow): DuePage | undefined => {
   const { gameDayPause: pause } = applied.causes;
-  if (!isPausing(pause, now)) return undefined;
+  if (!pause || !isPausing(pause, now)) return undefined;
   const { name: datastore, here: region } = applied.observation;
   const { availability } = applied.assessed.situation;
-  const page = withGameDay(pausedPage({ datastore, region, outage: outage.since, availability }), pause, now);
+  const page = pausedPage({ datastore, region, outage: outage.since, availability, gameDay: { pause, now } });
   return { topic: 'held:GameDay', page: fewerWakes ? { ...page, wakes: false } : page };
 };
 
 /** What people must know now: the open question, the primary that is not published, or what holds a run here. */
 const pageOf = (
   applied: Applied,
-  { outage, decision, now }: { outage: Outage; decision: Decision; now: number },
+  { outage, decision, now, approveInConsole }: OutageNow & { decision: Decision },
 ): DuePage | Silence => {
   const { observation } = applied;
   const { evidence, situation } = applied.assessed;
@@ -136,7 +140,10 @@ const pageOf = (
   const question = applied.owner === 'dead' ? undefined : pendingQuestion(incident, now);
   if (question) {
     const expiresAt = deadlineOf(question, incident.gameDayPause, now);
-    return { topic: 'question', question, page: reminderPage({ ...facts, question: { ...question, expiresAt } }) };
+    return {
+      topic: 'question',
+      page: reminderPage({ ...facts, approveInConsole, question: { ...question, expiresAt } }),
+    };
   }
   const { approval, claim } = incident;
   // The question has just expired. Its run is about to end, and the next one asks again.

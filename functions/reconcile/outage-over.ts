@@ -35,9 +35,9 @@ export const onceServed = (
   if (availability.state === 'unserved') return 'NotAllServed';
   if (problems.some((each) => comesFirst(each) && !lastPagedAt(applied.memory, nameOf(each))))
     return 'ProblemComesFirst';
-  const remains = remainingReason(applied);
+  const remaining = remainingIn(applied);
   // A difference that keeps this Region's own parameter from being corrected may last for long. People know of it.
-  if (availability.misled?.some((each) => each !== region || remains === undefined)) return 'NotAllServed';
+  if (availability.misled?.some((each) => each !== region || remaining.length === 0)) return 'NotAllServed';
   // The promotion that a failed run called for may still take effect, and clients cannot write then.
   const failure = errorThatOpenedOutage(outage);
   const isSettled = action.kind === 'settled' && problems.every(isDaily) && situation !== 'moving';
@@ -55,7 +55,7 @@ export const onceServed = (
   const [moved, emptied] = [movedDuring(observation, outage), emptiedDuring(observation, outage)];
   return {
     topic: 'over',
-    page: overPage({ datastore, region, outage: outage.since, availability, until, remains, moved, emptied }),
+    page: overPage({ datastore, region, outage: outage.since, availability, until, remaining, moved, emptied }),
   };
 };
 
@@ -93,11 +93,10 @@ const dueFollowsPage = ({ observation, assessed }: Applied, { replaced, since, t
   return { topic: 'follows', page: followsPage({ datastore, region, outage, availability, old: replaced }) };
 };
 
-/** The paged difference that people still have to resolve. A separation comes first: another difference may hide it. */
-const remainingReason = ({ problems, assessed, memory }: Applied): string | undefined => {
-  if (assessed.evidence.separated !== undefined) return 'Separated';
-  const paged = problems.find((problem) => delayOf(problem) === 0 || lastPagedAt(memory, nameOf(problem)));
-  return paged && nameOf(paged);
+/** The paged problems that people still have to resolve. Another difference may hide a separation. */
+const remainingIn = ({ problems, assessed, memory }: Applied): readonly string[] => {
+  const paged = problems.filter((problem) => delayOf(problem) === 0 || lastPagedAt(memory, nameOf(problem)));
+  return [...new Set([...(assessed.evidence.separated === undefined ? [] : ['Separated']), ...paged.map(nameOf)])];
 };
 
 /**

@@ -1,4 +1,3 @@
-import type { ApprovalRequest } from '../contract/approval.ts';
 import type { Config, Datastore } from '../contract/config.ts';
 import type { GameDayPause, Inability, Obstacle, Outage, ReconcileMemory } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
@@ -77,7 +76,7 @@ export interface Readiness {
 }
 
 /** The journal's outage in this pass. */
-export interface OutageNow extends Pick<Config, 'fewerWakes'> {
+export interface OutageNow extends Pick<Config, 'fewerWakes' | 'approveInConsole'> {
   readonly outage: Outage;
   readonly now: number;
 }
@@ -86,8 +85,6 @@ export interface OutageNow extends Pick<Config, 'fewerWakes'> {
 export interface DuePage {
   readonly topic: Topic;
   readonly page: Page;
-  /** The open request of which the page reminds people. */
-  readonly question?: ApprovalRequest;
   readonly replaced?: Region;
   /** The outage has become worse since its last page. */
   readonly wakesAgain?: boolean;

@@ -1,11 +1,11 @@
-import { type Advice, aws, gdf, stating } from '../contract/advice.ts';
-import { noVerdict } from '../contract/availability.ts';
+import { aws, gdf, stating } from '../contract/advice.ts';
 import { serviceName } from '../contract/ecs-services.ts';
 import type { PageCommand } from '../contract/message.ts';
 import type { Page, Trouble } from '../contract/page.ts';
 import type { ListedService } from '../contract/protected-caches.ts';
 import type { Region } from '../contract/region.ts';
 import type { Restart, RestartNote } from '../contract/restarts.ts';
+import { problemsOverPage } from '../paging/pages/difference.ts';
 import { transientMs } from '../problems/catalogue.ts';
 import { isProblemName, nameOf, type Problem, rowOf, sectionOf, wakes, withoutRegion } from '../problems/problem.ts';
 import { ended } from '../shared/sentence.ts';
@@ -81,16 +81,15 @@ export const problemPage = (subject: Subject, problem: ServiceProblem): Page => 
     datastore: cache,
     region,
     headline: `${reason} ${service.service}`,
-    clients: noVerdict(
-      isStuck
-        ? `The ECS service ${name} in ${region} does not follow ${cache}: its tasks may still use the old host.`
-        : `This page reports no outage. The problem with the ECS service ${name}: ${rowOf(problem).summary}.`,
-    ),
+    clients: { state: 'unchecked' },
+    move: isStuck ? moveOf(subject) : undefined,
+    summary: isStuck
+      ? `The ECS service ${name} in ${region} does not follow ${cache}: its tasks may still use the old host.`
+      : `This page reports no outage. The problem with the ECS service ${name}: ${rowOf(problem).summary}.`,
     todo,
     facts: isStuck
       ? [
           stating('ServiceStuck', detail, name),
-          ...pathLines(subject),
           ...facts,
           hostLine(subject),
           ...stateLines({ ...subject, services: others }),
@@ -103,22 +102,24 @@ export const problemPage = (subject: Subject, problem: ServiceProblem): Page => 
   };
 };
 
-/** All rollouts have ended. `stuck` has the names of the problems that end with them. */
-export const followPage = (subject: Subject, stuck: readonly string[]): Page => ({
+/** All rollouts have ended. `stuck` has the names of the problems that end with them, and `open` those that go on. */
+export const followPage = (subject: Subject, stuck: readonly string[], open: readonly string[]): Page => ({
   kind: 'over',
   datastore: subject.cache,
   region: subject.region,
-  ...followVerdict(subject),
+  ...followNews(subject),
+  clients: { state: 'unchecked' },
+  move: moveOf(subject),
   facts: [
-    ...pathLines(subject),
     stating('ServicesFollow', hostLine(subject), hostIn(subject.note, subject.cache)?.address),
     ...stateLines(subject),
   ],
+  open,
   about: ['After a restart'],
   ends: stuck.map(troubleOf),
 });
 
-const followVerdict = (subject: Subject): Pick<Page, 'headline' | 'clients' | 'todo'> => {
+const followNews = (subject: Subject): Pick<Page, 'headline' | 'summary' | 'todo'> => {
   const { cache, region, services, note, noPathTo } = subject;
   const all = services.map((service) => ({ ...note.services[serviceName(service)] }));
   const these = `The listed ECS services of ${cache} in ${region}`;
@@ -126,31 +127,27 @@ const followVerdict = (subject: Subject): Pick<Page, 'headline' | 'clients' | 't
   if (all.every(({ isIdle }) => isIdle))
     return {
       headline: 'its ECS services have no tasks',
-      clients: noVerdict(`${these} have no tasks.`),
+      summary: `${these} have no tasks.`,
       todo: stating('NoTasks', `Scale them up if this Region is to serve. ${others}`),
     };
-  const caveats = [
-    ...(noPathTo === undefined ? [] : [`They may be unable to reach the cache in ${noPathTo}.`]),
-    ...(all.some(({ otherHost }) => otherHost) ? ['A task definition also has a fixed host: see below.'] : []),
-  ];
+  const but = all.some(({ otherHost }) => otherHost) ? ' A task definition also has a fixed host: see below.' : '';
   return {
     headline: `its ECS services follow${noPathTo === undefined ? '' : ', but may lack a path'}`,
-    clients: noVerdict([`${these} follow: no old task is left.`, ...caveats].join(' ')),
+    summary: `${these} follow: no old task is left.${but}`,
     todo: `Check that your application can write. ${others}`,
   };
 };
 
 /** Problems have ended without a restart: a service was corrected, or is no longer listed. */
-export const overPage = ({ cache, region }: Subject, names: readonly string[]): Page => ({
-  kind: 'over',
-  datastore: cache,
-  region,
+export const overPage = ({ cache, region }: Subject, names: readonly string[], remaining: readonly string[]): Page => ({
+  ...problemsOverPage({
+    datastore: cache,
+    region,
+    clients: { state: 'unchecked' },
+    about: [sectionOf(names.join(' '))],
+  })(names, remaining),
+  // The names of services would not fit into the subject.
   headline: `${[...new Set(names.map(withoutRegion))].join(', ')} is over`,
-  clients: noVerdict(`A problem with the ECS services of ${cache} in ${region} is not found any more.`),
-  todo: 'Nothing to do.',
-  facts: names.map((name) => `${name} is over.`),
-  about: [sectionOf(names.join(' '))],
-  ends: names.map(troubleOf),
 });
 
 const troubleOf = (name: string): Trouble => `DIFFERENCE/${name}`;
@@ -158,15 +155,8 @@ const troubleOf = (name: string): Trouble => `DIFFERENCE/${name}`;
 const hostLine = ({ note, cache }: Subject): string =>
   `This Region publishes ${hostIn(note, cache)?.address ?? 'no host yet'}.`;
 
-const pathLines = ({ region, noPathTo }: Subject): readonly Advice[] =>
-  noPathTo === undefined
-    ? []
-    : [
-        stating(
-          'NeedsPath',
-          `The cache is in ${noPathTo}, and the configuration names no path there from ${region} (reachesOthers). Without one, these tasks cannot use it.`,
-        ),
-      ];
+const moveOf = ({ region, noPathTo }: Subject): Page['move'] =>
+  noPathTo === undefined ? undefined : { stage: 'past', from: region, to: noPathTo };
 
 const stateLines = ({ services, region, note }: Subject): readonly string[] =>
   services.flatMap((service) => {

@@ -1,3 +1,4 @@
+import type { SeenService } from '../contract/availability.ts';
 import { type EcsService, serviceName } from '../contract/ecs-services.ts';
 import type { Obstacle } from '../contract/journal.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
@@ -13,12 +14,7 @@ import { addressOf, hostIn } from './changes.ts';
 export const renewMs = 4.5 * minuteMs;
 const overdueMs = renewMs + 3 * minuteMs;
 
-export interface ServiceState {
-  /**
-   * `unchanged`: no host has changed since the service was listed. `behind`: its Region does not publish the host of the
-   * highest epoch yet. `unknown`: its Region does not answer, or `Restart` does not run there.
-   */
-  readonly state: 'unchanged' | 'restarting' | 'follows' | 'stuck' | 'behind' | 'unknown';
+export interface ServiceState extends Pick<SeenService, 'state'> {
   readonly detail: string;
 }
 
@@ -29,11 +25,7 @@ export interface RegionServices {
   readonly note: CallResult<RestartNote | undefined>;
 }
 
-export interface PlacedState extends EcsService, ServiceState {
-  readonly region: Region;
-  /** Its Region does not answer. */
-  readonly isSilent?: true;
-  readonly isIdle?: true;
+export interface PlacedState extends EcsService, SeenService, ServiceState {
   /** What would hinder its next restart. Absent if nothing was found. */
   readonly findings?: readonly Obstacle[];
 }

@@ -1,3 +1,6 @@
+import { type Advice, print } from '../contract/advice.ts';
+import { unnamedDeployment } from '../contract/deployment.ts';
+
 /**
  * Explains a call that no permission for the caller can allow: a policy denies it explicitly, or a limit such as a
  * service control policy or a permissions boundary does not allow it. Undefined for any other text, also for a
@@ -29,3 +32,13 @@ const remedyFor = (type: string): string =>
   `More permissions for the caller cannot help: ${
     type.endsWith('control policy') ? 'those who manage your AWS organization' : 'the owner of that policy'
   } must change it`;
+
+/** A line on the policy that denied a call, if the facts quote one. */
+export const onDenial = (facts: readonly Advice[]): readonly string[] =>
+  facts
+    // The note of a switch that cannot be read has AWS's message, so a quotation counts if it has AWS's words.
+    .map((fact) => print(unnamedDeployment, fact))
+    .filter((fact) => fact.includes('not authorized'))
+    .flatMap((fact) => policyInTheWay(fact) ?? [])
+    .slice(0, 1)
+    .map((policy) => `Access is denied: ${policy}.`);

@@ -34,6 +34,10 @@ const refusedToAll: readonly string[] = ['OOM', 'CLUSTERDOWN', 'LOADING', 'NOREP
 export const stopsWrites = ({ reach, refusal = '' }: CacheFailure): boolean =>
   reach === 'unreachable' || refusedToAll.includes(refusal);
 
+/** Such a refusal in the message of an error. Step Functions passes on nothing else of it. */
+export const refusalQuotedIn = (message: string): string | undefined =>
+  message.match(/\b[A-Z]+\b/g)?.find((word) => refusedToAll.includes(word));
+
 /** Whether a cache refuses writes because its memory is full. */
 export const isFull = (refusal: string | undefined): boolean => refusal === 'OOM';
 

@@ -72,8 +72,8 @@ const silent = (record: RunRecord, run: Run): string | undefined => {
   if (run.trigger === 'automatic' || run.input.requestedBy === gameDayRequester) return undefined;
   if (!wasTold(record, run)) return 'was held, and nobody was told';
   const pages = pagesBetween(record, { from: started.at, to: ended.at + LATE_MS, region }).filter(isByFunction);
-  // A request that was declined while clients are served is not offered again.
-  if (output.heldBy === 'ApprovalDeclined' && pages.some((page) => wordsOf(page).includes('Clients are served')))
+  // A request that was declined while the cache accepts writes is not offered again.
+  if (output.heldBy === 'ApprovalDeclined' && pages.some((page) => wordsOf(page).includes('The cache accepts writes')))
     return undefined;
   const offers = object(output.overrideWith).override !== undefined;
   const shown = wasRefused(record, run) || pages.some((page) => overrideOrRemedy.test(wordsOf(page)));

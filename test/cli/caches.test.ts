@@ -1,8 +1,7 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { cacheReadiness, cacheReadinessLines, outageLines } from '../../cli/caches/cache-readiness.ts';
-import { cacheStatusData, cacheStatusLines } from '../../cli/caches/cache-status.ts';
-import { todoOf } from '../../cli/caches/cache-todo.ts';
+import { cacheStatusData, cacheStatusLines, leadOfCache } from '../../cli/caches/cache-status.ts';
 import { type CacheReading, type CacheRegion, regionInUse, subjectsNamed } from '../../cli/caches/read-cache.ts';
 import { restoreWorkflow } from '../../cli/runs/restore-cache.ts';
 import { type Line, rendered } from '../../cli/text.ts';
@@ -23,6 +22,7 @@ import {
   manifest,
   now,
 } from '../functions/backups/a-backup.ts';
+import { printed } from '../support/printed.ts';
 
 const passed = {
   at: ago(3 * dayMs),
@@ -67,22 +67,27 @@ const unwatchedSince = (ms: number) => ({
   watchAlarm: 'INSUFFICIENT_DATA' as const,
   published: answered({ ...aDoubt.parameter, promotedAt: ago(ms) }),
 });
+const todoOf = (read: CacheReading): string => printed(leadOfCache(read, '').todo);
 const textOf = (lines: readonly Line[]): string => lines.map((line) => rendered(line, false)).join('\n');
 
 test.each([
-  [/use us-east-1.*Nothing to do.*3 hours old +passed 3 days ago, in 12 min/s, true, reading()],
+  [/us-east-1 is in use.*Nothing to do.*3 hours old +passed 3 days ago, in 12 min/s, true, reading()],
   [/restore catalog --sandbox --test.*never/s, true, reading(notes({ tests: {} }))],
   [/would not work.*none/s, true, reading({ backup: answered(undefined) })],
   [/not read/, true, reading({ backup: denied })],
-  [/cannot write in us-east-1 since 2026-12-22 02:00:00 UTC.*restore it/s, false, reading({}, notes({ outage }))],
+  [
+    /cannot write: writes to us-east-1 have failed since 2026-12-22 02:00:00 UTC.*restore the cache/s,
+    false,
+    reading({}, notes({ outage })),
+  ],
   [/cannot write.*us-east-1 +does not answer/s, false, reading(notes({ outage }), lost)],
   [/is not known/, false, reading({}, lost)],
-  [/is not known.*Somebody has deleted/s, false, reading({}, { cluster: answered({ status: 'deleting' }) })],
+  [/is not known.*who deleted catalog-use1/s, false, reading({}, { cluster: answered({ status: 'deleting' }) })],
   [/is not known: the alarm caches-unwatched.*schedule of WatchCaches/s, false, reading({}, { watchAlarm: 'ALARM' })],
   [/is not known: the alarm/, false, reading({}, unwatchedSince(hourMs))],
   [/Nothing to do/, true, reading({}, unwatchedSince(minuteMs))],
   [
-    /DNS record do not.*RecordNotChanged: .* by hand/s,
+    /Clients of \S+ do not reach the cluster in use: the record could not be changed.*RecordNotChanged: .* by hand/s,
     false,
     reading({}, notes({ differences: ['RecordNotChanged'] })),
   ],
@@ -91,16 +96,24 @@ test.each([
     false,
     reading({}, notes({ outage, differences: ['Unconfirmed'] })),
   ],
-  [/use us-east-1.*--timeout 15 --sandbox.*us-west-2 +does not answer/s, true, reading({ ...lost, backup: dark })],
   [
-    /not those that read only the parameter of us-east-1/,
+    /us-east-1 is in use.*--timeout 15 --sandbox.*us-west-2 +does not answer/s,
+    true,
+    reading({ ...lost, backup: dark }),
+  ],
+  [
+    /Clients that read only the parameter of us-east-1 do not reach the cluster in use/,
     false,
     reading({ published: restored().regions[0]?.published }),
   ],
-  [/use us-west-2.*It blocks a restore there/s, true, restored()],
-  [/cannot write in us-west-2.*--existing --region us-east-1 --dry-run/s, false, restored(notes({ outage }))],
+  [/us-west-2 is in use.*It blocks a restore there/s, true, restored()],
   [
-    /creating the cluster in us-west-2, but no run is seen/,
+    /cannot write: writes to us-west-2 have failed.*--existing --region us-east-1 --dry-run/s,
+    false,
+    restored(notes({ outage })),
+  ],
+  [
+    /restore in us-west-2.*creating its cluster, but no run is seen/,
     false,
     reading({ cluster: answered({ status: 'creating', backup: 'b' }) }, notes({ outage })),
   ],
@@ -109,14 +122,14 @@ test.each([
     false,
     reading({}, notes({ outage: { ...outage, cause: { refusal: 'OOM' } } })),
   ],
-  [/has been running in us-west-2.*Wait for it/, false, { ...reading({}, notes({ outage })), run: aRun }],
+  [/Wait for the restore.*has been running in us-west-2/, false, { ...reading({}, notes({ outage })), run: aRun }],
   [
-    /stopped a restore in us-west-2.*restore catalog --sandbox --region us-west-2 --backup older/s,
+    /restore in us-west-2. Somebody has stopped it.*restore catalog --sandbox --region us-west-2 --backup older/s,
     false,
     { ...reading({}, notes({ outage })), stopped: { ...aRun, asked: { backup: 'older' } } },
   ],
   [
-    /only if they reach it.*stopped a restore in us-west-2/s,
+    /restore in us-west-2. Somebody has stopped it.*only if they reach it/s,
     false,
     { ...reading({}, notes({ outage })), cache: { ...catalog, network: {} }, stopped: aRun },
   ],
@@ -259,11 +272,16 @@ const factsOf = ({ regions }: CacheReading) => {
 const advised = fc.sample(readings, { seed: 1, numRuns: 3000 }).map((read) => {
   const session = { config, flags: '', awsFlags: '' };
   const ready = cacheReadiness(read).flatMap((readiness) => cacheReadinessLines(session, { readiness, now }));
-  return { status: todoOf(read, ''), ready: textOf(ready), ...factsOf(read) };
+  return { status: todoOf(read), ready: textOf(ready), ...factsOf(read) };
 });
 
 test.each<['status' | 'ready', RegExp, string, (facts: ReturnType<typeof factsOf>) => unknown]>([
-  ['status', /restore it/, 'an outage, a backup and a free Region', (is) => is.mayMove && is.backup && !is.spare],
+  [
+    'status',
+    /To do that: .*gdf restore/,
+    'an outage, a backup and a free Region',
+    (is) => is.mayMove && is.backup && !is.spare,
+  ],
   ['status', /--existing/, 'an outage and another cluster', (is) => is.mayMove && is.spare?.status === 'available'],
   ['status', /Nothing to do/, 'served clients and a backup', (is) => is.isServed && is.backup],
   ['status', /--timeout/, 'a failed read', (is) => !is.isAllRead],
@@ -283,7 +301,7 @@ test('if gdf reads nothing of a cache, it offers a longer timeout than it had', 
 test('gdf ready names the outage of a cache, and leads to gdf status', () => {
   expect(outageLines(reading(), '')).toEqual([]);
   expect(textOf(outageLines(reading({}, notes({ outage })), ' --sandbox'))).toMatch(
-    /^catalog: Clients cannot write in us-east-1 .*\n.*gdf status catalog --sandbox$/,
+    /^catalog: Clients cannot write: writes to us-east-1 have failed .*\n.*gdf status catalog --sandbox$/,
   );
 });
 
@@ -292,5 +310,5 @@ test.each([
   ['a SecureString', false, { isEncrypted: true }],
 ] as const)('people are told to wait for the repair of %s: %s', (_, isRepaired, more) => {
   const published = { outcome: 'unknown', detail: 'not valid', garbled: true, ...more } as const;
-  expect(todoOf(reading({}, { published }), '').includes('Once it is repaired')).toBe(isRepaired);
+  expect(todoOf(reading({}, { published })).includes('Once it is repaired')).toBe(isRepaired);
 });

@@ -7,8 +7,8 @@ import { droppedFrom, refuseOtherDeployment } from '../../cli/export/write-expor
 import { select } from '../../cli/init/select.ts';
 import demo from '../../failover.config.ts';
 import { print } from '../../functions/contract/advice.ts';
+import type { Config } from '../../functions/contract/config.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
-import type { Deployment } from '../../functions/contract/deployment.ts';
 import * as errors from '../../functions/contract/errors.ts';
 import { renderPage } from '../../functions/paging/pages/page.ts';
 import { differences, findings, restoreFindings } from '../../functions/problems/catalogue.ts';
@@ -71,7 +71,7 @@ test.each(['', 'Staging', 'pre-prod', '1st', 'thirteenchars', 'failover2', 'awsp
   (name) => expect(() => defineConfig({ ...demo, name })).toThrow(/^name: expected [^\n]+$/),
 );
 
-const adviceIn = (deployment: Deployment): string =>
+const adviceIn = (deployment: Config): string =>
   [
     // A function gets the ARN of its execution from AWS, and the test page its alarm from the configuration.
     ...allPages.map(([, page]) =>

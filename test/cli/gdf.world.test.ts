@@ -19,9 +19,9 @@ afterAll(() => stop(world));
 const sandbox = () => ({ GDF_SANDBOX: '1', GDF_PORT: new URL(world.endpoint).port });
 const gdf = (...args: string[]) => runGdf(args, sandbox());
 
-test('gdf status says that clients are served, and names the primary', async () => {
+test('gdf status says that clients can write, and names the primary', async () => {
   const { out, status } = await gdf('status', '--timeout', '60');
-  expect(out).toMatch(/Clients are served: us-east-1 takes writes/);
+  expect(out).toMatch(/Clients can write: a test write to us-east-1 passed/);
   expect(status).toBe(0);
   expect(out).toMatch(/us-east-1 +PRIMARY/);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
-import { leadWith } from '../../cli/services/service-status.ts';
-import { nothingToDo } from '../../functions/advice/words.ts';
+import { statusLead } from '../../cli/status/lead.ts';
+import { nothingToDo } from '../../functions/paging/lead/lead.ts';
 import type { PlacedState } from '../../functions/restart/service-state.ts';
 import { config, east, sessions, west } from '../support/sessions.ts';
 
@@ -11,11 +11,11 @@ const network = Object.fromEntries(
 
 /** The only service is in us-east-1, without a path to the primary in us-west-2. */
 const leadOf = (service: Partial<PlacedState>, subject: { canSwitchOver?: true }) =>
-  leadWith(
-    { state: 'served', line: 'Clients are served.', todo: nothingToDo },
+  statusLead(
+    { clients: { state: 'served', detail: 'a test write passed' }, todos: [] },
     {
       name: 'sessions',
-      cache: { network, ecsServices: { [east]: [web] } },
+      cache: { ...sessions, network, ecsServices: { [east]: [web] } },
       inUse: west,
       services: [{ ...web, region: east, state: 'follows', detail: '', ...service }],
       ...subject,
@@ -35,8 +35,10 @@ test.each<[string, Partial<PlacedState>, { canSwitchOver?: true }, RegExp]>([
   ],
   ['uses a backed-up cache', {}, {}, /us-west-2\.$/],
 ])('if the only service has no path to the cache, and %s, the status begins with that', (_, service, subject, todo) => {
-  const { line, todos } = leadOf(service, subject);
-  expect(line).toMatch(/^The cache takes writes\. No listed ECS service is known to use the cache in us-west-2/);
-  expect(todos[0]).toMatch(todo);
-  expect(todos).not.toContain(nothingToDo);
+  const { line, todo: first, moreTodos } = leadOf(service, subject);
+  expect(line).toMatch(
+    /^The cache accepts writes: a test write passed\. No listed ECS service is known to use the cache in us-west-2/,
+  );
+  expect(first).toMatch(todo);
+  expect([first, ...moreTodos]).not.toContain(nothingToDo);
 });

@@ -45,9 +45,13 @@ test('a failover goes to the first Region that answers, also if another one stil
   expect(reachableTarget({ groups: groups.set(third, dark).set(east, group), datastore: three })).toBe(west);
 });
 
+/** It has no takeover name. That of the demo counts as unread in a status without a flag. */
+const withRecord = { ...datastore, dns: { zone: 'Z1', record: 'cache.example.com', ttl: 5 } };
+
 const statusOf = (changes: Partial<Status>): Status => ({
-  ...{ name: 'sessions', datastore, readAt: now, regions: [reportOf(east), reportOf(west)], lastChange: undefined },
-  availability: { state: 'served', detail: 'us-east-1 takes writes' },
+  ...{ name: 'sessions', readAt: now, regions: [reportOf(east), reportOf(west)], lastChange: undefined },
+  datastore: withRecord,
+  availability: { state: 'served', detail: 'a test write to us-east-1 passed' },
   ...changes,
 });
 
@@ -57,7 +61,6 @@ const shown = (changes: Partial<Status>): string =>
     .join('\n');
 
 const unknown = { state: 'unknown', detail: '' } as const;
-const withRecord = { ...datastore, dns: { zone: 'Z1', record: 'cache.example.com', ttl: 5 } };
 const deployedAs = (automation: 'auto' | 'approve' | 'off') =>
   answered({ isOther: true, isMissing: false, automation });
 
@@ -110,7 +113,10 @@ test.each<[string, Partial<Status>]>([
   ],
   ['the record points to old.example.com', { datastore: withRecord, record: answered('old.example.com') }],
   ['Route 53 could not be read', { datastore: withRecord, record: dark }],
-  ['it points to us-east-1', { regions: [reportOf(east), { ...reportOf(west), published: answered(recordOf(west)) }] }],
+  [
+    'the parameter points to us-east-1',
+    { regions: [reportOf(east), { ...reportOf(west), published: answered(recordOf(west)) }] },
+  ],
   ['each say that they are PRIMARY', { regions: [reportOf(east), { ...reportOf(west), group: alsoPrimary }] }],
 ])('although the primary takes writes, gdf status exits 1 and says: %s', (sentence, changes) => {
   expect([canAllWrite(statusOf({})), canAllWrite(statusOf(changes))]).toEqual([true, false]);
@@ -312,8 +318,8 @@ test('while Route 53 cannot be read, gdf status says whether the flag stands in 
       record: dark,
       flag: { name: 'ha.example.com', refuge: east, isRaised: answered(isRaised) },
     });
-  expect(withFlag(true)).toContain('Clients of ha.example.com reach the primary through the flag.');
-  expect(withFlag(false)).toContain('Clients of ha.example.com follow that record.');
+  expect(withFlag(true)).toContain('Clients of ha.example.com reach the primary: the flag points them there.');
+  expect(withFlag(false)).toContain('Clients of ha.example.com may not reach the primary: they follow that record.');
 });
 
 test('a copy of the parameter that names the right Region and another host strands its clients', () => {
@@ -321,7 +327,7 @@ test('a copy of the parameter that names the right Region and another host stran
   const regions = [reportOf(east), { ...reportOf(west), published } as RegionReading];
   expect(canAllWrite(statusOf({ regions }))).toBe(false);
   expect(shown({ regions })).toContain(
-    'parameter of us-west-2 do not reach the primary: it points to typo.example.com',
+    'parameter of us-west-2 do not reach the primary: the parameter points to typo.example.com',
   );
 });
 

@@ -5,7 +5,6 @@ import { flagsOf } from '../../cli/session.ts';
 import { columns, jsonText, rendered } from '../../cli/text.ts';
 import config from '../../failover.config.ts';
 import { advice, aws } from '../../functions/contract/advice.ts';
-import { noVerdict } from '../../functions/contract/availability.ts';
 
 test('control characters in foreign text are printed as escapes, so they cannot control the terminal', () => {
   expect(rendered(['why: ', 'ok\x1b[2J\r\n\u202egnihton'], false)).toBe('why: ok\\x1b[2J\\x0d\\x0a\\u202egnihton');
@@ -43,7 +42,7 @@ test('the AWS commands of a page act where gdf acts, for example on the sandbox'
       kind: 'failed',
       datastore: 'sessions',
       region: 'us-west-2',
-      clients: noVerdict(''),
+      clients: { state: 'unchecked' },
       todo: '',
       about: [''],
       facts: [advice`Delete it: ${command}`],

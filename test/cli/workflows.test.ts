@@ -4,10 +4,9 @@ import { gameDayWorkflow } from '../../cli/runs/hold-game-day.ts';
 import { failoverWorkflow } from '../../cli/runs/move-primary.ts';
 import type { Session } from '../../cli/session.ts';
 import config from '../../failover.config.ts';
-import { clientsLine } from '../../functions/paging/pages/lines.ts';
 import { aGameDay } from '../report/a-game-day.ts';
 import { outcome, state } from '../report/a-source.ts';
-import { printed } from '../support/printed.ts';
+import { composed, printed } from '../support/printed.ts';
 
 const session = { config, flags: ' --sandbox' } as Session;
 const arn = 'arn:aws:states:us-west-2:111122223333:execution:failover:one';
@@ -19,7 +18,7 @@ test('a run of a newer stack is understood, though its outcome and state have mo
     state: { ...state, news: 1 },
   } as const;
   expect(failoverWorkflow.resultOf(run)).toBe('done');
-  expect(clientsLine((await failoverWorkflow.pageOf(session, run)).clients)).toContain('Clients are served');
+  expect(composed(await failoverWorkflow.pageOf(session, run), config).line).toMatch(/^The cache accepts writes/);
 });
 
 test('a run that succeeded is not called a failure if gdf is too old for its result', async () => {
@@ -70,11 +69,11 @@ test('after somebody stopped a game day, its page says that the primary may be a
   expect(page.todo).toContain('it may be in us-west-2');
 });
 
-test('after a failover that could not change the DNS record, gdf does not say that clients are served', async () => {
+test('after a failover that could not change the DNS record, gdf says that its clients do not reach the primary', async () => {
   const publication = [state.publication[0], { failed: { Error: 'TimeoutError' } }];
   const end = { status: 'SUCCEEDED', output: outcome } as const;
-  const { clients } = await failoverWorkflow.pageOf(session, { arn, end, state: { ...state, publication } });
-  expect(clientsLine(clients)).toContain('cannot write');
+  const page = await failoverWorkflow.pageOf(session, { arn, end, state: { ...state, publication } });
+  expect(composed(page, config).line).toMatch(/Clients of sessions\.\S+ do not reach the primary: DNS points to/);
 });
 
 test.each([

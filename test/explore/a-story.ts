@@ -1,5 +1,4 @@
 import { stating } from '../../functions/contract/advice.ts';
-import { noVerdict } from '../../functions/contract/availability.ts';
 import type { Page, PageKind } from '../../functions/contract/page.ts';
 import type { Statement } from '../../functions/contract/statement.ts';
 import type { ProblemName } from '../../functions/problems/problem.ts';
@@ -62,7 +61,15 @@ export const story = ({ down, ...more }: Told): Story => {
 };
 
 const made = (kind: PageKind, more: Partial<Page>): Page => ({
-  ...{ kind, datastore: 'sessions', region: west, clients: noVerdict(''), todo: '', facts: [], about: ['Holds'] },
+  ...{
+    kind,
+    datastore: 'sessions',
+    region: west,
+    clients: { state: 'unchecked' },
+    todo: '',
+    facts: [],
+    about: ['Holds'],
+  },
   ...more,
 });
 

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { allPages } from '../functions/paging/a-page-of-each-kind.ts';
-import { messageOf } from '../support/printed.ts';
+import { composed, messageOf } from '../support/printed.ts';
 import { cachePlots, provenAndMoved, sparePlots } from './data-plots.ts';
 import { judged } from './explore.ts';
 import { found } from './found.ts';
@@ -94,7 +94,7 @@ test('a planned move of a serverless cache starts only once a test has proven it
 // If it is the only test that runs, it plays all stories itself.
 test('each reading matches something that the product says', async () => {
   const real = [...allPages.map(([, page]) => page), ...rarePages].map((page) =>
-    told({ page, text: messageOf(page).body }),
+    told({ page: composed(page), text: messageOf(page).body }),
   );
   for (const { sequence, world } of [
     ...corrected,

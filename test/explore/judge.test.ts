@@ -1,7 +1,8 @@
 import { expect, test } from '@jest/globals';
-import { nothingToDo, wordsOf } from '../../functions/advice/words.ts';
+import { wordsOf } from '../../functions/advice/words.ts';
 import { type Advice, aws, stating } from '../../functions/contract/advice.ts';
 import type { Terms } from '../../functions/contract/message.ts';
+import { nothingToDo } from '../../functions/paging/lead/lead.ts';
 import { arrivedLines, tellOwners } from '../../functions/paging/pages/lines.ts';
 import type { ProblemName } from '../../functions/problems/problem.ts';
 import {
@@ -170,7 +171,12 @@ test.each<[kind: string, what: string, told: Told]>([
   [
     'nothing',
     'a restore says to restart its clients',
-    { ...lost(11, 19), pages: [page(10, 'restored', stated('RestartClients'))] },
+    { ...lost(11, 19), isCache: true, pages: [page(10, 'restored', stated('RestartClients'))] },
+  ],
+  [
+    ofReplaced,
+    'a failover only says to restart its clients',
+    { ...lost(11, 19), pages: [page(10, 'failedOver', stated('RestartClients'))] },
   ],
   ['nothing', 'its Region cannot know', { ...lost(11, 19), ...until(20, { informed: [west] }) }],
   [

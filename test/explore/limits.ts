@@ -209,7 +209,7 @@ export const limits: readonly Limit[] = [
   {
     name: "an edit in another Region's parameter",
     place: 'docs/safety.md#limits',
-    words: 'A page may say that clients are served, although the parameter of another Region is edited.',
+    words: 'A page may not mention that the parameter of another Region is edited.',
     kinds: /^(cache, )?true: "can write", and those of the parameters cannot/,
     applies: (story, at) => {
       const page = story.pages.find((each) => each.at === at);

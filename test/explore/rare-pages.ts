@@ -3,7 +3,7 @@ import { cacheDownPage } from '../../functions/backups/watch/outage-pages.ts';
 import type { CacheOutageSeen } from '../../functions/backups/watch/outage-seen.ts';
 import type { Evidence } from '../../functions/contract/evidence.ts';
 import type { Page } from '../../functions/contract/page.ts';
-import { differencePage, finishedPage, settledPage } from '../../functions/paging/pages/difference.ts';
+import { differencePage, finishedPage, problemsOverPage } from '../../functions/paging/pages/difference.ts';
 import { unservedPage } from '../../functions/paging/pages/unavailable.ts';
 import { differences, findings } from '../../functions/problems/catalogue.ts';
 import { reasonOf } from '../../functions/problems/problem.ts';
@@ -52,7 +52,7 @@ const rumours = withSuccessor(
 export const rarePages: readonly Page[] = [
   ...Object.keys({ ...differences, ...findings }).flatMap((name) => [
     differencePage(place, { reason: reasonOf(name), detail: 'it lasts' }),
-    settledPage(place)([name], []),
+    problemsOverPage({ ...place, clients: availability, about: ['Differences'] })([name], []),
   ]),
   ...rumours.map((problem) => differencePage(place, problem)),
   held({ lastPromotedAt: ago(60) }),

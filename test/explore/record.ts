@@ -5,7 +5,7 @@ import { isGdfDryRun } from '../../functions/contract/execution-name.ts';
 import { proofKey } from '../../functions/contract/kinds.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
-import { isPausing } from '../../functions/paging/pages/game-day-lines.ts';
+import { isPausing } from '../../functions/paging/lead/game-day.ts';
 import { compareEpochs, highestEpoch, parseEpoch, sameEpoch } from '../../functions/shared/epoch.ts';
 import { highestOf, targetOf } from '../../functions/state/published-parameter.ts';
 import type { ClusterRef } from '../../sandbox/aws/services/elasticache.ts';
@@ -288,7 +288,7 @@ const noteNews = (stage: Stage, { story, wires }: News, entry: Entry): void => {
   if (kind === 'page' && concerns(stage, of('subject')))
     story.pages.push({ ...sentPage(stage.config, wires.pages, entry), truth: truthIn(stage, story, region) });
   const isAlert = kind === 'notice' && name === namesIn(stage.config).pagerTopic;
-  if (isAlert && concerns(stage, of('subject'))) story.alerts.push(sentAlert(wires.pages, entry));
+  if (isAlert && concerns(stage, of('subject'))) story.alerts.push(sentAlert(stage.config, wires.pages, entry));
   if (isAlert && isOfServices(alertOf(entry))) story.serviceAlerts?.push(alertOf(entry));
   if (kind === 'execution' && of('execution').includes('-gdf-'))
     story.byPeople.add(stage.see.executions(region).find((each) => each.name === detail.execution)?.arn ?? '');

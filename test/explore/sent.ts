@@ -2,6 +2,7 @@ import { plainForm } from '../../functions/aws/page-forms.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import type { Page } from '../../functions/contract/page.ts';
 import { incidentsOf } from '../../functions/paging/incidents.ts';
+import { composePage } from '../../functions/paging/pages/compose.ts';
 import { renderPage } from '../../functions/paging/pages/page.ts';
 import type { Entry } from '../../sandbox/history.ts';
 import { alertOf } from './pager.ts';
@@ -20,14 +21,15 @@ export const sentPage = (config: Config, made: readonly Page[], entry: Entry): O
   const isOfFunction = !isOfCloudWatch(subject) && !isOfWorkflow(subject);
   const page = isOfFunction ? made.findLast(isPrintedFrom) : undefined;
   if (!page && isOfFunction) throw new Error(`no function has made the page "${subject}"`);
-  return { at, region, subject, message, ...told({ subject, text: message, page }) };
+  return { at, region, subject, message, ...told({ subject, text: message, page: page && composePage(page, config) }) };
 };
 
 /** The state `Untold` pages by itself, if the closing function fails. */
 const isOfWorkflow = (subject: string): boolean => subject.endsWith('ended, and could not tell how');
 
 /** A message to the pager, with the page that opens its incident. */
-export const sentAlert = (made: readonly Page[], entry: Entry): SeenAlert => {
+export const sentAlert = (config: Config, made: readonly Page[], entry: Entry): SeenAlert => {
   const { text, ...alert } = alertOf(entry);
-  return { ...alert, ...told({ text, page: made.findLast((page) => incidentsOf(page).opens?.key === alert.key) }) };
+  const page = made.findLast((each) => incidentsOf(each).opens?.key === alert.key);
+  return { ...alert, ...told({ text, page: page && composePage(page, config) }) };
 };

@@ -130,7 +130,7 @@ export const outageDays: readonly Scenario[] = [
     pages: [
       'The failover was declined.',
       'No acknowledged write was lost.',
-      'Clients are served: a test write passed at the end',
+      'The cache accepts writes: a test write passed at the end',
     ],
   }),
   day('-paused', 'People give up with gdf pause.', {

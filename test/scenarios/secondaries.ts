@@ -42,7 +42,9 @@ const loseRolesAfterTheCall = async (stage: Stage): Promise<void> => {
   await stage.advance(3 * minute);
   await stage.people.start(stage.preferred, { mode: 'dry-run' });
   await stage.advance(7 * minute);
-  const untrue = stage.see.pages().find(({ detail }) => String(detail?.message).includes('Clients are served'));
+  const untrue = stage.see
+    .pages()
+    .find(({ detail }) => /The cache accepts writes|Clients can write/.test(String(detail?.message)));
   if (untrue) throw new Error(`nobody can write, and a page says: ${untrue.detail?.message}`);
   end();
   await untilPublished(stage);
@@ -65,14 +67,14 @@ export const secondaries: readonly Scenario[] = [
   ...[{ name: '', does: 'is a replica', behaviour: {} }, ...models.slice(0, 1)].map(rolesLostOf),
   {
     name: 'secondary-says-master-in-a-dry-run',
-    about: 'The secondary says `role:master`: a dry run reports that, and still sees that clients are served.',
+    about: 'The secondary says `role:master`: a dry run reports that, and still sees that the cache accepts writes.',
     play: async (stage) => {
       stage.caches.behaviour.secondarySaysMaster = true;
       await stage.advance(4 * minute);
       await stage.people.start(stage.preferred, { mode: 'dry-run' });
       await untilPaged(stage, 'DRY RUN', minute);
     },
-    expect: { promotions: 0, pages: ['SecondarySaysMaster', 'Clients are served', 'DataStillArriving'] },
+    expect: { promotions: 0, pages: ['SecondarySaysMaster', 'The cache accepts writes', 'DataStillArriving'] },
   },
   {
     name: 'secondary-lacks-replicas',

@@ -61,7 +61,7 @@ export const switches: readonly Scenario[] = [
       stage.caches.kill(stage.primary);
       await untilPaged(stage, 'OutageIgnored');
       stage.caches.restart(stage.primary);
-      await untilPaged(stage, 'us-west-2 has seen clients served since', 6 * minute);
+      await untilPaged(stage, 'The checks of us-west-2 have passed since', 6 * minute);
       await untilPaged(stage, 'it came back empty', minute);
     },
     expect: { promotions: 0, primary: 'us-east-1' },

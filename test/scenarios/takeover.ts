@@ -15,6 +15,9 @@ import {
 const [home, refuge, third] = ['us-east-1', 'us-west-2', 'eu-central-1'];
 const [name, record] = ['sessions-ha.example.internal', 'sessions.example.internal'];
 
+const stranded = (each: string): string => `Clients of ${each} do not reach the primary: DNS points to another host.`;
+const bothStranded = `${stranded(name)} ${stranded(record)}`;
+
 /** The sandbox's delay of a health check, and five seconds for the first failure of the change. */
 const followsWithin = 35 * second;
 
@@ -105,9 +108,10 @@ const rows: readonly Scenario[] = [
       promotions: 1,
       primary: refuge,
       pages: [
-        `Clients that read Parameter Store can write: ${refuge} is the primary, and takes writes. Clients of ${name} follow after about a minute plus the DNS TTL. Clients of ${record} cannot write to the primary`,
+        `The cache accepts writes: ${refuge} is the primary, and a test write passed. Clients of ${name} follow after about a minute plus the DNS TTL. Clients of ${record} do not reach the primary`,
         `If any client still uses ${record}, point it to ${name}.`,
-        `Clients that read Parameter Store or use ${name} can write`,
+        // Once the name has followed, line 1 excepts only the clients of the record.
+        `The cache accepts writes: a test write passed on every shard of ${refuge}. ${stranded(record)}\n`,
       ],
     },
   },
@@ -123,7 +127,13 @@ const rows: readonly Scenario[] = [
       await untilNameLeadsTo(stage, home, 2 * minute);
       await holds(stage, calm(home), minute);
     },
-    expect: { promotions: 2, primary: home, pages: [`Clients that read Parameter Store or use ${record} can write`] },
+    expect: {
+      promotions: 2,
+      primary: home,
+      pages: [
+        `The cache accepts writes: ${home} is the primary, and a test write passed. Clients of ${name} do not reach the primary: the flag still points them to the refuge.\n`,
+      ],
+    },
   },
   {
     name: 'takeover-by-no-stale-refuge',
@@ -148,7 +158,7 @@ const rows: readonly Scenario[] = [
     play: async (stage) => {
       afterStep(stage, { step: 'PromoteRegion' }, () => stage.people.stop(runningIn(stage)));
       await takeOver(stage);
-      await untilPaged(stage, `Clients of ${record} cannot write to the primary`, 3 * minute);
+      await untilPaged(stage, `Clients of ${record} do not reach the primary`, 3 * minute);
     },
     expect: { promotions: 1, primary: refuge },
   },
@@ -201,7 +211,7 @@ const rows: readonly Scenario[] = [
       await untilPublished(stage);
       await holds(stage, calm(home), 3 * minute);
     },
-    expect: { promotions: 1, pages: [`Clients of ${name} and of ${record} cannot write`, 'was not raised'] },
+    expect: { promotions: 1, pages: [bothStranded, 'was not raised'] },
   },
   {
     name: 'takeover-by-a-third-region',
@@ -240,7 +250,7 @@ const rows: readonly Scenario[] = [
       heal();
       await untilNameLeadsTo(stage, refuge, 3 * minute);
     },
-    expect: { promotions: 1, movedWithin: 3 * minute, pages: [`Clients of ${name} and of ${record} cannot write`] },
+    expect: { promotions: 1, movedWithin: 3 * minute, pages: [bothStranded] },
   },
   {
     name: 'takeover-flag-unseen',

@@ -71,7 +71,7 @@ export const trials: readonly Scenario[] = [
       ...{ writableSeconds: 20, rolesShownSeconds: 45, modifyingSeconds: 70, otherRegionSeconds: 15 },
       clusterSecondaryReads: null,
     },
-    says: /Acknowledged the failover as ada.*Nothing to do.*writes are taken +2\d s +40 s +differs/s,
+    says: /Acknowledged the failover as ada.*This needs no action.*writes are taken +2\d s +40 s +differs/s,
   }),
   trial(
     'in-cluster-mode',

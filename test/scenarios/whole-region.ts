@@ -123,7 +123,7 @@ export const wholeRegion: readonly Scenario[] = [
     play: async (stage) => {
       stage.network.cut(east, west);
       await stage.until('a run asks', () => questionsOf(stage) === 1, { within: 5 * minute });
-      const says = [/^Clients of sessions can write now: us-east-1 takes writes/, /sessions stays open/];
+      const says = [/^sessions: The cache accepts writes: a test write to us-east-1 passed/, /sessions stays open/];
       await expectAnswer(stage, { by: 'ada', status: 1, says });
       await expectAnswer(stage, { by: 'ada', decline: true, status: 0, says: [/sessions +can write +\d+ s ago/] });
     },

@@ -84,7 +84,7 @@ test('while a rollback runs, nothing advises or starts a second restore', () =>
     await stage.advance(6 * minuteMs);
     await stage.people.start(home, { datastore: undefined, cache: 'catalog', backup }, { workflow: 'restore' });
     await stage.advance(minuteMs);
-    expect(await gdf('gdf status')).toMatchObject(saying(1, /has been running in us-east-1.*Wait for it/));
+    expect(await gdf('gdf status')).toMatchObject(saying(1, /Wait for the restore.*has been running in us-east-1/));
     expect(await gdf('gdf restore')).toMatchObject(
       saying(1, /^(?!.*S3 has not copied).*a restore is under way in us-east-1/s),
     );

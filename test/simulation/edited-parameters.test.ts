@@ -180,7 +180,9 @@ test.each([
   told('cache', async (stage, gdf) => {
     await edit(stage, west, edits);
     const status = await gdf('gdf status catalog');
-    expect(status).toEqual(expect.objectContaining(saying(1, /parameter of us-west-2 do not reach the cache/)));
+    expect(status).toEqual(
+      expect.objectContaining(saying(1, /parameter of us-west-2 do not reach the cluster in use/)),
+    );
     expect(status.text).toMatch(/ParameterEdited.*us-west-2 +none +not valid/s);
   }),
 );

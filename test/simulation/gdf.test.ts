@@ -49,5 +49,5 @@ test('in a cut link, a dry run with an override says that clients can write', as
     ({ network, primary, preferred }) => network.cut(primary, preferred),
     [[60, 'gdf failover --override TooFewConfirmations --expected-primary us-east-1 --reason x --dry-run']],
   );
-  expect(dryRun?.text).toMatch(/overrides TooFewConfirmations.*Clients of sessions can write now/s);
+  expect(dryRun?.text).toMatch(/overrides TooFewConfirmations.*sessions: The cache accepts writes/s);
 });

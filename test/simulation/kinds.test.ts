@@ -76,7 +76,9 @@ test('a deleted lone node is restored as a replication group with its id, and th
     await stage.people.deleteCluster(first);
     expect(await gdf('gdf restore catalog --fresh')).toMatchObject(saying(1, /catalog-use1 is being deleted/));
     await stage.advance(10 * minuteMs);
-    expect(await gdf('gdf restore catalog')).toMatchObject(saying(0, /to catalog-use1 can write/));
+    expect(await gdf('gdf restore catalog')).toMatchObject(
+      saying(0, /accepts writes: a test write to catalog-use1 in/),
+    );
     await stage.advance(10 * minuteMs);
     expect(await gdf('gdf restore catalog --fresh')).toMatchObject(saying(0, /delete-replication-group .*-use1 /));
     expect(stage.see.holds(spare, 'early')).toBe(true);

@@ -12,7 +12,7 @@ test('gdf says that a move is over only when the services follow, and the report
 
     ecs.change(ecs.web(home), { runTask: failingTask });
     const moved = await gdf(`gdf switchover sessions --region ${away}`);
-    expect(moved).toMatchObject(saying(0, /follow a new host only after their restart/));
+    expect(moved).toMatchObject(saying(0, /they get a new host only with a restart/));
     expect(await gdf('gdf status sessions')).toMatchObject(saying(1, /2 restarting\.\n +Wait for the restart/));
 
     await advance(6 * minuteMs);
@@ -55,7 +55,7 @@ test('the services of a cache are restarted when a restore moves its clients', (
   told({ shape: 'spares', ecsServices: true }, async ({ advance }, gdf) => {
     await advance(10 * minuteMs);
     expect(await gdf('gdf restore catalog --fresh')).toMatchObject(
-      saying(0, /Until then they write to catalog-use1\./),
+      saying(0, /services write to catalog-use1 until their restart/),
     );
     expect(await gdf('gdf status catalog')).toMatchObject(saying(1, /production\/web +us-east-1 +restarting/));
     await advance(5 * minuteMs);
@@ -97,6 +97,9 @@ test('gdf status shows what became of a service after it had followed', () =>
 
     for (const region of [home, away]) ecs.change(ecs.web(region), { desiredCount: 0 });
     expect(await status(3)).toMatchObject(
-      saying(0, /^sessions +The cache takes writes\. No listed ECS service is known .*\n.*scale it up in us-west-2/),
+      saying(
+        0,
+        /^sessions +The cache accepts writes: [^.]+\. No listed ECS service is known .*\n.*scale it up in us-west-2/,
+      ),
     );
   }));

@@ -36,7 +36,9 @@ test.each(['spares', 'sharded-spares'] as const)(
       await stage.caches.write(first, 'early');
       await backUp(stage, gdf);
       stage.caches.kill(first);
-      expect(await gdf('gdf restore catalog')).toMatchObject(saying(0, /catalog-use1-b can write in us-east-1/));
+      expect(await gdf('gdf restore catalog')).toMatchObject(
+        saying(0, /accepts writes: a test write to catalog-use1-b in us-east-1 passed/),
+      );
       await stage.caches.write(spare, 'late');
       await backUp(stage, gdf);
       expect(ledTo(stage)).toEqual([spare.id]);
@@ -46,7 +48,9 @@ test.each(['spares', 'sharded-spares'] as const)(
       expect(await gdf('gdf restore catalog')).toMatchObject(saying(1, bothTaken));
       await stage.people.deleteCluster(first);
       await stage.advance(10 * minuteMs);
-      expect(await gdf('gdf restore catalog')).toMatchObject(saying(0, /to catalog-use1 can write/));
+      expect(await gdf('gdf restore catalog')).toMatchObject(
+        saying(0, /accepts writes: a test write to catalog-use1 in/),
+      );
       expect(['early', 'late'].map((key) => stage.see.holds(first, key))).toEqual([true, true]);
       expect(subjects(stage)).not.toMatch(/DATA LOST|DIFFERENCE/);
     }),
@@ -130,7 +134,7 @@ test('a deployment that removes the spare in use sends no client back, and says 
     );
     deploy(false);
     await stage.advance(12 * minuteMs);
-    expect(await gdf('gdf status catalog')).toMatchObject(saying(0, /Clients use catalog-use1-b/));
+    expect(await gdf('gdf status catalog')).toMatchObject(saying(0, /catalog-use1-b in us-east-1 is in use/));
   };
   await told('spares', story, () => (isRemoved ? edited : undefined));
 });

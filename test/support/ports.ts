@@ -142,7 +142,7 @@ const smallPorts = ({ hooks, reality, ...stage }: Omit<Stage, 'ports'>) =>
         hooks.around('monitoring.readReplicationLag', () => ({ outcome: 'answered' as const, value: undefined })),
     },
     pager: {
-      page: (page) => hooks.around('pager.page', () => void stage.pages.push(messageOf(page))),
+      page: (page) => hooks.around('pager.page', () => void stage.pages.push(messageOf(page, stage.settings.config))),
       resolve: (page) =>
         hooks.around('pager.resolve', () => void stage.resolved.push(...messageOf(page).pager.resolves)),
       test: async () => [],

@@ -1,12 +1,19 @@
-import { type Advice, print } from '../../functions/contract/advice.ts';
+import { type Advice, type Audience, print } from '../../functions/contract/advice.ts';
 import { unnamedDeployment } from '../../functions/contract/deployment.ts';
+import { type Caches, type ComposedPage, composePage } from '../../functions/paging/pages/compose.ts';
 import { type Message, type Page, renderPage } from '../../functions/paging/pages/page.ts';
 
 /** Advice as the deployment without a name prints it. */
 export const printed = (text: Advice = ''): string => print(unnamedDeployment, text);
 
-/** A page as that deployment sends it. */
-export const messageOf = (page: Page): Message => renderPage(page, unnamedDeployment);
+/** That deployment, without any cache. Its pages have no caveat that depends on the configuration. */
+export const bare = { ...unnamedDeployment, datastores: {} };
+
+/** A page as it is sent. */
+export const messageOf = (page: Page, config: Audience & Caches = bare): Message => renderPage(page, config);
+
+/** A page with its first two lines and its caveats. */
+export const composed = (page: Page, config: Caches = bare): ComposedPage => composePage(page, config);
 
 /** A matcher for advice, by its printed words. */
 export const saying = (words: string | RegExp): { asymmetricMatch: (text: Advice) => boolean } => ({

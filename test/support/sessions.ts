@@ -42,6 +42,10 @@ export const configWith = (parts: Partial<Datastore>): Config => ({
   datastores: { sessions: { ...sessions, ...parts } },
 });
 
+/** The same configuration, with or without a network path between its Regions. */
+export const configWithPath = (reachesOthers: boolean): Config =>
+  configWith({ network: { [east]: { ...network, reachesOthers }, [west]: { ...network, reachesOthers } } });
+
 const groupIds: Readonly<Record<string, string>> = {
   [east]: 'sessions-use1',
   [west]: 'sessions-usw2',

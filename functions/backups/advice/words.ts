@@ -1,11 +1,13 @@
 import { freeMemory } from '../../advice/words.ts';
 import type { RestoreExecution } from '../../backup-ports.ts';
 import { type Advice, advice, runbookSection } from '../../contract/advice.ts';
+import type { Cluster } from '../../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import { traitsOf } from '../../contract/kinds.ts';
 import type { Region } from '../../contract/region.ts';
 import { withoutRegion } from '../../problems/problem.ts';
 import { timeOf } from '../../shared/time.ts';
+import type { CacheStep } from './next-step.ts';
 
 /** The sentences that pages, runs and gdf share. */
 
@@ -34,7 +36,53 @@ export const cutLinkLine = (here: Region, there: Region): string =>
 export const adoptionLine = (id: string): Advice =>
   advice`To keep ${id} as production, import it into Terraform or CloudFormation: ${runbookSection('Keep a restored cluster')}`;
 
-export const awaitCluster = (region: Region): string => `Wait: ElastiCache is creating the cluster in ${region} anew.`;
+/** What the words of a step need. */
+export interface StepFacts {
+  readonly cache: Pick<BackedUpCache, 'kind'>;
+  readonly inUse: Cluster;
+  /** The cluster that a restore would create, or that is in its way. */
+  readonly target: Cluster;
+  readonly refusal: string | undefined;
+  /** The Region of a restore that somebody has stopped. */
+  readonly stoppedIn: Region | undefined;
+  /** The Region of the clients does not answer, so their cluster may work. */
+  readonly isUnseen: boolean;
+}
+
+/** The next step in an outage. The words are the same on a page and in a terminal. Each adds its own commands. */
+export const wordsOfStep = (step: CacheStep, facts: StepFacts): string => {
+  const { cache, inUse, target, refusal, stoppedIn = target.region } = facts;
+  const repair = `Repair the cluster in ${inUse.region}.`;
+  const restore = `restore the cache in ${target.region}`;
+  return {
+    EndRefusal: endRefusal(refusal, cache),
+    AwaitRun: 'Wait for the restore. A page reports its end.',
+    AwaitCluster: `Wait: ElastiCache is creating the cluster in ${inUse.region} anew.`,
+    ChooseBackup: afterDeletion(inUse),
+    ReadRefuge: `${repair} ${target.region} could not be read, so it may be unable to take over.`,
+    ResumeRestore: `${ifItLasts(facts)}, continue the restore in ${stoppedIn}.`,
+    CompareClusters: `${ifItLasts(facts)}, find out first what ${target.id} holds.`,
+    ConfigureRestore: `${repair} No restore is configured in ${target.region}.`,
+    ClearRefuge: `${ifItLasts(facts)}, ${restore}.`,
+    CorrectFindings: `${ifItLasts(facts)}, correct what a restore in ${target.region} lacks, and restore the cache.`,
+    Restore: `${ifItLasts(facts)}, ${restore}.`,
+  }[step];
+};
+
+/** The condition of each step that loses writes. It begins a sentence. */
+export const ifItLasts = ({ inUse, isUnseen }: StepFacts): string =>
+  isUnseen
+    ? `If your application fails too, and ${inUse.region} does not return soon`
+    : 'If the cluster does not recover soon';
+
+export const afterDeletion = ({ id, region }: Cluster): string =>
+  `Find out who deleted ${id}, and why. Once it is gone, restore a backup by its name in ${region}.`;
+
+export const inTheWayLine = (id: string, status: string | undefined): string =>
+  `${id} is ${status}. No restore can begin while it exists.`;
+
+export const stayLine = ({ from, to }: Record<'from' | 'to', Region>): string =>
+  `If your application cannot reach ${to}, restore the cache in ${from}.`;
 
 /** What a problem of `WatchCaches` means, and what to do. Its name may end with the Region that it is about. */
 export const onProblem = (name: string): string =>

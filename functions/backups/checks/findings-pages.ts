@@ -1,6 +1,6 @@
-import { noVerdict } from '../../contract/availability.ts';
 import { names } from '../../contract/names.ts';
 import type { Region } from '../../contract/region.ts';
+import { problemsOverPage } from '../../paging/pages/difference.ts';
 import type { Page } from '../../paging/pages/page.ts';
 import { rowOf, wakes } from '../../problems/problem.ts';
 import { ended } from '../../shared/sentence.ts';
@@ -8,8 +8,6 @@ import { storedAdvice } from '../../shared/stored-advice.ts';
 import { describe, type Lasting } from './findings.ts';
 
 type Place = { readonly datastore: string; readonly region: Region };
-
-const unaffected = 'This does not affect clients now.';
 
 /** What was found in calm times. */
 export const findingsPage = (place: Place, problem: Lasting): Page => {
@@ -22,9 +20,8 @@ export const findingsPage = (place: Place, problem: Lasting): Page => {
     kind: 'difference',
     ...place,
     headline: reason,
-    clients: noVerdict(
-      `${unaffected} But ${isAboutRestore ? `a restore in ${region} would fail` : rowOf(problem).summary}.`,
-    ),
+    clients: { state: 'unaffected' },
+    summary: `The problem: ${isAboutRestore ? `a restore in ${region} would fail` : rowOf(problem).summary}.`,
     todo: findings[0] ? storedAdvice(findings[0].todo) : rowOf(problem).todo,
     facts: [
       ...findings.map((each, index) => storedAdvice(index === 0 ? ended(each.detail) : describe(each))),
@@ -41,13 +38,5 @@ export const findingsPage = (place: Place, problem: Lasting): Page => {
 };
 
 /** What was found in calm times is over. */
-export const findingsOverPage = (place: Place, reasons: readonly string[], remaining: readonly string[]): Page => ({
-  kind: 'over',
-  ...place,
-  headline: `${reasons.join(', ')} is over`,
-  clients: noVerdict(unaffected),
-  todo: remaining.length > 0 ? `Correct what is still open: ${remaining.join(', ')}.` : 'Nothing to do.',
-  facts: [],
-  about: ['Restore findings'],
-  ends: reasons.map((reason) => `DIFFERENCE/${reason}` as const),
-});
+export const findingsOverPage = (place: Place, reasons: readonly string[], remaining: readonly string[]): Page =>
+  problemsOverPage({ ...place, clients: { state: 'unaffected' }, about: ['Restore findings'] })(reasons, remaining);

@@ -1,12 +1,11 @@
 import type { ClusterView } from '../../backup-ports.ts';
-import { type Advice, advice, print, stating } from '../../contract/advice.ts';
+import { advice, print } from '../../contract/advice.ts';
 import { type Cluster, spareIn } from '../../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import type { Deployment } from '../../contract/deployment.ts';
 import { maxIdLength } from '../../contract/kinds.ts';
 import type { Region } from '../../contract/region.ts';
 import type { RestoreCheck, RestoreFinding } from '../../contract/restore-checks.ts';
-import { namesPath } from '../../health/service-reach.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import { isUsable } from '../catalog.ts';
 import { idIfNeeded, isSame } from '../clusters.ts';
@@ -124,20 +123,6 @@ const howToFree = (
   const deletion = advice`When no restore is using it and nobody needs its keys, delete it (${commandOf({ region, id, kind: cluster?.kind }, now)}).`;
   return print(deployment, isCopy ? deletion : advice`${deletion} ${compare}`);
 };
-
-/** The warning for a move to the other Region. Empty if the configuration names a path. */
-export const pathLines = (
-  cache: Pick<BackedUpCache, 'network'>,
-  { from, to }: Record<'from' | 'to', Region>,
-): readonly Advice[] =>
-  namesPath(cache, { from, to })
-    ? []
-    : [
-        stating(
-          'NeedsPath',
-          `Applications in ${from} can use a cluster in ${to} only if they reach it. The configuration names no such path (reachesOthers).`,
-        ),
-      ];
 
 const examples = {
   subnetGroup: "'NAME'",

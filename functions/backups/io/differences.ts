@@ -2,12 +2,10 @@ import type { ReconcileMemory } from '../../contract/journal.ts';
 import type { Settings } from '../../contract/settings.ts';
 import { withLostStandby } from '../../paging/io/lost-standby.ts';
 import { notifyProblems, rememberIn } from '../../paging/io/notify-problems.ts';
-import { differencePage, settledPage } from '../../paging/pages/difference.ts';
-import type { Page } from '../../paging/pages/page.ts';
+import { differencePage, problemsOverPage } from '../../paging/pages/difference.ts';
 import type { Ports } from '../../ports.ts';
 import { withPaged } from '../../problems/memory.ts';
 import { editProblems } from '../../publication/edits.ts';
-import { pathLines } from '../checks/refuge.ts';
 import {
   cacheReplacedPage,
   cacheUnconfirmedPage,
@@ -31,15 +29,16 @@ export const pageDifferences = async (ports: PagingPorts, seen: EndedPass & Conf
   const stored = (await ports.journal.readReconcile(datastore)) ?? rest;
   const hasDoubt = isDoubted(seen, stored);
   const place = { datastore, region, availability: hasDoubt ? inDoubt(availability) : availability };
-  const endOf = (names: readonly string[], remaining: readonly string[]): Page => {
-    const { ends = [], ...page } = settledPage(place)(names, remaining);
-    const path = pathLines(seen.cache, { from: seen.cache.home, to: seen.parameter?.primaryRegion ?? seen.cache.home });
-    return {
-      ...page,
-      facts: [...page.facts, ...path],
-      ends: ends.map((end) => (end === 'DIFFERENCE/Unconfirmed' ? 'DIFFERENCE' : end)),
-    };
-  };
+  const endOf = problemsOverPage(
+    {
+      datastore,
+      region,
+      clients: place.availability,
+      move: { stage: 'past', to: seen.parameter?.primaryRegion ?? seen.cache.home },
+      about: ['Differences'],
+    },
+    (name) => (name === 'Unconfirmed' ? 'DIFFERENCE' : `DIFFERENCE/${name}`),
+  );
   const found = [...problemsIn(seen), ...editProblems(editsIn(seen), { cache: seen.cache, standing: stored.standing })];
   const round = { config: seen.config, name: datastore, found, standing: stored.standing };
   const leftHomeAt = region === seen.cache.home ? undefined : seen.parameter?.promotedAt;

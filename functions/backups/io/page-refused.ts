@@ -1,6 +1,6 @@
-import { type Advice, advice } from '../../contract/advice.ts';
-import { noVerdict } from '../../contract/availability.ts';
+import { advice } from '../../contract/advice.ts';
 import { executionNameOf, isGdfDryRun } from '../../contract/execution-name.ts';
+import type { Move } from '../../contract/page.ts';
 import type { Region } from '../../contract/region.ts';
 import type { CaughtError } from '../../contract/run-state.ts';
 import type { Ports } from '../../ports.ts';
@@ -16,14 +16,14 @@ interface Unopened {
   readonly error: CaughtError | undefined;
   /** What was requested, besides the cache. */
   readonly asked?: Readonly<Record<string, unknown>>;
-  /** What people must know before they start it again. */
-  readonly warnings?: readonly Advice[];
+  /** The move that the run would make. */
+  readonly move?: Move | undefined;
 }
 
 /** Pages people about a run that failed in its first step, and returns the execution's output. */
 export const pageRefused = async (
   { pager }: Pick<Ports, 'pager'>,
-  { workflow, cache, region, execution, error, asked, warnings = [] }: Unopened,
+  { workflow, cache, region, execution, error, asked, move }: Unopened,
 ) => {
   const reason = error ? describeCaught(error) : 'no error was given';
   if (!isGdfDryRun(executionNameOf(execution)))
@@ -33,9 +33,10 @@ export const pageRefused = async (
       region,
       execution,
       headline: `${workflow} did not begin`,
-      clients: noVerdict('Whether clients can write was not checked.'),
+      clients: { state: 'unchecked' },
+      move,
       todo: advice`Nothing was changed. ${remedyOf(error?.Error ?? '') ?? 'Start it again.'}`,
-      facts: [reason, ...warnings],
+      facts: [reason],
       requests: [
         { why: 'To start it again', purpose: 'EndOutage', region, machine: workflow, input: { cache, ...asked } },
       ],

@@ -10,7 +10,7 @@ import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import { isBlocking } from '../../problems/problem.ts';
 import { errorMessage } from '../../shared/errors.ts';
 import { isGone } from '../advice/condition.ts';
-import { dryRunRequest, existingRequest } from '../advice/requests.ts';
+import { dryRunRequest, existingRequest, mayStop } from '../advice/requests.ts';
 import { refugeOf } from '../checks/refuge.ts';
 import { clusterOf, isBeside, isSame } from '../clusters.ts';
 import { deletionOf } from '../deletion.ts';
@@ -153,7 +153,7 @@ const requestsHere = (result: Result): readonly PageRequest[] => {
       : [
           {
             ...moveThere(
-              'To move clients to the restored cluster, if they can do without what they wrote since the backup',
+              `To move clients to the restored cluster, if they can do without what they wrote since the backup ${mayStop}`,
             ),
             purpose: 'LeaveWrites',
             condition: 'if',

@@ -1,22 +1,21 @@
-import { type Advice, advice, gdf, runbookSection, stating } from '../../contract/advice.ts';
-import { noVerdict, type Verdict } from '../../contract/availability.ts';
+import { type Advice, advice, gdf, joined, runbookSection, stating } from '../../contract/advice.ts';
+import type { Verdict } from '../../contract/availability.ts';
 import { datastoreBehind } from '../../contract/backup-clusters.ts';
 import type { Config } from '../../contract/config.ts';
 import { traitsOf } from '../../contract/kinds.ts';
+import type { Move } from '../../contract/page.ts';
 import type { CachePublished, Restoration, RestoreReport } from '../../contract/restore.ts';
 import type { CaughtError } from '../../contract/run-state.ts';
-import { noHelpLine } from '../../health/service-reach.ts';
-import { afterMove } from '../../paging/pages/after-move.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
-import { areAnyStranded, dnsTodo } from '../../publication/dns-lines.ts';
+import { dnsTodo } from '../../publication/dns-lines.ts';
 import { remedyOf } from '../../shared/errors.ts';
+import { refusalQuotedIn } from '../../shared/redis-errors.ts';
 import { ended } from '../../shared/sentence.ts';
 import { storedAdvice } from '../../shared/stored-advice.ts';
 import { dateOf, durationOf } from '../../shared/time.ts';
 import { adoptionLine, cutLinkLine, endRefusal } from '../advice/words.ts';
 import { isWarning } from '../checks/findings.ts';
-import { pathLines } from '../checks/refuge.ts';
 import { placeOf } from '../clusters.ts';
 import type { Result } from './restore-offers.ts';
 import {
@@ -45,8 +44,9 @@ export const restoringPage = (
   headline: 'not done yet',
   about,
   execution: execution.id,
-  clients: noVerdict(`Clients cannot use the new cluster in ${region} yet.`),
-  todo: 'Nothing to do. This page is repeated every hour.',
+  clients: { state: 'unchecked' },
+  summary: `The new cluster in ${region} is not ready, so no clients were moved yet.`,
+  todo: 'Wait for the restore. This page is repeated every hour.',
   facts: [
     ended(detail),
     `The restore began ${durationOf(now.getTime() - Date.parse(openedAt))} ago.`,
@@ -91,7 +91,7 @@ export const restorePage = (report: RestoreReport, { execution, error, published
   };
   const rollback = report.isInPlace && configured && rollbackAdvice(report, configured);
   const isTest = asked?.test === true && outcome !== 'planned';
-  const page: Offering = {
+  return {
     kind: isTest && outcome === 'held' ? 'held' : kinds[outcome],
     datastore: cache,
     region,
@@ -99,7 +99,9 @@ export const restorePage = (report: RestoreReport, { execution, error, published
     about: asked?.test ? ['Restore tests'] : follows ? aboutGoingBack : about,
     ...(isTest && { headline: `restore test ${outcome}` }),
     ...(isKeptReady(result) && !isTest && { headline: 'the cluster is ready' }),
-    ...(isTest ? ofTest(result) : { clients: clientsOf(result), todo: todoOf(result), facts: factsOf(result) }),
+    ...(isTest ? ofTest(result) : { ...verdictOf(result), todo: todoOf(result), facts: factsOf(result) }),
+    move: moveOf(result),
+    refusal: result.refusal ?? report.inUse?.refusal ?? refusalQuotedIn(report.reason),
     requests: requestsAfter(result),
     ...(isDown && { wakes: true }),
     ...(degraded.length > 0 && { opens: 'DIFFERENCE/RecordNotChanged' as const }),
@@ -109,51 +111,33 @@ export const restorePage = (report: RestoreReport, { execution, error, published
       about: aboutGoingBack,
       facts: factsOf(result, rollback.facts),
     }),
+    ...(hasMoved(result) && leftovers(result)),
   };
-  const warned = withServiceWarning(withPath(page, result), result);
-  return outcome === 'restored' || outcome === 'published' ? withLeftovers(afterMove(warned), result) : warned;
 };
 
-type Offering = Page & Required<Pick<Page, 'requests'>>;
+const hasMoved = ({ outcome }: Result): boolean => outcome === 'restored' || outcome === 'published';
 
-/** A page that offers or reports a move to the other Region says first what applications need for it. */
-const withPath = (page: Offering, { region, outcome, asked, inUse, follows, configured }: Result): Page => {
-  if (!configured || follows || asked?.test) return page;
-  const from = inUse?.region ?? configured.home;
-  const isThere = outcome === 'restored' || outcome === 'published';
-  const regions = [...(isThere ? [region] : []), ...page.requests.map((each) => each.region)];
-  // The application may still be at home, although clients use the other Region already.
-  const [warning] = [from, configured.home].flatMap((each) =>
-    regions.flatMap((to) => pathLines(configured, { from: each, to })),
-  );
-  if (warning === undefined) return page;
-  const todo = isThere ? advice`Check that your application can write. ${page.todo}` : page.todo;
-  return { ...page, todo, facts: [warning, ...page.facts] };
-};
-
-/** A dry run says first if the restore may help none of the listed services. */
-const withServiceWarning = (page: Page, { region, outcome, asked, inUse, follows, configured }: Result): Page => {
-  if (!configured || follows || asked?.test || outcome !== 'planned') return page;
-  const warning = noHelpLine(configured, { to: region, silent: inUse?.condition === 'unseen' ? [inUse.region] : [] });
-  return warning ? { ...page, facts: [warning, ...page.facts] } : page;
+/** A test and the copy of a datastore move no clients. */
+const moveOf = (result: Result): Move | undefined => {
+  const { region: to, asked, inUse, follows } = result;
+  if (follows || asked?.test) return undefined;
+  const origin = inUse?.condition === 'unseen' ? 'silent' : undefined;
+  return { stage: hasMoved(result) ? 'done' : 'offered', from: inUse?.region, to, origin };
 };
 
 /** What is left after a move, and can wait. */
-const withLeftovers = (page: Page, result: Result): Page => {
+const leftovers = (result: Result): Partial<Page> => {
   const { cache, outcome, inUse, replicationGroupId: id } = result;
   // The old cluster may be the only one with the keys, so nothing leads people to delete it or to keep the new one.
-  if (result.isShort)
-    return {
-      ...page,
-      todo: advice`${stating('AllLost', `Check the data in ${id}, because keys of the backup are missing.`)} Delete no cache yet. ${page.todo}`,
-      requests: lookBack(result),
-    };
+  if (result.isShort) {
+    const check = `Check the data in ${id}, because keys of the backup are missing. Delete no cache yet.`;
+    return { todo: joined([stating('AllLost', check), todoOf(result) ?? []].flat(), ' '), requests: lookBack(result) };
+  }
   const left = {
     why: `If ${inUse?.id} still exists, it blocks the next restore in this Region. In two minutes, to see what to do`,
     command: gdfCommand('ready', cache),
   };
   return {
-    ...page,
     details: outcome === 'restored' ? [adoptionLine(id)] : [],
     commands: isBesideClients(result) ? [left] : [],
   };
@@ -180,10 +164,9 @@ const onNodes = advice`If AWS does not load the backup, restore it on nodes: ${r
 const pleaseSend =
   'The output of the execution records what AWS did, and holds no data of the cache. Please send it to this project, unless it is of the sandbox.';
 
-const ofTest = (result: Result): Pick<Page, 'clients' | 'todo' | 'facts'> => {
+const ofTest = (result: Result): Pick<Page, 'clients' | 'summary' | 'todo' | 'facts'> => {
   const { outcome, reason, notes, replicationGroupId: id, measured } = result;
-  const unaffected = 'A restore test does not affect clients.';
-  const clients = noVerdict(unaffected);
+  const clients = { state: 'unaffected' } as const;
   const removal = `${id} is deleted automatically.`;
   const sharing = traitsOf(result).needsProof ? [...(measured?.isDataProven ? [] : [onNodes]), pleaseSend] : [];
   if (outcome === 'held')
@@ -194,14 +177,16 @@ const ofTest = (result: Result): Pick<Page, 'clients' | 'todo' | 'facts'> => {
     };
   if (outcome === 'failed')
     return {
-      clients: noVerdict(`${unaffected} But a real restore would probably fail too.`),
+      clients,
+      summary: 'The restore test failed, so a real restore would probably fail too.',
       todo: 'Correct the cause below, and test again.',
       facts: [storedAdvice(reason), `If the test has created ${id}, it is deleted automatically.`, ...sharing],
     };
   if (!measured) return { clients, todo: 'Test again later.', facts: [`The test has no result: ${reason}.`] };
   return {
-    clients: noVerdict(`${isNoProof(result) ? noProof : 'The restore test passed.'} It did not affect clients.`),
-    todo: measured.isDataProven ? 'Nothing to do.' : 'Data not proven: make a new backup, and test again.',
+    clients,
+    summary: isNoProof(result) ? noProof : 'The restore test passed.',
+    todo: measured.isDataProven ? undefined : 'Data not proven: make a new backup, and test again.',
     facts: [
       `RTO: ${durationOf(measured.rtoSeconds * 1000)} until the cluster took a write. A real restore adds warm-up and DNS.`,
       `RPO: ${durationOf(measured.rpoSeconds * 1000)}, the age of the backup.`,
@@ -213,46 +198,49 @@ const ofTest = (result: Result): Pick<Page, 'clients' | 'todo' | 'facts'> => {
   };
 };
 
-const clientsOf = (result: Result): Verdict => {
-  const { outcome, region, servedBy, reason, obstacles, degraded, error, follows, dns, inUse } = result;
-  const id = result.replicationGroupId;
-  if (outcome === 'restored' || outcome === 'published')
-    return degraded.length > 0
-      ? {
-          state: 'served',
-          isDnsUnknown: true,
-          line: `Clients that read Parameter Store can write in ${region}. Clients of the DNS record still use the old cluster.`,
-        }
-      : { state: 'served', line: `Clients that follow the endpoint to ${id} can write in ${region}.` };
+const verdictOf = (result: Result): Pick<Page, 'clients' | 'summary'> => {
+  const { outcome, reason, obstacles, follows, replicationGroupId: id } = result;
+  const unchecked = (summary: string) => ({ clients: { state: 'unchecked' }, summary }) as const;
+  if (hasMoved(result)) return { clients: afterMove(result) };
   if (isKeptReady(result))
-    return noVerdict(`${id} is ready. Clients stay where they are for now, as the request asks.`);
+    return unchecked(`${id} is ready. Clients stay where they are for now, as the request asks.`);
   if (outcome === 'held' && obstacles.length === 0)
-    return noVerdict(`Clients were not moved${result.isDown ? ', and may be unable to write' : ''}: ${reason}.`);
-  if (error?.Error === 'VerificationFailed')
-    return noVerdict(`Clients probably cannot write. The parameter points to ${region}, but a write there failed.`);
-  if (follows !== undefined) return noVerdict(`Clients use the datastore ${follows}. A restore does not move them.`);
-  if (areAnyStranded(dns))
-    return outcome === 'failed'
-      ? noVerdict(
-          `When the run began, clients that read Parameter Store could write in ${servedBy}. Clients of the DNS record could not.`,
-        )
-      : { state: 'served', detail: `${servedBy} takes writes`, writer: servedBy, dns };
-  if (outcome === 'failed')
-    return servedBy === undefined
-      ? noVerdict('When the run began, clients were not known to be served.')
-      : noVerdict(`When the run began, clients were served by ${servedBy}.`);
-  if (servedBy !== undefined)
-    return { state: 'served', line: `Clients are served by ${placeOf({ region: servedBy, id: inUse?.id })}.` };
-  if (inUse?.condition === 'dead' || inUse?.condition === 'refusing')
-    return { state: 'unserved', line: `Clients cannot write: ${ended(inUse.detail)}` };
-  return noVerdict(
-    inUse ? `Clients are not known to be served: ${ended(inUse.detail)}` : 'Clients are not known to be served.',
-  );
+    return result.isDown
+      ? { clients: { state: 'unknown', detail: reason }, summary: 'They were not moved.' }
+      : unchecked(`Clients were not moved: ${reason}.`);
+  if (follows !== undefined && result.error?.Error !== 'VerificationFailed')
+    return unchecked(`Clients use the datastore ${follows}. A restore does not move them.`);
+  return { clients: withoutMove(result) };
 };
 
-const restartClients = stating('RestartClients', 'Restart the clients that do not follow the endpoint by themselves.');
+const afterMove = ({ region, replicationGroupId: id, degraded, configured }: Result): Verdict => {
+  const clients = { state: 'served', detail: `a test write to ${id} in ${region} passed` } as const;
+  if (degraded.length === 0) return clients;
+  const name = configured && configured.dns !== 'none' ? configured.dns.record : 'the DNS record';
+  const why = 'the record could not be changed';
+  return { ...clients, isDnsUnknown: true, groups: [{ kind: 'dns', name, state: 'unserved', why }] };
+};
 
-const todoOf = (result: Result): Advice => {
+const withoutMove = ({ outcome, region, servedBy, error, dns, inUse }: Result): Verdict => {
+  if (error?.Error === 'VerificationFailed')
+    return {
+      state: 'unknown',
+      isLikelyDown: true,
+      detail: `the parameter points to ${region}, but a write there failed`,
+    };
+  if (outcome === 'failed')
+    return servedBy === undefined
+      ? { state: 'unknown', detail: 'no test write passed when the run began' }
+      : { state: 'earlier', when: 'When the run began', writer: servedBy, dns };
+  if (servedBy !== undefined) {
+    const detail = `a test write to ${placeOf({ region: servedBy, id: inUse?.id })} passed`;
+    return { state: 'served', detail, writer: servedBy, dns };
+  }
+  const isDown = inUse?.condition === 'dead' || inUse?.condition === 'refusing';
+  return { state: isDown ? 'unserved' : 'unknown', detail: inUse?.detail ?? 'no test write passed' };
+};
+
+const todoOf = (result: Result): Advice | undefined => {
   const { outcome, obstacles, servedBy, region, degraded, endpoint, dns } = result;
   if (result.follows && result.asked?.existing)
     return 'Nothing was changed. To get keys back, copy them into the datastore.';
@@ -262,14 +250,14 @@ const todoOf = (result: Result): Advice => {
   if (outcome === 'failed') return afterFailure(result);
   if (outcome === 'planned') return afterDryRun(result);
   if (degraded.length > 0)
-    return advice`Point the clients of the DNS record to ${String(endpoint)}, if they cannot wait for DNS. Nothing copies what they write to the old cluster. ${restartClients}`;
-  if (outcome !== 'held') return restartClients;
+    return `Point the clients of the DNS record to ${String(endpoint)}, if they cannot wait for DNS. Nothing copies what they write to the old cluster.`;
+  if (outcome !== 'held') return undefined;
   if (obstacles.length > 0) return 'Nothing was changed. Correct the cause below, and start it again.';
   if (result.refusal !== undefined) return endRefusal(result.refusal, result);
   if (result.isDown) return 'Check whether clients can write. If they cannot, move them to the restored cluster.';
   if (result.follows) return 'Copy what you need out of it. To put a whole backup into the datastore, see the runbook.';
   return result.asked?.keepClients
-    ? advice`Nothing to do until you want to move the clients. ${gdf('restore --fresh')} does that itself.`
+    ? advice`Move the clients when it suits you. ${gdf('restore --fresh')} does that itself.`
     : 'Decide which of the two clusters clients should use.';
 };
 

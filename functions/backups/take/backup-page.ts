@@ -1,5 +1,4 @@
 import { advice } from '../../contract/advice.ts';
-import { noVerdict } from '../../contract/availability.ts';
 import type { BackupReport, Written } from '../../contract/backup-run.ts';
 import { names } from '../../contract/names.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
@@ -19,7 +18,7 @@ export const backupPage = (report: BackupReport, execution: string, written?: Wr
     // A backup that fails on every schedule is one problem.
     occasion: outcome,
     ...(isDoubtful && written?.isQuiet && { wakes: false }),
-    clients: noVerdict('This does not affect clients.'),
+    clients: { state: 'unaffected' },
     todo: isDoubtful
       ? 'Check whether the cache has lost its data.'
       : backup === undefined

@@ -1,19 +1,18 @@
-import { type Advice, advice, stating } from '../../contract/advice.ts';
-import { noVerdict } from '../../contract/availability.ts';
+import { advice, stating } from '../../contract/advice.ts';
+import type { Group } from '../../contract/availability.ts';
 import { type Cluster, clustersOf, spareIn } from '../../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import type { PageRequest } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
 import type { Availability } from '../../health/availability.ts';
 import type { Trouble } from '../../paging/incidents.ts';
-import { afterMove } from '../../paging/pages/after-move.ts';
+import { namesPath } from '../../paging/lead/reach.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
-import { followLine } from '../../publication/dns-lines.ts';
 import { ended } from '../../shared/sentence.ts';
 import { existingRequest, mayStop } from '../advice/requests.ts';
 import { type CacheHere, clusterIn } from '../catalog.ts';
-import { pathLines, refugeOf, settingsToAdd } from '../checks/refuge.ts';
+import { refugeOf, settingsToAdd } from '../checks/refuge.ts';
 import type { Doubted } from '../parameter/trust.ts';
 import { doubtOf } from '../parameter/trust.ts';
 import { type Counted, holdsFarLess, keysLine } from '../restore/compare-clusters.ts';
@@ -45,14 +44,13 @@ export const cacheFollowsPage = ({
   region: here,
   headline: `clients use ${published}`,
   about: ['Lead clients home after a restore'],
-  clients: noVerdict(
-    `The parameter in ${here} now points to ${published} too. Clients with an old connection still write to ${here}.`,
-  ),
+  clients: { state: 'unchecked' },
+  summary: `The parameter in ${here} now points to ${published} too. Old connections still go to ${here}.`,
+  move: { stage: 'done', from: here, to: published },
   todo: holdsFarLess(used, left)
     ? `Do not delete ${left.id} yet: it holds far more keys than the cluster that clients use.`
-    : `${pathLines(cache, { from: here, to: published }).length > 0 ? 'Check that your application can write. ' : ''}Decide what to do with ${left.id} in ${here}.`,
+    : `Decide what to do with ${left.id} in ${here}.`,
   facts: [
-    ...pathLines(cache, { from: here, to: published }),
     keysLine(left),
     keysLine(used),
     `Nothing copies keys from ${left.id} to ${used.id}. Before you delete ${left.id}, check that its metric SetTypeCmds is zero.`,
@@ -78,7 +76,7 @@ export const cacheFollowsPage = ({
       ]
     : [],
   // From now on, applications here may be unable to write, and no check would see that.
-  ...(missedAt && pathLines(cache, { from: here, to: published }).length > 0 && { wakes: true, occasion: missedAt }),
+  ...(missedAt && !namesPath(cache, { from: here, to: published }) && { wakes: true, occasion: missedAt }),
   ends: [...new Set<Trouble>(['ALARM', ...open])],
 });
 
@@ -93,27 +91,27 @@ const nextRestoreLines = ({ name, cache, here, left, used }: Omit<Left, 'open'>)
 
 /** The parameter names another cluster of this Region, and no run has reported that. */
 export const unreportedMovePage = (
-  { name, cache, here }: CacheHere,
+  { name, here }: CacheHere,
   { left, used, endpoint }: { readonly left: Cluster; readonly used: Cluster; readonly endpoint: string },
-): Page =>
-  afterMove({
-    kind: 'ledTo',
-    datastore: name,
-    region: here,
-    headline: 'no run has reported it',
-    about: ['Restore a cache'],
-    clients: noVerdict(`The parameter now leads clients to ${used.id} in ${here}.`),
-    todo: stating(
-      'RestartClients',
-      `Restart the clients that keep their connections: they may still write to ${left.id} in ${left.region}.`,
-    ),
-    facts: [
-      ...pathLines(cache, { from: left.region, to: here }),
-      `The parameter points to ${endpoint}. A restore has ended early, or somebody has published that by hand.`,
-      stating('AllLost', `Clients get the data that ${used.id} holds. Nothing copies the keys of ${left.id}.`),
-    ],
-    requests: [{ why: 'To back up the new cluster', region: here, machine: names.backup, input: { cache: name } }],
-  });
+): Page => ({
+  kind: 'ledTo',
+  datastore: name,
+  region: here,
+  headline: 'no run has reported it',
+  about: ['Restore a cache'],
+  clients: { state: 'unchecked' },
+  summary: `The parameter now points to ${used.id} in ${here}.`,
+  move: { stage: 'done', from: left.region, to: here },
+  todo: stating(
+    'RestartClients',
+    `Restart the clients that keep their connections: they may still write to ${left.id} in ${left.region}.`,
+  ),
+  facts: [
+    `The parameter points to ${endpoint}. A restore has ended early, or somebody has published that by hand.`,
+    stating('AllLost', `Clients get the data that ${used.id} holds. Nothing copies the keys of ${left.id}.`),
+  ],
+  requests: [{ why: 'To back up the new cluster', region: here, machine: names.backup, input: { cache: name } }],
+});
 
 interface Followed extends CacheHere {
   readonly record: string;
@@ -123,7 +121,7 @@ interface Followed extends CacheHere {
 }
 
 /** `WatchCaches` has changed the DNS record of a cache that takes writes. A restore could not, or somebody edited it. */
-export const recordFollowsPage = ({ name, cache, here, record, from, endpoint }: Followed): Page => ({
+export const recordFollowsPage = ({ name, here, record, from, endpoint }: Followed): Page => ({
   kind: 'over',
   datastore: name,
   region: here,
@@ -131,9 +129,11 @@ export const recordFollowsPage = ({ name, cache, here, record, from, endpoint }:
   about: ['Restore a cache'],
   clients: {
     state: 'served',
+    detail: `a test write to ${here} passed`,
     isDnsUnknown: true,
-    line: `Clients that read Parameter Store can write in ${here}. ${followLine([record])}`,
+    groups: [{ kind: 'dns', name: record, state: 'following' }],
   },
+  move: { stage: 'past', to: here },
   todo:
     from === undefined
       ? `If you pointed clients to the cluster by hand, point them to ${record} again.`
@@ -142,7 +142,6 @@ export const recordFollowsPage = ({ name, cache, here, record, from, endpoint }:
           `Restart the clients of ${record} that keep their connections: they may still write to ${from}.`,
         ),
   facts: [
-    ...pathLines(cache, { from: cache.home, to: here }),
     `${record} now points to ${endpoint}.`,
     ...(from === undefined
       ? []
@@ -189,19 +188,28 @@ export const cacheUnconfirmedPage = ({
   const isWrong = doubted.verdict === 'refuted';
   const isForPeople = doubted.verdict !== 'unknown';
   const clusters = isWrong && believed !== undefined ? [believed] : clustersOf(cache);
-  const others =
-    availability?.state === 'served' && doubted.region !== here ? ` Those that read it in ${here} are served.` : '';
+  const groups: readonly Group[] = [
+    {
+      kind: 'parameter',
+      name: doubted.region,
+      mayBeHighest: true,
+      ...(isWrong
+        ? { state: 'unserved', why: 'the parameter is wrong' }
+        : { state: 'unknown', why: 'the parameter is not confirmed' }),
+    },
+    ...(availability?.state === 'served'
+      ? [{ kind: 'parameter', name: here, state: 'served', why: 'a test write passed' } as const]
+      : []),
+  ];
   return {
     ...unconfirmedIn(name, here),
-    clients: noVerdict(
-      `Clients that read the parameter in ${doubted.region} get an endpoint that ${isWrong ? 'is' : 'may be'} wrong.${others}`,
-    ),
+    clients: { state: 'unchecked', groups },
+    move: isForPeople && clusters.some(({ region }) => region !== cache.home) ? fromHome(cache) : undefined,
     todo: isForPeople
       ? 'Move all clients to the cluster that has the current data.'
       : `Find out why ${doubted.parameter.primaryRegion} does not confirm it.`,
     facts: [
       `Not confirmed: ${doubtOf(doubted)}.`,
-      ...(isForPeople && clusters.some(({ region }) => region !== cache.home) ? pathFromHome(cache) : []),
       isForPeople
         ? `CloudTrail (PutParameter) shows who wrote ${names.endpointParameter(name)} in ${doubted.region}. Or the Regions have different configurations.`
         : `When it is confirmed, ${here} copies it.`,
@@ -211,8 +219,7 @@ export const cacheUnconfirmedPage = ({
   };
 };
 
-const pathFromHome = (cache: BackedUpCache): readonly Advice[] =>
-  pathLines(cache, { from: cache.home, to: refugeOf(cache) });
+const fromHome = (cache: BackedUpCache): Page['move'] => ({ stage: 'offered', to: refugeOf(cache) });
 
 const moveOfAll = ({ published, ...subject }: Omit<Seen, 'here'>, cluster: Cluster): PageRequest => {
   const isDark = published?.get(cluster.region)?.outcome === 'dark';
@@ -223,12 +230,15 @@ const moveOfAll = ({ published, ...subject }: Omit<Seen, 'here'>, cluster: Clust
 /** A Region has lost its parameter, and cannot tell which cluster clients use. */
 export const cacheUnpublishedPage = ({ name, cache, here, published }: Seen, why: string): Page => ({
   ...unconfirmedIn(name, here),
-  clients: noVerdict(`Clients that read the parameter in ${here} get no endpoint.`),
+  clients: {
+    state: 'unchecked',
+    groups: [{ kind: 'parameter', name: here, state: 'unserved', why: 'they get no endpoint' }],
+  },
+  move: fromHome(cache),
   todo: 'Move all clients to the cluster that has the current data.',
   facts: [
     `${names.endpointParameter(name)} is missing or invalid in ${here}, and none can be read in ${refugeOf(cache, here)}.`,
     `${here} does not publish ${clusterIn(cache, here)}, because clients may have left it: ${why}.`,
-    ...pathFromHome(cache),
     'This page is repeated every hour.',
   ],
   requests: clustersOf(cache).map((cluster) => moveOfAll({ name, cache, published }, cluster)),
@@ -237,7 +247,8 @@ export const cacheUnpublishedPage = ({ name, cache, here, published }: Seen, why
 /** A deployment has removed the spare that clients use. To publish the first cluster would send them back to old data. */
 export const spareRemovedPage = ({ name, here }: CacheHere, spare: string): Page => ({
   ...unconfirmedIn(name, here),
-  clients: noVerdict(`The parameter leads clients to ${spare}, which the configuration no longer has.`),
+  clients: { state: 'unchecked' },
+  summary: `The parameter points to ${spare}, which the configuration no longer has.`,
   todo: `Set backups.${name}.restore.${here}.spare to '${spare}' again, and deploy to both Regions.`,
   facts: [
     `Until then, ${spare} gets no backups, and its outage is not paged.`,
@@ -253,9 +264,18 @@ export const cacheReplacedPage = (
   const there = refugeOf(cache, here);
   return {
     ...unconfirmedIn(name, here),
-    clients: noVerdict(
-      `Clients that read the parameter in ${here} get an endpoint that may be wrong: ${there} seems to have taken over.`,
-    ),
+    clients: {
+      state: 'unchecked',
+      groups: [
+        {
+          kind: 'parameter',
+          name: here,
+          mayBeHighest: true,
+          state: 'unknown',
+          why: `${there} seems to have taken over`,
+        },
+      ],
+    },
     todo: stating('StrayWrites', `Keep writers away from ${own.id}. Nothing copies its keys to ${there}.`),
     facts: [
       `The DNS record was left alone: ${ended(why)}`,

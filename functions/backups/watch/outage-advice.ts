@@ -5,15 +5,15 @@ import type { PageCommand, PageRequest } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
 import type { Region } from '../../contract/region.ts';
 import type { RestoreFinding } from '../../contract/restore-checks.ts';
-import { noHelpLine } from '../../health/service-reach.ts';
+import { namesPath } from '../../paging/lead/reach.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
 import { storedAdvice } from '../../shared/stored-advice.ts';
 import type { CacheStep } from '../advice/next-step.ts';
 import { dryRunRequest, existingRequest, mayStop, restoreRequest, restoreRequests } from '../advice/requests.ts';
-import { awaitCluster, endRefusal } from '../advice/words.ts';
+import { ifItLasts, inTheWayLine, type StepFacts, stayLine, wordsOfStep } from '../advice/words.ts';
 import { describe } from '../checks/findings.ts';
-import { pathLines, refugeOf, settingsToAdd } from '../checks/refuge.ts';
+import { refugeOf, settingsToAdd } from '../checks/refuge.ts';
 import { idIfNeeded } from '../clusters.ts';
 import { deletionOf, deletionWithSnapshot } from '../deletion.ts';
 import { isEmpty, keysLine } from '../restore/compare-clusters.ts';
@@ -26,24 +26,33 @@ interface Advised extends Omit<CacheOutageSeen, 'refuge'> {
   /** The Region and the id of the cluster that a restore would create. */
   readonly refuge: Region;
   readonly id: string;
-  /** The beginning of a sentence. */
-  readonly ifItLasts: string;
 }
 
-type Guidance = Pick<Page, 'todo' | 'facts' | 'requests' | 'commands'>;
+/** With a `todo`, it knows more than the words of its step say. */
+type Guidance = Pick<Page, 'todo' | 'move' | 'facts' | 'requests' | 'commands'>;
 
 /** What the page of an outage advises for a step. */
-export const guidanceFor = (step: CacheStep, seen: Advised): Guidance =>
-  withOtherRegion(adviceFor[step](seen), { ...seen, step });
+export const guidanceFor = (step: CacheStep, seen: Advised): Guidance => {
+  const way = adviceFor[step](seen);
+  return withOtherRegion({ ...way, todo: way.todo ?? wordsOfStep(step, factsOf(seen)) }, { ...seen, step });
+};
+
+const factsOf = ({ cache, here, inUse, refuge, id, availability, stopped }: Advised): StepFacts => ({
+  cache,
+  inUse,
+  target: { region: refuge, id },
+  refusal: availability.refusal,
+  stoppedIn: stopped?.region,
+  isUnseen: inUse.region !== here,
+});
 
 const notByItself = 'Nothing restores it by itself, because a restore loses all writes since the last backup.';
 
 const adviceFor: Readonly<Record<CacheStep, (seen: Advised) => Guidance>> = {
-  EndRefusal: (seen) => ({ todo: endRefusal(seen.availability.refusal, seen.cache), facts: toLargerNodes(seen) }),
-  AwaitRun: () => ({ todo: 'Wait for the restore. A page reports its end.', facts: [] }),
-  AwaitCluster: ({ published }) => ({ todo: awaitCluster(published), facts: [] }),
+  EndRefusal: (seen) => ({ facts: toLargerNodes(seen) }),
+  AwaitRun: () => ({ facts: [] }),
+  AwaitCluster: () => ({ facts: [] }),
   ChooseBackup: ({ name, inUse, published }) => ({
-    todo: `Find out who deleted ${inUse.id}, and why. Then restore the cache in ${published}.`,
     facts: [
       'If it was deleted for a rollback, name the backup that was chosen. The newest one may hold the bad data.',
       advice`To see the backups, run: ${gdfCommand('backups', name)}`,
@@ -57,14 +66,12 @@ const adviceFor: Readonly<Record<CacheStep, (seen: Advised) => Guidance>> = {
       },
     ],
   }),
-  ReadRefuge: ({ name, published, refuge }) => ({
-    todo: `Repair the cluster in ${published}. ${refuge} does not answer, so it may be unable to take over.`,
+  ReadRefuge: ({ name, refuge }) => ({
     facts: [advice`To see whether ${refuge} answers you, and what it holds, run: ${gdfCommand('status', name)}`],
   }),
-  ResumeRestore: ({ name, refuge, id, stopped, ifItLasts }) => {
+  ResumeRestore: ({ name, refuge, id, stopped }) => {
     const { region, asked } = stopped ?? { region: refuge, asked: {} };
     return {
-      todo: `${ifItLasts}, continue the restore in ${region}.`,
       facts: [
         stopped
           ? 'Somebody has stopped a restore, and no other one is seen to run.'
@@ -76,18 +83,15 @@ const adviceFor: Readonly<Record<CacheStep, (seen: Advised) => Guidance>> = {
     };
   },
   CompareClusters: (seen) => besideCluster(seen),
-  ConfigureRestore: ({ name, cache, published, refuge }) => ({
-    todo: `Repair the cluster in ${published}. No restore is configured in ${refuge}.`,
+  ConfigureRestore: ({ name, cache, refuge }) => ({
     facts: [`To restore the cache in ${refuge}, ${settingsToAdd(name, cache)}`],
   }),
   ClearRefuge: (seen) => ({
-    todo: `${seen.ifItLasts}, restore the cache in ${seen.refuge}.`,
-    facts: [notByItself, `${seen.id} is ${seen.unused?.status}. No restore can begin while it exists.`],
+    facts: [notByItself, inTheWayLine(seen.id, seen.unused?.status)],
     requests: [restoreAfterDeletion(seen)],
     commands: deletionOfFailed(seen),
   }),
-  CorrectFindings: ({ name, refuge, obstacles, ifItLasts }) => ({
-    todo: `${ifItLasts}, correct what a restore in ${refuge} lacks, and restore the cache.`,
+  CorrectFindings: ({ name, refuge, obstacles }) => ({
     facts: [...obstacles.map(describe).map(storedAdvice), notByItself],
     requests: restoreRequests(name, refuge).map((each) => ({
       ...each,
@@ -95,8 +99,7 @@ const adviceFor: Readonly<Record<CacheStep, (seen: Advised) => Guidance>> = {
       condition: 'once',
     })),
   }),
-  Restore: ({ name, refuge, ifItLasts }) => ({
-    todo: `${ifItLasts}, restore the cache in ${refuge}.`,
+  Restore: ({ name, refuge }) => ({
     facts: [notByItself],
     requests: restoreRequests(name, refuge),
   }),
@@ -117,7 +120,10 @@ const restoringSteps: readonly CacheStep[] = ['CompareClusters', 'ClearRefuge', 
  * A Region that answers may be unable to create a cluster, and applications may be unable to leave it. So the page also
  * offers the Region that a restore does not take by default.
  */
-const withOtherRegion = (way: Guidance, seen: Advised & { readonly step: CacheStep }): Guidance => {
+const withOtherRegion = (
+  way: Guidance & { readonly todo: Advice },
+  seen: Advised & { readonly step: CacheStep },
+): Guidance => {
   const { name, cache, here, inUse, published, refuge, isFreeAbroad, step } = seen;
   const abroad = refugeOf(cache, published);
   const offers: PageRequest[] = [];
@@ -127,10 +133,9 @@ const withOtherRegion = (way: Guidance, seen: Advised & { readonly step: CacheSt
       condition: 'if',
     });
   const isOffered = [...(way.requests ?? []), ...offers].some(({ region }) => region === abroad);
-  const path = isOffered ? pathLines(cache, { from: published, to: abroad }) : [];
-  const silent = seen.availability.isRegionSilent ? [published] : [];
-  const warning = isOffered ? noHelpLine(cache, { to: abroad, silent }) : undefined;
-  const isStranding = path.length > 0 && refuge === abroad && published === here;
+  const origin = seen.availability.isRegionSilent ? 'silent' : undefined;
+  const move = { stage: 'offered', from: published, to: abroad, origin } as const;
+  const isStranding = isOffered && !namesPath(cache, move) && refuge === abroad && published === here;
   const mayStay = isStranding && cache.restore[here] !== undefined;
   const setting = isStranding && !mayStay ? [`To restore it in ${here} instead, ${settingsToAdd(name, cache)}`] : [];
   if (mayStay)
@@ -140,8 +145,9 @@ const withOtherRegion = (way: Guidance, seen: Advised & { readonly step: CacheSt
   const requests = [...(way.requests ?? []), ...offers];
   return {
     ...way,
-    todo: mayStay ? advice`${way.todo} If your application cannot reach ${abroad}, restore it in ${here}.` : way.todo,
-    facts: [...(warning ? [warning] : []), ...path, ...setting, ...way.facts],
+    todo: mayStay ? advice`${way.todo} ${stayLine(move)}` : way.todo,
+    move: isOffered ? move : undefined,
+    facts: [...setting, ...way.facts],
     ...(requests.length > 0 && { requests }),
   };
 };
@@ -163,7 +169,7 @@ const checkFirst = ({ name, published }: Advised): Advice =>
 
 /** The refuge has a cluster of an earlier restore, or the one that clients left. It blocks a new restore. */
 const besideCluster = (seen: Advised): Guidance => {
-  const { name, cache, published, refuge, id, held, unused, ifItLasts, now } = seen;
+  const { name, cache, published, refuge, id, held, unused, now } = seen;
   const moveThere = (why: string): PageRequest => existingRequest(seen, { region: refuge, id }, why);
   const count = moveThere('To see how many keys it has');
   const counting = { ...count, input: { ...count.input, dryRun: true } };
@@ -173,7 +179,6 @@ const besideCluster = (seen: Advised): Guidance => {
   // It may hold newer data than any backup.
   if (held?.count.outcome !== 'answered' || unused?.globalReplicationGroupId !== undefined)
     return {
-      todo: `${ifItLasts}, find out first what ${id} holds.`,
       facts: ['No restore can begin while it exists.'],
       requests: [
         counting,
@@ -205,7 +210,8 @@ const besideCluster = (seen: Advised): Guidance => {
     `Once that run has stopped, to move them anyway, if you accept the risk it names${ifGone}`,
   );
   return {
-    todo: ways.length > 0 ? `${ifItLasts}, ${ways.join(', or ')}.` : `Repair the cluster in ${published}.`,
+    todo:
+      ways.length > 0 ? `${ifItLasts(factsOf(seen))}, ${ways.join(', or ')}.` : `Repair the cluster in ${published}.`,
     facts: [
       ...(isUnseen ? [checkFirst(seen)] : []),
       keysLine(held),

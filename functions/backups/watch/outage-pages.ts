@@ -1,17 +1,15 @@
 import { advice, stating } from '../../contract/advice.ts';
-import { noVerdict } from '../../contract/availability.ts';
 import type { Cluster } from '../../contract/backup-clusters.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
-import { areAnyStranded, dnsTodo, strandedLine } from '../../publication/dns-lines.ts';
-import { ended } from '../../shared/sentence.ts';
+import { dnsTodo } from '../../publication/dns-lines.ts';
 import { firstIn } from '../../state/named-cluster.ts';
 import { conditionOf } from '../advice/condition.ts';
 import type { CacheStep } from '../advice/next-step.ts';
 import { isWorthResuming, nextCacheStep } from '../advice/next-step.ts';
 import { cutLinkLine, runLine } from '../advice/words.ts';
 import { isUsable } from '../catalog.ts';
-import { pathLines, refugeOf } from '../checks/refuge.ts';
+import { refugeOf } from '../checks/refuge.ts';
 import { idIfNeeded, placeOf } from '../clusters.ts';
 import type { CacheAvailability } from './observation.ts';
 import { guidanceFor } from './outage-advice.ts';
@@ -23,11 +21,9 @@ export const cacheDownPage = (seen: CacheOutageSeen): Page => {
   const { name, here, availability, outage } = seen;
   const { region: published } = seen.inUse;
   const { region: refuge, id } = refugeIn(seen);
+  const { detail } = availability;
   const isOwn = published === here;
-  const ifItLasts = isOwn
-    ? 'If the cluster does not recover soon'
-    : `If your application fails too, and ${published} does not return soon`;
-  const way = guidanceFor(stepOf(seen), { ...seen, obstacles: seen.obstacles ?? [], published, refuge, id, ifItLasts });
+  const way = guidanceFor(stepOf(seen), { ...seen, obstacles: seen.obstacles ?? [], published, refuge, id });
   return {
     kind: 'began',
     datastore: name,
@@ -35,10 +31,8 @@ export const cacheDownPage = (seen: CacheOutageSeen): Page => {
     outage,
     about: ['Restore a cache'],
     // Another Region sees only that ElastiCache does not answer. The caches may serve all the same.
-    clients: {
-      state: isOwn ? 'unserved' : 'unknown',
-      line: `Clients ${isOwn ? '' : 'probably '}cannot write: ${ended(availability.detail)}`,
-    },
+    clients: isOwn ? { state: 'unserved', detail } : { state: 'unknown', isLikelyDown: true, detail },
+    refusal: availability.refusal,
     ...way,
     facts: [
       ...runLines(seen),
@@ -60,7 +54,7 @@ const shardLines = (availability: CacheAvailability): readonly string[] =>
     ? ['Other shards still answer. Clients that move to another cluster lose the recent writes of those shards too.']
     : [];
 
-const stepOf = (seen: CacheOutageSeen): CacheStep => {
+export const stepOf = (seen: CacheOutageSeen): CacheStep => {
   const { cache, inUse, availability, run, unused, isRefugeSilent, obstacles = [] } = seen;
   const refuge = refugeIn(seen).region;
   return nextCacheStep({
@@ -89,9 +83,10 @@ export const cacheUpPage = (seen: CacheOutageSeen): Page => {
     outage,
     about: ['Restore a cache'],
     ...verdictAfterOutage(seen),
+    move: { stage: 'past', to: inUse.region },
     facts: [
       `The parameter points to ${placeOfCluster(inUse)}.`,
-      ...pathLines(cache, { from: cache.home, to: inUse.region }),
+      'A loss of keys has a page of its own: DATA LOST.',
       ...(unused ? [`${refuge.id} in ${refuge.region} is ${unused.status}, and clients do not use it.`] : []),
       ...runLines(seen),
       ...(unused && run?.region === refuge.region && !run.asked.existing
@@ -106,9 +101,7 @@ const verdictAfterOutage = (seen: CacheOutageSeen): Pick<Page, 'clients' | 'todo
   const { detail, dns, isLoginRefused } = availability;
   if (isLoginRefused)
     return {
-      clients: noVerdict(
-        `The cache answers again. Whether clients can write is not known, because it refuses our functions: ${detail}.`,
-      ),
+      clients: { state: 'unknown', detail: `the cache answers again, but refuses our functions: ${detail}` },
       todo: `Check in your application that clients can write. Then correct the login or the permissions of the functions in ${here}.`,
     };
   if (hasDoubt)
@@ -119,16 +112,11 @@ const verdictAfterOutage = (seen: CacheOutageSeen): Pick<Page, 'clients' | 'todo
   const refuge = refugeIn(seen).region;
   const isBlocked = !run && (isUsable(unused?.status) || !cache.restore[refuge]);
   return {
-    clients: {
-      state: 'served',
-      writer: availability.writer,
-      dns,
-      line: areAnyStranded(dns) ? strandedLine({ detail }, dns) : `Clients are served again: ${detail}.`,
-    },
+    clients: { state: 'served', detail, writer: availability.writer, dns },
     todo:
       dnsTodo(dns) ??
       (isBlocked
         ? advice`When it suits you, run ${gdfCommand('ready', name)}: ${refuge} is not ready for the next restore.`
-        : 'Nothing to do, unless you get the page DATA LOST.'),
+        : undefined),
   };
 };

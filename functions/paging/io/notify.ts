@@ -3,10 +3,9 @@ import type { DatastoreName, Region } from '../../contract/region.ts';
 import type { Ports } from '../../ports.ts';
 import { attempt } from '../../shared/call-result.ts';
 import { describeError } from '../../shared/errors.ts';
-import { incidentsAfter, incidentsOf, withTroubles } from '../incidents.ts';
+import { incidentsAfter, incidentsOf, troublesOf } from '../incidents.ts';
 import type { Topic } from '../outage-log.ts';
 import { duringMove, hasEnded, isAfter, isEnd, isFailure, notePaged, pagesSinceEnd } from '../outage-log.ts';
-import { withGameDay } from '../pages/game-day-lines.ts';
 import type { Page } from '../pages/page.ts';
 import { isPageDue } from '../repeat.ts';
 import { logSilence } from '../silence.ts';
@@ -45,12 +44,13 @@ export const pageOnce = async (ports: PagingPorts, news: News): Promise<boolean>
   }
   const isOpen = before !== undefined && !hasEnded(before, now);
   const named = since === undefined && !isOpen ? undefined : notePaged(before, { topic, now, since }).since;
-  const made = withGameDay(page(named, before?.servedSince, gameDayPause), gameDayPause, now);
+  const made = page(named, before?.servedSince, gameDayPause);
   // A dry run that somebody asked for is no news about an outage, and must not delay the page of a real hold.
   const isNoted = isWorthNoting(news, before) && !(skipsDeduplication && made.kind === 'dryRun');
   // An earlier outage whose end was never paged has left its incidents open.
   const isNew = wakesAgain || (before !== undefined && pagesSinceEnd(before).length === 0);
-  const sent = withTroubles(made, { topic, before, isNoted, wakesAt: isNew ? new Date(now) : undefined });
+  const troubles = troublesOf(made, { topic, before, isNoted, wakesAt: isNew ? new Date(now) : undefined });
+  const sent = { ...(gameDayPause && { gameDay: { pause: gameDayPause, now } }), ...made, ...troubles };
   await ports.pager.page(sent);
   if (isNoted)
     await noteNews(ports, { ...news, sent }, before).catch((error: unknown) => {

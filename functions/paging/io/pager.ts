@@ -2,15 +2,13 @@
 import { topics } from '../../aws/topics.ts';
 import type { Adapter } from '../../middleware/runtime.ts';
 import type { Pager } from '../../ports.ts';
-import { withApplications } from '../pages/applications.ts';
 import { type Message, type Page, renderPage } from '../pages/page.ts';
 
 /** Prints each page for this deployment, and sends it to this Region's topics. */
 export const pager: Adapter<Pager> = (runtime) => {
   const { config } = runtime.settings;
   const sns = topics(runtime);
-  const messageOf = (given: Page): Message => {
-    const page = withApplications(given, config);
+  const messageOf = (page: Page): Message => {
     runtime.onPage?.(page);
     return renderPage(page, config);
   };

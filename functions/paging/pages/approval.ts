@@ -1,6 +1,6 @@
 import { factsOfEvidence } from '../../advice/facts-of-evidence.ts';
 import { insteadOfFailover, nextStep } from '../../advice/next-step.ts';
-import { wordsOf } from '../../advice/words.ts';
+import { todoFor } from '../../advice/words.ts';
 import { type Advice, advice, aws, machineName, quoted } from '../../contract/advice.ts';
 import type { ApprovalRequest, Asked } from '../../contract/approval.ts';
 import type { Assessment, Run } from '../../contract/execution.ts';
@@ -17,8 +17,8 @@ import { ended, sentenceOf } from '../../shared/sentence.ts';
 import { timeOf } from '../../shared/time.ts';
 import { statedSeconds } from './figures.ts';
 import { gdfCommand } from './gdf-command.ts';
-import { withConsoleAnswers } from './in-console.ts';
-import { evidenceLines, guardLine, lossLines, riskLines } from './lines.ts';
+import { consoleAnswers } from './in-console.ts';
+import { evidenceLines, guardLine, lossLines, moveOf, refusalIn, riskLines } from './lines.ts';
 import type { Page, PageCommand } from './page.ts';
 import { isStandIn } from './stand-in.ts';
 
@@ -50,11 +50,11 @@ export const questionPage = (facts: QuestionPageInput): Page => {
   const known = factsOfEvidence({ ...assessment.evidence, trigger: run.trigger });
   const instead = insteadOfFailover(known);
   const step = instead ?? nextStep(known);
-  const warning = asked.action === 'promote' && (instead || step.code === 'DeferTo') ? wordsOf(step) : undefined;
+  const warning = asked.action === 'promote' && (instead || step.code === 'DeferTo') ? todoFor(step) : undefined;
   const first = isAutomaticPromotion
     ? (whenOverdue(assessment.evidence) ?? warning ?? compareStandbys(facts))
     : warning;
-  const page: Page = {
+  return {
     kind: 'question',
     datastore: run.datastore,
     region,
@@ -66,12 +66,17 @@ export const questionPage = (facts: QuestionPageInput): Page => {
         ? whatToAnswer({ ...request, expiresAt: deadline })
         : advice`${first} This request is open until ${timeOf(deadline)}.`,
     ...(asked.action === 'promote' ? ofPromotion(facts) : ofSeparation(facts)),
-    commands: [...inShell(facts), ...(isAutomaticPromotion && !approveInConsole && !instead ? byHand(facts) : [])],
+    move: moveOf('offered', assessment.evidence),
+    refusal: refusalIn(assessment.evidence),
+    commands: [
+      ...(approveInConsole ? consoleAnswers(request) : []),
+      ...inShell(facts),
+      ...(isAutomaticPromotion && !approveInConsole && !instead ? byHand(facts) : []),
+    ],
     execution: run.execution.id,
     about: about(facts),
     opens: asked.action === 'separate' ? 'SEPARATE' : 'APPROVE',
   };
-  return approveInConsole ? withConsoleAnswers(page, request) : page;
 };
 
 const inShell = ({ run, request, region, token }: QuestionPageInput): readonly PageCommand[] => [

@@ -1,8 +1,7 @@
 import { type Advice, advice, aws, stating } from '../../contract/advice.ts';
-import type { DnsClients } from '../../contract/dns-clients.ts';
 import type { Epoch } from '../../contract/epoch.ts';
 import type { Intent } from '../../contract/journal.ts';
-import type { Region } from '../../contract/region.ts';
+import type { Cooldown, Trouble } from '../../contract/page.ts';
 import { isLate } from '../../failover/outcome.ts';
 import type { Availability } from '../../health/availability.ts';
 import {
@@ -21,10 +20,9 @@ import { ended } from '../../shared/sentence.ts';
 import { timeOf } from '../../shared/time.ts';
 import { executionArnOf } from '../../state/claim.ts';
 import type { Observation, Subject } from '../../state/observation.ts';
-import { afterMove, type Cooldown, unknownLoss } from './after-move.ts';
 import { statedTime } from './figures.ts';
 import { gdfCommand } from './gdf-command.ts';
-import { clientsLine, fillAgain, ignoreQuestion, rebuildLines, tellOwners, todoLine } from './lines.ts';
+import { fillAgain, ignoreQuestion, rebuildLines, servedBy, tellOwners, unknownLoss } from './lines.ts';
 import type { Page } from './page.ts';
 import { acknowledgeCommand } from './run-outcome.ts';
 
@@ -47,7 +45,8 @@ export const differencePage = ({ availability, ...place }: Place, problem: Probl
     kind: 'difference',
     ...place,
     headline: error ?? reason,
-    clients: { ...availability, line: `${clientsLine(availability)} ${problemLine}` },
+    clients: availability,
+    summary: problemLine,
     todo: ((isSecond || reason === 'RecordNotChanged') && forDns) || todo,
     facts: [
       detailAsAdvice({ reason, detail: ended(`${error ?? reason}: ${detail}`) }),
@@ -71,14 +70,6 @@ export const differencePage = ({ availability, ...place }: Place, problem: Probl
   };
 };
 
-/** For a Region that was just published, after every shard had taken a test write. */
-const servedBy = (region: Region, dns?: DnsClients): Availability => ({
-  state: 'served',
-  detail: `${region} is the primary, and takes writes`,
-  writer: region,
-  dns,
-});
-
 /** A journal that was lost or restored from a backup is up to date again. */
 export const recoveredPage = ({ name, here: region }: Pick<Subject, 'name' | 'here'>, detail: string): Page => ({
   kind: 'over',
@@ -86,7 +77,6 @@ export const recoveredPage = ({ name, here: region }: Pick<Subject, 'name' | 'he
   region,
   headline: 'JournalBehind is over',
   clients: servedBy(region),
-  todo: todoLine(servedBy(region)),
   facts: [ended(`JournalBehind: ${detail}`), `${region} is now published again, under a new epoch.`],
   about: ['JournalBehind'],
 });
@@ -107,17 +97,14 @@ export const finishedPage = (
   lostKeys?: string,
 ): Page => {
   const mayHaveLost = kind === 'switchover' && (fence !== undefined || isLate(calledAt, readAt));
-  const page: Page = {
+  const cooldown = { promotedAt: calledAt, cooldownSeconds: datastore.policy.cooldown };
+  return {
     kind: kind === 'switchover' ? 'switchedOver' : 'failedOver',
     datastore: name,
     region,
     clients: servedBy(region, dns),
-    todo:
-      lostKeys === undefined
-        ? mayHaveLost
-          ? (dnsTodo(dns) ?? tellOwners)
-          : todoLine(servedBy(region, dns))
-        : fillAgain,
+    todo: lostKeys === undefined ? (dnsTodo(dns) ?? (mayHaveLost ? tellOwners : undefined)) : fillAgain,
+    move: { stage: 'done', from, to: region, cooldown: kind === 'switchover' ? undefined : cooldown },
     facts: [
       stating(
         'RunEnded',
@@ -151,8 +138,6 @@ export const finishedPage = (
     about: ['After it is over'],
     wakes: mayHaveLost,
   };
-  const cooldown = { promotedAt: calledAt, cooldownSeconds: datastore.policy.cooldown };
-  return afterMove(page, kind === 'switchover' ? undefined : cooldown);
 };
 
 /** Somebody else has promoted this Region, and `Reconcile` has published it. */
@@ -161,7 +146,7 @@ export const adoptedPage = (
   { epoch, ...cooldown }: Cooldown & { readonly epoch: Epoch },
 ): Page => {
   const { promotedAt } = cooldown;
-  const page: Page = {
+  return {
     kind: 'adopted',
     ...place,
     headline: 'the primary was moved',
@@ -169,6 +154,7 @@ export const adoptedPage = (
     todo:
       dnsTodo(availability.dns) ??
       'If you did not move the primary, find out who did. If the move was right, end the cooldown.',
+    move: { stage: 'done', to: place.region, cooldown },
     facts: [
       unknownLoss,
       `Reconcile published ${place.region} at ${timeOf(promotedAt)}. Before that, its parameter led clients to the old primary.`,
@@ -177,16 +163,14 @@ export const adoptedPage = (
     commands: [{ why: 'To end the cooldown', ...acknowledgeCommand({ ...place, epoch, promotedAt }) }],
     about: ['CoolingDown'],
   };
-  return afterMove(page, cooldown);
 };
 
 /** A run failed although clients were served, and no change is under way any more. That run may have failed after its promotion. */
 export const runFailedPage = ({ failure, availability, ...facts }: Place & { readonly failure: string }): Page => ({
   kind: 'over',
   ...facts,
-  headline: `clients are served after ${failure}`,
+  headline: `writes work after ${failure}`,
   clients: availability,
-  todo: todoLine(availability),
   facts: [
     `A run had failed with ${failure}. No change is under way any more.`,
     'The primary may have moved all the same. Start that run again only if the primary is not where you want it.',
@@ -200,26 +184,26 @@ const taskAfter = (reason: string): Advice | undefined =>
     ? 'If you have not done so, restart the clients of the key, and each proxy without its epoch file.'
     : (rowOf({ reason }).afterLoss ?? rowOf({ reason }).afterEnd);
 
-/** Problems that were paged are over. `remaining`: those that go on. */
-export const settledPage =
-  ({ availability, ...place }: Place) =>
+/** Where problems were found, and what their sender knows of clients. */
+type Sender = Pick<Page, 'datastore' | 'region' | 'clients' | 'move' | 'about'>;
+
+/** Problems that were paged are over: those of `Reconcile`, `WatchCaches`, `MeasureBackups` or `Restart`. */
+export const problemsOverPage =
+  (sender: Sender, keyOf = (name: string): Trouble => `DIFFERENCE/${name}`) =>
   (names: readonly string[], remaining: readonly string[]): Page => {
+    const { clients } = sender;
     const errors = names.filter((name) => reasonOf(name) === 'ReconcileFailed');
-    const first =
-      remaining.length === 0
-        ? dnsTodo(availability.dns)
-        : `Still open: ${remaining.join(', ')}. Do what ${remaining.length > 1 ? 'their pages say' : 'its page says'}.`;
-    const tasks = [first, ...names.map(taskAfter)].filter((each) => each !== undefined);
-    const [todo = todoLine(availability), ...later] = tasks;
+    const forDns = clients.state === 'served' && remaining.length === 0 ? dnsTodo(clients.dns) : undefined;
+    const [todo, ...later] = [forDns, ...names.map(taskAfter)].filter((each) => each !== undefined);
     return {
       kind: 'over',
-      ...place,
+      ...sender,
       headline: `${names.join(', ')} is over`,
-      clients: availability,
+      summary: `Resolved: ${names.join(', ')}.`,
       todo,
+      open: remaining,
       facts: [...later, ...errors.map((error) => `Reconcile had failed with ${error}. It works again.`)],
-      about: ['Differences'],
       // After an error of its own, `Reconcile` may have paged `HELP` too.
-      ends: [...names.map((name) => `DIFFERENCE/${name}` as const), ...(errors.length > 0 ? (['HELP'] as const) : [])],
+      ends: [...names.map(keyOf), ...(errors.length > 0 ? (['HELP'] as const) : [])],
     };
   };

@@ -4,25 +4,18 @@ import type { ApprovalRequest } from '../../contract/approval.ts';
 import { names } from '../../contract/names.ts';
 import { unexplained, unnamed } from '../../contract/placeholders.ts';
 import { workflowLink } from '../../shared/console-link.ts';
-import type { Page } from './page.ts';
+import type { PageCommand } from './page.ts';
 
-/**
- * Puts the inputs of the workflow of `approveInConsole` before a page's other commands. Both are whole, because a
- * phone types curly quotes, and those are not JSON.
- */
-export const withConsoleAnswers = ({ commands = [], ...page }: Page, request: ApprovalRequest): Page => {
+/** The inputs of the workflow of `approveInConsole`. Both are whole, because a phone types curly quotes, and those are not JSON. */
+export const consoleAnswers = (request: ApprovalRequest): readonly PageCommand[] => {
   const { datastore, target } = request.asked;
   const answer = { datastore, request: requestIdOf(request), by: unnamed };
-  return {
-    ...page,
-    commands: [
-      {
-        why: advice`To approve in the console, start an execution of "${machineName(names.approval)}" in ${target} with`,
-        command: JSON.stringify(answer),
-        link: workflowLink(names.approval, request.owner),
-      },
-      { why: 'To decline there', command: JSON.stringify({ ...answer, decline: true, reason: unexplained }) },
-      ...commands,
-    ],
-  };
+  return [
+    {
+      why: advice`To approve in the console, start an execution of "${machineName(names.approval)}" in ${target} with`,
+      command: JSON.stringify(answer),
+      link: workflowLink(names.approval, request.owner),
+    },
+    { why: 'To decline there', command: JSON.stringify({ ...answer, decline: true, reason: unexplained }) },
+  ];
 };

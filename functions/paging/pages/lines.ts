@@ -1,45 +1,28 @@
-import { factsOfVerdict } from '../../advice/facts-of-verdict.ts';
-import { nextStep } from '../../advice/next-step.ts';
 import type { StepCode } from '../../advice/step.ts';
-import { wordsOf } from '../../advice/words.ts';
 import { type Advice, advice, aws, joined, machineName, quoted, stating } from '../../contract/advice.ts';
-import type { Verdict } from '../../contract/availability.ts';
 import type { Datastore } from '../../contract/config.ts';
 import { groupIdIn } from '../../contract/config-regions.ts';
+import type { DnsClients } from '../../contract/dns-clients.ts';
 import type { Confirmation, Evidence, Objection } from '../../contract/evidence.ts';
 import type { PageRequest, Terms } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
+import type { Move } from '../../contract/page.ts';
 import type { Region } from '../../contract/region.ts';
 import { isShardLost, verdictOf } from '../../decision/confirmations.ts';
 import { isOverestimate, keysGone, reportedLoss } from '../../decision/data-loss.ts';
 import { overrideLosesData } from '../../failover/override.ts';
 import type { Availability } from '../../health/availability.ts';
-import { areAnyStranded, followingSentence, misledClients, strandedLine } from '../../publication/dns-lines.ts';
 import { ended, sentenceOf } from '../../shared/sentence.ts';
 import { inSeconds } from '../../shared/time.ts';
 import { statedTime } from './figures.ts';
 
-/** The first line of a page: who can write to the endpoint that is published for them, and who cannot. */
-export const clientsLine = (availability: Verdict): string => {
-  if (availability.line !== undefined) return availability.line;
-  const { state, where, isDoubtful, misled, dns } = availability;
-  const detail = availability.detail.replace(/\.+$/, '');
-  if (state === 'unknown') return `Whether clients can write is not known: ${detail}.`;
-  if (state === 'unserved')
-    return where === undefined
-      ? `Clients cannot write: ${detail}.`
-      : `Clients in ${where} cannot write: ${detail}. Clients in other Regions may still write.`;
-  if (areAnyStranded(dns)) return strandedLine({ ...availability, detail }, dns);
-  if (availability.isDnsUnknown) return `Clients that read Parameter Store can write: ${detail}.`;
-  const why = `${detail}.${followingSentence(dns)}`;
-  if (misled)
-    return `Clients that ${misledClients(misled, availability)} do not reach the primary. The others ${isDoubtful ? 'could write at the last check' : 'can write'}: ${why}`;
-  return `Clients ${isDoubtful ? 'could write at the last check' : 'are served'}: ${why}`;
-};
-
-/** The second line of a page that knows only who can write, such as the page about the end of a problem. */
-export const todoLine = (availability: Availability): Advice =>
-  wordsOf(nextStep(factsOfVerdict(availability, undefined)));
+/** For a Region that was just published, after every shard had taken a test write. */
+export const servedBy = (region: Region, dns?: DnsClients): Availability => ({
+  state: 'served',
+  detail: `${region} is the primary, and a test write passed`,
+  writer: region,
+  dns,
+});
 
 /** A guard and its reason, as one line. */
 export const guardLine = ({ guard, reason }: Objection): Advice => {
@@ -161,23 +144,25 @@ export const riskLines = (evidence: Evidence): string[] => {
           `Risk of waiting: if the nodes in ${primary} are replaced, they start empty, and ${here} copies the empty cache.`,
         ]
       : []),
-    ...(failsThere(evidence) ? pathLines(evidence) : []),
   ];
 };
 
-/**
- * A move strands the applications beside the old primary, if their Region works and has no path to the new one. The
- * checks are then made in the primary's Region, so they pass all the same.
- */
-export const pathLines = (evidence: Evidence): string[] => {
-  const { here, roles, confirmations } = evidence;
-  const hasNoPath = confirmations.some(({ isDelegated }) => isDelegated);
-  return hasNoPath && roles.primary !== undefined && verdictOf(evidence, 'primaryApi') !== 'down'
-    ? [
-        `Applications in ${roles.primary} follow only if they reach the cache in ${here}. The configuration names no such path (reachesOthers).`,
-      ]
-    : [];
+/** The move that a promotion of this Region makes. Undefined if its role is not that of a secondary. */
+export const moveOf = (stage: Move['stage'], evidence: Evidence | undefined): Move | undefined => {
+  if (evidence?.roles.here !== 'SECONDARY') return undefined;
+  const origin = verdictOf(evidence, 'primaryApi') === 'down' ? 'lost' : undefined;
+  return { stage, from: evidence.roles.primary, to: evidence.here, origin };
 };
+
+/** The error code with which the primary has refused a test write. */
+export const refusalIn = (evidence: Evidence | undefined): string | undefined =>
+  evidence?.confirmations.find(({ refusal }) => refusal)?.refusal;
+
+/** The loss of a promotion that no run has measured, such as one in the console. */
+export const unknownLoss: Advice = stating(
+  'LossOpen',
+  'Acknowledged writes may be lost: those that had not arrived from the old primary. How many is unknown.',
+);
 
 /** How to rebuild the Global Datastore after a separation, step by step. */
 export const rebuildLines = ({ datastore, region }: { datastore: string; region: string }): Advice[] => [

@@ -1,19 +1,21 @@
-import { isNothingToDo, wordsOf } from '../../advice/words.ts';
+import { wordsOf } from '../../advice/words.ts';
 import { type Advice, advice, gdf, joined, machineName, stating } from '../../contract/advice.ts';
 import type { ApprovalRequest } from '../../contract/approval.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
+import type { Config } from '../../contract/config.ts';
 import type { Evidence } from '../../contract/evidence.ts';
 import { names } from '../../contract/names.ts';
 import type { Region } from '../../contract/region.ts';
 import { type Availability, whoCanWrite } from '../../health/availability.ts';
 import { signsOf } from '../../health/signs.ts';
 import { rebuild } from '../../problems/catalogue.ts';
+import { dnsTodo } from '../../publication/dns-lines.ts';
 import { rebuilding } from '../../shared/runbook-link.ts';
 import { durationOf, timeOf } from '../../shared/time.ts';
-import { afterMove } from './after-move.ts';
 import { whatToAnswer } from './approval.ts';
 import { gdfCommand } from './gdf-command.ts';
-import { evidenceLines, fillAgain, ignoreQuestion, lossLines, rebuildLines, todoLine } from './lines.ts';
+import { consoleAnswers } from './in-console.ts';
+import { evidenceLines, fillAgain, ignoreQuestion, lossLines, rebuildLines, refusalIn } from './lines.ts';
 import type { Page } from './page.ts';
 
 /** The outage that a page is about. */
@@ -36,6 +38,7 @@ export const beganPage = (
     outage,
     headline: `${region} takes over`,
     clients: whoCanWrite(signsOf(evidence)),
+    refusal: refusalIn(evidence),
     todo: advice`Stand by: ${region} is taking over. If no further page comes within ${minutes} min, run ${gdf('status')}.`,
     facts: [...lossLines(evidence), `The promotion of ${region} was called at ${timeOf(calledAt)}.`],
     details: evidenceLines(evidence),
@@ -47,7 +50,7 @@ export const beganPage = (
 export const pausedPage = ({
   availability,
   ...outage
-}: OutageFacts & { readonly availability: Availability }): Page => ({
+}: OutageFacts & Pick<Page, 'gameDay'> & { readonly availability: Availability }): Page => ({
   kind: 'held',
   ...outage,
   headline: 'game day',
@@ -59,9 +62,10 @@ export const pausedPage = ({
 
 /** Reminds people of a request for approval that is still open. */
 export const reminderPage = (
-  facts: OutageFacts & { readonly availability: Availability; readonly question: ApprovalRequest },
+  facts: OutageFacts &
+    Pick<Config, 'approveInConsole'> & { readonly availability: Availability; readonly question: ApprovalRequest },
 ): Page => {
-  const { datastore, region, outage, availability, question } = facts;
+  const { datastore, region, outage, availability, question, approveInConsole } = facts;
   return {
     kind: 'question',
     datastore,
@@ -70,8 +74,12 @@ export const reminderPage = (
     headline: 'still open',
     clients: availability,
     todo: whatToAnswer(question),
+    move: { stage: 'offered', to: region },
     facts: [`The page of ${timeOf(question.askedAt)} has the evidence, and the commands for those without gdf.`],
-    commands: [{ why: 'To read the request and answer it', command: gdfCommand('approve', datastore, { region }) }],
+    commands: [
+      ...(approveInConsole ? consoleAnswers(question) : []),
+      { why: 'To read the request and answer it', command: gdfCommand('approve', datastore, { region }) },
+    ],
     about: ['A request for approval'],
     opens: question.asked.action === 'separate' ? 'SEPARATE' : 'APPROVE',
   };
@@ -85,28 +93,32 @@ export const overPage = (
   facts: OutageFacts & {
     readonly availability: Availability;
     readonly until: string;
-    /** A difference that was paged, and that the end of the outage does not resolve. */
-    readonly remains?: string | undefined;
+    /** The problems that were paged, and that the end of the outage does not resolve. */
+    readonly remaining?: readonly string[];
     readonly moved?: { readonly to: Region; readonly at: string } | undefined;
     /** What lost its keys in the outage. Nodes that are replaced come back empty. */
     readonly emptied?: 'the cache' | 'a part of the cache' | undefined;
   },
 ): Page => {
-  const { datastore, region, outage, availability, until, remains, moved, emptied } = facts;
+  const { datastore, region, outage, availability, until, remaining = [], moved, emptied } = facts;
   // Another difference may hide the reminder of a separation, so this page has the steps itself.
-  const isSeparated = remains === 'Separated';
-  const next = remains === undefined ? todoLine(availability) : whatRemains(remains);
-  const page: Page = {
+  const isSeparated = remaining.includes('Separated');
+  const [todo, ...more] = [emptied && fillAgain, isSeparated && rebuild, dnsTodo(availability.dns)].flatMap(
+    (each) => each || [],
+  );
+  return {
     kind: 'over',
     datastore,
     region,
     outage,
     headline: emptied && `but ${emptied} is empty`,
     clients: availability,
-    todo: emptied ? fillAgain : next,
+    todo,
+    open: remaining.filter((name) => name !== 'Separated'),
+    move: moved && { stage: 'done', to: moved.to },
     facts: [
-      ...(emptied && !isNothingToDo(next) ? [next] : []),
-      `${region} has seen clients served since ${timeOf(until)}, ${durationOf(Date.parse(until) - Date.parse(outage))} after it first saw the outage.`,
+      ...more,
+      `The checks of ${region} have passed since ${timeOf(until)}, ${durationOf(Date.parse(until) - Date.parse(outage))} after it first saw the outage.`,
       ...(moved
         ? [
             `The newest parameter points to ${moved.to}.`,
@@ -124,7 +136,6 @@ export const overPage = (
     details: isSeparated ? rebuildLines({ datastore, region: 'the separated Region' }) : [],
     about: ['After it is over', ...(isSeparated ? [rebuilding] : [])],
   };
-  return moved ? afterMove(page) : page;
 };
 
 /** A cache takes writes, but has lost its keys. */
@@ -150,15 +161,18 @@ export const emptiedPage = (
       : ['the cache', 'the cache'];
   const gone = `The check at ${timeOf(at)} found that the keys of ${where} were gone.`;
   const how = isCauseOpen ? 'lost keys' : isFlush ? 'lost keys without a restart' : 'came back empty';
-  const page: Page = {
+  const wayBack = backups && wayBackTo(backups, facts);
+  return {
     kind: 'emptied',
     datastore,
     region,
     headline: `${what} ${how}`,
     clients: availability,
-    todo: isFlush
-      ? 'Nothing to do if your application flushed the cache. Otherwise find out what deleted the keys.'
-      : 'Fill the cache again, unless somebody emptied it on purpose.',
+    todo: wayBack
+      ? wayBack.todo
+      : isFlush
+        ? 'Find out what deleted the keys, unless your application flushes the cache.'
+        : 'Fill the cache again, unless somebody emptied it on purpose.',
     facts: [
       isFlush || isCauseOpen
         ? withCause(`The check at ${timeOf(at)} found that ${where} had lost keys.`, isCauseOpen)
@@ -168,12 +182,13 @@ export const emptiedPage = (
       ...(backups?.name === datastore
         ? []
         : ['The other Regions copy the loss, so a failover does not bring the keys back.']),
+      ...(wayBack?.facts ?? []),
     ],
-    about: ['An emptied cache'],
+    requests: wayBack?.requests,
+    about: ['An emptied cache', ...(wayBack ? ['Go back to an earlier backup'] : [])],
     wakes: !isFlush,
     occasion: new Date(at).toISOString(),
   };
-  return backups ? withWayBack(page, { ...backups, isFlush }) : page;
 };
 
 const withCause = (found: string, isCauseOpen: boolean | undefined): Advice =>
@@ -187,17 +202,15 @@ export interface Backups {
   readonly maker: Region;
 }
 
-const withWayBack = (
-  page: Page,
-  { name, cache, maker, isFlush }: Backups & { readonly isFlush: boolean | undefined },
-): Page => {
-  const isCopy = name !== page.datastore;
+const wayBackTo = (
+  { name, cache, maker }: Backups,
+  { datastore, isFlush }: { readonly datastore: string; readonly isFlush?: boolean },
+): Pick<Page, 'todo' | 'facts' | 'requests'> => {
+  const isCopy = name !== datastore;
   const way = isCopy ? 'copy them from an earlier backup, as the runbook says' : 'go back to an earlier backup';
   return {
-    ...page,
     todo: `If you need the keys, ${way}. Otherwise accept the loss.`,
     facts: [
-      ...page.facts,
       'The last good backup is kept. Later backups are in doubt until you decide, even if the cache fills again.',
       advice`To see the backups, run: ${gdfCommand('backups', name)}`,
       ...(isCopy
@@ -207,7 +220,6 @@ const withWayBack = (
           ]),
       ...(isFlush ? [`If your application flushes the cache, set backups.${name}.flushedOnPurpose.`] : []),
     ],
-    about: ['An emptied cache', 'Go back to an earlier backup'],
     requests: [
       {
         why: 'To accept the loss, if the cache holds what it should',
@@ -220,9 +232,6 @@ const withWayBack = (
   };
 };
 
-const whatRemains = (difference: string): string =>
-  difference === 'Separated' ? rebuild : `The outage is over, but ${difference} is not. Do what its page says.`;
-
 /** The Region of the old primary follows the new primary. Only that Region knows whether data arrives. */
 export const followsPage = (
   facts: Omit<OutageFacts, 'outage'> & {
@@ -233,19 +242,22 @@ export const followsPage = (
   },
 ): Page => {
   const { datastore, region, outage, availability, old } = facts;
-  return afterMove<Page>({
+  return {
     kind: 'failedOver',
     datastore,
     region,
     outage,
     headline: `${old} follows`,
     clients: availability,
-    todo: todoLine(availability),
+    todo:
+      dnsTodo(availability.dns) ??
+      stating('RestartClients', `Restart any application that still uses the cache in ${old}.`),
+    move: { stage: 'done', from: old, to: region },
     facts: [
       `Writes that only ${old} had are lost. That includes all that it took after the failover.`,
       `${old} is now a secondary: its nodes take no writes, and its parameter points to ${region}.`,
       `If all of ${old} was down, its alarm probe-ran may fire once more. That alarm ends by itself.`,
     ],
     about: ['After it is over'],
-  });
+  };
 };

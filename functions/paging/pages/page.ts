@@ -2,38 +2,32 @@ import {
   type Advice,
   type Audience,
   advice,
-  aws,
   joined,
   machineName,
-  partsOf,
   print,
   runbookSection,
 } from '../../contract/advice.ts';
-import { unnamedDeployment } from '../../contract/deployment.ts';
 import { executionNameOf } from '../../contract/execution-name.ts';
 import type { Message, PageCommand, PageRequest } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
 import { type Page, type PageKind, subjectPrefixes } from '../../contract/page.ts';
 import { plainLine } from '../../contract/plain-line.ts';
 import { executionLink, workflowsLink } from '../../shared/console-link.ts';
-import { policyInTheWay } from '../../shared/denial.ts';
-import { lowerMinReplicas, minReplicas } from '../../shared/min-replicas.ts';
 import { minuteOf } from '../../shared/time.ts';
 import { executionArnOf } from '../../state/claim.ts';
 import { incidentsOf } from '../incidents.ts';
+import { type Caches, type ComposedPage, composePage } from './compose.ts';
 import { commandOf } from './gdf-command.ts';
-import { clientsLine } from './lines.ts';
 
 export type { Message, Page, PageCommand, PageKind, PageRequest };
 
 /** A page as text, with what the pager and the chat get of it. Pure. */
-export const renderPage = (given: Page, audience: Audience): Message => {
-  const page = withReplicaAdvice(given);
-  const { kind, datastore = 'a datastore', region, outage, headline } = page;
+export const renderPage = (given: Page, audience: Audience & Caches): Message => {
+  const page = composePage(given, audience);
+  const { kind, datastore = 'a datastore', region, outage, headline, commands } = page;
   const name = outage === undefined ? '' : `, outage of ${minuteOf(outage)}`;
   const word = kind === 'question' ? subjectPrefixes[kind] : `${subjectPrefixes[kind]}:`;
   const subject = `${word} ${datastore} in ${region}${name}${headline === undefined ? '' : `: ${headline}`}`;
-  const commands = page.commands ?? [];
   const links = linksOf(page);
   return {
     subject: subject.replace(/[^\x20-\x7e]+/g, ' ').slice(0, 100),
@@ -61,10 +55,10 @@ interface Parts {
  * First who can write, then what to do, then the rest. Reasons and causes come from people and other services. So each
  * line is cleaned: it stays one line, without control characters.
  */
-const bodyOf = (page: Page, { audience, commands, links }: Parts): string => {
+const bodyOf = (page: ComposedPage, { audience, commands, links }: Parts): string => {
   const { facts, details = [] } = page;
   const all = [...facts, ...details];
-  const lead = [clientsLine(page.clients), ...onDenial(all), page.todo];
+  const lead = [page.line, ...page.denial, page.todo];
   const maxFacts = maxLines - 2 - lead.length;
   const room = all.length <= maxFacts ? all.length : Math.min(facts.length, maxFacts);
   return [
@@ -122,48 +116,3 @@ const forChat = (each: PageCommand, audience: Audience): readonly Advice[] => {
 /** One thread for each outage, or else for each run. */
 const threadOf = ({ datastore = 'unknown', outage, execution }: Page): string | undefined =>
   outage === undefined ? execution && executionNameOf(execution) : `${datastore}-${outage}`;
-
-/**
- * A line on the policy that denied a call, if the facts show one. It comes before advice that cannot work meanwhile.
- */
-export const onDenial = (facts: readonly Advice[]): readonly string[] =>
-  facts
-    // The note of a switch that cannot be read has AWS's message, so a quotation counts if it has AWS's words.
-    .map((fact) => print(unnamedDeployment, fact))
-    .filter((fact) => fact.includes('not authorized'))
-    .flatMap((fact) => policyInTheWay(fact) ?? [])
-    .slice(0, 1)
-    .map((policy) => `Access is denied: ${policy}.`);
-
-/**
- * Adds the remedy if a page quotes a cache that answers NOREPLICAS. Many kinds of page may, and the error of a
- * failed run has the answer only as text. The result is for people, and decides nothing.
- */
-export const withReplicaAdvice = (page: Page): Page => {
-  const { kind, region, clients, todo, facts, details = [], commands = [], about } = page;
-  if (kind === 'over' || ![clientsLine(clients), ...facts, ...details].flatMap(partsOf).some(namesNoReplicas))
-    return page;
-  const cause = `The cache has fewer replicas than ${minReplicas} demands`;
-  return {
-    ...page,
-    // A primary that is cut off must not take writes again while another Region takes over.
-    todo: /TakesNoWrites$/.test(about[0])
-      ? advice`${cause}: lower it with the commands below. If that does not help: ${todo}`
-      : advice`${todo} ${cause}. Unless another Region takes over, lower it with the commands below.`,
-    commands: [
-      {
-        why: 'To find the parameter group (change the Region if the cache has no cluster there)',
-        command: aws(
-          `elasticache describe-cache-clusters --region ${region} --output text --query 'CacheClusters[].[ReplicationGroupId,CacheParameterGroup.CacheParameterGroupName]'`,
-        ),
-      },
-      {
-        why: 'To let the cache take writes again',
-        command: lowerMinReplicas({ region, group: "'THAT GROUP'", to: 0 }),
-      },
-      ...commands,
-    ],
-  };
-};
-
-const namesNoReplicas = (part: Advice): boolean => typeof part === 'string' && /\bNOREPLICAS\b/.test(part);

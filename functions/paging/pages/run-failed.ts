@@ -11,11 +11,12 @@ import { type LaterChecks, signsAtClose } from '../../health/signs-at-close.ts';
 import { isDenial, isThrottled } from '../../shared/call-result.ts';
 import { formatEpoch } from '../../shared/epoch.ts';
 import { describeCaught, provesSafeToRepeat } from '../../shared/errors.ts';
+import { refusalQuotedIn } from '../../shared/redis-errors.ts';
 import { anotherError } from '../../shared/runbook-link.ts';
 import { ended, sentenceOf } from '../../shared/sentence.ts';
 import { timeOf } from '../../shared/time.ts';
 import { gdfCommand } from './gdf-command.ts';
-import { comeBackEmpty, todoLine } from './lines.ts';
+import { comeBackEmpty } from './lines.ts';
 import type { Page, PageCommand } from './page.ts';
 
 interface HelpPageInput {
@@ -55,7 +56,9 @@ export const helpPage = (facts: HelpPageInput): Page => {
     outage,
     headline: isOver ? `a run ended with ${error.Error}` : error.Error,
     clients: availability,
-    todo: isOver ? todoLine(availability) : whatToDo(facts, isPlanned),
+    refusal: refusalQuotedIn(describeCaught(error)),
+    todo: isOver ? undefined : whatToDo(facts, isPlanned),
+    move: hasMoved(error) || isVerified(facts.intent) ? { stage: 'past', to: region } : undefined,
     facts: [
       ended(
         `The ${isPlanned ? 'switchover' : isAdoption(facts.intent) ? 'run' : 'failover'} failed. ${wasDenied(facts) ? `${error.Error}: IAM denied the call` : sentenceOf(describeCaught(error))}`,
@@ -121,7 +124,7 @@ const whatToDo = (facts: HelpPageInput, isPlanned: boolean): Advice => {
   if (isPlanned && error.Error === 'PrimaryCameBackEmpty')
     return `Fill the cache again: the data is gone in ${region}, and the old primary copies that. Reconcile moves the clients there now.`;
   if (wasNoteLost(facts) && error.Error === 'PromotionNotCalled')
-    return advice`Wait until \`${gdf('status')}\` shows ${region} as the primary. Then run the first command below, unless a page says that clients are served.`;
+    return advice`Wait until \`${gdf('status')}\` shows ${region} as the primary. Then run the first command below, unless a page has reported the end of the outage.`;
   if (isOnlyApiLate(error))
     return `Wait: ${region} takes writes, and Reconcile publishes it when ElastiCache shows the new roles. If clients cannot wait, and nobody has promoted another Region, point them to ${region} by hand.`;
   return remedy ?? advice`Read the cause below, and check the state with \`${gdf('status')}\`.`;

@@ -1,12 +1,13 @@
 import { factsOfVerdict } from '../../advice/facts-of-verdict.ts';
 import { nextStep } from '../../advice/next-step.ts';
-import { wordsOf } from '../../advice/words.ts';
+import { todoFor } from '../../advice/words.ts';
 import { type Advice, acknowledgedName, advice, aws, gdf, quoted, stating } from '../../contract/advice.ts';
 import type { Epoch } from '../../contract/epoch.ts';
 import { parseCause } from '../../contract/error-code.ts';
 import type { Decision, Evidence, Objection } from '../../contract/evidence.ts';
 import type { Outcome, PromotionCheck, Run } from '../../contract/execution.ts';
 import type { PageCommand } from '../../contract/message.ts';
+import type { Move } from '../../contract/page.ts';
 import { anonymous } from '../../contract/placeholders.ts';
 import type { Region } from '../../contract/region.ts';
 import { lastCheckOf, type RunState } from '../../contract/run-state.ts';
@@ -23,7 +24,6 @@ import { ended, sentenceOf } from '../../shared/sentence.ts';
 import { ageOf, hourMs, inSeconds, timeOf } from '../../shared/time.ts';
 import { mayAct } from '../../state/automation-switch.ts';
 import { unnamed } from '../../state/principal.ts';
-import { afterMove, unknownLoss } from './after-move.ts';
 import { statedSeconds, statedTime } from './figures.ts';
 import { gdfCommand } from './gdf-command.ts';
 import {
@@ -33,11 +33,14 @@ import {
   guardLine,
   lossLines,
   mayBeOnlyCutOff,
+  moveOf,
   overestimateLines,
-  pathLines,
   rebuildLines,
+  refusalIn,
   riskLines,
+  servedBy,
   tellOwners,
+  unknownLoss,
 } from './lines.ts';
 import type { Page, PageKind } from './page.ts';
 import { adviceAfterStop } from './run-advice.ts';
@@ -55,6 +58,8 @@ export interface OutcomePageInput {
   readonly outage?: string | undefined;
   readonly cooldownSeconds?: number | undefined;
   readonly fewerWakes?: boolean | undefined;
+  /** A game day pauses writes now. */
+  readonly isGameDay?: boolean;
 }
 
 /**
@@ -73,7 +78,9 @@ export const outcomePage = (facts: OutcomePageInput): Page => {
     region,
     outage,
     headline: outcome.outcome === 'held' ? headlineOfHold(outcome, evidence) : undefined,
-    ...(isDone ? afterChange(facts) : { ...leadAfterStop(facts), ...whyNot(facts) }),
+    ...(isDone
+      ? { ...leadAfterChange(facts), ...whatWasDone(outcome, state) }
+      : { ...leadAfterStop(facts), ...whyNot(facts) }),
     commands: isSuperseded(state) ? [] : acknowledgement(outcome, { others, mode: run.mode }),
     execution: run.execution.id,
     about: about(outcome),
@@ -85,11 +92,20 @@ export const outcomePage = (facts: OutcomePageInput): Page => {
 /**
  * With `fewerWakes`, the incident of the request stands for the outage, and the page does not wake the person who has
  * just declined. Otherwise the page's own incident takes its place. The next request wakes people in both cases.
+ *
+ * A game day gives up after a decline. Data then arrives again, so the failover that this page offers would hold.
  */
-const afterDecline = ({ fewerWakes }: OutcomePageInput): Pick<Page, 'wakes' | 'ends'> =>
-  fewerWakes ? { wakes: false } : { ends: ['APPROVE'] };
+const afterDecline = ({ fewerWakes, isGameDay }: OutcomePageInput): Partial<Page> => ({
+  ...(fewerWakes ? { wakes: false } : { ends: ['APPROVE'] }),
+  ...(isGameDay && {
+    todo: 'Wait: the game day gives up, and lets writes go on.',
+    requests: [],
+    move: undefined,
+    wakes: false,
+  }),
+});
 
-type Lead = Pick<Page, 'clients' | 'todo' | 'requests' | 'wakes'>;
+type Lead = Pick<Page, 'clients' | 'refusal' | 'todo' | 'move' | 'requests' | 'wakes'>;
 
 const leadAfterStop = ({ outcome, state, availability }: OutcomePageInput): Lead => {
   // The outcome of a dry run has no override, but its page says how a switchover can go on.
@@ -99,7 +115,9 @@ const leadAfterStop = ({ outcome, state, availability }: OutcomePageInput): Lead
   const isDryRun = outcome.outcome === 'planned';
   return {
     clients: availability,
-    todo: isDryRun && availability.state !== 'unserved' ? dryRunLine : wordsOf(step),
+    refusal: refusalIn(state.assessment?.evidence),
+    todo: isDryRun && availability.state !== 'unserved' ? dryRunLine : todoFor(step),
+    move: isDryRun || requests.length > 0 ? moveOf('offered', state.assessment?.evidence) : undefined,
     requests,
     ...((step.code === 'Nothing' || step.code === 'SeeStatus') && { wakes: false }),
   };
@@ -107,29 +125,28 @@ const leadAfterStop = ({ outcome, state, availability }: OutcomePageInput): Lead
 
 const dryRunLine = 'Nothing was changed. This dry run shows what a real run would do.';
 
-/** A run that only published the same primary again has moved nothing, and a separation ends with a rebuild. */
-const afterChange = (facts: OutcomePageInput): Lead & Pick<Page, 'facts' | 'details'> => {
-  const { outcome, state, cooldownSeconds = 0 } = facts;
-  const lines = { ...leadAfterChange(facts), ...whatWasDone(outcome, state) };
-  if (outcome.outcome === 'separated' || (outcome.outcome === 'adopted' && !isNewPrimary(outcome, state))) return lines;
-  const promotedAt = state.run.mode === 'switchover' ? undefined : outcome.promotedAt;
-  return afterMove(lines, promotedAt === undefined ? undefined : { promotedAt, cooldownSeconds });
+const leadAfterChange = (facts: OutcomePageInput): Lead => {
+  const { outcome, state, dns } = facts;
+  const clients = servedBy(outcome.region, dns);
+  const step = nextStep(factsOfVerdict(clients, outcome.outcome === 'separated' ? outcome.region : undefined));
+  const todo = todoFor(step) ?? afterLoss(state) ?? leftUndone(outcome, state);
+  return { clients, todo, move: moveDone(facts), requests: [] };
 };
 
-const leadAfterChange = ({ outcome, state, dns }: OutcomePageInput): Lead => {
-  const { region } = outcome;
-  const availability = {
-    state: 'served',
-    detail: `${region} is the primary, and takes writes`,
-    writer: region,
-    dns,
-  } as const;
-  const step = nextStep(factsOfVerdict(availability, outcome.outcome === 'separated' ? region : undefined));
-  const left =
-    step.code === 'Nothing'
-      ? (afterLoss(state) ?? leftUndone(outcome, state) ?? stillPaused(outcome, state))
-      : undefined;
-  return { clients: availability, todo: left ?? wordsOf(step), requests: [] };
+/** A run that only published the same primary again has moved nothing. A separation ends with a rebuild, not a cooldown. */
+const moveDone = ({ outcome, state, cooldownSeconds = 0 }: OutcomePageInput): Move | undefined => {
+  const { region: to, promotedAt, switchNote } = outcome;
+  const evidence = state.assessment?.evidence;
+  const published = evidence && publishedIn(evidence.roles);
+  const isOld = outcome.outcome === 'adopted' && !isNewPrimary(outcome, state);
+  if (isOld && (published ?? to) === to) return undefined;
+  const hasCooldown =
+    promotedAt !== undefined && !isOld && state.run.mode !== 'switchover' && outcome.outcome !== 'separated';
+  return {
+    ...(moveOf('done', evidence) ?? { stage: 'done', from: published, to }),
+    cooldown: hasCooldown ? { promotedAt, cooldownSeconds } : undefined,
+    isPaused: switchNote !== undefined && evidence?.automation === 'off',
+  };
 };
 
 const leftUndone = ({ outcome, degraded }: Outcome, { assessment }: RunState): Advice | undefined => {
@@ -142,12 +159,6 @@ const leftUndone = ({ outcome, degraded }: Outcome, { assessment }: RunState): A
       )
     : undefined;
 };
-
-/** A paused Region does not copy the new parameter, so its clients stay with the old primary. */
-const stillPaused = ({ datastore, switchNote }: Outcome, { assessment }: RunState): Advice | undefined =>
-  switchNote !== undefined && assessment?.evidence.automation === 'off'
-    ? advice`Automation is paused, and a paused Region does not follow this move. To resume it: ${gdfCommand('resume', datastore)}`
-    : undefined;
 
 /** What to do after a switchover that may have lost writes. An old primary that is not demoted still loses more. */
 const afterLoss = (state: RunState): Advice | undefined => {
@@ -171,7 +182,6 @@ const whatWasDone = (outcome: Outcome, state: RunState): Pick<Page, 'facts' | 'd
     ...(kindOf(outcome, state.run) === 'switchedOver'
       ? figuresOfSwitchover(outcome, state.run)
       : figures(outcome, state)),
-    ...(state.assessment && outcome.outcome !== 'adopted' ? pathLines(state.assessment.evidence) : []),
     ...rolesLines(lastCheckOf(state)),
     ...(outcome.rpoBoundMs !== undefined ? overestimateLines(lossAtCall(state).isOverestimate) : []),
     ...outcome.degraded.map(
@@ -226,7 +236,6 @@ const whyNot = ({ outcome, state, availability }: OutcomePageInput): Pick<Page, 
   const found = [
     ...objections.map(guardLine),
     ...(isOpen ? riskLines(evidence) : []),
-    ...(evidence && outcome.outcome === 'planned' && state.run.mode === 'switchover' ? pathLines(evidence) : []),
     ...byPeople(outcome),
     ...(evidence && outcome.outcome === 'planned' ? situationLines(situationIn(evidence, availability)) : []),
     ...(outcome.readiness ?? []).filter((finding) => !isEndedByRun(finding.reason)).map(describeFinding),
@@ -307,9 +316,12 @@ const over = 'After it is over';
 
 /** The run measures the wait at its own Region's parameter. The other parameters, DNS and the flag may follow later. */
 const waitLine = ({ region, rtoMs }: Outcome, bound: 'at most' | 'about'): Advice => {
-  const who = bound === 'about' ? `As ${region} saw it, clients` : `Clients that read the parameter of ${region}`;
-  if (rtoMs === undefined) return `${who} could not write for an unknown time.`;
-  return advice`${who} could not write for ${bound} ${bound === 'about' ? statedSeconds('WaitedMs', rtoMs) : inSeconds(rtoMs)}.`;
+  const what =
+    bound === 'about'
+      ? `As ${region} saw it, the cache accepted no writes`
+      : `Writes through the parameter of ${region} were interrupted`;
+  if (rtoMs === undefined) return `${what} for an unknown time.`;
+  return advice`${what} for ${bound} ${bound === 'about' ? statedSeconds('WaitedMs', rtoMs) : inSeconds(rtoMs)}.`;
 };
 
 const figuresOfSwitchover = (result: Outcome, { requestedBy, reason }: Run): Advice[] => [

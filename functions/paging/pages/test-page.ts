@@ -1,5 +1,4 @@
 import { advice, gdf } from '../../contract/advice.ts';
-import { noVerdict } from '../../contract/availability.ts';
 import type { Deployment } from '../../contract/deployment.ts';
 import { testAlarmOf } from '../../contract/paging-test.ts';
 import type { Region } from '../../contract/region.ts';
@@ -18,7 +17,8 @@ export const testPage = ({ deployment, region, by, now }: Test): Page => ({
   kind: 'test',
   datastore: 'paging',
   region,
-  clients: noVerdict('This is a test. It says nothing about clients.'),
+  clients: { state: 'unchecked' },
+  summary: 'This is a test. It says nothing about clients.',
   todo: `Tell ${by ?? 'the sender'} that this page arrived.`,
   facts: [
     advice`It was sent at ${timeOf(now.getTime())} with ${gdf('ready --page')}.`,

@@ -2,7 +2,7 @@ import type { Beside } from '../../advice/beside-evidence.ts';
 import { factsOfEvidence } from '../../advice/facts-of-evidence.ts';
 import { failoverTarget, nextStep } from '../../advice/next-step.ts';
 import type { Step, StepCode } from '../../advice/step.ts';
-import { wordsOf } from '../../advice/words.ts';
+import { todoFor } from '../../advice/words.ts';
 import { type Advice, advice, gdf } from '../../contract/advice.ts';
 import type { Datastore } from '../../contract/config.ts';
 import type { Decision, Evidence } from '../../contract/evidence.ts';
@@ -20,6 +20,7 @@ import {
   evidenceLines,
   guardLine,
   lossLines,
+  moveOf,
   overrideRequest,
   riskLines,
   roleLines,
@@ -50,7 +51,12 @@ export const unservedPage = (facts: UnservedFacts): Page => {
     isPrimary || objections.some(({ guard }) => guard !== 'TooFewConfirmations' || decision.action === 'hold');
   const [first = 'Holds', ...others] = objections.map(({ guard }) => guard);
   const override = overrideOf({ datastore, decision, evidence });
-  const lead = { headline: changeHeadline(evidence), clients: availability, todo: wordsOf(step) };
+  const lead = {
+    headline: changeHeadline(evidence),
+    clients: availability,
+    refusal: known.availability.refusal,
+    todo: todoFor(step),
+  };
   const page = { kind: 'held', datastore, region, outage, ...lead } as const;
   const section = sectionsOfCauses[step.code];
   if (section) return { ...page, facts: roleLines(evidence), about: [section] };
@@ -63,6 +69,7 @@ export const unservedPage = (facts: UnservedFacts): Page => {
       ...objections.map(guardLine),
     ],
     details: seenLines(evidence),
+    move: failoverTarget(known) ? moveOf('offered', evidence) : undefined,
     requests: failoverTarget(known)
       ? [overrideRequest(region, override, { isOutage: true, step: step.code, evidence })]
       : [],
@@ -136,7 +143,9 @@ export const reconcileFailsPage = (facts: ReconcileFailure): Page => {
     region,
     headline: 'nothing here can fail over',
     clients: availability,
-    todo: wordsOf(nextStep(known)),
+    refusal: known.availability.refusal,
+    todo: todoFor(nextStep(known)),
+    move: failoverTarget(known) ? moveOf('offered', evidence) : undefined,
     facts: [
       `Reconcile has failed since ${timeOf(failure.since)}. Until it works, ${region} promotes and publishes nothing.`,
       ended(`${failure.reason}: ${failure.detail}`),

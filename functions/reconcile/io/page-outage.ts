@@ -2,13 +2,11 @@ import type { DnsClients } from '../../contract/dns-clients.ts';
 import { pageOnce } from '../../paging/io/notify.ts';
 import { errorThatOpenedOutage, isEndPending, wasEndPaged } from '../../paging/outage-log.ts';
 import { finishedPage } from '../../paging/pages/difference.ts';
-import { withConsoleAnswers } from '../../paging/pages/in-console.ts';
-import type { Page } from '../../paging/pages/page.ts';
 import { logSilence } from '../../paging/silence.ts';
 import type { Observation } from '../../state/observation.ts';
 import { dueOutagePage, nextOutage, recentEndPagedAt } from '../outage.ts';
 import { emptiedSince } from '../outage-over.ts';
-import type { Applied, DuePage, Pass, ReconcilePorts } from '../pass.ts';
+import type { Applied, Pass, ReconcilePorts } from '../pass.ts';
 
 /** What the pages about differences must know of the outage. */
 export interface OutageStatus {
@@ -32,21 +30,18 @@ export const pageOutage = async (ports: ReconcilePorts, pass: Pass, applied: App
   if (outage !== before && !(await ports.journal.changeOutage(datastore, { from: before, to: outage })))
     return { ...status, since: before?.since };
   if (!outage) return status;
-  const news = dueOutagePage(applied, { outage, now, fewerWakes: pass.settings.config.fewerWakes });
+  const { fewerWakes, approveInConsole } = pass.settings.config;
+  const news = dueOutagePage(applied, { outage, now, fewerWakes, approveInConsole });
   const since = Date.parse(outage.since);
   if (typeof news === 'string') logSilence(ports, { datastore, about: 'outage', reason: news });
   const isSent =
-    typeof news !== 'string' &&
-    (await pageOnce(ports, { ...news, datastore, since, page: () => withAnswers(news, pass) }));
+    typeof news !== 'string' && (await pageOnce(ports, { ...news, datastore, since, page: () => news.page }));
   return {
     since: outage.downSince === undefined || errorThatOpenedOutage(outage) !== undefined ? undefined : outage.since,
     isEndPending: isEndPending(outage, now),
     endPagedAt: isSent && news.topic === 'over' ? new Date(now).toISOString() : status.endPagedAt,
   };
 };
-
-const withAnswers = ({ page, question }: DuePage, { settings }: Pass): Page =>
-  question && settings.config.approveInConsole ? withConsoleAnswers(page, question) : page;
 
 /** Pages the result of a promotion whose own run could not. */
 export const pageFinished = async (

@@ -2,7 +2,7 @@ import { type Loss, withLoss } from '../../contract/lineage.ts';
 import { metrics } from '../../contract/names.ts';
 import { withLostStandby } from '../../paging/io/lost-standby.ts';
 import { notifyProblems, rememberIn } from '../../paging/io/notify-problems.ts';
-import { adoptedPage, differencePage, settledPage } from '../../paging/pages/difference.ts';
+import { adoptedPage, differencePage, problemsOverPage } from '../../paging/pages/difference.ts';
 import { emptiedPage } from '../../paging/pages/outage.ts';
 import { logSilence } from '../../paging/silence.ts';
 import { changeHeld } from '../../state/io/held.ts';
@@ -29,13 +29,14 @@ export const pageProblems = async (
   // A pass that has just published observed the time before that, when clients could not write yet.
   const isServed = availability.state === 'served' && !availability.misled?.includes(region);
   const place = { datastore, region, availability };
+  const overPage = problemsOverPage({ datastore, region, clients: availability, about: ['Differences'] });
   const standing = memory?.standing;
   await notifyProblems(ports, {
     found: await withLostStandby(ports, { config: pass.settings.config, name: datastore, found, standing }),
     standing,
     remember: rememberIn(ports.journal, { stored, rest: rememberPass(pass) }),
     pageOf: (problem) => differencePage({ ...place, outage }, problem),
-    endOf: isServed && outage === undefined && !isEndPending && !isDnsCatchingUp(pass) ? settledPage(place) : undefined,
+    endOf: isServed && outage === undefined && !isEndPending && !isDnsCatchingUp(pass) ? overPage : undefined,
     endPagedAt,
     onSilence: (about, reason) => logSilence(ports, { datastore, about, reason }),
   });

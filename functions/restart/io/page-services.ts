@@ -1,8 +1,9 @@
 import type { Standing } from '../../contract/journal.ts';
 import { protectedCaches } from '../../contract/protected-caches.ts';
 import type { RestartNote } from '../../contract/restarts.ts';
-import { namesPath } from '../../health/service-reach.ts';
 import { notifyProblems } from '../../paging/io/notify-problems.ts';
+import { namesPath } from '../../paging/lead/reach.ts';
+import { pagedProblems } from '../../problems/memory.ts';
 import { reasonOf } from '../../problems/problem.ts';
 import { forEvery } from '../../state/io/for-every.ts';
 import { readPublished } from '../../state/io/read-published.ts';
@@ -32,7 +33,10 @@ export const pageServices = async (ports: Used, pass: Pass, note: RestartNote): 
       standing,
       remember: async (now) => void (await pass.changeNote((each) => withStanding(each, cache, now))),
       pageOf: (problem) => problemPage(subject, problem),
-      endOf: isSettled(subject) && (isDone || !isUntold) ? (names) => overPage(subject, names) : undefined,
+      endOf:
+        isSettled(subject) && (isDone || !isUntold)
+          ? (names, remaining) => overPage(subject, names, remaining)
+          : undefined,
     });
   });
 };
@@ -76,7 +80,13 @@ const tell = async (
   const { cache } = subject;
   const remaining = standing.filter(({ reason }) => reasonOf(reason) !== 'RestartStuck');
   const stuck = standing.filter((one) => one.pagedAt && !remaining.includes(one)).map(({ reason }) => reason);
-  await pager.page(followPage(subject, stuck));
+  await pager.page(
+    followPage(
+      subject,
+      stuck,
+      pagedProblems(remaining).map(({ reason }) => reason),
+    ),
+  );
   await pass.changeNote((note) => {
     // Another pass may have found the next change meanwhile.
     const isSame = hostIn(note, cache)?.changedAt === hostIn(subject.note, cache)?.changedAt;

@@ -3,7 +3,6 @@ import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import type { PageCommand, PageRequest, Purpose } from '../../../functions/contract/message.ts';
 import type { Page } from '../../../functions/contract/page.ts';
 import { commandOf } from '../../../functions/paging/pages/gdf-command.ts';
-import { withReplicaAdvice } from '../../../functions/paging/pages/page.ts';
 import { ofPage } from './pages.ts';
 import { type Quotation, type Reading, reading, type Told, told } from './reading.ts';
 
@@ -29,7 +28,7 @@ export const offerOf = (offer: PageRequest | PageCommand): Offer => {
 };
 
 const offersOf = (page: Page): readonly Offer[] => {
-  const { requests = [], commands = [] } = withReplicaAdvice(page);
+  const { requests = [], commands = [] } = page;
   return [...requests, ...commands].map(offerOf);
 };
 

@@ -10,7 +10,7 @@ import { type Content, type Reading, reading } from './reading.ts';
 const statementsOf = ({ page, shown = [] }: Content): readonly Statement[] =>
   [page ?? [], shown.filter((each): each is Page => 'clients' in each)]
     .flat()
-    .flatMap(({ todo, facts, details = [] }) => [todo, ...facts, ...details])
+    .flatMap(({ todo = '', facts, details = [] }) => [todo, ...facts, ...details])
     .flatMap(statementsIn);
 
 const states = (code: Statement['code']): Reading<boolean> =>

@@ -1,33 +1,40 @@
-import type { Verdict } from '../../../functions/contract/availability.ts';
+import { type Availability, isObserved, type Verdict } from '../../../functions/contract/availability.ts';
 import { areAnyStranded } from '../../../functions/publication/dns-lines.ts';
 import { ofPage } from './pages.ts';
 import { type Content, reading } from './reading.ts';
 
 /** Who can write, by the first line of a page or of gdf. */
 
-const canWrite = ({ state, isDoubtful, isDnsUnknown }: Verdict): boolean =>
+/** What a verdict says of the cache now. */
+const observed = (verdict: Verdict): Availability =>
+  isObserved(verdict) ? verdict : { state: 'unknown', detail: 'it was not observed' };
+
+const ofVerdict = <Value>(name: string, read: (clients: Availability) => Value) =>
+  ofPage(name, ({ clients }) => read(observed(clients)));
+
+const canWrite = ({ state, isDoubtful, isDnsUnknown }: Availability): boolean =>
   state === 'served' && (!isDoubtful || isDnsUnknown === true);
 
-/** Clients are served, also those of DNS. It may except those of some parameters. */
-export const saysServed = ofPage('"served"', ({ clients }) =>
+/** The cache accepts writes, and the page excepts no clients of DNS. It may except those of some parameters. */
+export const saysServed = ofVerdict('"served"', (clients) =>
   canWrite(clients) && !clients.isDnsUnknown && !areAnyStranded(clients.dns) ? clients : undefined,
 );
 
 /** At least the clients that read all parameters can write. */
-export const saysCanWrite = ofPage('"can write"', ({ clients }) => canWrite(clients) && !clients.isHighestMisleading);
+export const saysCanWrite = ofVerdict('"can write"', (clients) => canWrite(clients) && !clients.isHighestMisleading);
 
 /** The Region whose cluster is said to take the writes. */
-export const writerIn = ofPage('the Region that takes writes', ({ clients }) => clients.writer);
+export const writerIn = ofVerdict('the Region that takes writes', ({ writer }) => writer);
 
 /** With `where`, it speaks only of the clients in that Region. */
-export const saysUnserved = ofPage('"cannot write"', ({ clients }) =>
+export const saysUnserved = ofVerdict('"cannot write"', (clients) =>
   clients.state === 'unserved' ? clients : undefined,
 );
 
-export const saysUnknown = ofPage('"not known"', ({ clients }) => clients.state === 'unknown');
+export const saysUnknown = ofVerdict('"not known"', ({ state }) => state === 'unknown');
 
-const verdictsIn = ({ shown = [] }: Content): readonly Verdict[] =>
-  shown.map((each) => ('clients' in each ? each.clients : each));
+const verdictsIn = ({ shown = [] }: Content): readonly Availability[] =>
+  shown.map((each) => observed('clients' in each ? each.clients : each));
 
 export const showsUnserved = reading('gdf says "cannot write"', (content) =>
   verdictsIn(content).some(({ state, where }) => state === 'unserved' && where === undefined),

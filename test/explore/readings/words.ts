@@ -1,10 +1,10 @@
-import { nothingToDo } from '../../../functions/advice/words.ts';
 import { storePassword } from '../../../functions/backups/checks/check-prerequisites.ts';
 import { unprovenLine } from '../../../functions/backups/checks/proof.ts';
-import { pathLines } from '../../../functions/backups/checks/refuge.ts';
 import { farLess } from '../../../functions/backups/restore/compare-clusters.ts';
 import { print } from '../../../functions/contract/advice.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
+import { nothingToDo } from '../../../functions/paging/lead/lead.ts';
+import { pathWarning } from '../../../functions/paging/lead/reach.ts';
 import { refusesLogin } from '../../../functions/shared/redis-errors.ts';
 import { misdirectedIn } from '../../support/misdirected.ts';
 import { reading } from './reading.ts';
@@ -66,7 +66,9 @@ export const staleSecretIn = reading('gdf names a stale secret', ({ result = '' 
 /** `gdf status` and the steps of a planned move print no page, so they have no statements. */
 export const printsPathWarning = reading('gdf warns of a missing path', ({ result, text }) => {
   const regions = result === undefined ? [] : [...new Set(text.match(/[a-z]{2}-[a-z]+-\d/g))];
-  const warnings = regions.flatMap((from) => regions.flatMap((to) => pathLines({ network: {} }, { from, to })));
+  const warnings = regions.flatMap((from) =>
+    regions.flatMap((to) => pathWarning({ network: {} }, { stage: 'past', from, to }) ?? []),
+  );
   return warnings.some((warning) => text.includes(print(unnamedDeployment, warning)));
 });
 

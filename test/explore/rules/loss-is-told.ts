@@ -119,7 +119,10 @@ const unheeded = (story: Story, writes: readonly LostWrite[]): readonly LostWrit
   const overdueAt = known[BRIEF_MS / lookEveryMs]?.at ?? Infinity;
   // Nothing demotes the old cluster of a cache. So people must be told to restart the clients that still use it.
   const dueAt = Math.max(first.movedAt + BRIEF_MS, overdueAt);
-  if (story.pages.some((page) => page.at > first.movedAt - BRIEF_MS && page.at < dueAt && advisesRestart(page)))
+  if (
+    story.isCache &&
+    story.pages.some((page) => page.at > first.movedAt - BRIEF_MS && page.at < dueAt && advisesRestart(page))
+  )
     return [];
   const span = { from: first.movedAt - MINUTE_MS, to: overdueAt + 2 * MINUTE_MS };
   return isWoken(story, span) ? [] : writes.filter(({ at }) => at >= overdueAt);

@@ -11,7 +11,7 @@ import { factsOfEvidence } from '../../../functions/advice/facts-of-evidence.ts'
 import { factsOfVerdict } from '../../../functions/advice/facts-of-verdict.ts';
 import { failoverTarget, nextStep } from '../../../functions/advice/next-step.ts';
 import type { StepCode } from '../../../functions/advice/step.ts';
-import { wordsOf } from '../../../functions/advice/words.ts';
+import { todoFor } from '../../../functions/advice/words.ts';
 import { decide } from '../../../functions/decision/decide.ts';
 import { outcomeOf } from '../../../functions/failover/outcome.ts';
 import { assessObservation } from '../../../functions/health/assessed.ts';
@@ -64,7 +64,9 @@ test('a page, a stopped run, gdf status and gdf ready give one verdict and one n
       return expect(factsOfStatus(status)).toMatchObject({ standby: { region: third }, leaving: undefined });
     if (world.preferred === 'disassociating' && world.membership !== 'associated')
       return expect(factsOfStatus(status)).toMatchObject({ standby: undefined, leaving: third });
-    expect(todoOf(status, { flags: '', config }).slice(0, printed(page.todo).length)).toBe(printed(page.todo));
+    expect(todoOf(status, { flags: '', config })?.slice(0, printed(page.todo).length)).toBe(
+      page.todo && printed(page.todo),
+    );
   }));
 
 const unreadParts = fc.array(fc.tuple(fc.constantFrom(east, west), fc.constantFrom(...parts)), {
@@ -177,7 +179,7 @@ test('for any facts, a failover needs a sign of an outage and a standby that was
         expect(state === 'unserved' || (state === 'unknown' && isPrimarySilent)).toBe(true);
         expect([standby?.isDown, separated ?? facts.leaving ?? facts.unpublished]).toEqual([false, undefined]);
       }
-      if (printed(wordsOf(step)).includes('Nothing to do'))
+      if (todoFor(step) === undefined)
         expect([state, misled ?? dns ?? cutOff ?? unread[0] ?? problem ?? paused ?? remark]).toEqual([
           'served',
           undefined,

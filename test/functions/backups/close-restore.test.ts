@@ -10,8 +10,8 @@ test.each([
   [away, { cache: 'constructor' }, false],
   [home, { cache: 'catalog' }, false],
 ])('a restore in %s of %j that did not begin warns of the missing path: %s', async (region, request, warns) => {
-  const it = stage();
-  const close = closeRestore(it.ports as never, { config: { ...config, backups: { catalog: withSpare } }, region });
+  const it = stage({ config: { ...config, backups: { catalog: withSpare } }, region });
+  const close = closeRestore(it.ports as never, it.settings);
   const execution = `arn:aws:states:${region}:${config.account}:execution:restore:one`;
   await close({ state: { ...request, error: { Error: 'Sandbox.Timedout' } }, execution } as never);
   expect(it.pages.map((page) => /names no such path/.test(JSON.stringify(page)))).toEqual([warns]);

@@ -21,6 +21,7 @@ import { awsText, print } from '../../../functions/contract/advice.ts';
 import { unnamedDeployment as deployment } from '../../../functions/contract/deployment.ts';
 import { emptiedPage } from '../../../functions/paging/pages/outage.ts';
 import { groupIdOf } from '../../../functions/shared/host.ts';
+import { composed, printed } from '../../support/printed.ts';
 import * as a from './a-backup.ts';
 
 const { answered, aRestoration, atHome, away, home, manifest, now, ofServerless, serverless } = a;
@@ -189,7 +190,7 @@ test('the long id of a lone node is found once the node is gone', () => {
 
 test('the page of an outage offers a dry run instead of deleting a serverless cache that no restore made', () => {
   const seen = { name: 'catalog', cache: serverless, here: home, published: home, refuge: home, id: atHome.id, now };
-  const beside = { ...seen, inUse: a.spare, held: a.counted(home, 500), ifItLasts: 'Then', availability: {} };
+  const beside = { ...seen, inUse: a.spare, held: a.counted(home, 500), availability: {} };
   const adviceOn = (unused: object) => JSON.stringify(guidanceFor('CompareClusters', { ...beside, unused } as never));
   expect(adviceOn(original)).not.toMatch(/delet/i);
   expect(adviceOn({ ...original, backup: 'older' })).toContain('delete-serverless-cache');
@@ -200,8 +201,15 @@ test.each([
   [a.withSpare, /add --node-type to: .*--fresh/, /limit/],
   [a.catalog, /use larger nodes/, /--fresh/],
 ])('a full cache gets the advice that fits it: %#', (cache, fitting, other) => {
-  const seen = { name: 'catalog', cache, published: home, refuge: away, availability: { refusal: 'OOM' } };
-  const { todo, facts } = guidanceFor('EndRefusal', seen as never);
+  const seen = {
+    name: 'catalog',
+    cache,
+    inUse: atHome,
+    published: home,
+    refuge: away,
+    availability: { refusal: 'OOM' },
+  };
+  const { todo = '', facts } = guidanceFor('EndRefusal', seen as never);
   const text = [todo, ...facts].map((each) => print(deployment, each)).join();
   expect([fitting.test(text), other.test(text)]).toEqual([true, false]);
 });
@@ -307,7 +315,15 @@ test.each([
   [{ status: 'deleting', backup: 'b' }, 0],
   [{ status: 'create-failed' }, 0],
 ])('the page of an outage has the deletion of a cluster %j: %i', (unused, count) => {
-  const seen = { name: 'catalog', cache: serverless, published: home, refuge: home, id: a.spare.id, unused };
+  const seen = {
+    name: 'catalog',
+    cache: serverless,
+    inUse: atHome,
+    published: home,
+    refuge: home,
+    id: a.spare.id,
+    unused,
+  };
   expect(guidanceFor('ClearRefuge', { ...seen, availability: {} } as never).commands).toHaveLength(count);
 });
 
@@ -350,7 +366,7 @@ test.each([
   const report = restoreReport({ restore, cluster, published: { record: a.aDoubt.parameter, degraded: [] } }, a.ago(0));
   const config = { datastores: {}, backups: { catalog: serverless } } as never;
   const { todo, requests = [], commands, details } = restorePage(report, { execution: 'e', error: undefined, config });
-  expect(print(deployment, todo)).toMatch(/^Check the data in .* Delete no cache yet\./);
+  expect(printed(todo)).toMatch(/^Check the data in .* Delete no cache yet\./);
   expect([requests.map(({ input }) => input), commands, details]).toEqual([inputs, [], undefined]);
 });
 
@@ -359,6 +375,9 @@ test('a move within the other Region warns of the path that an application at ho
   const published = { held: 'it takes writes', degraded: [] };
   const report = restoreReport({ restore: aRestoration({ inUse }), published }, a.ago(0));
   const config = { datastores: {}, backups: { catalog: a.withSpare } } as never;
-  const [first = ''] = restorePage(report, { execution: 'e', error: undefined, published, config }).facts;
+  const [first = ''] = composed(
+    restorePage(report, { execution: 'e', error: undefined, published, config }),
+    config,
+  ).facts;
   expect(print(deployment, first)).toMatch(/^Applications in us-east-1 can use a cluster in us-west-2 only if/);
 });

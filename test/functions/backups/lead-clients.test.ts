@@ -134,7 +134,7 @@ test('a restore leaves clients with a cluster that serves them, although both pa
   const noted = Object(await parameters.read(away)).value.value;
   Object.assign(journal, { readNote: async () => noted });
   parameters.read = async () => answer(undefined);
-  expect(await publish(world)).toMatchObject({ held: 'us-east-1 takes writes' });
+  expect(await publish(world)).toMatchObject({ held: 'a test write to us-east-1 passed' });
 });
 
 test('a Region that never copied the parameter restores under an epoch above the one in DNS', async () => {
@@ -211,7 +211,7 @@ test('an edited record neither moves clients away from a cluster that serves the
   const forged = { datastore: 'catalog', epoch: { counter: 9, region: away }, primaryRegion: away };
   const value = JSON.stringify({ ...forged, primary: 'cache.example.org', port: 6379, tls: false });
   parameters.read = async (region) => (region === away ? answer({ value, version: 1 }) : read(region));
-  expect(await publish(world)).toMatchObject({ held: 'us-east-1 takes writes' });
+  expect(await publish(world)).toMatchObject({ held: 'a test write to us-east-1 passed' });
 
   const request = { request: { cache: 'catalog' }, execution: { startedAt: '2026-12-22T20:04:00.000Z' } };
   const sourceIn = async (region: string) =>

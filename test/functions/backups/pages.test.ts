@@ -13,9 +13,9 @@ import {
 } from '../../../functions/backups/watch/cache-pages.ts';
 import { cacheDownPage, cacheUpPage } from '../../../functions/backups/watch/outage-pages.ts';
 import type { InUse, Restoration, RestoreState } from '../../../functions/contract/restore.ts';
-import { withTroubles } from '../../../functions/paging/incidents.ts';
+import { troublesOf } from '../../../functions/paging/incidents.ts';
 import type { Page } from '../../../functions/paging/pages/page.ts';
-import { messageOf } from '../../support/printed.ts';
+import { bare, messageOf } from '../../support/printed.ts';
 import {
   abroad,
   aDoubt,
@@ -34,6 +34,8 @@ import {
 } from './a-backup.ts';
 
 const copy = { ...catalog, replicationGroups: { [home]: 'sessions-use1', [away]: 'copy' } };
+
+const configOf = (cache: typeof catalog) => ({ ...bare, backups: { catalog: cache } });
 
 const ending = (restore: Partial<Restoration>, state: Omit<RestoreState, 'restore'> = {}, cache = catalog): Page => {
   const report = restoreReport({ restore: aRestoration(restore), ...state }, now.toISOString());
@@ -89,10 +91,11 @@ const warning = { reason: 'RestoreDiffers', subject: 'dns', detail: 'd', todo: '
 const backup = { cache: 'catalog', region: home, reason: 'r', removed: [], closedAt: ago(0) };
 
 /** Each row has the words of the subject, of who can write, of what to do, and of the rest, in that order. */
-test.each<[string, Page]>([
+test.each<[string, Page, cache?: typeof catalog]>([
   [
     'ALARM||restore the cache in us-east-1|only if they reach it.*newest backup:.*--region us-east-1.*not possible.*--region us-west-2',
     cacheDownPage(dead),
+    withSpare,
   ],
   [
     'ALARM||move the clients to catalog-usw2|',
@@ -118,15 +121,20 @@ test.each<[string, Page]>([
     cacheDownPage({ ...dead, unused: { status: 'available' }, held: { ...counted(home, 9), ...spare } }),
   ],
   [
-    'ALARM||restore the cache in us-west-2. If your application cannot reach us-west-2, restore it in us-east-1|only if they reach it.*in us-east-1 instead.*--region us-east-1 --dry-run',
+    'ALARM||restore the cache in us-west-2. If your application cannot reach us-west-2, restore the cache in us-east-1|only if they reach it.*in us-east-1 instead.*--region us-east-1 --dry-run',
     cacheDownPage({ ...seen, here: home, cache: unpeered }),
+    unpeered,
   ],
   [
     'ALARM|||To restore it in us-east-1 instead, add this',
     cacheDownPage({ ...seen, here: home, cache: { ...withSpare, restore: catalog.restore } }),
   ],
-  ['RESTORED||Check that your application|only if they reach it', ending(inUse('dead'), published(), unpeered)],
-  ['DRY RUN|||only if they reach it', ending({ ...dryRun, ...inUse('dead') }, {}, unpeered)],
+  [
+    'RESTORED||Check that your application|only if they reach it',
+    ending(inUse('dead'), published(), unpeered),
+    unpeered,
+  ],
+  ['DRY RUN|||only if they reach it', ending({ ...dryRun, ...inUse('dead') }, {}, unpeered), unpeered],
   ['RESTORED||^Restart|import it.*If catalog-use1 still exists', ending(beside('dead'), published(), withSpare)],
   [
     'HELP|||--region us-west-2 --dry-run --backup b',
@@ -143,56 +151,71 @@ test.each<[string, Page]>([
   ['DRY RUN||would not move clients|', ending({ ...beside('served'), ...dryRun, servedBy: home }, {}, withSpare)],
   ['DRY RUN||Read the warnings|^(?!.*found no fault)', ending({ ...dryRun, ...inUse('dead'), findings: [warning] })],
   [
-    'RESTORE:.*ready|^(?!.*not moved).*is ready|Nothing to do|^(?!.*delete).*--existing --cluster-id catalog-use1-b',
+    'RESTORE:.*ready|^(?!.*not moved).*is ready|^Move the clients when it suits you|^(?!.*delete).*--existing --cluster-id catalog-use1-b',
     ending({ ...beside('served'), keepClients: true, clusterId: spare.id }, stays(false), withSpare),
   ],
   [
-    'CLIENTS MOVED|leads clients to catalog-use1-b|^Restart.*write to catalog-use1 |gdf backup catalog',
+    'CLIENTS MOVED|points to catalog-use1-b|^Restart.*write to catalog-use1 |gdf backup catalog',
     unreportedMovePage(dead, { left: atHome, used: spare, endpoint: 'new.host' }),
   ],
   [
     'Unconfirmed||Move all|only if they reach it.*--region us-west-2',
     cacheUnconfirmedPage({ ...doubted, cache: withSpare, believed: abroad }),
+    withSpare,
   ],
   ['RESTORE:||Decide|--existing', ending({ cache: 'removed' }, stays(false))],
-  ['RESTORED|||only if they reach it', ending({}, published(), unpeered)],
+  [
+    'RESTORED|Clients of the DNS record do not reach|^Point the clients|',
+    ending({ cache: 'removed' }, published('DNS')),
+  ],
+  [
+    'Unconfirmed|the parameter is wrong.$|Move all|',
+    cacheUnconfirmedPage({ ...doubted, availability: { state: 'unknown' } }),
+  ],
+  ['RESTORED|||only if they reach it', ending({}, published(), unpeered), unpeered],
   ['OK|||^(?!.*is lost)', cacheFollowsPage({ ...left(90, 100), cache: withSpare })],
   [
     'OK.*DNS record follows||Restart.*old.host|It pointed to old.host',
     recordFollowsPage({ ...seen, record: 'a.name', from: 'old.host', endpoint: 'new.host' }),
   ],
   [
-    'RESTORED|to catalog-usw2 can write in us-west-2|Restart|holds 10 keys',
+    'RESTORED|accepts writes: a test write to catalog-usw2 in us-west-2 passed|Restart|holds 10 keys',
     ending({}, { ...published(), ...checked({}) }),
   ],
   [
-    'CLIENTS MOVED|DNS record still use the old|Point the clients.*Nothing copies.*Restart|Not done: DNS.',
+    'CLIENTS MOVED|do not reach the cluster in use: the record could not be changed|Point the clients.*Nothing copies|Not done: DNS.*Restart your',
     ending({ existing: true }, published('DNS')),
   ],
   ['RESTORE:|not moved: nothing was|Decide|--existing', ending({}, checked({}))],
   ['RESTORE:|not moved: why|Decide|^\\nBoth counts.*--existing.*delete-replication-group', ending({}, stays(false))],
-  ['RESTORE:|may be unable to write: why|If they cannot, move them|--existing', ending({}, stays(true))],
   [
-    'RESTORE:|served by us-east-1|Compare the clusters|Cause: o.*--existing --accept',
+    'RESTORE:|can write is not known: why. They were not moved|If they cannot, move them|--existing',
+    ending({}, stays(true)),
+  ],
+  [
+    'RESTORE:|accepts writes: .* us-east-1|Compare the clusters|Cause: o.*--existing --accept',
     ending({ existing: true, needsAccept: true, obstacles: ['o'], servedBy: home }),
   ],
   ['HELP|||--existing --accept', ending({ existing: true, accept: true }, failing('States.Timeout'))],
-  ['RESTORE:|not known to be served|Correct|Cause: o.', ending({ obstacles: ['o'] })],
-  ['RESTORE:|catalog.internal cannot write|to new.host|', ending({ obstacles: ['o'], servedBy: away, dns })],
-  ['HELP|DNS record could not||', ending({ servedBy: home, dns }, failing('States.Timeout'))],
-  ['RESTORE:|served by us-west-2|do nothing|Cause', ending({ obstacles: ['o'], servedBy: away })],
+  ['RESTORE:|can write is not known|Correct|Cause: o.', ending({ obstacles: ['o'] })],
+  ['RESTORE:|catalog.internal do not reach|to new.host|', ending({ obstacles: ['o'], servedBy: away, dns })],
+  ['HELP|catalog.internal do not reach||', ending({ servedBy: home, dns }, failing('States.Timeout'))],
+  ['RESTORE:|accepts writes: .* us-west-2|do nothing|Cause', ending({ obstacles: ['o'], servedBy: away })],
   [
     'DRY RUN|not known|would move clients to it|Only a test shows',
     ending({ ...dryRun, backup: 'b', nodeType: 'cache.r7g.large' }),
   ],
-  ['DRY RUN|served by us-east-1|would not move clients|gdf restore', ending({ ...dryRun, servedBy: home })],
+  ['DRY RUN|accepts writes: .* us-east-1|would not move clients|gdf restore', ending({ ...dryRun, servedBy: home })],
   ['DRY RUN|use the datastore sessions|would not move clients|', ending(dryRun, {}, copy)],
   ['DRY RUN||would move clients|--existing', ending({ ...dryRun, existing: true })],
   ['DRY RUN||test would create|--test', ending({ ...dryRun, ...tested })],
   ['DRY RUN||would probably fail|anyway', ending({ ...dryRun, obstacles: ['o'], findings: [fault] })],
   ['DRY RUN||would not start|', ending({ ...dryRun, obstacles: ['o', 'p'], findings: [fault] })],
-  ['HELP|not known to be served|Correct|To start it again', ending({}, failing('States.Timeout'))],
-  ['HELP|were served by us-east-1|has no clients|', ending({ servedBy: home }, failing('PublicationFailed'))],
+  ['HELP|can write is not known|Correct|To start it again', ending({}, failing('States.Timeout'))],
+  [
+    'HELP|When the run began, the cache in us-east-1 accepted writes|has no clients|',
+    ending({ servedBy: home }, failing('PublicationFailed')),
+  ],
   ['HELP|probably cannot write|Check whether|', ending({}, failing('VerificationFailed'))],
   [
     'HELP||nodeType|To start it again',
@@ -201,10 +224,10 @@ test.each<[string, Page]>([
   ['HELP.*test failed|would probably fail too|test again|--test', ending(tested, failing('WarmUpFailed'))],
   ['HELD.*test held|does not affect|did not run|Cause', ending({ ...tested, obstacles: ['o'] })],
   ['test yielded||later|no result', ending(tested, checked({ hasYielded: true }))],
-  ['test passed|passed|Nothing to do|RTO: 10 min.*\\nRPO: 2 hours', ending(tested, checked({ measured }))],
+  ['test passed|passed|needs no action|RTO: 10 min.*\\nRPO: 2 hours', ending(tested, checked({ measured }))],
   ['test passed||Data not proven|', ending(tested, checked({ measured: { ...measured, isDataProven: false } }))],
   [
-    'not done yet|cannot use|Nothing|last test took 10 min',
+    'not done yet|is not ready|^Wait|last test took 10 min',
     restoringPage(aRestoration({ lastPass }), { detail: 'd', now }),
   ],
   ['not done yet|||began 10 min ago', restoringPage(aRestoration({ manifest: undefined }), { detail: 'd', now })],
@@ -215,7 +238,7 @@ test.each<[string, Page]>([
   ['DRY RUN||would move clients to it|cannot tell a cut link', ending({ ...dryRun, ...inUse('unseen') })],
   ['DRY RUN||would not move clients|--keep-clients', ending({ ...dryRun, ...inUse('unseen'), keepClients: true })],
   ['DRY RUN|||present data.*--region us-west-2 --fresh', ending({ ...dryRun, ...inUse('served') })],
-  ['RESTORE:||^Nothing to do until|--existing', ending({ keepClients: true }, stays(false))],
+  ['RESTORE:||^Move the clients when it suits you|--existing', ending({ keepClients: true }, stays(false))],
   ['RESTORE:||^Free memory|--existing', ending({}, { published: { ...stays(true).published, refusal: 'OOM' } })],
   [
     'RESTORE:|use the datastore|copy them into|^(?!.*--existing)',
@@ -285,24 +308,24 @@ test.each<[string, Page]>([
   ],
   ["ALARM||Repair|'us-east-1': . subnetGroup", cacheDownPage({ ...seen, inUse: abroad })],
   ['ALARM||restore the cache in us-east-1|--region us-east-1', cacheDownPage({ ...seen, cache: both, inUse: abroad })],
-  ['ALARM||Repair.*us-west-2 does not answer|gdf status catalog', cacheDownPage({ ...seen, isRefugeSilent: true })],
+  ['ALARM||Repair.*us-west-2 could not be read|gdf status catalog', cacheDownPage({ ...seen, isRefugeSilent: true })],
   [
     'ALARM||find out first what catalog-usw2 holds|^(?!.*delete).*To see how many keys',
     cacheDownPage({ ...seen, unused: { status: 'available' }, held: counted(away) }),
   ],
   [
-    'OK||still open: NoBackup|',
+    'OK||Still open: NoBackup|',
     findingsOverPage({ datastore: 'catalog', region: away }, ['TestClusterLeft'], ['NoBackup']),
   ],
   [
     'ALARM||Repair the cluster|if an empty cache is better than none',
     cacheDownPage({ ...seen, inUse: abroad, unused: { status: 'available' }, held: counted(home, 1) }),
   ],
-  ['OK||Nothing to do|', findingsOverPage({ datastore: 'catalog', region: away }, ['NoBackup'], [])],
-  ['OK|answers again.*not known|correct the login|', cacheUpPage(answering({ isLoginRefused: true }))],
-  ['OK|served again|Nothing to do, unless.*DATA LOST|points to us-east-1', cacheUpPage(seen)],
+  ['OK||needs no action|', findingsOverPage({ datastore: 'catalog', region: away }, ['NoBackup'], [])],
+  ['OK|not known.*answers again|correct the login|', cacheUpPage(answering({ isLoginRefused: true }))],
+  ['OK|accepts writes|needs no action|points to us-east-1.*DATA LOST', cacheUpPage(seen)],
   ['OK|not confirmed|gdf status|', cacheUpPage({ ...seen, hasDoubt: true })],
-  ['OK|catalog.internal cannot write|to new.host|', cacheUpPage(answering({ dns }))],
+  ['OK|catalog.internal do not reach|to new.host|', cacheUpPage(answering({ dns }))],
   [
     'ALARM||soon, delete catalog-usw2|^(?!.*--final-snapshot).*delete-replication',
     cacheDownPage({ ...seen, unused: { status: 'available' }, held: counted(away, 1) }),
@@ -317,7 +340,7 @@ test.each<[string, Page]>([
   ['ALARM||Free memory|^(?!.*Other shards)', cacheDownPage(answering({ hasLivingShard: true, refusal: 'OOM' }))],
   ['OK|||will not move clients', cacheUpPage({ ...seen, run: aRun, unused: { status: 'creating' } })],
   [
-    'OK|old connection|Decide|use1 in us-east-1 holds 90 keys.*holds 100 keys.*no Region can restore.*add this to.*--existing',
+    'OK|Old connections|Decide|use1 in us-east-1 holds 90 keys.*holds 100 keys.*no Region can restore.*add this to.*--existing',
     cacheFollowsPage(left(90, 100)),
   ],
   ['OK|||move clients back.*the run stops if(?!.*--accept)', cacheFollowsPage(left(90, 100))],
@@ -328,9 +351,9 @@ test.each<[string, Page]>([
     'OK.*DNS record follows|a.name follow after|point them to a.name again|now points to new.host',
     recordFollowsPage({ ...seen, record: 'a.name', endpoint: 'new.host' }),
   ],
-  ['Unconfirmed|is wrong. Those|Move all|catalog-use1', cacheUnconfirmedPage(doubted)],
+  ['Unconfirmed|is wrong. .*of us-west-2 reach|Move all|catalog-use1', cacheUnconfirmedPage(doubted)],
   [
-    'Unconfirmed|may be wrong.$|Find out why|',
+    'Unconfirmed|may not reach .*is not confirmed.$|Find out why|',
     cacheUnconfirmedPage({ ...doubted, here: home, doubted: { ...aDoubt, verdict: 'unknown' } }),
   ],
   [
@@ -353,8 +376,8 @@ test.each<[string, Page]>([
       { reason: 'RestoreWouldFail', detail: 'd', findings: [fault, fault] },
     ),
   ],
-])('%s', (words, page) => {
-  const { subject, body } = messageOf(page);
+])('%s', (...[words, page, cache = catalog]) => {
+  const { subject, body } = messageOf(page, configOf(cache));
   const [clients, todo, ...rest] = body.split('\n');
   expect([subject, clients, todo, rest.join('\n')]).toEqual(
     words.split('|').map((each) => expect.stringMatching(new RegExp(each, 's'))),
@@ -368,13 +391,15 @@ test('no page offers to move clients back to a cluster that has lost its keys, o
   expect(cacheFollowsPage(left(1, 100)).requests).toEqual([]);
 });
 
+const withoutDns = ending({}, published('DNS'));
+
 test.each<[string, string | undefined, Page]>([
   ['holds beside a cache that may be down', 'RESTORING/one', ending({}, stays(true))],
   ['cannot begin during an outage', 'RESTORING/one', ending({ obstacles: ['o'] })],
   [
     'leaves the clients of DNS behind',
     'DIFFERENCE/RecordNotChanged',
-    withTroubles(ending({}, published('DNS')), { topic: 'over', before: undefined, isNoted: true }),
+    { ...withoutDns, ...troublesOf(withoutDns, { topic: 'over', before: undefined, isNoted: true }) },
   ],
   ['holds beside a cache that serves', undefined, ending({}, stays(false))],
   ['is a dry run', undefined, ending({ ...dryRun, obstacles: ['o'] })],
@@ -413,7 +438,9 @@ test('before a restore that may help no listed service, the page of the outage a
     [
       cacheDownPage({ ...answering({ isRegionSilent }), cache }),
       ending({ ...dryRun, ...inUse(isRegionSilent ? 'unseen' : 'dead') }, {}, cache),
-    ].map((page) => messageOf(page).body.includes('A move to us-west-2 may help no listed ECS service'));
+    ].map((page) =>
+      messageOf(page, configOf(cache)).body.includes('A move to us-west-2 may help no listed ECS service'),
+    );
   expect(warned(listing(home), true)).toEqual([true, true]);
   expect(warned(listing(home), false)).toEqual([false, false]);
   expect(warned(listing(home, away), true)).toEqual([false, false]);

@@ -1,13 +1,16 @@
 import { expect, test } from '@jest/globals';
 import type { Datastore } from '../../../functions/contract/config.ts';
 import type { GameDayState, HeldOutage, Move } from '../../../functions/contract/game-day.ts';
+import { outcomeOf } from '../../../functions/failover/outcome.ts';
 import { moveOfOutage } from '../../../functions/game-day/outage.ts';
 import { outageBeginsPage } from '../../../functions/game-day/outage-pages.ts';
 import { gameDayPage } from '../../../functions/game-day/page.ts';
 import { reportOf, type VerdictFacts } from '../../../functions/game-day/verdict.ts';
-import { gameDayLines, withGameDay } from '../../../functions/paging/pages/game-day-lines.ts';
-import { clientsLine } from '../../../functions/paging/pages/lines.ts';
-import { messageOf } from '../../support/printed.ts';
+import { gameDayLines } from '../../../functions/paging/lead/game-day.ts';
+import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
+import { assessmentOf } from '../../support/evidence.ts';
+import { composed, messageOf } from '../../support/printed.ts';
+import { aRun } from '../../support/run.ts';
 import { east, west } from '../../support/sessions.ts';
 import { at, call, execution, heldAt, ms, promoted } from './an-outage.ts';
 
@@ -52,7 +55,7 @@ test.each<[string, Partial<VerdictFacts>, boolean]>([
   ['is over', { closedAt: at(3740) }, false],
 ])('if the cooldown %s, the page has the command that ends it: %#', (_, facts, hasCommand) => {
   const { body } = judged(passed, facts);
-  expect([body.includes('gdf acknowledge sessions'), body.includes('Nothing to do')]).toEqual([
+  expect([body.includes('gdf acknowledge sessions'), body.includes('This needs no action')]).toEqual([
     hasCommand,
     !hasCommand,
   ]);
@@ -71,7 +74,7 @@ test.each<[HeldOutage, boolean, RegExp, boolean]>([
   [
     givenUp('Declined', { isCaughtUp: true }),
     true,
-    /Clients are served.*The cause.\nNo acknowledged write was lost/s,
+    /The cache accepts writes.*The cause.\nNo acknowledged write was lost/s,
     false,
   ],
   [
@@ -85,7 +88,7 @@ test.each<[HeldOutage, boolean, RegExp, boolean]>([
   [
     promoted({ fence: { broken: 'a write passed' } }),
     true,
-    /parameter of us-west-2 can write.*moves nothing home.*may be lost.*gdf acknowledge/s,
+    /parameter of us-west-2 reach the primary.*moves nothing home.*may be lost.*gdf acknowledge/s,
     true,
   ],
 ])('an outage that leads to no soak fails, and wakes people unless all is well: %#', (held, isServed, text, wakes) => {
@@ -122,20 +125,20 @@ test('other pages name the game day while it pauses writes, and for three minute
 });
 
 test('a decline in the pause of a game day is answered without the offer of a failover', () => {
-  const pause = { gameDay: 'a-day', since: at(0), until: at(100) };
-  const held = {
-    ...judged(passed).page,
-    kind: 'held',
-    requests: [{ why: 'To fail over', region: west, input: {} }],
-  } as const;
-  const offers = (reason: string, seconds: number) =>
-    withGameDay({ ...held, about: [reason] }, pause, ms(seconds)).requests?.length;
-  expect([offers('ApprovalDeclined', 99), offers('ApprovalDeclined', 100), offers('Holds', 99)]).toEqual([0, 1, 1]);
+  const offers = (error: string, isGameDay: boolean) => {
+    const state = { run: aRun(), assessment: assessmentOf({}, 'ask'), unapproved: { Error: error } };
+    const outcome = outcomeOf(state, { region: west, closedAt: at(99) });
+    return outcomePage({ outcome, state, availability: { state: 'unserved', detail: 'd' }, isGameDay }).requests
+      ?.length;
+  };
+  expect([offers('ApprovalDeclined', true), offers('ApprovalDeclined', false), offers('States.Timeout', true)]).toEqual(
+    [0, 1, 1],
+  );
 });
 
 test('no page says that the outage is over while the primary is still paused', () => {
-  const over = { ...judged(passed).page, kind: 'over' } as const;
-  expect(clientsLine(withGameDay(over, { gameDay: 'a-day', since: at(0), until: at(100) }, ms(99)).clients)).toMatch(
-    /cannot write yet/,
+  const gameDay = { pause: { gameDay: 'a-day', since: at(0), until: at(100) }, now: ms(99) };
+  expect(composed({ ...judged(passed).page, kind: 'over', gameDay }).line).toMatch(
+    /^Clients cannot write: a game day still/,
   );
 });

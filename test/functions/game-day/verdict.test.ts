@@ -4,8 +4,8 @@ import { rehearsed } from '../../../functions/contract/game-day-setup.ts';
 import { moveOf } from '../../../functions/game-day/move.ts';
 import { gameDayPage } from '../../../functions/game-day/page.ts';
 import { rehearsalsPassed, reportOf } from '../../../functions/game-day/verdict.ts';
-import { clientsLine } from '../../../functions/paging/pages/lines.ts';
-import { ago, east, instant, now, west } from '../../support/sessions.ts';
+import { composed } from '../../support/printed.ts';
+import { ago, config, east, instant, now, west } from '../../support/sessions.ts';
 
 const run = 'arn:aws:states:us-west-2:111122223333:execution:failover:a-run';
 const lossless = { outcome: 'lossless', rtoMs: 40_000, reason: 'all is here' } as const;
@@ -58,20 +58,20 @@ test('the page of a game day that ended in the other Region says what held the r
   const detail = 'OutageInProgress: us-west-2 does not answer';
   const state = { ...passed, movedHome: { ...moved, isMoved: false, detail } };
   const page = gameDayPage({ report: reported(state, west), state, region: west });
-  expect(clientsLine(page.clients)).toMatch(
-    /^Whether clients can write now was not checked\. They could write to us-west-2/,
+  expect(composed(page, config).line).toMatch(
+    /^Whether clients can write was not checked\. Before the move home, the cache in us-west-2 accepted writes/,
   );
   expect(page.facts).toContain(`The move to us-east-1 did not succeed: ${detail}.`);
-  expect(clientsLine(gameDayPage({ report: reported({}), state: passed, region: west }).clients)).toMatch(
-    /^Clients are served: us-east-1/,
+  expect(composed(gameDayPage({ report: reported({}), state: passed, region: west }), config).line).toMatch(
+    /^The cache accepts writes: us-east-1/,
   );
 });
 
 test('the page of a failed game day does not deny that the primary may have moved', () => {
   const movedAway = moveOf(undefined, firstRun);
   const state = { ...passed, movedAway, soak: undefined, movedHome: undefined };
-  const { clients, facts } = gameDayPage({ report: reported(state, west), state, region: west });
-  expect(clientsLine(clients)).toMatch(/not checked: the move to us-west-2 did not succeed\.$/);
+  const { line, facts } = composed(gameDayPage({ report: reported(state, west), state, region: west }), config);
+  expect(line).toMatch(/not checked: the move to us-west-2 did not succeed\.$/);
   expect(facts).toContain('The move to us-west-2 did not succeed: the run failed: see its execution.');
 });
 
@@ -89,7 +89,7 @@ test.each<[string, Partial<GameDayState>, string, RegExp]>([
     east,
     /a run may still move the primary to us-west-2/,
   ],
-  ['nothing was checked after the first move', {}, west, /not checked since the primary moved to us-west-2/],
+  ['nothing was checked after the first move', {}, west, /not checked: no test write followed the move to us-west-2/],
   [
     'the move home is not over',
     { soak: passed.soak, movedHome: { ...moved, isOver: false, isMoved: false } },
@@ -99,7 +99,7 @@ test.each<[string, Partial<GameDayState>, string, RegExp]>([
 ])('the page of a game day says so if %s, and how to move the primary home', (_, parts, primary, clients) => {
   const state = { ...passed, soak: undefined, movedHome: undefined, ...parts };
   const page = gameDayPage({ report: reported(state, primary), state, region: west });
-  expect(clientsLine(page.clients)).toMatch(clients);
+  expect(composed(page, config).line).toMatch(clients);
   expect(page.requests).toHaveLength(1);
 });
 
@@ -109,8 +109,20 @@ const stayed = { movedHome: undefined };
 const notBegun = { day: { ...passed.day, held: 'why' }, movedAway: undefined, soak: undefined, movedHome: undefined };
 test.each<[what: string, state: Partial<GameDayState>, primary: string, clients: RegExp, todo: RegExp]>([
   ['did not begin', notBegun, east, /nothing was changed/, /^The game day did not start/],
-  ['did not change DNS on the way home', { movedHome: degraded }, east, /DNS record can write is not known/, /^Repair/],
-  ['stayed away, and wrote there just now', { ...stayed, soak }, west, /^Clients are served: us-west-2/, /^Find out/],
+  [
+    'did not change DNS on the way home',
+    { movedHome: degraded },
+    east,
+    /DNS record may not reach the primary/,
+    /^Repair/,
+  ],
+  [
+    'stayed away, and wrote there just now',
+    { ...stayed, soak },
+    west,
+    /^The cache accepts writes: us-west-2/,
+    /^Find out/,
+  ],
   ['stayed away, and raised an alarm', { ...stayed, soak: alarmed }, west, /not known: .*errors is in/, /^Find out/],
   [
     'stayed away, and lost writes',
@@ -122,7 +134,10 @@ test.each<[what: string, state: Partial<GameDayState>, primary: string, clients:
 ])('the page of a game day that %s says who can write, and what to do', (_, parts, primary, clients, todo) => {
   const state = { ...passed, ...parts };
   const page = gameDayPage({ report: reported(state, primary), state, region: west });
-  expect([clientsLine(page.clients), page.todo]).toEqual([expect.stringMatching(clients), expect.stringMatching(todo)]);
+  expect([composed(page, config).line, page.todo]).toEqual([
+    expect.stringMatching(clients),
+    expect.stringMatching(todo),
+  ]);
 });
 
 test('the page of a game day names what a move left undone, and wakes the pager', () => {
@@ -158,13 +173,17 @@ const followed = { isOver: true, since: instant(ago(500)), followedMs: 200_000 }
 const stuck = { isOver: true, since: instant(ago(500)), detail: 'web is stuck' };
 
 test.each<[Partial<GameDayState>, string, RegExp]>([
-  [{ rollouts: { isOver: true, away: followed, home: followed } }, 'every criterion was met', /^Clients are served/],
-  [{ rollouts: { isOver: true, away: stuck, home: followed } }, 'follow the move away', /^Clients are served/],
+  [
+    { rollouts: { isOver: true, away: followed, home: followed } },
+    'every criterion was met',
+    /^The cache accepts writes/,
+  ],
+  [{ rollouts: { isOver: true, away: stuck, home: followed } }, 'follow the move away', /^The cache accepts writes/],
   [{ rollouts: { isOver: true, away: followed, home: stuck } }, 'follow the move home', /not known: web is stuck/],
   [{ movedHome: undefined }, 'follow the move away', /not known: the ECS services were not seen to follow/],
 ])('with ECS services, a game day passes only if they follow both moves: %#', (parts, reason, clients) => {
   const state = { ...passed, ...parts, day: { ...passed.day, hasServices: true as const } };
   const report = reported(state);
   expect(report.reason).toContain(reason);
-  expect(clientsLine(gameDayPage({ report, state, region: west }).clients)).toMatch(clients);
+  expect(composed(gameDayPage({ report, state, region: west }), config).line).toMatch(clients);
 });

@@ -151,7 +151,7 @@ test.each<[line: string, facts: Parameters<typeof assessmentOf>[0]]>([
     { roles: { primary: east, here: 'SECONDARY', disagree: [], expected: west } },
   ],
   [
-    'Clients are served: us-east-1 takes writes.\n',
+    'The cache accepts writes: a test write to us-east-1 passed.\n',
     {
       badSince: undefined,
       confirmations: [confirmation('ownReach', 'up')],

@@ -44,7 +44,7 @@ const noting = (region: string, parts: Partial<Incident>) => ({
 });
 
 test.each([
-  ['served', 'us-east-1 takes writes', [reportOf(west), reportOf(east)]],
+  ['served', 'a test write to us-east-1 passed', [reportOf(west), reportOf(east)]],
   ['unknown', 'not every shard has taken a write for 30 min', [reportOf(west), reportOf(east, full)]],
   ['unserved', 'not every shard of us-east-1 takes writes', [reportOf(west, refusedAt(5000)), reportOf(east, full)]],
   ['unknown', 'when it was last reached', [reportOf(west, refusedAt(15_000))]],
@@ -77,7 +77,7 @@ test.each([
   ['unknown', 'us-east-1 sees us-east-1 as the primary', [reportOf(east), { ...ledWest, probe: dark }]],
   ['unknown', 'nothing that is published can be read', [lost]],
   ['unknown', 'nothing is published yet', [{ ...reportOf(east), published: answered(undefined) }]],
-  ['served', 'us-west-2 takes writes on its own', [reportOf(east), separated]],
+  ['served', 'a test write to the separated us-west-2 passed', [reportOf(east), separated]],
   ['unknown', 'no test write passed there', [{ ...separated, probe: reportOf(west).probe }]],
   ['unknown', 'no data was seen to arrive yet', [reportOf(west, { shards: [{ shard: '0' }] })]],
   ['unknown', 'no data has arrived for 60 s', [reportOf(west, { ...stopped, badSince: undefined })]],
@@ -86,7 +86,7 @@ test.each([
   // The heartbeat of a new primary has not moved yet.
   [
     'served',
-    'takes writes',
+    'a test write to us-east-1 passed',
     [{ ...noting(east, { intent: { ...intent, publishedAt: instant } }), probe: reportOf(east, full).probe }],
   ],
 ])('clients are %s: %s', (state, detail, reports) => {

@@ -1,6 +1,7 @@
 import { restorePage } from '../../../functions/backups/restore/restore-pages.ts';
 import { backupPage } from '../../../functions/backups/take/backup-page.ts';
 import { cacheDownPage } from '../../../functions/backups/watch/outage-pages.ts';
+import type { Config } from '../../../functions/contract/config.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import type { Outcome, Run } from '../../../functions/contract/execution.ts';
 import { GameDayReport, GameDayState } from '../../../functions/contract/game-day.ts';
@@ -9,10 +10,10 @@ import { promotionProposed, requestOf, withLossMargin } from '../../../functions
 import { gameDayPage } from '../../../functions/game-day/page.ts';
 import type { Availability } from '../../../functions/health/availability.ts';
 import { situationIn } from '../../../functions/health/situation.ts';
-import { withTroubles } from '../../../functions/paging/incidents.ts';
+import { troublesOf } from '../../../functions/paging/incidents.ts';
 import type { Topic } from '../../../functions/paging/outage-log.ts';
 import { questionPage } from '../../../functions/paging/pages/approval.ts';
-import { differencePage, finishedPage, settledPage } from '../../../functions/paging/pages/difference.ts';
+import { differencePage, finishedPage, problemsOverPage } from '../../../functions/paging/pages/difference.ts';
 import { beganPage, emptiedPage, followsPage, overPage, reminderPage } from '../../../functions/paging/pages/outage.ts';
 import type { Page, PageKind } from '../../../functions/paging/pages/page.ts';
 import { helpPage } from '../../../functions/paging/pages/run-failed.ts';
@@ -23,19 +24,22 @@ import { aGameDay } from '../../report/a-game-day.ts';
 import { configOf } from '../../simulation/assembly/shapes.ts';
 import { assessmentOf, nothingBeside } from '../../support/evidence.ts';
 import { aRun, arnOf } from '../../support/run.ts';
-import { ago, east, endpointOf, instant, now, sessions, west } from '../../support/sessions.ts';
+import { ago, east, endpointOf, instant, now, config as ofSessions, sessions, west } from '../../support/sessions.ts';
 import { intent } from '../../support/standing.ts';
 
 const datastore = 'sessions';
 const at = { datastore, region: west };
-const inOutage = { ...at, outage: instant(ago(120)), beside: nothingBeside };
+export const inOutage = { ...at, outage: instant(ago(120)), beside: nothingBeside };
 const execution = arnOf('run-1');
-const served: Availability = { state: 'served', detail: 'every shard of us-west-2 takes writes' };
+export const served: Availability = { state: 'served', detail: 'a test write passed on every shard of us-west-2' };
 const unserved: Availability = { state: 'unserved', detail: 'us-west-2 gets no answer from us-east-1' };
 const unclear = assessmentOf({ dataArriving: { verdict: 'unknown', detail: 'no heartbeat can be read' } });
 
 /** The page as `pageOnce` sends it. */
-const noted = (topic: Topic, page: Page): Page => withTroubles(page, { topic, before: undefined, isNoted: true });
+export const noted = (topic: Topic, page: Page): Page => ({
+  ...page,
+  ...troublesOf(page, { topic, before: undefined, isNoted: true }),
+});
 
 export const ended = (
   parts: Partial<Outcome>,
@@ -59,7 +63,12 @@ export const ended = (
     others: [east],
     outage: run.trigger === undefined ? inOutage.outage : undefined,
   });
-const promoted = { epoch: { counter: 2, region: west }, promotedAt: instant(now), rtoMs: 31_000, rpoBoundMs: 800 };
+export const promoted = {
+  epoch: { counter: 2, region: west },
+  promotedAt: instant(now),
+  rtoMs: 31_000,
+  rpoBoundMs: 800,
+};
 
 const assessment = assessmentOf({ target: { faults: [], lossBoundMs: 1500, recoveryPoint: ago(130) } }, 'ask');
 const request = requestOf(withLossMargin(promotionProposed(datastore, assessment), { lossLimit: 30 }), {
@@ -80,10 +89,13 @@ const failure = {
   now: new Date(now),
 };
 
-const config = configOf('backups');
-const [backedUp] = Object.values(config.backups ?? {});
+const { backups } = configOf('backups');
+const [backedUp] = Object.values(backups ?? {});
 if (!backedUp) throw new Error('the shape has no cache');
 export const cache = backedUp;
+
+/** The datastore `sessions` and the cache `catalog`. Their Regions are peered. */
+export const config: Config = { ...ofSessions, backups };
 export const restore = (outcome: RestoreReport['outcome'], parts: Partial<RestoreReport> = {}): Page =>
   restorePage(
     {
@@ -106,6 +118,8 @@ const endpoint = 'catalog-usw2.example.internal:6379';
 const { state, output } = aGameDay().run;
 const gameDay = (parts: Partial<GameDayReport>): Page =>
   gameDayPage({ report: { ...GameDayReport.parse(output), ...parts }, state: GameDayState.parse(state), region: west });
+
+export const differencesOver = problemsOverPage({ ...at, clients: served, about: ['Differences'] });
 
 /** Pages of every kind, as the functions send them. */
 export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page>>>> = {
@@ -254,7 +268,7 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
         ...inOutage,
         availability: served,
         until: instant(now),
-        remains: 'NotAMember',
+        remaining: ['NotAMember'],
         moved: { to: west, at: instant(ago(60)) },
       }),
     ),
@@ -262,7 +276,7 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
       'over',
       helpPage({ ...failure, servedSince: instant(ago(60)) }),
     ),
-    'a difference that is over': settledPage({ ...at, availability: served })(['RecordConflict'], []),
+    'a difference that is over': differencesOver(['RecordConflict'], []),
   },
   test: { 'a test': testPage({ deployment: unnamedDeployment, region: west, by: 'ada', now: new Date(now) }) },
 };

@@ -1,8 +1,9 @@
 import { expect, test } from '@jest/globals';
 import { statementsIn } from '../../../functions/contract/advice.ts';
 import type { Evidence } from '../../../functions/contract/evidence.ts';
-import { holdApplies, unknownLoss } from '../../../functions/paging/pages/after-move.ts';
+import { unknownLoss } from '../../../functions/paging/pages/lines.ts';
 import { assessmentOf } from '../../support/evidence.ts';
+import { messageOf } from '../../support/printed.ts';
 import { aRun } from '../../support/run.ts';
 import { ago, east, instant, now, west } from '../../support/sessions.ts';
 import { ended } from './a-page-of-each-kind.ts';
@@ -25,7 +26,7 @@ test.each<[what: string, promotedAt: string | undefined, facts: Partial<Evidence
   const state = { run: aRun({ trigger: 'manual' }), assessment: assessmentOf(facts), promotion };
   const page = ended({ outcome: 'adopted', epoch, promotedAt }, {}, { state });
   expect(page.facts.flatMap(statementsIn).some(({ code }) => code === 'LossOpen')).toBe(warns);
-  expect(page.todo === holdApplies).toBe(moves);
+  expect(messageOf(page).body.includes('hold its next apply')).toBe(moves);
 });
 
 test('a run without an assessment warns of the promotion that it has published', () => {

@@ -5,18 +5,17 @@ import type { Guard } from '../../../functions/contract/request.ts';
 import type { RunState } from '../../../functions/contract/run-state.ts';
 import { assessObservation } from '../../../functions/health/assessed.ts';
 import type { Availability } from '../../../functions/health/availability.ts';
-import { holdApplies } from '../../../functions/paging/pages/after-move.ts';
-import { clientsLine, lossLines } from '../../../functions/paging/pages/lines.ts';
+import { lossLines } from '../../../functions/paging/pages/lines.ts';
 import type { Page } from '../../../functions/paging/pages/page.ts';
 import { adviceAfterStop, toMoveAnyway } from '../../../functions/paging/pages/run-advice.ts';
 import { helpPage } from '../../../functions/paging/pages/run-failed.ts';
 import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
 import { unservedPage } from '../../../functions/paging/pages/unavailable.ts';
 import { assessmentOf, confirmation, nothingBeside } from '../../support/evidence.ts';
-import { printed, saying } from '../../support/printed.ts';
+import { composed, printed, saying } from '../../support/printed.ts';
 import { answered, primaryLost } from '../../support/readings.ts';
 import { aRun } from '../../support/run.ts';
-import { ago, east, groupView, instant, memberView, now, west } from '../../support/sessions.ts';
+import { ago, configWithPath, east, groupView, instant, memberView, now, west } from '../../support/sessions.ts';
 import { intent } from '../../support/standing.ts';
 
 /** The wording is free. A situation has advice of its own if it differs from that of every other row. */
@@ -129,7 +128,7 @@ test.each([
 });
 
 test('each of these failures has its own advice', () => {
-  expectDistinct(failures.map(([, page]) => printed(page.todo)));
+  expectDistinct(failures.map(([, page]) => printed(composed(page).todo)));
 });
 
 test.each<[isOffered: boolean, name: string, cause: string | undefined]>([
@@ -145,8 +144,8 @@ test('a failed run tells apart who may write after a promotion that led to no wr
   const lost = { assessment: assessmentOf() };
   const after: Failure[] = [{ state: lost }, {}, { intent: intent(2, { kind: 'adopt' }) }, { intent: 'unreadable' }];
   expectDistinct(
-    [...after.map((parts) => help('PrimaryTakesNoWrites', parts)), help('PrimaryCameBackEmpty')].map((page) =>
-      clientsLine(page.clients),
+    [...after.map((parts) => help('PrimaryTakesNoWrites', parts)), help('PrimaryCameBackEmpty')].map(
+      (page) => composed(page).line,
     ),
   );
 });
@@ -227,9 +226,10 @@ test('after a failover, people check the old primary unless it was seen to be go
   const { evidence } = assessmentOf();
   const outcome = heldBy('DataUnknown', { outcome: 'lossy' });
   const todoWith = (seen: Evidence) =>
-    outcomePage({ outcome, state: { run: aRun(), assessment: assessmentOf(seen) }, availability: clients('served') })
-      .todo;
-  expect(todoWith(evidence)).toBe(holdApplies);
+    composed(
+      outcomePage({ outcome, state: { run: aRun(), assessment: assessmentOf(seen) }, availability: clients('served') }),
+    ).todo;
+  expect(todoWith(evidence)).toEqual(saying(/^Restart your applications/));
   expect(printed(todoWith({ ...evidence, confirmations: [] }))).toContain('keep writers away');
 });
 
@@ -272,8 +272,8 @@ test.each<[mode: Run['mode'], cooldowns: number]>([
 ])('the page of a %s warns of the next apply, and names %i cooldown', (mode, cooldowns) => {
   const outcome = heldBy('DataUnknown', { outcome: 'lossy', promotedAt: '2026-11-23T12:00:00.000Z' });
   const state = { run: aRun({ mode }), assessment: assessmentOf() };
-  const { todo, facts } = outcomePage({ outcome, state, availability: clients('served'), cooldownSeconds: 600 });
-  expect([todo, ...facts]).toContain(holdApplies);
+  const { facts } = composed(outcomePage({ outcome, state, availability: clients('served'), cooldownSeconds: 600 }));
+  expect(facts).toContainEqual(saying('hold its next apply'));
   expect(facts.filter((fact) => printed(fact).includes('until 12:10:00 UTC'))).toHaveLength(cooldowns);
 });
 
@@ -327,27 +327,32 @@ test('a primary whose own Region cannot write to it is not said to take writes',
   ]);
 });
 
-test.each<[isWarned: boolean, what: string, Partial<Evidence>]>([
-  [true, 'no path is configured', { confirmations: [{ ...confirmation('ownReach', 'up'), isDelegated: true }] }],
-  [false, 'there is a path', { confirmations: [confirmation('ownReach', 'up')] }],
-  [false, 'the old Region is lost', { confirmations: [{ ...confirmation('primaryApi', 'down'), isDelegated: true }] }],
-])('the plan and the page of a switchover warn of stranded applications: %s, if %s', (isWarned, _, seen) => {
-  const state = { run: aRun({ mode: 'switchover' }), assessment: assessmentOf(seen) };
-  const warned = (['planned', 'lossless'] as const).map((outcome) => {
-    const { facts } = outcomePage({
-      outcome: heldBy('DataUnknown', { outcome }),
-      state,
-      availability: clients('served'),
+test.each<[isWarned: boolean, what: string, reachesOthers: boolean, Evidence['confirmations']]>([
+  [true, 'no path is configured', false, [{ ...confirmation('ownReach', 'up'), isDelegated: true }]],
+  [false, 'there is a path', true, [confirmation('ownReach', 'up')]],
+  [false, 'the old Region is lost', false, [{ ...confirmation('primaryApi', 'down'), isDelegated: true }]],
+])(
+  'the plan and the page of a switchover warn of stranded applications: %s, if %s',
+  (isWarned, _, reachesOthers, confirmations) => {
+    const state = { run: aRun({ mode: 'switchover' }), assessment: assessmentOf({ confirmations }) };
+    const warned = (['planned', 'lossless'] as const).map((outcome) => {
+      const page = outcomePage({
+        outcome: heldBy('DataUnknown', { outcome }),
+        state,
+        availability: clients('served'),
+      });
+      return composed(page, configWithPath(reachesOthers)).facts.some((fact) =>
+        printed(fact).includes('reachesOthers'),
+      );
     });
-    return facts.some((fact) => printed(fact).includes('reachesOthers'));
-  });
-  expect(warned).toEqual([isWarned, isWarned]);
-});
+    expect(warned).toEqual([isWarned, isWarned]);
+  },
+);
 
 test('the page of a failover says how to resume automation if the switch is off', () => {
   const outcome = heldBy('DataUnknown', { outcome: 'lossy', switchNote: 'by ada' });
   const state = { run: aRun(), assessment: assessmentOf({ automation: 'off' }) };
-  expect(printed(outcomePage({ outcome, state, availability: clients('served') }).todo)).toContain(
+  expect(printed(composed(outcomePage({ outcome, state, availability: clients('served') })).todo)).toContain(
     'gdf resume sessions',
   );
 });

@@ -3,7 +3,7 @@ import { parseAnswer, requestIdOf } from '../../../functions/contract/answer.ts'
 import type { Evidence } from '../../../functions/contract/evidence.ts';
 import { promotionProposed, requestOf } from '../../../functions/decision/approval.ts';
 import { questionPage } from '../../../functions/paging/pages/approval.ts';
-import { withConsoleAnswers } from '../../../functions/paging/pages/in-console.ts';
+import { reminderPage } from '../../../functions/paging/pages/outage.ts';
 import type { Page } from '../../../functions/paging/pages/page.ts';
 import { executionLink } from '../../../functions/shared/console-link.ts';
 import { assessmentOf } from '../../support/evidence.ts';
@@ -62,9 +62,10 @@ test('a request begins with the loss, and mail and chat get both answers for the
 
 test('a later page about a request offers the same answers', () => {
   const { request, body } = ask(true);
-  expect(inputsIn(messageOf(withConsoleAnswers({ ...question, commands: undefined }, request)).body)).toEqual(
-    inputsIn(body),
-  );
+  const outage = { datastore: 'sessions', region: west, outage: request.askedAt };
+  const availability = { state: 'unserved', detail: 'd' } as const;
+  const reminder = reminderPage({ ...outage, availability, question: request, approveInConsole: true });
+  expect(inputsIn(messageOf(reminder).body)).toEqual(inputsIn(body));
 });
 
 test('without the workflow, a request offers a failover by hand, unless that would ask again', () => {

@@ -1,13 +1,13 @@
 import { expect, test } from '@jest/globals';
 import * as z from 'zod';
 import { chatForm, type Form, pagerForms, plainForm } from '../../../functions/aws/page-forms.ts';
-import { noVerdict } from '../../../functions/contract/availability.ts';
-import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
+import type { Config } from '../../../functions/contract/config.ts';
 import * as errors from '../../../functions/contract/errors.ts';
 import { type Page, renderPage } from '../../../functions/paging/pages/page.ts';
 import { findings } from '../../../functions/problems/catalogue.ts';
-import { messageOf, printed } from '../../support/printed.ts';
-import { allPages, pagesByKind, question, token } from './a-page-of-each-kind.ts';
+import { composed, messageOf, printed } from '../../support/printed.ts';
+import { allPages, config, pagesByKind, question, token } from './a-page-of-each-kind.ts';
+import { pagesWithCaveats } from './pages-with-caveats.ts';
 
 /** https://docs.aws.amazon.com/chatbot/latest/adminguide/custom-notifs.html */
 const CustomNotification = z.strictObject({
@@ -53,8 +53,8 @@ const sending = { topicArn: 'arn:aws-cn:sns:cn-north-1:111122223333:failover', n
 const runbook = 'https://wiki.example/runbook';
 
 /** The forms of a page. Throws if SNS, the pager or the chat would drop one. */
-const formsOf = (page: Page) => {
-  const message = renderPage(page, { ...unnamedDeployment, runbook });
+const formsOf = (page: Page, deployed: Config = config) => {
+  const message = renderPage(page, { ...deployed, runbook });
   const accepted = (form: Form): Form => {
     expect(form.Subject ?? 'none').toMatch(/^[\x20-\x7e]{1,100}$/);
     expect(Buffer.byteLength(form.Message)).toBeLessThanOrEqual(262_144);
@@ -70,25 +70,39 @@ const formsOf = (page: Page) => {
   return { plain: accepted(plainForm(message)), pager, chat };
 };
 
+const examples = [...allPages.map(([name, page]) => [name, page, config] as const), ...pagesWithCaveats];
+
 /** After a change of words: `npm run -s jest -- test/functions/paging/forms -u`. Then read the difference. */
-test.each(allPages)('%s', (_, page) => {
-  const { plain, pager, chat } = formsOf(page);
-  expect(`${plain.Subject}\n\n${plain.Message}`).toMatchSnapshot('as text');
-  // The other keys that a page resolves get the same words.
-  const keys = pager.map(({ NewStateValue, AlarmName }) => `${NewStateValue} ${AlarmName}`);
-  expect({ keys, first: pager[0] }).toMatchSnapshot('for the pager');
-  expect(chat).toMatchSnapshot('for the chat');
+test.each(examples)('%s', (_, page, deployed) => {
+  const { plain, pager } = formsOf(page, deployed);
+  const keys = pager.map(({ NewStateValue, AlarmName }) => `[pager: ${NewStateValue} ${AlarmName}]\n`).join('');
+  expect(`${keys}${plain.Subject}\n\n${plain.Message}`).toMatchSnapshot();
+});
+
+test.each(examples.filter(([name]) => ['a question', 'a failover'].includes(name)))(
+  'the other forms of %s',
+  (_, page) => {
+    const { pager, chat } = formsOf(page);
+    // The other keys that a page resolves get the same words.
+    expect(pager[0]).toMatchSnapshot('for the pager');
+    expect(chat).toMatchSnapshot('for the chat');
+  },
+);
+
+test.each(examples)('%s leaves the verdict to its first line', (_, { summary = '', todo, facts }) => {
+  expect(summary).not.toMatch(/can(not)? write|accepts writes|served/);
+  expect([todo, ...facts].map(printed).join()).not.toMatch(/nothing to do/i);
 });
 
 /** Words that the glossary does not have, times and figures that nobody reads at night, and the SDK's own text. */
 const unreadable =
   /\b(looks?|looked|led|dark|told|objects|waives?|waived)\b|\d\dT\d\d:|:\d\dZ|\d\.\d+ (s|min)\b|\d ms\b|TimeoutError|\.\.(\s|$)/i;
 
-test.each(allPages)('%s can be read at once', (_, page) => {
-  const [lead = [], facts = [], ...rest] = messageOf(page)
+test.each(examples)('%s can be read at once', (_, page, deployed) => {
+  const [lead = [], facts = [], ...rest] = messageOf(page, deployed)
     .body.split('\n\n')
     .map((paragraph) => paragraph.split('\n'));
-  expect(lead).toEqual([expect.stringMatching(/clients/i), printed(page.todo)]);
+  expect(lead).toEqual([composed(page, deployed).line, printed(composed(page, deployed).todo)]);
   expect(facts.length).toBeLessThanOrEqual(8);
   const prose = [lead, facts, ...rest].flat().filter((line) => !/^(aws |gdf |\{|\s*--)/.test(line));
   expect(prose.filter((line) => unreadable.test(line))).toEqual([]);
@@ -131,7 +145,8 @@ test('the chat gets the gdf command that answers a question, and no task token',
 const saying = (text: string): Page => ({
   ...question,
   headline: text,
-  clients: noVerdict(text),
+  clients: { state: 'unchecked' },
+  summary: text,
   todo: text,
   facts: [text],
   requests: [{ why: 'To try', region: 'us-west-2', input: { datastore: 'sessions', reason: text } }],

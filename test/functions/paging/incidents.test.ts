@@ -1,10 +1,9 @@
 import { expect, test } from '@jest/globals';
-import { noVerdict } from '../../../functions/contract/availability.ts';
 import type { Outage } from '../../../functions/contract/journal.ts';
-import { incidentsAfter, incidentsOf, outageTroubles, withTroubles } from '../../../functions/paging/incidents.ts';
+import { incidentsAfter, incidentsOf, outageTroubles, troublesOf } from '../../../functions/paging/incidents.ts';
 import { pageOnce } from '../../../functions/paging/io/notify.ts';
 import type { Topic } from '../../../functions/paging/outage-log.ts';
-import type { PageKind } from '../../../functions/paging/pages/page.ts';
+import type { Page, PageKind } from '../../../functions/paging/pages/page.ts';
 import { stage } from '../../support/ports.ts';
 import { arnOf } from '../../support/run.ts';
 
@@ -14,10 +13,14 @@ const paged = (...topics: Topic[]): Outage => ({
   revision: 1,
   told: topics.map((topic) => ({ topic, at: since })),
 });
-const words = { clients: noVerdict('c'), todo: 't', facts: [], about: ['Holds'] } as const;
+const words = { clients: { state: 'unchecked' }, todo: 't', facts: [], about: ['Holds'] } as const;
 const page = { ...words, datastore: 'sessions', region: 'us-west-2', execution: arnOf('run-1') };
 const short = (key: string): string => key.replace('failover/sessions/us-west-2/', '');
 const all = [...outageTroubles];
+const withTroubles: (...given: Parameters<typeof troublesOf>) => Page = (made, noted) => ({
+  ...made,
+  ...troublesOf(made, noted),
+});
 
 test.each<[what: string, PageKind, Topic, before: Outage | undefined, isNoted: boolean, opens: string, ends: string[]]>(
   [

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { Standing } from '../../../functions/contract/journal.ts';
 import { notifyProblems } from '../../../functions/paging/io/notify-problems.ts';
-import { differencePage, settledPage } from '../../../functions/paging/pages/difference.ts';
+import { differencePage, problemsOverPage } from '../../../functions/paging/pages/difference.ts';
 import type { Page } from '../../../functions/paging/pages/page.ts';
 import { obstaclesIn, openProblems, review, withPaged } from '../../../functions/problems/memory.ts';
 import { describeFinding, type Problem } from '../../../functions/problems/problem.ts';
@@ -45,7 +45,10 @@ const told = async (minutes: string, endPagedIn?: number): Promise<string> => {
           standing = next;
         },
         pageOf: (problem) => differencePage(place, problem),
-        endOf: letter === 'x' ? undefined : settledPage(place),
+        endOf:
+          letter === 'x'
+            ? undefined
+            : problemsOverPage({ ...place, clients: place.availability, about: ['Differences'] }),
         endPagedAt: endPagedIn === undefined ? undefined : instant(now + endPagedIn * 60_000),
       },
     ).catch(() => {});

@@ -10,7 +10,6 @@ import { assessClientAlarms } from '../../../functions/decision/client-alarms.ts
 import { planChanged } from '../../../functions/decision/recheck.ts';
 import type { Availability } from '../../../functions/health/availability.ts';
 import { situationOf } from '../../../functions/health/situation.ts';
-import { holdApplies } from '../../../functions/paging/pages/after-move.ts';
 import { questionPage } from '../../../functions/paging/pages/approval.ts';
 import { differencePage, finishedPage } from '../../../functions/paging/pages/difference.ts';
 import { separationCommand } from '../../../functions/paging/pages/lines.ts';
@@ -19,7 +18,7 @@ import { helpPage, promotionCommand } from '../../../functions/paging/pages/run-
 import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
 import { reconcileFailsPage, unservedPage } from '../../../functions/paging/pages/unavailable.ts';
 import { assessmentOf, confirmation, nothingBeside } from '../../support/evidence.ts';
-import { messageOf, printed, saying } from '../../support/printed.ts';
+import { composed, messageOf, printed, saying } from '../../support/printed.ts';
 import { aProblem } from '../../support/problem.ts';
 import { approvalIn, aRun } from '../../support/run.ts';
 import { ago, east, instant, now, outside, sessions, west } from '../../support/sessions.ts';
@@ -308,7 +307,7 @@ test.each<[done: RegExp, parts: Parameters<typeof help>[0]]>([
   expect(help(parts).body).toMatch(done);
 });
 
-test('after a promotion call, a call for help does not use older evidence to say that clients are served', () => {
+test('after a promotion call, a call for help does not use older evidence to say that the cache accepts writes', () => {
   const state = {
     assessment: assessmentOf({
       confirmations: [confirmation('ownReach', 'up')],
@@ -320,7 +319,7 @@ test('after a promotion call, a call for help does not use older evidence to say
     help({ ...parts, state })
       .body.split('\n', 1)
       .join();
-  expect(first({})).toMatch(/^Clients are served/);
+  expect(first({})).toMatch(/^The cache accepts writes/);
   for (const noted of ['unreadable', called] as const)
     expect(first({ intent: noted })).toMatch(/^Whether clients can write is not known/);
 });
@@ -343,7 +342,7 @@ test.each<[words: string, confirmations: Evidence['confirmations'] | undefined]>
 test('a promotion that Reconcile finished says if the new primary came back empty', () => {
   const page = (lost?: string): string =>
     messageOf(finishedPage({ name: datastore, datastore: sessions, here: west, readAt: now }, called, lost)).body;
-  expect(page()).toContain(holdApplies);
+  expect(page()).toContain('hold its next apply');
   expect(page('it holds no keys of clients')).toMatch(/Fill the cache again.*is lost: it holds no keys of clients/s);
 });
 
@@ -447,7 +446,7 @@ test('a request that nobody approved is not offered again while clients are serv
   const outcome = outcomeWith({ outcome: 'held', heldBy: 'Unanswered', overrideWith: { datastore } });
   const page = (availability: Availability) =>
     outcomePage({ outcome, state: { run: byHand, assessment: assessmentOf() }, availability });
-  expect(page(served)).toMatchObject({ todo: saying(/^Nothing to do/), requests: [] });
+  expect(composed(page(served))).toMatchObject({ todo: saying(/^This needs no action/), requests: [] });
   expect(page(unserved).requests).toHaveLength(1);
 });
 

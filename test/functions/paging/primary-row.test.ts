@@ -25,9 +25,14 @@ test('a row is ok if all sources name one primary, and clients are served', () =
     state: 'ok',
     primary: east,
     doubts: 'none',
-    clients: 'Clients are served: a test write passed.',
+    clients: 'The cache accepts writes: a test write passed.',
     epoch: '1 us-east-1',
   });
+});
+
+test('a right DNS record does not show that all clients can write', () => {
+  const dns = { endpoint: 'new', record: { name: 'sessions', state: 'right' } } as const;
+  expect(rowWith({ availability: { ...served, dns } }).clients).toMatch(/^The cache accepts writes/);
 });
 
 const stranded = { endpoint: 'new', record: { name: 'sessions', state: 'elsewhere', host: 'old' } } as const;

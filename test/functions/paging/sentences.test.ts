@@ -8,15 +8,16 @@ import { promotionProposed, requestOf } from '../../../functions/decision/approv
 import { outcomeOf } from '../../../functions/failover/outcome.ts';
 import type { Availability } from '../../../functions/health/availability.ts';
 import { situationIn } from '../../../functions/health/situation.ts';
+import { clientsLine } from '../../../functions/paging/lead/lead.ts';
 import { questionPage } from '../../../functions/paging/pages/approval.ts';
 import {
   differencePage,
   finishedPage,
+  problemsOverPage,
   runFailedPage,
-  settledPage,
 } from '../../../functions/paging/pages/difference.ts';
 import { commandOf } from '../../../functions/paging/pages/gdf-command.ts';
-import { clientsLine, overrideRequest } from '../../../functions/paging/pages/lines.ts';
+import { overrideRequest } from '../../../functions/paging/pages/lines.ts';
 import { emptiedPage, overPage, reminderPage } from '../../../functions/paging/pages/outage.ts';
 import type { Page } from '../../../functions/paging/pages/page.ts';
 import { helpPage } from '../../../functions/paging/pages/run-failed.ts';
@@ -26,7 +27,7 @@ import { reconcileFailsPage, unservedPage } from '../../../functions/paging/page
 import { unnamed } from '../../../functions/state/principal.ts';
 import { assessmentOf, confirmation, nothingBeside } from '../../support/evidence.ts';
 import { aFence } from '../../support/fence.ts';
-import { messageOf, printed } from '../../support/printed.ts';
+import { composed, messageOf, printed } from '../../support/printed.ts';
 import { aProblem } from '../../support/problem.ts';
 import { aRun } from '../../support/run.ts';
 import { ago, east, instant, now, outside, sessions, west } from '../../support/sessions.ts';
@@ -39,7 +40,7 @@ type Row = [what: string, page: Page, says: { subject?: RegExp; todo?: string; h
 const expectWords = (...[, page, { subject = /./, todo = '', has = '', lacks = 'undefined' }]: Row): void => {
   const message = messageOf(page);
   expect(message.subject).toMatch(subject);
-  expect(printed(page.todo).slice(0, todo.length)).toBe(todo);
+  expect(printed(composed(page).todo).slice(0, todo.length)).toBe(todo);
   expect(message.body).toContain(has);
   expect(message.body).not.toContain(lacks);
 };
@@ -58,8 +59,11 @@ const secondary: Evidence['roles'] = { here: 'SECONDARY', primary: east, disagre
 const changing = (calledAt?: number) => ({ change: { status: 'modifying', since: now, calledAt } });
 
 test.each<[line: string, Partial<Availability>]>([
-  ['Clients could write at the last check: it takes writes.', { isDoubtful: true }],
-  ['The others could write at the last check', { isDoubtful: true, misled: [east] }],
+  ['The cache accepted writes at the last check: it takes writes.', { isDoubtful: true }],
+  [
+    'at the last check: it takes writes. Clients that read only the parameter of us-east-1 do not reach',
+    { isDoubtful: true, misled: [east] },
+  ],
 ])('line 1 says "%s" for %j', (line, parts) => {
   expect(clientsLine({ ...served, ...parts })).toContain(line);
 });
@@ -67,7 +71,7 @@ test.each<[line: string, Partial<Availability>]>([
 const difference = (reason: string, availability: Availability, isDaily = false): Page =>
   differencePage({ ...here, availability }, aProblem(reason, { isDaily }));
 const settled = (reasons: string[], remaining: string[] = [], availability = served): Page =>
-  settledPage({ ...here, availability })(reasons, remaining);
+  problemsOverPage({ ...here, clients: availability, about: ['Differences'] })(reasons, remaining);
 
 test.each<Row>([
   ['a reminder', difference('NoStandby', served, true), { has: 'writes. The problem: no standby Region answers.\n' }],
@@ -86,7 +90,7 @@ test.each<Row>([
   [
     'the end of a failed run',
     runFailedPage({ ...here, availability: served, failure: 'X' }),
-    { todo: 'Nothing to do', has: 'only if the primary is not where you want it' },
+    { todo: 'This needs no action', has: 'only if the primary is not where you want it' },
   ],
   ['the same, with DNS elsewhere', runFailedPage({ ...here, availability: stranded, failure: 'X' }), { todo: forDns }],
 ])('the page of a difference: %s', expectWords);
@@ -106,7 +110,7 @@ test.each<Row>([
     over({ emptied: 'the cache', availability: stranded }),
     { todo: 'Fill the', has: forDns },
   ],
-  ['a separation', over({ remains: 'Separated' }), { todo: 'Keep clients away', has: '2. Create a new Global' }],
+  ['a separation', over({ remaining: ['Separated'] }), { todo: 'Keep clients away', has: '2. Create a new Global' }],
   ['emptied shards', emptiedPage(emptied), { subject: /^DATA LOST: .* 2 of 3 shards/, has: 'keys of shard 0, 2 were' }],
   [
     'a loss that may be a flush or a restart',
@@ -193,7 +197,7 @@ const arriving = { dataArriving: { verdict: 'arriving', detail: 'd' }, badSince:
 const declined = { assessment: assessmentOf(), unapproved: { Error: 'ApprovalDeclined' } };
 
 test.each<Row>([
-  ['clients are served again', held(cooling, {}, { availability: served }), { todo: 'Nothing to do' }],
+  ['clients are served again', held(cooling, {}, { availability: served }), { todo: 'This needs no action' }],
   ['only those of DNS are not', held(cooling, {}, { availability: stranded }), { todo: forDns }],
   [
     'people declined, and DNS is elsewhere',
@@ -346,7 +350,7 @@ test.each<[wakes: boolean, what: string, Page]>([
   [false, 'its run died, and no pause was wanted', finished(undefined)],
   [true, 'its run died, and it took ten minutes without a pause', finished(undefined, 600)],
 ])('a lossy switchover wakes people: %s, if %s', (wakes, _, page) => {
-  expect([page.wakes === true, printed(page.todo).includes('Tell the owners')]).toEqual([wakes, wakes]);
+  expect([page.wakes === true, printed(composed(page).todo).includes('Tell the owners')]).toEqual([wakes, wakes]);
 });
 
 test('a lossy switchover says since when writes are at risk, unless older ones may be lost too', () => {
@@ -359,6 +363,6 @@ test('a lossy switchover says since when writes are at risk, unless older ones m
 });
 
 test('the end of a false epoch still advises the restart of its clients', () => {
-  const { todo } = settledPage({ ...here, availability: served })(['PrimaryNotAnnounced (false epoch)'], []);
+  const { todo } = composed(settled(['PrimaryNotAnnounced (false epoch)']));
   expect(todo).toContain('restart the clients of the key');
 });

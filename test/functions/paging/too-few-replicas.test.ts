@@ -5,9 +5,9 @@ import { messageOf } from '../../support/printed.ts';
 const page: Page = {
   ...{ kind: 'held', datastore: 'sessions', region: 'us-west-2', about: ['Holds'] },
   ...{
-    clients: { state: 'unserved' as const, line: 'Clients cannot write.' },
+    clients: { state: 'unserved' as const, detail: 'it refuses writes', refusal: 'NOREPLICAS' },
     todo: 'Check first.',
-    facts: ['Shard 0 takes no write: NOREPLICAS.'],
+    facts: [],
   },
 };
 
@@ -19,7 +19,8 @@ test.each<[Partial<Page>, RegExp, boolean]>([
   ],
   [{}, /^Check first\. .*Unless another Region takes over, lower it/, true],
   [{ kind: 'over' }, /^Check first\.$/, false],
-  [{ facts: ['Shard 0 takes no write: OOM.'] }, /^Check first\.$/, false],
+  [{ clients: { state: 'unchecked' }, refusal: 'NOREPLICAS' }, /lower it/, true],
+  [{ refusal: 'OOM', facts: ['Somebody wrote NOREPLICAS.'] }, /^Check first\.$/, false],
 ])('the advice on NOREPLICAS in a page with %j is %s', (parts, todo, hasCommand) => {
   const { body } = messageOf({ ...page, ...parts });
   expect(body.split('\n')[1]).toMatch(todo);

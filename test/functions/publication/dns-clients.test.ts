@@ -3,14 +3,14 @@ import type { Datastore } from '../../../functions/contract/config.ts';
 import type { DnsClients } from '../../../functions/contract/dns-clients.ts';
 import { withCode } from '../../../functions/contract/error-code.ts';
 import type { RunState } from '../../../functions/contract/run-state.ts';
-import { clientsLine } from '../../../functions/paging/pages/lines.ts';
+import { clientsLine } from '../../../functions/paging/lead/lead.ts';
 import {
   dnsClientsAfter,
   dnsClientsFollowing,
   dnsClientsOf,
   namesToResolve,
 } from '../../../functions/publication/dns-clients.ts';
-import { dnsTodo, strandedLine } from '../../../functions/publication/dns-lines.ts';
+import { dnsTodo } from '../../../functions/publication/dns-lines.ts';
 import { assessmentOf, justPromotable } from '../../support/evidence.ts';
 import { recordOf } from '../../support/readings.ts';
 import { east, endpointOf, instant, now, sessions, west } from '../../support/sessions.ts';
@@ -77,31 +77,31 @@ test.each<[string, DnsClients | undefined, Parameters<typeof dnsClientsFollowing
   expect(statesOf(dns && dnsClientsFollowing(dns, done))).toBe(states);
 });
 
-const cannot = 'cannot write to the primary';
+const cannot = 'do not reach the primary';
 test.each<[string, DnsClients | undefined, line: string, todo: string | undefined]>([
-  ['all are served', undefined, 'Clients are served: why.', undefined],
+  ['DNS was not read', undefined, 'The cache accepts writes: why.', undefined],
   [
     'the record was just changed',
     after(west, { outcome: 'changed' }, { datastore: sessions }),
-    `Clients are served: why. Clients of ${record} follow after about a minute plus the DNS TTL.`,
+    `The cache accepts writes: why. Clients of ${record} follow after about a minute plus the DNS TTL.`,
     undefined,
   ],
   [
     'the record did not follow',
     after(west, failure(), { datastore: sessions }),
-    `Clients that read Parameter Store can write: why. Clients of ${record} ${cannot}: DNS points to another host.`,
+    `The cache accepts writes: why. Clients of ${record} ${cannot}: DNS points to another host.`,
     `Point the clients of ${record} to ${b}, if they cannot wait for DNS.`,
   ],
   [
     'the flag stands in for it',
     seen(b, a, b),
-    `Clients that read Parameter Store or use ${name} can write: why. Clients of ${record} ${cannot}: DNS points to another host.`,
+    `The cache accepts writes: why. Clients of ${record} ${cannot}: DNS points to another host.`,
     `If any client still uses ${record}, point it to ${name}.`,
   ],
   [
     'the flag misleads',
     seen(a, a, b),
-    `Clients that read Parameter Store or use ${record} can write: why. Clients of ${name} ${cannot}: the flag still points them to the refuge.`,
+    `The cache accepts writes: why. Clients of ${name} ${cannot}: the flag still points them to the refuge.`,
     'Wait three minutes: Reconcile deletes the flag. If it cannot, the next page has the command.',
   ],
 ])('the first two lines of a page if %s', (_, dns, line, todo) => {
@@ -143,6 +143,7 @@ test('a name that is right stays right when the record is written again', () => 
 
 test('the line on stranded clients also names a Region that misleads, and a doubt', () => {
   const dns: DnsClients = { endpoint: a, record: { name: record, host: b, state: 'elsewhere' } };
-  expect(strandedLine({ detail: 'd', misled: [west] }, dns)).toContain(west);
-  expect(strandedLine({ detail: 'd', isDoubtful: true }, dns)).not.toBe(strandedLine({ detail: 'd' }, dns));
+  const stranded = { state: 'served', detail: 'd', dns } as const;
+  expect(clientsLine({ ...stranded, misled: [west] })).toContain(`the parameter of ${west}`);
+  expect(clientsLine({ ...stranded, isDoubtful: true })).not.toBe(clientsLine(stranded));
 });

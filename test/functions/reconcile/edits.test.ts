@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { assessObservation } from '../../../functions/health/assessed.ts';
 import { signsSeen } from '../../../functions/health/signs.ts';
-import { clientsLine } from '../../../functions/paging/pages/lines.ts';
+import { clientsLine } from '../../../functions/paging/lead/lead.ts';
 import { dnsClientsIn } from '../../../functions/publication/dns-clients.ts';
 import { editedParameters } from '../../../functions/reconcile/moved-by-others.ts';
 import { noticeDifference } from '../../../functions/reconcile/unsettled.ts';

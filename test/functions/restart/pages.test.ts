@@ -1,8 +1,15 @@
 import { expect, test } from '@jest/globals';
 import type { ServiceNote } from '../../../functions/contract/restarts.ts';
-import { followPage, isSettled, problemPage, problemsOf, type Subject } from '../../../functions/restart/pages.ts';
+import {
+  followPage,
+  isSettled,
+  overPage,
+  problemPage,
+  problemsOf,
+  type Subject,
+} from '../../../functions/restart/pages.ts';
 import { messageOf } from '../../support/printed.ts';
-import { east, west } from '../../support/sessions.ts';
+import { configWithPath, east, west } from '../../support/sessions.ts';
 import { aNote, aRestart, web } from './fixtures.ts';
 
 const shared = { ...web, caches: ['sessions', 'carts'] } as const;
@@ -44,7 +51,8 @@ test('a service that was listed after the change does not hold back the page tha
 const followed = { restart: aRestart({ state: 'follows' }) };
 const followBody = (noted: ServiceNote, parts: Partial<Subject> = {}) => {
   const { subject, body } = messageOf(
-    followPage({ ...subjectOf('sessions', noted), services: [shared], ...parts }, []),
+    followPage({ ...subjectOf('sessions', noted), services: [shared], ...parts }, [], []),
+    configWithPath(false),
   );
   return `${subject}\n${body}`;
 };
@@ -57,14 +65,21 @@ test.each<[ServiceNote, RegExp]>([
   expect(followBody(noted)).toMatch(words),
 );
 
+test('the page about the end of a problem or a rollout names the problem that another service still has', () => {
+  const subject = subjectOf('sessions', followed);
+  const open = ['RestartWouldFail (production/new)'];
+  for (const page of [overPage(subject, ['RestartWouldFail (production/web)'], open), followPage(subject, [], open)])
+    expect(messageOf(page).body).toContain('Still open: RestartWouldFail (production/new).');
+});
+
 test('both pages of a rollout name the path that the configuration lacks', () => {
-  const path = /names no path there from us-west-2 \(reachesOthers\)/;
+  const path = /Applications in us-west-2 can use a cluster in us-east-1 only if .* no such path \(reachesOthers\)/;
   const subject = { ...subjectOf('sessions', stuckBy('sessions')), noPathTo: east };
-  expect(problemsOf(subject).map((each) => messageOf(problemPage(subject, each)).body)).toEqual([
+  expect(problemsOf(subject).map((each) => messageOf(problemPage(subject, each), configWithPath(false)).body)).toEqual([
     expect.stringMatching(path),
   ]);
   expect(followBody(followed, { noPathTo: east })).toMatch(path);
   expect(followBody(followed, { noPathTo: east })).toMatch(
-    /follow, but may lack a path\n.*is left\. They may be unable to reach the cache in us-east-1/,
+    /follow, but may lack a path\n.*is left\.\nCheck that your application can write.*\n\nApplications in us-west-2/,
   );
 });

@@ -20,7 +20,7 @@ const pageWith = (fact: string): string =>
     datastore: 'sessions',
     region: 'us-west-2',
     about: ['Another error'],
-    clients: { state: 'unserved' as const, line: 'Clients cannot write.' },
+    clients: { state: 'unserved', detail: 'd' },
     todo: 'Deploy again.',
     facts: [fact],
   }).body;

@@ -44,7 +44,7 @@ test('a record that could not follow a failover is paged once a day, and once wh
     [],
   ]);
   it.ports.records.sets.splice(0, 1, cname);
-  expect((await toldIn(it, 10)).slice(1)).toEqual([expect.stringContaining('Nothing to do')]);
+  expect((await toldIn(it, 10)).slice(1)).toEqual([expect.stringContaining('This needs no action')]);
 });
 
 test('a record that names a member which was never published is no conflict', async () => {

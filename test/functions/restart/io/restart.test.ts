@@ -1,12 +1,13 @@
 import { expect, test } from '@jest/globals';
 import { type Host, noteRequest, type RestartNote } from '../../../../functions/contract/restarts.ts';
 import { restart } from '../../../../functions/handlers/restart.ts';
-import type { CallResult, Parameters } from '../../../../functions/ports.ts';
+import type { CallResult, Pager, Parameters } from '../../../../functions/ports.ts';
 import { publishParameter } from '../../../../functions/publication/io/parameter.ts';
 import type { Ecs, ServiceView } from '../../../../functions/restart-ports.ts';
 import { foreign } from '../../../support/edits.ts';
 import { manyDatastores } from '../../../support/many-datastores.ts';
 import { endpointParameter, stage } from '../../../support/ports.ts';
+import { messageOf } from '../../../support/printed.ts';
 import { recordOf } from '../../../support/readings.ts';
 import { configWith, east, endpointOf, now, sessions, west } from '../../../support/sessions.ts';
 import { answer, aService, deployed } from '../fixtures.ts';
@@ -43,6 +44,8 @@ const watching = async (...names: string[]) => {
     ...dated,
     read: (region, name) => dated.read(region, name === endpointParameter ? `${name}${world.lag}` : name),
   };
+  const page: Pager['page'] = async (sent) => void pages.push(messageOf(sent, world.config));
+  Object.assign(ports.pager, { page });
   const pass = (input = {}) =>
     restart(
       { ...ports, ecs, parameters, restartJournal },
@@ -297,7 +300,7 @@ test.each([true, false])(
       finish('web');
       await minutes(1);
     }
-    expect(pages.map(({ body }) => body.includes('names no path'))).toEqual([false, !reachesOthers]);
+    expect(pages.map(({ body }) => body.includes('names no such path'))).toEqual([false, !reachesOthers]);
   },
 );
 

@@ -1,0 +1,116 @@
+import { factsOfVerdict } from '../../advice/facts-of-verdict.ts';
+import { nextStep } from '../../advice/next-step.ts';
+import { todoFor, wordsOf } from '../../advice/words.ts';
+import { type Advice, advice, joined, statementsIn } from '../../contract/advice.ts';
+import { type Availability, isObserved, type Verdict } from '../../contract/availability.ts';
+import type { Page } from '../../contract/page.ts';
+import { gdfCommand } from '../pages/gdf-command.ts';
+import { moveNotes, restartClients, resume } from './after-move.ts';
+import { firstLine } from './first-line.ts';
+import { gameDayLines, isPausing } from './game-day.ts';
+import { type Cache, groupsOf, stateOf } from './groups.ts';
+import { pathWarning, serviceWarning } from './reach.ts';
+
+/** What the builder of a page, or a command of gdf, has found. */
+export interface Known
+  extends Partial<Pick<Page, 'kind' | 'datastore' | 'outage' | 'summary' | 'open' | 'move' | 'gameDay' | 'requests'>> {
+  readonly clients: Verdict;
+  /** The most urgent comes first. */
+  readonly todos?: readonly Advice[];
+  /** Set by `gdf status`, which reads the problems of every function in every Region. A page knows only its own. */
+  readonly hasReadAll?: boolean;
+}
+
+/** What a page or a status claims. */
+export interface Lead {
+  /** `served` only if every group of clients is known to reach a cache that accepts writes. */
+  readonly state: Availability['state'];
+  /** The verdict that `line` states. */
+  readonly clients: Verdict;
+  readonly line: string;
+  /** Line 2. */
+  readonly todo: Advice;
+  readonly isIdle: boolean;
+  /** Further tasks, and then the warnings. Both come before the facts. */
+  readonly moreTodos: readonly Advice[];
+  readonly warnings: readonly Advice[];
+  /** These follow the facts. */
+  readonly notes: readonly Advice[];
+}
+
+/**
+ * The first two lines and the caveats: of every page, and of `gdf status`. Pure and total.
+ *
+ * Invariants, which test/functions/paging/lead.test.ts holds:
+ *
+ * 1. "Clients can write" needs a read of every group that the configuration has.
+ * 2. "Nothing to do" needs that too, and a read of all problems.
+ */
+export const leadOf = (known: Known, cache: Cache | undefined): Lead => {
+  const { datastore: name = '', summary, move, outage, gameDay, requests = [] } = known;
+  const clients = isStillPaused(known) ? pausedByGameDay : known.clients;
+  const groups = groupsOf(clients, cache);
+  const state = stateOf(clients, groups);
+  const question = move && { ...move, services: clients.services, alternatives: requests.map(({ region }) => region) };
+  const [unused, path] = cache && question ? [serviceWarning(cache, question), pathWarning(cache, question)] : [];
+  const isInLine = clients.state === 'served' && move?.stage !== 'offered';
+  const tasks = tasksOf(known, { clients, cache, isCutOff: (unused ?? path) !== undefined });
+  const [todo, ...moreTodos] = tasks.urgent.length > 0 ? tasks.urgent : tasks.later;
+  // gdf observes no clients of a cache that is only the copy of a datastore.
+  const isIdle = todo === undefined && known.hasReadAll === true && (state === 'served' || !isObserved(clients));
+  return {
+    state,
+    clients,
+    line: firstLine({ verdict: clients, groups, cache, summary, move, outage, unused: isInLine ? unused : undefined }),
+    todo: todo ?? (isIdle ? nothingToDo : noAction(name)),
+    isIdle,
+    moreTodos,
+    warnings: [
+      ...(gameDay ? gameDayLines(gameDay.pause, gameDay.now) : []),
+      isInLine ? undefined : unused,
+      path,
+    ].filter((each) => each !== undefined),
+    notes: [...(tasks.urgent.length > 0 ? tasks.later : []), ...(move ? moveNotes(move, { name, cache }) : [])],
+  };
+};
+
+/** Line 1 alone, for a place that has no configuration at hand. */
+export const clientsLine = (clients: Verdict): string => leadOf({ clients }, undefined).line;
+
+/** Data arrives again once a game day releases the secondary. It releases the primary later. */
+export const isStillPaused = ({ kind, gameDay }: Known): boolean =>
+  kind === 'over' && gameDay !== undefined && isPausing(gameDay.pause, gameDay.now);
+
+const pausedByGameDay: Verdict = { state: 'unserved', detail: 'a game day still pauses their writes' };
+
+interface Found {
+  readonly clients: Verdict;
+  readonly cache: Cache | undefined;
+  /** Some applications may be unable to reach the cluster. */
+  readonly isCutOff: boolean;
+}
+
+const tasksOf = (known: Known, { clients, cache, isCutOff }: Found): Record<'urgent' | 'later', readonly Advice[]> => {
+  const { datastore: name = '', todos = [], open = [], move } = known;
+  const isDone = move?.stage === 'done';
+  const ofVerdict =
+    todos.length + open.length === 0 && isObserved(clients) && todoFor(nextStep(factsOfVerdict(clients, undefined)));
+  const all = [
+    isStillPaused(known) ? wordsOf({ code: 'FollowGameDay' }) : ofVerdict,
+    ...todos,
+    open.length > 0 &&
+      `Still open: ${open.join(', ')}. Do what ${open.length > 1 ? 'their pages say' : 'its page says'}.`,
+    isDone && move.isPaused && resume(name),
+  ].flatMap((each) => each || []);
+  // No check sees an application that cannot reach its cache.
+  const check = 'Check that your application can write.';
+  const mustCheck = isCutOff && (isDone || (all.length === 0 && !known.hasReadAll));
+  const urgent = mustCheck ? [joined([check, ...all.slice(0, 1)], ' '), ...all.slice(1)] : all;
+  const isAdvised = todos.flatMap(statementsIn).some(({ code }) => code === 'RestartClients');
+  return { urgent, later: isDone && !isAdvised ? [restartClients(cache)] : [] };
+};
+
+export const nothingToDo = 'Nothing to do.';
+
+const noAction = (name: string): Advice =>
+  advice`This needs no action. To check for other problems, run: ${gdfCommand('status', name)}`;

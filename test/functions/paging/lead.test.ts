@@ -1,0 +1,180 @@
+import { globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from '@jest/globals';
+import fc from 'fast-check';
+import { stating } from '../../../functions/contract/advice.ts';
+import type { Group, Verdict } from '../../../functions/contract/availability.ts';
+import type { Datastore } from '../../../functions/contract/config.ts';
+import { clientsLine, type Known, leadOf, nothingToDo } from '../../../functions/paging/lead/lead.ts';
+import { printed } from '../../support/printed.ts';
+import { east, endpointOf, sessions, west } from '../../support/sessions.ts';
+import { cache } from './a-page-of-each-kind.ts';
+
+const served = { state: 'served', detail: 'a test write passed' } as const;
+const record = 'sessions.example.internal';
+const takeover = { name: 'cache.example.internal', region: west, endpoint: endpointOf(west) };
+const web = { cluster: 'production', service: 'web' };
+const withAll: Datastore = {
+  ...sessions,
+  dns: { zone: 'Z0', record, ttl: 5, takeover },
+  announcePrimary: true,
+  ecsServices: { [west]: [web] },
+};
+const everyGroup: readonly Pick<Group, 'kind' | 'name'>[] = [
+  { kind: 'parameter', name: east },
+  { kind: 'parameter', name: west },
+  { kind: 'dns', name: record },
+  { kind: 'dns', name: takeover.name },
+  { kind: 'key' },
+  { kind: 'services' },
+];
+
+const mostly = <T>(usual: T, ...others: T[]) =>
+  fc.oneof({ arbitrary: fc.constant(usual), weight: 8 }, fc.constantFrom(...others));
+
+test('"Clients can write" needs every configured group, and "Nothing to do" every problem too', () => {
+  const world = fc.record({
+    state: mostly<'served' | 'unserved' | 'unknown'>('served', 'unserved', 'unknown'),
+    reads: fc.tuple(
+      ...everyGroup.map(() =>
+        mostly<Group['state'] | undefined>('served', 'unserved', 'unknown', 'following', undefined),
+      ),
+    ),
+    open: mostly<string[]>([], ['NotRedundant']),
+    hasReadAll: mostly(true, false),
+  });
+  const holds = fc.property(world, ({ state, reads, open, hasReadAll }) => {
+    const groups = everyGroup.flatMap((each, index) => (reads[index] ? { ...each, state: reads[index] } : []));
+    const lead = leadOf({ clients: { ...served, state, groups }, open, hasReadAll }, withAll);
+    const canAllWrite = [state, ...reads].every((each) => each === 'served');
+    expect([lead.state === 'served', lead.line.startsWith('Clients can write')]).toEqual([canAllWrite, canAllWrite]);
+    expect(lead.state === 'unserved').toBe([state, ...reads].includes('unserved'));
+    expect(lead.todo === nothingToDo).toBe(canAllWrite && hasReadAll && open.length === 0);
+  });
+  fc.assert(holds, { seed: Number(process.env.SEED ?? 42), numRuns: 400 });
+});
+
+test('only the lead says that there is nothing to do, or names the setting of a missing path', () => {
+  const root = join(import.meta.dirname, '../../..');
+  const saying = (words: RegExp) =>
+    globSync('{functions,cli}/**/*.ts', { cwd: root }).filter((file) =>
+      words.test(readFileSync(join(root, file), 'utf8').replace(/\/\*[\s\S]*?\*\/|\/\/ .*/g, '')),
+    );
+  expect(saying(/Nothing to do/)).toEqual(['functions/paging/lead/lead.ts']);
+  expect(saying(/names no (such )?path/)).toEqual(['functions/paging/lead/reach.ts']);
+});
+
+const dnsIs = (state: 'right' | 'following' | 'elsewhere') => ({
+  endpoint: endpointOf(west),
+  record: { name: record, state },
+});
+
+test.each<[Verdict, string]>([
+  [served, 'The cache accepts writes: a test write passed.'],
+  [{ ...served, isDoubtful: true }, 'The cache accepted writes at the last check: a test write passed.'],
+  [{ state: 'unserved', detail: 'it is full.' }, 'Clients cannot write: it is full.'],
+  [
+    { state: 'unserved', detail: 'why', where: west },
+    'Clients in us-west-2 cannot write: why. Clients in other Regions may still write.',
+  ],
+  [{ state: 'unknown', detail: 'why' }, 'Whether clients can write is not known: why.'],
+  [{ state: 'unknown', detail: 'why', isLikelyDown: true }, 'Clients probably cannot write: why.'],
+  [{ state: 'unchecked' }, 'Whether clients can write was not checked.'],
+  [{ state: 'unchecked', detail: 'why' }, 'Whether clients can write was not checked: why.'],
+  [{ state: 'unaffected' }, 'This does not affect clients now.'],
+  [
+    { state: 'earlier', when: 'At first', writer: east, dns: dnsIs('elsewhere') },
+    `Whether clients can write was not checked. At first, the cache in us-east-1 accepted writes. Clients of ${record} do not reach the primary: DNS points to another host.`,
+  ],
+])('the verdict %j is: %s', (clients, line) => expect(clientsLine(clients)).toBe(line));
+
+const exceptionsOf = (parts: Partial<Verdict>, of: Parameters<typeof leadOf>[1] = sessions): string =>
+  leadOf({ clients: { ...served, ...parts } as Verdict }, of).line.replace(/^.*?passed\. ?/, '');
+
+test.each<[Partial<Verdict>, string]>([
+  [{ dns: dnsIs('right') }, ''],
+  [{ dns: dnsIs('following') }, `Clients of ${record} follow after about a minute plus the DNS TTL.`],
+  [
+    { misled: [east] },
+    'Clients that read only the parameter of us-east-1 do not reach the primary: the parameter points elsewhere.',
+  ],
+  [
+    { misled: [east], isHighestMisleading: true },
+    'Clients that read the parameter of us-east-1 do not reach the primary: the parameter points elsewhere.',
+  ],
+  [{ cutOff: east }, 'Clients in us-east-1 do not reach the primary: that Region reports an outage.'],
+  [
+    { groups: [{ kind: 'key', state: 'unknown', why: 'why' }] },
+    'Clients that follow the key may not reach the primary: why.',
+  ],
+  [
+    {
+      services: [
+        { region: west, state: 'stuck' },
+        { region: west, state: 'follows' },
+      ],
+    },
+    'Not all ECS services are known to follow: 1 stuck.',
+  ],
+  [
+    { services: [{ region: east, state: 'unknown', isSilent: true }] },
+    'Whether the ECS services in us-east-1 follow is not known.',
+  ],
+])('a group gets a sentence if something was found about it: %j', (parts, words) =>
+  expect(exceptionsOf(parts)).toBe(words),
+);
+
+test('a cache under backups has a cluster in use, and no primary', () =>
+  expect(exceptionsOf({ misled: [east] }, { ...cache, dns: 'none' })).toContain('do not reach the cluster in use'));
+
+test('the services of a silent Region do not count', () => {
+  const groups = everyGroup.slice(0, -1).map((each) => ({ ...each, state: 'served' }) as const);
+  const stateWith = (isSilent?: true) =>
+    leadOf(
+      { clients: { ...served, isDoubtful: true, groups, services: [{ region: east, state: 'unknown', isSilent }] } },
+      withAll,
+    ).state;
+  expect([stateWith(true), stateWith()]).toEqual(['served', 'unknown']);
+});
+
+const done = { stage: 'done', from: east, to: west } as const;
+const linesOf = (known: Partial<Known>, of = sessions): string[] => {
+  const { todo, moreTodos, notes } = leadOf({ datastore: 'sessions', clients: served, ...known }, of);
+  return [todo, ...moreTodos, ...notes].map(printed);
+};
+
+test.each<[string, Partial<Known>, RegExp[]]>([
+  ['no task', {}, [/^This needs no action.*gdf status sessions$/]],
+  ['a verdict that is no proof', { clients: { state: 'unknown', detail: 'why' } }, [/^Find out first/]],
+  ['two open problems', { open: ['A', 'B'] }, [/^Still open: A, B\. Do what their pages say/]],
+  ['a move', { move: done }, [/^Restart your applications/, /Terraform/]],
+  [
+    'a move with its own advice on clients',
+    { move: done, todos: [stating('RestartClients', 'Own.')] },
+    [/^Own/, /Terraform/],
+  ],
+  [
+    'a move in a pause, with a task',
+    { move: { ...done, isPaused: true }, todos: ['Own.'] },
+    [/^Own/, /gdf resume sessions$/, /^Restart/, /Terraform/],
+  ],
+  ['a move that is only offered', { move: { ...done, stage: 'offered' }, todos: ['Own.'] }, [/^Own/]],
+])('what is left to do with %s', (_, known, lines) =>
+  expect(linesOf(known)).toEqual(lines.map((each) => expect.stringMatching(each))),
+);
+
+test('a page that warns of a missing path has a task, and a status has only the warning', () => {
+  const known = { clients: served, move: { stage: 'past', from: east, to: west } } as const;
+  const apart = { ...sessions, network: {} };
+  expect(linesOf(known, apart)).toEqual(['Check that your application can write.']);
+  expect(leadOf({ ...known, hasReadAll: true }, apart)).toMatchObject({ moreTodos: [], warnings: [expect.anything()] });
+});
+
+test('the copy of a datastore has no clients, so its status needs no verdict to be idle', () =>
+  expect(leadOf({ clients: { state: 'unchecked' }, hasReadAll: true }, cache).isIdle).toBe(true));
+
+test.each(['offered', 'done'] as const)('a move that is %s names the services, and promises no restart', (stage) => {
+  const { line, notes } = leadOf({ clients: served, move: { ...done, stage } }, withAll);
+  expect(line.includes('The listed ECS services were not checked')).toBe(stage === 'done');
+  expect([line, ...notes.map(printed)].join()).toMatch(/a new host only with a restart.*production\/web in us-west-2/);
+});

@@ -1,0 +1,100 @@
+import { findingsOverPage } from '../../../functions/backups/checks/findings-pages.ts';
+import type { Config } from '../../../functions/contract/config.ts';
+import type { Page } from '../../../functions/contract/page.ts';
+import type { ServiceNote } from '../../../functions/contract/restarts.ts';
+import { overPage } from '../../../functions/paging/pages/outage.ts';
+import * as restarts from '../../../functions/restart/pages.ts';
+import { assessmentOf, confirmation } from '../../support/evidence.ts';
+import { aRun } from '../../support/run.ts';
+import { ago, east, instant, now, sessions, west } from '../../support/sessions.ts';
+import { aNote, aRestart, web } from '../restart/fixtures.ts';
+import {
+  cache,
+  config,
+  differencesOver,
+  ended,
+  inOutage,
+  noted,
+  pagesByKind,
+  promoted,
+  question,
+  served,
+} from './a-page-of-each-kind.ts';
+
+const worker = { ...web, service: 'worker' };
+const network = Object.fromEntries(
+  Object.entries(sessions.network).map(([region, each]) => [region, { ...each, reachesOthers: false }]),
+);
+
+export const withServices: Config = {
+  ...config,
+  datastores: { sessions: { ...sessions, ecsServices: { [east]: [web], [west]: [web, worker] } } },
+};
+
+/** No path is named, and the only services run in us-east-1. */
+export const unpeered: Config = {
+  ...config,
+  datastores: { sessions: { ...sessions, network, ecsServices: { [east]: [web] } } },
+  backups: { catalog: { ...cache, network, ecsServices: { [east]: [web] } } },
+};
+
+const lost = assessmentOf();
+const alive = assessmentOf({ confirmations: [confirmation('ownReach', 'up'), confirmation('primaryApi', 'up')] });
+const failover = (parts = {}, assessment = lost): Page =>
+  noted('over', ended({ ...promoted, ...parts }, {}, { state: { run: aRun(), assessment }, cooldownSeconds: 3600 }));
+const planned = { mode: 'switchover', trigger: 'planned' } as const;
+const switchover = ended({ ...promoted, outcome: 'lossless' }, planned, {
+  state: { run: aRun(planned), assessment: alive },
+});
+
+const pause = { gameDay: 'game-day-1', since: instant(ago(100)), until: instant(now + 10_000) };
+const gameDay = { pause, now };
+const over = noted('over', overPage({ ...inOutage, availability: served, until: instant(now) }));
+
+const listed = { ...web, caches: ['sessions'] } as const;
+const subjectOf = (service: ServiceNote, noPathTo?: string): restarts.Subject => ({
+  ...{ cache: 'sessions', region: east, services: [listed], noPathTo },
+  note: aNote({ services: { 'production/web': service } }),
+});
+const followed = { restart: aRestart({ state: 'follows' }) };
+const stuck = subjectOf(
+  { restart: aRestart({ stuck: { reason: 'Stalled', detail: 'no new task is healthy' } }) },
+  west,
+);
+const wouldFail = (name: string): string => `RestartWouldFail (production/${name})`;
+
+const pick = (pages: Readonly<Record<string, Page>>): Page => Object.values(pages)[0] as Page;
+
+/** Pages whose words depend on the configuration, on a game day, or on another open problem. */
+export const pagesWithCaveats: readonly (readonly [string, Page, Config])[] = [
+  ['with services: a question', question, withServices],
+  ['with services: a failover', failover(), withServices],
+  [
+    'with services: a failover in a pause',
+    failover({ switchNote: 'off, by ada' }, assessmentOf({ automation: 'off' })),
+    withServices,
+  ],
+  ['with services: an outage that is over', over, withServices],
+  ['with services: they follow', restarts.followPage(subjectOf(followed), [], []), withServices],
+  ['without a path: a failover from a lost Region', failover(), unpeered],
+  ['without a path: a switchover', switchover, unpeered],
+  ['without a path: a cache that is down', Object.values(pagesByKind.began)[1] as Page, unpeered],
+  ['without a path: a restore', pick(pagesByKind.restored), unpeered],
+  ['without a path: services that follow', restarts.followPage(subjectOf(followed, west), [], []), unpeered],
+  ...restarts
+    .problemsOf(stuck)
+    .map((each) => ['without a path: a stuck restart', restarts.problemPage(stuck, each), unpeered] as const),
+  ['in a game day: a question', { ...question, gameDay }, config],
+  ['in a game day: data arrives again', { ...over, gameDay }, config],
+  ['with another problem: a difference is over', differencesOver(['RecordConflict'], ['NotRedundant']), config],
+  [
+    'with another problem: a service is corrected',
+    restarts.overPage(subjectOf({}), [wouldFail('web')], [wouldFail('worker')]),
+    withServices,
+  ],
+  [
+    'with another problem: a finding is over',
+    findingsOverPage({ datastore: 'catalog', region: west }, ['RestoreWouldFail'], ['RestoreUntested']),
+    config,
+  ],
+];

@@ -1,0 +1,56 @@
+import { expect, test } from '@jest/globals';
+import { type Listing, pathWarning, type Question, serviceWarning } from '../../../functions/paging/lead/reach.ts';
+import { printed } from '../../support/printed.ts';
+import { east, sessions, west } from '../../support/sessions.ts';
+
+const listing = (regions: string[], reachesOthers: boolean): Listing => ({
+  ecsServices: Object.fromEntries(regions.map((region) => [region, [{ cluster: 'production', service: 'web' }]])),
+  network: Object.fromEntries(
+    Object.entries(sessions.network).map(([region, each]) => [region, { ...each, reachesOthers }]),
+  ),
+});
+const silent = { region: east, state: 'unknown', isSilent: true } as const;
+const idle = { region: west, state: 'follows', isIdle: true } as const;
+const warnings = (cache: Listing, seen: Partial<Question>) =>
+  (['done', 'offered'] as const).map((stage) => serviceWarning(cache, { stage, to: west, ...seen }));
+
+test.each<[string, Listing, Partial<Question>]>([
+  ['none is listed', listing([], false), {}],
+  ['one runs beside the cluster', listing([east, west], false), { services: [silent] }],
+  ['one has a path to it', listing([east, west], true), { services: [idle] }],
+  ['one of two has tasks', listing([west], true), { services: [idle, { region: west, state: 'follows' }] }],
+])('nothing is said about the services if %s', (_, cache, seen) =>
+  expect(warnings(cache, seen)).toEqual([undefined, undefined]),
+);
+
+test.each<[string, Listing, Partial<Question>]>([
+  ['those in us-east-1 may have no network path to it', listing([east], false), {}],
+  ['those in us-east-1 may be down with their Region', listing([east], true), { from: east, origin: 'silent' }],
+  [
+    'those in us-east-1 may be down with their Region, and those in us-west-2 have no tasks',
+    listing([east, west], true),
+    { services: [silent, idle] },
+  ],
+])('no service is known to use the cluster if %s', (why, cache, seen) =>
+  expect(warnings(cache, seen)).toEqual([
+    `No listed ECS service is known to use the cache in us-west-2: ${why}.`,
+    `A move to us-west-2 may help no listed ECS service: ${why}.`,
+  ]),
+);
+
+const apart = listing([], false);
+
+test.each<[string, Listing, Partial<Question>, boolean]>([
+  ['clients leave a Region without a path', apart, { from: east }, true],
+  ['that Region may only be cut off', apart, { from: east, origin: 'silent' }, true],
+  ['the application may still be at home', { ...apart, home: east }, { from: west }, true],
+  ['only another offer leaves the Region', apart, { from: east, to: east, alternatives: [west] }, true],
+  ['the only services are there', listing([east], false), {}, true],
+  ['that Region is lost', listing([east], false), { from: east, origin: 'lost' }, false],
+  ['a path is named', listing([east], true), { from: east }, false],
+  ['other services run beside the cluster', listing([east, west], false), {}, false],
+])('a missing path is named if %s: %#', (_, cache, seen, isNamed) =>
+  expect(printed(pathWarning(cache, { stage: 'offered', to: west, ...seen }))).toMatch(
+    isNamed ? /^Applications in us-east-1 can use a cluster in us-west-2 only if.*\(reachesOthers\)\.$/ : /^$/,
+  ),
+);
