@@ -1,0 +1,301 @@
+import fc from 'fast-check';
+import type { CacheReading, CacheRegion } from '../../../cli/caches/read-cache.ts';
+import type { ClusterView, Restores, WatchPorts } from '../../../functions/backup-ports.ts';
+import { conditionOf } from '../../../functions/backups/advice/condition.ts';
+import { chooseRefuge, refugesOf } from '../../../functions/backups/advice/refuges.ts';
+import { lastingObstacles, refugeOf } from '../../../functions/backups/checks/refuge.ts';
+import { isSame } from '../../../functions/backups/clusters.ts';
+import { cacheAvailability } from '../../../functions/backups/io/availability.ts';
+import { countKeys } from '../../../functions/backups/io/count-keys.ts';
+import { keepLastCheck, readLastCheck, readLastPublished } from '../../../functions/backups/io/notes.ts';
+import { readRunOrStopped } from '../../../functions/backups/io/runs.ts';
+import { readReportedSpares } from '../../../functions/backups/io/spares.ts';
+import { watchCache } from '../../../functions/backups/io/watch.ts';
+import { restorePage } from '../../../functions/backups/restore/restore-pages.ts';
+import { restoreReport } from '../../../functions/backups/restore/restore-report.ts';
+import type { CacheOutageSeen } from '../../../functions/backups/watch/outage-seen.ts';
+import { type Cluster, idsIn, sparesOf } from '../../../functions/contract/backup-clusters.ts';
+import type { BackedUpCache } from '../../../functions/contract/backups.ts';
+import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
+import { regionsWithServices } from '../../../functions/contract/ecs-services.ts';
+import { names } from '../../../functions/contract/names.ts';
+import { type ComposedPage, composePage } from '../../../functions/paging/pages/compose.ts';
+import type { CallResult } from '../../../functions/ports.ts';
+import { addressOf } from '../../../functions/restart/changes.ts';
+import { statesIn } from '../../../functions/restart/service-state.ts';
+import { valueIfAnswered } from '../../../functions/shared/call-result.ts';
+import { minuteMs } from '../../../functions/shared/time.ts';
+import { readPublishedIn } from '../../../functions/state/io/read-published.ts';
+import { canonical } from '../../../functions/state/published-parameter.ts';
+import { Hooks } from '../../support/ports/hooks.ts';
+import { journalTwin } from '../../support/ports/journal.ts';
+import { parametersTwin } from '../../support/ports/published.ts';
+import { answered, failed } from '../../support/readings.ts';
+import { config as ofSessions } from '../../support/sessions.ts';
+import {
+  abroad,
+  ago,
+  aRestoration,
+  aRun,
+  atHome,
+  away,
+  catalog,
+  home,
+  manifest,
+  now,
+  spare,
+  withSpare,
+} from '../backups/a-backup.ts';
+import { aNote, web } from '../restart/fixtures.ts';
+
+const name = 'catalog';
+const regions = [home, away];
+const mostly = <const T>(usual: T, ...others: T[]) =>
+  fc.oneof({ arbitrary: fc.constant(usual), weight: 2 }, fc.constantFrom(...others));
+
+/** What is true of a cache under `backups`. All was well until the fault began. */
+export const cacheWorlds = fc.record({
+  atHome: fc.constantFrom('no restore', 'restore', 'spare'),
+  /** The Regions with a path to the other one, and those with an ECS service. */
+  paths: fc.subarray(regions),
+  services: fc.subarray(regions),
+  usedIn: fc.constantFrom(home, away),
+  /** What has become of the cluster in use. `WRONGPASS` refuses only our functions. */
+  fault: fc.oneof(fc.constantFrom('none', 'dead'), fc.constantFrom('dead', 'OOM', 'WRONGPASS', 'deleted', 'creating')),
+  outOfReach: mostly('nothing', 'its Region', 'the other Region', 'the link'),
+  /** The status of the other Region's first cluster, and of the spare. */
+  other: mostly('deleted', 'available', 'creating', 'create-failed'),
+  spare: mostly('deleted', 'available', 'creating', 'create-failed'),
+  /** A restore in the other Region. */
+  run: fc.oneof({ arbitrary: fc.constant('none'), weight: 4 }, fc.constantFrom('RUNNING', 'ABORTED')),
+  lacks: mostly('nothing', 'a subnet', 'a backup'),
+  /** `stuck`: it points to another host, and Route 53 does not answer. */
+  record: mostly('right', 'stuck'),
+});
+export type CacheWorld = typeof cacheWorlds extends fc.Arbitrary<infer T> ? T : never;
+
+/** What the Regions have paged by some minute, and what gdf reads then. */
+interface CacheScene {
+  readonly world: CacheWorld;
+  readonly pages: readonly ComposedPage[];
+  readonly reading: CacheReading;
+}
+
+/**
+ * Runs `WatchCaches` in both Regions: before the fault, until it is paged, and once the cluster and the network have
+ * recovered. If the clients are not at home, the first page is that of the restore that has moved them.
+ */
+export const playCache = async (world: CacheWorld) => {
+  const stage = stageOf(world);
+  const healed: CacheWorld = { ...world, fault: 'none', outOfReach: 'nothing', run: 'none', record: 'right' };
+  const before = await play(stage, healed, [0]);
+  // `StandbyAway` is paged after ten minutes, and only beside a cache that accepts writes.
+  const during = await play(stage, world, world.fault === 'none' ? [1, 6, 11] : [1, 4]);
+  const alarms = await Promise.all(
+    during.pages
+      .filter(({ kind }) => kind === 'began')
+      .map(async (page) => ({ page, seen: await seenBy(stage, page) })),
+  );
+  const restored = world.usedIn === away ? [restoredPage(stage)] : [];
+  const after = await play(stage, healed, [14]);
+  return { scenes: [{ ...before, pages: [...restored, ...before.pages] }, during, after], during, alarms };
+};
+
+const cacheOf = ({ atHome, paths, services }: CacheWorld): BackedUpCache => {
+  const settings = { subnetGroup: 'caches', securityGroups: ['sg-0'] };
+  const restores = {
+    'no restore': catalog.restore,
+    restore: { [home]: settings, [away]: settings },
+    spare: withSpare.restore,
+  };
+  return {
+    ...catalog,
+    restore: restores[atHome],
+    network: Object.fromEntries(regions.map((region) => [region, { reachesOthers: paths.includes(region) }])),
+    ecsServices: Object.fromEntries(services.map((region) => [region, [web]])),
+  };
+};
+
+const hostOf = ({ id }: Cluster): string => `${id}.abc123.ng.0001.cache.amazonaws.com`;
+
+const stageOf = (world: CacheWorld) => {
+  const cache = cacheOf(world);
+  const inUse = world.usedIn === home ? atHome : abroad;
+  const epoch = { counter: inUse === atHome ? 1 : 2, region: inUse.region };
+  const parameter = {
+    datastore: name,
+    epoch,
+    primaryRegion: inUse.region,
+    primary: hostOf(inUse),
+    port: 6379,
+    tls: false,
+  };
+  const parameters = parametersTwin(new Hooks(), { here: home, dark: new Set() });
+  for (const region of regions) parameters.set(region, names.endpointParameter(name), canonical(parameter));
+  const [ofHome, ofAway] = [journalTwin(new Hooks()), journalTwin(new Hooks())];
+  return {
+    ...{ cache, inUse, parameter, parameters, world, now },
+    config: { ...ofSessions, backups: { [name]: cache } },
+    journalIn: (region: string) => (region === home ? ofHome : ofAway),
+    pages: [] as ComposedPage[],
+  };
+};
+type Stage = ReturnType<typeof stageOf>;
+
+/** Whether a Region answers a function in `here`, or else gdf, which reaches both sides of a cut link. */
+const answers = ({ outOfReach, usedIn }: CacheWorld, region: string, here = region): boolean =>
+  outOfReach !== (region === usedIn ? 'its Region' : 'the other Region') &&
+  (outOfReach !== 'the link' || region === here);
+
+const viewOf = ({ world, inUse }: Stage, cluster: Cluster): ClusterView | undefined => {
+  const ofUsed = world.fault === 'deleted' || world.fault === 'creating' ? world.fault : 'available';
+  const status = isSame(inUse, cluster) ? ofUsed : world[isSame(spare, cluster) ? 'spare' : 'other'];
+  return status === 'deleted' ? undefined : { status, backup: manifest.backup };
+};
+
+const restoresIn = ({ world, cache }: Stage, here?: string): Restores => ({
+  list: async (region, status) => {
+    const exists = status === world.run && region === refugeOf(cache, world.usedIn);
+    return answers(world, region, here) ? answered(exists ? [{ ...aRun, region }] : []) : failed('dark');
+  },
+});
+
+const touchOf = ({ world: { fault, record }, cache, inUse }: Stage, isReached: boolean) => {
+  const cname = record === 'right' ? hostOf(inUse) : 'old.example.internal';
+  const refusal = isReached && (fault === 'OOM' || fault === 'WRONGPASS') ? fault : undefined;
+  const wrote = isReached && fault === 'none';
+  return {
+    remote: { reach: wrote || refusal ? 'alive' : 'unreachable', wrote, refusal },
+    local: { reach: 'alive', shards: [{ shard: '0', role: 'master', keys: 10 }] },
+    names: [{ name: 'catalog.example.internal', outcome: 'found', cname, txt: [] }],
+    spares: sparesOf(cache),
+  };
+};
+
+const timeout = Object.assign(new Error('no answer'), { name: 'TimeoutError' });
+const timeOut = () => Promise.reject(timeout);
+
+const portsIn = (stage: Stage, here: string): WatchPorts => {
+  const ask = <T>(region: string, result: T) => (answers(stage.world, region, here) ? result : failed('dark'));
+  const call = async <T>(region: string, result: T) => (answers(stage.world, region, here) ? result : timeOut());
+  const memberOf = (cluster: Cluster) => {
+    const view = viewOf(stage, cluster);
+    const member = view && { ...view, cluster: false, primary: hostOf(cluster), port: 6379, shards: [], nodes: [] };
+    return member ? answered(member) : { ...failed('refused'), code: 'ReplicationGroupNotFoundFault' };
+  };
+  const page = async (sent: ComposedPage) => void stage.pages.push(composePage(sent, stage.config));
+  const ports = {
+    clock: { now: () => stage.now },
+    log: { info: () => {}, warn: () => {} },
+    secrets: { credentials: async () => undefined },
+    pager: { page, resolve: page },
+    journal: stage.journalIn(here),
+    restores: restoresIn(stage, here),
+    records: { read: timeOut },
+    parameters: {
+      read: async (region: string, path: string) => ask(region, await stage.parameters.read(region, path)),
+      write: async (path: string, value: string) => {
+        stage.parameters.set(here, path, value);
+        return stage.parameters.current(here, path)?.version;
+      },
+    },
+    topology: { readMember: async (region: string, id: string) => ask(region, memberOf({ region, id })) },
+    clusters: { read: (id: string, region: string) => call(region, viewOf(stage, { region, id })) },
+    functions: {
+      touch: (_: string, __: unknown, there = here) =>
+        call(there, touchOf(stage, answers(stage.world, stage.inUse.region, there))),
+    },
+  };
+  return ports as never;
+};
+
+const play = async (stage: Stage, world: CacheWorld, minutes: readonly number[]): Promise<CacheScene> => {
+  Object.assign(stage, { world, pages: [] });
+  const subnet = { reason: 'RestoreWouldFail', subject: 'subnet', detail: 'd', todo: 't', since: ago(0) } as const;
+  const check = { checkedAt: ago(0), settings: 's', findings: world.lacks === 'a subnet' ? [subnet] : [] };
+  for (const region of Object.keys(stage.cache.restore)) await keepLastCheck(stage.journalIn(region), name, check);
+  for (const minute of minutes) {
+    stage.now = new Date(now.getTime() + minute * minuteMs);
+    for (const here of regions.filter((region) => answers(world, region)))
+      await watchCache(portsIn(stage, here), { here, name, cache: stage.cache, config: stage.config }).catch(
+        (error) => {
+          if (world.fault !== 'WRONGPASS') throw error;
+        },
+      );
+  }
+  return { world, pages: stage.pages, reading: await readingOf(stage) };
+};
+
+/** What `readCache` finds. It makes its own adapters, so it cannot be given these ports. */
+const readingOf = async (stage: Stage): Promise<CacheReading> => {
+  const { cache, world, parameter } = stage;
+  const host = { address: addressOf(parameter), changedAt: ago(0), publishedAt: ago(0) };
+  const note = answered(aNote({ hosts: { [name]: host } }));
+  const listed = regionsWithServices(cache).map((region) => ({
+    ...{ region, services: [web] },
+    note: answers(world, region) ? note : failed('dark'),
+  }));
+  return {
+    ...{ deployment: unnamedDeployment, name, cache, follows: undefined, stopped: undefined, now: stage.now },
+    ...(await readRunOrStopped(restoresIn(stage), { name, regions })),
+    regions: await Promise.all(regions.map((region) => regionOf(stage, region))),
+    services: statesIn({ regions: listed, published: parameter, now: stage.now }),
+  };
+};
+
+const regionOf = async (stage: Stage, region: string): Promise<CacheRegion> => {
+  const { cache, world, inUse } = stage;
+  const read = <T>(value: T): CallResult<T> => (answers(world, region) ? answered(value) : failed('dark'));
+  const both = idsIn(cache, region).map((id) => ({ region, id, found: read(viewOf(stage, { region, id })) }));
+  const journal = stage.journalIn(region);
+  const { standing = [] } = { ...(await journal.readReconcile(name)) };
+  const passed = { at: ago(0), execution: 'one', settings: 's', rtoSeconds: 720, rpoSeconds: 60, isDataProven: true };
+  return {
+    region,
+    cluster: (both.find((each) => isSame(inUse, each)) ?? chooseRefuge(both)).found,
+    ...(both.length > 1 && { both }),
+    // `WatchCaches` fails while the cluster of its own Region refuses its login.
+    watchAlarm: world.fault === 'WRONGPASS' && region === inUse.region && answers(world, region) ? 'ALARM' : 'OK',
+    published: await readPublishedIn(portsIn(stage, region), { region, name }),
+    notes: read({
+      outage: (await journal.readIncident(name)).outage,
+      tests: { passed },
+      check: await readLastCheck(journal, name),
+      differences: standing.flatMap(({ reason, firstSeenAt }) => (firstSeenAt ? reason : [])),
+      spares: await readReportedSpares(journal, { name, cache }),
+      confirmed: await readLastPublished(journal, name),
+    }),
+    ...(cache.restore[region] && { backup: read(world.lacks === 'a backup' ? undefined : manifest) }),
+  };
+};
+
+/** A page does not carry its step, so this reads again what it was made from. The test checks that it gives that page. */
+const seenBy = async (stage: Stage, { region: here, outage }: ComposedPage): Promise<CacheOutageSeen> => {
+  const { cache, inUse, parameter, world } = stage;
+  const ports = portsIn(stage, here);
+  const subject = { here, name, cache };
+  const availability = await cacheAvailability(ports, { ...subject, parameter });
+  const read = (cluster: Cluster) => ({
+    ...cluster,
+    found: answers(world, cluster.region, here) ? answered(viewOf(stage, cluster)) : failed('dark'),
+  });
+  const { found, ...refuge } = chooseRefuge(
+    refugesOf(cache, { ...inUse, condition: conditionOf(availability) }).map(read),
+  );
+  return {
+    ...{ ...subject, inUse, availability, outage, refuge, now: stage.now },
+    ...(await readRunOrStopped(ports.restores, { name, regions })),
+    used: inUse.region === here ? read(inUse).found : undefined,
+    unused: valueIfAnswered(found),
+    held: await countKeys(ports, subject, refuge),
+    isRefugeSilent: found.outcome === 'dark',
+    obstacles: refuge.region === here ? lastingObstacles(await readLastCheck(ports.journal, name)) : [],
+  };
+};
+
+const restoredPage = ({ parameter: record, config }: Stage): ComposedPage => {
+  const restore = aRestoration({ inUse: { region: home, condition: 'dead', detail: 'd' } });
+  const published = { record, degraded: [] };
+  const report = restoreReport({ restore, published }, ago(0));
+  return composePage(restorePage(report, { execution: 'arn:one', error: undefined, published, config }), config);
+};

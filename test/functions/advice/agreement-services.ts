@@ -1,0 +1,181 @@
+import fc from 'fast-check';
+import type { Status } from '../../../cli/status/read-status.ts';
+import { storedVerdict } from '../../../cli/status/stored-verdict.ts';
+import type { Config, Datastore } from '../../../functions/contract/config.ts';
+import { regionsWithServices, servicesOf } from '../../../functions/contract/ecs-services.ts';
+import type { Page } from '../../../functions/contract/page.ts';
+import { servicesIn } from '../../../functions/contract/protected-caches.ts';
+import type { PublishedEndpoint } from '../../../functions/contract/published-endpoint.ts';
+import type { RestartNote } from '../../../functions/contract/restarts.ts';
+import { composePage } from '../../../functions/paging/pages/compose.ts';
+import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
+import { addressOf, withHosts } from '../../../functions/restart/changes.ts';
+import { pageServices } from '../../../functions/restart/io/page-services.ts';
+import type { Pass } from '../../../functions/restart/io/pass.ts';
+import { watchServices } from '../../../functions/restart/io/watch-services.ts';
+import { statesIn } from '../../../functions/restart/service-state.ts';
+import type { ServiceView } from '../../../functions/restart-ports.ts';
+import { canonical } from '../../../functions/state/published-parameter.ts';
+import { assessmentOf, confirmation } from '../../support/evidence.ts';
+import { answered, failed, recordOf } from '../../support/readings.ts';
+import { aRun } from '../../support/run.ts';
+import { config as base, east, sessions, west } from '../../support/sessions.ts';
+import { after, aNote, aService, at, container, deployed } from '../restart/fixtures.ts';
+import { calm, parts, seenIn } from './a-world.ts';
+
+const old = deployed(-3600, { isPrimary: false });
+
+/** What ECS shows of a service after its restart was forced. */
+const views = {
+  follows: aService({ deployments: [deployed(1)] }),
+  'has no tasks': aService({ desired: 0, tasks: 0 }),
+  restarts: aService({ deployments: [deployed(1, { rollout: 'IN_PROGRESS', running: 1 }), old] }),
+  'fails to start': aService({ deployments: [deployed(1, { rollout: 'FAILED', running: 0 }), old] }),
+  'reads no host': aService({ deployments: [deployed(1)], taskDefinition: 'without the host' }),
+  'could not restart again': aService({ deployments: [deployed(1)], minimumHealthyPercent: 100, maximumPercent: 100 }),
+} satisfies Record<string, ServiceView>;
+export type Fate = keyof typeof views;
+
+const fates = fc.array(fc.constantFrom<Fate>('follows', ...(Object.keys(views) as Fate[])), { maxLength: 2 });
+
+/** What is true after a failover of a datastore from us-west-2 to us-east-1. */
+export const serviceWorlds = fc.record({
+  services: fc.record<Record<string, Fate[]>>({ [east]: fates, [west]: fates }),
+  /** `behind`: it still publishes its own cluster, to which an earlier move had restarted its services. */
+  oldRegion: fc.constantFrom('follows', 'behind', 'lost'),
+  paths: fc.subarray([east, west]),
+});
+export type ServiceWorld = typeof serviceWorlds extends fc.Arbitrary<infer T> ? T : never;
+
+/**
+ * The page of the failover. Then what `Restart` pages in each Region and what gdf reads: while the services fare as the
+ * world says, and after people have repaired them.
+ */
+export const playServices = async (world: ServiceWorld) => {
+  const datastore = datastoreOf(world);
+  const config = { ...base, datastores: { sessions: datastore } };
+  const passes = regionsWithServices(datastore)
+    .filter((here) => isUp(world, here))
+    .map((here) => passIn(world, { config, here }));
+  const play = async (services: ServiceWorld['services'], times: readonly number[]) => {
+    const faring = { ...world, services };
+    const pages: Page[] = [];
+    for (const second of times)
+      for (const pass of passes) {
+        const ports = portsIn(faring, { here: pass.here, second, pages });
+        await pageServices(ports, pass, await watchServices(ports, pass));
+      }
+    const status = await statusOf(world, { datastore, passes, now: after(Math.max(...times)) });
+    return { world: faring, pages: pages.map((page) => composePage(page, config)), status };
+  };
+  const repaired = Object.entries(world.services).map(([region, own]) => [region, own.map(() => 'follows')]);
+  // `RestartWouldFail` is paged after an hour. By then a rollout would count as stuck.
+  const all = Object.values(world.services).flat();
+  const lastsAnHour = all.includes('could not restart again') && !all.includes('restarts');
+  const seconds = Array.from({ length: lastsAnHour ? 8 : 1 }, (_, pass) => 60 + pass * 540);
+  const scenes = [
+    await play(world.services, seconds),
+    await play(Object.fromEntries(repaired), [Math.max(...seconds) + 180]),
+  ] as const;
+  return { failedOver: composePage(failedOverPage(world), config), scenes };
+};
+
+const isUp = ({ oldRegion }: ServiceWorld, region: string): boolean => region === east || oldRegion !== 'lost';
+
+const [former, present] = [recordOf(west, 1), recordOf(east, 2)];
+const publishedIn = ({ oldRegion }: ServiceWorld, region: string): PublishedEndpoint =>
+  region === west && oldRegion === 'behind' ? former : present;
+
+/** A service is named by its place in the list of its Region. */
+const datastoreOf = ({ services, paths }: ServiceWorld): Datastore => ({
+  ...healthy.datastore,
+  network: Object.fromEntries(
+    Object.entries(sessions.network).map(([region, each]) => [
+      region,
+      { ...each, reachesOthers: paths.includes(region) },
+    ]),
+  ),
+  ecsServices: Object.fromEntries(
+    Object.entries(services).map(([region, all]) => [
+      region,
+      all.map((_, i) => ({ cluster: 'production', service: `${i}` })),
+    ]),
+  ),
+});
+
+/** `Restart` has seen the host change, and has called ECS. */
+const passIn = (world: ServiceWorld, { config, here }: { config: Config; here: string }): Pass => {
+  const services = servicesIn(config, here);
+  const parameter = publishedIn(world, here);
+  const host = { region: parameter.primaryRegion, members: ['primary'], changedAt: at(0), publishedAt: at(0) };
+  const before = aNote({ hosts: { sessions: { address: 'earlier:6379', changedAt: at(-1), publishedAt: at(-1) } } });
+  const hosts = { sessions: { ...host, address: addressOf(parameter) } };
+  let note: RestartNote = withHosts(before, { services, hosts, now: after(0) });
+  for (const { restart } of Object.values(note.services)) Object.assign(restart ?? {}, { state: 'rolling' });
+  const changeNote: Pass['changeNote'] = async (change) => {
+    note = change(note);
+    return note;
+  };
+  return { config, here, services, changeNote };
+};
+
+const portsIn = (world: ServiceWorld, { here, second, pages }: { here: string; second: number; pages: Page[] }) => {
+  const page = async (sent: Page) => void pages.push(sent);
+  const ports = {
+    clock: { now: () => after(second) },
+    pager: { page, resolve: page },
+    ecs: {
+      read: async ({ service }: { service: string }) =>
+        answered(views[world.services[here]?.[Number(service)] as Fate]),
+      readContainers: async (arn: string) =>
+        answered(container(arn === 'without the host' ? { reads: [] } : {}).definition.value.containers),
+    },
+    parameters: {
+      read: async (region: string) =>
+        isUp(world, region) ? answered({ value: canonical(publishedIn(world, region)), version: 1 }) : failed('dark'),
+    },
+  };
+  return ports as never;
+};
+
+const { status: healthy } = seenIn(calm);
+const { status: alone } = seenIn(
+  calm,
+  parts.map((part) => [west, part]),
+);
+
+const statusOf = async (
+  world: ServiceWorld,
+  { datastore, passes, now }: { datastore: Datastore; passes: readonly Pass[]; now: Date },
+): Promise<Status> => {
+  const regions = (isUp(world, west) ? healthy : alone).regions.map((each) =>
+    isUp(world, each.region) ? { ...each, published: answered(publishedIn(world, each.region)) } : each,
+  );
+  const listed = regionsWithServices(datastore).map(async (region) => {
+    const note = await passes.find(({ here }) => here === region)?.changeNote((same) => same);
+    return { region, services: servicesOf(datastore, region), note: note ? answered(note) : failed('dark') };
+  });
+  const services = statesIn({ regions: await Promise.all(listed), published: present, now });
+  const stored = { ...healthy, datastore, regions, services };
+  return { ...stored, availability: storedVerdict(stored) };
+};
+
+const failedOverPage = (world: ServiceWorld): Page => {
+  const assessment = assessmentOf({
+    here: east,
+    roles: { primary: west, here: 'SECONDARY', disagree: [], expected: west },
+    confirmations: [confirmation('ownReach', 'down'), confirmation('primaryApi', isUp(world, west) ? 'up' : 'down')],
+  });
+  const promoted = {
+    outcome: 'lossy',
+    reason: 'promoted',
+    epoch: present.epoch,
+    promotedAt: at(0),
+    closedAt: at(0),
+  } as const;
+  return outcomePage({
+    outcome: { ...promoted, datastore: 'sessions', region: east, degraded: [], objections: [] },
+    state: { run: aRun(), assessment },
+    availability: { state: 'served', detail: 'd' },
+  });
+};

@@ -1,0 +1,213 @@
+import { describe, expect, test } from '@jest/globals';
+import fc from 'fast-check';
+import { isCacheWell, leadOfCache } from '../../../cli/caches/cache-status.ts';
+import { adviceOf } from '../../../cli/caches/cache-todo.ts';
+import { doAllFollow } from '../../../cli/services/service-status.ts';
+import { canAllWrite } from '../../../cli/status/clients.ts';
+import type { Status } from '../../../cli/status/read-status.ts';
+import { leadOfStatus } from '../../../cli/status/status-lines.ts';
+import { cacheDownPage, stepOf } from '../../../functions/backups/watch/outage-pages.ts';
+import { type Advice, statementsIn } from '../../../functions/contract/advice.ts';
+import type { Verdict } from '../../../functions/contract/availability.ts';
+import { serviceName } from '../../../functions/contract/ecs-services.ts';
+import { groupsOf, laggingAmong } from '../../../functions/paging/lead/groups.ts';
+import { type Lead, nothingToDo } from '../../../functions/paging/lead/lead.ts';
+import type { ComposedPage } from '../../../functions/paging/pages/compose.ts';
+import { printed } from '../../support/printed.ts';
+import { config, east, west } from '../../support/sessions.ts';
+import { type CacheWorld, cacheWorlds, playCache } from './agreement-caches.ts';
+import { type Fate, playServices, type ServiceWorld, serviceWorlds } from './agreement-services.ts';
+
+/** Holds rules in the same worlds. Each world is played once, because that takes far longer than any rule. */
+const alwaysIn = <World, Played>(
+  worlds: fc.Arbitrary<World>,
+  { play, numRuns, examples }: { play: (world: World) => Promise<Played>; numRuns: number; examples: World[] },
+) => {
+  const played = new Map<string, Played>();
+  return (rule: (played: Played, world: World) => void): Promise<void> =>
+    fc.assert(
+      fc.asyncProperty(worlds, async (world) => {
+        const key = JSON.stringify(world);
+        played.set(key, played.get(key) ?? (await play(world)));
+        rule(played.get(key) as Played, world);
+      }),
+      {
+        seed: Number(process.env.SEED ?? 42),
+        numRuns,
+        examples: examples.map((each): [World] => [each]),
+        includeErrorInReport: true,
+      },
+    );
+};
+
+const stated = (code: string, texts: readonly Advice[]) =>
+  texts.flatMap(statementsIn).filter((each) => each.code === code);
+
+/** The warning that no listed service can use the cluster has no code. It is in line 1, or among the warnings. */
+const caveatsOf = (said: ComposedPage | Lead) => {
+  const texts = [said.line, ...('facts' in said ? said.facts : said.warnings)];
+  return {
+    needsPath: stated('NeedsPath', texts).length > 0,
+    helpsNoService: texts.some((each) => /no listed ECS service/i.test(printed(each))),
+  };
+};
+
+const expectNoAllClear = (pages: readonly ComposedPage[]): void => {
+  const leads = pages.map(({ line, todo }) => `${line} ${printed(todo)}`);
+  expect(leads.filter((each) => each.includes(nothingToDo) || /Clients (can|could) write/.test(each))).toEqual([]);
+};
+
+describe('a cache under backups', () => {
+  const dead: CacheWorld = {
+    ...{ atHome: 'restore', paths: [], services: [east], usedIn: east, fault: 'dead', outOfReach: 'nothing' },
+    ...{ other: 'deleted', spare: 'deleted', run: 'none', lacks: 'nothing', record: 'right' },
+  };
+  /** So that every seed reaches every step and every problem. */
+  const variants: Partial<CacheWorld>[] = [
+    ...(['dead', 'OOM', 'WRONGPASS', 'deleted', 'creating'] as const).map((fault) => ({ fault })),
+    ...(['available', 'creating', 'create-failed'] as const).map((other) => ({ other })),
+    { run: 'RUNNING' },
+    { outOfReach: 'the other Region' },
+    { outOfReach: 'its Region', lacks: 'a subnet' },
+    { outOfReach: 'its Region', paths: [east] },
+    { atHome: 'no restore', usedIn: west },
+    { atHome: 'spare' },
+    { fault: 'none', outOfReach: 'the link' },
+    { fault: 'none', record: 'stuck' },
+    { fault: 'none', lacks: 'a subnet' },
+  ];
+  const examples = variants.map((each) => ({ ...dead, ...each }));
+  const always = alwaysIn(cacheWorlds, { play: playCache, numRuns: 36, examples });
+
+  const acceptsWrites = ({ fault, outOfReach }: CacheWorld): boolean =>
+    (fault === 'none' || fault === 'WRONGPASS') && outOfReach !== 'its Region';
+
+  test('neither a page nor gdf contradicts the world about who can write, and no page gives the all-clear', () =>
+    always(({ scenes }) => {
+      for (const { world, pages, reading } of scenes) {
+        const { clients: ofGdf } = leadOfCache(reading, '');
+        const ofRecord = (verdict: Verdict) => groupsOf(verdict, reading.cache).find(({ kind }) => kind === 'dns');
+        for (const verdict of [ofGdf, ...pages.map(({ clients }) => clients)]) {
+          expect(verdict.state).not.toBe(acceptsWrites(world) ? 'unserved' : 'served');
+          expect(ofRecord(verdict)?.state).not.toBe(world.record === 'right' ? 'unserved' : 'served');
+        }
+        const isAlarmed = pages.some(({ kind }) => kind === 'began');
+        if (!acceptsWrites(world)) expect([isAlarmed, ofGdf.state]).toEqual([true, 'unserved']);
+        expectNoAllClear(pages);
+      }
+    }));
+
+  test('in an outage, both choose the same step and the same Region, unless gdf knows more', async () => {
+    const agreed = new Set<string>();
+    await always(({ during, alarms }, world) => {
+      // gdf reaches both sides of a cut link.
+      if (world.outOfReach === 'the link') return;
+      const { step, move } = adviceOf(during.reading, '');
+      for (const { page, seen } of alarms) {
+        expect(cacheDownPage(seen).todo).toEqual(page.todo);
+        // gdf lists the backups, and reads the last check of each Region. A page has only that of its own.
+        const isHidden =
+          world.lacks === 'a backup' || (world.lacks === 'a subnet' && seen.refuge?.region !== page.region);
+        expect(step).toBe(stepOf(seen) === 'Restore' && isHidden ? 'CorrectFindings' : stepOf(seen));
+        // The cluster that was deleted is restored in its place, which is no move.
+        expect(move?.to).toBe(step === 'ChooseBackup' ? undefined : page.requests?.[0]?.region);
+        agreed.add(stepOf(seen));
+      }
+    });
+    expect(agreed.size).toBe(11);
+  });
+
+  test('for the same move, both warn of a missing path, and that no service can use the cluster', () =>
+    always(({ scenes }) => {
+      // Behind a cut link, a page takes the other Region's services for lost, and gdf reads them.
+      for (const { world, pages, reading } of scenes.filter((each) => each.world.outOfReach !== 'the link')) {
+        const { to = world.usedIn } = { ...adviceOf(reading, '').move };
+        // The move that gdf offers, or else the cluster in use.
+        const kinds = to === world.usedIn ? ['restored', 'over'] : ['began'];
+        for (const page of pages.filter(({ kind }) => kinds.includes(kind)))
+          expect(caveatsOf(page)).toEqual(caveatsOf(leadOfCache(reading, '')));
+      }
+    }));
+
+  test('gdf exits with 0 only if all clients can write, and is idle only if no problem is open either', () =>
+    always(({ scenes }) => {
+      for (const { world, pages, reading } of scenes) {
+        if (isCacheWell(reading))
+          expect([acceptsWrites(world), world.fault, world.record]).toEqual([true, 'none', 'right']);
+        if (!leadOfCache(reading, '').isIdle) continue;
+        expect([isCacheWell(reading), pages.flatMap(({ opens }) => opens ?? [])]).toEqual([true, []]);
+        expect(world).toMatchObject({ outOfReach: 'nothing', lacks: 'nothing' });
+      }
+    }));
+});
+
+describe('the ECS services of a datastore', () => {
+  const examples = (['could not restart again', 'fails to start', 'reads no host'] as const).map(
+    (fate): ServiceWorld => ({ services: { [east]: ['follows', fate], [west]: [] }, oldRegion: 'follows', paths: [] }),
+  );
+  const always = alwaysIn(serviceWorlds, { play: playServices, numRuns: 36, examples });
+  const leadIn = (status: Status): Lead => leadOfStatus(status, { flags: '', config });
+
+  /** The services that fare in one of these ways, in the Regions that answer and publish the new host. */
+  const faring = ({ services, oldRegion }: ServiceWorld, ...fates: Fate[]): string[] =>
+    (oldRegion === 'follows' ? [east, west] : [east]).flatMap((region) =>
+      (services[region] ?? []).flatMap((fate, i) => (fates.includes(fate) ? `production/${i} in ${region}` : [])),
+    );
+
+  test('a service is stuck on a page if and only if gdf calls it stuck, unless its Region is behind', () =>
+    always(({ scenes }) => {
+      for (const { world, pages, status } of scenes) {
+        // The restart there is towards a replaced host, and only gdf compares that with the highest epoch.
+        const current = pages.filter(({ region }) => region === east || world.oldRegion !== 'behind');
+        const paged = current.flatMap(({ facts, region }) =>
+          stated('ServiceStuck', facts).map(({ value }) => `${value} in ${region}`),
+        );
+        const stuck = (status.services ?? []).filter(({ state }) => state === 'stuck');
+        expect(stuck.map((each) => `${serviceName(each)} in ${each.region}`)).toEqual([...new Set(paged)]);
+        expect([...new Set(paged)]).toEqual(faring(world, 'fails to start', 'reads no host'));
+      }
+    }));
+
+  test('a Region pages once that its services follow, as soon as gdf finds none of them lagging', () =>
+    always(({ scenes }) => {
+      for (const region of [east, west]) {
+        const doFollow = ({ services = [] }: Status): boolean => {
+          const own = services.filter((each) => each.region === region && !each.isSilent);
+          return own.length > 0 && laggingAmong(own).length === 0;
+        };
+        const first = scenes.find(({ status }) => doFollow(status));
+        const paged = scenes.map(
+          ({ pages }) =>
+            stated(
+              'ServicesFollow',
+              pages.flatMap((each) => (each.region === region ? each.facts : [])),
+            ).length,
+        );
+        expect(paged).toEqual(scenes.map((each) => Number(each === first)));
+      }
+    }));
+
+  test('the page of the failover and gdf warn alike that no service can use the cluster, and of the path it lacks', () =>
+    always(({ failedOver, scenes }) => {
+      // Only gdf reads which services have no tasks.
+      for (const { status } of scenes.filter((each) => !each.status.services?.some(({ isIdle }) => isIdle))) {
+        const [paged, shown] = [caveatsOf(failedOver), caveatsOf(leadIn(status))];
+        // While a listed service can use the cluster, only the page warns of the Region that the clients came from.
+        expect(shown).toEqual({ ...paged, needsPath: paged.needsPath && paged.helpsNoService });
+      }
+    }));
+
+  test('gdf exits with 0 only if no service lags, is idle only if no problem is open either, and no page is', () =>
+    always(({ failedOver, scenes }) => {
+      for (const { world, pages, status } of scenes) {
+        const { state, isIdle } = leadIn(status);
+        const isWell = canAllWrite(status) && doAllFollow(status.services);
+        const lagging = faring(world, 'restarts', 'fails to start', 'reads no host');
+        expect([isWell, state === 'served']).toEqual(
+          Array(2).fill(lagging.length === 0 && world.oldRegion !== 'behind'),
+        );
+        if (isIdle) expect([isWell, pages.flatMap(({ opens }) => opens ?? [])]).toEqual([true, []]);
+        expectNoAllClear([failedOver, ...pages]);
+      }
+    }));
+});
