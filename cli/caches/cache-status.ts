@@ -13,7 +13,7 @@ import { doAllFollow, serviceData, serviceLines } from '../services/service-stat
 import { leadLines, statusLead } from '../status/lead.ts';
 import type { Summary } from '../status/verdict.ts';
 import { indented, type Line, type Piece, table } from '../text.ts';
-import { clientsOfCache, isCacheServed, judgeCache, lossOf, verdictOfCache } from './cache-clients.ts';
+import { clientsOfCache, isCacheServed, judgeCache, lossOf, outageOf, verdictOfCache } from './cache-clients.ts';
 import { seenClusters } from './cache-clusters.ts';
 import { adviceOf } from './cache-todo.ts';
 import { type CacheReading, type CacheRegion, isEdited, regionInUse } from './read-cache.ts';
@@ -56,7 +56,8 @@ const abroadLines = (reading: CacheReading, flags: string): readonly Line[] => {
     : atHome.some(isFree) && cache.restore[home]
       ? [`  If yours cannot, see how to go home: ${command('--fresh')}`]
       : [];
-  return namesPath(cache, { from: home, to: regionInUse(regions) ?? home }) ? [] : waysHome;
+  // In an outage, the warning is about the move that the next step offers.
+  return outageOf(reading) || namesPath(cache, { from: home, to: regionInUse(regions) ?? home }) ? [] : waysHome;
 };
 
 /** For the last line of `gdf status`. The clients of a datastore's copy count with that datastore. Pure. */

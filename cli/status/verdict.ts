@@ -1,10 +1,8 @@
-import { print } from '../../functions/contract/advice.ts';
-import { unnamedDeployment } from '../../functions/contract/deployment.ts';
-import type { Lead } from '../../functions/paging/lead/lead.ts';
+import { type Lead, nothingToDo } from '../../functions/paging/lead/lead.ts';
 import type { Line } from '../text.ts';
 
 /** What the status of a datastore or cache begins with. */
-export interface Summary extends Pick<Lead, 'state' | 'todo' | 'isIdle'> {
+export interface Summary extends Pick<Lead, 'state' | 'isIdle'> {
   readonly name: string;
 }
 
@@ -19,7 +17,7 @@ export const statusVerdict = (all: readonly Summary[]): Line => {
     unserved && `Some or all clients of ${unserved} cannot write.`,
     unknown && `Whether the clients of ${unknown} can write is not known.`,
     !unserved && !unknown && 'The last checks found no outage.',
-    todo ? `See the advice for ${todo} above.` : print(unnamedDeployment, all[0]?.todo ?? ''),
+    todo ? `See the advice for ${todo} above.` : nothingToDo,
   ];
   return { text: sentences.filter(Boolean).join(' '), style: unserved ? 'bad' : unknown || todo ? 'warn' : 'good' };
 };

@@ -117,10 +117,8 @@ const clientsAfter = (end: OutageEnd, { isServed, away }: { isServed: boolean; a
   if (end === 'NotPublished')
     return { state: 'unknown', detail: 'the promotion has not ended, and writes to the old primary may be lost' };
   if (!isServed) return { state: 'unknown', detail: 'no test write passed at the end' };
-  const detail = 'a test write passed at the end';
-  return promotions.includes(end)
-    ? { state: 'unchecked', groups: [{ kind: 'parameter', name: away, state: 'served', why: detail }] }
-    : { state: 'served', detail };
+  const through = promotions.includes(end) ? ` through the parameter of ${away}` : '';
+  return { state: 'served', detail: `a test write${through} passed at the end` };
 };
 
 /** What people must know if a game day failed, or was stopped, while it paused writes. */

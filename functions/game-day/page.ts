@@ -115,7 +115,6 @@ const servedAfter = (move: Move | undefined, detail: string): Verdict => ({
   state: 'served',
   detail,
   groups: [{ kind: 'services', state: 'served' }, ...(move?.degraded ? [unsureRecord] : [])],
-  ...(move?.degraded && { isDnsUnknown: true }),
 });
 
 const unsureRecord: Group = {

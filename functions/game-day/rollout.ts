@@ -2,9 +2,10 @@ import { serviceName } from '../contract/ecs-services.ts';
 import type { Rollout } from '../contract/game-day.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
+import { hasHost } from '../paging/lead/groups.ts';
 import { isBlocking } from '../problems/problem.ts';
 import { stallMs } from '../restart/rollout.ts';
-import { hasHost, lineOf, type RegionServices, statesIn } from '../restart/service-state.ts';
+import { lineOf, type RegionServices, statesIn } from '../restart/service-state.ts';
 import { valueIfAnswered } from '../shared/call-result.ts';
 import { minuteMs } from '../shared/time.ts';
 

@@ -4,6 +4,7 @@ import type { Obstacle } from '../contract/journal.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import type { Restart, RestartNote, ServiceNote } from '../contract/restarts.ts';
+import { hasHost } from '../paging/lead/groups.ts';
 import type { CallResult } from '../ports.ts';
 import { ageOf, durationOf, minuteMs } from '../shared/time.ts';
 import { addressOf, hostIn } from './changes.ts';
@@ -50,9 +51,6 @@ export const statesIn = ({ regions, published, now }: Question): readonly Placed
       return { ...service, region, ...state, ...(isIdle && { isIdle }), ...(findings.length > 0 && { findings }) };
     }),
   );
-
-/** Whether nothing is left to do for a service. */
-export const hasHost = ({ state }: ServiceState): boolean => state === 'follows' || state === 'unchanged';
 
 /** Whether the pass of each minute has stopped. */
 export const isOverdue = ({ checkedAt }: RestartNote, now: Date): boolean =>

@@ -90,6 +90,7 @@ export const restorePage = (report: RestoreReport, { execution, error, published
     refusal: published?.refusal,
   };
   const rollback = report.isInPlace && configured && rollbackAdvice(report, configured);
+  const requests = requestsAfter(result);
   const isTest = asked?.test === true && outcome !== 'planned';
   return {
     kind: isTest && outcome === 'held' ? 'held' : kinds[outcome],
@@ -100,9 +101,9 @@ export const restorePage = (report: RestoreReport, { execution, error, published
     ...(isTest && { headline: `restore test ${outcome}` }),
     ...(isKeptReady(result) && !isTest && { headline: 'the cluster is ready' }),
     ...(isTest ? ofTest(result) : { ...verdictOf(result), todo: todoOf(result), facts: factsOf(result) }),
-    move: moveOf(result),
-    refusal: result.refusal ?? report.inUse?.refusal ?? refusalQuotedIn(report.reason),
-    requests: requestsAfter(result),
+    move: moveOf(result, rollback ? rollback.requests : requests),
+    refusal: isTest || hasMoved(result) ? undefined : refusalOf(result),
+    requests,
     ...(isDown && { wakes: true }),
     ...(degraded.length > 0 && { opens: 'DIFFERENCE/RecordNotChanged' as const }),
     commands: commandsAfter(result, config),
@@ -118,12 +119,17 @@ export const restorePage = (report: RestoreReport, { execution, error, published
 const hasMoved = ({ outcome }: Result): boolean => outcome === 'restored' || outcome === 'published';
 
 /** A test and the copy of a datastore move no clients. */
-const moveOf = (result: Result): Move | undefined => {
-  const { region: to, asked, inUse, follows } = result;
+const moveOf = (result: Result, requests: Page['requests']): Move | undefined => {
+  const { region: to, outcome, error, asked, inUse, follows } = result;
   if (follows || asked?.test) return undefined;
-  const origin = inUse?.condition === 'unseen' ? 'silent' : undefined;
-  return { stage: hasMoved(result) ? 'done' : 'offered', from: inUse?.region, to, origin };
+  const move = { from: inUse?.region, to, origin: inUse?.condition === 'unseen' ? 'silent' : undefined } as const;
+  if (hasMoved(result)) return { ...move, stage: 'done' };
+  if (error?.Error === 'VerificationFailed') return { ...move, stage: 'past' };
+  return outcome === 'planned' || requests?.length ? { ...move, stage: 'offered' } : undefined;
 };
+
+const refusalOf = ({ refusal, inUse, reason }: Result): string | undefined =>
+  refusal ?? inUse?.refusal ?? refusalQuotedIn(reason);
 
 /** What is left after a move, and can wait. */
 const leftovers = (result: Result): Partial<Page> => {
@@ -218,7 +224,7 @@ const afterMove = ({ region, replicationGroupId: id, degraded, configured }: Res
   if (degraded.length === 0) return clients;
   const name = configured && configured.dns !== 'none' ? configured.dns.record : 'the DNS record';
   const why = 'the record could not be changed';
-  return { ...clients, isDnsUnknown: true, groups: [{ kind: 'dns', name, state: 'unserved', why }] };
+  return { ...clients, groups: [{ kind: 'dns', name, state: 'unserved', why }] };
 };
 
 const withoutMove = ({ outcome, region, servedBy, error, dns, inUse }: Result): Verdict => {

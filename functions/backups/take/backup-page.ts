@@ -18,7 +18,7 @@ export const backupPage = (report: BackupReport, execution: string, written?: Wr
     // A backup that fails on every schedule is one problem.
     occasion: outcome,
     ...(isDoubtful && written?.isQuiet && { wakes: false }),
-    clients: { state: 'unaffected' },
+    clients: { state: isDoubtful ? 'unchecked' : 'unaffected' },
     todo: isDoubtful
       ? 'Check whether the cache has lost its data.'
       : backup === undefined

@@ -130,7 +130,6 @@ export const recordFollowsPage = ({ name, here, record, from, endpoint }: Follow
   clients: {
     state: 'served',
     detail: `a test write to ${here} passed`,
-    isDnsUnknown: true,
     groups: [{ kind: 'dns', name: record, state: 'following' }],
   },
   move: { stage: 'past', to: here },
@@ -188,28 +187,24 @@ export const cacheUnconfirmedPage = ({
   const isWrong = doubted.verdict === 'refuted';
   const isForPeople = doubted.verdict !== 'unknown';
   const clusters = isWrong && believed !== undefined ? [believed] : clustersOf(cache);
-  const groups: readonly Group[] = [
-    {
-      kind: 'parameter',
-      name: doubted.region,
-      mayBeHighest: true,
-      ...(isWrong
-        ? { state: 'unserved', why: 'the parameter is wrong' }
-        : { state: 'unknown', why: 'the parameter is not confirmed' }),
-    },
-    ...(availability?.state === 'served'
-      ? [{ kind: 'parameter', name: here, state: 'served', why: 'a test write passed' } as const]
-      : []),
-  ];
+  const group: Group = {
+    kind: 'parameter',
+    name: doubted.region,
+    mayBeHighest: true,
+    state: isWrong ? 'unserved' : 'unknown',
+    why: `the parameter is ${isWrong ? 'wrong' : 'not confirmed'}`,
+  };
+  const isServedHere = availability?.state === 'served' && doubted.region !== here;
   return {
     ...unconfirmedIn(name, here),
-    clients: { state: 'unchecked', groups },
+    clients: { state: 'unchecked', groups: [group] },
     move: isForPeople && clusters.some(({ region }) => region !== cache.home) ? fromHome(cache) : undefined,
     todo: isForPeople
       ? 'Move all clients to the cluster that has the current data.'
       : `Find out why ${doubted.parameter.primaryRegion} does not confirm it.`,
     facts: [
       `Not confirmed: ${doubtOf(doubted)}.`,
+      ...(isServedHere ? [`A test write through the parameter of ${here} passed.`] : []),
       isForPeople
         ? `CloudTrail (PutParameter) shows who wrote ${names.endpointParameter(name)} in ${doubted.region}. Or the Regions have different configurations.`
         : `When it is confirmed, ${here} copies it.`,

@@ -28,7 +28,10 @@ export const stateOf = (verdict: Verdict, groups: readonly Group[]): Availabilit
 
 /** The services that keep an outage from being over. Those of a silent Region do not, and nor does its parameter. */
 export const laggingAmong = <Service extends SeenService>(services: readonly Service[]): readonly Service[] =>
-  services.filter(({ state, isSilent }) => state !== 'follows' && state !== 'unchanged' && !isSilent);
+  services.filter((each) => !hasHost(each) && !each.isSilent);
+
+/** Whether nothing is left to do for a service. */
+export const hasHost = ({ state }: Pick<SeenService, 'state'>): boolean => state === 'follows' || state === 'unchanged';
 
 const isSame = (a: Group, b: Group): boolean => a.kind === b.kind && a.name === b.name;
 

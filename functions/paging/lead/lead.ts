@@ -3,6 +3,7 @@ import { nextStep } from '../../advice/next-step.ts';
 import { todoFor, wordsOf } from '../../advice/words.ts';
 import { type Advice, advice, joined, statementsIn } from '../../contract/advice.ts';
 import { type Availability, isObserved, type Verdict } from '../../contract/availability.ts';
+import { hasServices } from '../../contract/ecs-services.ts';
 import type { Page } from '../../contract/page.ts';
 import { gdfCommand } from '../pages/gdf-command.ts';
 import { moveNotes, restartClients, resume } from './after-move.ts';
@@ -54,7 +55,7 @@ export const leadOf = (known: Known, cache: Cache | undefined): Lead => {
   const question = move && { ...move, services: clients.services, alternatives: requests.map(({ region }) => region) };
   const [unused, path] = cache && question ? [serviceWarning(cache, question), pathWarning(cache, question)] : [];
   const isInLine = clients.state === 'served' && move?.stage !== 'offered';
-  const tasks = tasksOf(known, { clients, cache, isCutOff: (unused ?? path) !== undefined });
+  const tasks = tasksOf(known, { clients, cache, check: checkOf(known, { cache, unused, path }) });
   const [todo, ...moreTodos] = tasks.urgent.length > 0 ? tasks.urgent : tasks.later;
   // gdf observes no clients of a cache that is only the copy of a datastore.
   const isIdle = todo === undefined && known.hasReadAll === true && (state === 'served' || !isObserved(clients));
@@ -86,11 +87,10 @@ const pausedByGameDay: Verdict = { state: 'unserved', detail: 'a game day still 
 interface Found {
   readonly clients: Verdict;
   readonly cache: Cache | undefined;
-  /** Some applications may be unable to reach the cluster. */
-  readonly isCutOff: boolean;
+  readonly check: Advice | undefined;
 }
 
-const tasksOf = (known: Known, { clients, cache, isCutOff }: Found): Record<'urgent' | 'later', readonly Advice[]> => {
+const tasksOf = (known: Known, { clients, cache, check }: Found): Record<'urgent' | 'later', readonly Advice[]> => {
   const { datastore: name = '', todos = [], open = [], move } = known;
   const isDone = move?.stage === 'done';
   const ofVerdict =
@@ -102,12 +102,23 @@ const tasksOf = (known: Known, { clients, cache, isCutOff }: Found): Record<'urg
       `Still open: ${open.join(', ')}. Do what ${open.length > 1 ? 'their pages say' : 'its page says'}.`,
     isDone && move.isPaused && resume(name),
   ].flatMap((each) => each || []);
-  // No check sees an application that cannot reach its cache.
-  const check = 'Check that your application can write.';
-  const mustCheck = isCutOff && (isDone || (all.length === 0 && !known.hasReadAll));
+  const mustCheck = check !== undefined && (isDone || (all.length === 0 && !known.hasReadAll));
   const urgent = mustCheck ? [joined([check, ...all.slice(0, 1)], ' '), ...all.slice(1)] : all;
   const isAdvised = todos.flatMap(statementsIn).some(({ code }) => code === 'RestartClients');
   return { urgent, later: isDone && !isAdvised ? [restartClients(cache)] : [] };
+};
+
+/** What people must check themselves, because no test write shows it. */
+const checkOf = (
+  { datastore: name = '', kind, outage, move }: Known,
+  { cache, unused, path }: Pick<Found, 'cache'> & Record<'unused' | 'path', Advice | undefined>,
+): Advice | undefined => {
+  const check = 'Check that your application can write.';
+  if (move && unused) return `${check} If it cannot, run it in ${move.to}.`;
+  if (path) return check;
+  return kind === 'over' && outage !== undefined && move?.stage !== 'done' && cache && hasServices(cache)
+    ? advice`${check} To see the listed ECS services, run: ${gdfCommand('status', name)}`
+    : undefined;
 };
 
 export const nothingToDo = 'Nothing to do.';

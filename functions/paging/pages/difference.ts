@@ -15,6 +15,7 @@ import {
   wakes,
 } from '../../problems/problem.ts';
 import { dnsTodo } from '../../publication/dns-lines.ts';
+import { refusalQuotedIn } from '../../shared/redis-errors.ts';
 import { rebuilding } from '../../shared/runbook-link.ts';
 import { ended } from '../../shared/sentence.ts';
 import { timeOf } from '../../shared/time.ts';
@@ -47,6 +48,8 @@ export const differencePage = ({ availability, ...place }: Place, problem: Probl
     headline: error ?? reason,
     clients: availability,
     summary: problemLine,
+    // A primary that is not published yet is not the cache that `availability` describes.
+    refusal: reason === 'TakesNoWrites' ? refusalQuotedIn(detail) : undefined,
     todo: ((isSecond || reason === 'RecordNotChanged') && forDns) || todo,
     facts: [
       detailAsAdvice({ reason, detail: ended(`${error ?? reason}: ${detail}`) }),
@@ -191,8 +194,9 @@ type Sender = Pick<Page, 'datastore' | 'region' | 'clients' | 'move' | 'about'>;
 export const problemsOverPage =
   (sender: Sender, keyOf = (name: string): Trouble => `DIFFERENCE/${name}`) =>
   (names: readonly string[], remaining: readonly string[]): Page => {
-    const { clients } = sender;
-    const errors = names.filter((name) => reasonOf(name) === 'ReconcileFailed');
+    const { clients, about } = sender;
+    // Among other problems than differences, an unknown name is that of a newer release.
+    const errors = names.filter((name) => about[0] === 'Differences' && reasonOf(name) === 'ReconcileFailed');
     const forDns = clients.state === 'served' && remaining.length === 0 ? dnsTodo(clients.dns) : undefined;
     const [todo, ...later] = [forDns, ...names.map(taskAfter)].filter((each) => each !== undefined);
     return {

@@ -58,7 +58,7 @@ export const helpPage = (facts: HelpPageInput): Page => {
     clients: availability,
     refusal: refusalQuotedIn(describeCaught(error)),
     todo: isOver ? undefined : whatToDo(facts, isPlanned),
-    move: hasMoved(error) || isVerified(facts.intent) ? { stage: 'past', to: region } : undefined,
+    move: moveOf(facts),
     facts: [
       ended(
         `The ${isPlanned ? 'switchover' : isAdoption(facts.intent) ? 'run' : 'failover'} failed. ${wasDenied(facts) ? `${error.Error}: IAM denied the call` : sentenceOf(describeCaught(error))}`,
@@ -91,6 +91,12 @@ export const helpPage = (facts: HelpPageInput): Page => {
     execution,
     about: [remedy === undefined ? anotherError : error.Error],
   };
+};
+
+/** After a promotion that has worked, clients move once this Region is published. */
+const moveOf = ({ region: to, error, intent }: HelpPageInput): Page['move'] => {
+  if (!hasMoved(error) && !isVerified(intent)) return undefined;
+  return { stage: typeof intent === 'object' && intent.publishedAt ? 'done' : 'offered', to };
 };
 
 /** `isNeeded`: this Region may still have to take over. */

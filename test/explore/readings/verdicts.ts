@@ -5,9 +5,12 @@ import { type Content, reading } from './reading.ts';
 
 /** Who can write, by the first line of a page or of gdf. */
 
-/** What a verdict says of the cache now. */
-const observed = (verdict: Verdict): Availability =>
-  isObserved(verdict) ? verdict : { state: 'unknown', detail: 'it was not observed' };
+/** What a verdict says of the cache now, and whether it excepts clients of DNS. */
+const observed = (verdict: Verdict): Availability => {
+  if (!isObserved(verdict)) return { state: 'unknown', detail: 'it was not observed' };
+  const exceptsDns = verdict.groups?.some(({ kind, state }) => kind === 'dns' && state !== 'served');
+  return exceptsDns && !verdict.isDoubtful ? { ...verdict, isDnsUnknown: true } : verdict;
+};
 
 const ofVerdict = <Value>(name: string, read: (clients: Availability) => Value) =>
   ofPage(name, ({ clients }) => read(observed(clients)));

@@ -351,13 +351,13 @@ test.each<[string, Page, cache?: typeof catalog]>([
     'OK.*DNS record follows|a.name follow after|point them to a.name again|now points to new.host',
     recordFollowsPage({ ...seen, record: 'a.name', endpoint: 'new.host' }),
   ],
-  ['Unconfirmed|is wrong. .*of us-west-2 reach|Move all|catalog-use1', cacheUnconfirmedPage(doubted)],
+  ['Unconfirmed|is wrong|Move all|parameter of us-west-2 passed.*catalog-use1', cacheUnconfirmedPage(doubted)],
   [
     'Unconfirmed|may not reach .*is not confirmed.$|Find out why|',
     cacheUnconfirmedPage({ ...doubted, here: home, doubted: { ...aDoubt, verdict: 'unknown' } }),
   ],
   [
-    'BACKUP.*doubtful|not affect|lost its data|"accept"',
+    'BACKUP.*doubtful|not checked|lost its data|"accept"',
     backupPage({ ...backup, outcome: 'doubtful', backup: 'b' }, 'arn'),
   ],
   ['BACKUP.*failed||start the backup again|No backup', backupPage({ ...backup, outcome: 'failed' }, 'arn')],

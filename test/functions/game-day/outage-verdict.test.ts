@@ -88,7 +88,7 @@ test.each<[HeldOutage, boolean, RegExp, boolean]>([
   [
     promoted({ fence: { broken: 'a write passed' } }),
     true,
-    /parameter of us-west-2 reach the primary.*moves nothing home.*may be lost.*gdf acknowledge/s,
+    /through the parameter of us-west-2 passed.*moves nothing home.*may be lost.*gdf acknowledge/s,
     true,
   ],
 ])('an outage that leads to no soak fails, and wakes people unless all is well: %#', (held, isServed, text, wakes) => {

@@ -6,7 +6,7 @@ import { overPage } from '../../../functions/paging/pages/outage.ts';
 import * as restarts from '../../../functions/restart/pages.ts';
 import { assessmentOf, confirmation } from '../../support/evidence.ts';
 import { aRun } from '../../support/run.ts';
-import { ago, east, instant, now, sessions, west } from '../../support/sessions.ts';
+import { ago, east, endpointOf, instant, now, sessions, west } from '../../support/sessions.ts';
 import { aNote, aRestart, web } from '../restart/fixtures.ts';
 import {
   cache,
@@ -52,9 +52,10 @@ const gameDay = { pause, now };
 const over = noted('over', overPage({ ...inOutage, availability: served, until: instant(now) }));
 
 const listed = { ...web, caches: ['sessions'] } as const;
+const host = { address: `${endpointOf(west)}:6379`, region: west, publishedAt: instant(now), changedAt: instant(now) };
 const subjectOf = (service: ServiceNote, noPathTo?: string): restarts.Subject => ({
   ...{ cache: 'sessions', region: east, services: [listed], noPathTo },
-  note: aNote({ services: { 'production/web': service } }),
+  note: aNote({ hosts: { sessions: host }, services: { 'production/web': service } }),
 });
 const followed = { restart: aRestart({ state: 'follows' }) };
 const stuck = subjectOf(

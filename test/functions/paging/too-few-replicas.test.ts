@@ -1,6 +1,8 @@
 import { expect, test } from '@jest/globals';
+import { differencePage } from '../../../functions/paging/pages/difference.ts';
 import type { Page } from '../../../functions/paging/pages/page.ts';
 import { messageOf } from '../../support/printed.ts';
+import { restore } from './a-page-of-each-kind.ts';
 
 const page: Page = {
   ...{ kind: 'held', datastore: 'sessions', region: 'us-west-2', about: ['Holds'] },
@@ -25,4 +27,24 @@ test.each<[Partial<Page>, RegExp, boolean]>([
   const { body } = messageOf({ ...page, ...parts });
   expect(body.split('\n')[1]).toMatch(todo);
   expect(body.includes('modify-cache-parameter-group --region us-west-2')).toBe(hasCommand);
+});
+
+const refused = 'shard 0 answers NOREPLICAS to a write';
+const hasRemedy = (each: Page): boolean => messageOf(each).body.includes('modify-cache-parameter-group');
+
+test('a primary that is not published yet gets the remedy, although the verdict is about another cache', () => {
+  const place = {
+    datastore: 'sessions',
+    region: 'us-west-2',
+    availability: { state: 'unknown', detail: 'why' },
+  } as const;
+  expect(hasRemedy(differencePage(place, { reason: 'TakesNoWrites', detail: refused }))).toBe(true);
+});
+
+test('the refusal of a cluster that clients have left gets no remedy', () => {
+  const inUse = { region: 'us-east-1', condition: 'refusing', refusal: 'NOREPLICAS', detail: refused } as const;
+  expect((['planned', 'published'] as const).map((outcome) => hasRemedy(restore(outcome, { inUse })))).toEqual([
+    true,
+    false,
+  ]);
 });
