@@ -5,7 +5,7 @@ import type { Page, Trouble } from '../contract/page.ts';
 import type { ListedService } from '../contract/protected-caches.ts';
 import type { Region } from '../contract/region.ts';
 import type { Restart, RestartNote } from '../contract/restarts.ts';
-import { problemsOverPage } from '../paging/pages/difference.ts';
+import { problemsOverPage } from '../paging/pages/problems-over.ts';
 import { transientMs } from '../problems/catalogue.ts';
 import { isProblemName, nameOf, type Problem, rowOf, sectionOf, wakes, withoutRegion } from '../problems/problem.ts';
 import { ended } from '../shared/sentence.ts';

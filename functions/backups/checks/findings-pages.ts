@@ -1,7 +1,7 @@
 import { names } from '../../contract/names.ts';
 import type { Region } from '../../contract/region.ts';
-import { problemsOverPage } from '../../paging/pages/difference.ts';
 import type { Page } from '../../paging/pages/page.ts';
+import { problemsOverPage } from '../../paging/pages/problems-over.ts';
 import { rowOf, wakes } from '../../problems/problem.ts';
 import { ended } from '../../shared/sentence.ts';
 import { storedAdvice } from '../../shared/stored-advice.ts';

@@ -1,19 +1,10 @@
-import { type Advice, advice, aws, stating } from '../../contract/advice.ts';
+import { advice, aws, stating } from '../../contract/advice.ts';
 import type { Epoch } from '../../contract/epoch.ts';
 import type { Intent } from '../../contract/journal.ts';
-import type { Cooldown, Trouble } from '../../contract/page.ts';
+import type { Cooldown } from '../../contract/page.ts';
 import { isLate } from '../../failover/outcome.ts';
 import type { Availability } from '../../health/availability.ts';
-import {
-  detailAsAdvice,
-  isDaily,
-  nameOf,
-  type Problem,
-  reasonOf,
-  rowOf,
-  sectionOf,
-  wakes,
-} from '../../problems/problem.ts';
+import { detailAsAdvice, isDaily, nameOf, type Problem, rowOf, sectionOf, wakes } from '../../problems/problem.ts';
 import { dnsTodo } from '../../publication/dns-lines.ts';
 import { refusalQuotedIn } from '../../shared/redis-errors.ts';
 import { rebuilding } from '../../shared/runbook-link.ts';
@@ -180,34 +171,3 @@ export const runFailedPage = ({ failure, availability, ...facts }: Place & { rea
   ],
   about: ['Failures'],
 });
-
-/** The key is right again, but its clients still remember a false epoch. */
-const taskAfter = (reason: string): Advice | undefined =>
-  reason === 'PrimaryNotAnnounced (false epoch)'
-    ? 'If you have not done so, restart the clients of the key, and each proxy without its epoch file.'
-    : (rowOf({ reason }).afterLoss ?? rowOf({ reason }).afterEnd);
-
-/** Where problems were found, and what their sender knows of clients. */
-type Sender = Pick<Page, 'datastore' | 'region' | 'clients' | 'move' | 'about'>;
-
-/** Problems that were paged are over: those of `Reconcile`, `WatchCaches`, `MeasureBackups` or `Restart`. */
-export const problemsOverPage =
-  (sender: Sender, keyOf = (name: string): Trouble => `DIFFERENCE/${name}`) =>
-  (names: readonly string[], remaining: readonly string[]): Page => {
-    const { clients, about } = sender;
-    // Among other problems than differences, an unknown name is that of a newer release.
-    const errors = names.filter((name) => about[0] === 'Differences' && reasonOf(name) === 'ReconcileFailed');
-    const forDns = clients.state === 'served' && remaining.length === 0 ? dnsTodo(clients.dns) : undefined;
-    const [todo, ...later] = [forDns, ...names.map(taskAfter)].filter((each) => each !== undefined);
-    return {
-      kind: 'over',
-      ...sender,
-      headline: `${names.join(', ')} is over`,
-      summary: `Resolved: ${names.join(', ')}.`,
-      todo,
-      open: remaining,
-      facts: [...later, ...errors.map((error) => `Reconcile had failed with ${error}. It works again.`)],
-      // After an error of its own, `Reconcile` may have paged `HELP` too.
-      ends: [...names.map(keyOf), ...(errors.length > 0 ? (['HELP'] as const) : [])],
-    };
-  };

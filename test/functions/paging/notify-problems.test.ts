@@ -1,8 +1,9 @@
 import { expect, test } from '@jest/globals';
 import type { Standing } from '../../../functions/contract/journal.ts';
 import { notifyProblems } from '../../../functions/paging/io/notify-problems.ts';
-import { differencePage, problemsOverPage } from '../../../functions/paging/pages/difference.ts';
+import { differencePage } from '../../../functions/paging/pages/difference.ts';
 import type { Page } from '../../../functions/paging/pages/page.ts';
+import { problemsOverPage } from '../../../functions/paging/pages/problems-over.ts';
 import { obstaclesIn, openProblems, review, withPaged } from '../../../functions/problems/memory.ts';
 import { describeFinding, type Problem } from '../../../functions/problems/problem.ts';
 import { messageOf } from '../../support/printed.ts';

@@ -10,16 +10,12 @@ import type { Availability } from '../../../functions/health/availability.ts';
 import { situationIn } from '../../../functions/health/situation.ts';
 import { clientsLine } from '../../../functions/paging/lead/lead.ts';
 import { questionPage } from '../../../functions/paging/pages/approval.ts';
-import {
-  differencePage,
-  finishedPage,
-  problemsOverPage,
-  runFailedPage,
-} from '../../../functions/paging/pages/difference.ts';
+import { differencePage, finishedPage, runFailedPage } from '../../../functions/paging/pages/difference.ts';
 import { commandOf } from '../../../functions/paging/pages/gdf-command.ts';
 import { overrideRequest } from '../../../functions/paging/pages/lines.ts';
 import { emptiedPage, overPage, reminderPage } from '../../../functions/paging/pages/outage.ts';
 import type { Page } from '../../../functions/paging/pages/page.ts';
+import { problemsOverPage } from '../../../functions/paging/pages/problems-over.ts';
 import { helpPage } from '../../../functions/paging/pages/run-failed.ts';
 import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
 import { testPage } from '../../../functions/paging/pages/test-page.ts';
