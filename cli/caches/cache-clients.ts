@@ -28,7 +28,7 @@ export const verdictOfCache = (reading: CacheReading): Pick<Known, 'clients' | '
     return { clients: { state: 'unknown', detail } };
   }
   const outage = outageOf({ regions, now });
-  return { clients: outage ? inOutage(outage, inUse) : withoutOutage(reading, { inUse, own }) };
+  return { clients: outage ? inOutage(outage, own) : withoutOutage(reading, { inUse, own }) };
 };
 
 /** The same in words: the member `clients` of the JSON. Pure. */
@@ -38,7 +38,10 @@ export const clientsOfCache = (reading: CacheReading): Pick<Availability, 'state
   return { state, detail: line };
 };
 
-const inOutage = ({ cause, since, downSince = since }: Outage, { region }: Cluster): Verdict => {
+const inOutage = ({ cause, since, downSince = since }: Outage, { region, notes }: CacheRegion): Verdict => {
+  // Only the other Region has noted this outage, and it makes no test write.
+  if (notes.outcome !== 'answered')
+    return { state: 'unserved', detail: `${region} has not answered since ${dateOf(downSince)}` };
   const refusal = cause?.refusal;
   const why = refusal === undefined ? '' : `, and the cache answers ${describeRefusal({ refusal })}`;
   return { state: 'unserved', detail: `writes to ${region} have failed since ${dateOf(downSince)}${why}` };

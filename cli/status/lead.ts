@@ -4,7 +4,7 @@ import type { Move } from '../../functions/contract/page.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { type Cache, laggingAmong } from '../../functions/paging/lead/groups.ts';
 import { type Known, type Lead, leadOf } from '../../functions/paging/lead/lead.ts';
-import { regionsWhere, serviceWarning } from '../../functions/paging/lead/reach.ts';
+import { regionsWhere, regionsWithoutPath, serviceWarning } from '../../functions/paging/lead/reach.ts';
 import { isBlocking } from '../../functions/problems/problem.ts';
 import type { PlacedState } from '../../functions/restart/service-state.ts';
 import { whereToRead } from '../audience.ts';
@@ -40,10 +40,18 @@ export const statusLead = ({ todos: own, ...found }: Found, subject: Subject, hi
   const { move = present } = found;
   const isServed = found.clients.state === 'served';
   const isUnused = isServed && move && serviceWarning(cache, { ...move, services });
+  const apart = isServed && move && !isUnused ? regionsWithoutPath(cache, { ...move, services }) : [];
+  const checks = apart.map(
+    (region) => `If the ECS services in ${region} are meant to serve, check that they can write.`,
+  );
   const ofServices = [isUnused && howToServe(subject, hints), howToFollow(subject, hints)];
   // A service gets no new host before its Region does.
   const comeFirst = isServed && !laggingAmong(services).some(({ state }) => state === 'behind');
-  const todos = [...(comeFirst ? [...ofServices, ...own] : [...own, ...ofServices]), howToPrepare(services, hints)];
+  const todos = [
+    ...(comeFirst ? [...ofServices, ...own] : [...own, ...ofServices]),
+    howToPrepare(services, hints),
+    ...checks,
+  ];
   const known = { ...found, datastore: name, move, clients: { ...found.clients, services }, hasReadAll: true };
   return leadOf({ ...known, todos: todos.flatMap((each) => each || []) }, cache);
 };

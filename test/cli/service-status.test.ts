@@ -42,3 +42,26 @@ test.each<[string, Partial<PlacedState>, { canSwitchOver?: true }, RegExp]>([
   expect(first).toMatch(todo);
   expect([first, ...moreTodos]).not.toContain(nothingToDo);
 });
+
+test('a service that follows and has no path keeps a status from the all-clear, but not from exit status 0', () => {
+  const groups = Object.keys(network).map((name) => ({ kind: 'parameter', name, state: 'served' }) as const);
+  const cache = { ...sessions, dns: 'none' as const, network, ecsServices: { [east]: [web], [west]: [web] } };
+  const leadWith = (isIdle?: true) =>
+    statusLead(
+      { clients: { state: 'served', detail: 'a test write passed', groups }, todos: [] },
+      {
+        ...{ name: 'sessions', cache, inUse: west },
+        services: [
+          { ...web, region: west, state: 'follows', detail: '' },
+          { ...web, region: east, state: 'follows', detail: '', isIdle },
+        ],
+      },
+      { flags: '', config },
+    );
+  expect(leadWith()).toMatchObject({
+    state: 'served',
+    isIdle: false,
+    line: 'The cache accepts writes: a test write passed. The ECS services in us-east-1 may have no network path to it.',
+  });
+  expect(leadWith(true)).toMatchObject({ line: 'Clients can write: a test write passed.', todo: nothingToDo });
+});

@@ -12,8 +12,8 @@ interface Claim {
   readonly summary: string | undefined;
   readonly move: Move | undefined;
   readonly outage: string | undefined;
-  /** The warning that no listed service uses the cluster. */
-  readonly unused: string | undefined;
+  /** The warning that listed services may be unable to use the cluster. */
+  readonly doubt: string | undefined;
 }
 
 /** A verdict that was observed comes before what has happened. Otherwise that is the news, and comes first. */
@@ -30,7 +30,7 @@ export const firstLine = (claim: Claim): string => {
       case 'earlier':
         return [`${notChecked}. ${verdict.when}, the cache in ${verdict.writer} accepted writes.`, ...exceptions];
       default:
-        return [onCache(verdict, claim), claim.unused, ...exceptions, onServices(claim), summary];
+        return [onCache(verdict, claim), claim.doubt, ...exceptions, onServices(claim), summary];
     }
   };
   return sentences().filter(Boolean).join(' ');
@@ -39,7 +39,7 @@ export const firstLine = (claim: Claim): string => {
 const notChecked = 'Whether clients can write was not checked';
 
 /** A test write shows that the cache accepts writes. "Clients can write" needs every group too. */
-const onCache = (verdict: Observed, { groups, unused }: Claim): string => {
+const onCache = (verdict: Observed, { groups, doubt }: Claim): string => {
   const { state, where, isDoubtful, isLikelyDown } = verdict;
   const detail = verdict.detail.replace(/\.+$/, '');
   if (state === 'unknown')
@@ -48,7 +48,7 @@ const onCache = (verdict: Observed, { groups, unused }: Claim): string => {
     return where === undefined
       ? `Clients cannot write: ${detail}.`
       : `Clients in ${where} cannot write: ${detail}. Clients in other Regions may still write.`;
-  return stateOf(verdict, groups) === 'served' && unused === undefined
+  return stateOf(verdict, groups) === 'served' && doubt === undefined
     ? `Clients ${isDoubtful ? 'could write at the last check' : 'can write'}: ${detail}.`
     : `The cache ${isDoubtful ? 'accepted writes at the last check' : 'accepts writes'}: ${detail}.`;
 };
@@ -75,8 +75,8 @@ const whose = {
 const verbs = { served: 'reach', unserved: 'do not reach', unknown: 'may not reach' };
 
 /** A page never waits for a read of ECS, so after a move or an outage it says that it has not checked. */
-const onServices = ({ verdict, groups, move, outage, unused }: Claim): string | undefined => {
-  if (verdict.state !== 'served' || unused !== undefined) return undefined;
+const onServices = ({ verdict, groups, move, outage, doubt }: Claim): string | undefined => {
+  if (verdict.state !== 'served' || doubt !== undefined) return undefined;
   const silent = regionsWhere(verdict.services, 'isSilent');
   if (silent.length > 0) return `Whether the ECS services in ${silent.join(' and ')} follow is not known.`;
   if (!groups.some(({ kind, state, why }) => kind === 'services' && state === 'unknown' && !why)) return undefined;

@@ -10,7 +10,7 @@ import { moveNotes, restartClients, resume } from './after-move.ts';
 import { firstLine } from './first-line.ts';
 import { gameDayLines, isPausing } from './game-day.ts';
 import { type Cache, groupsOf, stateOf } from './groups.ts';
-import { pathWarning, serviceWarning } from './reach.ts';
+import { pathWarning, serviceWarning, someLackPath } from './reach.ts';
 
 /** What the builder of a page, or a command of gdf, has found. */
 export interface Known
@@ -55,6 +55,7 @@ export const leadOf = (known: Known, cache: Cache | undefined): Lead => {
   const question = move && { ...move, services: clients.services, alternatives: requests.map(({ region }) => region) };
   const [unused, path] = cache && question ? [serviceWarning(cache, question), pathWarning(cache, question)] : [];
   const isInLine = clients.state === 'served' && move?.stage !== 'offered';
+  const doubt = isInLine && cache && question ? (unused ?? someLackPath(cache, question)) : undefined;
   const tasks = tasksOf(known, { clients, cache, check: checkOf(known, { cache, unused, path }) });
   const [todo, ...moreTodos] = tasks.urgent.length > 0 ? tasks.urgent : tasks.later;
   // gdf observes no clients of a cache that is only the copy of a datastore.
@@ -62,7 +63,7 @@ export const leadOf = (known: Known, cache: Cache | undefined): Lead => {
   return {
     state,
     clients,
-    line: firstLine({ verdict: clients, groups, cache, summary, move, outage, unused: isInLine ? unused : undefined }),
+    line: firstLine({ verdict: clients, groups, cache, summary, move, outage, doubt }),
     todo: todo ?? (isIdle ? nothingToDo : noAction(name)),
     isIdle,
     moreTodos,

@@ -45,12 +45,26 @@ export const serviceWarning = (cache: Listing, question: Question): string | und
     : `No listed ECS service is known to use the cache in ${to}: ${reasons.join(', and ')}.`;
 };
 
+/** The Regions whose services have tasks, and no named path to the cluster. */
+export const regionsWithoutPath = (cache: Listing, question: Question): readonly Region[] =>
+  regionsWithServices(cache).filter(
+    (from) => whyAbsent(from, question) === undefined && !namesPath(cache, { from, to: question.to }),
+  );
+
+/** The same in words, if gdf has read the services. `follows` does not show that a task reaches its host. */
+export const someLackPath = (cache: Listing, question: Question): string | undefined => {
+  const regions = question.services ? regionsWithoutPath(cache, question) : [];
+  return regions.length > 0
+    ? `The ECS services in ${regions.join(' and ')} may have no network path to it.`
+    : undefined;
+};
+
 /** The one warning of a missing path. Applications may be where clients came from, or still in a cache's home Region. */
 export const pathWarning = (cache: Listing, question: Question): Advice | undefined => {
   const { from, origin, alternatives = [] } = question;
-  const stranded = serviceWarning(cache, question) === undefined ? [] : regionsWithServices(cache);
+  const stranded = serviceWarning(cache, question) === undefined ? [] : regionsWithoutPath(cache, question);
   const [missing] = [origin === 'lost' ? undefined : from, cache.home]
-    .concat(stranded.filter((region) => whyAbsent(region, question) === undefined))
+    .concat(stranded)
     .flatMap((each) => (each === undefined ? [] : [question.to, ...alternatives].map((to) => ({ from: each, to }))))
     .filter((path) => !namesPath(cache, path));
   return (

@@ -1,5 +1,11 @@
 import { expect, test } from '@jest/globals';
-import { type Listing, pathWarning, type Question, serviceWarning } from '../../../functions/paging/lead/reach.ts';
+import {
+  type Listing,
+  pathWarning,
+  type Question,
+  serviceWarning,
+  someLackPath,
+} from '../../../functions/paging/lead/reach.ts';
 import { printed } from '../../support/printed.ts';
 import { east, sessions, west } from '../../support/sessions.ts';
 
@@ -37,6 +43,13 @@ test.each<[string, Listing, Partial<Question>]>([
     `A move to us-west-2 may help no listed ECS service: ${why}.`,
   ]),
 );
+
+test('only gdf, which has read the services, says that some of them lack a path', () => {
+  const question = { stage: 'past', to: west } as const;
+  expect(
+    [undefined, []].map((services) => someLackPath(listing([east, west], false), { ...question, services })),
+  ).toEqual([undefined, 'The ECS services in us-east-1 may have no network path to it.']);
+});
 
 const apart = listing([], false);
 
