@@ -93,9 +93,9 @@ export const helpPage = (facts: HelpPageInput): Page => {
   };
 };
 
-/** After a promotion that has worked, clients move once this Region is published. */
+/** After a promotion that has worked, clients move once this Region is published, unless another has replaced it. */
 const moveOf = ({ region: to, error, intent }: HelpPageInput): Page['move'] => {
-  if (!hasMoved(error) && !isVerified(intent)) return undefined;
+  if (error.Error === 'AnotherRegionPromoted' || !(hasMoved(error) || isVerified(intent))) return undefined;
   return { stage: typeof intent === 'object' && intent.publishedAt ? 'done' : 'offered', to };
 };
 

@@ -6,8 +6,10 @@ import { stating } from '../../../functions/contract/advice.ts';
 import type { Group, Verdict } from '../../../functions/contract/availability.ts';
 import type { Datastore } from '../../../functions/contract/config.ts';
 import { clientsLine, type Known, leadOf, nothingToDo } from '../../../functions/paging/lead/lead.ts';
-import { printed } from '../../support/printed.ts';
-import { east, endpointOf, sessions, west } from '../../support/sessions.ts';
+import { helpPage } from '../../../functions/paging/pages/run-failed.ts';
+import { messageOf, printed } from '../../support/printed.ts';
+import { east, endpointOf, instant, now, sessions, west } from '../../support/sessions.ts';
+import { intent } from '../../support/standing.ts';
 import { cache } from './a-page-of-each-kind.ts';
 
 const served = { state: 'served', detail: 'a test write passed' } as const;
@@ -177,4 +179,17 @@ test.each(['offered', 'done'] as const)('a move that is %s names the services, a
   const { line, notes } = leadOf({ clients: served, move: { ...done, stage } }, withAll);
   expect(line.includes('The listed ECS services were not checked')).toBe(stage === 'done');
   expect([line, ...notes.map(printed)].join()).toMatch(/a new host only with a restart.*production\/web in us-west-2/);
+});
+
+test('a run whose Region another one has replaced advises no restart towards its own', () => {
+  const bodyAfter = (name: string): string =>
+    messageOf(
+      helpPage({
+        ...{ datastore: 'sessions', region: west, execution: 'run', remedy: 'Do this.', state: {}, now: new Date(now) },
+        error: { Error: name, Cause: 'why' },
+        intent: intent(2, { verifiedAt: instant(now), publishedAt: instant(now) }),
+      }),
+    ).body;
+  expect(bodyAfter('VerificationFailed')).toContain('Restart your applications');
+  expect(bodyAfter('AnotherRegionPromoted')).not.toContain('Restart your applications');
 });
