@@ -34,8 +34,9 @@ export const verdictOfCache = (reading: CacheReading): Pick<Known, 'clients' | '
 /** The same in words: the member `clients` of the JSON. Pure. */
 export const clientsOfCache = (reading: CacheReading): Pick<Availability, 'state' | 'detail'> => {
   const { clients, summary } = verdictOfCache(reading);
-  const { state, line } = leadOf({ summary, clients: { ...clients, services: [] } }, reading.cache);
-  return { state, detail: line };
+  // The state leaves out the services, as released. The words must not vouch for them.
+  const { state } = leadOf({ clients: { ...clients, services: [] } }, reading.cache);
+  return { state, detail: leadOf({ summary, clients }, reading.cache).line };
 };
 
 const inOutage = ({ cause, since, downSince = since }: Outage, { region, notes }: CacheRegion): Verdict => {

@@ -312,3 +312,12 @@ test.each([
   const published = { outcome: 'unknown', detail: 'not valid', garbled: true, ...more } as const;
   expect(todoOf(reading({}, { published })).includes('Once it is repaired')).toBe(isRepaired);
 });
+
+test('the JSON of a cache does not say that its clients can write, because `clients` leaves out the services', () => {
+  const read = reading();
+  const cache = { ...read.cache, ecsServices: { [read.cache.home]: [{ cluster: 'production', service: 'web' }] } };
+  expect(cacheStatusData({ ...read, cache }).clients).toEqual({
+    state: 'served',
+    detail: expect.stringMatching(/^The cache accepted writes at the last check/),
+  });
+});
