@@ -3,7 +3,7 @@ import type { Move } from '../../contract/page.ts';
 import { type Cache, stateOf } from './groups.ts';
 import { regionsWhere } from './reach.ts';
 
-/** The words of a verdict. No other file says who can write. All of it is pure. */
+/** The words of line 1. All of it is pure. */
 
 interface Claim {
   readonly verdict: Verdict;
@@ -13,7 +13,7 @@ interface Claim {
   readonly move: Move | undefined;
   readonly outage: string | undefined;
   /** The warning that listed services may be unable to use the cluster. */
-  readonly doubt: string | undefined;
+  readonly serviceCaveat: string | undefined;
 }
 
 /** A verdict that was observed comes before what has happened. Otherwise that is the news, and comes first. */
@@ -30,7 +30,7 @@ export const firstLine = (claim: Claim): string => {
       case 'earlier':
         return [`${notChecked}. ${verdict.when}, the cache in ${verdict.writer} accepted writes.`, ...exceptions];
       default:
-        return [onCache(verdict, claim), claim.doubt, ...exceptions, onServices(claim), summary];
+        return [onCache(verdict, claim), claim.serviceCaveat, ...exceptions, onServices(claim), summary];
     }
   };
   return sentences().filter(Boolean).join(' ');
@@ -39,7 +39,7 @@ export const firstLine = (claim: Claim): string => {
 const notChecked = 'Whether clients can write was not checked';
 
 /** A test write shows that the cache accepts writes. "Clients can write" needs every group too. */
-const onCache = (verdict: Observed, { groups, doubt }: Claim): string => {
+const onCache = (verdict: Observed, { groups, serviceCaveat }: Claim): string => {
   const { state, where, isDoubtful, isLikelyDown } = verdict;
   const detail = verdict.detail.replace(/\.+$/, '');
   if (state === 'unknown')
@@ -48,7 +48,7 @@ const onCache = (verdict: Observed, { groups, doubt }: Claim): string => {
     return where === undefined
       ? `Clients cannot write: ${detail}.`
       : `Clients in ${where} cannot write: ${detail}. Clients in other Regions may still write.`;
-  return stateOf(verdict, groups) === 'served' && doubt === undefined
+  return stateOf(verdict, groups) === 'served' && serviceCaveat === undefined
     ? `Clients ${isDoubtful ? 'could write at the last check' : 'can write'}: ${detail}.`
     : `The cache ${isDoubtful ? 'accepted writes at the last check' : 'accepts writes'}: ${detail}.`;
 };
@@ -75,8 +75,8 @@ const whose = {
 const verbs = { served: 'reach', unserved: 'do not reach', unknown: 'may not reach' };
 
 /** A page never waits for a read of ECS, so after a move or an outage it says that it has not checked. */
-const onServices = ({ verdict, groups, move, outage, doubt }: Claim): string | undefined => {
-  if (verdict.state !== 'served' || doubt !== undefined) return undefined;
+const onServices = ({ verdict, groups, move, outage, serviceCaveat }: Claim): string | undefined => {
+  if (verdict.state !== 'served' || serviceCaveat !== undefined) return undefined;
   const silent = regionsWhere(verdict.services, 'isSilent');
   if (silent.length > 0) return `Whether the ECS services in ${silent.join(' and ')} follow is not known.`;
   if (!groups.some(({ kind, state, why }) => kind === 'services' && state === 'unknown' && !why)) return undefined;

@@ -55,7 +55,7 @@ export const leadOf = (known: Known, cache: Cache | undefined): Lead => {
   const question = move && { ...move, services: clients.services, alternatives: requests.map(({ region }) => region) };
   const [unused, path] = cache && question ? [serviceWarning(cache, question), pathWarning(cache, question)] : [];
   const isInLine = clients.state === 'served' && move?.stage !== 'offered';
-  const doubt = isInLine && cache && question ? (unused ?? someLackPath(cache, question)) : undefined;
+  const serviceCaveat = isInLine && cache && question ? (unused ?? someLackPath(cache, question)) : undefined;
   const tasks = tasksOf(known, { clients, cache, check: checkOf(known, { cache, unused, path }) });
   const [todo, ...moreTodos] = tasks.urgent.length > 0 ? tasks.urgent : tasks.later;
   // gdf observes no clients of a cache that is only the copy of a datastore.
@@ -63,7 +63,7 @@ export const leadOf = (known: Known, cache: Cache | undefined): Lead => {
   return {
     state,
     clients,
-    line: firstLine({ verdict: clients, groups, cache, summary, move, outage, doubt }),
+    line: firstLine({ verdict: clients, groups, cache, summary, move, outage, serviceCaveat }),
     todo: todo ?? (isIdle ? nothingToDo : noAction(name)),
     isIdle,
     moreTodos,
