@@ -44,7 +44,7 @@ export type ConfigInput = {
    * then gets the composite alarm `failover-checks-stopped` instead of `probe-ran`, so it must accept composite alarms.
    * @default false
    */
-  fewerWakes?: boolean | undefined;
+  fewerWakes?: boolean | 'grouped' | undefined;
   /**
    * Adds the topic `failover-chat` to each Region, for Slack or Teams through Amazon Q Developer. It gets every page.
    * @default false

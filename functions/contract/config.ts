@@ -74,7 +74,7 @@ export const Config = z.strictObject({
   pageTo: z.array(Address).default([]),
   pager: z.boolean().optional(),
   wakeOnCompositeAlarms: z.boolean().optional(),
-  fewerWakes: z.boolean().optional(),
+  fewerWakes: z.literal([true, false, 'grouped']).optional(),
   chat: z.boolean().optional(),
   dashboard: z.boolean().optional(),
   approveInConsole: z.boolean().optional(),

@@ -44,6 +44,8 @@ export type PageKind = keyof typeof subjectPrefixes;
 export interface Page {
   readonly kind: PageKind;
   readonly datastore: string | undefined;
+  /** The caches that the page lists, if it is about several. Such a page has no `datastore`. */
+  readonly caches?: readonly string[];
   readonly region: Region;
   /** When the outage began that the page is about. This time identifies the outage in all its pages. */
   readonly outage?: string | undefined;

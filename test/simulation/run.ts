@@ -33,7 +33,7 @@ export const play = async (options: SimulationOptions): Promise<SimulationRun> =
     ...(takeover && { takeover }),
     ...(channels && { channels }),
     ...(scenario.wakeOnCompositeAlarms === false && { wakeOnCompositeAlarms: false }),
-    ...(scenario.fewerWakes && { fewerWakes: true }),
+    ...(scenario.fewerWakes && { fewerWakes: scenario.fewerWakes }),
     ...(gameDays && { gameDays }),
     ...(scenario.ecsServices && { ecsServices: true }),
   });

@@ -10,7 +10,7 @@ export const away = 'us-west-2';
 
 /** Plays a story in which people have gdf at hand. */
 export const told = async (
-  setting: Shape | Pick<Scenario, 'shape' | 'ecsServices'>,
+  setting: Shape | Omit<Scenario, 'name' | 'about' | 'play'>,
   story: (stage: Stage, gdf: Gdf['run']) => Promise<void>,
   codeIn?: FleetPorts['codeIn'],
 ): Promise<void> => {

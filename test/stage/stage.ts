@@ -51,6 +51,9 @@ export type {
  * - `sharded-spares`: the same with a path, cluster mode and no password.
  * - `serverless`: as `spares`, for a serverless cache with limits and a user group.
  * - `lone-node`: as `spares`, for a node without a replication group, TLS or a password.
+ * - `caches`: one cache of each kind, as above: the replication group `catalog`, the node `legacy` and the serverless `carts`.
+ * - `seven`: adds the group `jobs`, the serverless `search`, and the datastores `sessions` and `accounts` as in `default`.
+ *   Nothing has a DNS record.
  */
 export type Shape =
   | 'default'
@@ -71,7 +74,9 @@ export type Shape =
   | 'spares'
   | 'sharded-spares'
   | 'serverless'
-  | 'lone-node';
+  | 'lone-node'
+  | 'caches'
+  | 'seven';
 
 /**
  * A named scenario. `play` starts in a settled world: deployed, published everywhere, data arriving, and the primary in
@@ -100,7 +105,7 @@ export interface Scenario {
   /** Keeps the composite alarms from the pager, as `gdf init` does. */
   readonly wakeOnCompositeAlarms?: false;
   /** Lets one trouble wake people once, as `gdf init` does. */
-  readonly fewerWakes?: true;
+  readonly fewerWakes?: true | 'grouped';
   /** Allows game days, also with an outage, as the shape `game-days` does. */
   readonly gameDays?: true;
   /** Every datastore and cache lists one ECS service, `production/web`, in each of its Regions. */

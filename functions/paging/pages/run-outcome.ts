@@ -57,7 +57,7 @@ export interface OutcomePageInput {
   readonly others?: readonly Region[] | undefined;
   readonly outage?: string | undefined;
   readonly cooldownSeconds?: number | undefined;
-  readonly fewerWakes?: boolean | undefined;
+  readonly fewerWakes?: boolean | 'grouped' | undefined;
   /** A game day pauses writes now. */
   readonly isGameDay?: boolean;
 }

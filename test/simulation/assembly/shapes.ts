@@ -37,15 +37,19 @@ const membersOf: Readonly<Record<Shape, readonly Member[]>> = {
   'sharded-spares': two,
   serverless: two,
   'lone-node': two,
+  caches: two,
+  seven: two,
 };
 
 /** Whether a shape has what `gdf init` writes: no path between the Regions, no client alarm, and `approve`. */
-export const isDefault = (shape: Shape): boolean => shape === 'default' || shape === 'no-witness';
+export const isDefault = (shape: Shape): boolean => ['default', 'no-witness', 'seven'].includes(shape);
 
-const hasSpares = (shape: Shape): boolean => ['spares', 'sharded-spares', 'serverless', 'lone-node'].includes(shape);
+const hasSpares = (shape: Shape): boolean =>
+  ['spares', 'sharded-spares', 'serverless', 'lone-node', 'caches', 'seven'].includes(shape);
 
 /** The initial Region of each datastore's primary, by datastore. The stage acts on the first datastore. */
 const homesOf = (shape: Shape): Readonly<Record<string, Member>> => {
+  if (shape === 'seven') return { sessions: east, accounts: east };
   if (shape === 'cache' || shape === 'cache-both-ways' || hasSpares(shape)) return {};
   if (shape === 'several') return { sessions: east, carts: east, orders: west };
   const others = (countOf[shape] ?? 1) - 1;
@@ -111,7 +115,7 @@ export interface Setting {
   readonly takeover?: true | { readonly endpoint: string };
   readonly channels?: boolean;
   readonly wakeOnCompositeAlarms?: false;
-  readonly fewerWakes?: true;
+  readonly fewerWakes?: true | 'grouped';
   readonly gameDays?: true;
   /** Every datastore and cache lists `webService` in each of its Regions. */
   readonly ecsServices?: true;
@@ -124,16 +128,17 @@ export const webService = { cluster: 'production', service: 'web' };
 /** The configuration of a simulated world. It is like the demo's: two or three member Regions and a witness Region. */
 export const configOf = (shape: Shape, setting: Setting = {}): Config => {
   const regions = membersOf[shape].map(({ region }) => region);
+  const dns = shape === 'seven' ? 'none' : setting.dns;
   const services = setting.ecsServices && {
     ecsServices: Object.fromEntries(regions.map((region) => [region, [webService]])),
   };
   const datastores = Object.entries(homesOf(shape)).map(([name, home]) => [
     name,
-    { ...datastoreOf(name, { shape, home, ...setting }), ...services },
+    { ...datastoreOf(name, { shape, home, ...setting, dns }), ...services },
   ]);
   const caches = Object.entries(backupsOf[shape] ?? {}).map(([name, cache]) => [
     name,
-    { ...cache, dns: setting.dns ?? cache.dns, ...(cache !== archive && services) },
+    { ...cache, dns: dns ?? cache.dns, ...(cache !== archive && services) },
   ]);
   return defineConfig({
     ...(setting.deployment && { name: setting.deployment }),
@@ -144,8 +149,8 @@ export const configOf = (shape: Shape, setting: Setting = {}): Config => {
     ...(hasSpares(shape) && { pager: true }),
     ...(setting.channels && { pager: true, chat: true, dashboard: true }),
     ...(setting.wakeOnCompositeAlarms === false && { wakeOnCompositeAlarms: false }),
-    ...(setting.fewerWakes && { fewerWakes: true }),
-    ...(shape === 'default' && { approveInConsole: true }),
+    ...(setting.fewerWakes && { fewerWakes: setting.fewerWakes }),
+    ...((shape === 'default' || shape === 'seven') && { approveInConsole: true }),
     datastores: Object.fromEntries(datastores),
     ...(caches.length > 0 && { backups: Object.fromEntries(caches) }),
   });
@@ -185,21 +190,40 @@ const alone = (digit: number) => ({ ...network(digit), reachesOthers: false });
 const atHome = { subnetGroup: 'caches', securityGroups: ['sg-00000000000000000'] };
 
 const apart = { [east.region]: alone(0), [west.region]: alone(1) };
-const withSpares = {
-  [east.region]: { ...atHome, spare: 'catalog-use1-b' },
-  [west.region]: { ...inRefuge, spare: 'catalog-usw2-b' },
-};
+const sparesOf = (name: string) => ({
+  [east.region]: { ...atHome, spare: `${name}-use1-b` },
+  [west.region]: { ...inRefuge, spare: `${name}-usw2-b` },
+});
 
-const withoutNodes = Object.fromEntries(
-  Object.entries(withSpares).map(([region, { subnetGroup: _, ...settings }], digit) => [
-    region,
-    {
-      ...settings,
-      subnets: ['a', 'b'].map((zone) => `subnet-0${String(digit).repeat(15)}${zone}`),
-      userGroups: ['catalog-users'],
-    },
-  ]),
-);
+const withoutNodes = (name: string) =>
+  Object.fromEntries(
+    Object.entries(sparesOf(name)).map(([region, { subnetGroup: _, ...settings }], digit) => [
+      region,
+      {
+        ...settings,
+        subnets: ['a', 'b'].map((zone) => `subnet-0${String(digit).repeat(15)}${zone}`),
+        userGroups: [`${name}-users`],
+      },
+    ]),
+  );
+
+/** What `gdf init` writes for a cache with a DNS record. A lone node has neither TLS nor a password. */
+const cacheOf = (name: string, kind?: 'serverless' | 'node') => ({
+  ...catalog,
+  ...(kind && { kind }),
+  ...(kind !== 'node' && { access: { tls: true, auth: secretsOf(name, [east.region, west.region]) } }),
+  replicationGroups: { [east.region]: `${name}-use1`, [west.region]: `${name}-usw2` },
+  every: '2h',
+  network: apart,
+  restore: kind === 'serverless' ? withoutNodes(name) : sparesOf(name),
+  dns: { ...catalog.dns, record: `${name}.example.internal` },
+});
+
+const oneOfEachKind = {
+  catalog: cacheOf('catalog'),
+  legacy: cacheOf('legacy', 'node'),
+  carts: cacheOf('carts', 'serverless'),
+};
 
 const backupsOf: Readonly<Partial<Record<Shape, ConfigInput['backups']>>> = {
   backups: { catalog },
@@ -208,10 +232,12 @@ const backupsOf: Readonly<Partial<Record<Shape, ConfigInput['backups']>>> = {
   'cache-both-ways': {
     catalog: { ...catalog, every: '2h', plainParameters: true, restore: { [east.region]: atHome, ...catalog.restore } },
   },
-  spares: { catalog: { ...withPassword, every: '2h', network: apart, restore: withSpares } },
-  'sharded-spares': { catalog: { ...catalog, every: '2h', plainParameters: true, restore: withSpares } },
-  serverless: { catalog: { ...withPassword, kind: 'serverless', every: '2h', network: apart, restore: withoutNodes } },
-  'lone-node': { catalog: { ...catalog, kind: 'node', every: '2h', network: apart, restore: withSpares } },
+  spares: { catalog: cacheOf('catalog') },
+  'sharded-spares': { catalog: { ...catalog, every: '2h', plainParameters: true, restore: sparesOf('catalog') } },
+  serverless: { catalog: cacheOf('catalog', 'serverless') },
+  'lone-node': { catalog: cacheOf('catalog', 'node') },
+  caches: oneOfEachKind,
+  seven: { ...oneOfEachKind, jobs: cacheOf('jobs'), search: cacheOf('search', 'serverless') },
 };
 
 const datastoreOf = (
