@@ -12,9 +12,13 @@ import { UsageError } from '../../../cli/usage-error.ts';
 import type { Verdict } from '../../../functions/contract/availability.ts';
 import type { Page } from '../../../functions/contract/page.ts';
 import type { Stage } from '../stage.ts';
+import { endingAt, withCtrlC } from './ctrl-c.ts';
 
 // A command imports its code when it starts. Virtual time would run on while a file is read.
-const code = join(import.meta.dirname, '../../../cli/{caches,operator,ready,report,runs,status,evacuate,trial}/*.ts');
+const code = join(
+  import.meta.dirname,
+  '../../../cli/{caches,operator,ready,report,restore,runs,status,evacuate,trial}/*.ts',
+);
 await Promise.all([...globSync(code), '../../../functions/aws/objects.ts'].map((file) => import(file)));
 
 /** What a person sees of a command. */
@@ -29,8 +33,11 @@ export interface Ran {
 }
 
 export interface Gdf {
-  /** Runs a command line that begins with `gdf`, and confirms what it asks. Ada types it, but Bob approves. Several may run at once. */
-  readonly run: (line: string) => Promise<Ran>;
+  /**
+   * Runs a command line that begins with `gdf`, and confirms what it asks. Ada types it, but Bob approves. Several may
+   * run at once. `signal` is Ctrl-C: the command prints its warning, makes no further call, and ends with status 130.
+   */
+  readonly run: (line: string, options?: { readonly signal?: AbortSignal | undefined }) => Promise<Ran>;
   /** Ends the commands that still run, and gives the terminal back. */
   readonly close: () => Promise<void>;
 }
@@ -66,9 +73,10 @@ export const openGdf = (stage: Stage, columns?: number): Gdf => {
   };
   const running = new Set<Promise<unknown>>();
   return {
-    run: (line) => {
-      const screen = { session: { ...stage.session, world }, result: [], all: [] };
-      const ended = screens.run(screen, () => statusOf(line));
+    run: (line, { signal } = {}) => {
+      const session = { ...stage.session, world };
+      const screen = { session: signal ? endingAt(signal, session) : session, result: [], all: [] };
+      const ended = screens.run(screen, () => (signal ? withCtrlC(signal, () => statusOf(line)) : statusOf(line)));
       running.add(ended);
       return ended.then((status) => ({
         status,
