@@ -10,9 +10,17 @@ const sameLossMs = 3 * minuteMs;
 export const isSameLoss = (one: string, other: string): boolean =>
   Math.abs(Date.parse(one) - Date.parse(other)) <= sameLossMs;
 
-/** Whether its primary was in that Region, and its outage has woken people. */
-export const hasWokenSince = (outage: Outage | undefined, since: string): boolean =>
-  outage !== undefined && isSameLoss(outage.since, since) && outage.told.some(({ isQuiet }) => !isQuiet);
+/**
+ * Whether its primary was in that Region, and its outage has woken people. The `ALARM` of a backed-up cache is quiet only
+ * if a grouped page has woken them.
+ */
+export const hasWokenSince = (
+  outage: Outage | undefined,
+  { since, isBackedUp }: { readonly since: string; readonly isBackedUp: boolean },
+): boolean =>
+  outage !== undefined &&
+  isSameLoss(outage.since, since) &&
+  outage.told.some(({ topic, isQuiet }) => !isQuiet || (isBackedUp && topic === 'began'));
 
 /** Whether it has lost its last standby too, and still finds the problem that says so. */
 export const missesStandbySince = (

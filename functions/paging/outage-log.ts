@@ -59,7 +59,8 @@ export const duringMove = (before: Outage | undefined, movingSince: number): Out
 };
 
 /** Whether the end of the outage was paged, and the Region that was replaced is not back yet. */
-const awaitsReplaced = ({ replaced, told }: Outage): boolean => replaced !== undefined && told.at(-1)?.topic === 'over';
+export const awaitsReplaced = ({ replaced, told }: Outage): boolean =>
+  replaced !== undefined && told.at(-1)?.topic === 'over';
 
 /** Whether clients have been served for so long that a new failure is another outage. */
 export const hasEnded = ({ servedSince }: Outage, now: number): boolean =>

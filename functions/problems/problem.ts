@@ -74,7 +74,7 @@ export const isDaily = (problem: Pick<Obstacle, 'reason'> & Pick<Problem, 'isDai
   problem.isDaily ?? !Object.hasOwn(differences, reasonOf(problem.reason));
 
 export const wakes = (problem: Problem): boolean =>
-  !isDaily(problem) || isBlocking(problem) || (problem.wakes ?? rowOf(problem).wakes) === true;
+  problem.wakes ?? (!isDaily(problem) || isBlocking(problem) || rowOf(problem).wakes === true);
 
 /** How long a problem must last before it is paged. */
 export const delayOf = (problem: Problem): number =>

@@ -42,9 +42,10 @@ export const pageDifferences = async (ports: PagingPorts, seen: EndedPass & Conf
   );
   const found = [...problemsIn(seen), ...editProblems(editsIn(seen), { cache: seen.cache, standing: stored.standing })];
   const round = { config: seen.config, name: datastore, found, standing: stored.standing };
-  const leftHomeAt = region === seen.cache.home ? undefined : seen.parameter?.promotedAt;
+  const mayHaveMoved = region !== seen.cache.home || seen.config.fewerWakes === 'grouped';
+  const movedAt = mayHaveMoved ? seen.parameter?.promotedAt : undefined;
   await notifyProblems(ports, {
-    found: await withLostStandby(ports, { ...round, leftHomeAt }),
+    found: await withLostStandby(ports, { ...round, movedAt }),
     standing: stored.standing?.filter(({ reason }) => !(followed.hasFollowed && reason === 'RecordNotChanged')),
     remember: rememberIn(ports.journal, { stored, rest }),
     pageOf: (problem) => {

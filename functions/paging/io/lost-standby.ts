@@ -14,8 +14,10 @@ interface Round {
   readonly name: string;
   readonly found: readonly Problem[];
   readonly standing: readonly Standing[] | undefined;
-  /** For a cache that is not at home: when people moved its clients here. */
-  readonly leftHomeAt?: string | undefined;
+  /** For a cache whose clients may have come from the missing Region: when people moved them here. */
+  readonly movedAt?: string | undefined;
+  /** For a datastore: a failover has replaced the missing Region. */
+  readonly isReplaced?: boolean;
 }
 
 /** The problem that says that no other Region could take over. A cache under `backups` has only one other Region. */
@@ -31,8 +33,13 @@ export const withLostStandby = async (ports: Reading, round: Round): Promise<rea
   if (!config.fewerWakes) return found;
   const reviewed = review(standing, { found, now: ports.clock.now() });
   const lost = reviewed.due.find((problem) => problem.reason === reasonFor(config, name));
-  const since = lost && reviewed.standing.find((one) => one.reason === nameOf(lost))?.firstSeenAt;
-  if (since === undefined || (await isKnown(ports, { ...round, since }))) return found;
+  const { firstSeenAt: since, pagedAt = '' } = {
+    ...reviewed.standing.find((one) => lost && one.reason === nameOf(lost)),
+  };
+  if (since === undefined) return found;
+  // By the time of the daily reminder, the journal has dropped the outages that woke people.
+  const isOldNews = config.fewerWakes === 'grouped' && (round.isReplaced || pagedAt >= since);
+  if (isOldNews || (await isKnown(ports, { ...round, since }))) return found;
   return found.map((problem) => (problem === lost ? { ...problem, wakes: true } : problem));
 };
 
@@ -41,9 +48,9 @@ export const withLostStandby = async (ports: Reading, round: Round): Promise<rea
  * unless an outage has done so. What cannot be read counts as unknown to people.
  */
 const isKnown = async ({ journal }: Reading, round: Round & { since: string }): Promise<boolean> => {
-  const { config, name, since, leftHomeAt } = round;
+  const { config, name, since, movedAt } = round;
   // After a restore for a lost Region, this Region misses the other one from its first pass on.
-  if (leftHomeAt !== undefined && isSameLoss(leftHomeAt, since)) return true;
+  if (movedAt !== undefined && isSameLoss(movedAt, since)) return true;
   const all = [...Object.keys(config.datastores), ...Object.keys(config.backups ?? {})];
   for (const earlier of all.slice(0, all.indexOf(name))) {
     const memory = await attemptOrUnknown(() => journal.readReconcile(earlier));
@@ -51,6 +58,9 @@ const isKnown = async ({ journal }: Reading, round: Round & { since: string }): 
       return true;
   }
   const others = all.filter((other) => other !== name);
-  const incidents = await Promise.all(others.map((other) => attemptOrUnknown(() => journal.readIncident(other))));
-  return incidents.some((incident) => hasWokenSince(valueIfAnswered(incident)?.outage, since));
+  const hasWoken = async (other: string): Promise<boolean> => {
+    const outage = valueIfAnswered(await attemptOrUnknown(() => journal.readIncident(other)))?.outage;
+    return hasWokenSince(outage, { since, isBackedUp: !Object.hasOwn(config.datastores, other) });
+  };
+  return (await Promise.all(others.map(hasWoken))).includes(true);
 };

@@ -8,6 +8,7 @@ import { problemsOverPage } from '../../paging/pages/problems-over.ts';
 import { logSilence } from '../../paging/silence.ts';
 import { changeHeld } from '../../state/io/held.ts';
 import { backupsAtStake, copiedLoss, lossOf, newlyEmptied } from '../emptied.ts';
+import { lacksOnlyReplaced, withKnownCauses } from '../known-causes.ts';
 import { rememberPass } from '../memory.ts';
 import { newAdoption } from '../moved-by-others.ts';
 import { isDnsCatchingUp } from '../outage-over.ts';
@@ -20,7 +21,9 @@ export const pageProblems = async (
   pass: Paged & Pick<Pass, 'settings'>,
   { since: outage, isEndPending, endPagedAt }: OutageStatus,
 ): Promise<void> => {
-  const { observation, assessed, stored, memory, problems: found } = pass;
+  const { observation, assessed, stored, memory } = pass;
+  const { config } = pass.settings;
+  const found = config.fewerWakes === 'grouped' ? withKnownCauses(pass) : pass.problems;
   const { name: datastore, here: region } = observation;
   const { availability } = assessed.situation;
   for (const { detail, error, reason } of found) {
@@ -33,7 +36,13 @@ export const pageProblems = async (
   const overPage = problemsOverPage({ datastore, region, clients: availability, about: ['Differences'] });
   const standing = memory?.standing;
   await notifyProblems(ports, {
-    found: await withLostStandby(ports, { config: pass.settings.config, name: datastore, found, standing }),
+    found: await withLostStandby(ports, {
+      config,
+      name: datastore,
+      found,
+      standing,
+      isReplaced: lacksOnlyReplaced(observation),
+    }),
     standing,
     remember: rememberIn(ports.journal, { stored, rest: rememberPass(pass) }),
     pageOf: (problem) => differencePage({ ...place, outage }, problem),

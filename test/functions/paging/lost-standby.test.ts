@@ -45,7 +45,7 @@ test.each([
   [false, 630],
   [true, 7200],
 ])('it wakes people: %s, if they moved the clients away from home %s s ago', async (expected, seconds) => {
-  expect(await isWaking(stage(), { leftHomeAt: at(seconds) } as never)).toBe(expected);
+  expect(await isWaking(stage(), { movedAt: at(seconds) } as never)).toBe(expected);
 });
 
 test('it wakes nobody without fewerWakes, or before its page is due', async () => {

@@ -1,0 +1,44 @@
+import { awaitsReplaced } from '../paging/outage-log.ts';
+import { lastPagedAt } from '../problems/memory.ts';
+import type { Problem } from '../problems/problem.ts';
+import { valueIfAnswered } from '../shared/call-result.ts';
+import type { Observation } from '../state/observation.ts';
+import { highestPublished } from '../state/published-parameter.ts';
+import type { Applied } from './pass.ts';
+
+type Found = Pick<Applied, 'problems' | 'observation' | 'memory' | 'causes'>;
+
+/**
+ * With `fewerWakes: 'grouped'`, the first page of a problem wakes nobody if people know its cause. If the problem lasts
+ * until its page is repeated, that page wakes them.
+ */
+export const withKnownCauses = (pass: Found): readonly Problem[] =>
+  pass.problems.map((problem) => {
+    const { reason } = problem;
+    const isKnown =
+      (reason === 'StandbyDown' && isReplacedCache(pass)) || (reason === 'NotFollowing' && isPausePaged(pass));
+    return isKnown && lastPagedAt(pass.memory, reason) === undefined ? { ...problem, wakes: false } : problem;
+  });
+
+/** Whether the only standby is the Region that a failover has replaced, and that has not returned since. */
+export const lacksOnlyReplaced = ({ groups, incident: { outage } }: Observation): boolean =>
+  groups.size === 2 && outage !== undefined && awaitsReplaced(outage);
+
+/** This Region's cache was the primary, and has not answered since a failover replaced it. */
+const isReplacedCache = ({ observation }: Found): boolean => {
+  const { probe, touch } = observation;
+  const replacedAt = Date.parse(highestPublished(observation)?.promotedAt ?? '');
+  const shards = probe?.shards ?? [];
+  return (
+    valueIfAnswered(touch)?.local?.reach === 'unreachable' &&
+    shards.length > 0 &&
+    shards.every(({ wasPrimary, readAt }) => wasPrimary && Number(readAt) < replacedAt)
+  );
+};
+
+/** Each Region that does not follow has paged `AutomationOff`: a Region reports a difference only after its page. */
+const isPausePaged = ({ causes: { obstacles } }: Found): boolean =>
+  obstacles.size > 0 &&
+  [...obstacles.values()]
+    .map((problems) => problems.map(({ reason }) => reason))
+    .every((reasons) => reasons.includes('AutomationOff') && !reasons.includes('NobodyIsPaged'));
