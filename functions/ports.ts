@@ -216,8 +216,11 @@ export interface Secrets {
 
 /** Sends pages to people, through SNS. */
 export interface Pager {
-  /** Sends a page to every topic. Rejects unless a topic took it that reaches the people who need it. */
-  readonly page: (page: Page) => Promise<void>;
+  /**
+   * Sends a page to every topic. Rejects unless a topic took it that reaches the people who need it. Returns `NotPaged`
+   * if the pager's topic refused a page that should wake people.
+   */
+  readonly page: (page: Page) => Promise<'NotPaged' | undefined>;
   /** Sends only the pager its part of a page that people need not read. */
   readonly resolve: (page: Page) => Promise<void>;
   /** Sends a page like `page`, and says what became of it in each topic. */

@@ -27,7 +27,7 @@ export const choicesIn = (config: ConfigInput, account: FoundInAccount): readonl
     ? ["every: '1d' and keep: 2, so a restore loses up to a day of writes, and goes back about two days"]
     : []),
   config.fewerWakes
-    ? 'fewerWakes: true and wakeOnCompositeAlarms: false, so that a pager wakes you less often'
+    ? "fewerWakes: 'grouped' and wakeOnCompositeAlarms: false, so that a pager wakes you less often"
     : 'fewerWakes and wakeOnCompositeAlarms: not set, because a configuration is deployed already. They change what wakes you',
   `network: the functions run in the caches' own subnets and security groups${account.areRulesKnown ? '' : ". gdf could not check every group. Each must allow the cache's port from itself (ingress) and to itself (egress); a cache's group often has no egress rule"}`,
 ];

@@ -97,7 +97,7 @@ export const composeConfig = (
   // Nor has the owner asked to change who is woken, or who may approve.
   const onCall = isDeployed
     ? {}
-    : { wakeOnCompositeAlarms: false, fewerWakes: true, ...(failsOver && { approveInConsole: true }) };
+    : { wakeOnCompositeAlarms: false, fewerWakes: 'grouped' as const, ...(failsOver && { approveInConsole: true }) };
   return {
     ...(name !== undefined && { name }),
     account,

@@ -12,7 +12,7 @@ const comments: Readonly<Record<string, string>> = {
   pageTo: 'Who gets the pages: e-mail addresses. Each must confirm its subscription within 48 hours, once per Region.',
   wakeOnCompositeAlarms: 'A pager gets trouble that lasts, but not the two alarms that routine maintenance can fire.',
   fewerWakes:
-    'A trouble that you know does not wake you again. A pager must accept composite alarms: the test pages show whether it does.',
+    'A known problem does not wake you again, and the backed-up caches of a lost Region share one incident. A pager must accept composite alarms: the test pages show whether it does.',
   approveInConsole:
     'Adds a workflow to approve from the AWS console. Whoever may start it is an approver. See SECURITY.md.',
   backups:

@@ -56,6 +56,7 @@ export const topics: Adapter<Topics> = (runtime) => {
       const refusal = message.pager.opens && failureOf(sent, 'pager');
       if (refusal) await send(formsOf(notPaged(message, { config, region, reason: describeError(refusal) })));
       runtime.log.info(pagedLogLine, { subject: message.subject, clients: message.body.split('\n', 1).join() });
+      return refusal ? 'NotPaged' : undefined;
     },
     resolve: async (message) => {
       const failure = failureOf(await send({ pager: formsOf(message).pager }), 'pager');

@@ -42,6 +42,7 @@ export type ConfigInput = {
   /**
    * Whether the pager is spared a trouble that you know, such as a declined request or a Region that returns. The pager
    * then gets the composite alarm `failover-checks-stopped` instead of `probe-ran`, so it must accept composite alarms.
+   * With `'grouped'`, the backed-up caches of a lost Region also share one incident.
    * @default false
    */
   fewerWakes?: boolean | 'grouped' | undefined;

@@ -78,6 +78,7 @@ export type OperationTrouble =
   | 'services-unwatched'
   | 'checks-stopped'
   | 'backups-unreported'
+  | 'backups-unmeasured'
   | 'restores-unreported'
   | 'alarms-dropped';
 

@@ -40,6 +40,9 @@ export const subjectPrefixes = {
 } as const;
 export type PageKind = keyof typeof subjectPrefixes;
 
+/** Takes the place of a name, in dedup keys and in the journal, for what concerns several caches. No name begins with `_`. */
+export const severalCaches = '_caches';
+
 /** What a page has to report, as data. `composePage` adds what it may claim, and `renderPage` turns it into text. */
 export interface Page {
   readonly kind: PageKind;

@@ -2,6 +2,7 @@ import * as z from 'zod';
 import { clusters } from '../aws/clusters.ts';
 import { functions } from '../aws/functions.ts';
 import { journal } from '../aws/journal.ts';
+import { objects } from '../aws/objects.ts';
 import { parameters } from '../aws/parameters.ts';
 import { records } from '../aws/records.ts';
 import { restores } from '../aws/restores.ts';
@@ -9,6 +10,8 @@ import { keepingSecrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
 import type { WatchPorts } from '../backup-ports.ts';
 import { cachesIn } from '../backups/catalog.ts';
+import type { Batch } from '../backups/grouping/batch.ts';
+import { type BatchPorts, pageBatch } from '../backups/io/page-batch.ts';
 import { askingOnce } from '../backups/io/runs.ts';
 import { watchCache, watchCopy } from '../backups/io/watch.ts';
 import { subjectOf } from '../backups/subject.ts';
@@ -25,19 +28,34 @@ const Input = z.object({});
  * Runs every minute, and checks each cache that this Region holds or restores. A failure of one cache never stops the
  * others. If any cache failed, the invocation fails after all were checked.
  */
-export const watchCaches = (ports: WatchPorts, settings: Settings) => (): Promise<Record<string, string>> => {
-  const shared = { ...ports, restores: askingOnce(ports.restores) };
-  return forEvery(cachesIn(settings.config, settings.region), (name) => {
-    const subject = subjectOf(settings, name);
-    return subject.kind === 'cache'
-      ? watchCache(shared, { ...subject, config: settings.config })
-      : watchCopy(shared, subject);
-  });
-};
+export const watchCaches =
+  (ports: WatchPorts & BatchPorts, settings: Settings) => (): Promise<Record<string, string>> => {
+    const shared = { ...ports, restores: askingOnce(ports.restores) };
+    const batch: Batch | undefined = settings.config.fewerWakes === 'grouped' ? { outages: [], moves: [] } : undefined;
+    return forEvery(cachesIn(settings.config, settings.region), (name) => {
+      const subject = subjectOf(settings, name);
+      return subject.kind === 'cache'
+        ? watchCache(shared, { ...subject, config: settings.config, batch })
+        : watchCopy(shared, subject);
+    }).finally(() => batch && pageBatch(ports, settings, batch));
+  };
 
 export const watchCachesStep = step(
   Input,
-  { clock, clusters, functions, journal, log, pager, parameters, records, restores, secrets: keepingSecrets, topology },
+  {
+    clock,
+    clusters,
+    functions,
+    journal,
+    log,
+    objects,
+    pager,
+    parameters,
+    records,
+    restores,
+    secrets: keepingSecrets,
+    topology,
+  },
   watchCaches,
 );
 export const handler = deployed(watchCachesStep);

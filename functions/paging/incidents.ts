@@ -1,7 +1,7 @@
 import { executionNameOf } from '../contract/execution-name.ts';
 import type { Outage } from '../contract/journal.ts';
 import type { Incidents } from '../contract/message.ts';
-import type { Page, PageKind, Trouble, TroubleWord } from '../contract/page.ts';
+import { type Page, type PageKind, severalCaches, type Trouble, type TroubleWord } from '../contract/page.ts';
 import type { Topic } from './outage-log.ts';
 import { isEnd, pagesSinceEnd, wasEndPaged } from './outage-log.ts';
 
@@ -25,7 +25,7 @@ const waking: readonly PageKind[] = [
 
 /** The incidents that a page opens and resolves. Pure. */
 export const incidentsOf = (page: Page): Incidents => {
-  const { kind, datastore = 'unknown', region, opens, ends = [], execution } = page;
+  const { kind, caches, datastore = caches ? severalCaches : 'unknown', region, opens, ends = [], execution } = page;
   const keyOf = (what: string): string => `failover/${datastore}/${region}/${what}`;
   const resolves = ends.map(keyOf);
   if (!(page.wakes ?? (opens !== undefined || waking.includes(kind)))) return { resolves };

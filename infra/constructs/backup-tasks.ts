@@ -127,7 +127,7 @@ export const restoreTasks = (scope: Construct, { context, may }: Given): Tasks =
 export const watchers = (
   scope: Construct,
   { context, may }: Given,
-): { readonly watch: TaskFunction; readonly schedule: Construct } => {
+): { readonly watch: TaskFunction; readonly measure: TaskFunction; readonly schedule: Construct } => {
   const props = { config: context.config, memorySize: 256, timeout: Duration.seconds(60), ...onlyNow, ...untraced };
   const watch = new TaskFunction(scope, 'WatchCaches', {
     ...props,
@@ -146,6 +146,7 @@ export const watchers = (
       may.changeJournal,
       may.noteInJournal,
       may.pagePeople,
+      ...(context.config.fewerWakes === 'grouped' ? [may.readBackups] : []),
     ],
   });
   const isRestoring = cachesAt(context).some(([, { restore }]) => restore[context.region]);
@@ -170,5 +171,5 @@ export const watchers = (
     target: measure,
     schedule: ScheduleExpression.rate(Duration.minutes(5)),
   });
-  return { watch, schedule };
+  return { watch, measure, schedule };
 };

@@ -5,7 +5,7 @@ import { StepFunctionsStartExecution } from 'aws-cdk-lib/aws-scheduler-targets';
 import type { StateMachine } from 'aws-cdk-lib/aws-stepfunctions';
 import { Construct } from 'constructs';
 import { names } from '../../functions/contract/names.ts';
-import { pageOnBackupAge } from './alarms/backups.ts';
+import { pageOnBackupAges } from './alarms/backups.ts';
 import type { Paging } from './alarms/parts.ts';
 import { pageIfUnwatched } from './alarms/unwatched.ts';
 import { BackupBucket } from './backup-buckets.ts';
@@ -47,7 +47,7 @@ export class Backups extends Construct {
     this.backup = workflow(names.backup, backupTasks);
     this.restore = workflow(names.restore, restoreTasks);
 
-    const { watch, schedule: watchSchedule } = watchers(this, { context, may });
+    const { watch, measure, schedule: watchSchedule } = watchers(this, { context, may });
     this.watchSchedule = watchSchedule;
     watch.node.addDependency(...caches.map(({ touchCache }) => touchCache));
     const paging = { page, config: context.config };
@@ -59,15 +59,15 @@ export class Backups extends Construct {
 
     const role = new Role(new Construct(this, 'Schedules'), 'Role', { assumedBy: scheduler(context) });
     for (const { name, cache, touchCache } of caches) {
-      const { every, restore } = cache;
       // The first backup starts as soon as its schedule exists, and `TouchCache` counts its keys. Without the policy of
       // the role it would be refused, and the scheduler does not repeat what was refused.
       for (const schedule of scheduleBackups(this, { name, cache, backup: this.backup, role }))
         schedule.node.addDependency(role, touchCache);
-      if (restore[context.region]) pageOnBackupAge(this, { name, every, ...paging });
-      const expression = restore[context.region]?.testSchedule;
+      const expression = cache.restore[context.region]?.testSchedule;
       if (expression !== undefined) this.testAt(name, { expression, role });
     }
+    const measured = cachesAt(context).filter(([, { restore }]) => restore[context.region]);
+    pageOnBackupAges(this, { caches: measured, measure, ...paging });
   }
 
   private testAt(name: string, { expression, role }: { readonly expression: string; readonly role: IRole }): void {

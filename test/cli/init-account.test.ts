@@ -127,7 +127,7 @@ test('gdf init takes the one plain record of the primary, despite throttling, an
   });
   expect(status).toBe(0);
   expect(written).toMatch(/functionMemory: 1769,.*record: 'sessions.example.internal'.*announcePrimary: true,/s);
-  expect(written).toMatch(/wakeOnCompositeAlarms: false,.*fewerWakes: true,.*approveInConsole: true,/s);
+  expect(written).toMatch(/wakeOnCompositeAlarms: false,.*fewerWakes: 'grouped',.*approveInConsole: true,/s);
   for (const line of [
     /witness: us-east-2/,
     /functionMemory: 1769 MB, to read 500 shards/,

@@ -13,7 +13,7 @@ export const asInitWrites = {
   policy: Policy.parse({}),
   channels: true,
   wakeOnCompositeAlarms: false,
-  fewerWakes: true,
+  fewerWakes: 'grouped',
 } as const;
 
 /** Plays, and returns the incidents that the pager opened meanwhile. */

@@ -15,13 +15,17 @@ import { abroadOf, chooseRefuge, isFree, refugesOf } from '../advice/refuges.ts'
 import { type CacheHere, isUsable } from '../catalog.ts';
 import { lastingObstacles, refugeOf } from '../checks/refuge.ts';
 import { isSame } from '../clusters.ts';
-import { cacheFollowsPage } from '../watch/cache-pages.ts';
+import type { Batch, Send } from '../grouping/batch.ts';
+import { cacheFollowsPage, type Left } from '../watch/cache-pages.ts';
 import { cacheDownPage, cacheUpPage } from '../watch/outage-pages.ts';
 import type { CacheOutageSeen, WaysOut } from '../watch/outage-seen.ts';
-import { planOutage } from '../watch/plan-outage.ts';
+import { type OutagePlan, planOutage } from '../watch/plan-outage.ts';
 import { countBoth, countKeys } from './count-keys.ts';
 import { readLastCheck } from './notes.ts';
 import { readRunOrStopped } from './runs.ts';
+
+/** Without a batch, each page is sent at once. */
+export type Watched = CacheHere & { readonly batch?: Batch | undefined };
 
 type Checked = Pick<CacheOutageSeen, 'availability' | 'inUse' | 'hasDoubt'>;
 
@@ -42,7 +46,7 @@ const followsWithinMs = 1.5 * minuteMs;
  */
 export const pageAvailability = async (
   ports: WatchPorts,
-  watched: CacheHere,
+  watched: Watched,
   { own, movedAt, ...checked }: Checked & Pick<Leaving, 'own' | 'movedAt'>,
 ): Promise<void> => {
   const { here, name, cache } = watched;
@@ -56,13 +60,36 @@ export const pageAvailability = async (
   const now = ports.clock.now();
   const { to, page } = planOutage(from, { here, published, availability, ...runs, now: now.getTime() });
   const isNoted = to === from || (await ports.journal.changeOutage(name, { from, to }));
-  if (isNoted && page) {
-    const facts = { ...watched, ...checked, ...runs, ...(await readClusters(ports, watched, checked)) };
-    const pageOf = page.topic === 'over' ? cacheUpPage : cacheDownPage;
-    await pageOnce(ports, { datastore: name, ...page, page: (outage) => pageOf({ ...facts, outage, now }) });
-  }
+  if (isNoted) await pageOutage(ports, { ...watched, ...checked, ...runs, now }, { to, page, movedAt });
   // This Region cannot see its own cache. The error raises the alarm `caches-unwatched`, which pages people.
   if (availability.state === 'unknown' && published === here) throw new Error(`${name}: ${availability.detail}`);
+};
+
+/** Sends the page that is due, or leaves it to the batch if the cache's Region does not answer. */
+const pageOutage = async (
+  ports: WatchPorts,
+  facts: Watched & Omit<CacheOutageSeen, 'outage'>,
+  { to, page, movedAt }: OutagePlan & Pick<Leaving, 'movedAt'>,
+): Promise<void> => {
+  const { here, name, inUse, availability, batch } = facts;
+  const ways = page && (await readClusters(ports, facts));
+  const pageOf = page?.topic === 'over' ? cacheUpPage : cacheDownPage;
+  const send: Send | undefined =
+    page &&
+    (({ isQuiet }) =>
+      pageOnce(ports, {
+        datastore: name,
+        ...page,
+        page: (outage) => ({ ...pageOf({ ...facts, ...ways, outage }), ...(isQuiet && { wakes: false }) }),
+      }));
+  if (batch && to?.downSince && inUse.region !== here && availability.isRegionSilent) {
+    // A restore that somebody has stopped is news about this cache alone.
+    const isDeferred = !page?.wakesAgain && openIncidents(to).length === 0;
+    const read = async () => ({ ...facts, ...(ways ?? (await readClusters(ports, facts))), outage: to.since });
+    batch.outages.push({ name, downSince: to.downSince, movedAt, read, send: isDeferred ? send : undefined });
+    if (isDeferred) return;
+  }
+  await send?.({ isQuiet: false });
 };
 
 /**
@@ -71,7 +98,7 @@ export const pageAvailability = async (
  */
 export const pageWithoutParameter = async (
   ports: WatchPorts,
-  { published, ...watched }: CacheHere & { readonly published: ReadonlyMap<Region, PublishedResult> },
+  { published, ...watched }: Watched & { readonly published: ReadonlyMap<Region, PublishedResult> },
 ): Promise<void> => {
   const { here, cache } = watched;
   const there = refugeOf(cache, here);
@@ -85,10 +112,8 @@ export const pageWithoutParameter = async (
 /** The clusters of the cache. If the refuge refuses the read, the page still offers a restore: the run reads again. */
 const readClusters = async (
   ports: WatchPorts,
-  watched: CacheHere,
-  { inUse, availability }: Checked,
+  { here, name, cache, inUse, availability }: CacheHere & Checked,
 ): Promise<WaysOut> => {
-  const { here, name, cache } = watched;
   const read = async (cluster: Cluster) => ({
     ...cluster,
     found: await attempt(() => ports.clusters.read(cluster.id, cluster.region)),
@@ -103,7 +128,7 @@ const readClusters = async (
   // A cluster with that id may be somebody else's, and then gets no test write.
   const isOurs = unused?.backup !== undefined || isSame(refuge, firstIn(cache, cache.home));
   const canary = isOurs && unused?.globalReplicationGroupId === undefined;
-  const held = isUsable(unused?.status) ? await countKeys(ports, { ...watched, canary }, refuge) : undefined;
+  const held = isUsable(unused?.status) ? await countKeys(ports, { here, name, cache, canary }, refuge) : undefined;
   // Only its own Region knows what a restore lacks.
   const check = refuge.region === here ? await attempt(() => readLastCheck(ports.journal, name)) : undefined;
   return {
@@ -134,26 +159,34 @@ export const noteMove = async ({ clock, journal, log }: WatchPorts, { here, name
   }
 };
 
-export const pageMove = async (
+export const pageMove = async (ports: WatchPorts, watched: CacheHere, leaving: Leaving): Promise<void> => {
+  await ports.pager.page(cacheFollowsPage(await readMove(ports, watched, leaving)));
+};
+
+const readMove = async (
   ports: WatchPorts,
   watched: CacheHere,
   { own, inUse, movedAt, from }: Leaving & { readonly from?: Outage },
-): Promise<void> => {
+): Promise<Left> => {
   const { to: left, from: used } = await countBoth(ports, watched, { from: inUse, to: own });
   const isLate = movedAt !== undefined && ports.clock.now().getTime() - Date.parse(movedAt) > followsWithinMs;
-  await ports.pager.page(
-    cacheFollowsPage({ ...watched, left, used, missedAt: isLate ? movedAt : undefined, open: openIncidents(from) }),
-  );
+  return { ...watched, left, used, missedAt: isLate ? movedAt : undefined, open: openIncidents(from) };
 };
 
-/** Pages people about the noted move, and notes that they know. */
+/** Pages people about the noted move, and notes that they know. A page that would wake them is left to the batch. */
 const pageMoveOnce = async (
   ports: WatchPorts,
-  watched: CacheHere,
+  { batch, ...watched }: Watched,
   { from, ...leaving }: Leaving & { readonly from: Outage },
 ): Promise<void> => {
-  await pageMove(ports, watched, { ...leaving, from });
-  const { replaced: _, ...outage } = from;
-  const to = notePaged(outage, { topic: 'follows', incidents: [], now: ports.clock.now().getTime() });
-  await ports.journal.changeOutage(watched.name, { from, to });
+  const move = await readMove(ports, watched, { ...leaving, from });
+  const page = cacheFollowsPage(move);
+  const send: Send = async ({ isQuiet }) => {
+    await ports.pager.page(isQuiet ? { ...page, wakes: false } : page);
+    const { replaced: _, ...outage } = from;
+    const to = notePaged(outage, { topic: 'follows', incidents: [], now: ports.clock.now().getTime() });
+    await ports.journal.changeOutage(watched.name, { from, to });
+  };
+  if (batch && page.wakes) batch.moves.push({ ...move, send });
+  else await send({ isQuiet: false });
 };

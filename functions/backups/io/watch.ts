@@ -1,5 +1,4 @@
 import type { WatchPorts } from '../../backup-ports.ts';
-import type { BackedUpCache } from '../../contract/backups.ts';
 import { primaryLogLine } from '../../contract/names.ts';
 import { primaryRow } from '../../paging/primary-row.ts';
 import { compareCopies } from '../../publication/io/parameter.ts';
@@ -17,7 +16,7 @@ import { inDoubt, isDoubted } from '../watch/plan-problems.ts';
 import { applyParameter, followRecord, repairCopies } from './apply.ts';
 import { cacheAvailability } from './availability.ts';
 import { type Configured, pageDifferences } from './differences.ts';
-import { pageAvailability, pageWithoutParameter } from './notify.ts';
+import { pageAvailability, pageWithoutParameter, type Watched } from './notify.ts';
 import { judgeParameters, readClustersIn, readParameters } from './publish.ts';
 import { recallEdited, recallParameter, traceClients } from './recall.ts';
 import { noteReleases } from './releases.ts';
@@ -30,7 +29,7 @@ import { watchContents } from './watch-contents.ts';
  */
 export const watchCache = async (
   ports: WatchPorts,
-  { config, ...watched }: CacheHere & Configured,
+  { config, batch, ...watched }: Watched & Configured,
 ): Promise<PassPlan['outcome']> => {
   const seen = await observe(ports, watched);
   const planned = planParameter(seen);
@@ -45,7 +44,7 @@ export const watchCache = async (
   const followed = plan.record ? await followRecord(ports, seen, plan.record) : {};
   // Pages offer only the spares that a run would use.
   const cache = withKnownSpares(seen.cache, { reported, inUse: plan.checked });
-  await notify(ports, { ...pass, ...plan, followed, config }, cache);
+  await notify(ports, { ...pass, ...plan, followed, config }, { ...watched, cache, batch });
   // After the pages, so that a refused write hides no outage.
   if (confirmed && seen.copies.differ && !planned.write) await repairCopies(ports, seen, confirmed);
   // Route 53's control plane may be down for as long as a Region is. Any other failure raises `caches-unwatched`.
@@ -79,13 +78,8 @@ const observe = async (ports: WatchPorts, watched: CacheHere): Promise<CacheObse
 };
 
 /** Pages an outage, the differences, and a loss of keys. */
-const notify = async (
-  ports: WatchPorts,
-  pass: EndedPass & PassPlan & Configured,
-  offered: BackedUpCache,
-): Promise<void> => {
-  const { here, name, parameter, published, checked, followed, own } = pass;
-  const watched = { here, name, cache: offered };
+const notify = async (ports: WatchPorts, pass: EndedPass & PassPlan & Configured, watched: Watched): Promise<void> => {
+  const { parameter, published, checked, followed, own } = pass;
   if (!parameter) await pageWithoutParameter(ports, { ...watched, published });
   const availability = pass.availability && afterRecord(pass.availability, followed);
   let hasDoubt: boolean;

@@ -18,7 +18,7 @@ import { doubtOf } from '../parameter/trust.ts';
 import { type Counted, holdsFarLess, keysLine } from '../restore/compare-clusters.ts';
 import type { Recalled } from './observation.ts';
 
-interface Left extends CacheHere {
+export interface Left extends CacheHere {
   /** This Region's cluster, and the one that clients use now. */
   readonly left: Counted;
   readonly used: Counted;

@@ -1,4 +1,4 @@
-import type { Advice } from '../../contract/advice.ts';
+import { type Advice, advice, partsOf } from '../../contract/advice.ts';
 import { isObserved } from '../../contract/availability.ts';
 import type { Config } from '../../contract/config.ts';
 import type { PageCommand } from '../../contract/message.ts';
@@ -35,7 +35,17 @@ export const composePage = (page: Page, config: Caches): ComposedPage => {
     line,
     denial: onDenial([...page.facts, ...details]),
     todo: lacksReplicas ? lowerFirst(todo, about) : todo,
-    facts: [...lead.moreTodos, ...lead.warnings, ...page.facts, ...lead.notes],
+    facts: [...lead.moreTodos, ...lead.warnings, ...warningsOfListed(page, config), ...page.facts, ...lead.notes],
     commands: [...(lacksReplicas ? loweringCommands(region) : []), ...commands],
   };
+};
+
+/** Each warning about the caches that a page lists, once. It names them unless it applies to all. */
+const warningsOfListed = (page: Page, config: Caches): readonly Advice[] => {
+  const listed = protectedCaches(config).filter(([name]) => page.caches?.includes(name));
+  const found = listed.flatMap(([name, cache]) => leadOf(page, cache).warnings.map((warning) => ({ name, warning })));
+  return [...Map.groupBy(found, ({ warning }) => JSON.stringify(partsOf(warning))).values()].flatMap((same) => {
+    const prefix = same.length < listed.length ? `${same.map(({ name }) => name).join(', ')}: ` : '';
+    return same.slice(0, 1).map(({ warning }) => advice`${prefix}${warning}`);
+  });
 };

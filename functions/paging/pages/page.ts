@@ -24,7 +24,7 @@ export type { Message, Page, PageCommand, PageKind, PageRequest };
 /** A page as text, with what the pager and the chat get of it. Pure. */
 export const renderPage = (given: Page, audience: Audience & Caches): Message => {
   const page = composePage(given, audience);
-  const { kind, datastore = 'a datastore', region, outage, headline, commands } = page;
+  const { kind, datastore = nameOfSeveral(page), region, outage, headline, commands } = page;
   const name = outage === undefined ? '' : `, outage of ${minuteOf(outage)}`;
   const word = kind === 'question' ? subjectPrefixes[kind] : `${subjectPrefixes[kind]}:`;
   const subject = `${word} ${datastore} in ${region}${name}${headline === undefined ? '' : `: ${headline}`}`;
@@ -40,6 +40,9 @@ export const renderPage = (given: Page, audience: Audience & Caches): Message =>
     pager: incidentsOf(page),
   };
 };
+
+const nameOfSeveral = ({ caches = ['a datastore'] }: Page): string =>
+  caches.length > 1 ? `${caches.length} caches` : caches.join();
 
 /** More lines before the commands would push them off the screen of a phone. Two of the lines are empty. */
 const maxLines = 12;

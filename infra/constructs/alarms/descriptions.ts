@@ -30,6 +30,8 @@ export const ofOperation: Readonly<Record<OperationTrouble, Advice>> = {
   'reconcile-failing': advice`This Region may be unable to fail over: Reconcile failed in 3 of 5 minutes. To see who can write, run: ${gdf('status')}. Then read the log of Reconcile.`,
   'checks-stopped': advice`Whether clients can write is not known here. Run: ${gdf('status')}. Health checks in this Region have stopped: the alarm probe-ran, caches-unwatched or services-unwatched has lasted for some minutes.`,
   'backups-unreported': advice`A backup could not report its result, or its request was refused. To see the newest backup, run: ${gdf('status')}.`,
+  'backups-unmeasured':
+    'MeasureBackups has been failing for three hours, so a backup that is too old may go unnoticed. Read the log of that function.',
   'restores-unreported': advice`A restore could not report its result, or its request was refused. To see what it did, run: ${gdf('history')}.`,
   'caches-unwatched':
     'Whether clients can write to the backed-up caches is not known here. ALARM: their health checks failed in 3 of 5 minutes. Read the log of WatchCaches. INSUFFICIENT_DATA: no check has run for at least 5 minutes. See the schedule and the throttles of WatchCaches. After an outage of this Region, this ends by itself within 10 minutes.',

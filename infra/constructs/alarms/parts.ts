@@ -11,8 +11,8 @@ import type { Topics } from '../topic.ts';
 type PageOn = (alarm: AlarmBase, when?: When) => void;
 
 interface When {
-  /** It also pages when it has no data. */
-  readonly withoutData?: boolean;
+  /** It also pages when it has no data. `quiet`: the pager does not get that state. */
+  readonly withoutData?: true | 'quiet';
   /** The state in which a dead man's switch says that checks have stopped. A Region that returns shows it for a while. */
   readonly stoppedIn?: PagedState;
 }
@@ -37,7 +37,8 @@ export const pageThrough =
     const actionsOf = (...topics: (ITopic | undefined)[]) =>
       topics.flatMap((topic) => (topic ? new SnsAction(topic) : []));
     alarm.addAlarmAction(...actionsOf(plain, pagerIn(AlarmState.ALARM), chat));
-    if (withoutData) alarm.addInsufficientDataAction(...actionsOf(plain, pagerIn(AlarmState.INSUFFICIENT_DATA), chat));
+    const pagerWithoutData = withoutData === 'quiet' ? undefined : pagerIn(AlarmState.INSUFFICIENT_DATA);
+    if (withoutData) alarm.addInsufficientDataAction(...actionsOf(plain, pagerWithoutData, chat));
     // The pager keeps the `OK` of a delayed alarm: its incident may be from before the setting was turned on.
     const resolving = actionsOf(mayWake ? pager : undefined, chat);
     if (resolving.length > 0) alarm.addOkAction(...resolving);

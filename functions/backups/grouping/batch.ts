@@ -1,0 +1,27 @@
+import type { Left } from '../watch/cache-pages.ts';
+import type { CacheOutageSeen } from '../watch/outage-seen.ts';
+
+/** With `fewerWakes: 'grouped'`, a pass collects the pages that may share an incident, and sends them at its end. */
+export interface Batch {
+  readonly outages: DeferredOutage[];
+  readonly moves: DeferredMove[];
+}
+
+/** Sends a cache's own page, and records it in the journal. Until then, the page is due in every pass. */
+export type Send = (how: { readonly isQuiet: boolean }) => Promise<unknown>;
+
+/** A cache whose Region does not answer. */
+export interface DeferredOutage {
+  readonly name: string;
+  readonly downSince: string;
+  /** When its clients moved to that Region, if they ever did. */
+  readonly movedAt: string | undefined;
+  readonly read: () => Promise<CacheOutageSeen>;
+  /** Set if its page is due. */
+  readonly send: Send | undefined;
+}
+
+/** A cache whose clients have left this Region while it was unreachable. */
+export interface DeferredMove extends Left {
+  readonly send: Send;
+}

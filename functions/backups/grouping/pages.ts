@@ -1,0 +1,142 @@
+import { type Advice, advice, gdf, joined, machineName, stating } from '../../contract/advice.ts';
+import type { GroupedIncident } from '../../contract/grouped-incidents.ts';
+import type { Manifest } from '../../contract/manifest.ts';
+import type { PageCommand } from '../../contract/message.ts';
+import { names } from '../../contract/names.ts';
+import type { Page, Trouble } from '../../contract/page.ts';
+import type { Region } from '../../contract/region.ts';
+import { gdfCommand } from '../../paging/pages/gdf-command.ts';
+import type { CallResult } from '../../ports.ts';
+import { workflowsLink } from '../../shared/console-link.ts';
+import { durationOf } from '../../shared/time.ts';
+import type { CacheStep } from '../advice/next-step.ts';
+import { holdsFarLess, keysLine } from '../restore/compare-clusters.ts';
+import type { Left } from '../watch/cache-pages.ts';
+
+/** The Region that pages, and the other Region of its caches. */
+export interface RegionPair {
+  readonly here: Region;
+  readonly there: Region;
+  /** The name of the deployment. Several may share a pager. */
+  readonly deployment: string | undefined;
+}
+
+export interface ListedCache {
+  readonly name: string;
+  readonly step: CacheStep;
+  /** The backup that a restore would use. */
+  readonly backup: CallResult<Pick<Manifest, 'dataFrom'> | undefined>;
+}
+
+interface RegionOutage {
+  readonly incident: GroupedIncident;
+  readonly caches: readonly ListedCache[];
+  readonly now: Date;
+}
+
+const about = ['A lost Region'] as const;
+
+/** The Region of several caches does not answer. */
+export const regionDownPage = (pair: RegionPair, { incident, caches, now }: RegionOutage): Page => {
+  const { here, there } = pair;
+  const restorable = caches.filter(isRestorable).map(({ name }) => name);
+  return {
+    ...ofIncident(pair, incident),
+    kind: 'began',
+    caches: caches.map(({ name }) => name),
+    headline: `${there} does not answer`,
+    clients: { state: 'unknown', isLikelyDown: true, detail: `${here} gets no answer from ${there}` },
+    todo: advice`To see the next step for each cache, run: ${gdf('status')}`,
+    facts: [
+      stating('MayBeCutLink', `If this is a network partition, the caches may still serve clients in ${there}.`),
+      ...caches.map((cache) => rowOf(cache, { here, now })),
+    ],
+    ...(restorable.length > 0 && {
+      todo: `If your applications fail too, and ${there} does not return soon, restore the caches in ${here}.`,
+      move: { stage: 'offered', from: there, to: here, origin: 'silent' },
+      commands: [restoreAll(restorable, here)],
+    }),
+    opens: dedupKeyOf(pair, incident),
+  };
+};
+
+/** No listed cache is still in the outage that was paged. */
+export const regionOverPage = (pair: RegionPair, incident: GroupedIncident): Page => ({
+  ...ofIncident(pair, incident),
+  kind: 'over',
+  caches: Object.keys(incident.outages),
+  clients: { state: 'unchecked' },
+  summary: `Resolved: the outage of ${Object.keys(incident.outages).join(', ')}.`,
+  todo: advice`Check that your applications can write. To see where each cache is now, run: ${gdf('status')}`,
+  facts: [],
+  ends: [dedupKeyOf(pair, incident)],
+});
+
+/** This Region is back, and has learned that the clients of several caches were moved meanwhile. */
+export const regionBackPage = (pair: RegionPair, moves: readonly Left[]): Page => {
+  const { here, there } = pair;
+  const returnable = moves.filter(({ cache }) => cache.restore[here]).map(({ name }) => name);
+  const dryRun = gdf(`restore ${returnable.join(' ')} --region ${here} --fresh --dry-run`);
+  return {
+    kind: 'ledTo',
+    datastore: undefined,
+    caches: moves.map(({ name }) => name),
+    region: here,
+    headline: `clients use ${there}`,
+    about: ['Lead clients home after a restore'],
+    clients: { state: 'unchecked' },
+    summary: `The parameters in ${here} now point to ${there} too. Old connections still go to ${here}.`,
+    move: { stage: 'done', from: here, to: there },
+    todo: `Check that your applications in ${here} can write. Then decide whether to move the caches back.`,
+    facts: [
+      ...moves.map(keysOf),
+      ...(returnable.length > 0 ? [advice`To see how they can return with their data, run: ${dryRun}`] : []),
+      `Nothing copies keys from the old clusters in ${here}. Before you delete one, check that its metric SetTypeCmds is zero.`,
+    ],
+    wakes: true,
+    occasion: scoped(pair, moves[0]?.missedAt),
+  };
+};
+
+const ofIncident = ({ here }: RegionPair, { since }: GroupedIncident) =>
+  ({ datastore: undefined, region: here, outage: since, about }) satisfies Partial<Page>;
+
+const dedupKeyOf = (pair: RegionPair, { since }: GroupedIncident): Trouble => `ALARM/${scoped(pair, since)}`;
+
+const scoped = ({ there, deployment }: RegionPair, time: string | undefined): string =>
+  [there, time, deployment].filter(Boolean).join('/');
+
+/** If the backups could not be read, the restore reads them again. */
+const isRestorable = ({ step, backup }: ListedCache): boolean =>
+  step === 'Restore' && (backup.outcome !== 'answered' || backup.value !== undefined);
+
+const rowOf = (cache: ListedCache, at: { readonly here: Region; readonly now: Date }): Advice => {
+  const { name, step } = cache;
+  if (step === 'AwaitRun') return `${name}: a restore is in progress.`;
+  const age = `${name}: ${backupAge(cache, at)}.`;
+  return isRestorable(cache) ? age : advice`${age} It needs another step first: ${gdfCommand('status', name)}`;
+};
+
+const backupAge = ({ backup }: ListedCache, { here, now }: { readonly here: Region; readonly now: Date }): string => {
+  if (backup.outcome !== 'answered') return 'its backups could not be read';
+  return backup.value
+    ? `the backup is ${durationOf(now.getTime() - Date.parse(backup.value.dataFrom))} old`
+    : `there is no good backup in ${here}`;
+};
+
+const restoreAll = (caches: readonly string[], region: Region): PageCommand => ({
+  why: 'To restore them, which loses all writes since each backup (gdf shows the plan and asks first)',
+  purpose: 'Restore',
+  gdf: gdf(`restore --all --region ${region}`),
+  command: joined(
+    [
+      advice`Start one execution of the state machine "${machineName(names.restore)}" in ${region} for each line:`,
+      ...caches.map((cache) => JSON.stringify({ cache })),
+    ],
+    '\n',
+  ),
+  link: workflowsLink(region),
+});
+
+const keysOf = ({ name, left, used }: Left): string =>
+  `${name}: ${keysLine(left)} ${keysLine(used)}${holdsFarLess(used, left) ? ` Do not delete ${left.id} yet.` : ''}`;

@@ -1,0 +1,113 @@
+import type { BackupPorts } from '../../backup-ports.ts';
+import { type GroupedIncident, GroupedIncidents } from '../../contract/grouped-incidents.ts';
+import { severalCaches } from '../../contract/page.ts';
+import { parseJson } from '../../contract/parse-json.ts';
+import type { Settings } from '../../contract/settings.ts';
+import { attempt } from '../../shared/call-result.ts';
+import { forEvery } from '../../state/io/for-every.ts';
+import { cachesIn } from '../catalog.ts';
+import { refugeOf } from '../checks/refuge.ts';
+import { doubtingLeftClusters, newestBackup } from '../choose-backup.ts';
+import type { Batch, DeferredMove, DeferredOutage, Send } from '../grouping/batch.ts';
+import { incidentFor, isOver } from '../grouping/incidents.ts';
+import {
+  type ListedCache,
+  type RegionPair,
+  regionBackPage,
+  regionDownPage,
+  regionOverPage,
+} from '../grouping/pages.ts';
+import { stepOf } from '../watch/outage-pages.ts';
+import { readBackups } from './read-backups.ts';
+
+export type BatchPorts = Pick<BackupPorts, 'clock' | 'journal' | 'log' | 'objects' | 'pager'>;
+
+type Scope = RegionPair & { readonly settings: Settings };
+
+/** A page without the age of a backup is better than a late one. */
+const maxReadMs = 5000;
+
+/**
+ * Sends the pages that a pass has deferred, with one incident for the caches of each other Region.
+ *
+ * Invariant: a cache's own page wakes nobody only if the pager has just accepted a page that lists the cache.
+ */
+export const pageBatch = async (ports: BatchPorts, settings: Settings, batch: Batch): Promise<void> => {
+  const { config, region: here } = settings;
+  const byRegion = Map.groupBy(cachesIn(config, here), ([, cache]) => refugeOf(cache, here));
+  await forEvery([...byRegion], async (there, caches) => {
+    const scope = { here, there, deployment: config.name, settings };
+    const inOrder = <T extends { readonly name: string }>(all: readonly T[]): readonly T[] =>
+      caches.flatMap(([name]) => all.filter((each) => each.name === name));
+    const [outages, moves] = [inOrder(batch.outages), inOrder(batch.moves)];
+    await sendAfter(ports, outages, () => pageOutages(ports, scope, outages));
+    await sendAfter(ports, moves, () => pageMoves(ports, scope, moves));
+    await resolveEnded(ports, scope);
+  });
+};
+
+/** `pageAll` returns whether the pager has accepted a page for all of them. */
+const sendAfter = async (
+  { log }: BatchPorts,
+  caches: readonly { readonly name: string; readonly send: Send | undefined }[],
+  pageAll: () => Promise<boolean>,
+): Promise<void> => {
+  const due = caches.flatMap(({ name, send }) => (send ? [[name, send] as const] : []));
+  if (due.length === 0) return;
+  const isQuiet = await pageAll().catch((error: unknown) => {
+    log.warn('the pages could not be grouped', { reason: String(error) });
+    return false;
+  });
+  await forEvery(due, (_, send) => send({ isQuiet }));
+};
+
+const pageOutages = async (ports: BatchPorts, scope: Scope, outages: readonly DeferredOutage[]): Promise<boolean> => {
+  const [open, now] = [await readIncidents(ports, scope), ports.clock.now()];
+  const unreachable = outages.map((each) => ({ ...each, isDue: each.send !== undefined }));
+  const incident = incidentFor(unreachable, { open, now });
+  if (!incident) return false;
+  const caches = await Promise.all(outages.map((each) => readListed(ports, scope, each)));
+  // Before the page, because nothing would resolve an incident that the journal lacks.
+  if (!open.includes(incident)) await keepIncidents(ports, scope, [...open, incident]);
+  return (await ports.pager.page(regionDownPage(scope, { incident, caches, now }))) !== 'NotPaged';
+};
+
+const pageMoves = async ({ pager }: BatchPorts, scope: Scope, moves: readonly DeferredMove[]): Promise<boolean> =>
+  moves.length > 1 && (await pager.page(regionBackPage(scope, moves))) !== 'NotPaged';
+
+const resolveEnded = async (ports: BatchPorts, scope: Scope): Promise<void> => {
+  const open = await readIncidents(ports, scope);
+  // No pass would end the outage of a cache that was removed from the configuration.
+  const listed = cachesIn(scope.settings.config, scope.here).filter(([name]) =>
+    open.some(({ outages }) => Object.hasOwn(outages, name)),
+  );
+  const current = await forEvery(listed, async (name) => (await ports.journal.readIncident(name)).outage);
+  const ended = open.filter((incident) => isOver(incident, new Map(Object.entries(current))));
+  if (ended.length === 0) return;
+  for (const incident of ended) await ports.pager.page(regionOverPage(scope, incident));
+  const remaining = open.filter((incident) => !ended.includes(incident));
+  await keepIncidents(ports, scope, remaining);
+};
+
+const readListed = async (
+  ports: BatchPorts,
+  { settings, there }: Scope,
+  { name, movedAt, read }: DeferredOutage,
+): Promise<ListedCache> => {
+  const newest = attempt(async () => {
+    const found = await readBackups(ports, settings, name);
+    return newestBackup(doubtingLeftClusters(found, { primaryRegion: there, promotedAt: movedAt }))?.manifest;
+  });
+  const late = ports.clock.sleep(maxReadMs).then(() => ({ outcome: 'unknown', detail: 'no answer in time' }) as const);
+  const [seen, backup] = await Promise.all([read(), Promise.race([newest, late])]);
+  return { name, step: stepOf(seen), backup };
+};
+
+const noteKey = ({ there }: RegionPair): string => `incidents of ${there}`;
+
+/** A note that cannot be parsed counts as absent, so that the next outage wakes people. */
+const readIncidents = async ({ journal }: BatchPorts, pair: RegionPair): Promise<readonly GroupedIncident[]> =>
+  GroupedIncidents.safeParse(parseJson(await journal.readNote(severalCaches, noteKey(pair)))).data ?? [];
+
+const keepIncidents = ({ journal }: BatchPorts, pair: RegionPair, open: readonly GroupedIncident[]): Promise<void> =>
+  journal.keep(severalCaches, noteKey(pair), JSON.stringify(open));
