@@ -2,11 +2,13 @@ import { Option } from '@commander-js/extra-typings';
 import { command, dryRunOption, reasonOption, yesOption } from '../options.ts';
 
 export const restore = command('restore', {
-  summary: 'restore a cache from a backup, move it, or test a restore',
+  summary: 'restore caches from backups, move them, or test a restore',
   about:
-    'For caches under `backups` in the configuration. Shows a dry run first, with the backup, its age, and what is missing. After you type the name of the cache, it restores the cache and moves its clients. What was written after the backup is lost.\n\nWith --fresh it moves a cache that still has its data: it makes a backup, restores that beside the cache or in the other Region, and moves the clients. Stop your writers first, or what they write after the snapshot is lost.\n\nWith --existing it restores nothing, and shows how many keys each cluster holds before it moves the clients. With --test it restores into a cluster that is deleted afterwards, moves no clients, and asks nothing.',
+    'For caches under `backups` in the configuration. Shows a dry run first, with the backup, its age, and what is missing. After you type the name of the cache, it restores the cache and moves its clients. What was written after the backup is lost.\n\nWith --fresh it moves a cache that still has its data: it makes a backup, restores that beside the cache or in the other Region, and moves the clients. Stop your writers first, or what they write after the snapshot is lost.\n\nWith --existing it restores nothing, and shows how many keys each cluster holds before it moves the clients. With --test it restores into a cluster that is deleted afterwards, moves no clients, and asks nothing.\n\nWith several names or --all, it shows one table, asks once, and works on the caches side by side. A cache with a problem is skipped, and the exit status is 1. After Ctrl-C, it prints how to continue.',
   task: 'backups.md#restore-a-cache',
   examples: [
+    'gdf restore --all',
+    'gdf restore --all --fresh --region us-east-1',
     'gdf restore catalog --dry-run',
     'gdf restore catalog --test',
     'gdf restore catalog --region us-west-2',
@@ -16,7 +18,8 @@ export const restore = command('restore', {
     'gdf restore catalog --existing --cluster-id catalog-use1-b',
   ],
 })
-  .argument('[cache]', 'optional if there is only one')
+  .argument('[caches...]', 'optional if there is only one')
+  .option('--all', 'every cache with a noted outage; with --fresh or --test, healthy ones')
   .option(
     '--region <region>',
     'where it runs (default: with a spare, the Region of the clients if it answers; else the one that they do not use; for --test, and without a spare for --fresh and --existing, the one that is not home)',
@@ -42,20 +45,28 @@ export const restore = command('restore', {
   .option('--by <name>', 'your name')
   .addOption(dryRunOption())
   .addOption(yesOption())
-  .action(
-    async (
-      name,
-      { fresh, backup, clusterId, nodeType, existing, accept, keepClients, test, reason, by: requestedBy, ...options },
-    ) => {
-      const run = fresh
-        ? (await import('../runs/move-cache.ts')).moveCache
-        : (await import('../runs/restore-cache.ts')).restoreCache;
-      process.exitCode = await run(
-        {
-          ...options,
-          request: { backup, clusterId, nodeType, existing, accept, keepClients, test, reason, requestedBy },
-        },
-        name,
-      );
-    },
-  );
+  .action(async (names, given) => {
+    const {
+      backup,
+      clusterId,
+      nodeType,
+      existing,
+      accept,
+      keepClients,
+      test,
+      reason,
+      by: requestedBy,
+      ...rest
+    } = given;
+    const request = { backup, clusterId, nodeType, existing, accept, keepClients, test, reason, requestedBy };
+    const options = { ...rest, request };
+    if (options.all || names.length > 1) {
+      const { restoreBatch } = await import('../restore/restore-batch.ts');
+      process.exitCode = await restoreBatch({ ...options, names });
+      return;
+    }
+    const run = options.fresh
+      ? (await import('../runs/move-cache.ts')).moveCache
+      : (await import('../runs/restore-cache.ts')).restoreCache;
+    process.exitCode = await run(options, names[0]);
+  });

@@ -8,8 +8,7 @@ import { pause } from '../in-turns.ts';
 import { backupWorkflow } from '../runs/back-up-cache.ts';
 import { type Ended, runWorkflow } from '../runs/run-workflow.ts';
 import type { Session } from '../session.ts';
-import { terminal } from '../terminal.ts';
-import type { Move } from './move.ts';
+import type { Move, Reporter } from './move.ts';
 
 /** A backup that a move has made. */
 export interface Made {
@@ -21,27 +20,30 @@ export interface Made {
  * Makes a backup that has every write from before this call. All runs that start in one minute share one backup, whose
  * snapshot may be older, or of a replica. Then a second run follows, in a later minute. Only times of AWS are compared.
  */
-export const backUpNow = async (session: Session, { name, from }: Move): Promise<Ended> => {
-  const workflow = { ...backupWorkflow, isFresh: true };
+export const backUpNow = async (
+  session: Session,
+  { name, from, reporter }: Move & { readonly reporter: Reporter },
+): Promise<Ended> => {
+  const workflow = reporter.following({ ...backupWorkflow, isFresh: true });
   const backUp = () => runWorkflow(session, { workflow, region: from.region, request: { cache: name } });
   const first = await backUp();
   const report = knownParts(BackupReport, first.output);
   if (report?.dataFrom === undefined) return first;
   const { backup, manifest } = stateOf(first);
   const startedAt = Date.parse(backup?.execution.startedAt ?? report.closedAt);
-  if (Date.parse(report.dataFrom) >= startedAt && !manifest?.fromReplica) return warningOfLag(first);
-  terminal.say(`Another run had begun ${report.backup}, so it may lack the last writes. A new backup follows.`);
+  if (Date.parse(report.dataFrom) >= startedAt && !manifest?.fromReplica) return warningOfLag(first, reporter);
+  reporter.say(`Another run had begun ${report.backup}, so it may lack the last writes. A new backup follows.`);
   const nextMinute = startedAt - (startedAt % minuteMs) + minuteMs;
   await pause(session, Math.max(0, nextMinute - Date.parse(report.closedAt)) + clockSkewMs);
-  return warningOfLag(await backUp());
+  return warningOfLag(await backUp(), reporter);
 };
 
 const stateOf = ({ state }: Ended): Partial<BackupState> =>
   knownParts(BackupState.pick({ backup: true, manifest: true }), state) ?? {};
 
-const warningOfLag = (run: Ended): Ended => {
+const warningOfLag = (run: Ended, reporter: Reporter): Ended => {
   const text = lagWarning(stateOf(run));
-  if (text !== undefined) terminal.say({ text, style: 'warn' });
+  if (text !== undefined) reporter.warn(text);
   return run;
 };
 
@@ -61,10 +63,15 @@ const clockSkewMs = 1000;
 const maxWaitMs = hourMs;
 const pollMs = 2000;
 
+interface Awaiting extends Pick<Move, 'name'> {
+  readonly to: Pick<Move['to'], 'region'>;
+  readonly reporter: Pick<Reporter, 'say'>;
+}
+
 /** Waits until S3 has copied the backup. Returns why gdf gave up, or undefined. */
 export const waitForCopy = async (
   session: Session,
-  { name, to: { region: to } }: Pick<Move, 'name'> & { readonly to: Pick<Move['to'], 'region'> },
+  { name, to: { region: to }, reporter }: Awaiting,
   made: Made,
 ): Promise<string | undefined> => {
   const began = Date.now();
@@ -82,7 +89,7 @@ export const waitForCopy = async (
     const waitedMs = Date.now() - began;
     if (waitedMs >= maxWaitMs) return `after ${durationOf(maxWaitMs)}, ${state}`;
     const minutes = Math.floor(waitedMs / minuteMs);
-    if (minutes > toldMinutes) terminal.say(`  ${minutes} of at most ${maxWaitMs / minuteMs} min: ${state}`);
+    if (minutes > toldMinutes) reporter.say(`  ${minutes} of at most ${maxWaitMs / minuteMs} min: ${state}`);
     toldMinutes = minutes;
     await pause(session, minutes === 0 ? pollMs : 5 * pollMs);
   }

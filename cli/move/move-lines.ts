@@ -37,6 +37,7 @@ export const planned = (
   const found = findings.filter(({ subject }) => !['layout', 'newerBackup'].includes(subject));
   return {
     outcome: 'planned',
+    hasWarnings: found.some(isWarning),
     summary: `Dry run: ${found.some(isWarning) ? 'the move would start, but read the warnings' : 'nothing was found against the move'}. Nothing changed.`,
     facts: [
       `The move backs up ${from.id} in ${from.region}, restores that as ${to.id} in ${to.region}${order?.nodeType ? ` on ${order.nodeType}` : ''}, and moves the clients there.`,
@@ -76,6 +77,7 @@ export const moved = (move: Move, { backup, dataFrom, report, reading }: Arrival
   ];
   return {
     outcome: 'moved',
+    hasWarnings: degraded.length > 0,
     summary: `${name} has moved to ${placeIn(move, to)}, with the data of ${dateOf(dataFrom)}. ${leftToDo}`,
     facts: [
       `The parameter points to ${endpoint}.`,

@@ -4,7 +4,7 @@ import type { Cluster } from '../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
 import { gdfCommand } from '../../functions/paging/pages/gdf-command.ts';
 import type { Page } from '../../functions/paging/pages/page.ts';
-import type { Request } from '../runs/run-workflow.ts';
+import type { Request, Workflow } from '../runs/run-workflow.ts';
 
 /** A move on purpose: the clients of a cache go to another cluster, with the data of a new backup. */
 export interface Move {
@@ -16,6 +16,15 @@ export interface Move {
   readonly request: Request;
 }
 
+/** Where a move reports its progress: on a terminal of its own, or among other moves. */
+export interface Reporter {
+  readonly onStep: (number: 1 | 2 | 3 | 4, title: string) => void;
+  readonly say: (text: string) => void;
+  readonly warn: (text: string) => void;
+  /** Decides how the runs of a workflow are shown. */
+  readonly following: (workflow: Workflow) => Workflow;
+}
+
 /** A command of gdf or of the AWS CLI, and what it is for. */
 export type Offer = readonly [why: string, command: Advice];
 
@@ -23,6 +32,7 @@ export type Offer = readonly [why: string, command: Advice];
 export interface Ending {
   readonly outcome: 'moved' | 'planned' | 'held' | 'failed';
   readonly summary: string;
+  readonly hasWarnings?: boolean;
   /** The page of the run with which it ended. */
   readonly page?: Page;
   readonly facts?: readonly Advice[];

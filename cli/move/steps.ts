@@ -10,17 +10,18 @@ import { readStored } from '../caches/read-stored.ts';
 import { restoreWorkflow } from '../runs/restore-cache.ts';
 import { type Ended, type Request, runWorkflow, type Workflow } from '../runs/run-workflow.ts';
 import type { Session } from '../session.ts';
-import { interruptible, terminal } from '../terminal.ts';
+import { interruptible } from '../terminal.ts';
 import { rendered } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
 import { backUpNow, type Made, waitForCopy } from './fresh-backup.ts';
-import { commandsOf, type Ending, held, type Move, type Offer, placeIn } from './move.ts';
+import { commandsOf, type Ending, held, type Move, type Offer, placeIn, type Reporter } from './move.ts';
 import { moved, planned } from './move-lines.ts';
 import { unreadIn, whyNoRestore, whyNoSource, whyOvertaken } from './obstacles.ts';
 
 /** A move at work. It starts ordinary runs of `backup` and `restore`, and stores nothing of its own. */
 export interface Moving extends Move {
   readonly session: Session;
+  readonly reporter: Reporter;
   /** The cache when the move was planned. */
   readonly reading: CacheReading;
   /** The outputs of the runs that have ended. */
@@ -43,26 +44,26 @@ export const carryOut = async (move: Moving): Promise<Ending> => {
   const anew: Offer = ['Clients have not moved. To start again', again];
   const finish: Offer = ['A restore that has begun goes on. Once it has succeeded, to move the clients', existing];
   const look: Offer = ['The clients may have moved. To see where they are', status];
-  const step = stepsIn(move.session);
-  const made = await step(`1 of 4: backing up ${name} in ${from.region}`, anew, () => backUp(move));
+  const step = stepsOf(move);
+  const made = await step([1, `backing up ${name} in ${from.region}`], anew, () => backUp(move));
   if ('outcome' in made) return made;
   const receiving =
     from.region === to.region
       ? `checking ${made.backup}`
       : `waiting until S3 has copied ${made.backup} to ${to.region}`;
   return (
-    (await step(`2 of 4: ${receiving}`, anew, () => receive(move, made))) ??
-    (await step(`3 of 4: restoring it as ${to.id} in ${to.region}`, finish, () => restore(move, made))) ??
-    (await step('4 of 4: moving the clients', look, () => moveClients(move, made)))
+    (await step([2, receiving], anew, () => receive(move, made))) ??
+    (await step([3, `restoring it as ${to.id} in ${to.region}`], finish, () => restore(move, made))) ??
+    (await step([4, 'moving the clients'], look, () => moveClients(move, made)))
   );
 };
 
 /** Nothing starts the next step once gdf has ended. So Ctrl-C and a failed call both name the way on. */
-const stepsIn =
-  (session: Session) =>
-  async <T>(title: string, wayOn: Offer, work: () => Promise<T>): Promise<T | Ending> => {
+const stepsOf =
+  ({ session, reporter }: Moving) =>
+  async <T>(heading: Parameters<Reporter['onStep']>, wayOn: Offer, work: () => Promise<T>): Promise<T | Ending> => {
     const [why, command] = wayOn;
-    terminal.say('', { text: `Step ${title}`, style: 'strong' });
+    reporter.onStep(...heading);
     try {
       return await interruptible(`${why}: ${typedIn(session, command)}`, work);
     } catch (error) {
@@ -141,7 +142,7 @@ const readPatiently = async (move: Moving, attempts = 3): Promise<CacheReading> 
 };
 
 const runRestore = async (
-  { session, name, reading, to, request, runs }: Moving,
+  { session, name, reading, to, request, runs, reporter }: Moving,
   which: keyof Moving['runs'],
   more: Request,
 ) => {
@@ -154,7 +155,7 @@ const runRestore = async (
         : restoreWorkflow.detailOf(step, flags),
   };
   const asked = { cache: name, ...request, clusterId: idIfNeeded(withUsableSpares(reading), to), ...more };
-  const run = await runWorkflow(session, { workflow, region: to.region, request: asked });
+  const run = await runWorkflow(session, { workflow: reporter.following(workflow), region: to.region, request: asked });
   runs[which] = run.output;
   return { run, report: knownParts(RestoreReport, run.output) };
 };

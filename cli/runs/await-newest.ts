@@ -23,6 +23,6 @@ export const awaitNewestBackup = async (
   const [newest, here] = [newestOf(stored), newestOf(stored.filter((each) => each.region === region))];
   if (!newest || newest.dataFrom === here?.dataFrom || Date.now() - Date.parse(newest.dataFrom) > hourMs) return;
   terminal.say(`Waiting until S3 has copied ${newest.backup} to ${region}.`);
-  const cause = await waitForCopy(session, { name, to: { region } }, newest);
+  const cause = await waitForCopy(session, { name, to: { region }, reporter: terminal }, newest);
   if (cause !== undefined) terminal.say({ text: `The test takes an older backup: ${cause}.`, style: 'warn' });
 };

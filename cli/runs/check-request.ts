@@ -23,7 +23,8 @@ export const checkRequest = (machine: string, request: unknown): void => {
   if (issue) throw new UsageError(`${flagOf(String(issue.path[0]))}: ${issue.message}`);
 };
 
-const flagOf = (member: string): string =>
+/** The option of gdf that sets a member of a request. */
+export const flagOf = (member: string): string =>
   member === 'requestedBy' ? '--by' : `--${member.replace(/[A-Z]/g, '-$&').toLowerCase()}`;
 
 /** Throws `UsageError` if an override names an unknown guard. */

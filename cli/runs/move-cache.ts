@@ -9,7 +9,7 @@ import { type CacheReading, readCache } from '../caches/read-cache.ts';
 import { theCache } from '../datastores.ts';
 import { warnIfOtherIsDeployed } from '../deployed.ts';
 import { refusalsAmong, refuseBadCredentials } from '../failure.ts';
-import { type Ending, isWell, type Move, placeIn } from '../move/move.ts';
+import { type Ending, isWell, type Move, placeIn, type Reporter } from '../move/move.ts';
 import { endingLines, withPathWarning } from '../move/move-lines.ts';
 import { whyNotNow } from '../move/obstacles.ts';
 import { carryOut, type Moving, rehearseMove } from '../move/steps.ts';
@@ -31,12 +31,7 @@ export const moveCache = async (options: RunOptions, typed: string | undefined):
     readCache(session, [name, cache]),
     warnIfOtherIsDeployed(session, region ?? refugeOf(cache)),
   ]);
-  refuseBadCredentials(
-    session,
-    reading.regions.map(({ region, cluster }) => [region, cluster] as const),
-  );
-  for (const { region, cluster, published, notes, backup } of reading.regions)
-    terminal.say(...refusalsAmong([cluster, published, notes, backup], session.place(region)));
+  reportRefusals(session, [reading]);
 
   const move: Moving = {
     name,
@@ -46,12 +41,33 @@ export const moveCache = async (options: RunOptions, typed: string | undefined):
     session,
     reading,
     runs: {},
+    reporter: onTerminal,
   };
   return conclude(move, withPathWarning(move, whyNotNow(move, reading) ?? (await rehearseThenMove(move, options))));
 };
 
+const onTerminal: Reporter = {
+  onStep: (number, title) => terminal.say('', { text: `Step ${number} of 4: ${title}`, style: 'strong' }),
+  say: (text) => terminal.say(text),
+  warn: (text) => terminal.say({ text, style: 'warn' }),
+  following: (workflow) => workflow,
+};
+
+/** Explains the reads that AWS has refused, each cause once. Throws `UsageError` if the credentials are invalid. */
+export const reportRefusals = (session: Session, readings: readonly CacheReading[]): void => {
+  const regions = readings.flatMap((reading) => reading.regions);
+  refuseBadCredentials(
+    session,
+    regions.map(({ region, cluster }) => [region, cluster] as const),
+  );
+  const causes = regions.flatMap(({ region, cluster, published, notes, backup }) =>
+    refusalsAmong([cluster, published, notes, backup], session.place(region)),
+  );
+  terminal.say(...new Set(causes));
+};
+
 /** The Region that people have named, if any. Throws `UsageError` if the cache cannot move there. */
-const askedRegion = (
+export const askedRegion = (
   { config, flags }: Session,
   { name, cache, region }: Pick<Move, 'name' | 'cache'> & Pick<RunOptions, 'region'>,
 ): Region | undefined => {
@@ -72,7 +88,7 @@ const askedRegion = (
  * With a spare, a cache stays in its Region by default. Otherwise it leaves home. Either way, a repeated command never
  * moves the clients to the Region that they have just left.
  */
-const clustersOfMove = (reading: CacheReading, asked: Region | undefined): Pick<Move, 'from' | 'to'> => {
+export const clustersOfMove = (reading: CacheReading, asked: Region | undefined): Pick<Move, 'from' | 'to'> => {
   const [cache, inUse] = [withUsableSpares(reading), clusterInUse(reading)];
   const region = asked ?? (inUse && besideOf(reading.cache, inUse)?.region) ?? refugeOf(cache);
   const from = inUse ?? firstIn(cache, refugeOf(cache, region));

@@ -26,12 +26,8 @@ import { withSecondSight } from './second-sight.ts';
 
 /** Restores a cache from its backup. Returns the exit status. */
 export const restoreCache = async (options: RunOptions, typed: string | undefined): Promise<number> => {
-  const { clusterId, existing, accept, keepClients, test } = options.request;
-  if (keepClients && existing) throw new UsageError('--existing moves the clients: give either it or --keep-clients');
-  if (accept && !existing) throw new UsageError('only a move needs --accept: add --existing, or leave it out');
-  if (test && existing) throw new UsageError('a test makes its own cluster: give either --test or --existing');
-  if (test && clusterId) throw new UsageError('a test makes its own cluster: give either --test or --cluster-id');
-  if (!options.dryRun && !test) checkAnswerable(options.yes);
+  checkOptions(options);
+  const { existing, keepClients, test } = options.request;
   const session = await openSession(options);
   const [name, cache] = theCache(session.config, typed);
   const reading = test ? undefined : await readCache(session, [name, cache]);
@@ -59,6 +55,16 @@ export const restoreCache = async (options: RunOptions, typed: string | undefine
     { ...plan, workflow: withSecondSight(despiteFindings, sight), name, change },
     options.yes,
   );
+};
+
+/** Throws `UsageError` if options contradict each other, or if nobody can confirm. */
+export const checkOptions = (options: RunOptions): void => {
+  const { clusterId, existing, accept, keepClients, test } = options.request;
+  if (keepClients && existing) throw new UsageError('--existing moves the clients: give either it or --keep-clients');
+  if (accept && !existing) throw new UsageError('only a move needs --accept: add --existing, or leave it out');
+  if (test && existing) throw new UsageError('a test makes its own cluster: give either --test or --existing');
+  if (test && clusterId) throw new UsageError('a test makes its own cluster: give either --test or --cluster-id');
+  if (!options.dryRun && !test) checkAnswerable(options.yes);
 };
 
 /** What people confirm before the run starts. */
@@ -122,10 +128,14 @@ const resultOf = ({ end }: EndedRun): Result => {
   return report ? results[report.outcome] : 'failed';
 };
 
+/** Whether a run that has succeeded leaves something urgent to do. */
+export const hasTasksLeft = ({ degraded, isShort, dns }: RestoreReport): boolean =>
+  degraded.length > 0 || isShort === true || areAnyStranded(dns);
+
 const verdictOf = ({ end }: EndedRun): Advice | undefined => {
   const report = knownParts(RestoreReport, end.output);
   if (!report) return undefined;
-  const { cache, region, outcome, obstacles, reason, degraded, dns, inUse, asked, replicationGroupId: id } = report;
+  const { cache, region, outcome, obstacles, reason, inUse, asked, replicationGroupId: id } = report;
   const found = report.findings?.some(isWarning)
     ? 'a real run would start, but read the warnings'
     : 'nothing was found against it';
@@ -134,7 +144,7 @@ const verdictOf = ({ end }: EndedRun): Advice | undefined => {
     ? `${id} is ready, and clients stay where they are`
     : `Clients were not moved: ${reason}`;
   const place = inUse?.id === undefined ? `its cluster in ${region}` : `${id} in ${region}`;
-  const rest = degraded.length > 0 || report.isShort || areAnyStranded(dns) ? ` ${leftToDo}` : '';
+  const rest = hasTasksLeft(report) ? ` ${leftToDo}` : '';
   const verdicts: Readonly<Record<RestoreReport['outcome'], Advice>> = {
     restored: `${cache} is restored in ${region}, and its parameter points there.${rest}`,
     published: `The parameter of ${cache} points to ${place}.${rest}`,
@@ -167,5 +177,11 @@ const despiteFindings: Workflow = {
   resultOf: (run) => {
     const report = knownParts(RestoreReport, run.end.output);
     return report?.outcome === 'planned' && wouldOnlyFail(report) ? 'done' : resultOf(run);
+  },
+  pageOf: async (session, run) => {
+    const page = await restoreWorkflow.pageOf(session, run);
+    if (despiteFindings.resultOf(run) !== 'done') return page;
+    // The prompt follows, so the page need not offer the command that people have just typed.
+    return { ...page, requests: (page.requests ?? []).filter(({ input }) => input.dryRun === true) };
   },
 };

@@ -25,6 +25,8 @@ export interface Workflow {
   readonly machine: string;
   /** Its runs are the backups of a move. */
   readonly isFresh?: boolean;
+  /** The time between two reads of a run's history. */
+  readonly pollMs?: number;
   /** The result of a state in one line. Undefined for states that need no line. `flags` are those of the session. */
   readonly detailOf: (step: Step, flags: string) => Advice | undefined;
   /** Called for every step, before its line is printed. */
@@ -35,6 +37,13 @@ export interface Workflow {
   /** The page about the run, as data. */
   readonly pageOf: (session: Session, run: EndedRun) => Promise<Page>;
 }
+
+/** The same workflow for one run among many. Its states get no lines. */
+export const quietly = (workflow: Workflow, pollMs: number): Workflow => ({
+  ...workflow,
+  pollMs,
+  detailOf: () => undefined,
+});
 
 /** The end of a verdict, if the page has a task. */
 export const leftToDo = 'Something is left to do: see above.';
@@ -74,7 +83,7 @@ export const watchRun = async (session: Session, { workflow, arn, isDry, beginsA
   const what = isDry ? 'The dry run, which changes nothing,' : 'The run';
   const run = await interruptible(
     `${what} continues without gdf. To see how it ends: ${gdf} history${isDry ? ' --all' : ''}${session.flags}`,
-    () => followRun(session, { executionArn: arn }, onStep),
+    () => followRun(session, { executionArn: arn, pollMs: workflow.pollMs }, onStep),
   );
   refuseWrongRequest(run.end);
   const page = await workflow.pageOf(session, run);

@@ -1,0 +1,110 @@
+import { type Advice, partsOf } from '../../functions/contract/advice.ts';
+import { composePage } from '../../functions/paging/pages/compose.ts';
+import { commandOf } from '../../functions/paging/pages/gdf-command.ts';
+import { type Reader, typedIn } from '../audience.ts';
+import type { Offer } from '../move/move.ts';
+import { capital } from '../options.ts';
+import type { Session } from '../session.ts';
+import { indented, type Line } from '../text.ts';
+import { type Batch, namesOf, type Row, restoreCommand } from './batch.ts';
+
+/** What follows the table: all that the single command would say, but each thing once. All of this file is pure. */
+
+export type Audience = Reader & Pick<Session, 'config'>;
+
+/** Each note once, under the names of the caches that it concerns. Those of caches with a problem come last. */
+export const noteLines = (session: Audience, rows: readonly Row[]): readonly Line[] =>
+  [rows.filter(({ ok }) => ok), rows.filter(({ ok }) => !ok)].flatMap((part) => {
+    const notes = part.flatMap((row) =>
+      notesOf(session, row).map((note) => ({
+        name: row.name,
+        text: typedIn(session, note),
+        general: inGeneral(session, row, note),
+      })),
+    );
+    const merged = [...Map.groupBy(notes, ({ general }) => general)].map(([general, same]) => {
+      const [only = general, other] = new Set(same.map(({ text }) => text));
+      return { names: [...new Set(namesOf(same))], text: other === undefined ? only : general };
+    });
+    const widestFirst = merged.toSorted((a, b) => b.names.length - a.names.length);
+    return [...Map.groupBy(widestFirst, ({ names }) => names.join(', '))].flatMap(([names, those]): Line[] => [
+      '',
+      { text: `${names}:`, style: 'strong' },
+      ...those.map(({ text }) => indented(text)),
+    ]);
+  });
+
+/** The notes of one cache, without those that only repeat its row. */
+export const notesOf = (session: Audience, { page, notes = [], outcome, ok }: Row): readonly Advice[] => {
+  const { line, denial = [], todo, facts = [], details = [] } = page ? composePage(page, session.config) : {};
+  const isIdle = outcome === 'planned' || (outcome === 'passed' && page?.todo === undefined);
+  return [line, ...denial, isIdle ? undefined : todo, ...facts, ...details, ...notes]
+    .concat(!ok && outcome !== 'skipped' && page?.execution ? `Execution: ${page.execution}` : [])
+    .filter((note) => note !== undefined)
+    .filter((note) => !routine.some((pattern) => pattern.test(typedIn(session, note))));
+};
+
+/**
+ * A report has its notes only as text, in the words of the Region's release. So the routine ones are listed, and any
+ * other is shown: new words can add a line, but never hide a warning.
+ */
+const routine: readonly RegExp[] = [
+  /^The backup \S+ has the data of [^.]+\.$/,
+  /^It lacks all later writes\. Keys that were deleted later come back\.$/,
+  /^The backup has \d+ keys, of which none expires\.$/,
+  /^The node type of the restored cluster is \S+$/,
+  /^Other backups here: /,
+  /^A restore test passed /,
+  /^(\S+|The restored cluster) holds \d+ keys\.$/,
+  /^The parameter points to \S+$/,
+  /^The move backs up /,
+  /^R[TP]O: /,
+];
+
+/** A note in words that fit other caches too. A command needs its names. */
+const inGeneral = (session: Audience, { name, id, sourceId, ok }: Row, note: Advice): string => {
+  const text = typedIn(session, note);
+  if (!ok || partsOf(note).some((part) => typeof part === 'object' && part.kind !== 'runbook')) return text;
+  const { dns = 'none' } = session.config.backups?.[name] ?? {};
+  const words = new Map([
+    [id, 'the target cluster'],
+    [sourceId, 'the old cluster'],
+    [dns === 'none' ? undefined : dns.record, 'the DNS record'],
+  ]);
+  return text.replace(/(?:[Tt]he DNS record )?(\w[\w.-]*\w)/g, (whole, word: string, at: number) => {
+    const general = words.get(word);
+    return general && at === 0 ? capital(general) : (general ?? whole);
+  });
+};
+
+/** The commands that the page or the move of a cache offers. */
+export const offersOf = (session: Audience, row: Row): readonly Offer[] => {
+  const { requests = [], commands = [] } = row.page ? composePage(row.page, session.config) : {};
+  return [
+    ...requests.map((request) => [request.why, commandOf(request)] as const),
+    ...commands.map(({ why, gdf, command }) => [why, gdf || command] as const),
+    ...(row.offers ?? []),
+  ].map(([why, command]) => [inGeneral(session, row, why), command]);
+};
+
+/** The commands that move the clients to clusters that were created without them. */
+export const cutoverOffers = ({ all, fresh }: Batch, rows: readonly Row[]): readonly Offer[] => {
+  const why = fresh
+    ? 'If your writers have stayed stopped, to move the clients once the restores have ended'
+    : 'To move the clients, if they can do without what they wrote since the backups';
+  const byRegion = Map.groupBy(rows, ({ region }) => region);
+  // `--all` leaves out a cache that has recovered meanwhile.
+  const isAll = all && !fresh && byRegion.size === 1;
+  return [...byRegion].map(([region, those]) => [
+    why,
+    restoreCommand(isAll ? [] : namesOf(those), { existing: true, region }),
+  ]);
+};
+
+/** Commands with the same purpose share a heading. */
+export const offerLines = (session: Reader, offers: readonly Offer[]): readonly Line[] =>
+  [...Map.groupBy(offers, ([why]) => why)].flatMap(([why, those]) => [
+    '',
+    `${why}:`,
+    ...new Set(those.map(([, command]) => `  ${typedIn(session, command)}`)),
+  ]);

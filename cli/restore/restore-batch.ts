@@ -1,0 +1,68 @@
+import type { Config } from '../../functions/contract/config.ts';
+import { names as machines } from '../../functions/contract/names.ts';
+import { theCache } from '../datastores.ts';
+import { known } from '../nearest.ts';
+import { checkRequest, flagOf } from '../runs/check-request.ts';
+import { dialogueHere } from '../runs/dialogue.ts';
+import { checkOptions } from '../runs/restore-cache.ts';
+import { openSession } from '../session.ts';
+import { terminal } from '../terminal.ts';
+import { UsageError } from '../usage-error.ts';
+import { type Batch, type Row, sameCommand } from './batch.ts';
+import { batchData, batchLines, changeOf, verdictOfPlans, verdictOfResults } from './batch-lines.ts';
+import { offerLines } from './notes.ts';
+import { type NamedCache, planBatch } from './plan-batch.ts';
+import { runBatch } from './run-batch.ts';
+
+/**
+ * Restores, moves or tests several caches by ordinary runs, after one table of dry runs and one confirmation. Nothing is
+ * stored: a repeated command finds the runs of an earlier one. Returns the exit status.
+ */
+export const restoreBatch = async (batch: Batch): Promise<number> => {
+  checkBatch(batch);
+  const session = await openSession(batch);
+  const isJson = session.output === 'json';
+  const print = isJson ? terminal.say : terminal.print;
+  const linesOf = (rows: readonly Row[], title: 'DRY RUN' | 'RESULT') =>
+    rows.length > 0 ? ['', ...batchLines(session, { batch, rows, title, now: Date.now() })] : [];
+  const conclude = (rows: readonly Row[], text: string): number => {
+    const ok = rows.every((row) => row.ok);
+    print(...(rows.length > 0 ? [''] : []), { text, style: ok ? 'strong' : 'warn' });
+    if (isJson) terminal.printData(batchData(session, rows));
+    return ok ? 0 : 1;
+  };
+
+  const plans = await planBatch(session, batch, cachesOf(session.config, batch));
+  const startsAny = plans.some(({ outcome }) => outcome === 'planned');
+  if (batch.dryRun || !plans.some(({ run }) => run)) {
+    print(...linesOf(plans, 'DRY RUN'), ...offerLines(session, startsAny ? [['To start', sameCommand(batch)]] : []));
+    return conclude(plans, verdictOfPlans(batch, plans));
+  }
+  terminal.say(...linesOf(plans, 'DRY RUN'), '');
+  const { confirm } = dialogueHere(batch.yes || batch.request.test ? { yes: true } : {});
+  if (startsAny) await confirm(changeOf(batch, plans), 'all');
+  const results = await runBatch(session, batch, plans);
+  print(...linesOf(results, 'RESULT'));
+  return conclude(results, verdictOfResults(batch, results));
+};
+
+const checkBatch = (batch: Batch): void => {
+  const { all, names, fresh, region, request } = batch;
+  if (all && names.length > 0) throw new UsageError('give either --all or the names of caches');
+  const single = ['backup', 'clusterId', 'nodeType'].find((member) => request[member] !== undefined);
+  if (single) throw new UsageError(`${flagOf(single)} is for one cache: name only that cache, or leave the option out`);
+  // Otherwise each repetition would move every cache to its other cluster.
+  if (fresh && region === undefined)
+    throw new UsageError('--fresh moves several caches to one Region: name it with --region');
+  checkOptions(batch);
+};
+
+/** Throws `UsageError` for a mistake in the command, which would concern every cache. */
+const cachesOf = (config: Config, { all, names, region, request }: Batch): readonly NamedCache[] => {
+  const [first, ...others] = new Set(all ? Object.keys(config.backups ?? {}) : names);
+  const caches = [first, ...others].map((name) => theCache(config, name));
+  const regions = new Set(caches.flatMap(([, cache]) => Object.keys(cache.replicationGroups)));
+  if (region !== undefined) known('Region of these caches', region, [...regions]);
+  checkRequest(machines.restore, { cache: first, ...request });
+  return caches;
+};
