@@ -11,7 +11,7 @@ import type { Ending } from './ending.ts';
 import { gameDayLines, readGameDays, returningTo } from './game-days.ts';
 import { atOnce, moveAll, type Progress } from './move-all.ts';
 import { checkOrder, type Order } from './order.ts';
-import { type LeftBehind, leftBehindLines, planLines, remedyLines } from './plan-lines.ts';
+import { type LeftBehind, leftBehindLines, planLines, remedyLines, restartLines } from './plan-lines.ts';
 import { readCachesIn, readDatastoreState } from './read-state.ts';
 import { objects, type Plan, rehearse } from './rehearse.ts';
 import { progressPieces, type Result, resultLines } from './result-lines.ts';
@@ -30,7 +30,7 @@ export const evacuate = async (session: Session, order: Order, dialogue: Dialogu
 
   const show = goesOn || output === 'json' ? dialogue.say : dialogue.print;
   if (plans.length === 0) show(`No datastore has its primary in ${order.from}.`);
-  else show('', ...planLines(plans, order));
+  else show('', ...planLines(plans, order), ...restartLines(plans, session.config));
   show(...gameDayLines(session, order, gameDays), ...leftBehindLines(left, order, session));
   if (plans.some(objects)) show(...remedyLines(plans, order, flags));
   if (!goesOn) {

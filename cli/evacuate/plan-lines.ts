@@ -1,3 +1,5 @@
+import type { Config } from '../../functions/contract/config.ts';
+import { regionsWithServices, serviceName, servicesOf } from '../../functions/contract/ecs-services.ts';
 import { unexplained, unnamed } from '../../functions/contract/placeholders.ts';
 import { dataLosingGuards } from '../../functions/decision/guards.ts';
 import { toMoveAnyway } from '../../functions/paging/pages/run-advice.ts';
@@ -7,8 +9,8 @@ import { gdf } from '../programs.ts';
 import { type Line, type Piece, table } from '../text.ts';
 import type { OpenRun } from './datastore-state.ts';
 import { commandOf, type Order } from './order.ts';
-import type { LeftCache } from './read-state.ts';
 import { objects, type Plan } from './rehearse.ts';
+import { commandsToLeave, type LeftCache } from './way-out.ts';
 
 /** What an evacuation would do: one row for each datastore, and the reason of each guard once. Pure. */
 export const planLines = (plans: readonly Plan[], { failover }: Order): readonly Line[] => {
@@ -48,6 +50,24 @@ const verdictOf = (plan: Plan): Piece => {
   return guards === '' ? { text: 'passed', style: 'good' } : { text: `would wait: ${guards}`, style: 'warn' };
 };
 
+/** The listed ECS services of the datastores that would move, each once. Pure. */
+export const restartLines = (plans: readonly Plan[], { datastores }: Pick<Config, 'datastores'>): readonly string[] => {
+  const uses = plans.flatMap(({ name, step }) => {
+    const listing = (step === 'start' && datastores[name]) || {};
+    return regionsWithServices(listing).flatMap((region) =>
+      servicesOf(listing, region).map((each) => ({ name, service: `${serviceName(each)} in ${region}` })),
+    );
+  });
+  if (uses.length === 0) return [];
+  return [
+    '',
+    'These ECS services get a new host only with a restart, which takes minutes:',
+    ...[...Map.groupBy(uses, ({ service }) => service)].map(
+      ([service, those]) => `  ${service}, for ${those.map(({ name }) => name).join(', ')}`,
+    ),
+  ];
+};
+
 /** What else depends on the Region. */
 export interface LeftBehind {
   readonly withoutStandby: readonly string[];
@@ -60,7 +80,7 @@ export const leftBehindLines = ({ withoutStandby, caches }: LeftBehind, { from }
     ? ['', `These datastores stay, and their only standby is in ${from}: ${withoutStandby.join(', ')}.`]
     : []),
   ...(caches.length > 0 ? ['', `These caches have no standby, and stay in ${from}. To move them, begin with:`] : []),
-  ...caches.map(({ command }) => `  ${typedIn(session, command)}`),
+  ...commandsToLeave(caches).map((command) => `  ${typedIn(session, command)}`),
 ];
 
 /** The commands that get past the dry runs that object. Pure. */

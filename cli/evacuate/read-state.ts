@@ -1,6 +1,5 @@
 import { executions } from '../../functions/aws/executions.ts';
 import { topology } from '../../functions/aws/topology.ts';
-import type { Advice } from '../../functions/contract/advice.ts';
 import { datastoreBehind } from '../../functions/contract/backup-clusters.ts';
 import type { Incident } from '../../functions/contract/journal.ts';
 import type { Region } from '../../functions/contract/region.ts';
@@ -16,7 +15,7 @@ import { readCache, regionInUse, restoresOf } from '../caches/read-cache.ts';
 import type { Named } from '../datastores.ts';
 import type { Session } from '../session.ts';
 import type { DatastoreState, OpenRun } from './datastore-state.ts';
-import { wayOut } from './way-out.ts';
+import { type LeftCache, wayOut } from './way-out.ts';
 
 /** Reads a datastore in these Regions, by default in all its members. Changes nothing, and never rejects. */
 export const readDatastoreState = async (
@@ -59,13 +58,6 @@ const openRunIn = async (
   return { region, execution, state, movesFrom: intent?.owner === claim.owner ? intent.from : undefined };
 };
 
-/** A cache under `backups` that an evacuation leaves behind. */
-export interface LeftCache {
-  readonly name: string;
-  /** The command of gdf with which its clients leave the Region. */
-  readonly command: Advice;
-}
-
 /**
  * The caches under `backups` whose clients are led to `from`. If that cannot be read, a cache is taken to be at home. The
  * copy of a datastore has no clients.
@@ -77,5 +69,5 @@ export const readCachesIn = async (session: Session, from: Region): Promise<read
   const readings = await Promise.all(caches.map((named) => readCache(session, named, runs)));
   return readings
     .filter(({ regions, cache }) => (regionInUse(regions) ?? cache.home) === from)
-    .map((reading) => ({ name: reading.name, command: wayOut(reading, from) }));
+    .map((reading) => ({ name: reading.name, way: wayOut(reading, from) }));
 };
