@@ -43,6 +43,8 @@ const polls: readonly string[] = [
 export const stepPrinter = (detailOf: (step: Step) => string | undefined): ((step: Step) => void) => {
   let last: { readonly state: string; readonly line: Line } | undefined;
   return telling(detailOf, ({ state, seconds, detail, isNews }) => {
+    // A restore says itself how long it has taken. In a recorded terminal, each redraw is a further line.
+    if (state === 'CheckCluster' && !isNews) return;
     const isErased = state === last?.state && polls.includes(state) && terminal.unsay(last.line);
     if (!isErased && !isNews) return;
     last = { state, line: [{ text: `${secondsText(seconds)}  ${state.padEnd(18)}`, style: 'dim' }, hang, detail] };

@@ -105,18 +105,18 @@ test.each([
 });
 
 test.each([
-  ['a terminal keeps one line up to date', true, ['waiting', 'ERASE', 'waiting', 'ERASE', 'done']],
-  ['a log gets each change', false, ['waiting', 'done']],
-])('while a step repeats, %s', (_, isTTY, expected) => {
+  ['a terminal keeps one line up to date', true, 'CheckPromotion', ['waiting', 'ERASE', 'waiting', 'ERASE', 'done']],
+  ['a restore redraws its line only if it changes', true, 'CheckCluster', ['waiting', 'ERASE', 'done']],
+  ['a log gets each change', false, 'CheckPromotion', ['waiting', 'done']],
+])('while a step repeats, %s', (_, isTTY, state, expected) => {
   const written: unknown[] = [];
   const { say } = terminal;
   terminal.say = writeTo({ isTTY, columns: 80, hasColors: () => false, write: (text) => written.push(text) > 0 });
   const print = stepPrinter(({ payload }) => String(payload));
-  for (const payload of ['waiting', 'waiting', 'done'])
-    print({ kind: 'left', state: 'CheckPromotion', at: new Date(0), payload });
+  for (const payload of ['waiting', 'waiting', 'done']) print({ kind: 'left', state, at: new Date(0), payload });
   terminal.say = say;
   expect(written).toEqual(
-    expected.map((each) => (each === 'ERASE' ? '\x1b[1F\x1b[J' : `    0 s  CheckPromotion    ${each}\n`)),
+    expected.map((each) => (each === 'ERASE' ? '\x1b[1F\x1b[J' : `    0 s  ${state.padEnd(18)}${each}\n`)),
   );
 });
 
