@@ -30,7 +30,7 @@ export const batchLines = (session: Audience, { batch, rows, title, now }: Shown
   return [
     ...table(['CACHE', 'REGION', 'CLUSTER', ...(hasAges ? ['BACKUP AGE'] : []), title], rows.map(cellsOf)),
     ...noteLines(session, rows),
-    ...offerLines(session, [...cutoverOffers(batch, awaiting), ...rows.flatMap((row) => offersOf(session, row))]),
+    ...offerLines(session, [...cutoverOffers(batch, awaiting), ...offersOf(session, rows)]),
   ];
 };
 
@@ -66,6 +66,8 @@ const problemsIn = (rows: readonly Row[]): string =>
 /** The last line of a batch that starts nothing. */
 export const verdictOfPlans = (batch: Batch, rows: readonly Row[]): string => {
   if (rows.some(({ outcome }) => outcome === 'planned')) return `Dry run: ${changeOf(batch, rows)} Nothing changed.`;
+  if (batch.all && batch.request.existing && rows.every(({ ok, run }) => ok && !run))
+    return 'Nothing was started: --all moves only the clients of caches with a noted outage. To move others, name them.';
   if (rows.length > 0) return `Nothing was started.${problemsIn(rows)}`;
   if (batch.fresh) return `No cache can move to ${batch.region}. Nothing changed.`;
   if (batch.request.test) return `No cache is tested in ${batch.region}. Nothing changed.`;

@@ -35,8 +35,8 @@ export interface Row {
   readonly region?: Region | undefined;
   readonly id?: string | undefined;
   readonly dataFrom?: string | undefined;
-  /** The cluster that a move leaves. */
-  readonly sourceId?: string;
+  /** The cluster that clients used at first. */
+  readonly sourceId?: string | undefined;
   readonly page?: Page | undefined;
   readonly notes?: readonly Advice[] | undefined;
   readonly offers?: readonly Offer[] | undefined;

@@ -1,4 +1,6 @@
+import { isDeepStrictEqual } from 'node:util';
 import { type Advice, partsOf } from '../../functions/contract/advice.ts';
+import type { PageRequest } from '../../functions/contract/message.ts';
 import { composePage } from '../../functions/paging/pages/compose.ts';
 import { commandOf } from '../../functions/paging/pages/gdf-command.ts';
 import { type Reader, typedIn } from '../audience.ts';
@@ -35,10 +37,15 @@ export const noteLines = (session: Audience, rows: readonly Row[]): readonly Lin
   });
 
 /** The notes of one cache, without those that only repeat its row. */
-export const notesOf = (session: Audience, { page, notes = [], outcome, ok }: Row): readonly Advice[] => {
+export const notesOf = (
+  session: Audience,
+  { page, notes = [], outcome, ok, awaitsClients }: Row,
+): readonly Advice[] => {
   const { line, denial = [], todo, facts = [], details = [] } = page ? composePage(page, session.config) : {};
-  const isIdle = outcome === 'planned' || (outcome === 'passed' && page?.todo === undefined);
-  return [line, ...denial, isIdle ? undefined : todo, ...facts, ...details, ...notes]
+  // The batch has its own next step for these, unless clients are down meanwhile.
+  const isCovered =
+    outcome === 'planned' || (awaitsClients && !page?.wakes) || (outcome === 'passed' && page?.todo === undefined);
+  return [line, ...denial, isCovered ? undefined : todo, ...facts, ...details, ...notes]
     .concat(!ok && outcome !== 'skipped' && page?.execution ? `Execution: ${page.execution}` : [])
     .filter((note) => note !== undefined)
     .filter((note) => !routine.some((pattern) => pattern.test(typedIn(session, note))));
@@ -62,13 +69,13 @@ const routine: readonly RegExp[] = [
 ];
 
 /** A note in words that fit other caches too. A command needs its names. */
-const inGeneral = (session: Audience, { name, id, sourceId, ok }: Row, note: Advice): string => {
+const inGeneral = (session: Audience, { name, id, sourceId, outcome, ok }: Row, note: Advice): string => {
   const text = typedIn(session, note);
   if (!ok || partsOf(note).some((part) => typeof part === 'object' && part.kind !== 'runbook')) return text;
   const { dns = 'none' } = session.config.backups?.[name] ?? {};
   const words = new Map([
+    [sourceId, outcome === 'planned' ? 'the cluster in use' : 'the old cluster'],
     [id, 'the target cluster'],
-    [sourceId, 'the old cluster'],
     [dns === 'none' ? undefined : dns.record, 'the DNS record'],
   ]);
   return text.replace(/(?:[Tt]he DNS record )?(\w[\w.-]*\w)/g, (whole, word: string, at: number) => {
@@ -77,14 +84,24 @@ const inGeneral = (session: Audience, { name, id, sourceId, ok }: Row, note: Adv
   });
 };
 
-/** The commands that the page or the move of a cache offers. */
-export const offersOf = (session: Audience, row: Row): readonly Offer[] => {
-  const { requests = [], commands = [] } = row.page ? composePage(row.page, session.config) : {};
-  return [
-    ...requests.map((request) => [request.why, commandOf(request)] as const),
-    ...commands.map(({ why, gdf, command }) => [why, gdf || command] as const),
-    ...(row.offers ?? []),
-  ].map(([why, command]) => [inGeneral(session, row, why), command]);
+/** The commands that the pages and the moves of the caches offer. */
+export const offersOf = (session: Audience, rows: readonly Row[]): readonly Offer[] =>
+  rows.flatMap((row) => {
+    const { requests = [], commands = [] } = row.page ? composePage(row.page, session.config) : {};
+    return [
+      ...requests.map((request) => [request.why, sharedCommand(request, rows)] as const),
+      ...commands.map(({ why, gdf, command }) => [why, gdf || command] as const),
+      ...(row.offers ?? []),
+    ].map(([why, command]): Offer => [inGeneral(session, row, why), command]);
+  });
+
+/** Behind a network partition, each page offers `--keep-clients`. One command does that for all. */
+const sharedCommand = (request: PageRequest, rows: readonly Row[]): Advice => {
+  const { region } = request;
+  const isShared = ({ input, purpose, ...each }: PageRequest): boolean =>
+    each.region === region && !purpose && isDeepStrictEqual(input, { cache: input.cache, keepClients: true });
+  const those = rows.filter(({ page }) => page?.requests?.some(isShared));
+  return isShared(request) ? restoreCommand(namesOf(those), { region, keepClients: true }) : commandOf(request);
 };
 
 /** The commands that move the clients to clusters that were created without them. */

@@ -51,7 +51,10 @@ export const planRestore = async (session: Session, batch: Batch, candidate: Can
     outcome: 'planned',
     ok: true,
     summary: 'passed',
-    hasWarnings: seen !== undefined || report.findings?.some(isWarning),
+    hasWarnings:
+      seen !== undefined ||
+      (reading.isUnproven && report.backup !== undefined && !batch.request.test) ||
+      report.findings?.some(isWarning),
     run: (progress) => start(session, { batch, reading, report }, progress),
   };
 };
@@ -81,11 +84,12 @@ const whyToSkip = (batch: Batch, { follows }: CacheReading, report: RestoreRepor
   return modeOf(batch) === 'restore' && !wouldMove(result) ? 'it would move no clients' : undefined;
 };
 
-const targetOf = ({ cache: name, region, replicationGroupId: id, dataFrom }: RestoreReport) => ({
+const targetOf = ({ cache: name, region, replicationGroupId: id, dataFrom, inUse }: RestoreReport) => ({
   name,
   region,
   id,
   dataFrom,
+  sourceId: inUse?.id,
 });
 
 interface Planned {

@@ -1,0 +1,45 @@
+import { expect, test } from '@jest/globals';
+import type { CacheReading } from '../../cli/caches/read-cache.ts';
+import type { Batch } from '../../cli/restore/batch.ts';
+import { select } from '../../cli/restore/select.ts';
+import { unnamedDeployment as deployment } from '../../functions/contract/deployment.ts';
+import { hourMs, minuteMs } from '../../functions/shared/time.ts';
+import { aDoubt, ago, answered, away, catalog, denied, home, now } from '../functions/backups/a-backup.ts';
+
+/** A cache whose clients moved to a restored cluster in the other Region that long ago. */
+const restored = (ms: number, unread: readonly string[] = []): CacheReading => {
+  const epoch = { counter: 2, region: away };
+  const read = {
+    cluster: answered({ status: 'available', backup: 'b' }),
+    published: answered({ ...aDoubt.parameter, primaryRegion: away, epoch, promotedAt: ago(ms) }),
+    notes: answered({ outage: undefined, tests: {}, check: undefined }),
+  };
+  const refused = { cluster: denied, published: denied, notes: denied };
+  const regions = [home, away].map((region) => ({ region, ...(unread.includes(region) ? refused : read) }));
+  return { deployment, name: 'catalog', cache: catalog, follows: undefined, regions, stopped: undefined, now };
+};
+const old = restored(5 * hourMs);
+const atItsHome = { ...old, cache: { ...catalog, home: away } };
+const goHome = { fresh: true, region: home } as const;
+
+test.each<[string, Partial<Batch>, CacheReading, string]>([
+  ['a restore of just now counts as done', {}, restored(minuteMs), 'unchanged'],
+  ['an earlier one is not listed', {}, old, 'omit'],
+  ['an earlier one counts as done while the Region is lost', {}, restored(5 * hourMs, [home]), 'unchanged'],
+  ['a cache that cannot be read is not taken for healthy', {}, restored(0, [home, away]), 'skipped'],
+  ['the copy of a datastore is not restored', {}, { ...old, follows: 'sessions' }, 'omit'],
+  ['the copy of a datastore is tested', { request: { test: true } }, { ...old, follows: 'sessions' }, 'dryRun'],
+  ['a cache goes home', goHome, old, 'dryRun'],
+  ['a cache stays at its home when others go to theirs', goHome, atItsHome, 'unchanged'],
+  ['a named cache leaves its home', { ...goHome, all: undefined }, atItsHome, 'dryRun'],
+  [
+    'one Region alone does not show that a cache has moved',
+    { fresh: true, region: away },
+    restored(0, [home]),
+    'skipped',
+  ],
+])('of several caches, %s', (_, options, reading, expected) => {
+  const batch: Batch = { all: true, names: [], request: {}, output: 'text', ...options };
+  const selection = select(batch, { reading, runs: [], all: [reading, old] });
+  expect(Object(selection).outcome ?? selection).toBe(expected);
+});

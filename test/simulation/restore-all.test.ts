@@ -1,0 +1,55 @@
+import { expect, test } from '@jest/globals';
+import {
+  afterNextStart,
+  backUpAll,
+  caches,
+  loseHome,
+  offered,
+  outcomesOf,
+  regionsInUse,
+  restoresIn,
+} from './several-caches.ts';
+import { away, home, saying, told } from './with-gdf.ts';
+
+test('gdf restore --all restores each cache of a lost Region once, also after Ctrl-C', () =>
+  told('caches', async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    expect(await gdf('gdf restore --all --json')).toMatchObject({ status: 0, result: '[]' });
+    stage.network.blackout(home);
+    expect(await gdf('gdf restore --all')).toMatchObject(saying(1, /state unknown.*us-east-1 could not be read/s));
+    await loseHome(stage);
+
+    const plan = await gdf('gdf restore --all --dry-run');
+    expect(plan).toMatchObject({ status: 0, shown: caches.map((datastore) => ({ kind: 'dryRun', datastore })) });
+    for (const warning of [/names no such path/g, /could not follow/g, /carts is unproven/g])
+      expect(plan.text.match(warning)).toHaveLength(1);
+    expect(plan.result.split('\n').length).toBeLessThan(25);
+
+    const interrupted = await gdf(`gdf restore --all --region ${away}`, afterNextStart(stage));
+    expect(interrupted).toMatchObject(saying(130, /Not started: legacy, carts\.\n.*without gdf: catalog\./));
+    await stage.advance(30_000);
+    expect(restoresIn(stage)).toHaveLength(1);
+    expect(await gdf(offered(interrupted, 'To continue'))).toMatchObject(saying(0, /running since.*Restored 3 of 3/s));
+    expect(regionsInUse(stage)).toEqual([away, away, away]);
+
+    const again = await gdf('gdf restore catalog carts --json');
+    expect([again.status, outcomesOf(again)]).toEqual([0, { catalog: 'unchanged', carts: 'unchanged' }]);
+    expect(restoresIn(stage)).toHaveLength(3);
+  }));
+
+test('a mistake in a command for several caches gets one line, and starts nothing', () =>
+  told('caches', async (stage, gdf) => {
+    const mistakes = {
+      '--all catalog': 'either --all or',
+      '--all --backup b': '--backup is for one cache',
+      'catalog carts --cluster-id c': '--cluster-id is for one cache',
+      'catalog carts --node-type cache.r7g.large': '--node-type is for one cache',
+      '--all --fresh': 'name it with --region',
+      '--all --test --existing': 'either --test or --existing',
+      '--all --region us-west-3': 'did you mean us-west-2',
+      'catalog cart': 'did you mean carts',
+    };
+    for (const [words, remedy] of Object.entries(mistakes))
+      expect(await gdf(`gdf restore ${words}`)).toMatchObject(saying(2, new RegExp(`^.*${remedy}.*$`)));
+    expect(restoresIn(stage)).toEqual([]);
+  }));

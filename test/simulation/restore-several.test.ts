@@ -1,0 +1,130 @@
+import { expect, test } from '@jest/globals';
+import { minuteMs } from '../../functions/shared/time.ts';
+import {
+  afterNextStart,
+  backUpAll,
+  loseHome,
+  offered,
+  outcomesOf,
+  regionsInUse,
+  restoresIn,
+} from './several-caches.ts';
+import { away, home, saying, told } from './with-gdf.ts';
+
+const starts = { operation: 'StartExecution', from: 'outside' } as const;
+
+test('all caches get the backups that were shown, within 45 s of the slowest restore, and go home only once', () =>
+  told('caches', async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    expect(await gdf('gdf restore --all --test')).toMatchObject(saying(0, /passed for 3 of 3/));
+    await loseHome(stage);
+    const began = stage.now();
+    const rows = JSON.parse((await gdf('gdf restore --all --json')).result);
+    expect(regionsInUse(stage)).toEqual([away, away, away]);
+    const durations: number[] = [];
+    for (const { runs } of rows) {
+      expect(runs.restore.asked).toEqual({ backup: runs.dryRun.backup });
+      durations.push(Date.parse(runs.restore.closedAt) - Date.parse(runs.restore.openedAt));
+    }
+    expect(stage.now() - began).toBeLessThan(Math.max(...durations) + 45_000);
+
+    stage.network.heal(home);
+    await stage.advance(5 * minuteMs);
+    expect(await gdf(`gdf restore --all --existing --region ${home}`)).toMatchObject(saying(0, /name them/));
+    const goHome = `gdf restore --all --fresh --region ${home}`;
+    expect(await gdf(goHome)).toMatchObject(saying(0, /delete it:(\n {2}aws .*){3}[\s\S]*Moved 3 of 3/));
+    expect(await gdf(goHome)).toMatchObject(saying(0, /(already there.*){3}Nothing was started/s));
+  }));
+
+test('behind a network partition no cache is restored, until people choose that in two steps', () =>
+  told('caches', async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    stage.network.cut(home, away);
+    await stage.advance(3 * minuteMs);
+    const refusal = saying(1, /skipped: it accepts writes.*gdf sees that the cache in us-east-1 has its data/s);
+    expect(await gdf(`gdf restore catalog legacy --region ${away}`)).toMatchObject(refusal);
+    const refused = await gdf(`gdf restore --all --region ${away}`);
+    expect(refused).toMatchObject(refusal);
+    expect(restoresIn(stage)).toEqual([]);
+    const created = await gdf(offered(refused, 'To create the cluster'));
+    expect(await gdf('gdf restore --all --existing')).toMatchObject(refusal);
+    expect(regionsInUse(stage)).toEqual([home, home, home]);
+    expect(await gdf(offered(created, 'To move the clients'))).toMatchObject(saying(0, /lose what only.*3 of 3/s));
+  }));
+
+test('a failed dry run and a failed start stop no other cache, and the same command finishes', () =>
+  told('caches', async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    await loseHome(stage);
+    stage.faults.add({ ...starts, nth: 1 }, { kind: 'deny' });
+    stage.faults.add({ ...starts, nth: 4 }, { kind: 'deny' });
+    const first = await gdf('gdf restore --all --json');
+    expect(first).toMatchObject(saying(1, /StartExecution.*Skipped: catalog\. Not done: legacy\./s));
+    expect(outcomesOf(first)).toEqual({ catalog: 'skipped', legacy: 'failed', carts: 'restored' });
+    const second = await gdf('gdf restore --all --json');
+    expect(outcomesOf(second)).toEqual({ catalog: 'restored', legacy: 'restored', carts: 'unchanged' });
+  }));
+
+test('--all restores a dead cache at home, but neither a full nor a deleted one', () =>
+  told('caches', async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    stage.caches.nemesis.ail({ ...stage.caches.clusterIn(home), nodes: 'all' }, 'oom');
+    stage.of('legacy').caches.kill(home);
+    await stage.of('carts').people.deleteCluster(home);
+    await stage.advance(10 * minuteMs);
+    expect(await gdf('gdf restore --all')).toMatchObject(
+      saying(1, /catalog .*it has its data\nlegacy +us-east-1 .*restored\ncarts .*its cluster was deleted/),
+    );
+  }));
+
+test('a run with --keep-clients is no restore to follow, and --all --existing moves the rest', () =>
+  told('caches', async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    await loseHome(stage);
+    const creating = gdf('gdf restore --all --keep-clients');
+    await stage.advance(minuteMs);
+    expect(await gdf('gdf restore catalog legacy')).toMatchObject(saying(0, /Restored 2 of 2/));
+    expect(regionsInUse(stage)).toEqual([away, away, home]);
+    expect(await gdf(offered(await creating, 'To move the clients'))).toMatchObject({ status: 0 });
+    expect(regionsInUse(stage)).toEqual([away, away, away]);
+  }));
+
+test('after Ctrl-C, a move leaves it to people to give clients the earlier backup, and an unproven cache stays', () =>
+  told('caches', async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    const interrupted = await gdf(`gdf restore --all --fresh --region ${away}`, afterNextStart(stage));
+    expect(interrupted).toMatchObject(saying(130, /carts is unproven.*before the restore: legacy.*writers stopped/s));
+    await stage.advance(10_000);
+    const second = await gdf(offered(interrupted, 'To continue'));
+    expect(second).toMatchObject(saying(1, /catalog .*unfinished move\nlegacy .*moved/));
+    expect(await gdf(offered(second, 'If your writers have stayed stopped'))).toMatchObject({ status: 0 });
+    await stage.advance(minuteMs);
+    expect(regionsInUse(stage)).toEqual([away, away, home]);
+  }));
+
+test('after Ctrl-C, only the tests that have not begun are offered', () =>
+  told('caches', async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    const interrupted = await gdf('gdf restore --all --test', afterNextStart(stage));
+    expect(await gdf(offered(interrupted, 'To start the others'))).toMatchObject(saying(0, /passed for 2 of 2/));
+  }));
+
+test('a single restore offers its own command after --dry-run, but not before its prompt', () =>
+  told('caches', async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    await loseHome(stage);
+    expect((await gdf('gdf restore catalog --dry-run')).text).toContain('To restore it:');
+    expect((await gdf('gdf restore catalog')).text).not.toContain('To restore it');
+  }));
+
+test('gdf evacuate names the restarts, and prints one command for the caches without running it', () =>
+  told({ shape: 'seven', ecsServices: true }, async (stage, gdf) => {
+    const plan = await gdf(`gdf evacuate ${home} --dry-run`);
+    expect(plan.text).toMatch(/restart.*\n {2}production\/web in us-east-1, for \w+, \w+/);
+    expect(offered(plan, 'To move them')).toMatch(/^gdf restore( \w+){5} --fresh --region us-west-2$/);
+    await backUpAll(stage, gdf);
+    await loseHome(stage);
+    const lost = await gdf(`gdf evacuate ${home} --failover`);
+    expect(restoresIn(stage)).toEqual([]);
+    expect(await gdf(offered(lost, 'To move them'))).toMatchObject(saying(0, /Restored 5 of 5/));
+  }));

@@ -1,0 +1,45 @@
+import { minuteMs } from '../../functions/shared/time.ts';
+import type { Gdf, Ran } from '../stage/actors/gdf.ts';
+import type { Stage } from '../stage/stage.ts';
+import { away, home } from './with-gdf.ts';
+
+/** The caches of the shape `caches`. */
+export const caches = ['catalog', 'legacy', 'carts'] as const;
+
+/** Gives each cache some keys, and a backup of them in both Regions. */
+export const backUpAll = async (stage: Stage, gdf: Gdf['run']): Promise<void> => {
+  for (const name of caches) stage.of(name).caches.store(home, 200);
+  await Promise.all(caches.map((name) => gdf(`gdf backup ${name}`)));
+  await stage.advance(minuteMs);
+};
+
+/** Returns once the outage is noted. */
+export const loseHome = async (stage: Stage): Promise<void> => {
+  stage.network.blackout(home);
+  await stage.advance(3 * minuteMs);
+};
+
+export const regionsInUse = (stage: Stage) => caches.map((name) => stage.of(name).see.published(away)?.primaryRegion);
+
+/** The outcome of each cache, from a command with `--json`. */
+export const outcomesOf = ({ result }: Ran): Record<string, string> =>
+  Object.fromEntries(JSON.parse(result).map(({ cache, outcome }: Record<string, string>) => [cache, outcome]));
+
+/** The executions of `restore` that are no dry runs. */
+export const restoresIn = (stage: Stage) =>
+  stage.see.executions().filter(({ arn }) => arn.includes(':restore:') && !arn.endsWith('-dry'));
+
+/** Presses Ctrl-C a second after the next restore has started. */
+export const afterNextStart = (stage: Stage): { readonly signal: AbortSignal } => {
+  const [ctrlC, before] = [new AbortController(), restoresIn(stage).length];
+  stage.after(0, async () => {
+    await stage.until('a restore starts', () => restoresIn(stage).length > before, { within: 10 * minuteMs });
+    await stage.advance(1000);
+    ctrlC.abort();
+  });
+  return { signal: ctrlC.signal };
+};
+
+/** The command of gdf below a heading. */
+export const offered = ({ text }: Ran, heading: string): string =>
+  new RegExp(`${heading}.*:\\n.*?(gdf .*)`).exec(text)?.[1] ?? `nothing is offered in: ${text}`;
