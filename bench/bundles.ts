@@ -7,8 +7,9 @@ import { freshAssembly } from '../sandbox/world.ts';
 import { deployedFunctions } from './deployments.ts';
 import { median, printTable } from './table.ts';
 
-/** `Reconcile` needs the most clients of the SDK, and no promotion waits for its start. */
-export const sizeLimitKb = (name: string): number => ({ Reconcile: 1170, OpenRestore: 1010 })[name] ?? 950;
+/** These need the most clients of the SDK, and no promotion waits for their start. */
+export const sizeLimitKb = (name: string): number =>
+  ({ Reconcile: 1170, WatchCaches: 1070, OpenRestore: 1010 })[name] ?? 950;
 const importLimitMs = 200;
 const imports = 10;
 

@@ -41,7 +41,7 @@ export const wakes = async (): Promise<void> => {
       'with neither setting': await wakesOf({ ...each, fewerWakes: undefined, wakeOnCompositeAlarms: undefined }),
     });
   printTable('Wakes', rows, [
-    `${seeds.length} simulated runs each, with a pager. gdf init writes fewerWakes: true and wakeOnCompositeAlarms: false.`,
+    `${seeds.length} simulated runs each, with a pager. gdf init writes fewerWakes: 'grouped' and wakeOnCompositeAlarms: false.`,
   ]);
 };
 

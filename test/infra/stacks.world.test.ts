@@ -184,7 +184,13 @@ test('each alarm links to a section of the runbook, and each such section belong
   const runbook = pageOf('docs/runbook.md');
   const [, prose = ''] = /^## Alarms$(.*?)^## /ms.exec(runbook.prose) ?? [];
   // The demo has no pager, no chat and no ECS services.
-  const optional = ['backups-unreported', 'restores-unreported', 'checks-stopped', 'services-unwatched'];
+  const optional = [
+    'backups-unmeasured',
+    'backups-unreported',
+    'restores-unreported',
+    'checks-stopped',
+    'services-unwatched',
+  ];
   expect(new Set([...linked, ...optional])).toEqual(new Set(anchorsOf({ ...runbook, prose })));
 });
 

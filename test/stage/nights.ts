@@ -2,6 +2,7 @@ import { namesIn } from '../../functions/contract/deployment.ts';
 import { Policy } from '../../functions/contract/policy.ts';
 import { alertOf, type Incident, incidentsOf } from '../explore/pager.ts';
 import { losePrimary, minute, second, untilAsked, untilPublished, untilSettled } from '../scenarios/moves.ts';
+import type { Gdf } from './actors/gdf.ts';
 import type { Stage } from './stage.ts';
 
 /* What happens to an on-call engineer, for the scenarios and the benchmark that count wakes. */
@@ -24,6 +25,14 @@ export const wakesIn = async (stage: Stage, play: (stage: Stage) => Promise<void
     ({ kind, name, at }) => kind === 'notice' && name === namesIn(stage.config).pagerTopic && at >= from,
   );
   return incidentsOf({ alerts: sent.map(alertOf) });
+};
+
+/** Fills each cache under `backups`, backs it up, and waits until the other Region has the copy. */
+export const backUpAll = async (stage: Stage, gdf: Gdf['run']): Promise<void> => {
+  const caches = Object.entries(stage.config.backups ?? {});
+  for (const [name, { home }] of caches) stage.of(name).caches.store(home, 200);
+  await Promise.all(caches.map(([name]) => gdf(`gdf backup ${name}`)));
+  await stage.advance(5 * minute);
 };
 
 /** A node's failover of 35 s, and later a resync of 60 s. */

@@ -16,6 +16,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
     'test/simulation/cache-advice.test.ts',
     'test/simulation/edited-parameters.test.ts',
     'test/simulation/garbled.test.ts',
+    'test/simulation/grouped-paging.test.ts',
     'test/simulation/kinds.test.ts',
     'test/simulation/monitoring.test.ts',
     'test/simulation/restore-several.test.ts',

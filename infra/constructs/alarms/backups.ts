@@ -15,8 +15,6 @@ interface Measured extends Paging {
   readonly measure: IFunction;
 }
 
-const threeOfThree = { evaluationPeriods: 3, datapointsToAlarm: 3 };
-
 /**
  * `backup-age` pages if the newest backup is too old, or if its age is no longer measured. A new alarm, which has no
  * data yet, does not page.
@@ -33,7 +31,8 @@ export const pageOnBackupAges = (scope: Construct, measured: Measured): void => 
       alarmDescription: descriptionIn(config, { section: 'backup-age', advice: ofBackupAge(name, every) }),
       metric: metricOf(metrics.backupAge, { name, period: Duration.hours(1), statistic: Stats.MAXIMUM }),
       threshold: Duration.millis(2 * intervalMs(every)).toHours({ integral: false }),
-      ...threeOfThree,
+      evaluationPeriods: 3,
+      datapointsToAlarm: 3,
       treatMissingData: TreatMissingData.MISSING,
     });
     page(alarm, { withoutData: isGrouped && index > 0 ? 'quiet' : true });
@@ -41,15 +40,16 @@ export const pageOnBackupAges = (scope: Construct, measured: Measured): void => 
   if (isGrouped) pageIfUnmeasured(scope, measured);
 };
 
-/** A measurement that fails is repeated every five minutes, so it causes twelve errors an hour. */
+/** A measurement that fails is repeated every five minutes, and fails each of those invocations. */
 const pageIfUnmeasured = (scope: Construct, { measure, page, config }: Measured): void => {
   const trouble = 'backups-unmeasured';
   const alarm = new Alarm(scope, 'Unmeasured', {
     alarmName: namesIn(config).operationAlarm(trouble),
     alarmDescription: descriptionIn(config, { section: trouble, advice: ofOperation[trouble] }),
-    metric: measure.metricErrors({ period: Duration.hours(1), statistic: Stats.SUM }),
-    threshold: 6,
-    ...threeOfThree,
+    metric: measure.metricErrors({ period: Duration.minutes(5), statistic: Stats.SUM }),
+    threshold: 1,
+    evaluationPeriods: 36,
+    datapointsToAlarm: 24,
     treatMissingData: TreatMissingData.NOT_BREACHING,
   });
   page(alarm);

@@ -31,7 +31,7 @@ export const ofOperation: Readonly<Record<OperationTrouble, Advice>> = {
   'checks-stopped': advice`Whether clients can write is not known here. Run: ${gdf('status')}. Health checks in this Region have stopped: the alarm probe-ran, caches-unwatched or services-unwatched has lasted for some minutes.`,
   'backups-unreported': advice`A backup could not report its result, or its request was refused. To see the newest backup, run: ${gdf('status')}.`,
   'backups-unmeasured':
-    'MeasureBackups has been failing for three hours, so a backup that is too old may go unnoticed. Read the log of that function.',
+    'MeasureBackups failed in two of the last three hours, so a backup that is too old may go unnoticed. Read the log of that function.',
   'restores-unreported': advice`A restore could not report its result, or its request was refused. To see what it did, run: ${gdf('history')}.`,
   'caches-unwatched':
     'Whether clients can write to the backed-up caches is not known here. ALARM: their health checks failed in 3 of 5 minutes. Read the log of WatchCaches. INSUFFICIENT_DATA: no check has run for at least 5 minutes. See the schedule and the throttles of WatchCaches. After an outage of this Region, this ends by itself within 10 minutes.',

@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { Outage, Standing } from '../../../functions/contract/journal.ts';
 import { withLostStandby } from '../../../functions/paging/io/lost-standby.ts';
+import { hasWokenSince } from '../../../functions/paging/lost-standby.ts';
 import { wakes } from '../../../functions/problems/problem.ts';
 import { type Stage, stage } from '../../support/ports.ts';
 import { aProblem } from '../../support/problem.ts';
@@ -20,7 +21,10 @@ const lost =
     ports.journal.changeOutage('last', { from: undefined, to: { since: at(seconds), told, revision: 1 } });
 const question = { topic: 'question', at: at(480) };
 
-const isWaking = async (it: Stage, { fewerWakes = true, seconds = 600, ...more } = {}): Promise<boolean> => {
+const isWaking = async (
+  it: Stage,
+  { fewerWakes = true as boolean | 'grouped', seconds = 600, ...more } = {},
+): Promise<boolean> => {
   const datastores = { first: sessions, sessions, last: sessions };
   const round = { name: 'sessions', found: [aProblem('NoStandby')], standing: missing(seconds), ...more };
   return (await withLostStandby(it.ports, { ...round, config: { ...config, datastores, fewerWakes } })).some(wakes);
@@ -53,4 +57,24 @@ test('it wakes nobody without fewerWakes, or before its page is due', async () =
     false,
     false,
   ]);
+});
+
+const pagedAgo = (seconds: number) => missing(87_000).map((one) => ({ ...one, pagedAt: at(seconds) }));
+
+test.each([
+  [true, 'it is new', {}],
+  [false, 'a failover has replaced that Region', { isReplaced: true }],
+  [false, 'its page is the daily reminder', { standing: pagedAgo(86_400) }],
+  [true, 'the last page was about an earlier loss', { standing: pagedAgo(99_000) }],
+])("with 'grouped', it wakes people: %s, if %s", async (expected, _, round) => {
+  expect(await isWaking(stage(), { fewerWakes: 'grouped', ...round })).toBe(expected);
+  expect(await isWaking(stage(), { fewerWakes: true, ...round })).toBe(true);
+});
+
+test.each([
+  [true, 'began'],
+  [false, 'over'],
+])('a quiet page of a backed-up cache shows that a grouped one has woken people: %s, for %s', (expected, topic) => {
+  const outage = { since: at(630), told: [{ topic, at: at(450), isQuiet: true }], revision: 1 };
+  expect(hasWokenSince(outage, { since: at(600), isBackedUp: true })).toBe(expected);
 });

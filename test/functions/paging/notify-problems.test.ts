@@ -31,10 +31,12 @@ const told = async (minutes: string, endPagedIn?: number): Promise<string> => {
   const sent: string[] = [];
   let standing: readonly Standing[] | undefined;
   for (const [minute, letter] of [...minutes].entries()) {
-    const send = (how: string) => async (page: Page) => {
-      if (letter === '!' || letter === '?') throw new Error('SNS fails');
-      sent.push(`${minute}${how} ${messageOf(page).subject.split(': ').at(-1)}`);
-    };
+    const send =
+      (how: string) =>
+      async (page: Page): Promise<undefined> => {
+        if (letter === '!' || letter === '?') throw new Error('SNS fails');
+        sent.push(`${minute}${how} ${messageOf(page).subject.split(': ').at(-1)}`);
+      };
     const place = { datastore: 'sessions', region: west, availability: { state: 'served', detail: 'd' } } as const;
     const pager = { page: send(''), resolve: send(' quietly'), test: async () => [] };
     await notifyProblems(

@@ -1,4 +1,5 @@
 import { findingsOverPage } from '../../../functions/backups/checks/findings-pages.ts';
+import { regionBackPage, regionDownPage, regionOverPage } from '../../../functions/backups/grouping/pages.ts';
 import type { Config } from '../../../functions/contract/config.ts';
 import type { Page } from '../../../functions/contract/page.ts';
 import type { ServiceNote } from '../../../functions/contract/restarts.ts';
@@ -7,6 +8,7 @@ import * as restarts from '../../../functions/restart/pages.ts';
 import { assessmentOf, confirmation } from '../../support/evidence.ts';
 import { aRun } from '../../support/run.ts';
 import { ago, east, endpointOf, instant, now, sessions, west } from '../../support/sessions.ts';
+import { answered, counted, denied, withSpare } from '../backups/a-backup.ts';
 import { aNote, aRestart, web } from '../restart/fixtures.ts';
 import {
   cache,
@@ -64,6 +66,29 @@ const stuck = subjectOf(
 );
 const wouldFail = (name: string): string => `RestartWouldFail (production/${name})`;
 
+const several: Config = { ...unpeered, backups: { ...unpeered.backups, jobs: { ...cache, network } } };
+const pair = { here: west, there: east, deployment: undefined };
+const since = instant(ago(200));
+const incident = { since, outages: { catalog: since, jobs: since } };
+const backup = answered({ dataFrom: instant(ago(13 * 3600)) });
+const regionDown = regionDownPage(pair, {
+  incident,
+  now: new Date(now),
+  caches: [
+    { name: 'catalog', step: 'Restore', backup },
+    { name: 'jobs', step: 'Restore', backup: denied },
+    { name: 'carts', step: 'CorrectFindings', backup },
+    { name: 'legacy', step: 'Restore', backup: answered(undefined) },
+    { name: 'search', step: 'AwaitRun', backup },
+  ],
+});
+const moved = (name: string, keys: number) => ({
+  ...{ name, here: east, cache: withSpare, missedAt: since, open: [] },
+  left: { ...counted(east, 900), id: `${name}-use1` },
+  used: { ...counted(west, keys), id: `${name}-usw2` },
+});
+const regionBack = regionBackPage({ ...pair, here: east, there: west }, [moved('catalog', 880), moved('jobs', 12)]);
+
 const pick = (pages: Readonly<Record<string, Page>>): Page => Object.values(pages)[0] as Page;
 
 /** Pages whose words depend on the configuration, on a game day, or on another open problem. */
@@ -85,6 +110,9 @@ export const pagesWithCaveats: readonly (readonly [string, Page, Config])[] = [
   ...restarts
     .problemsOf(stuck)
     .map((each) => ['without a path: a stuck restart', restarts.problemPage(stuck, each), unpeered] as const),
+  ['grouped: a lost Region', regionDown, several],
+  ['grouped: its end', regionOverPage(pair, incident), several],
+  ['grouped: its return', regionBack, several],
   ['in a game day: a question', { ...question, gameDay }, config],
   ['in a game day: data arrives again', { ...over, gameDay }, config],
   ['with another problem: a difference is over', differencesOver(['RecordConflict'], ['NotRedundant']), config],

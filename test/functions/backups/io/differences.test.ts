@@ -4,20 +4,24 @@ import { stage } from '../../../support/ports.ts';
 import { away, home, withSpare } from '../a-backup.ts';
 
 test.each([
-  [away, home, false],
-  [home, away, true],
-])('after a move to %s, the absence of %s wakes people: %s', async (here, lost, wakes) => {
-  const it = stage();
-  const ago = (seconds: number) => new Date(it.ports.clock.now().getTime() - seconds * 1000).toISOString();
-  const standing = [{ reason: `StandbyAway (${lost})`, detail: 'd', firstSeenAt: ago(630), lastSeenAt: ago(30) }];
-  await it.ports.journal.writeReconcile({ datastore: 'catalog', sawItselfSecondary: false, attempts: 0, standing });
-  await pageDifferences(it.ports, {
-    ...{ here, name: 'catalog', cache: withSpare, followed: {}, isInUse: true, isServing: true },
-    config: { datastores: {}, backups: { catalog: withSpare }, fewerWakes: true },
-    parameter: { primaryRegion: here, promotedAt: ago(660) },
-    published: new Map([[lost, { outcome: 'dark' }]]),
-    ...{ stored: new Map(), judged: [], noted: { outcome: 'answered' }, copies: { differ: false } },
-    availability: { state: 'served', detail: 'd' },
-  } as never);
-  expect(it.pages.map(({ pager }) => pager.opens !== undefined)).toEqual([wakes]);
-});
+  [away, home, true, false],
+  [home, away, true, true],
+  [home, away, 'grouped', false],
+])(
+  'after a move to %s, the absence of %s wakes people with fewerWakes %s: %s',
+  async (here, lost, fewerWakes, wakes) => {
+    const it = stage();
+    const ago = (seconds: number) => new Date(it.ports.clock.now().getTime() - seconds * 1000).toISOString();
+    const standing = [{ reason: `StandbyAway (${lost})`, detail: 'd', firstSeenAt: ago(630), lastSeenAt: ago(30) }];
+    await it.ports.journal.writeReconcile({ datastore: 'catalog', sawItselfSecondary: false, attempts: 0, standing });
+    await pageDifferences(it.ports, {
+      ...{ here, name: 'catalog', cache: withSpare, followed: {}, isInUse: true, isServing: true },
+      config: { datastores: {}, backups: { catalog: withSpare }, fewerWakes },
+      parameter: { primaryRegion: here, promotedAt: ago(660) },
+      published: new Map([[lost, { outcome: 'dark' }]]),
+      ...{ stored: new Map(), judged: [], noted: { outcome: 'answered' }, copies: { differ: false } },
+      availability: { state: 'served', detail: 'd' },
+    } as never);
+    expect(it.pages.map(({ pager }) => pager.opens !== undefined)).toEqual([wakes]);
+  },
+);

@@ -1,0 +1,59 @@
+import { expect, test } from '@jest/globals';
+import { incidentFor, isOver } from '../../../functions/backups/grouping/incidents.ts';
+import { regionBackPage, regionDownPage, regionOverPage } from '../../../functions/backups/grouping/pages.ts';
+import { incidentsOf } from '../../../functions/paging/incidents.ts';
+import { messageOf } from '../../support/printed.ts';
+import { ago, answered, away, catalog, counted, home, now } from './a-backup.ts';
+
+const [first, later] = [ago(240_000), ago(180_000)];
+const due = (name: string, downSince = first) => ({ name, downSince, isDue: true });
+const waiting = (name: string, downSince = first) => ({ name, downSince, isDue: false });
+const incident = { since: first, outages: { a: first, b: first } };
+const another = (outages: object) => ({ since: now.toISOString(), outages });
+
+test.each([
+  ['two caches share an incident', [due('a'), due('b')], [], incident],
+  ['a single cache gets none', [due('a')], [], undefined],
+  ['none opens before a page is due', [waiting('a'), waiting('b')], [], undefined],
+  [
+    'a cache whose outage was noticed a pass later is listed at once',
+    [due('a'), waiting('b', later)],
+    [],
+    { since: later, outages: { a: first, b: later } },
+  ],
+  ['the last listed cache stays with its incident', [due('b')], [incident], incident],
+  ['a cache that is not listed opens another', [due('a'), due('c')], [incident], another({ a: first, c: first })],
+  ['a second outage opens another', [waiting('a'), due('b', later)], [incident], another({ a: first, b: later })],
+])('%s', (_, caches, open, expected) => {
+  expect(incidentFor(caches, { open, now })).toEqual(expected);
+});
+
+test.each([
+  [false, 'is still down', first],
+  [true, 'is served', undefined],
+  [true, 'is in a later outage', later],
+])('an incident is over: %s, if its last cache %s', (expected, _, downSince) => {
+  expect(isOver(incident, new Map([['b', { since: first, downSince, told: [], revision: 1 }]]))).toBe(expected);
+});
+
+const pair = { here: away, there: home, deployment: undefined };
+const withoutBackup = { incident, now, caches: [{ name: 'a', step: 'Restore', backup: answered(undefined) }] } as const;
+
+test('the end resolves the incident of its own deployment', () => {
+  const staging = { ...pair, deployment: 'staging' };
+  const [ours, theirs] = [pair, staging].map((each) => incidentsOf(regionDownPage(each, withoutBackup)).opens?.key);
+  expect(incidentsOf(regionOverPage(pair, incident)).resolves).toEqual([ours]);
+  expect(theirs).not.toBe(ours);
+});
+
+test('a page offers no restore if no listed cache can be restored', () => {
+  const { subject, body } = messageOf(regionDownPage(pair, withoutBackup));
+  expect(subject).toMatch(/^ALARM: a in us-west-2/);
+  expect(body).not.toContain('gdf restore');
+});
+
+test('a Region without settings for a restore does not offer to take the caches back', () => {
+  const cache = { ...catalog, restore: {} };
+  const move = { name: 'a', here: home, cache, left: counted(home, 9), used: counted(away, 9), open: [] };
+  expect(messageOf(regionBackPage({ ...pair, here: home, there: away }, [move])).body).not.toContain('--fresh');
+});

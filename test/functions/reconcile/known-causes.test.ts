@@ -1,0 +1,61 @@
+import { expect, test } from '@jest/globals';
+import { wakes } from '../../../functions/problems/problem.ts';
+import { lacksOnlyReplaced, withKnownCauses } from '../../../functions/reconcile/known-causes.ts';
+import { aProblem } from '../../support/problem.ts';
+import { answered, probeMemory, recordOf } from '../../support/readings.ts';
+import { ago, east, instant } from '../../support/sessions.ts';
+import { memory, observation, seen } from '../../support/standing.ts';
+
+const at = (seconds: number) => instant(ago(seconds));
+const cacheThat = (reach: string) => ({ touch: answered({ local: { reach, shards: [] } }) });
+const lastRead = (seconds: number, wasPrimary = true) => ({
+  probe: probeMemory({ shards: [{ shard: '0001', readAt: ago(seconds), wasPrimary }] }),
+});
+
+/** us-east-1 replaced this Region five minutes ago. */
+const parameter = recordOf(east, 2, { promotedAt: at(300) });
+const replaced = observation({ own: seen(east), other: seen(east), mine: parameter, theirs: parameter });
+
+const isWaking = (reason: Parameters<typeof aProblem>[0], { facts = {}, theirs = [] as string[][], isPaged = false }) =>
+  withKnownCauses({
+    problems: [aProblem(reason)],
+    observation: { ...replaced, ...cacheThat('unreachable'), ...lastRead(600), ...facts } as never,
+    memory: { ...memory(1), standing: isPaged ? [{ reason, lastSeenAt: at(60), pagedAt: at(86_400) }] : [] },
+    causes: {
+      gameDayPause: undefined,
+      obstacles: new Map(
+        theirs.map((all, index) => [`region-${index}`, all.map((each) => ({ reason: each, detail: 'd' }))]),
+      ),
+    },
+  }).some(wakes);
+
+test.each([
+  [false, 'the cache has not answered since it was replaced', {}],
+  [true, 'it is still down when the page is repeated', { isPaged: true }],
+  [true, 'it has answered since', { facts: lastRead(240) }],
+  [true, 'it was a standby all along', { facts: lastRead(600, false) }],
+  [true, 'it answers, and refuses the login', { facts: cacheThat('alive') }],
+  [true, 'no failover is known', { facts: { published: new Map() } }],
+  [true, 'no check is recorded', { facts: { probe: undefined } }],
+])('StandbyDown wakes people: %s, if %s', (expected, _, given) => {
+  expect(isWaking('StandbyDown', given)).toBe(expected);
+});
+
+test.each([
+  [false, 'the other Region has paged its pause', { theirs: [['AutomationOff']] }],
+  [true, 'the pause lasts until the page is repeated', { theirs: [['AutomationOff']], isPaged: true }],
+  [true, 'nobody gets the pages of that Region', { theirs: [['AutomationOff', 'NobodyIsPaged']] }],
+  [true, 'a third Region names no cause', { theirs: [['AutomationOff'], []] }],
+  [true, 'the paused Region itself finds it', {}],
+])('NotFollowing wakes people: %s, if %s', (expected, _, given) => {
+  expect(isWaking('NotFollowing', given)).toBe(expected);
+});
+
+test.each([
+  [true, 'it has not returned', 'over', 2],
+  [false, 'it has returned, and is lost again', 'follows', 2],
+  [false, 'there is a third member', 'over', 3],
+])('only the replaced Region is missing: %s, if %s', (expected, _, topic, size) => {
+  const outage = { since: at(90_000), replaced: east, told: [{ topic, at: at(89_000) }], revision: 1 };
+  expect(lacksOnlyReplaced({ groups: { size }, incident: { outage } } as never)).toBe(expected);
+});

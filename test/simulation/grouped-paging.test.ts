@@ -1,0 +1,138 @@
+import { expect, test } from '@jest/globals';
+import type { Entry } from '../../sandbox/history.ts';
+import { minute } from '../scenarios/moves.ts';
+import { asInitWrites, backUpAll, wakesIn } from '../stage/nights.ts';
+import type { Stage } from '../stage/stage.ts';
+import { away, home, told } from './with-gdf.ts';
+
+const grouped = { ...asInitWrites, shape: 'caches' } as const;
+const oneEach = ['carts ALARM', 'catalog ALARM', 'legacy ALARM'];
+
+/** The cache and the first word of each dedup key, or the name of an alarm. */
+const named = (incidents: readonly { key: string }[]) =>
+  incidents.map(({ key }) => key.replace(/^failover\/(.+?)\/.+?\/(\w+).*/, '$1 $2')).sort();
+
+const lose = async (stage: Stage, minutes = 5) => {
+  stage.network.route53('up');
+  stage.network.blackout(home);
+  await stage.advance(minutes * minute);
+};
+
+const heal = async (stage: Stage) => {
+  stage.network.heal(home);
+  await stage.advance(8 * minute);
+};
+
+test('a lost Region is one incident until its last cache is restored, and its return is another', () =>
+  told(grouped, async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    let lastRestoreAt = 0;
+    const incidents = await wakesIn(stage, async () => {
+      await lose(stage);
+      await gdf('gdf restore catalog carts');
+      await stage.advance(60 * minute);
+      lastRestoreAt = stage.now();
+      await gdf('gdf restore legacy');
+      await stage.advance(12 * minute);
+      await heal(stage);
+    });
+    expect(named(incidents)).toEqual(['_caches ALARM', '_caches LEDTO']);
+    const [loss, back] = incidents;
+    expect(loss?.text).toMatch(/\ncatalog: the backup is \d+ min old.\nlegacy: the .*\ncarts: the /);
+    expect(loss?.resolvedAt).toBeGreaterThan(lastRestoreAt);
+    expect(loss?.resolvedAt).toBeLessThan(Number(back?.at));
+    const mailed = stage.see.pages(away).map(({ detail }) => detail?.subject);
+    expect(mailed).toContainEqual(expect.stringMatching(/^ALARM: catalog in us-west-2/));
+  }));
+
+test('without the level, each cache opens its own incident', () =>
+  told({ ...grouped, fewerWakes: true }, async (stage) => {
+    expect(named(await wakesIn(stage, lose))).toEqual(oneEach);
+  }));
+
+test('a Region that is lost again wakes people again, and so does a cache that is dead when it returns', () =>
+  told(grouped, async (stage) => {
+    const incidents = await wakesIn(stage, async () => {
+      await lose(stage);
+      stage.of('legacy').caches.kill(home);
+      await heal(stage);
+      await lose(stage);
+    });
+    expect(named(incidents)).toEqual(['_caches ALARM', '_caches ALARM', 'legacy ALARM']);
+  }));
+
+const watch = { function: 'WatchCaches', region: away } as const;
+const publish = { ...watch, service: 'sns', operation: 'Publish' } as const;
+
+/** A page takes one call for each of three topics. */
+test.each([
+  ['no topic accepts the grouped page', { ...publish, times: 3 }, 'deny', oneEach],
+  ['the function crashes before it', { ...publish, nth: 1 }, 'crash-before', ['_caches ALARM']],
+  ['the function crashes after it', { ...publish, nth: 4 }, 'crash-before', ['_caches ALARM']],
+  ['S3 does not answer', { ...watch, service: 's3' }, 'timeout-before', ['_caches ALARM']],
+  ['the journal cannot record the incident', { ...watch, operation: 'PutItem' }, 'deny', oneEach],
+  ['the journal fails altogether', { ...watch, service: 'dynamodb' }, 'deny', ['failover-caches-unwatched']],
+] as const)('people are woken if %s', (_, site, kind, expected) =>
+  told(grouped, async (stage) => {
+    stage.faults.add(site, { kind });
+    expect(named(await wakesIn(stage, () => lose(stage, 6)))).toEqual(expected);
+  }),
+);
+
+/** Until it has reported one refusal, `WatchCaches` may publish only to the topic for mail. */
+const refuseOnePage = (stage: Stage, region: string) => {
+  const restore = stage.withdraw({ ...watch, region }, ({ sid }) => sid === 'PagePeople', {
+    Version: '2012-10-17',
+    Statement: [{ Effect: 'Allow', Action: 'sns:Publish', Resource: 'arn:aws:sns:*:*:failover' }],
+  });
+  const isReport = ({ detail }: Entry) => String(detail?.subject).startsWith('NOT PAGED');
+  stage.after(0, () => stage.next('NOT PAGED', isReport, { within: 5 * minute }).then(restore));
+};
+
+test("if the pager's topic refuses a grouped page, each cache wakes people", () =>
+  told(grouped, async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    refuseOnePage(stage, away);
+    expect(named(await wakesIn(stage, lose))).toEqual(oneEach);
+    await gdf('gdf restore --all');
+    await stage.advance(3 * minute);
+    refuseOnePage(stage, home);
+    expect(named(await wakesIn(stage, heal))).toEqual(['carts OVER', 'catalog OVER', 'legacy OVER']);
+  }));
+
+test('people are woken once if MeasureBackups stops, and if it fails for a cache that is not the first', () =>
+  told(grouped, async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    // The first hour has the age of no backup at all.
+    await stage.advance(70 * minute);
+    stage.functions.setSchedule(home, 'MeasureBackups', false);
+    const Resource = ['arn:aws:s3:::*/catalog-*', 'arn:aws:s3:::*/carts-*'];
+    stage.withdraw({ region: away, function: 'MeasureBackups' }, ({ sid }) => sid === 'ReadManifests', {
+      Version: '2012-10-17',
+      Statement: [{ Effect: 'Allow', Action: 's3:GetObject', Resource }],
+    });
+    const incidents = await wakesIn(stage, () => stage.advance(6.5 * 60 * minute));
+    expect(incidents.map(({ region, key }) => `${region} ${key}`).sort()).toEqual([
+      `${home} failover-catalog-backup-age`,
+      `${away} failover-backups-unmeasured`,
+    ]);
+  }));
+
+test.each([
+  ['grouped', ['AutomationOff']],
+  [true, ['AutomationOff', 'NotFollowing', 'StandbyDown']],
+] as const)('with fewerWakes %s, a failover from a dead cache in a pause wakes people for %j', (fewerWakes, expected) =>
+  told({ ...asInitWrites, shape: 'two', fewerWakes }, async (stage, gdf) => {
+    const wokenIn = async (play: () => Promise<void>) =>
+      (await wakesIn(stage, play)).map(({ key }) => key.split('/').at(-1)).sort();
+    await gdf('gdf pause sessions --reason maintenance');
+    stage.caches.kill(home);
+    await stage.advance(6 * minute);
+    const afterFailover = await wokenIn(async () => {
+      await gdf(`gdf failover sessions --override TooFewConfirmations --expected-primary ${home} --reason dead`);
+      await stage.advance(8 * minute);
+    });
+    expect(afterFailover).toEqual(expected);
+    if (fewerWakes === 'grouped') expect(await wokenIn(() => stage.advance(60 * minute))).toContain('NotFollowing');
+  }),
+);
