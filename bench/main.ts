@@ -18,6 +18,7 @@ const measurements: Readonly<Record<string, () => Promise<Measure>>> = {
   detection: async () => (await import('./detection.ts')).detection,
   'lost-region': async () => (await import('./whole-region.ts')).lostRegion('auto'),
   'approve-all': async () => (await import('./whole-region.ts')).lostRegion('approve'),
+  'seven-caches': async () => (await import('./seven-caches.ts')).sevenCaches,
   evacuation: async () => (await import('./whole-region.ts')).evacuation,
   restore: async () => (await import('./restore.ts')).restore,
   restart: async () => (await import('./restart.ts')).restart,

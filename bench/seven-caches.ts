@@ -1,0 +1,90 @@
+import { hourMs, minuteMs } from '../functions/shared/time.ts';
+import { type Scenario, type Stage, simulateRun } from '../test/simulation.ts';
+import { type Gdf, openGdf } from '../test/stage/actors/gdf.ts';
+import { asInitWrites, backUpAll, wakesIn } from '../test/stage/nights.ts';
+import { printTable, type Row } from './table.ts';
+
+const columns = 100;
+const commands = ['gdf approve --all', 'gdf restore --all'];
+
+/** Measures what the on-call engineer gets and types when a Region with five backed-up caches and two datastores is lost. */
+export const sevenCaches = async (): Promise<void> => {
+  const grouped = await measure('grouped', 20 * minuteMs);
+  const long = await measure('grouped', 7 * hourMs);
+  const apart = await measure(true, 20 * minuteMs);
+  const rows = Object.keys(grouped).map((what) => ({
+    what,
+    'as gdf init writes': grouped[what] ?? '',
+    'back after 7 h': long[what] ?? '',
+    'fewerWakes: true': apart[what] ?? '',
+  }));
+  printTable('A Region is lost with seven caches', rows, [
+    `One simulated run each, with a pager and a terminal of ${columns} columns. The Region returns 20 minutes after the restores.`,
+  ]);
+};
+
+const measure = async (fewerWakes: Scenario['fewerWakes'], backAfterMs: number): Promise<Row> => {
+  let row: Row = {};
+  const play = async (stage: Stage): Promise<void> => {
+    const gdf = openGdf(stage, columns);
+    row = await night(stage, { gdf: gdf.run, backAfterMs }).finally(gdf.close);
+  };
+  const pace = { writeEveryMs: minuteMs, lookEveryMs: minuteMs };
+  const scenario: Scenario = { name: 'seven', about: '', ...asInitWrites, shape: 'seven', fewerWakes, pace, play };
+  const { failure } = await simulateRun({ seed: 1, scenario, patienceMs: 0 });
+  if (failure) throw failure;
+  return row;
+};
+
+const night = async (stage: Stage, { gdf, backAfterMs }: { gdf: Gdf['run']; backAfterMs: number }): Promise<Row> => {
+  const { network, primary, advance } = stage;
+  const statusLines = async (): Promise<number> => (await gdf('gdf status')).text.split('\n').length;
+  await backUpAll(stage, gdf);
+  await advance(hourMs);
+  const row: Record<string, string | number> = { 'lines of gdf status, calm': await statusLines() };
+  const lostAt = stage.now();
+  const atLoss = await wakesIn(stage, async () => {
+    network.blackout(primary);
+    await advance(5 * minuteMs);
+    Object.assign(row, { 'the same in the outage': await statusLines() }, await recover(stage, gdf));
+    await advance(backAfterMs);
+  });
+  const atReturn = await wakesIn(stage, () => {
+    network.heal(primary);
+    return advance(20 * minuteMs);
+  });
+  const first = atLoss.find(({ key }) => key.includes('/ALARM'));
+  return {
+    'incidents until the return': atLoss.length,
+    'incidents at the return': atReturn.length,
+    'first wake for a backed-up cache, s': seconds(Number(first?.at) - lostAt),
+    ...row,
+  };
+};
+
+/** Throws unless the commands end with every cache published in the other Region, and accepting writes. */
+const recover = async (stage: Stage, gdf: Gdf['run']): Promise<Row> => {
+  const { config, preferred, history } = stage;
+  const from = stage.now();
+  for (const line of commands) {
+    const { status, text } = await gdf(line);
+    if (status !== 0) throw new Error(`${line} ended with ${status}:\n${text}`);
+  }
+  for (const { datastore, see } of Object.keys({ ...config.datastores, ...config.backups }).map(stage.of))
+    if (see.published(preferred)?.primaryRegion !== preferred || !see.serves(preferred))
+      throw new Error(`${datastore} accepts no writes in ${preferred}`);
+  const lastCall = (name: string, input: RegExp): number =>
+    Number(history.entries.findLast((it) => it.at >= from && it.name === name && input.test(JSON.stringify(it)))?.at);
+  const runs = Object.keys(config.backups ?? {}).map((name) => ({
+    startedAt: lastCall('states:StartExecution', new RegExp(`${name}-gdf-`)),
+    publishedAt: lastCall('ssm:PutParameter', new RegExp(`/${name}/endpoint`)),
+  }));
+  const allMs = Math.max(...runs.map((run) => run.publishedAt)) - Math.min(...runs.map((run) => run.startedAt));
+  return {
+    'commands until all accept writes': commands.length,
+    'confirmation to last publication, s': seconds(allMs),
+    'the slowest restore, s': seconds(Math.max(...runs.map((run) => run.publishedAt - run.startedAt))),
+  };
+};
+
+const seconds = (ms: number): number => Math.round(ms / 1000);
