@@ -10,16 +10,16 @@ const commands = ['gdf approve --all', 'gdf restore --all'];
 /** Measures what the on-call engineer gets and types when a Region with five backed-up caches and two datastores is lost. */
 export const sevenCaches = async (): Promise<void> => {
   const grouped = await measure('grouped', 20 * minuteMs);
-  const long = await measure('grouped', 7 * hourMs);
+  const long = await measure('grouped', 6 * hourMs);
   const apart = await measure(true, 20 * minuteMs);
   const rows = Object.keys(grouped).map((what) => ({
     what,
     'as gdf init writes': grouped[what] ?? '',
-    'back after 7 h': long[what] ?? '',
+    'back after 6 h': long[what] ?? '',
     'fewerWakes: true': apart[what] ?? '',
   }));
   printTable('A Region is lost with seven caches', rows, [
-    `One simulated run each, with a pager and a terminal of ${columns} columns. The Region returns 20 minutes after the restores.`,
+    `One simulated run each, with a pager and a terminal of ${columns} columns. By default, the Region returns 20 minutes after the restores.`,
   ]);
 };
 
@@ -40,7 +40,8 @@ const night = async (stage: Stage, { gdf, backAfterMs }: { gdf: Gdf['run']; back
   const { network, primary, advance } = stage;
   const statusLines = async (): Promise<number> => (await gdf('gdf status')).text.split('\n').length;
   await backUpAll(stage, gdf);
-  await advance(hourMs);
+  // `backup-age` needs two hours to leave its initial state, which matters only after a long loss.
+  await advance(backAfterMs > hourMs ? 2.2 * hourMs : 10 * minuteMs);
   const row: Record<string, string | number> = { 'lines of gdf status, calm': await statusLines() };
   const lostAt = stage.now();
   const atLoss = await wakesIn(stage, async () => {

@@ -1,5 +1,4 @@
 import { expect, test } from '@jest/globals';
-import type { Entry } from '../../sandbox/history.ts';
 import { minute } from '../scenarios/moves.ts';
 import { asInitWrites, backUpAll, wakesIn } from '../stage/nights.ts';
 import type { Stage } from '../stage/stage.ts';
@@ -85,8 +84,11 @@ const refuseOnePage = (stage: Stage, region: string) => {
     Version: '2012-10-17',
     Statement: [{ Effect: 'Allow', Action: 'sns:Publish', Resource: 'arn:aws:sns:*:*:failover' }],
   });
-  const isReport = ({ detail }: Entry) => String(detail?.subject).startsWith('NOT PAGED');
-  stage.after(0, () => stage.next('NOT PAGED', isReport, { within: 5 * minute }).then(restore));
+  const unfollow = stage.history.follow(({ detail }) => {
+    if (!String(detail?.subject).startsWith('NOT PAGED')) return;
+    unfollow();
+    restore();
+  });
 };
 
 test("if the pager's topic refuses a grouped page, each cache wakes people", () =>
