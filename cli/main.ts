@@ -11,6 +11,12 @@ const complain = (message: string): void => terminal.say(...linesOf(`gdf: ${with
 
 // Warnings of Node and of the SDK are for developers, not for the engineer on call.
 process.removeAllListeners('warning');
+// A reader such as `head` has closed the pipe. Node ignores SIGPIPE, so gdf exits with the status of that signal.
+for (const stream of [process.stdout, process.stderr])
+  stream.on('error', (error: NodeJS.ErrnoException) => {
+    if (error.code !== 'EPIPE') throw error;
+    process.exit(141);
+  });
 for (const command of [program, ...program.commands])
   command.exitOverride().configureOutput({ outputError: (text) => complain(text.replace(/^error: |\n$/g, '')) });
 

@@ -125,18 +125,27 @@ interface Laptop {
 }
 
 /** Runs gdf in a home of its own, where every host name leads to the fake AWS. By default, it trusts that. */
-export const gdfOn = (aws: FakeAws, command: string, { environment, files = {} }: Laptop = {}) => {
+export const gdfOn = (
+  aws: FakeAws,
+  command: string,
+  { environment, files = {} }: Laptop = {},
+  started?: Parameters<typeof runGdf>[2],
+) => {
   const HOME = mkdtempSync(path.join(folder, 'home-'));
   mkdirSync(path.join(HOME, '.aws/sso/cache'), { recursive: true });
   for (const [name, content] of Object.entries(files)) writeFileSync(path.join(HOME, '.aws', name), content);
-  return runGdf(command.split(' '), {
-    HOME,
-    AWS_CONFIG_FILE: path.join(HOME, '.aws/config'),
-    AWS_CA_BUNDLE: caFile,
-    NODE_OPTIONS: `--import=${JSON.stringify(path.join(import.meta.dirname, 'stay-on-loopback.ts'))}`,
-    FAKE_AWS_PORT: String(aws.port),
-    // No test shall depend on the speed of this machine.
-    GDF_TIMEOUT: '60',
-    ...environment,
-  });
+  return runGdf(
+    command.split(' '),
+    {
+      HOME,
+      AWS_CONFIG_FILE: path.join(HOME, '.aws/config'),
+      AWS_CA_BUNDLE: caFile,
+      NODE_OPTIONS: `--import=${JSON.stringify(path.join(import.meta.dirname, 'stay-on-loopback.ts'))}`,
+      FAKE_AWS_PORT: String(aws.port),
+      // No test shall depend on the speed of this machine.
+      GDF_TIMEOUT: '60',
+      ...environment,
+    },
+    started,
+  );
 };
