@@ -54,7 +54,15 @@ export const listLines = (
     ),
     ({ risk }) => risk,
   );
-  const titles = ['DATASTORE', 'CLIENTS NOW', 'ASKED', 'CLIENTS THEN', 'QUESTION', 'WRITES LOST', 'GUARDS TO OVERRIDE'];
+  const titles = [
+    'DATASTORE',
+    'CLIENTS NOW',
+    'ASKED',
+    'CLIENTS WHEN ASKED',
+    'QUESTION',
+    'WRITES LOST',
+    'GUARDS TO OVERRIDE',
+  ];
   const rows = questions.map((question) => rowOf(question, now));
   const served = list.flatMap(({ question: { request, clients } }) => servedLines(request.asked, clients));
   return [
