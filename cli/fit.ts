@@ -1,5 +1,5 @@
 import { gdfVerbs } from '../functions/contract/gdf-verbs.ts';
-import { type Hang, type Line, narrowestColumn, type Piece, rendered, visible } from './text.ts';
+import { isHang, type Line, narrowestColumn, type Piece, rendered, visible } from './text.ts';
 
 const programs = [
   `(?:npx |script/)?gdf (?:--deployment|${gdfVerbs.join('|')})\\b`,
@@ -53,8 +53,6 @@ export const fitted = (line: Line, width: number): readonly Line[] => {
     ]),
   ];
 };
-
-const isHang = (piece: Piece): piece is Hang => typeof piece !== 'string' && 'hangs' in piece;
 
 /** The words from `start` on. An offered command loses the punctuation after it, which nobody must paste. */
 const wordsOf = (text: string, start: number): readonly Span[] =>

@@ -4,7 +4,7 @@ import type { Page } from '../functions/contract/page.ts';
 import { unsafe } from '../functions/contract/plain-line.ts';
 
 const styles = { good: 'green', bad: 'red', warn: 'yellow', dim: 'dim', strong: 'bold' } as const;
-type Style = keyof typeof styles;
+export type Style = keyof typeof styles;
 
 /** A piece of a line. Control characters in it are shown as text. */
 export type Piece = string | Styled | Hang;
@@ -22,11 +22,25 @@ export interface Hang {
   readonly text: '';
   readonly style: undefined;
   readonly hangs: true;
-  /** In a table: the lines that replace this row if the table has only this much room. Undefined if that is enough. */
+  /** The lines that replace this one if there is only this much room. Undefined if that is enough. */
   readonly within?: (room: number) => readonly Line[] | undefined;
+  /** In a table: the cells of this row, and their titles. */
+  readonly row?: { readonly titles: readonly string[]; readonly cells: readonly Piece[] };
 }
 
 export const hang: Hang = { text: '', style: undefined, hangs: true };
+
+export const isHang = (piece: Piece): piece is Hang => typeof piece !== 'string' && 'hangs' in piece;
+
+export const warning = (text: string): Styled => ({ text, style: 'warn' });
+
+export const alarming = (text: string): Styled => ({ text, style: 'bad' });
+
+/** A line that a terminal breaks only for lack of room, and not to give a command a line of its own. */
+export const compact = (piece: Piece): Line => [
+  piece,
+  { ...hang, within: (room) => (lengthOf(piece) > room ? [piece] : undefined) },
+];
 
 export const indented = (line: Line): Line => ['  ', ...[line].flat()];
 
@@ -106,7 +120,7 @@ export const table = (titles: readonly string[], rows: readonly Row[]): readonly
     );
     return [aligned(row.slice(0, count), widths, hang), ...(row === heads ? [] : columns(below).map(indented))];
   };
-  return all.map((row) => aligned(row, widths, { ...hang, within: within(row) }));
+  return all.map((row) => aligned(row, widths, { ...hang, within: within(row), row: { titles, cells: row } }));
 };
 
 /** Whether clients can write, as a cell of a table. */
@@ -115,10 +129,14 @@ export const canWrite = { served: 'can write', unserved: 'cannot write', unknown
 /** The style in which that is shown. */
 export const availabilityStyles = { served: 'good', unserved: 'bad', unknown: 'warn' } as const;
 
+/** Names for a summary below a table that has them all. Pure. */
+export const shortList = (names: readonly string[]): string =>
+  names.length > 8 ? `${names.slice(0, 3).join(', ')} and ${names.length - 3} more` : names.join(', ');
+
 /** Such as `sessions, carts in us-east-1; orders in us-west-2`. Pure. */
 export const placesOf = (places: readonly { readonly datastore: string; readonly region: string }[]): string =>
   [...Map.groupBy(places, ({ region }) => region)]
-    .map(([region, these]) => `${these.map(({ datastore }) => datastore).join(', ')} in ${region}`)
+    .map(([region, these]) => `${shortList(these.map(({ datastore }) => datastore))} in ${region}`)
     .join('; ');
 
 /** An instant for people: `21:30:28 UTC`, with its date unless that is today. Pure. */

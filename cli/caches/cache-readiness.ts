@@ -7,7 +7,7 @@ import {
 } from '../../functions/backups/checks/findings.ts';
 import { unproven } from '../../functions/backups/checks/proof.ts';
 import { howToAllowTest, refugeFindings, refugeOf, subjectsOfRefuge } from '../../functions/backups/checks/refuge.ts';
-import { advice, machineName, print } from '../../functions/contract/advice.ts';
+import { advice, machineName, partsOf, print } from '../../functions/contract/advice.ts';
 import { isTestedIn, spareIn } from '../../functions/contract/backup-clusters.ts';
 import { intervalMs } from '../../functions/contract/backups.ts';
 import { names } from '../../functions/contract/names.ts';
@@ -19,10 +19,10 @@ import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { ended } from '../../functions/shared/sentence.ts';
 import { storedAdvice } from '../../functions/shared/stored-advice.ts';
 import { durationOf, hourMs } from '../../functions/shared/time.ts';
-import { shownIn, typedIn } from '../audience.ts';
+import { type Reader, shownIn, typedIn } from '../audience.ts';
 import { lookAgain } from '../look-again.ts';
 import { gdf } from '../programs.ts';
-import { type Conclusion, type LastCheck, rowLines } from '../ready/readiness.ts';
+import type { Conclusion, Finding, LastCheck, Row } from '../ready/readiness.ts';
 import type { Session } from '../session.ts';
 import { type Line, placesOf } from '../text.ts';
 import { clientsOfCache, isCacheServed, outageOf } from './cache-clients.ts';
@@ -214,30 +214,38 @@ export const cacheReadinessVerdict = (all: readonly CacheReadiness[]): readonly 
 };
 
 /** What people read about the next restore in a Region. Pure. */
-export const cacheReadinessLines = (
+export const cacheReadinessRow = (
   session: Pick<Session, 'config' | 'flags' | 'awsFlags'>,
   { readiness, now }: { readonly readiness: CacheReadiness; readonly now: Date },
-): readonly Line[] => {
+): Row => {
   const { datastore, region, checkedAt, findings, failure, dataFrom, lastPass, isInUse, isReady } = readiness;
   const ago = (instant: string): string => durationOf(now.getTime() - Date.parse(instant));
   const whenReady = isInUse ? 'clients use this Region' : 'nothing was found against a restore';
   const verdict = isReady ? whenReady : 'a restore would not work';
   const unchecked = isReady ? 'MeasureBackups has not checked yet' : verdict;
   const head = checkedAt ? `${verdict} (last full check ${ago(checkedAt)} ago)` : unchecked;
-  return rowLines(session.config, {
+  return {
     where: `${datastore} in ${region}`,
     state: isReady ? (checkedAt ? 'ready' : 'unconfirmed') : 'unready',
     text: failure ?? head,
-    notes: [
-      ...(readiness.isUnread ? [lookAgain(`ready ${datastore}`, session.flags)] : []),
+    notes: readiness.isUnread ? [lookAgain(`ready ${datastore}`, session.flags)] : [],
+    facts: [
       ...(dataFrom === undefined ? [] : [`The newest backup is ${ago(dataFrom)} old.`]),
       ...(lastPass ? [`A restore test ${describePass(lastPass, now)}.`] : []),
     ],
-    findings: findings.map(({ reason, detail, todo, isBlocking }) => ({
+    findings: findings.map(({ reason, subject, detail, todo, isBlocking }) => ({
       text: `${reason}: ${shownIn(session, storedAdvice(ended(detail)))}`,
       isBlocking,
       hints: [typedIn(session, storedAdvice(todo))],
       section: reason,
+      deletion: subject === 'cluster' || subject === 'test' ? deletionIn(session, todo) : undefined,
     })),
-  });
+  };
+};
+
+const deletionIn = (reader: Reader, todo: string): Finding['deletion'] => {
+  const commands = partsOf(storedAdvice(todo)).filter((part) => typeof part !== 'string');
+  const deletion = commands.find(({ value }) => value.startsWith('elasticache delete-'));
+  const comparison = commands.find(({ kind }) => kind === 'gdf');
+  return deletion && { command: typedIn(reader, deletion), comparison: comparison && typedIn(reader, comparison) };
 };

@@ -11,7 +11,7 @@ import { clusterNamedBy } from '../../functions/state/named-cluster.ts';
 import { gdf } from '../programs.ts';
 import { doAllFollow, serviceData, serviceLines } from '../services/service-status.ts';
 import { leadLines, statusLead } from '../status/lead.ts';
-import type { Summary } from '../status/verdict.ts';
+import { isSilent } from '../status/read-region.ts';
 import { indented, type Line, type Piece, table } from '../text.ts';
 import { clientsOfCache, isCacheServed, judgeCache, lossOf, outageOf, verdictOfCache } from './cache-clients.ts';
 import { seenClusters } from './cache-clusters.ts';
@@ -19,17 +19,18 @@ import { adviceOf } from './cache-todo.ts';
 import { type CacheReading, type CacheRegion, isEdited, regionInUse } from './read-cache.ts';
 
 /** The state of a cache for people: who can write, what to do, and one line for each Region. Pure. */
-export const cacheStatusLines = (reading: CacheReading, flags: string): readonly Line[] => {
-  const { name, deployment, regions } = reading;
+export const cacheStatusLines = (reading: CacheReading, flags: string): readonly Line[] => [
+  ...leadLines(reading.name, leadOfCache(reading, flags), reading.deployment),
+  ...waysHome(reading, flags).map((way) => `  If yours cannot, ${way}`),
+  ...cacheDetailLines(reading),
+  ...serviceLines(reading.services),
+];
+
+/** What lies between the first lines and the services. The overview repeats whatever is styled as a warning. Pure. */
+export const cacheDetailLines = (reading: CacheReading): readonly Line[] => {
   const head = ['REGION', 'CLUSTER', 'PARAMETER POINTS TO', 'NEWEST BACKUP', 'LAST RESTORE TEST'];
-  const rows = regions.map((each) => rowOf(each, reading));
-  return [
-    ...leadLines(name, leadOfCache(reading, flags), deployment),
-    ...abroadLines(reading, flags),
-    '',
-    ...table(head, rows).map(indented),
-    ...serviceLines(reading.services),
-  ];
+  const rows = reading.regions.map((each) => rowOf(each, reading));
+  return ['', ...table(head, rows).map(indented)];
 };
 
 /** The first lines. Pure. */
@@ -45,32 +46,24 @@ export const leadOfCache = (reading: CacheReading, flags: string): Lead => {
 export const isCacheWell = (reading: CacheReading): boolean => isCacheServed(reading) && doAllFollow(reading.services);
 
 /** These follow the warning of a missing path. No check sees an application that cannot reach its cache. */
-const abroadLines = (reading: CacheReading, flags: string): readonly Line[] => {
+export const waysHome = (reading: CacheReading, flags: string): readonly string[] => {
   const { name, cache, regions } = reading;
   const { home } = cache;
   const atHome = seenClusters(reading).filter(({ region }) => region === home);
   const command = (how: string): string => `${gdf} restore ${name} ${how} --region ${home} --dry-run${flags}`;
   // Such an application has written nothing abroad, so its old cluster may have the newest data.
-  const waysHome = atHome.some(({ found }) => isUsable(valueIfAnswered(found)?.status))
-    ? [`  If yours cannot, see what the cluster in ${home} still holds: ${command('--existing')}`]
+  const ways = atHome.some(({ found }) => isUsable(valueIfAnswered(found)?.status))
+    ? [`see what the cluster in ${home} still holds: ${command('--existing')}`]
     : atHome.some(isFree) && cache.restore[home]
-      ? [`  If yours cannot, see how to go home: ${command('--fresh')}`]
+      ? [`see how to go home: ${command('--fresh')}`]
       : [];
   // In an outage, the warning is about the move that the next step offers.
-  return outageOf(reading) || namesPath(cache, { from: home, to: regionInUse(regions) ?? home }) ? [] : waysHome;
+  return outageOf(reading) || namesPath(cache, { from: home, to: regionInUse(regions) ?? home }) ? [] : ways;
 };
-
-/** For the last line of `gdf status`. The clients of a datastore's copy count with that datastore. Pure. */
-export const cacheSummary = (reading: CacheReading): Summary => ({
-  name: reading.name,
-  ...leadOfCache(reading, ''),
-  ...(reading.follows !== undefined && { state: 'served' }),
-});
 
 const rowOf = (read: CacheRegion, { cache, now }: CacheReading): readonly Piece[] => {
   const { region, cluster, both, published, notes, backup } = read;
-  if (cluster.outcome === 'dark' && published.outcome === 'dark')
-    return [region, { text: 'does not answer', style: 'bad' }];
+  if (isSilent(read)) return [region, { text: 'does not answer', style: 'bad' }];
   const own: readonly Piece[] = [
     region,
     both ? bothCell(both) : cell(cluster, (found) => found?.status ?? 'none'),

@@ -3,6 +3,7 @@ import { isWorthResuming, nextCacheStep } from '../../functions/backups/advice/n
 import type { SeenCluster } from '../../functions/backups/advice/refuges.ts';
 import {
   afterDeletion,
+  ifItLasts,
   inTheWayLine,
   onProblem,
   runLine,
@@ -47,6 +48,8 @@ interface Advised {
   readonly todos: readonly string[];
   /** Set in an outage. */
   readonly step?: CacheStep;
+  /** When to take a step that loses writes. */
+  readonly condition?: string;
   /** The move that the step offers. */
   readonly move?: Move | undefined;
 }
@@ -65,19 +68,14 @@ const inOutage = (reading: InOutage, words: Words): Advised => {
   const target = refugeFor(reading, { ...inUse, condition: judged.condition });
   const step = nextCacheStep(outageIn(reading, target));
   const isUnseen = judged.condition === 'unseen';
-  const todo = wordsOfStep(step, {
-    cache,
-    inUse,
-    target,
-    refusal: judged.refusal,
-    stoppedIn: stopped?.region,
-    isUnseen,
-  });
+  const facts = { cache, inUse, target, refusal: judged.refusal, stoppedIn: stopped?.region, isUnseen };
+  const todo = wordsOfStep(step, facts);
   const to = (step === 'ResumeRestore' && stopped?.region) || target.region;
   const move = { stage: 'offered', from: inUse.region, to } as const;
   const mayStay = step === 'Restore' && !namesPath(cache, move) && !isUnseen && cache.restore[move.from] !== undefined;
   return {
     step,
+    condition: ifItLasts(facts),
     todos: [
       [todo, howTo(step, { reading, target }, words) ?? []].flat().join(' '),
       ...(mayStay

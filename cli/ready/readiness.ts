@@ -30,19 +30,26 @@ export interface Finding {
   readonly hints: readonly string[];
   /** The heading of its section in the runbook. */
   readonly section: string;
+  /** Set if the hints advise to delete a cluster that is in the way, perhaps after a look at what it holds. */
+  readonly deletion?: { readonly command: string; readonly comparison: string | undefined } | undefined;
 }
 
 /** What people read about a datastore, a cache or its ECS services in one Region. */
-interface Row extends Conclusion {
+export interface Row extends Conclusion {
   readonly where: string;
+  /** The overview repeats the notes, but not the facts. */
   readonly notes?: readonly string[];
+  readonly facts?: readonly string[];
   readonly findings?: readonly Finding[];
 }
 
 /** Pure. */
-export const rowLines = (config: Audience, { where, state, text, notes = [], findings = [] }: Row): readonly Line[] => [
+export const rowLines = (
+  config: Audience,
+  { where, state, text, notes = [], facts = [], findings = [] }: Row,
+): readonly Line[] => [
   conclusionLine({ state, text: `${where}: ${text}` }),
-  ...notes.map((note) => `  ${note}`),
+  ...[...notes, ...facts].map((note) => `  ${note}`),
   ...findings.flatMap((finding): readonly Line[] => [
     { text: `  ${finding.text}`, style: finding.isBlocking ? 'bad' : 'warn' },
     ...finding.hints.map((hint) => `    ${hint}`),

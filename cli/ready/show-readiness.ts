@@ -1,46 +1,22 @@
-import { nextStep } from '../../functions/advice/next-step.ts';
-import type { StepCode } from '../../functions/advice/step.ts';
-import { waitForFirstChecks } from '../../functions/advice/words.ts';
-import { print } from '../../functions/contract/advice.ts';
-import type { Obstacle } from '../../functions/contract/journal.ts';
-import type { Region } from '../../functions/contract/region.ts';
-import { isCheckOverdue, obstaclesIn } from '../../functions/problems/memory.ts';
-import { describeFinding, isBlocking } from '../../functions/problems/problem.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { subjectsNamed } from '../caches/read-cache.ts';
-import { readinessOfCaches } from '../caches/show-caches.ts';
-import type { Named } from '../datastores.ts';
-import { explain } from '../failure.ts';
-import { readinessOfServices, serviceReadinessLines, withServiceVerdict } from '../services/service-readiness.ts';
-import { type Connection, openSession, type Session } from '../session.ts';
-import { canAllWrite, clientsOf } from '../status/clients.ts';
-import { factsOfStatus } from '../status/facts.ts';
-import { obstaclesOf } from '../status/obstacles.ts';
-import { type Paged, type PagingAlarm, pagingAlarms, readPaged } from '../status/read-paged.ts';
-import { readStatus, type Status } from '../status/read-status.ts';
-import { type Hints, todoOf } from '../status/todo.ts';
-import { terminal } from '../terminal.ts';
-import { type Line, placesOf, timeText } from '../text.ts';
-import { onWrongClusterMode } from './cluster-mode.ts';
+import { outageOf } from '../caches/cache-clients.ts';
+import { cacheReadiness, cacheReadinessRow, cacheReadinessVerdict, outageLines } from '../caches/cache-readiness.ts';
+import { type CacheReading, subjectsNamed } from '../caches/read-cache.ts';
+import { readCaches } from '../caches/read-caches.ts';
+import { type Readings, uncountedCaches } from '../overview/frame.ts';
+import { readyOverview } from '../overview/ready-overview.ts';
 import {
-  type Conclusion,
-  checked,
-  conclusionLine,
-  type Finding,
-  findingOf,
-  type LastCheck,
-  rowLines,
-} from './readiness.ts';
-
-/** What `Reconcile` in a Region found at its last check. */
-interface Readiness extends LastCheck {
-  /** The alarm that shows that this Region does not watch the primary. */
-  readonly unwatched?: PagingAlarm;
-  /** Why the alarms could not be read. */
-  readonly unreadAlarms?: string;
-  /** The verdict of `gdf status`, if that is not that all clients can write. */
-  readonly clients?: string;
-}
+  readinessOfServices,
+  type ServiceReadiness,
+  serviceReadinessRow,
+  withServiceVerdict,
+} from '../services/service-readiness.ts';
+import { type Connection, openSession, type Session } from '../session.ts';
+import { readStatus, type Status } from '../status/read-status.ts';
+import { terminal } from '../terminal.ts';
+import { type Line, warning } from '../text.ts';
+import { onWrongClusterMode } from './cluster-mode.ts';
+import { isReady, nowLines, readinessLines, readinessOfStatus, readinessVerdict } from './datastore-readiness.ts';
+import { conclusionLine, rowLines } from './readiness.ts';
 
 /**
  * Prints the obstacles to the next failover that `Reconcile` found in each Region. Returns the exit status: 1 if one of
@@ -50,146 +26,53 @@ export const showReadiness = async (connection: Connection, name: string | undef
   const session = await openSession(connection);
   const { datastores, caches } = subjectsNamed(session.config, name, connection);
   const reads = datastores.map(([each, datastore]) => readStatus(session, each, datastore));
-  const [found, backedUp, services] = await Promise.all([
+  const [found, { readings, failures }, services] = await Promise.all([
     Promise.all(reads),
-    readinessOfCaches(session, caches),
+    readCaches(session, caches),
     readinessOfServices(session, [...datastores, ...caches.shown]),
   ]);
   const all = found.flatMap((status) => readinessOfStatus(session, status));
-  const isJson = connection.output === 'json';
-  const blocks = [
-    ...all.map((each) => readinessLines(session, each)),
-    ...backedUp.blocks,
-    ...services.map((each) => serviceReadinessLines(session, each)),
-  ];
-  if (isJson) terminal.printData([...all, ...backedUp.data, ...services]);
-  else terminal.print(...blocks.flat(), '');
-  terminal.say(...backedUp.failures, ...found.flatMap(onSettings));
-  const verdicts = withServiceVerdict([...readinessVerdict(all), ...backedUp.verdict], services);
-  if (!isJson) terminal.print(...found.flatMap((each) => nowLines(each, session)), ...verdicts.map(conclusionLine));
-  const counted = services.filter(
+  const restores = readings.flatMap(cacheReadiness);
+  const [isJson, isOverview] = [connection.output === 'json', found.length + readings.length > 1];
+  const linesOf = isOverview ? readyOverview : detailLines;
+  if (isJson) terminal.printData([...all, ...restores, ...services]);
+  else terminal.print(...linesOf({ datastores: found, caches: readings, services }, session));
+  terminal.say(...failures, ...readings.flatMap(onCacheSettings), ...found.flatMap(onSettings));
+  const verdicts = withServiceVerdict([...readinessVerdict(all), ...cacheReadinessVerdict(restores)], services);
+  if (!isJson) terminal.print(...verdicts.map(conclusionLine));
+  const unready = [...restores, ...services].filter((each) => !each.isReady);
+  const isCounted = unready.some(
     ({ datastore }) => caches.doCount || Object.hasOwn(session.config.datastores, datastore),
   );
-  if (!backedUp.isWell || !counted.every((each) => each.isReady)) return 1;
-  return all.every((each) => isReady(each, Date.now())) ? 0 : 1;
+  if (isCounted || !all.every((each) => isReady(each, Date.now()))) return 1;
+  if (unready.length > 0) terminal.print(uncountedCaches);
+  else if (isOverview && !isJson && readings.some(outageOf)) terminal.print(uncountedOutage);
+  return 0;
 };
+
+const uncountedOutage = warning(
+  'The exit status is 0, because a backed-up cache that is down can still be ready for a restore.',
+);
+
+const detailLines = (
+  { datastores, caches, services }: Readings & { readonly services: readonly ServiceReadiness[] },
+  session: Session,
+): readonly Line[] => [
+  ...datastores.flatMap((each) => readinessOfStatus(session, each)).flatMap((each) => readinessLines(session, each)),
+  ...caches
+    .flatMap(cacheReadiness)
+    .flatMap((readiness) => rowLines(session.config, cacheReadinessRow(session, { readiness, now: new Date() }))),
+  ...caches.flatMap((each) => outageLines(each, session.flags)),
+  ...services.flatMap((each) => rowLines(session.config, serviceReadinessRow(each))),
+  '',
+  ...datastores.flatMap((each) => nowLines(each, session)),
+];
 
 const onSettings = ({ name, datastore: { clusterMode }, regions }: Status): readonly string[] =>
   onWrongClusterMode({ path: `datastores.${name}`, clusterMode, regions });
 
-/** Whether `gdf ready` exits with 0 for this Region. */
-export const isReady = ({ checkedAt, findings, unwatched, clients }: Readiness, now: number): boolean =>
-  clients === undefined &&
-  checkedAt !== undefined &&
-  !isCheckOverdue(checkedAt, now) &&
-  !unwatched &&
-  !findings.some(isBlocking);
-
-/**
- * Whether the datastores are ready for a failover. None if there are no datastores. A check may be an hour old, so a
- * good verdict has the time of the oldest check.
- */
-export const readinessVerdict = (all: readonly Readiness[]): readonly Conclusion[] => {
-  if (all.length === 0) return [];
-  const unready = all.filter((each) => !isReady(each, Date.now()));
-  if (unready.length > 0) {
-    const inOutage = new Set(unready.flatMap(({ clients, datastore }) => (clients ? datastore : [])));
-    const others = placesOf(unready.filter(({ clients }) => !clients));
-    const lines = [
-      inOutage.size > 0 && `Not ready: ${[...inOutage].join(', ')} may be in an outage now. The next step is above.`,
-      others && `Not ready for a failover: ${others}.`,
-    ];
-    return lines.flatMap((text) => (text ? { state: 'unready', text } : []));
-  }
-  const unread = all.some(({ unreadAlarms }) => unreadAlarms) ? ', as far as gdf could read' : '';
-  const rest = all.some(({ findings }) => findings.length > 0) ? ' No finding above would stop one.' : '';
-  const oldest = Math.min(...all.map(({ checkedAt = '' }) => Date.parse(checkedAt)));
-  const asOf = timeText(oldest, Date.now());
-  return [{ state: unread ? 'unconfirmed' : 'ready', text: `Ready for a failover, as of ${asOf}${unread}.${rest}` }];
-};
-
-/** What `Reconcile` in a Region last found. Never rejects. */
-export const readReadiness = async (session: Session, [datastore]: Named, region: Region): Promise<Readiness> =>
-  readinessOf(session, { datastore, region, ...(await readPaged(session, region, datastore)) });
-
-/** The readiness of each Region. An outage suspends the checks, so their last result does not count then. Pure. */
-export const readinessOfStatus = (session: Pick<Session, 'place'>, status: Status): readonly Readiness[] =>
-  status.regions.map((reading) => ({
-    ...readinessOf(session, { ...reading, datastore: status.name }),
-    findings: obstaclesOf(reading, status).map(asFinding),
-    ...(isInOutage(status) && { clients: clientsOf(status).line }),
-  }));
-
-const asFinding = (obstacle: Obstacle): Readiness['findings'][number] => ({
-  ...obstacle,
-  isBlocking: isBlocking(obstacle),
-});
-
-/** What only gdf could not read, such as the DNS record, is no outage. */
-const isInOutage = (status: Status): boolean =>
-  !canAllWrite(status) && (clientsOf(status).state !== 'unknown' || isDoubtedByRegions(status));
-
-const isDoubtedByRegions = (status: Status): boolean =>
-  status.availability.state !== 'served' && nextStep(factsOfStatus(status)).code !== 'LookAgain';
-
-/** The lines of each Region say what these steps say. */
-const saidAbove: readonly StepCode[] = ['Correct', 'WatchObstacle', 'AwaitReadiness', 'CheckReconcile'];
-
-/** What `gdf status` begins with, if it adds to the findings. */
-const nowLines = (status: Status, hints: Hints): readonly Line[] => {
-  const todo = todoOf(status, hints);
-  if (todo === undefined) return [];
-  if (isInOutage(status)) return [{ text: `${status.name}: ${clientsOf(status).line}`, style: 'bad' }, `  ${todo}`];
-  const isSaid = saidAbove.includes(nextStep(factsOfStatus(status)).code);
-  return isSaid ? [] : [{ text: `${status.name}: ${todo}`, style: 'warn' }];
-};
-
-const readinessOf = (
-  session: Pick<Session, 'place'>,
-  { datastore, region, memory: read, alarms }: Paged & Pick<Readiness, 'datastore' | 'region'>,
-): Readiness => {
-  const memory = valueIfAnswered(read);
-  const failure =
-    read.outcome === 'dark'
-      ? 'does not answer'
-      : read.outcome !== 'answered' && explain(read.detail, session.place(region));
-  // Without its checks and its passes, a Region does not take over, and its findings are out of date.
-  const unwatched = valueIfAnswered(alarms)?.find((alarm) => alarm === 'probe-ran' || alarm === 'reconcile-failing');
-  return {
-    datastore,
-    region,
-    checkedAt: memory?.checkedAheadAt,
-    findings: obstaclesIn(memory).map(asFinding),
-    ...(failure && { failure }),
-    ...(unwatched && { unwatched }),
-    ...(alarms.outcome !== 'answered' && { unreadAlarms: explain(alarms.detail, session.place(region)) }),
-  };
-};
-
-/** What people read about the next failover of a Region. Pure. */
-export const readinessLines = (
-  { config }: Pick<Session, 'config'>,
-  { datastore, region, checkedAt, findings, failure, unwatched, unreadAlarms }: Readiness,
-): readonly Line[] => {
-  const where = `${datastore} in ${region}`;
-  if (failure) return rowLines(config, { where, state: 'unready', text: failure });
-  const unchecked = 'not checked yet. Reconcile checks within a minute once clients can write';
-  if (!checkedAt) return rowLines(config, { where, state: 'unconfirmed', text: unchecked });
-  const notes = unreadAlarms ? [`Whether its health checks run is not known: ${unreadAlarms}`] : [];
-  const shown = findings.map((each) => findingOf(each, print(config, describeFinding(each))));
-  const all = unwatched ? [alarmFinding(unwatched, region), ...shown] : shown;
-  const heading: Conclusion = isCheckOverdue(checkedAt, Date.now())
-    ? {
-        state: 'unconfirmed',
-        text: `not checked since ${timeText(checkedAt, Date.now())}. Reconcile skips these checks in an outage. Otherwise see its log`,
-      }
-    : checked(checkedAt, all.length === 0 && !unreadAlarms);
-  return rowLines(config, { where, ...heading, notes, findings: all });
-};
-
-const alarmFinding = (alarm: PagingAlarm, region: Region): Finding => ({
-  text: `Would stop a failover: ${pagingAlarms[alarm].means} (alarm ${alarm})`,
-  isBlocking: true,
-  hints: alarm === 'probe-ran' ? [waitForFirstChecks(region)] : [],
-  section: alarm,
-});
+/** The other kinds of cache have only one mode. */
+const onCacheSettings = ({ name, cache: { kind, clusterMode }, follows, regions }: CacheReading): readonly string[] =>
+  follows === undefined && kind === undefined
+    ? onWrongClusterMode({ path: `backups.${name}`, clusterMode, regions })
+    : [];

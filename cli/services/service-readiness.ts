@@ -3,9 +3,9 @@ import { isBlocking } from '../../functions/problems/problem.ts';
 import { hostIn } from '../../functions/restart/changes.ts';
 import { isOverdue, type RegionServices } from '../../functions/restart/service-state.ts';
 import { explain } from '../failure.ts';
-import { type Conclusion, checked, findingOf, type LastCheck, rowLines } from '../ready/readiness.ts';
+import { type Conclusion, checked, findingOf, type LastCheck, type Row } from '../ready/readiness.ts';
 import type { Session } from '../session.ts';
-import { type Line, placesOf } from '../text.ts';
+import { placesOf } from '../text.ts';
 import { readServices } from './read-services.ts';
 
 /** Whether the ECS services of a Region would follow. `Restart` checks every minute; `checkedAt` lags by up to five. */
@@ -54,16 +54,19 @@ export const serviceReadiness = (
 };
 
 /** Pure. */
-export const serviceReadinessLines = (
-  { config }: Pick<Session, 'config'>,
-  { datastore, region, checkedAt = '', findings, failure }: ServiceReadiness,
-): readonly Line[] => {
+export const serviceReadinessRow = ({
+  datastore,
+  region,
+  checkedAt = '',
+  findings,
+  failure,
+}: ServiceReadiness): Row => {
   const where = `ECS services of ${datastore} in ${region}`;
-  if (failure) return rowLines(config, { where, state: 'unready', text: failure });
+  if (failure) return { where, state: 'unready', text: failure };
   const shown = findings.map((each) =>
     findingOf(each, `${each.isBlocking ? 'Would not follow' : 'To check'}: ${each.reason}: ${each.detail}`),
   );
-  return rowLines(config, { where, ...checked(checkedAt, findings.length === 0), findings: shown });
+  return { where, ...checked(checkedAt, findings.length === 0), findings: shown };
 };
 
 /** The last lines of `gdf ready`. None of them says "ready" while an application would not follow. Pure. */

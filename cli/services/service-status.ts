@@ -1,9 +1,9 @@
 import { serviceName } from '../../functions/contract/ecs-services.ts';
 import { laggingAmong } from '../../functions/paging/lead/groups.ts';
 import { isBlocking } from '../../functions/problems/problem.ts';
-import type { PlacedState } from '../../functions/restart/service-state.ts';
+import { lineOf, type PlacedState } from '../../functions/restart/service-state.ts';
 import { gdf } from '../programs.ts';
-import { indented, type Line, table } from '../text.ts';
+import { indented, type Line, table, warning } from '../text.ts';
 
 /** The ECS services in `gdf status`, for datastores and caches alike. All of it is pure. */
 
@@ -33,6 +33,14 @@ export const serviceLines = (services: readonly PlacedState[] = []): readonly Li
   ];
 };
 
+/** The same for an overview, whose first line names a silent Region, and whose rows show a restart in progress. */
+export const serviceWarnings = (services: readonly PlacedState[] = []): readonly Line[] => [
+  ...laggingAmong(services)
+    .filter(({ state }) => state !== 'restarting')
+    .map((each) => ({ text: lineOf(each), style: styles[each.state] })),
+  ...findingLines(services),
+];
+
 /** A hundred services may each have the tag `latest`. */
 const maxFindings = 5;
 
@@ -53,7 +61,7 @@ const findingLines = (services: readonly PlacedState[]): readonly Line[] => {
         style: blocks ? 'bad' : 'warn',
       }),
     ),
-    ...(more > 0 ? [`${gdf} ready shows ${more} more.`] : []),
+    ...(more > 0 ? [warning(`${gdf} ready shows ${more} more.`)] : []),
   ];
 };
 

@@ -118,8 +118,10 @@ export const ofRecord = ({ datastore: { dns }, record, regions }: Status): Reach
   };
 };
 
-/** Whether `gdf status` exits with 0. If two caches take writes, those to one of them will be lost. */
+/** Whether `gdf status` exits with 0. */
 export const canAllWrite = (status: Status): boolean =>
-  clientsOf(status).state === 'served' &&
-  primariesIn(status).length < 2 &&
-  !openProblemsIn(status).some(({ reason }) => reason === 'NotDemoted');
+  clientsOf(status).state === 'served' && !hasSecondWriter(status);
+
+/** If two caches accept writes, those to one of them will be lost. */
+export const hasSecondWriter = (status: Status): boolean =>
+  primariesIn(status).length > 1 || openProblemsIn(status).some(({ reason }) => reason === 'NotDemoted');

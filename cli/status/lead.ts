@@ -89,5 +89,5 @@ const howToFollow = ({ name, services = [] }: Subject, { flags, config }: Hints)
 
 const howToPrepare = (services: readonly PlacedState[], { config }: Hints): string | undefined =>
   laggingAmong(services).length === 0 && services.some(({ findings }) => findings?.some(isBlocking))
-    ? `An ECS service would not follow the next move. Correct the finding below. See: ${whereToRead(config, 'RestartWouldFail')}`
+    ? `An ECS service would not follow the next move. Correct the finding. See: ${whereToRead(config, 'RestartWouldFail')}`
     : undefined;

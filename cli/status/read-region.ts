@@ -101,3 +101,10 @@ const readLag = async (
     ? monitoring(world).readReplicationLag(valueIfAnswered(member)?.nodes ?? [])
     : member;
 };
+
+type Read = CallResult<unknown>;
+
+/** Whether neither ElastiCache nor Parameter Store answers in a Region of a datastore or cache. Pure. */
+export const isSilent = (
+  read: Record<'published', Read> & (Record<'group', Read> | Record<'cluster', Read>),
+): boolean => ('group' in read ? read.group : read.cluster).outcome === 'dark' && read.published.outcome === 'dark';

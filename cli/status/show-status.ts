@@ -1,17 +1,20 @@
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { cacheStatusData, cacheStatusLines, isCacheWell } from '../caches/cache-status.ts';
 import { subjectsNamed } from '../caches/read-cache.ts';
-import { statusOfCaches } from '../caches/show-caches.ts';
+import { readCaches } from '../caches/read-caches.ts';
 import { refusalsAmong, refuseBadCredentials } from '../failure.ts';
+import { type Readings, uncountedCaches } from '../overview/frame.ts';
+import { statusOverview } from '../overview/status-overview.ts';
 import { doAllFollow, serviceData } from '../services/service-status.ts';
 import { type Connection, openSession, type Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
+import type { Line } from '../text.ts';
 import { canAllWrite } from './clients.ts';
 import { isLagCurrent } from './lag.ts';
 import { openProblemsIn } from './open-problems.ts';
 import { type RegionReading, roleOf } from './read-region.ts';
 import { readStatus, type Status } from './read-status.ts';
-import { leadOfStatus, statusLines } from './status-lines.ts';
-import { statusVerdict } from './verdict.ts';
+import { statusLines } from './status-lines.ts';
 
 /**
  * Returns a function that reads and prints the state of one datastore, or of all. Its result is the exit status: 1 if
@@ -24,31 +27,32 @@ export const showStatus = async (
   const session = await openSession(connection);
   const { datastores, caches } = subjectsNamed(session.config, name, connection);
   return async () => {
-    const [found, backedUp] = await Promise.all([
+    const [found, { readings, failures }] = await Promise.all([
       Promise.all(datastores.map(([each, datastore]) => readStatus(session, each, datastore))),
-      statusOfCaches(session, caches),
+      readCaches(session, caches),
     ]);
     refuseBadCredentials(
       session,
       found.flatMap(({ regions }) => regions.map(({ region, group }) => [region, group] as const)),
     );
     if (connection.watch) terminal.clear(...session.notices);
-    const isJson = connection.output === 'json';
-    const blocks = isJson ? [] : [...found.map((each) => statusLines(each, session)), ...backedUp.blocks];
-    if (isJson) terminal.printData([...found.map(statusData), ...backedUp.data]);
-    terminal.print(...blocks.flatMap((lines, index) => (index > 0 ? ['', ...lines] : lines)));
-    terminal.say(...new Set([...found.flatMap((status) => failuresIn(session, status)), ...backedUp.failures]));
-    if (blocks.length > 1)
-      terminal.print(
-        '',
-        statusVerdict([
-          ...found.map((each) => ({ name: each.name, ...leadOfStatus(each, session) })),
-          ...backedUp.summaries,
-        ]),
-      );
-    return backedUp.isWell && found.every(isWell) ? 0 : 1;
+    if (connection.output === 'json') terminal.printData([...found.map(statusData), ...readings.map(cacheStatusData)]);
+    else terminal.print(...linesFor({ datastores: found, caches: readings }, session));
+    terminal.say(...new Set([...found.flatMap((status) => failuresIn(session, status)), ...failures]));
+    const areCachesWell = readings.every(isCacheWell);
+    if (!found.every(isWell) || (caches.doCount && !areCachesWell)) return 1;
+    if (!areCachesWell) terminal.print(uncountedCaches);
+    return 0;
   };
 };
+
+const linesFor = ({ datastores, caches }: Readings, session: Session): readonly Line[] =>
+  datastores.length + caches.length > 1
+    ? statusOverview({ datastores, caches }, session)
+    : [
+        ...datastores.flatMap((each) => statusLines(each, session)),
+        ...caches.flatMap((each) => cacheStatusLines(each, session.flags)),
+      ];
 
 const isWell = (status: Status): boolean => canAllWrite(status) && doAllFollow(status.services);
 

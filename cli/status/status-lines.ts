@@ -13,41 +13,44 @@ import { onOtherConfiguration } from '../deployed.ts';
 import { switchText } from '../operator/switch-text.ts';
 import { serviceLines } from '../services/service-status.ts';
 import { flagText } from '../takeover/flag-status.ts';
-import { columns, indented, type Line, type Piece, table, timeText } from '../text.ts';
+import { columns, indented, type Line, type Piece, table, timeText, warning } from '../text.ts';
 import { gameDayLine } from '../under-way/game-day.ts';
 import { highestPublishedIn, primariesIn, verdictOf } from './clients.ts';
 import { lagText } from './lag.ts';
 import { leadLines, statusLead } from './lead.ts';
 import { cooldownEnd, openProblemsIn } from './open-problems.ts';
-import { type RegionReading, roleOf } from './read-region.ts';
+import { isSilent, type RegionReading, roleOf } from './read-region.ts';
 import { regionBehind, type Status } from './read-status.ts';
 import { type Hints, todoOf } from './todo.ts';
 
 type Row = readonly Piece[];
 
 /** The state of a datastore for people: who can write, what to do, and one line for each Region. Pure. */
-export const statusLines = (status: Status, hints: Hints): readonly Line[] => {
-  return [
-    ...leadLines(status.name, leadOfStatus(status, hints), hints.config),
-    ...[...onGameDay(status), ...onPrimaries(status), ...onDeployment(status)].map((text) => indented(warning(text))),
-    '',
-    ...table(
-      ['REGION', 'ROLE', 'LAG', 'PARAMETER POINTS TO', 'AUTOMATION'],
-      status.regions.map((reading) => regionRow(reading, status)),
-    ).map(indented),
-    '',
-    ...columns([
-      ...recordRow(status),
-      ...flagRow(status),
-      ...switchRows(status),
-      ['last change', changeText(status)],
-      ...cooldownRow(status),
-      ...openRows(status),
-      ...problemRows(status, hints),
-    ]).map(indented),
-    ...serviceLines(status.services),
-  ];
-};
+export const statusLines = (status: Status, hints: Hints): readonly Line[] => [
+  ...leadLines(status.name, leadOfStatus(status, hints), hints.config),
+  ...detailLines(status, hints),
+  ...serviceLines(status.services),
+];
+
+/** What lies between the first lines and the services. The overview repeats whatever is styled as a warning. Pure. */
+export const detailLines = (status: Status, hints: Hints): readonly Line[] => [
+  ...[...onGameDay(status), ...onPrimaries(status), ...onDeployment(status)].map((text) => indented(warning(text))),
+  '',
+  ...table(
+    ['REGION', 'ROLE', 'LAG', 'PARAMETER POINTS TO', 'AUTOMATION'],
+    status.regions.map((reading) => regionRow(reading, status)),
+  ).map(indented),
+  '',
+  ...columns([
+    ...recordRow(status),
+    ...flagRow(status),
+    ...switchRows(status),
+    ['last change', changeText(status)],
+    ...cooldownRow(status),
+    ...openRows(status),
+    ...problemRows(status, hints),
+  ]).map(indented),
+];
 
 /** The first lines. Pure. */
 export const leadOfStatus = (status: Status, hints: Hints): Lead => {
@@ -55,8 +58,6 @@ export const leadOfStatus = (status: Status, hints: Hints): Lead => {
   const found = { clients: verdictOf(status), todos: [todoOf(status, hints) ?? []].flat() };
   return statusLead(found, { ...status, cache: status.datastore, inUse, canSwitchOver: true }, hints);
 };
-
-const warning = (text: string): Piece => ({ text, style: 'warn' });
 
 const onGameDay = ({ regions, readAt, gameDay }: Status): readonly string[] => [
   ...regions.flatMap(({ incident }) => gameDayLines(valueIfAnswered(incident)?.gameDayPause, readAt)),
@@ -88,7 +89,7 @@ const onDeployment = ({ name, datastore, regions }: Status): readonly string[] =
   const inFile = datastore.policy.automation;
   const otherMode = where((deployed) => deployed?.automation !== undefined && deployed.automation !== inFile);
   if (otherMode.length > 0)
-    return [`${onOtherConfiguration(otherMode)} The file has automation ${inFile}. The table shows what is in force.`];
+    return [`${onOtherConfiguration(otherMode)} The file has automation ${inFile}, but the deployed setting applies.`];
   const other = where((deployed) => deployed?.isOther);
   return other.length > 0 ? [onOtherConfiguration(other)] : [];
 };
@@ -96,9 +97,8 @@ const onDeployment = ({ name, datastore, regions }: Status): readonly string[] =
 const deployedIn = ({ deployed }: RegionReading) => valueIfAnswered(deployed);
 
 const regionRow = (reading: RegionReading, status: Status): Row => {
-  const { region, group, published } = reading;
-  if (group.outcome === 'dark' && published.outcome === 'dark')
-    return [region, { text: 'does not answer', style: 'bad' }];
+  const { region } = reading;
+  if (isSilent(reading)) return [region, { text: 'does not answer', style: 'bad' }];
   const isReplica = roleOf(reading) === 'SECONDARY' && !primariesIn(status).includes(region);
   const lag = isReplica ? lagText(reading, status) : '';
   return [region, roleCell(reading, status), lag, parameterCell(reading, status), automationCell(reading)];

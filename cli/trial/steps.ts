@@ -7,7 +7,7 @@ import { RunState } from '../../functions/contract/run-state.ts';
 import { minuteMs } from '../../functions/shared/time.ts';
 import type { Named } from '../datastores.ts';
 import { pause } from '../in-turns.ts';
-import { isReady, readinessLines, readReadiness } from '../ready/show-readiness.ts';
+import { isReady, readinessLines, readReadiness } from '../ready/datastore-readiness.ts';
 import { attendOutage } from '../runs/attend-outage.ts';
 import { followRun } from '../runs/follow-run.ts';
 import { gameDayWorkflow } from '../runs/hold-game-day.ts';

@@ -1,8 +1,9 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { cacheReadiness, cacheReadinessLines, outageLines } from '../../cli/caches/cache-readiness.ts';
+import { cacheReadiness, cacheReadinessRow, outageLines } from '../../cli/caches/cache-readiness.ts';
 import { cacheStatusData, cacheStatusLines, leadOfCache } from '../../cli/caches/cache-status.ts';
 import { type CacheReading, type CacheRegion, regionInUse, subjectsNamed } from '../../cli/caches/read-cache.ts';
+import { rowLines } from '../../cli/ready/readiness.ts';
 import { restoreWorkflow } from '../../cli/runs/restore-cache.ts';
 import { type Line, rendered } from '../../cli/text.ts';
 import config from '../../failover.config.ts';
@@ -176,7 +177,9 @@ test.each([
 ])('gdf ready of a cache says %s', (words, isReady, there) => {
   const all = cacheReadiness(reading(there));
   const session = { config, flags: ' --sandbox', awsFlags: '' };
-  expect(textOf(all.flatMap((readiness) => cacheReadinessLines(session, { readiness, now })))).toMatch(words);
+  expect(textOf(all.flatMap((readiness) => rowLines(config, cacheReadinessRow(session, { readiness, now }))))).toMatch(
+    words,
+  );
   expect(all).toMatchObject([{ region: away, isReady }]);
 });
 
@@ -271,7 +274,9 @@ const factsOf = ({ regions }: CacheReading) => {
 
 const advised = fc.sample(readings, { seed: 1, numRuns: 3000 }).map((read) => {
   const session = { config, flags: '', awsFlags: '' };
-  const ready = cacheReadiness(read).flatMap((readiness) => cacheReadinessLines(session, { readiness, now }));
+  const ready = cacheReadiness(read).flatMap((readiness) =>
+    rowLines(config, cacheReadinessRow(session, { readiness, now })),
+  );
   return { status: todoOf(read), ready: textOf(ready), ...factsOf(read) };
 });
 

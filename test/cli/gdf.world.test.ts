@@ -20,7 +20,7 @@ const sandbox = () => ({ GDF_SANDBOX: '1', GDF_PORT: new URL(world.endpoint).por
 const gdf = (...args: string[]) => runGdf(args, sandbox());
 
 test('gdf status says that clients can write, and names the primary', async () => {
-  const { out, status } = await gdf('status', '--timeout', '60');
+  const { out, status } = await gdf('status', 'sessions', '--timeout', '60');
   expect(out).toMatch(/Clients can write: a test write to us-east-1 passed/);
   expect(status).toBe(0);
   expect(out).toMatch(/us-east-1 +PRIMARY/);

@@ -93,8 +93,16 @@ test('gdf status names a policy that denies its calls, once for each action, bel
   const denial = JSON.stringify({ __type: 'AccessDeniedException', message });
   const aws = await fakeAws(({ host }) => (host.startsWith('ssm.us-east-1') ? [400, denial] : undefined));
   const { out, err } = await gdfOn(aws, 'status', { environment: keys });
-  expect(out).toMatch(/us-east-1 .* access denied/);
+  expect(out).toMatch(/us-east-1: .* access denied/);
   expect(err).toMatch(/^access is denied in us-east-1: an explicit deny in a service control policy forbids .*\n$/);
+});
+
+test('gdf status --watch ends quietly when its reader closes the pipe', async () => {
+  const ended = await gdfOn(await fakeAws(), 'status --watch', { environment: keys }, ({ stdout }) => {
+    stdout?.push(null);
+    stdout?.once('end', () => stdout.destroy());
+  });
+  expect(ended).toMatchObject({ status: 141, err: expect.not.stringContaining('EPIPE') });
 });
 
 describe('an endpoint', () => {

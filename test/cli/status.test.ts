@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { deployedBy } from '../../cli/deployed.ts';
 import { automationKnown } from '../../cli/operator/switch-text.ts';
-import { isReady, readinessLines, readinessOfStatus, readinessVerdict } from '../../cli/ready/show-readiness.ts';
+import { isReady, readinessLines, readinessOfStatus, readinessVerdict } from '../../cli/ready/datastore-readiness.ts';
 import { reachableTarget } from '../../cli/runs/target.ts';
 import { canAllWrite } from '../../cli/status/clients.ts';
 import type { RegionReading } from '../../cli/status/read-region.ts';

@@ -47,8 +47,9 @@ const atATerminal = async (
 
 test('on a good day, each command fits 80 columns and ends with its verdict', () =>
   atATerminal({ shape: 'backups' }, async (type) => {
-    await type('gdf status', /^The last checks found no outage\. See the advice for catalog above\.$/);
-    await type('gdf ready', /^Not ready for a restore: catalog in us-west-2\.$/);
+    await type('gdf status', /^catalog: A restore would not work\. See why: \S+ ready catalog$/);
+    await type('gdf ready', /^The exit status is 0 only because it ignores backed-up caches\./);
+    await type('gdf ready --caches', /^Not ready for a restore: catalog in us-west-2\.$/);
     await type('gdf ready sessions', /^Ready for a failover, as of \d.* UTC\. No finding above would stop one\.$/);
     await type('gdf plan', /^Dry run: a real run would stop \(DataStillArriving, .*\)\. Nothing changed\.$/);
     await type('gdf plan --switchover', /^Dry run: a real run would make us-west-2 the primary\./);

@@ -20,6 +20,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
     'test/simulation/kinds.test.ts',
     'test/simulation/monitoring.test.ts',
     'test/simulation/restore-several.test.ts',
+    'test/simulation/overview.test.ts',
     'test/simulation/restored-cluster.test.ts',
     'test/simulation/run.test.ts',
     'test/simulation/services-in-gdf.test.ts',

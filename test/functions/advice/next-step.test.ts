@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { isReady, readinessOfStatus } from '../../../cli/ready/show-readiness.ts';
+import { isReady, readinessOfStatus } from '../../../cli/ready/datastore-readiness.ts';
 import { canAllWrite } from '../../../cli/status/clients.ts';
 import { factsOfStatus } from '../../../cli/status/facts.ts';
 import type { Status } from '../../../cli/status/read-status.ts';

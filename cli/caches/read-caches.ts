@@ -1,0 +1,23 @@
+import { refusalsAmong, refuseBadCredentials } from '../failure.ts';
+import type { Session } from '../session.ts';
+import { type CacheReading, type Caches, readCache, restoresOf } from './read-cache.ts';
+
+/** Reads all caches at once. `failures` say why something was not read. Throws `UsageError` for bad credentials. */
+export const readCaches = async (
+  session: Session,
+  caches: Caches,
+): Promise<{ readonly readings: readonly CacheReading[]; readonly failures: readonly string[] }> => {
+  const runs = restoresOf(session);
+  const readings: readonly CacheReading[] = await Promise.all(
+    caches.shown.map((each) => readCache(session, each, runs)),
+  );
+  const regions = readings.flatMap((reading) => reading.regions);
+  refuseBadCredentials(
+    session,
+    regions.map(({ region, cluster }) => [region, cluster] as const),
+  );
+  const failures = regions.flatMap(({ region, cluster, published, notes, backup }) =>
+    refusalsAmong([cluster, published, notes, backup], session.place(region)),
+  );
+  return { readings, failures: [...new Set(failures)] };
+};

@@ -1,0 +1,72 @@
+import { refugeOf } from '../../functions/backups/checks/refuge.ts';
+import { isObserved } from '../../functions/contract/availability.ts';
+import type { Outage } from '../../functions/contract/journal.ts';
+import { hasHost, laggingAmong } from '../../functions/paging/lead/groups.ts';
+import type { Lead } from '../../functions/paging/lead/lead.ts';
+import { isBlocking } from '../../functions/problems/problem.ts';
+import type { PlacedState } from '../../functions/restart/service-state.ts';
+import { durationOf } from '../../functions/shared/time.ts';
+import { adviceOf } from '../caches/cache-todo.ts';
+import { type CacheReading, type CacheRegion, regionInUse } from '../caches/read-cache.ts';
+import { highestPublishedIn } from '../status/clients.ts';
+import type { Status } from '../status/read-status.ts';
+import { standbyIn } from '../status/standby.ts';
+import { alarming, availabilityStyles, type Piece, warning } from '../text.ts';
+
+/** The cells of an overview. None claims more than the details do. All of it is pure. */
+
+/** `accepted` is about the cache at its last check. ECS services have their own column. */
+export const writesCell = (
+  { state, clients }: Pick<Lead, 'state' | 'clients'>,
+  { outage, now }: { readonly outage: Outage | undefined; readonly now: number },
+): Piece => {
+  if (!isObserved(clients)) return warning('unknown');
+  if (clients.state === 'unserved' && clients.where === undefined)
+    return alarming(outage ? `DOWN, ${durationOf(now - Date.parse(outage.downSince ?? outage.since))}` : 'DOWN');
+  if (state === 'unserved') return alarming('DOWN for some');
+  const isAccepted = [clients, ...(clients.groups ?? [])].every((each) => each.state === 'served');
+  return { text: isAccepted ? 'accepted' : 'unknown', style: availabilityStyles[state] };
+};
+
+/** The worst state of the services, or how many have the current host. */
+export const servicesCell = (services: readonly PlacedState[] = []): Piece | undefined => {
+  if (services.length === 0) return undefined;
+  const lagging = laggingAmong(services).map(({ state }) => state);
+  if (lagging.includes('stuck')) return alarming('stuck');
+  const worst = lagging.find((state) => state !== 'restarting') ?? lagging[0];
+  if (worst) return warning(worst);
+  if (services.some(({ findings }) => findings?.some(isBlocking))) return warning('at risk');
+  const current = services.filter(hasHost);
+  if (current.length === 0) return warning('unknown');
+  if (current.every(({ isIdle }) => isIdle)) return warning('no tasks');
+  return current.length === services.length ? 'ok' : warning(`${current.length}/${services.length} ok`);
+};
+
+/** The Region that would take over. */
+export const standbyCell = (status: Status): Piece => {
+  const { standby } = standbyIn(status);
+  const published = highestPublishedIn(status.regions);
+  if (published?.separated) return warning('none');
+  if (standby && standby.region !== published?.primaryRegion)
+    return standby.isDown ? alarming(`${standby.region}, down`) : standby.region;
+  const isRead = status.regions.every(
+    ({ group, memory }) => group.outcome === 'answered' && memory.outcome === 'answered',
+  );
+  return warning(isRead ? 'none' : 'unknown');
+};
+
+/** The Region of the advised or running restore. Otherwise the one that would restore after the loss of a Region. */
+export const restoreTarget = (reading: CacheReading): CacheRegion | undefined => {
+  const { cache, regions, run } = reading;
+  const target = adviceOf(reading, '').move?.to ?? run?.region ?? refugeOf(cache, regionInUse(regions));
+  return regions.find(({ region }) => region === target);
+};
+
+/** The age of the newest good backup in that Region. */
+export const backupCell = (reading: CacheReading): Piece => {
+  const backup = restoreTarget(reading)?.backup;
+  if (!backup) return warning('none');
+  if (backup.outcome !== 'answered') return warning('unknown');
+  if (!backup.value) return alarming('no backup');
+  return `backup, ${durationOf(reading.now.getTime() - Date.parse(backup.value.dataFrom))}`;
+};

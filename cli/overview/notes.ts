@@ -1,0 +1,88 @@
+import type { Region } from '../../functions/contract/region.ts';
+import { gdf } from '../programs.ts';
+import { compact, type Line, type Style } from '../text.ts';
+
+/** The lines below the table of an overview. What applies to several rows is printed once. All of it is pure. */
+
+export interface Entry {
+  readonly name: string;
+  readonly kind: 'datastore' | 'backed-up cache';
+}
+
+/** A warning or a step, in the words of the details. */
+export interface Note {
+  readonly text: string;
+  readonly style: Style | undefined;
+  /** The Region that it applies to, unless the text says so. */
+  readonly region?: Region | undefined;
+}
+
+/** One line for each distinct note, after the names that it applies to. */
+export const noteLines = <Each extends Entry>(
+  all: readonly Each[],
+  notesOf: (entry: Each) => readonly Note[],
+): readonly Line[] => {
+  const notes = all.flatMap((entry) =>
+    groupsBy(notesOf(entry), ({ text }) => text).map((same) => {
+      const regions = [...new Set(same.flatMap(({ region }) => region ?? []))];
+      return { ...same[0], name: entry.name, where: regions.length > 0 ? ` in ${regions.join(' and ')}` : '' };
+    }),
+  );
+  const worstFirst = notes.toSorted((a, b) => Number(b.style === 'bad') - Number(a.style === 'bad'));
+  return groupsBy(worstFirst, (note) => `${note.where}:${generalised(note, () => ' NAME')}`).map((same) => {
+    const [first] = same;
+    const names = same.map(({ name }) => name);
+    const text = names.length > 1 ? generalised(first, (command) => argumentFor(command, { names, all })) : first.text;
+    return compact({ text: `${labelOf(names, all)}${first.where}: ${text}`, style: first.style });
+  });
+};
+
+/** The items that share a key, in the order of their first appearance. */
+export const groupsBy = <Item>(
+  items: readonly Item[],
+  keyOf: (item: Item) => string,
+): readonly (readonly [Item, ...Item[]])[] =>
+  [...Map.groupBy(items, keyOf).values()].flatMap(([first, ...others]) => (first ? [[first, ...others] as const] : []));
+
+const maxListed = 3;
+
+/** Such as `sessions, carts`, or `Each datastore except orders`. */
+const labelOf = (names: readonly string[], all: readonly Entry[]): string => {
+  if (names.length <= maxListed) return names.join(', ');
+  const kinds = [...new Set(all.flatMap(({ name, kind }) => (names.includes(name) ? kind : [])))];
+  const others = all.flatMap(({ name, kind }) => (kinds.includes(kind) && !names.includes(name) ? name : []));
+  const each = `Each ${kinds.length > 1 ? 'cache' : kinds.join()}`;
+  if (others.length === 0) return each;
+  return names.length > 2 * Math.max(maxListed, others.length)
+    ? `${each} except ${others.join(', ')}`
+    : names.join(', ');
+};
+
+interface Command {
+  readonly verb: string;
+  readonly options: readonly string[];
+}
+
+/** A text without its entry's name. Only commands and "NAME is" change, because a name may be an ordinary word. */
+const generalised = (
+  { text, name }: { readonly text: string; readonly name: string },
+  argument: (command: Command) => string,
+): string =>
+  text
+    .replace(new RegExp(`(^|: )${name} is `), '$1Each is ')
+    .replace(
+      new RegExp(`(?<=${gdf} )([a-z-]+) ${name}(?![\\w-])((?: --[a-z-]+(?: [^-\\s]\\S*)?)*)`, 'g'),
+      (_, verb: string, options: string) => `${verb}${argument({ verb, options: options.split(' ') })}${options}`,
+    );
+
+/** What makes one command act on exactly these names. A command that takes only one gets a placeholder. */
+const argumentFor = (
+  { verb, options }: Command,
+  { names, all }: { readonly names: readonly string[]; readonly all: readonly Entry[] },
+): string => {
+  const has = (...wanted: readonly string[]): boolean => wanted.some((each) => options.includes(each));
+  if (verb === 'status' || verb === 'ready') return '';
+  if (verb !== 'restore' || has('--backup', '--cluster-id', '--node-type')) return ' NAME';
+  const isEveryCache = all.every(({ name, kind }) => kind === 'datastore' || names.includes(name));
+  return isEveryCache && has('--test', '--fresh') ? ' --all' : ` ${names.join(' ')}`;
+};

@@ -1,0 +1,172 @@
+import type { Audience } from '../../functions/contract/advice.ts';
+import type { Region } from '../../functions/contract/region.ts';
+import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { ended } from '../../functions/shared/sentence.ts';
+import { durationOf } from '../../functions/shared/time.ts';
+import { whereToRead } from '../audience.ts';
+import { outageOf } from '../caches/cache-clients.ts';
+import { cacheReadiness, cacheReadinessRow } from '../caches/cache-readiness.ts';
+import type { CacheReading } from '../caches/read-cache.ts';
+import { gdf } from '../programs.ts';
+import { furtherStep, isInOutage, isReady, readinessOfStatus, readinessRow } from '../ready/datastore-readiness.ts';
+import type { Finding, Row } from '../ready/readiness.ts';
+import { type ServiceReadiness, serviceReadinessRow } from '../services/service-readiness.ts';
+import type { Session } from '../session.ts';
+import type { Status } from '../status/read-status.ts';
+import { alarming, indented, type Line, type Piece, warning } from '../text.ts';
+import { backupCell, restoreTarget, standbyCell } from './cells.ts';
+import { type Cells, headline, type Readings, silentRegions, sparseTable } from './frame.ts';
+import { type Entry, type Note, noteLines } from './notes.ts';
+
+const titles = ['NAME', 'READY', 'FALLBACK', 'LAST TEST', 'FINDINGS'] as const;
+
+type Reader = Pick<Session, 'config' | 'flags' | 'awsFlags' | 'place'>;
+
+/** The details of one Region. */
+type Check = Row & { readonly region: Region; readonly failure?: string };
+
+interface ReadyEntry extends Entry {
+  readonly cells: Cells<(typeof titles)[number]>;
+  readonly checks: readonly Check[];
+  readonly isInOutage: boolean;
+  readonly step?: string | undefined;
+}
+
+/** `gdf ready` for several datastores and caches: one row each, then the findings, then the next steps. Pure. */
+export const readyOverview = (
+  readings: Readings & { readonly services: readonly ServiceReadiness[] },
+  session: Reader,
+): readonly Line[] => {
+  const silent = silentRegions(readings);
+  const all = [
+    ...readings.datastores.map((each) => datastoreEntry(each, session)),
+    ...readings.caches.map((each) => cacheEntry(each, session)),
+  ].map((entry) => withServices(entry, readings.services));
+  // In an outage, a finding that blocks nothing can wait. Its row still names it.
+  const isUrgent = silent.length > 0 || all.some((each) => each.isInOutage);
+  const shown = (check: Check): Check => ({
+    ...check,
+    findings: findingsIn([check]).filter((each) => each.isBlocking || !isUrgent),
+  });
+  const checksOf = ({ checks }: ReadyEntry): readonly Check[] => checks.map(shown);
+  const rows = all.map(({ name, cells, checks }) => ({ NAME: name, ...cells, FINDINGS: findingsCell(checks) }));
+  return [
+    headline(silent),
+    ...sparseTable(titles, rows),
+    '',
+    ...noteLines(all, (entry) => checksOf(entry).flatMap((check) => notesOf(check, { ...session, silent }))),
+    ...noteLines(all, (entry) => stepsOf(entry, session)),
+    ...deletionLines(findingsIn(all.flatMap(checksOf))),
+  ];
+};
+
+const yes: Piece = { text: 'yes', style: 'good' };
+const no = alarming('NO');
+
+const datastoreEntry = (status: Status, session: Reader): ReadyEntry => {
+  const all = readinessOfStatus(session, status);
+  const ifReady = all.some(({ unreadAlarms }) => unreadAlarms) ? warning('unknown') : yes;
+  return {
+    name: status.name,
+    kind: 'datastore',
+    cells: { READY: all.every((each) => isReady(each, status.readAt)) ? ifReady : no, FALLBACK: standbyCell(status) },
+    checks: all.map((each) => ({ ...each, findings: [], ...readinessRow(session, each) })),
+    isInOutage: isInOutage(status),
+    step: furtherStep(status, session),
+  };
+};
+
+const cacheEntry = (reading: CacheReading, session: Reader): ReadyEntry => {
+  const { name, now } = reading;
+  const all = cacheReadiness(reading);
+  return {
+    name,
+    kind: 'backed-up cache',
+    cells: { READY: restoreCell(all), FALLBACK: backupCell(reading), 'LAST TEST': testCell(reading) },
+    checks: all.map((readiness) => ({ ...readiness, findings: [], ...cacheReadinessRow(session, { readiness, now }) })),
+    isInOutage: outageOf(reading) !== undefined,
+  };
+};
+
+const restoreCell = (all: ReturnType<typeof cacheReadiness>): Piece => {
+  if (all.some((each) => !each.isReady && !each.isUnread)) return no;
+  if (all.some(({ isUnread, checkedAt }) => isUnread || checkedAt === undefined)) return warning('unknown');
+  return all.some(({ isUnproven }) => isUnproven) ? warning('unproven') : yes;
+};
+
+const testCell = (reading: CacheReading): Piece => {
+  const tests = valueIfAnswered(restoreTarget(reading)?.notes)?.tests;
+  if (!tests) return warning('unknown');
+  if (tests.failed) return alarming('failed');
+  if (!tests.passed) return 'never';
+  const age = durationOf(reading.now.getTime() - Date.parse(tests.passed.at));
+  return `${age} ago${tests.passed.isDataProven ? '' : ', data not proven'}`;
+};
+
+const withServices = (entry: ReadyEntry, all: readonly ServiceReadiness[]): ReadyEntry => {
+  const services = all.filter(({ datastore }) => datastore === entry.name);
+  const checks = services.map((each): Check => {
+    const row = serviceReadinessRow(each);
+    return { ...each, findings: [], ...row, text: `ECS services: ${row.text}` };
+  });
+  const isBlocked = findingsIn(checks).some(({ isBlocking }) => isBlocking);
+  // Services that could not be checked, as in a lost Region, stop neither a failover nor a restore.
+  const isUnknown = entry.cells.READY !== no && services.some((each) => !each.isReady);
+  const READY = isBlocked ? no : isUnknown ? warning('unknown') : entry.cells.READY;
+  return { ...entry, cells: { ...entry.cells, READY }, checks: [...entry.checks, ...checks] };
+};
+
+const findingsIn = (checks: readonly Check[]): readonly Finding[] => checks.flatMap(({ findings = [] }) => findings);
+
+const findingsCell = (checks: readonly Check[]): Piece | undefined => {
+  const findings = findingsIn(checks);
+  if (findings.length === 0) return undefined;
+  const text = [...new Set(findings.map(({ section }) => section))].join(', ');
+  return findings.some(({ isBlocking }) => isBlocking) ? alarming(text) : warning(text);
+};
+
+const notesOf = (
+  { region, state, text, failure, notes = [], findings = [] }: Check,
+  { config, silent }: { readonly config: Audience; readonly silent: readonly Region[] },
+): readonly Note[] => {
+  // Without a failure, an `unready` heading only sums up its findings.
+  const heading = failure ? [alarming(text)] : state === 'unconfirmed' ? [warning(text)] : [];
+  const ofCheck = silent.includes(region) ? [] : [...heading, ...notes.map(warning)];
+  return [
+    ...ofCheck.map((note) => ({ ...note, region })),
+    ...findings.map((each) => ({
+      ...findingNote(each, config),
+      region: each.isBlocking || !each.text.includes(region) ? region : undefined,
+    })),
+  ];
+};
+
+const findingNote = ({ text, hints, isBlocking, section, deletion }: Finding, config: Audience): Note => {
+  const style = isBlocking ? 'bad' : 'warn';
+  if (deletion && isBlocking) return { text: `${section}: A cluster listed below blocks a restore.`, style };
+  if (deletion) return { text: `${text} A cluster listed below blocks a test.`, style };
+  const remedy = isBlocking && hints.length === 0 ? [`See: ${whereToRead(config, section)}`] : hints;
+  return { text: [ended(text), ...remedy].join(' '), style };
+};
+
+const stepsOf = ({ name, isInOutage: isDown, step }: ReadyEntry, { flags }: Reader): readonly Note[] => {
+  if (isDown) return [alarming(`There may be an outage now. See what to do first: ${gdf} status ${name}${flags}`)];
+  return step === undefined ? [] : [{ text: step, style: 'strong' }];
+};
+
+/** Each command has its own line, so that people can copy them together. */
+const deletionLines = (findings: readonly Finding[]): readonly Line[] => {
+  const deletions = findings.flatMap(({ deletion }) => deletion ?? []);
+  const listed = (text: string, commands: readonly string[]): readonly Line[] =>
+    commands.length > 0 ? [{ text, style: 'strong' }, ...[...new Set(commands)].map(indented)] : [];
+  return [
+    ...listed(
+      'To see first what each cluster holds:',
+      deletions.flatMap(({ comparison }) => comparison ?? []),
+    ),
+    ...listed(
+      'When no restore is using a cluster and nobody needs its keys, delete it:',
+      deletions.map(({ command }) => command),
+    ),
+  ];
+};

@@ -1,0 +1,161 @@
+import { nextStep } from '../../functions/advice/next-step.ts';
+import { print, statementsIn } from '../../functions/contract/advice.ts';
+import type { Region } from '../../functions/contract/region.ts';
+import { deadlineOf } from '../../functions/paging/deadline.ts';
+import type { Lead } from '../../functions/paging/lead/lead.ts';
+import { pendingQuestion } from '../../functions/reconcile/question.ts';
+import type { PlacedState } from '../../functions/restart/service-state.ts';
+import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { durationOf } from '../../functions/shared/time.ts';
+import { outageOf } from '../caches/cache-clients.ts';
+import { cacheDetailLines, leadOfCache, waysHome } from '../caches/cache-status.ts';
+import { adviceOf } from '../caches/cache-todo.ts';
+import { type CacheReading, regionInUse } from '../caches/read-cache.ts';
+import { serviceWarnings } from '../services/service-status.ts';
+import { hasSecondWriter, highestPublishedIn } from '../status/clients.ts';
+import { factsOfStatus } from '../status/facts.ts';
+import type { Status } from '../status/read-status.ts';
+import { detailLines, leadOfStatus } from '../status/status-lines.ts';
+import { type Hints, todoOf } from '../status/todo.ts';
+import { alarming, type Line, timeText, warning } from '../text.ts';
+import { backupCell, servicesCell, standbyCell, writesCell } from './cells.ts';
+import type { Cells } from './frame.ts';
+import type { Entry, Note } from './notes.ts';
+import { caveatsOf, warningsIn } from './warnings.ts';
+
+/** What the overview of `gdf status` takes from the details of one datastore or cache. All of it is pure. */
+
+export const statusTitles = ['NAME', 'WRITES', 'REGION', 'FALLBACK', 'SERVICES', 'NEXT'] as const;
+
+export interface StatusEntry extends Entry {
+  readonly cells: Cells<(typeof statusTitles)[number]>;
+  readonly warnings: readonly Note[];
+  readonly action: Action | undefined;
+  /** All other steps. */
+  readonly steps: readonly Note[];
+  /** `gdf approve --all` or `gdf restore --all` would consider it. */
+  readonly isInAll: boolean;
+}
+
+/** A step that fits into a cell, and that one command takes for several rows. */
+export interface Action {
+  readonly code: 'approve' | 'restore' | 'wait';
+  readonly cell: string;
+  /** The same step as the details print it. */
+  readonly todo: string | undefined;
+  /** When to take it. It begins a sentence. */
+  readonly condition?: string | undefined;
+}
+
+interface Context extends Hints {
+  readonly silent: readonly Region[];
+}
+
+export const datastoreEntry = (status: Status, context: Context): StatusEntry => {
+  const { regions, readAt: now } = status;
+  const lead = leadOfStatus(status, context);
+  const { asking, successor, unpublished } = factsOfStatus(status);
+  const outage = regions
+    .flatMap(({ incident }) => valueIfAnswered(incident)?.outage ?? [])
+    .find(({ servedSince }) => servedSince === undefined);
+  const isAtRisk = lead.state !== 'unserved' && hasSecondWriter(status);
+  const found: Found = {
+    ...status,
+    kind: 'datastore',
+    lead: withoutRepeatedPath(lead),
+    isReplaced: (successor ?? unpublished) !== undefined,
+    // The roles are unknown in an outage.
+    inUse: highestPublishedIn(regions)?.primaryRegion,
+    details: detailLines(status, context),
+    cells: {
+      WRITES: isAtRisk ? alarming('AT RISK') : writesCell(lead, { outage, now }),
+      FALLBACK: standbyCell(status),
+    },
+    action: datastoreAction(status, context),
+    isInAll: asking.length > 0,
+  };
+  return entryOf(found, context);
+};
+
+const datastoreAction = (status: Status, hints: Hints): Action | undefined => {
+  const { regions, readAt: now } = status;
+  const [step, todo] = [nextStep(factsOfStatus(status)), todoOf(status, hints)];
+  if (step.code === 'FollowRun') return { code: 'wait', cell: 'wait for the run', todo };
+  if (step.code !== 'Answer') return undefined;
+  const incident = valueIfAnswered(regions.find(({ region }) => region === step.region)?.incident);
+  const request = incident && pendingQuestion(incident, now);
+  // `gdf approve --all` leaves a separation open.
+  if (!request || request.asked.action === 'separate') return undefined;
+  const deadline = timeText(deadlineOf(request, incident.gameDayPause, now), now).replace(/:\d\d UTC/, ' UTC');
+  return { code: 'approve', cell: `approve by ${deadline}`, todo };
+};
+
+export const cacheEntry = (reading: CacheReading, context: Context): StatusEntry => {
+  const { follows, regions, now } = reading;
+  const lead = leadOfCache(reading, context.flags);
+  const [outage, inUse] = [outageOf(reading), regionInUse(regions)];
+  const found: Found = {
+    ...reading,
+    kind: 'backed-up cache',
+    lead: inUse === reading.cache.home && !adviceOf(reading, '').move ? withoutRepeatedPath(lead) : lead,
+    inUse,
+    details: cacheDetailLines(reading),
+    cells:
+      follows === undefined
+        ? { WRITES: writesCell(lead, { outage, now: now.getTime() }), FALLBACK: backupCell(reading) }
+        : { WRITES: `see ${follows}`, REGION: undefined, FALLBACK: backupCell(reading) },
+    action: cacheAction(reading, context),
+    lastSteps: waysHome(reading, context.flags).map((way) => `If your application cannot reach ${inUse}, ${way}`),
+    isInAll: outage !== undefined,
+  };
+  return entryOf(found, context);
+};
+
+const cacheAction = (reading: CacheReading, { flags }: Hints): Action | undefined => {
+  const { run, now } = reading;
+  const { step, todos, condition } = adviceOf(reading, flags);
+  if (step === 'Restore') return { code: 'restore', cell: 'restore', todo: todos[0], condition };
+  if (!run || (step !== undefined && step !== 'AwaitRun')) return undefined;
+  return { code: 'wait', cell: `restoring, ${durationOf(now.getTime() - Date.parse(run.startedAt))}`, todo: todos[0] };
+};
+
+/** Unless a cache is away from home or about to move, this warning only repeats the one about its ECS services. */
+const withoutRepeatedPath = (lead: Lead): Lead => ({
+  ...lead,
+  warnings: lead.warnings.filter((each) => !statementsIn(each).some(({ code }) => code === 'NeedsPath')),
+});
+
+interface Found extends Omit<StatusEntry, 'warnings' | 'steps'> {
+  readonly lead: Lead;
+  readonly inUse: Region | undefined;
+  /** Another Region may have taken over from that one. */
+  readonly isReplaced?: boolean;
+  readonly details: readonly Line[];
+  readonly services?: readonly PlacedState[];
+  readonly lastSteps?: readonly string[];
+}
+
+const entryOf = (found: Found, { config, silent }: Context): StatusEntry => {
+  const { name, kind, lead, inUse, details, services, cells, action, lastSteps = [], isInAll } = found;
+  const todos = lead.isIdle ? [] : [lead.todo, ...lead.moreTodos].map((each) => print(config, each));
+  const steps = [...todos.filter((each) => each !== action?.todo), ...lastSteps];
+  return {
+    name,
+    kind,
+    action,
+    isInAll,
+    cells: {
+      NAME: name,
+      REGION: inUse ?? warning('unknown'),
+      SERVICES: servicesCell(services),
+      NEXT: action ? { text: action.cell, style: 'strong' } : steps[0] && 'see below',
+      ...cells,
+    },
+    warnings: [
+      ...caveatsOf(lead, inUse !== undefined && silent.includes(inUse) && !found.isReplaced),
+      ...lead.warnings.map((each) => warning(print(config, each))),
+      ...warningsIn([...details, ...serviceWarnings(services)], silent),
+    ],
+    steps: steps.map((text) => ({ text, style: 'strong' })),
+  };
+};

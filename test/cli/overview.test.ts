@@ -1,0 +1,152 @@
+import { expect, test } from '@jest/globals';
+import type { CacheReading } from '../../cli/caches/read-cache.ts';
+import { fitted } from '../../cli/fit.ts';
+import { servicesCell } from '../../cli/overview/cells.ts';
+import type { Readings } from '../../cli/overview/frame.ts';
+import { type Entry, noteLines } from '../../cli/overview/notes.ts';
+import { statusOverview } from '../../cli/overview/status-overview.ts';
+import { warningsIn } from '../../cli/overview/warnings.ts';
+import type { Status } from '../../cli/status/read-status.ts';
+import { alarming, columns, type Line, rendered, table, warning } from '../../cli/text.ts';
+import { unnamedDeployment } from '../../functions/contract/deployment.ts';
+import type { PlacedState } from '../../functions/restart/service-state.ts';
+import { hourMs } from '../../functions/shared/time.ts';
+import * as backups from '../functions/backups/a-backup.ts';
+import { answered, dark, datastore, east, now, reportOf, west } from '../support/region-reports.ts';
+
+const textOf = (lines: readonly Line[]): string => lines.map((line) => rendered(line, false)).join('\n');
+
+const overviewOf = (readings: Partial<Readings>): readonly Line[] =>
+  statusOverview(
+    { datastores: [], caches: [], ...readings },
+    { flags: ' --sandbox', config: { account: '1', runbook: 'runbook.md' } },
+  );
+
+const statusOf = (name: string, changes: Partial<Status> = {}): Status => ({
+  ...{ name, readAt: now, regions: [reportOf(east), reportOf(west)], lastChange: undefined },
+  datastore: { ...datastore, dns: 'none', replicationGroups: { [east]: east, [west]: west } },
+  availability: { state: 'served', detail: 'a test write passed' },
+  ...changes,
+});
+
+const downCache = (name: string, more: object = {}): CacheReading => {
+  const outage = { since: backups.ago(hourMs), told: [], revision: 1, ...more };
+  const both = {
+    published: answered(backups.aDoubt.parameter),
+    notes: answered({ outage, tests: {}, check: undefined }),
+  };
+  const regions = [
+    { region: east, cluster: answered({ status: 'available' }), ...both },
+    { region: west, cluster: answered(undefined), backup: answered(backups.manifest), ...both },
+  ];
+  return {
+    deployment: unnamedDeployment,
+    name,
+    cache: backups.catalog,
+    follows: undefined,
+    regions,
+    stopped: undefined,
+    now: backups.now,
+  };
+};
+
+test('39 healthy datastores take one line each, and four more', () => {
+  const lines = overviewOf({ datastores: Array.from({ length: 39 }, (_, index) => statusOf(`cache-${index}`)) });
+  expect(lines).toHaveLength(43);
+  expect(textOf(lines)).toMatch(/\ncache-38 +accepted +us-east-1 +us-west-2\n\nNothing to do\.$/);
+});
+
+const alsoPrimary = {
+  ...reportOf(west, { role: 'PRIMARY' }),
+  group: answered({
+    status: 'available',
+    members: [{ region: west, replicationGroupId: west, role: 'PRIMARY' as const, status: 'associated' }],
+  }),
+};
+
+test.each<[string, Partial<Status>, RegExp]>([
+  ['AT RISK', { regions: [reportOf(east), alsoPrimary] }, /b: .* each say that they are PRIMARY/],
+  ['unknown', { availability: { state: 'unknown', detail: 'why' } }, /b: Whether .* not known: why\./],
+  ['unknown', { datastore, record: dark }, /b: Clients of \S+ may not reach/],
+  ['DOWN', { availability: { state: 'unserved', detail: 'why' } }, /b: Clients cannot write: why\./],
+  ['DOWN for some', { availability: { state: 'unserved', detail: 'why', where: west } }, /b: Clients in us-west-2/],
+  [
+    'DOWN for some',
+    { regions: [reportOf(east), { ...reportOf(west), published: answered(undefined) }] },
+    /b in us-west-2: parameter points to: nothing yet/,
+  ],
+])('a row that says %s has its reason below the table', (cell, changes, reason) => {
+  const text = textOf(overviewOf({ datastores: [statusOf('a'), statusOf('b', changes)] }));
+  expect(text).toMatch(new RegExp(`^b +${cell} +us-east-1`, 'm'));
+  expect(text).toMatch(reason);
+  expect(text).not.toContain('Nothing to do');
+});
+
+test('gdf restore --all is advised only if a restore is the step of every cache that is down', () => {
+  const caches = [downCache('a'), downCache('b')];
+  expect(textOf(overviewOf({ caches }))).toMatch(
+    /^If the cluster does not recover soon: \S+ restore --all --sandbox$/m,
+  );
+  const full = downCache('c', { cause: { refusal: 'OOM' } });
+  expect(textOf(overviewOf({ caches: [...caches, full] }))).toMatch(/ restore a b --sandbox\nc: Free memory/);
+});
+
+test.each([80, 100, 120])('long names are not cut, and fit into %i columns', (width) => {
+  const name = 'checkout-recommendations-production-eu';
+  const lines = overviewOf({ caches: [downCache(name), downCache('b')] }).flatMap((line) => fitted(line, width));
+  expect(lines.filter((line) => rendered(line, false).length > width)).toEqual([]);
+  expect(textOf(lines)).toContain(`${name}  DOWN, 60 min`);
+});
+
+test('whatever the details style as a warning is repeated, whatever its words', () => {
+  const details = [
+    'a fact',
+    warning('a line'),
+    ...columns([['label', alarming('a value')]]),
+    ...table(['REGION', 'ONE', 'TWO'], [[west, 'fine', warning('a cell')]]),
+  ];
+  expect(warningsIn(details, [])).toEqual([
+    warning('a line'),
+    alarming('label: a value'),
+    { ...warning('two: a cell'), region: west },
+  ]);
+});
+
+const cachesNamed = (names: string): readonly Entry[] =>
+  names.split(' ').map((name) => ({ name, kind: 'backed-up cache' }));
+
+test.each([
+  ['a', 'resume %', 'a: Run a test: script/gdf resume a'],
+  ['a test', 'resume %', 'a, test: Run a test: script/gdf resume NAME'],
+  ['a b', 'status % --watch', 'a, b: Run a test: script/gdf status --watch'],
+  ['a b', 'restore % --test', 'a, b: Run a test: script/gdf restore a b --test'],
+  ['a b', 'restore % --backup x', 'a, b: Run a test: script/gdf restore NAME --backup x'],
+  [
+    'a b c test',
+    'restore % --profile p --test',
+    'Each backed-up cache: Run a test: script/gdf restore --all --profile p --test',
+  ],
+  ['a b c test', 'restore % --existing', 'Each backed-up cache: Run a test: script/gdf restore a b c test --existing'],
+])('for %s, the step "%s" is printed once, and acts on no other cache', (names, command, expected) => {
+  const lines = noteLines(cachesNamed('a b c test'), ({ name }) =>
+    names.split(' ').includes(name) ? [warning(`Run a test: script/gdf ${command.replace('%', name)}`)] : [],
+  );
+  expect(textOf(lines)).toBe(expected);
+});
+
+test('a warning for nearly all caches names the exceptions', () => {
+  const lines = noteLines(cachesNamed('a b c d e f g h'), ({ name }) => (name === 'c' ? [] : [warning('Look.')]));
+  expect(textOf(lines)).toBe('Each backed-up cache except c: Look.');
+});
+
+test.each<[string, Partial<PlacedState>[]]>([
+  ['ok', [{}, { isIdle: true }]],
+  ['1/2 ok', [{}, { state: 'unknown', isSilent: true }]],
+  ['unknown', [{ state: 'unknown', isSilent: true }]],
+  ['no tasks', [{ isIdle: true }]],
+  ['at risk', [{ findings: [{ reason: 'RestartWouldFail', detail: '' }] }]],
+  ['stuck', [{ state: 'restarting' }, { state: 'stuck' }]],
+])('the column SERVICES says %s for %j', (cell, changes) => {
+  const service = { cluster: 'c', service: 's', region: east, state: 'follows', detail: '' } as const;
+  expect(textOf([servicesCell(changes.map((each) => ({ ...service, ...each }))) ?? ''])).toBe(cell);
+});

@@ -1,0 +1,129 @@
+import { expect, test } from '@jest/globals';
+import { minuteMs } from '../../functions/shared/time.ts';
+import { failingTask } from '../../sandbox/aws/services/ecs/model.ts';
+import { type Gdf, openGdf } from '../stage/actors/gdf.ts';
+import { asInitWrites } from '../stage/nights.ts';
+import type { Stage } from '../stage/stage.ts';
+import { away, home, saying, told } from './with-gdf.ts';
+
+const seven = { ...asInitWrites, shape: 'seven', profile: 'economy' } as const;
+
+/** What the details must say if a row has this cell. */
+const claims: Readonly<Record<'status' | 'ready', readonly (readonly [cell: RegExp, details: RegExp])[]>> = {
+  status: [
+    [/^accepted$/, /^\S+ +(Clients (can|could) write|The cache accept)(?!.* not reach)/],
+    [/^DOWN(,|$)/, /^\S+ +Clients cannot write/],
+    [/^DOWN for some$/, /^.*(cannot write|do not reach)/],
+    [/^backup, /, / old /],
+    [/^ok$/, /^(?!.* {2}(stuck|restarting|behind|unknown) {2})/s],
+    [/^stuck$/, / stuck /],
+    [/^approve by/, /waits for approval\. To answer it/],
+    [/^restore$/, /restore the cache in \S+ To do that/],
+    [/^restoring/, /A restore has been running/],
+  ],
+  ready: [
+    [/^yes$/, /^Ready for a/m],
+    [/^NO$/, /^Not ready/m],
+    [/^unproven$/, /^Unproven/m],
+  ],
+};
+
+/** Compares each row of both overviews with its details, and each finding of the details with the row. */
+const expectTrueRows = async ({ config }: Stage, gdf: Gdf['run']): Promise<void> => {
+  const names = Object.keys({ ...config.datastores, ...config.backups });
+  for (const verb of ['status', 'ready'] as const) {
+    const [overview, ...details] = await Promise.all(['', ...names].map((name) => gdf(`gdf ${verb} ${name}`)));
+    for (const [index, { result }] of details.entries()) {
+      const row = overview?.result.split('\n')[index + 2] ?? '';
+      const [name, ...cells] = row.split(/ {2,}/);
+      expect(name).toBe(names[index]);
+      for (const [cell, words] of claims[verb])
+        if (cells.some((each) => cell.test(each))) expect(result).toMatch(words);
+      for (const [finding] of result.matchAll(/(?<=gdf explain )\S+/g))
+        expect(verb === 'ready' ? row : overview?.result).toContain(finding);
+    }
+  }
+};
+
+const expectOneScreen = async (stage: Stage, gdf: Gdf['run']): Promise<void> => {
+  await expectTrueRows(stage, gdf);
+  const terminal = openGdf(stage, 100);
+  const screens = await Promise.all(['gdf status', 'gdf ready'].map((line) => terminal.run(line))).finally(
+    terminal.close,
+  );
+  for (const { text } of screens) expect(`${text}\n`).toMatch(/^(.{0,100}\n){8,17}$/);
+};
+
+test.each([{}, { ecsServices: true } as const])(
+  'seven caches fit on one screen throughout the loss of a Region: %j',
+  (more) =>
+    told({ ...seven, ...more }, async (stage, gdf) => {
+      const caches = Object.keys(stage.config.backups ?? {});
+      await expectTrueRows(stage, gdf);
+      for (const name of caches) stage.of(name).caches.store(home, 200);
+      await Promise.all(caches.map((name) => gdf(`gdf backup ${name}`)));
+      expect(await gdf('gdf restore --all --test')).toMatchObject({ status: 0 });
+      await stage.advance(5 * minuteMs);
+      await expectOneScreen(stage, gdf);
+
+      stage.network.blackout(home);
+      await expectOneScreen(stage, gdf);
+      await stage.advance(5 * minuteMs);
+      await expectOneScreen(stage, gdf);
+      expect(await gdf('gdf status')).toMatchObject(
+        saying(1, /^us-east-1 does not answer\..*approve --all\nIf your application fails too.*restore --all$/s),
+      );
+
+      const recovery = Promise.all([gdf('gdf approve --all'), gdf('gdf restore --all')]);
+      await stage.advance(2 * minuteMs);
+      await expectOneScreen(stage, gdf);
+      expect(await recovery).toMatchObject([{ status: 0 }, { status: 0 }]);
+      await stage.advance(6 * minuteMs);
+      await expectOneScreen(stage, gdf);
+
+      stage.network.heal(home);
+      await stage.advance(10 * minuteMs);
+      await expectTrueRows(stage, gdf);
+      expect((await gdf('gdf ready')).text).toMatch(
+        /(.* --dry-run\n){5}When no restore .*:\n( {2}aws elasticache delete-.* --final-snapshot.*\n){5}/,
+      );
+    }),
+  5 * minuteMs,
+);
+
+test(
+  'a dead cache, a pause, a stuck service and a partition each show below the table',
+  () =>
+    told({ ...seven, ecsServices: true }, async (stage, gdf) => {
+      await gdf('gdf pause accounts');
+      stage.of('jobs').caches.kill(home);
+      await stage.advance(4 * minuteMs);
+      await expectTrueRows(stage, gdf);
+      expect(await gdf('gdf status')).toMatchObject(
+        saying(0, /jobs: Clients cannot write.*automation: off.*restore jobs\n.*add --caches\.$/s),
+      );
+      expect(await gdf('gdf status --caches')).toMatchObject(saying(1, /^(?!.*exit status)/s));
+      expect(await gdf('gdf ready')).toMatchObject(saying(0, /\nThe exit status is 0, because .*$/));
+      expect(JSON.parse((await gdf('gdf status --json')).text)).toHaveLength(2);
+
+      stage.ecs.change(stage.ecs.web(home), { runTask: failingTask });
+      await gdf(`gdf switchover sessions --region ${away}`);
+      await stage.advance(6 * minuteMs);
+      await expectTrueRows(stage, gdf);
+      const stuck = await gdf('gdf status');
+      expect(stuck.text.match(/production\/web in us-east-1 is stuck/g)).toHaveLength(1);
+
+      await gdf('gdf resume accounts');
+      stage.network.cut(home, away);
+      await stage.advance(6 * minuteMs);
+      await expectTrueRows(stage, gdf);
+      expect((await gdf('gdf status')).text).toMatch(/^(?!.*approve --all).*--decline/s);
+    }),
+  5 * minuteMs,
+);
+
+test('the copy of a datastore claims nothing about writes', () =>
+  told('sharded-backups', async (stage, gdf) => {
+    await expectTrueRows(stage, gdf);
+    expect((await gdf('gdf status')).text).toMatch(/^archive +see sessions +- /m);
+  }));
