@@ -29,12 +29,15 @@ export const noteLines = <Each extends Entry>(
     }),
   );
   const worstFirst = notes.toSorted((a, b) => Number(b.style === 'bad') - Number(a.style === 'bad'));
-  return groupsBy(worstFirst, (note) => `${note.where}:${generalised(note, () => ' NAME')}`).map((same) => {
-    const [first] = same;
-    const names = same.map(({ name }) => name);
-    const text = names.length > 1 ? generalised(first, (command) => argumentFor(command, { names, all })) : first.text;
-    return compact({ text: `${labelOf(names, all)}${first.where}: ${text}`, style: first.style });
-  });
+  return groupsBy(worstFirst, (note) => `${note.where}:${withoutTimes(generalised(note, () => ' NAME'))}`).map(
+    (same) => {
+      const [first] = same;
+      const names = [...new Set(same.map(({ name }) => name))];
+      const text =
+        names.length > 1 ? generalised(first, (command) => argumentFor(command, { names, all })) : first.text;
+      return compact({ text: `${labelOf(names, all)}${first.where}: ${withRanges(text, same)}`, style: first.style });
+    },
+  );
 };
 
 /** The items that share a key, in the order of their first appearance. */
@@ -43,6 +46,21 @@ export const groupsBy = <Item>(
   keyOf: (item: Item) => string,
 ): readonly (readonly [Item, ...Item[]])[] =>
   [...Map.groupBy(items, keyOf).values()].flatMap(([first, ...others]) => (first ? [[first, ...others] as const] : []));
+
+/** A time of day, or the figure of a duration. Caches that fail or move together differ in these by some seconds. */
+const times = /(?<= )(?:(\d\d):\d\d:\d\d(?= UTC)|\d+(?= (?:s|min|hours)\b))/g;
+
+/** The hour stays, so that no range spans midnight. */
+const withoutTimes = (text: string): string => text.replace(times, '$1#');
+
+/** Replaces each time in which the notes differ with its range. */
+const withRanges = (text: string, notes: readonly Note[]): string => {
+  const found = notes.map((note) => [...(note.text.match(times) ?? [])]);
+  return text.replace(times, (own) => {
+    const values = found.map((each) => each.shift() ?? own).sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+    return [...new Set([values[0], values.at(-1)])].join('-');
+  });
+};
 
 const maxListed = 3;
 

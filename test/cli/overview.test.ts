@@ -150,3 +150,13 @@ test.each<[string, Partial<PlacedState>[]]>([
   const service = { cluster: 'c', service: 's', region: east, state: 'follows', detail: '' } as const;
   expect(textOf([servicesCell(changes.map((each) => ({ ...service, ...each }))) ?? ''])).toBe(cell);
 });
+
+test.each([
+  ['Until 09:34:13 UTC.', 'Until 09:34:02 UTC.', 'a, b: Until 09:34:02-09:34:13 UTC.'],
+  ['For 101 s, since 09:00:00 UTC.', 'For 99 s, since 09:00:00 UTC.', 'a, b: For 99-101 s, since 09:00:00 UTC.'],
+  ['Until 23:59:59 UTC.', 'Until 00:00:01 UTC.', 'a: Until 23:59:59 UTC.\nb: Until 00:00:01 UTC.'],
+  ['For 9 s.', 'For 9 min.', 'a: For 9 s.\nb: For 9 min.'],
+  ['us-east-1 stops.', 'us-east-2 stops.', 'a: us-east-1 stops.\nb: us-east-2 stops.'],
+])('notes share a line if a range covers their difference: %s %s', (a, b, expected) => {
+  expect(textOf(noteLines(cachesNamed('a b'), ({ name }) => [warning(name === 'a' ? a : b)]))).toBe(expected);
+});
