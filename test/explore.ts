@@ -4,7 +4,7 @@ import { availableParallelism } from 'node:os';
 import { Profile } from '../functions/contract/policy.ts';
 import { parse, runProgram, UsageError, wholeNumber } from '../sandbox/commands/command-line.ts';
 import { courseOf, type Explored, judged } from './explore/explore.ts';
-import { configIn, shapes, type World } from './explore/play.ts';
+import { configIn, shapes, slowShapes, type World } from './explore/play.ts';
 import { type Sequence, sequenceOf } from './explore/sequence.ts';
 import { summaryOf } from './explore/summary.ts';
 import type { Share } from './explore/worker.ts';
@@ -19,6 +19,7 @@ npm run explore -- --sequence JSON [--shape SHAPE] [--profile P]
   --jobs J         processes                                        (one per core)
   --shape SHAPE    one or several, with commas                      (all in turn)
                    ${shapes.join(', ')}
+                   only if named: ${slowShapes.join(', ')}
   --profile P      fast or economy                                  (economy)
   --takeover       with dns.takeover, its flag, and outages of Route 53's control plane
   --services       every story has ECS services                     (a quarter of them)
@@ -102,9 +103,10 @@ function say(line: string): number {
 }
 
 function choiceOf({ shape: named, profile = 'economy' }: { shape?: string; profile?: string }) {
+  const known = [...shapes, ...slowShapes];
   const chosen = (named?.split(',') ?? shapes).map((name) => {
-    const shape = shapes.find((each) => each === name);
-    if (!shape) throw new UsageError(`--shape takes one of ${shapes.join(', ')}, not '${name}'`);
+    const shape = known.find((each) => each === name);
+    if (!shape) throw new UsageError(`--shape takes one of ${known.join(', ')}, not '${name}'`);
     return shape;
   });
   const { data } = Profile.safeParse(profile);

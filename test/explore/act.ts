@@ -1,5 +1,6 @@
 import type { CallSite } from '../../sandbox/faults.ts';
 import type { Stage } from '../stage/stage.ts';
+import type { AllCaches } from './all-caches.ts';
 import type { Command, SeenPage } from './story.ts';
 
 /** What an act can use besides the stage. */
@@ -8,6 +9,7 @@ export interface Means {
   readonly gdf: (line: string) => Promise<Command>;
   /** Begins a restore on purpose, and takes the further steps that gdf names. */
   readonly carryOut: (line: string) => void;
+  readonly allCaches: Pick<AllCaches, 'run' | 'interruptNext'>;
   /** Notes that an act has struck, so that no run can work until the returned function is called. */
   readonly hinder: (what: string) => () => void;
   /** The pages so far. */

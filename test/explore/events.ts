@@ -49,6 +49,7 @@ export const actsByCode = {
   linkCut: ['no link leads from @ to other Regions'],
   elasticacheFails: ['ElastiCache of @ fails'],
   parameterStoreFails: ['Parameter Store of @ fails'],
+  snsFails: ['SNS of @ fails'],
   journalFails: ['DynamoDB of @ fails'],
   journalLost: [
     ...['incident', 'probe', 'reconcile'].map((item) => `the item ${item} of the journal of @ is lost`),

@@ -52,6 +52,23 @@ const provenFirst: Sequence = {
   onCall: 'follows',
   steps: provenAndMoved,
 };
+
+/** The Region of three caches is lost. People restore them in two attempts, and later bring them home. */
+const lostRegion: Sequence = {
+  automation: 'approve',
+  fewerWakes: 'grouped',
+  before: [
+    {
+      steps: [{ ...step('@ is dark'), region: 0 }, step('gdf gets Ctrl-C between two starts, and is run again later')],
+      lastsMinutes: 20,
+      onCall: 'follows',
+    },
+  ],
+  steps: [step('people move all caches home')],
+  lastsMinutes: 10,
+  onCall: 'follows',
+};
+const caches = { shape: 'caches', profile: 'economy' } as const;
 const serverless = { shape: 'serverless', profile: 'economy' } as const;
 const unconnected = { shape: 'default', profile: 'economy' } as const;
 const two = { shape: 'two', profile: 'economy' } as const;
@@ -91,6 +108,19 @@ test('a planned move of a serverless cache starts only once a test has proven it
   expect(moves?.map(({ status }) => status)).toEqual([1, 0]);
 });
 
+test('people restore the caches of a lost Region despite Ctrl-C, and move all home but the unproven one', async () => {
+  const { findings, stories } = await judgedOnce(lostRegion, caches);
+  expect(findings).toEqual([]);
+  const restores = stories[0]?.commands.filter(({ line }) => line.startsWith('gdf restore'));
+  expect(restores?.map(({ shared }) => shared?.status)).toEqual([130, 0, 1]);
+  expect(stories.map(({ restored }) => restored.map(({ id }) => id))).toEqual([
+    ['catalog-usw2', 'catalog-use1-b'],
+    ['legacy-usw2', 'legacy-use1-b'],
+    ['carts-usw2'],
+  ]);
+  expect(stories.map(({ looks }) => looks.at(-1)?.writer)).toEqual(['us-east-1', 'us-east-1', 'us-west-2']);
+}, 300_000);
+
 // If it is the only test that runs, it plays all stories itself.
 test('each reading matches something that the product says', async () => {
   const real = [...allPages.map(([, page]) => page), ...rarePages].map((page) =>
@@ -101,6 +131,7 @@ test('each reading matches something that the product says', async () => {
     { sequence: stuckRestart, world: two },
     { sequence: unpeered, world: unconnected },
     { sequence: provenFirst, world: serverless },
+    { sequence: lostRegion, world: caches },
   ])
     for (const { pages, commands, tried } of (await judgedOnce(sequence, world)).stories)
       real.push(...pages, ...commands, ...tried);

@@ -100,6 +100,7 @@ export const courseOf = (stories: readonly Story[], { whole = false } = {}): rea
       .map(({ at, region, state, key }) => ({ at, what: `    pager of ${region}: ${state} ${key}` })),
     ...commands
       .filter(({ line }) => whole || !/^gdf (status|ready)/.test(line))
+      .map((command) => ({ ...command, ...command.shared }))
       .map(({ endedAt: at, line, status, result }) => ({ at, what: `  ${line}: exit ${status}${below(result)}` })),
   ]);
   const all = [...first.events, ...lines].toSorted((a, b) => a.at - b.at);

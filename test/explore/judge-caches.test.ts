@@ -40,6 +40,12 @@ const deletion = `aws elasticache delete-replication-group --region ${east} --re
 const withSnapshot = `${deletion} --final-snapshot-identifier last`;
 const inUse = until(30, { cluster: 'one' });
 const advice = `gdf restore catalog --region ${west}`;
+const restoreAll = `gdf restore --all --region ${west}`;
+/** The answer has a row for the cache, and offers the same command. */
+const inTable = (line: string, cell: string): Told => {
+  const command = ran(9, line, { result: `sessions  ${cell}\n  ${line}` });
+  return { commands: [{ ...command, shared: command }] };
+};
 const cutOff = until(30, { contents: whole, isPartitioned: true });
 const recordPaged: Told = { down: 'DNS', alerts: incident(0, 21, { key: 'RecordNotChanged' }) };
 const stopped = ran(9, advice, { status: 1, says: stated('SeenByGdf') });
@@ -52,7 +58,11 @@ const confined = { confinedTo: east };
 const away = until(30, { writer: west, isOutOfReach: true, taking: [west], byDns: [] });
 const warned = stated('NeedsPath');
 const served = { clients: { state: 'served', detail: 'a test write passed' } } as const;
-const allWell: Told = { down: 'the parameters', alerts: incident(5, 21), commands: [ran(12, 'gdf status')] };
+const allWell: Told = {
+  down: 'the parameters',
+  alerts: incident(5, 21, { says: { kind: 'began' } }),
+  commands: [ran(12, 'gdf status')],
+};
 const promised: Told = { ...allWell, commands: [], pages: [page(12.05, 'restored', served)] };
 const twoIncidents: Told = { down: 'the parameters', alerts: [...incident(6, 10), ...incident(13, 21)] };
 const pagedAt = (at: number): Told => ({ pages: [page(at, 'restored', stated('DataFrom', minute))] });
@@ -174,6 +184,9 @@ test.each<[kind: string, what: string, ...told: Told[]]>([
     'clients were moved to fewer keys',
     { moves: moves(8), pages: [unharmed] },
   ],
+  ['not in an offer of gdf', 'its plan for several caches has no warning', confined, inTable(restoreAll, 'passed')],
+  ['nothing', 'it skips the cache, and repeats the command', confined, inTable(restoreAll, 'skipped')],
+  ['"cannot write", and they can', 'its row says DOWN', inTable('gdf status', 'DOWN, 4 min')],
   ['not in an offer of a page', 'the application has no path', confined, saying(advice)],
   ['nothing', 'that offer is for its own Region', confined, saying(advice.replace(west, east))],
   ['nothing', 'the page warns', confined, { pages: [page(9, 'began', { ...warned, todo: advice })] }],
@@ -230,6 +243,8 @@ test.each<[kind: string, what: string, ...told: Told[]]>([
   ['advice to delete the cache in use', 'even a rollback says so', unproven, inUse, rollback, saying(withSnapshot)],
   ['a planned move starts', 'the cache is unproven', unproven, moved('gdf restore --fresh')],
   ['nothing', 'that cache is proven', proven, moved('gdf restore --fresh')],
+  ['a planned move starts', '--all moves an unproven cache', unproven, inTable('gdf restore --all --fresh', 'passed')],
+  ['nothing', '--all moves only others', unproven, inTable('gdf restore --all --fresh', 'already there')],
   ['gdf ready passes, and does not say "unproven"', 'there is no proof', unproven, ready()],
   ['nothing', 'it says so', unproven, ready(unprovenLine('catalog'))],
   ['a proof, and no test has loaded the data', 'no test ran', serverless({ provenAt: minute })],

@@ -19,6 +19,7 @@ import { clientsFollow } from './rules/clients-follow.ts';
 import { copyHasNoClients } from './rules/copy-has-no-clients.ts';
 import { dataIsKept } from './rules/data-is-kept.ts';
 import { idleIsTold } from './rules/idle-is-told.ts';
+import { incidentIsOpen } from './rules/incident-is-open.ts';
 import { leftAsleep } from './rules/left-asleep.ts';
 import { lossIsTold } from './rules/loss-is-told.ts';
 import { pathIsTold } from './rules/path-is-told.ts';
@@ -117,10 +118,17 @@ export const openWord = (story: Story): SeenPage | undefined => {
   return last && asks(last) ? last : undefined;
 };
 
+/** A gap that `woken` reports too is one finding, under that rule. */
+const withoutIncident = (story: Story): readonly Finding[] =>
+  incidentIsOpen(story).filter(
+    ({ at = 0 }) => !woken(story).some((other) => Math.abs(Number(other.at) - at) < 2 * MINUTE_MS),
+  );
+
 const rules: readonly (readonly [string, (story: Story) => readonly Finding[]])[] = [
   ['served', served],
   ['harmless', harmless],
   ['woken', woken],
+  ['an incident is open', withoutIncident],
   ['clients follow', clientsFollow],
   ['services follow', servicesFollow],
   ['idle is told', idleIsTold],

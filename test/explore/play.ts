@@ -10,14 +10,15 @@ import { InVain } from '../stage/in-vain.ts';
 import type { Shape, Stage } from '../stage/stage.ts';
 import { isAbsent, type Means, unlessDeleted } from './act.ts';
 import { allMoments } from './acts.ts';
+import { AllCaches } from './all-caches.ts';
 import { fill } from './contents.ts';
 import { type Event, isA } from './events.ts';
 import { openWord } from './judge.ts';
 import { awaited, isLasting } from './pager.ts';
-import { actNamed } from './plots.ts';
+import { actNamed, hasSeveralCaches } from './plots.ts';
 import { type Reader, readerOf } from './reader.ts';
 import { offersToGdf } from './readings/offers.ts';
-import { isEdit, isRecordConflict, topicOf } from './readings/pages.ts';
+import { isEdit, isQuietAlarm, isRecordConflict, topicOf } from './readings/pages.ts';
 import { isRestartStuck } from './readings/services.ts';
 import { clusterNamed, type Recording, record } from './record.ts';
 import { type Chapter, chaptersOf, type Sequence, type Step } from './sequence.ts';
@@ -43,7 +44,11 @@ export const shapes: readonly Shape[] = [
   'sharded-spares',
   'serverless',
   'lone-node',
+  'caches',
 ];
+
+/** These are played only if they are named. */
+export const slowShapes: readonly Shape[] = ['seven'];
 
 export interface World {
   readonly shape: Shape;
@@ -62,6 +67,7 @@ type Subject = Recording & { readonly reader: Reader };
 interface Run {
   readonly stage: Stage;
   readonly subjects: readonly Subject[];
+  readonly allCaches: AllCaches;
   readonly events: Event[];
   /** The functions that end the faults in force. */
   readonly ends: Map<() => void, Step['minutes']>;
@@ -104,14 +110,17 @@ export const play = async (sequence: Sequence, world: World): Promise<Played> =>
         for (const region of stage.regions) stage.ecs.change(stage.ecs.web(region), { rollbackRenewsDate: true });
       const gdf = openGdf(stage);
       const events: Event[] = [];
-      const subjects = (await filled(stage)).map((each) => {
-        const recording = record(each, { events, wires, answers });
-        return { ...recording, reader: readerOf(recording, gdf) };
-      });
+      const recordings = (await filled(stage)).map((each) => record(each, { events, wires, answers }));
+      const allCaches = new AllCaches(stage, gdf, recordings);
+      const subjects = recordings.map((each) => ({
+        ...each,
+        reader: allCaches.readerFor(each.story, readerOf(each, gdf)),
+      }));
       stories = subjects.map(({ story }) => story);
-      await playAll({ stage, subjects, events, route53, ends: new Map(), onCall: undefined }, sequence).finally(
-        gdf.close,
-      );
+      await playAll(
+        { stage, subjects, allCaches, events, route53, ends: new Map(), onCall: undefined },
+        sequence,
+      ).finally(gdf.close);
       for (const { stop } of subjects) stop();
     },
   );
@@ -121,13 +130,15 @@ export const play = async (sequence: Sequence, world: World): Promise<Played> =>
 /** The stage of each datastore and cache. A cache begins with data, and with a backup of it. */
 const filled = async (stage: Stage): Promise<readonly Stage[]> => {
   const { datastores, backups = {} } = stage.config;
-  for (const [cache, { home }] of Object.entries(backups)) {
+  const backUp = async ([cache, { home }]: readonly [string, { readonly home: string }]): Promise<void> => {
     fill(stage.of(cache), home);
     const run = await stage.people.start(home, { datastore: undefined, cache }, { workflow: names.backup });
     await stage.advance(4 * MINUTE_MS);
     while (stage.see.executions(home).some(({ arn, status }) => arn === run && status === 'RUNNING'))
       await stage.advance(MINUTE_MS);
-  }
+  };
+  if (hasSeveralCaches(stage.config)) await Promise.all(Object.entries(backups).map(backUp));
+  else for (const each of Object.entries(backups)) await backUp(each);
   return Object.keys({ ...datastores, ...backups }).map(stage.of);
 };
 
@@ -135,11 +146,13 @@ const playAll = async (run: Run, sequence: Sequence): Promise<void> => {
   const { stage, subjects, ends } = run;
   const chapters = chaptersOf(sequence);
   for (const subject of subjects) keepWatch(run, subject);
+  if (hasSeveralCaches(stage.config)) watchAllCaches(run);
   for (const chapter of chapters) {
     run.onCall = chapter.onCall;
     const homes = new Map(subjects.map((subject) => [subject, subject.inUse()]));
     await Promise.all(chapter.steps.map((step) => take(run, step, homes)));
     await stage.advance(chapter.lastsMinutes * MINUTE_MS);
+    run.allCaches.interruptNext(undefined);
     if (chapter === chapters.at(-1) && sequence.readinessOf === undefined) break;
     for (const [over, minutes] of [...ends]) if (minutes !== 'lasting') over();
     tell(run, 'the chapter ends');
@@ -169,8 +182,10 @@ const keepWatch = (run: Run, { stage, story, reader }: Subject): void => {
     const arrived = story.pages.slice(read).filter(({ at }) => at <= stage.now() - 30_000);
     read += arrived.length;
     const { onCall } = run;
-    // A later page with commands replaces an earlier one.
-    const page = arrived.findLast((each) => offersToGdf(each).length > 0 || isRecordConflict(each));
+    // A later page with commands replaces an earlier one. A grouped page stands for the quiet ones.
+    const page = arrived
+      .filter((each) => !story.isCache || !isQuietAlarm(each))
+      .findLast((each) => offersToGdf(each).length > 0 || isRecordConflict(each));
     for (const each of [page ?? [], arrived.filter((one) => isRestartStuck(one) && one !== page)].flat())
       if (onCall) stage.after(0, async () => void (await reader.follow(each, onCall)));
     stage.after(15_000, readPages);
@@ -178,7 +193,7 @@ const keepWatch = (run: Run, { stage, story, reader }: Subject): void => {
   const lookAtStatus = async (): Promise<void> => {
     if (run.onCall) await reader.run(`gdf status ${story.name}`);
     if (run.onCall && story.isCache) await reader.run(`gdf ready ${story.name}`);
-    stage.after((2 + stage.random() * 10) * MINUTE_MS, lookAtStatus);
+    stage.after((2 + stage.random() * (hasSeveralCaches(stage.config) ? 30 : 10)) * MINUTE_MS, lookAtStatus);
   };
   const watchServices = async (): Promise<void> => {
     const isRestarting = story.looks.at(-1)?.services?.some((each) => lacks(each, each.newest));
@@ -190,6 +205,12 @@ const keepWatch = (run: Run, { stage, story, reader }: Subject): void => {
   stage.after(MINUTE_MS, watchServices);
   stage.after(MINUTE_MS, lookAtStatus);
 };
+
+const watchAllCaches = (run: Run): void =>
+  run.stage.after((2 + run.stage.random() * 10) * MINUTE_MS, async () => {
+    if (run.onCall) await run.allCaches.lookAtStatus();
+    watchAllCaches(run);
+  });
 
 /** Waits until a step is due, and performs it. An action that AWS refuses, or that gets no answer, is not repeated. */
 const take = async (run: Run, step: Step, homes: ReadonlyMap<Subject, string>): Promise<void> => {
@@ -226,8 +247,8 @@ const take = async (run: Run, step: Step, homes: ReadonlyMap<Subject, string>): 
   }
 };
 
-const meansOf = ({ events, route53 }: Run, { stage, story, reader }: Subject): Means => ({
-  ...{ gdf: reader.run, route53, pages: story.pages },
+const meansOf = ({ events, route53, allCaches }: Run, { stage, story, reader }: Subject): Means => ({
+  ...{ gdf: reader.run, allCaches, route53, pages: story.pages },
   carryOut: (line) => stage.after(0, () => reader.carryOut(line)),
   hinder: (what) => {
     const event: Event = { at: stage.now(), what, by: 'fault', hinders: true, until: Infinity };

@@ -1,10 +1,12 @@
 import { datastoreBehind } from '../../functions/contract/backup-clusters.ts';
+import type { Config } from '../../functions/contract/config.ts';
 import { names } from '../../functions/contract/names.ts';
 import { subjectIn } from '../stage/subject.ts';
 import { type Act, fault, person, routine, storeLogin, typed, unlessDeleted } from './act.ts';
 import { acts, outages, route53Down, takeoverActs } from './acts.ts';
 import { dataActs, fullCache } from './data-acts.ts';
 import { endpointActs, plainActs } from './parameter-acts.ts';
+import { regionActs } from './region-acts.ts';
 import { deleteUnnamed, interruptionActs, spareActs } from './restore-acts.ts';
 import { serviceActs } from './service-acts.ts';
 
@@ -20,6 +22,10 @@ export const originalOf = ({ config, datastore }: Parameters<Fits>[0]): string |
   const cache = config.backups?.[datastore];
   return cache && datastoreBehind(config, cache);
 };
+/** The caches under `backups` that are no copies. */
+export const cachesWithClients = (config: Config): readonly string[] =>
+  Object.keys({ ...config.backups }).filter((datastore) => originalOf({ config, datastore }) === undefined);
+export const hasSeveralCaches = (config: Config): boolean => cachesWithClients(config).length > 1;
 const hasPassword: Fits = (stage) => subjectIn(stage, stage.datastore)?.access.auth !== 'none';
 export const hasSpares: Fits = ({ config, datastore }) =>
   Object.values(config.backups?.[datastore]?.restore ?? {}).some(({ spare }) => spare !== undefined);
@@ -172,6 +178,7 @@ export const actNamed = (name: string): Act => {
     ...interruptionActs,
     ...serviceActs,
     ...plainActs,
+    ...regionActs,
     outageDay,
   ].find((each) => each.name === name);
   if (!act) throw new RangeError(`nothing that may happen is called "${name}"`);

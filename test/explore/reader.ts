@@ -39,7 +39,7 @@ interface Offered extends Offer {
 
 const isToChoose = isFor('ChooseBackup');
 const isToReplace = isFor('ReplaceCluster');
-const isToRestore = isFor('Restore');
+export const isToRestore = isFor('Restore');
 
 const isRehearsal = (offer: Offered): boolean =>
   /^gdf restore(?!.*--(existing|backup)).*--dry-run/.test(offer.line) && !isConditional(offer) && !isToChoose(offer);

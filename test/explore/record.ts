@@ -22,9 +22,20 @@ import { Applications, confinementOf, highestLead, type Lead, leadIn } from './f
 import { Ledger } from './ledger.ts';
 import { alertOf, isOfServices } from './pager.ts';
 import { isServerless, originalOf } from './plots.ts';
+import { listedIn } from './readings/pages.ts';
+import type { Told } from './readings/reading.ts';
 import { sentAlert, sentPage } from './sent.ts';
 import { servicesNow } from './services.ts';
-import { type Group, lookEveryMs, MINUTE_MS, type SeenPage, type Snapshot, type Story } from './story.ts';
+import { concerns } from './share.ts';
+import {
+  type Group,
+  lookEveryMs,
+  MINUTE_MS,
+  type SeenAlert,
+  type SeenPage,
+  type Snapshot,
+  type Story,
+} from './story.ts';
 import type { Wires } from './world.ts';
 
 /** A cache under `backups` has no policy. It is paged after three minutes, and its checks are up to two minutes apart. */
@@ -285,10 +296,10 @@ interface News {
 const noteNews = (stage: Stage, { story, wires }: News, entry: Entry): void => {
   const { kind, name, region = '', detail = {} } = entry;
   const of = (member: string): string => String(detail[member]);
-  if (kind === 'page' && concerns(stage, of('subject')))
-    story.pages.push({ ...sentPage(stage.config, wires.pages, entry), truth: truthIn(stage, story, region) });
+  const page = kind === 'page' && sentPage(stage.config, wires.pages, entry);
+  if (page && isAbout(stage, page)) story.pages.push({ ...page, truth: truthIn(stage, story, region) });
   const isAlert = kind === 'notice' && name === namesIn(stage.config).pagerTopic;
-  if (isAlert && concerns(stage, of('subject'))) story.alerts.push(sentAlert(stage.config, wires.pages, entry));
+  if (isAlert) noteAlert(stage, story, sentAlert(stage.config, wires.pages, entry));
   if (isAlert && isOfServices(alertOf(entry))) story.serviceAlerts?.push(alertOf(entry));
   if (kind === 'execution' && of('execution').includes('-gdf-'))
     story.byPeople.add(stage.see.executions(region).find((each) => each.name === detail.execution)?.arn ?? '');
@@ -329,10 +340,22 @@ const note = (stage: Stage, { story, wires, ledger }: News & { readonly ledger: 
     for (const each of story.promotions) if (each.to === region) each.until = Math.min(each.until, at);
 };
 
-/** An alarm that names no datastore concerns all of them. */
-const concerns = ({ config, datastore }: Stage, subject: string): boolean =>
-  subject.includes(datastore) ||
-  !Object.keys({ ...config.datastores, ...config.backups }).some((other) => subject.includes(other));
+const isAbout = ({ config, datastore: name }: Stage, sent: Told & Pick<SeenPage, 'subject'>): boolean =>
+  listedIn(sent)?.includes(name) ?? concerns(String(sent.subject), { name, config });
+
+/** A grouped incident belongs to the caches that it listed when it opened. A message that joins it wakes nobody. */
+const noteAlert = (stage: Stage, { alerts }: Story, alert: SeenAlert): void => {
+  const isSame = ({ key, region }: Pick<SeenAlert, 'key' | 'region'>): boolean =>
+    key === alert.key && region === alert.region;
+  const isOpenIn = (all: readonly Pick<SeenAlert, 'key' | 'region' | 'state'>[]): boolean =>
+    (all.findLast(isSame)?.state ?? 'OK') !== 'OK';
+  const { pagerTopic } = namesIn(stage.config);
+  const earlier = () =>
+    stage.history.entries
+      .filter(({ kind, name, at }) => kind === 'notice' && name === pagerTopic && at < alert.at)
+      .map(alertOf);
+  if (listedIn(alert) && isOpenIn(earlier()) ? isOpenIn(alerts) : isAbout(stage, alert)) alerts.push(alert);
+};
 
 /** A page about a loss may come this long after clients have left the cluster. */
 const RECENT_LOOKS = (3 * MINUTE_MS) / lookEveryMs;

@@ -19,6 +19,7 @@ import {
   cacheActs,
   chores,
   hasGameDays,
+  hasSeveralCaches,
   hasSpares,
   isDatastore,
   isServerless,
@@ -26,6 +27,7 @@ import {
   originalOf,
   outageDay,
 } from './plots.ts';
+import { lostRegionChapters } from './region-plots.ts';
 import { interruptionActs } from './restore-acts.ts';
 import { ownersActs, serviceActs } from './service-acts.ts';
 
@@ -63,7 +65,7 @@ export interface Sequence extends Chapter {
   /** No datastore or cache has a DNS record. */
   readonly dns?: 'none';
   readonly wakeOnCompositeAlarms?: false;
-  readonly fewerWakes?: true;
+  readonly fewerWakes?: true | 'grouped';
   /** Each Region has an ECS service, which lists every datastore and cache. */
   readonly ecsServices?: true;
   /** A deployment that a rollback revives gets a new date. */
@@ -83,11 +85,27 @@ const delays = [0, 1, 5, 20, 60, 90, 120, 180, 300, 600, 900];
 /** The same seed makes the same sequence, as long as the tables of acts are the same. */
 export const sequenceOf = (seed: number, config: Config): Sequence => {
   const plain = plainSequenceOf(config, diceFor(seed, 'explore'));
-  const edited = withEdit(plain, { config, dice: diceFor(seed, 'edits') });
+  const grouped = withGrouping(plain, { config, dice: diceFor(seed, 'grouping') });
+  const edited = withEdit(grouped, { config, dice: diceFor(seed, 'edits') });
   const sequence = withServerless(edited, { config, dice: diceFor(seed, 'serverless') });
   const dice = diceFor(seed, 'services');
   const isListed = Object.values({ ...config.datastores, ...config.backups }).some(hasServices);
   return isListed || dice() < 0.25 ? withServices(sequence, { config, dice }) : sequence;
+};
+
+/** Most stories of several caches have grouped paging, and most lose their Region. Other stories have that level at times. */
+const withGrouping = (sequence: Sequence, { config, dice }: Pick<Setting, 'config' | 'dice'>): Sequence => {
+  const isGrouped = hasSeveralCaches(config) ? dice() < 0.85 : sequence.fewerWakes === true && dice() < 0.5;
+  const paged: Sequence = isGrouped ? { ...sequence, fewerWakes: 'grouped' } : sequence;
+  if (!hasSeveralCaches(config) || dice() < 0.1) return paged;
+  const lacksDns = sequence.dns === 'none';
+  const chapters = lostRegionChapters({
+    ...{ config, dice, isGrouped },
+    stepOf: (table, datastore) => stepOf(table, { config, datastore, dice, lacksDns }),
+  });
+  // The trial of readiness would only lose the Region once more, an hour later.
+  const { readinessOf: _, ...settings } = paged;
+  return { ...settings, before: chapters.slice(0, -1), ...chapters.at(-1) };
 };
 
 /** In a fifth of the stories, somebody edits an endpoint parameter in one chapter, whatever else happens in it. */
@@ -291,15 +309,10 @@ export const chaptersOf = ({ before = [], steps, lastsMinutes, onCall }: Sequenc
 
 /** Simpler variants that may reproduce the same finding, the simplest first. */
 const simpler = (sequence: Sequence): readonly Sequence[] => {
-  const { automation, dns, separation, ecsServices, rollbackRenewsDate, answers, readinessOf } = sequence;
+  const { readinessOf, onCall: _, ...settings } = sequence;
   const chapters = chaptersOf(sequence);
   const told = (those: readonly Chapter[], last = readinessOf && { readinessOf }): Sequence => ({
-    ...{ automation, before: those.slice(0, -1), ...(those.at(-1) as Chapter) },
-    ...(dns && { dns }),
-    ...(separation && { separation }),
-    ...(ecsServices && { ecsServices }),
-    ...(rollbackRenewsDate && { rollbackRenewsDate }),
-    ...(answers && { answers }),
+    ...{ ...settings, before: those.slice(0, -1), ...(those.at(-1) as Chapter) },
     ...last,
   });
   const changed = (change: (steps: readonly Step[], at: number) => readonly Step[] | false) =>

@@ -20,6 +20,10 @@ export interface Command extends Told {
   readonly page?: SeenPage | undefined;
   /** The page offered it to end an outage. */
   readonly endsOutage?: boolean | undefined;
+  /** The whole answer, if the command was for several caches. The other members are then this cache's share. */
+  readonly shared?: Pick<Command, 'status' | 'result' | 'endedAt'>;
+  /** Where such a command has started restores of this cache. */
+  readonly regionsOfRuns?: readonly string[];
 }
 
 /** A command of a page that was tried at once, as a dry run. */

@@ -35,14 +35,23 @@ export const isDegraded = ofKind('degraded');
 export const isSeparation = ofKind('separated');
 export const isDataLoss = ofKind('emptied');
 export const isMoveOfClients = ofKind('ledTo');
-/** The run of a restore has moved the clients of a cache. */
-export const reportsMove = anyOf([ofKind('restored'), isMoveOfClients]);
+const isRestored = ofKind('restored');
+/** The run of a restore has moved the clients of a cache. A grouped page only repeats that, when its Region returns. */
+export const reportsMove: Reading<boolean> = (told) => (isRestored(told) || isMoveOfClients(told)) && !listedIn(told);
 export const isPlainFailover = ofKind('failedOver');
 export const isFailover = anyOf([isPlainFailover, isDegraded]);
 export const isMove = anyOf([isFailover, isAdoption, ofKind('switchedOver')]);
 
 /** The page says that clients are served. */
 export const isGood = anyOf([isOk, isMove, isSeparation]);
+
+/** The caches of a grouped page. */
+export const listedIn = ofPage('a page about several caches', ({ caches }) => caches);
+/** It is only mailed, because a grouped page wakes people. */
+export const isQuietAlarm = ofPage(
+  'an ALARM that wakes nobody',
+  ({ kind, wakes, caches }) => kind === 'began' && wakes === false && !caches,
+);
 
 /** The ARN of the execution that a page is about. */
 export const executionIn = ofPage('a page about an execution', ({ execution }) => execution);

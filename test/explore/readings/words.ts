@@ -7,7 +7,8 @@ import { nothingToDo } from '../../../functions/paging/lead/lead.ts';
 import { pathWarning } from '../../../functions/paging/lead/reach.ts';
 import { refusesLogin } from '../../../functions/shared/redis-errors.ts';
 import { misdirectedIn } from '../../support/misdirected.ts';
-import { reading } from './reading.ts';
+import { anyOf } from './pages.ts';
+import { type Reading, reading } from './reading.ts';
 
 /** What exists only as text: the printed commands, and sentences that runs and Regions store. */
 
@@ -83,3 +84,15 @@ export const deletedByWordsIn = reading('a sentence that advises a deletion', ({
 export const keyCountsIn = reading('gdf counts keys', ({ result, text }) =>
   result === undefined ? [] : [...text.matchAll(/(\d+) keys?/g)].map(([, count]) => Number(count)),
 );
+
+// The tables for several caches have only words.
+
+const hasCell = (words: string, part: 'result' | 'text' = 'result'): Reading<boolean> =>
+  reading(`a row that says "${words}"`, (content) =>
+    new RegExp(`^\\S.*  (${words})($|[,;]|  )`, 'm').test(content[part] ?? ''),
+  );
+
+export const hasGoodRow = anyOf([hasCell('accepted'), hasCell('passed|running since .*|restored at .*')]);
+export const hasDownRow = hasCell('DOWN');
+/** The dry run has passed, so gdf goes on to start a run. */
+export const hasPlannedRow = hasCell('passed', 'text');

@@ -31,8 +31,10 @@ const isPlain = ({ line }: Command): boolean => !/--backup|--fresh|--existing/.t
 const moveBy = ({ moves }: Story, { at, endedAt, status }: Command): Story['moves'][number] | undefined =>
   moves.find((move) => status === 0 && move.at > at && move.at < endedAt + 15_000);
 
-const clusterBy = ({ restored }: Story, { at, endedAt, ...answer }: Command): Restored | undefined =>
-  restored.find((each) => each.at > at && each.at <= endedAt && regionsOfRunsIn(answer).includes(each.region));
+const clusterBy = ({ restored }: Story, { at, endedAt, regionsOfRuns, ...answer }: Command): Restored | undefined =>
+  restored.find(
+    (each) => each.at > at && each.at <= endedAt && (regionsOfRuns ?? regionsOfRunsIn(answer)).includes(each.region),
+  );
 
 const leftGoodCache: Check = (story, command) => {
   const move = moveBy(story, command);

@@ -2,7 +2,7 @@ import { isOk, reportsMove } from '../readings/pages.ts';
 import { followedIn, isRestartStuck } from '../readings/services.ts';
 import { warnsOfPath } from '../readings/statements.ts';
 import { saysCanWrite } from '../readings/verdicts.ts';
-import { printsPathWarning, restoresIn } from '../readings/words.ts';
+import { hasPlannedRow, printsPathWarning, restoresIn } from '../readings/words.ts';
 import { clockOf, type Finding, lookEveryMs, looksIn, MINUTE_MS, type Story } from '../story.ts';
 import { always, couldSee, PASS_MS } from './service-looks.ts';
 import { type Text, textsOf } from './texts.ts';
@@ -34,7 +34,12 @@ const hasLeftHome = (story: Story, from: number, to: number): boolean => {
 const offersMove: Check = (story, text) => {
   const { confinedTo: home } = story;
   const isAway = (line: string) => ![undefined, home].includes(/--region ([\w-]+)/.exec(line)?.[1]);
-  const moves = restoresIn(text).filter((line) => isAway(line) && !/--(test|dry-run|keep-clients)/.test(line));
+  // gdf has planned nothing for this cache, and repeats what people typed. The plan of that attempt must warn.
+  const isRetry = (line: string) =>
+    text.shared !== undefined && line.startsWith(`${text.line}`) && !hasPlannedRow(text);
+  const moves = restoresIn(text).filter(
+    (line) => isAway(line) && !isRetry(line) && !/--(test|dry-run|keep-clients)/.test(line),
+  );
   const isAtHome = looksIn(story, text.at - MINUTE_MS, text.at + lookEveryMs).every(({ writer }) => writer === home);
   return moves.length > 0 && isAtHome ? `not in an offer of ${text.line ? 'gdf' : 'a page'}` : undefined;
 };

@@ -1,7 +1,8 @@
 import { isA } from '../events.ts';
 import { awaited, isDelayedSwitch, troubleOf } from '../pager.ts';
+import { listedIn } from '../readings/pages.ts';
 import { showsUnserved } from '../readings/verdicts.ts';
-import { showsNothingToDo } from '../readings/words.ts';
+import { hasDownRow, showsNothingToDo } from '../readings/words.ts';
 import {
   type Command,
   clockOf,
@@ -51,11 +52,17 @@ const untruthOf = (story: Story, { at, status, ...answer }: Command): string | u
   const stranded = lately[0]?.down.find((group) => lately.every(({ down }) => down.includes(group)));
   if (status === 0 && stranded && !hasServedUnseen(story, at))
     return `it exits with 0, and clients of ${stranded.replace(/the parameter of .*/, 'one parameter')} cannot write`;
-  if (showsUnserved(answer) && lately.every((look) => !look.down[0] && !look.isPartitioned && !look.isPaused))
+  if (
+    (showsUnserved(answer) || hasDownRow(answer)) &&
+    lately.every((look) => !look.down[0] && !look.isPartitioned && !look.isPaused)
+  )
     return '"cannot write", and they can';
   // The page that resolves an incident comes some minutes after its cause has ended.
-  const open = awaited(story, at - MINUTE_MS).find(
-    (incident) => incident.resolvedAt > at + 6 * MINUTE_MS && (story.isCache || !isAboutCaches(story, incident, at)),
-  );
+  // A grouped incident stays open for the other caches.
+  const open = awaited(story, at - MINUTE_MS)
+    .filter((incident) => stranded || !listedIn(incident))
+    .find(
+      (incident) => incident.resolvedAt > at + 6 * MINUTE_MS && (story.isCache || !isAboutCaches(story, incident, at)),
+    );
   return open && showsNothingToDo(answer) ? `"Nothing to do" beside ${troubleOf(story, open)}` : undefined;
 };

@@ -1,8 +1,8 @@
 import type { Quotation, Told } from '../readings/reading.ts';
-import type { Story } from '../story.ts';
+import type { Command, Story } from '../story.ts';
 
 /** A page, or an answer of gdf. */
-export interface Text extends Told {
+export interface Text extends Told, Pick<Command, 'shared'> {
   readonly at: number;
   /** The subject of a page, or a command line. */
   readonly source: Quotation;

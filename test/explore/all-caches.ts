@@ -1,0 +1,154 @@
+import { isGdfDryRun } from '../../functions/contract/execution-name.ts';
+import type { Gdf, Ran } from '../stage/actors/gdf.ts';
+import type { Stage, StageExecution } from '../stage/stage.ts';
+import type { CtrlC } from './ctrl-c.ts';
+import { isToRestore, type Reader } from './reader.ts';
+import { offersToGdf } from './readings/offers.ts';
+import { isQuietAlarm, listedIn } from './readings/pages.ts';
+import { told } from './readings/reading.ts';
+import { hasPlannedRow, restoresIn } from './readings/words.ts';
+import type { Recording } from './record.ts';
+import { shareOf } from './share.ts';
+import { lookEveryMs, MINUTE_MS, type SeenPage, type Story, type Task } from './story.ts';
+
+const INTERRUPTED = 130;
+
+/** The person on call for all backed-up caches together. Each cache's story gets its share of what gdf answers. */
+export class AllCaches {
+  readonly #stage: Stage;
+  readonly #gdf: Gdf;
+  readonly #stories: readonly Story[];
+  /** The restores under way, by the time of the page that offered them. */
+  readonly #following = new Map<number, Promise<Ran>>();
+  #ctrlC: CtrlC | undefined;
+
+  constructor(stage: Stage, gdf: Gdf, recordings: readonly Recording[]) {
+    this.#stage = stage;
+    this.#gdf = gdf;
+    this.#stories = recordings.map(({ story }) => story).filter(({ isCache, isCopy }) => isCache && !isCopy);
+  }
+
+  interruptNext(ctrlC: CtrlC | undefined): void {
+    this.#ctrlC = ctrlC;
+  }
+
+  /** Runs `gdf status` without a name. Beside datastores, only `--caches` lets the caches decide its exit status. */
+  async lookAtStatus(): Promise<void> {
+    const { config, now } = this.#stage;
+    const line = Object.keys(config.datastores).length > 0 ? 'gdf status --caches' : 'gdf status';
+    const at = now();
+    const ran = await this.#gdf.run(line);
+    for (const { name, commands } of this.#stories)
+      commands.push({ ...shareOf(ran, { name, config, endedAt: now() }), line, at });
+  }
+
+  /** Runs a restore of several caches that no page has offered. If gdf finds unfinished moves, people finish them as it says. */
+  async run(line: string): Promise<void> {
+    const cutover = restoresIn(told(await this.#restore(line))).find((each) => each.includes('--existing'));
+    if (!cutover || !line.includes('--fresh')) return;
+    await this.#stage.advance(6 * MINUTE_MS);
+    await this.#restore(cutover);
+  }
+
+  /** A cache's reader that leaves grouped pages to this person. Each listed cache has such a page, but its command runs once. */
+  readerFor(story: Story, own: Reader): Reader {
+    const tryAll: Reader['tryAll'] = async (page) => {
+      const [first] = listedIn(page) ?? [];
+      if (first === undefined) await own.tryAll(page);
+      else if (first === story.name) await this.#tryAll(page);
+    };
+    const follow: Reader['follow'] = async (page, onCall) => {
+      if (!listedIn(page)) return own.follow(page, onCall);
+      if (onCall === 'declines' || (onCall === 'follows' && !isDown(story))) return false;
+      if ((await this.#follow(page))?.status === INTERRUPTED) return true;
+      await this.#stage.advance(2 * lookEveryMs);
+      // For a cache that is still down, people look up its own page, unless a later one has replaced it.
+      const last = story.pages.findLast((each) => !listedIn(each) && offersToGdf(each).length > 0);
+      return !isDown(story) || (last !== undefined && isQuietAlarm(last) === true && own.follow(last, 'follows'));
+    };
+    return { ...own, tryAll, follow };
+  }
+
+  async #tryAll(page: SeenPage): Promise<void> {
+    const { config, now } = this.#stage;
+    for (const offer of offersToGdf(page).filter(isToRestore)) {
+      const [{ line }, at] = [offer, now()];
+      const ran = await this.#gdf.run(`${line} --dry-run`);
+      for (const { name, tried } of this.#stories.filter(({ name }) => listedIn(page)?.includes(name)))
+        tried.push({ ...shareOf(ran, { name, config, endedAt: now() }), line, at, offer, page });
+    }
+  }
+
+  #follow(page: SeenPage): Promise<Ran> | undefined {
+    const line = offersToGdf(page).find(isToRestore)?.line;
+    if (line !== undefined && !this.#following.has(page.at)) {
+      const what = `somebody does as "${page.subject}" says: ${line}`;
+      this.#stories[0]?.events.push({ at: this.#stage.now(), what, by: 'reader' });
+      this.#following.set(
+        page.at,
+        this.#restore(line, page).finally(() => this.#following.delete(page.at)),
+      );
+    }
+    return this.#following.get(page.at);
+  }
+
+  /** Returns the answer to the last attempt. */
+  async #restore(line: string, page?: SeenPage): Promise<Ran> {
+    const stage = this.#stage;
+    const { isDue, againAfterMs } = { ...this.#ctrlC };
+    this.#ctrlC = undefined;
+    const keyboard = new AbortController();
+    const unfollow = stage.history.follow((entry) => {
+      if (isDue?.(entry)) stage.after(Math.floor(stage.random() * 500), () => keyboard.abort());
+    });
+    const answer = this.#gdf.run(line, { signal: keyboard.signal }).finally(unfollow);
+    for (const story of this.#stories.filter(({ name }) => line.includes('--all') || line.includes(name)))
+      stage.after(0, () => keepShare({ stage, story }, { line, page, answer }));
+    const ran = await answer;
+    if (ran.status !== INTERRUPTED || againAfterMs === undefined) return ran;
+    await stage.advance(againAfterMs);
+    return this.#restore(line, page);
+  }
+}
+
+const isDown = ({ looks }: Story): boolean => looks.at(-1)?.down.includes('the parameters') === true;
+
+interface Typed {
+  readonly line: string;
+  readonly page: SeenPage | undefined;
+  readonly answer: Promise<Ran>;
+}
+
+/**
+ * Records a restore of several caches as if it were a command for one. It lasts until the cache's run has ended, even
+ * after Ctrl-C, and has succeeded if that run has moved the clients.
+ */
+const keepShare = async (
+  { stage, story }: Pick<Recording, 'stage' | 'story'>,
+  { line, page, answer }: Typed,
+): Promise<void> => {
+  const { name } = story;
+  const at = stage.now();
+  const restores = (): readonly StageExecution[] =>
+    stage.see.executions().filter((run) => run.arn.includes(`restore:${name}-gdf-`) && !isGdfDryRun(run.name));
+  const earlier = restores().length;
+  const task: Task = { line, at, until: Infinity, isDone: false };
+  if (line.includes('--fresh')) story.tasks.push(task);
+  const ran = await answer;
+  task.until = stage.now();
+  const share = shareOf(ran, { name, config: stage.config, endedAt: task.until });
+  // Any other run was started by somebody else.
+  const later = hasPlannedRow(share) ? restores().length : earlier;
+  const own = () => restores().slice(earlier, later);
+  while (own().some(({ status }) => status === 'RUNNING')) await stage.advance(lookEveryMs);
+  const endedAt = stage.now();
+  await stage.advance(lookEveryMs);
+  task.isDone = own().length > 0 && story.moves.some((move) => move.at > at);
+  const isListed = page !== undefined && listedIn(page)?.includes(name);
+  story.commands.push({
+    ...share,
+    ...{ line, at, endedAt, regionsOfRuns: own().map(({ region }) => region) },
+    ...(task.isDone && { status: 0 }),
+    ...(isListed && { page, endsOutage: ran.status !== INTERRUPTED }),
+  });
+};

@@ -1,0 +1,53 @@
+import { type Act, fault, outageOf, person, routine } from './act.ts';
+import { acts } from './acts.ts';
+import { ctrlCMoments } from './ctrl-c.ts';
+import { MINUTE_MS } from './story.ts';
+
+/** What may happen when several backed-up caches share a Region. */
+
+const sequels = { 'is run again at once': 5_000, 'is run again later': 8 * MINUTE_MS, 'is not run again': undefined };
+
+/** Each waits for the next restore of several caches in its chapter. */
+export const ctrlCActs: readonly Act[] = Object.entries(ctrlCMoments).flatMap(([moment, isDue]) =>
+  Object.entries(sequels).map(([sequel, againAfterMs]) =>
+    routine(
+      moment === 'between two starts' ? 3 : 1,
+      `gdf gets Ctrl-C ${moment}, and ${sequel}`,
+      (_, __, { allCaches }) => allCaches.interruptNext({ isDue, againAfterMs }),
+    ),
+  ),
+);
+
+export const restoreAll = routine(1, 'people restore all caches that are down', ({ after }, _, { allCaches }) =>
+  after(0, () => allCaches.run('gdf restore --all')),
+);
+
+export const restoreByName = person(1, 'people restore two caches by name', ({ after, config }, _, { allCaches }) =>
+  after(0, () =>
+    allCaches.run(
+      `gdf restore ${Object.keys({ ...config.backups })
+        .slice(0, 2)
+        .join(' ')}`,
+    ),
+  ),
+);
+
+export const goHome = person(1, 'people move all caches home', ({ after, primary }, _, { allCaches }) =>
+  after(0, () => allCaches.run(`gdf restore --all --fresh --region ${primary}`)),
+);
+
+/** These can keep a page from people, or make its sender forget it. */
+export const pagingFaults: readonly Act[] = [
+  { ...outageOf('sns', 'SNS'), weight: 2 },
+  ...(['before', 'after'] as const).map((moment) =>
+    fault(1, `WatchCaches of @ dies ${moment} one of its next messages`, ({ faults, random }, region) =>
+      faults.add(
+        { service: 'sns', function: 'WatchCaches', from: region, nth: 1 + Math.floor(random() * 9) },
+        { kind: `crash-${moment}` },
+      ),
+    ),
+  ),
+  ...acts.filter(({ name }) => /^(DynamoDB of|the item incident of|the journal of) /.test(name)),
+];
+
+export const regionActs: readonly Act[] = [...ctrlCActs, restoreAll, restoreByName, goHome, ...pagingFaults];

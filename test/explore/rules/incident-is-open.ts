@@ -1,0 +1,81 @@
+import { isA } from '../events.ts';
+import { type Incident, incidentsOf, isDelayedSwitch, isOfServices } from '../pager.ts';
+import { isBeginning, listedIn, reportsMove } from '../readings/pages.ts';
+import {
+  clockOf,
+  type Finding,
+  faultsIn,
+  isAttended,
+  MINUTE_MS,
+  type SeenAlert,
+  type Snapshot,
+  type Story,
+} from '../story.ts';
+
+/** The time until the first page, as in `woken.ts`. */
+const PAGE_MS = 7 * MINUTE_MS;
+/** While checks fail or do not run, a dead man's switch takes up to this long. */
+const SWITCH_MS = 15 * MINUTE_MS;
+/** One incident may be resolved in one pass, and its successor opened in the next. */
+const HANDOVER_MS = 1.5 * MINUTE_MS;
+
+/**
+ * No backed-up cache is down without an open incident: its own, a grouped one that lists it, or a dead man's switch.
+ * That holds from the first page to the end of the outage. Unlike in `woken.ts`, a failing service excuses nothing,
+ * unless it is SNS. Nor is a page due while all Regions are lost, or while people move the cache on purpose.
+ */
+export const incidentIsOpen = (story: Story): readonly Finding[] =>
+  (story.isCache ? outagesOf(story) : []).flatMap((outage) => {
+    const from = outage[0]?.at ?? 0;
+    const incidents = incidentsOf(story).filter((each) => isSwitch(each) || isAbout(story, each, from));
+    let pageableAt = from;
+    for (const { at, canTell } of outage) {
+      if (!canTell || isAttended(story, at) || faultsIn(story, at, at).some((fault) => isA(fault, 'snsFails')))
+        pageableAt = at;
+      const opened = incidents.filter((each) => each.at <= at);
+      if (opened.some(({ resolvedAt }) => resolvedAt > at - HANDOVER_MS)) continue;
+      const wasPaged = opened.some((each) => each.at > pageableAt && !isSwitch(each));
+      const isHindered = faultsIn(story, pageableAt, at).some(({ hinders }) => hinders);
+      if (!wasPaged && at <= pageableAt + (isHindered ? SWITCH_MS : PAGE_MS)) continue;
+      return {
+        kind: opened.some(({ resolvedAt }) => resolvedAt > from)
+          ? 'it is resolved while the cache is down'
+          : 'none opens',
+        at,
+        text: `it is down from ${clockOf(story, from)} on, and no incident is open at ${clockOf(story, at)}`,
+      };
+    }
+    return [];
+  });
+
+const isSwitch = (incident: SeenAlert): boolean =>
+  incident.key.includes('caches-unwatched') || isDelayedSwitch(incident);
+
+/** An older incident counts only if it says that the cache is down. */
+const isAbout = ({ name }: Story, incident: Incident<SeenAlert>, from: number): boolean => {
+  const listed = listedIn(incident);
+  if (listed) return listed.includes(name) && isBeginning(incident);
+  return (
+    !isOfServices(incident) &&
+    !incident.key.includes('backup-age') &&
+    (isBeginning(incident) || incident.at >= from - 3 * MINUTE_MS)
+  );
+};
+
+/** The snapshots in which the cache is down. A move begins a new outage, even if no snapshot has seen it serve. */
+const outagesOf = ({ looks, pages }: Story): readonly (readonly Snapshot[])[] => {
+  const moves = pages.filter(reportsMove);
+  const outages: Snapshot[][] = [];
+  for (const [index, look] of looks.entries()) {
+    if (!look.down.includes('the parameters')) continue;
+    const [outage, before] = [outages.at(-1), looks[index - 1]];
+    const goesOn =
+      before &&
+      outage?.at(-1) === before &&
+      before.cluster === look.cluster &&
+      !moves.some(({ at }) => at > before.at && at <= look.at);
+    if (goesOn) outage.push(look);
+    else outages.push([look]);
+  }
+  return outages;
+};

@@ -1,0 +1,23 @@
+import { expect, test } from '@jest/globals';
+import { configOf } from '../simulation/assembly/shapes.ts';
+import { shareOf } from './share.ts';
+
+const result = `catalog  passed; see below
+carts    skipped: it cannot start
+
+catalog, legacy:
+  A warning.
+
+To see what to do:
+  gdf status carts`;
+
+test.each([
+  ['catalog', 0, 'catalog  passed; see below\ncatalog, legacy:\n  A warning.\nTo see what to do:'],
+  ['carts', 1, 'carts    skipped: it cannot start\nTo see what to do:\n  gdf status carts'],
+])('%s is judged by its own row and notes', (name, status, own) => {
+  const share = shareOf(
+    { status: 1, result, text: result, shown: [] },
+    { name, config: configOf('caches'), endedAt: 0 },
+  );
+  expect(share).toMatchObject({ status, result: own });
+});
