@@ -30,6 +30,15 @@ export const incidentFor = (
   };
 };
 
+interface Current {
+  /** The outage that the journal has of each cache. */
+  readonly recorded: ReadonlyMap<string, Outage | undefined>;
+  /** The caches that this pass could not reach. The journal may have lost an outage, and recorded it anew. */
+  readonly unreachable: readonly string[];
+}
+
 /** An incident ends with the last outage that it lists. */
-export const isOver = ({ outages }: GroupedIncident, current: ReadonlyMap<string, Outage | undefined>): boolean =>
-  Object.entries(outages).every(([name, downSince]) => current.get(name)?.downSince !== downSince);
+export const isOver = ({ outages }: GroupedIncident, { recorded, unreachable }: Current): boolean =>
+  Object.entries(outages).every(
+    ([name, downSince]) => recorded.get(name)?.downSince !== downSince && !unreachable.includes(name),
+  );

@@ -42,7 +42,7 @@ export const pageBatch = async (ports: BatchPorts, settings: Settings, batch: Ba
     const [outages, moves] = [inOrder(batch.outages), inOrder(batch.moves)];
     await sendAfter(ports, outages, () => pageOutages(ports, scope, outages));
     await sendAfter(ports, moves, () => pageMoves(ports, scope, moves));
-    await resolveEnded(ports, scope);
+    await resolveEnded(ports, scope, outages);
   });
 };
 
@@ -75,14 +75,15 @@ const pageOutages = async (ports: BatchPorts, scope: Scope, outages: readonly De
 const pageMoves = async ({ pager }: BatchPorts, scope: Scope, moves: readonly DeferredMove[]): Promise<boolean> =>
   moves.length > 1 && (await pager.page(regionBackPage(scope, moves))) !== 'NotPaged';
 
-const resolveEnded = async (ports: BatchPorts, scope: Scope): Promise<void> => {
+const resolveEnded = async (ports: BatchPorts, scope: Scope, outages: readonly DeferredOutage[]): Promise<void> => {
   const open = await readIncidents(ports, scope);
   // No pass would end the outage of a cache that was removed from the configuration.
   const listed = cachesIn(scope.settings.config, scope.here).filter(([name]) =>
-    open.some(({ outages }) => Object.hasOwn(outages, name)),
+    open.some((incident) => Object.hasOwn(incident.outages, name)),
   );
-  const current = await forEvery(listed, async (name) => (await ports.journal.readIncident(name)).outage);
-  const ended = open.filter((incident) => isOver(incident, new Map(Object.entries(current))));
+  const recorded = await forEvery(listed, async (name) => (await ports.journal.readIncident(name)).outage);
+  const current = { recorded: new Map(Object.entries(recorded)), unreachable: outages.map(({ name }) => name) };
+  const ended = open.filter((incident) => isOver(incident, current));
   if (ended.length === 0) return;
   for (const incident of ended) await ports.pager.page(regionOverPage(scope, incident));
   const remaining = open.filter((incident) => !ended.includes(incident));

@@ -29,11 +29,13 @@ test.each([
 });
 
 test.each([
-  [false, 'is still down', first],
-  [true, 'is served', undefined],
-  [true, 'is in a later outage', later],
-])('an incident is over: %s, if its last cache %s', (expected, _, downSince) => {
-  expect(isOver(incident, new Map([['b', { since: first, downSince, told: [], revision: 1 }]]))).toBe(expected);
+  [false, 'is still down', first, []],
+  [true, 'is served', undefined, []],
+  [true, 'was restored, and has failed again', later, []],
+  [false, 'is unreachable, and the journal has recorded that anew', later, ['b']],
+])('an incident is over: %s, if its last cache %s', (expected, _, downSince, unreachable) => {
+  const recorded = new Map([['b', { since: first, downSince, told: [], revision: 1 }]]);
+  expect(isOver(incident, { recorded, unreachable })).toBe(expected);
 });
 
 const pair = { here: away, there: home, deployment: undefined };
