@@ -120,17 +120,19 @@ const commandsOf = (facts: HelpPageInput, { isNeeded }: { readonly isNeeded: boo
 };
 
 const whatToDo = (facts: HelpPageInput, isPlanned: boolean): Advice => {
-  const { region, error, intent, remedy } = facts;
+  const { region, datastore, error, intent, remedy } = facts;
+  // Only the status of one datastore shows its roles.
+  const status = gdf(['status', datastore].join(' ').trim());
   if (wasDenied(facts))
     return isPlanned
       ? 'Remove the cause of the IAM denial below, which would also stop a failover. Then start the switchover again.'
       : `Promote ${region} by hand with the last command below: IAM denied the automatic call. Reconcile then moves the clients.`;
   if (isPlanned && !hasMoved(error) && !isVerified(intent))
-    return advice`Check with \`${gdf('status')}\` where the primary is: Reconcile publishes it within minutes. If it did not move, you can start the switchover again.`;
+    return advice`Check with \`${status}\` where the primary is: Reconcile publishes it within minutes. If it did not move, you can start the switchover again.`;
   if (isPlanned && error.Error === 'PrimaryCameBackEmpty')
     return `Fill the cache again: the data is gone in ${region}, and the old primary copies that. Reconcile moves the clients there now.`;
   if (wasNoteLost(facts) && error.Error === 'PromotionNotCalled')
-    return advice`Wait until \`${gdf('status')}\` shows ${region} as the primary. Then run the first command below, unless a page has reported the end of the outage.`;
+    return advice`Wait until \`${status}\` shows ${region} as the primary. Then run the first command below, unless a page has reported the end of the outage.`;
   if (isOnlyApiLate(error))
     return `Wait: ${region} takes writes, and Reconcile publishes it when ElastiCache shows the new roles. If clients cannot wait, and nobody has promoted another Region, point them to ${region} by hand.`;
   return remedy ?? advice`Read the cause below, and check the state with \`${gdf('status')}\`.`;

@@ -112,7 +112,7 @@ test('a run whose note the journal has lost does not deny its promotion', async 
   await ask(it, { run: aRun(), assessment, promotion, error: { Error: 'PromotionNotCalled' } });
   expect(it.pages[0]?.body).toMatch(/^Whether clients can write is not known: .* a promotion may have been called/);
   expect(it.pages[0]?.body).toMatch(
-    /\nWait until `gdf status` shows us-west-2 as the primary.*accepted the promotion of us-west-2 at /s,
+    /\nWait until `gdf status sessions` shows us-west-2 as the primary.*accepted the promotion of us-west-2 at /s,
   );
   expect(it.pages[0]?.body).not.toMatch(/nothing was promoted|failover-global-replication-group/);
 });
