@@ -10,7 +10,7 @@ import { terminal } from '../terminal.ts';
 import { hang, type Line } from '../text.ts';
 import { OutcomeUnknown, UsageError } from '../usage-error.ts';
 import { type Batch, type Phase, type Progress, type Row, sameCommand } from './batch.ts';
-import { offerLines } from './notes.ts';
+import { noteLines, offerLines, offersOf } from './notes.ts';
 
 const betweenStartsMs = 1000;
 
@@ -39,10 +39,7 @@ export const runBatch = async (session: Session, batch: Batch, plans: readonly R
     const result = await plan.run(progress).catch((error: unknown) => failed(plan, error));
     progress.enter('ended');
     progress.say(result.summary);
-    // The other caches may take hours, and people can act on this one meanwhile.
-    const isLast = [...phases.values()].every((phase) => phase === 'ended');
-    if (!isLast && (!result.ok || result.hasWarnings))
-      progress.say(`to see what to do now: ${typedIn(session, gdfCommand('status', plan.name))}`);
+    if ([...phases.values()].some((phase) => phase !== 'ended')) reportEarly(session, result, progress);
     return { ...result, runs: { ...plan.runs, ...result.runs } };
   };
   // This comes before the listener of each single run, which knows nothing of the other caches.
@@ -52,6 +49,13 @@ export const runBatch = async (session: Session, batch: Batch, plans: readonly R
   };
   process.prependOnceListener('SIGINT', leave);
   return Promise.all(plans.map(runOne)).finally(() => process.off('SIGINT', leave));
+};
+
+/** The other caches may take hours, and people can act on this one meanwhile. */
+const reportEarly = (session: Session, row: Row, progress: Progress): void => {
+  if (!row.ok) terminal.say(...noteLines(session, [row]), ...offerLines(session, offersOf(session, [row])), '');
+  else if (row.hasWarnings)
+    progress.say(`to see what is left to do: ${typedIn(session, gdfCommand('status', row.name))}`);
 };
 
 const failed = ({ name, region, id }: Row, error: unknown): Row => {

@@ -60,6 +60,7 @@ test('a failed dry run and a failed start stop no other cache, and the same comm
     stage.faults.add({ ...starts, nth: 4 }, { kind: 'deny' });
     const first = await gdf('gdf restore --all --json');
     expect(first).toMatchObject(saying(1, /StartExecution.*Skipped: catalog\. Not done: legacy\./s));
+    expect(first.text).toMatch(/legacy +not started.*StartExecution.* s {2}carts +restored/s);
     expect(outcomesOf(first)).toEqual({ catalog: 'skipped', legacy: 'failed', carts: 'restored' });
     const second = await gdf('gdf restore --all --json');
     expect(outcomesOf(second)).toEqual({ catalog: 'restored', legacy: 'restored', carts: 'unchanged' });
