@@ -1,5 +1,7 @@
 import type { RestoreExecution } from '../../functions/backup-ports.ts';
 import { isTestedIn } from '../../functions/contract/backup-clusters.ts';
+import { holdApplies, restartClients } from '../../functions/paging/lead/after-move.ts';
+import { pathWarning } from '../../functions/paging/lead/reach.ts';
 import { gdfCommand } from '../../functions/paging/pages/gdf-command.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { dayMs, hourMs } from '../../functions/shared/time.ts';
@@ -10,6 +12,7 @@ import { adviceOf } from '../caches/cache-todo.ts';
 import type { CacheReading } from '../caches/read-cache.ts';
 import type { Offer } from '../move/move.ts';
 import { unreadIn } from '../move/obstacles.ts';
+import { isSilent } from '../status/read-region.ts';
 import { timeText } from '../text.ts';
 import { type Batch, modeOf, type Row, sameCommand, skipped } from './batch.ts';
 
@@ -42,7 +45,7 @@ const selectForRestore = (batch: Batch, candidate: Candidate): Selection => {
   const follow = runs.find(({ asked }) => batch.request.keepClients || !asked.keepClients);
   if (follow) return { follow };
   if (!batch.all || isServed) return 'dryRun';
-  if (!outageOf(reading)) return notKnown(batch, reading);
+  if (!outageOf(reading)) return isLost(reading) ? 'dryRun' : notKnown(batch, reading);
   const { step } = adviceOf(reading, '');
   const offers = [toSeeStatus(reading)];
   // A rollback begins with a deletion, and the newest backup may have the damage that people want to undo.
@@ -54,6 +57,11 @@ const isNotedAnywhere = ({ regions }: CacheReading): boolean =>
   regions
     .flatMap(({ notes }) => valueIfAnswered(notes)?.outage ?? [])
     .some(({ servedSince, replaced }) => servedSince === undefined && replaced === undefined);
+
+/** The note of a Region whose checks fail may be stale. But gdf gets no answer either, and the dry run checks again. */
+const isLost = (reading: CacheReading): boolean =>
+  isNotedAnywhere(reading) &&
+  reading.regions.some((each) => each.region === clusterInUse(reading)?.region && isSilent(each));
 
 const notKnown = (batch: Batch, reading: CacheReading): Row => {
   const { name } = reading;
@@ -82,7 +90,12 @@ export const alreadyRestored = ({ reading, all }: Candidate): Row | undefined =>
   const now = reading.now.getTime();
   const outages = all.flatMap((each) => outageOf(each) ?? []).map(({ since }) => Date.parse(since));
   const since = Math.min(now - (unreadIn(reading) ? dayMs : hourMs), ...outages);
-  return Date.parse(movedAt) < since ? undefined : unchanged(reading, `restored at ${timeText(movedAt, now)}`);
+  if (Date.parse(movedAt) < since) return undefined;
+  const row = unchanged(reading, `restored at ${timeText(movedAt, now)}`);
+  // The run may have ended after Ctrl-C, so nobody has read what follows its move.
+  const { cache } = reading;
+  const afterMove = [pathWarning(cache, { stage: 'past', to: inUse.region }), restartClients(cache), holdApplies];
+  return { ...row, notes: [...(row.notes ?? []), ...afterMove.filter((note) => note !== undefined)] };
 };
 
 /** A cache that needs no run. Some of its clients may still not reach it. */

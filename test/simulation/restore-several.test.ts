@@ -129,3 +129,20 @@ test('gdf evacuate names the restarts, and prints one command for the caches wit
     expect(restoresIn(stage)).toEqual([]);
     expect(await gdf(offered(lost, 'To move them'))).toMatchObject(saying(0, /Restored 5 of 5/));
   }));
+
+test('--all restores the caches of a lost Region while the checks of the other Region have stopped', () =>
+  told('caches', async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    await loseHome(stage);
+    stage.functions.setSchedule(away, 'WatchCaches', false);
+    await stage.advance(12 * minuteMs);
+    expect(await gdf('gdf restore --all')).toMatchObject(saying(0, /Restored 3 of 3/));
+  }));
+
+test('a cache that was restored while gdf did not run still gets the steps that follow a move', () =>
+  told('caches', async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    await loseHome(stage);
+    await gdf('gdf restore --all');
+    expect(await gdf('gdf restore --all')).toMatchObject(saying(0, /reachesOthers.*Restart your app.*Terraform/s));
+  }));

@@ -34,7 +34,7 @@ export const moveNotes = (
 };
 
 /** The user's own code still names the old primary. No function can see whether it is protected. */
-const holdApplies =
+export const holdApplies =
   'If Terraform or CloudFormation manages the cache, hold its next apply until you have read the plan: it can undo this move.';
 
 const cooldownLines = ({ cooldown }: Move): readonly Advice[] => {
