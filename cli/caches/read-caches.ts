@@ -11,6 +11,11 @@ export const readCaches = async (
   const readings: readonly CacheReading[] = await Promise.all(
     caches.shown.map((each) => readCache(session, each, runs)),
   );
+  return { readings, failures: refusalsIn(session, readings) };
+};
+
+/** Explains the reads that AWS has refused, each cause once. Throws `UsageError` for bad credentials. */
+export const refusalsIn = (session: Session, readings: readonly CacheReading[]): readonly string[] => {
   const regions = readings.flatMap((reading) => reading.regions);
   refuseBadCredentials(
     session,
@@ -19,5 +24,5 @@ export const readCaches = async (
   const failures = regions.flatMap(({ region, cluster, published, notes, backup }) =>
     refusalsAmong([cluster, published, notes, backup], session.place(region)),
   );
-  return { readings, failures: [...new Set(failures)] };
+  return [...new Set(failures)];
 };

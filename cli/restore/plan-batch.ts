@@ -2,9 +2,9 @@ import { readRuns } from '../../functions/backups/io/runs.ts';
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
 import { durationOf, minuteMs } from '../../functions/shared/time.ts';
 import { readCache, restoresOf, unreadAmong } from '../caches/read-cache.ts';
+import { refusalsIn } from '../caches/read-caches.ts';
 import { warnIfOtherIsDeployed } from '../deployed.ts';
 import { paced, pause } from '../in-turns.ts';
-import { reportRefusals } from '../runs/move-cache.ts';
 import type { Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
@@ -41,7 +41,7 @@ export const planBatch = async (
 const readCandidates = async (session: Session, caches: readonly NamedCache[]): Promise<readonly Candidate[]> => {
   const restores = restoresOf(session);
   const all = await paced(session, { items: caches, ms: 100 }, (named) => readCache(session, named, restores));
-  reportRefusals(session, all);
+  terminal.say(...refusalsIn(session, all));
   for (const region of new Set(all.flatMap(({ regions }) => unreadAmong(regions))))
     terminal.say({ text: `Not everything in ${region} could be read.`, style: 'warn' });
   return Promise.all(

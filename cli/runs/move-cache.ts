@@ -6,9 +6,9 @@ import { firstIn } from '../../functions/state/named-cluster.ts';
 import { shownIn } from '../audience.ts';
 import { clusterInUse, refugeAmong, withUsableSpares } from '../caches/cache-clusters.ts';
 import { type CacheReading, readCache } from '../caches/read-cache.ts';
+import { refusalsIn } from '../caches/read-caches.ts';
 import { theCache } from '../datastores.ts';
 import { warnIfOtherIsDeployed } from '../deployed.ts';
-import { refusalsAmong, refuseBadCredentials } from '../failure.ts';
 import { type Ending, isWell, type Move, placeIn, type Reporter } from '../move/move.ts';
 import { endingLines, withPathWarning } from '../move/move-lines.ts';
 import { whyNotNow } from '../move/obstacles.ts';
@@ -31,7 +31,7 @@ export const moveCache = async (options: RunOptions, typed: string | undefined):
     readCache(session, [name, cache]),
     warnIfOtherIsDeployed(session, region ?? refugeOf(cache)),
   ]);
-  reportRefusals(session, [reading]);
+  terminal.say(...refusalsIn(session, [reading]));
 
   const move: Moving = {
     name,
@@ -51,19 +51,6 @@ const onTerminal: Reporter = {
   say: (text) => terminal.say(text),
   warn: (text) => terminal.say({ text, style: 'warn' }),
   following: (workflow) => workflow,
-};
-
-/** Explains the reads that AWS has refused, each cause once. Throws `UsageError` if the credentials are invalid. */
-export const reportRefusals = (session: Session, readings: readonly CacheReading[]): void => {
-  const regions = readings.flatMap((reading) => reading.regions);
-  refuseBadCredentials(
-    session,
-    regions.map(({ region, cluster }) => [region, cluster] as const),
-  );
-  const causes = regions.flatMap(({ region, cluster, published, notes, backup }) =>
-    refusalsAmong([cluster, published, notes, backup], session.place(region)),
-  );
-  terminal.say(...new Set(causes));
 };
 
 /** The Region that people have named, if any. Throws `UsageError` if the cache cannot move there. */

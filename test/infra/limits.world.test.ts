@@ -86,7 +86,14 @@ test('the promised number of caches fits, with long names, spares, and all kinds
     `c${index}`.padEnd(24, 'x'),
     cacheOf(kinds[index % kinds.length], `c${index}`.padEnd(36, 'x')),
   ]);
-  const config = defineConfig({ ...demo, witness: undefined, datastores: {}, backups: Object.fromEntries(caches) });
+  const config = defineConfig({
+    ...demo,
+    witness: undefined,
+    pager: true,
+    fewerWakes: 'grouped',
+    datastores: {},
+    backups: Object.fromEntries(caches),
+  });
   // The synthesis itself refuses too many resources and too long policies.
   const { text } = memberStack(config, 'us-west-2');
   expect(Buffer.byteLength(text)).toBeLessThanOrEqual(1_000_000);
