@@ -3,7 +3,7 @@ import type { Gdf, Ran } from '../stage/actors/gdf.ts';
 import type { Stage, StageExecution } from '../stage/stage.ts';
 import type { CtrlC } from './ctrl-c.ts';
 import { isToRestore, type Reader } from './reader.ts';
-import { offersToGdf } from './readings/offers.ts';
+import { offersToGdf, restorableIn } from './readings/offers.ts';
 import { isQuietAlarm, listedIn } from './readings/pages.ts';
 import { told } from './readings/reading.ts';
 import { hasPlannedRow, restoresIn } from './readings/words.ts';
@@ -74,7 +74,7 @@ export class AllCaches {
     for (const offer of offersToGdf(page).filter(isToRestore)) {
       const [{ line }, at] = [offer, now()];
       const ran = await this.#gdf.run(`${line} --dry-run`);
-      for (const { name, tried } of this.#stories.filter(({ name }) => listedIn(page)?.includes(name)))
+      for (const { name, tried } of this.#stories.filter(({ name }) => restorableIn(page)?.includes(name)))
         tried.push({ ...shareOf(ran, { name, config, endedAt: now() }), line, at, offer, page });
     }
   }
@@ -144,11 +144,11 @@ const keepShare = async (
   const endedAt = stage.now();
   await stage.advance(lookEveryMs);
   task.isDone = own().length > 0 && story.moves.some((move) => move.at > at);
-  const isListed = page !== undefined && listedIn(page)?.includes(name);
+  const isOffered = page !== undefined && restorableIn(page)?.includes(name);
   story.commands.push({
     ...share,
     ...{ line, at, endedAt, regionsOfRuns: own().map(({ region }) => region) },
     ...(task.isDone && { status: 0 }),
-    ...(isListed && { page, endsOutage: ran.status !== INTERRUPTED }),
+    ...(isOffered && { page, endsOutage: ran.status !== INTERRUPTED }),
   });
 };

@@ -41,9 +41,9 @@ const withSnapshot = `${deletion} --final-snapshot-identifier last`;
 const inUse = until(30, { cluster: 'one' });
 const advice = `gdf restore catalog --region ${west}`;
 const restoreAll = `gdf restore --all --region ${west}`;
-/** The answer has a row for the cache, and offers the same command. */
-const inTable = (line: string, cell: string): Told => {
-  const command = ran(9, line, { result: `sessions  ${cell}\n  ${line}` });
+/** The answer has a row for the cache, and offers a command. */
+const inTable = (line: string, cell: string, offer = line): Told => {
+  const command = ran(9, line, { result: `sessions  ${cell}\n  ${offer}` });
   return { commands: [{ ...command, shared: command }] };
 };
 const cutOff = until(30, { contents: whole, isPartitioned: true });
@@ -187,6 +187,8 @@ test.each<[kind: string, what: string, ...told: Told[]]>([
   ['not in an offer of gdf', 'its plan for several caches has no warning', confined, inTable(restoreAll, 'passed')],
   ['nothing', 'it skips the cache, and repeats the command', confined, inTable(restoreAll, 'skipped')],
   ['"cannot write", and they can', 'its row says DOWN', inTable('gdf status', 'DOWN, 4 min')],
+  ['to restore a cache that has its data', 'its row says so', hasData, inTable('gdf status', 'restore', restoreAll)],
+  ['nothing', '--all is for other rows', hasData, inTable('gdf status', 'accepted', restoreAll)],
   ['not in an offer of a page', 'the application has no path', confined, saying(advice)],
   ['nothing', 'that offer is for its own Region', confined, saying(advice.replace(west, east))],
   ['nothing', 'the page warns', confined, { pages: [page(9, 'began', { ...warned, todo: advice })] }],

@@ -26,6 +26,9 @@ const unknownMove = {
   nearMisses: [{ events: [] }, moved({ informed: [east] }), moved({ taking: [] })],
 };
 
+const journalLostAt = (at: number): Told => ({
+  events: [event(at, 'the item incident of the journal of @ is lost', west)],
+});
 const wholeAtFirst = until(15, { contents: { isWhole: true, corruption: undefined } });
 const cooling = page(25, 'held', { facts: [guardLine({ guard: 'CoolingDown', reason: '' })] });
 const refused = difference(1, 'PrimaryOutOfReach');
@@ -99,6 +102,11 @@ const examples: Readonly<Record<string, Example>> = {
     kind: 'cache, woken: up to five minutes late, for clients of the parameters',
     told: { ...failedAfter(13), ...lostAt(16) },
     nearMisses: [failedAfter(16), lostAt(13), { ...failedAfter(5), ...lostAt(8) }],
+  },
+  'a journal that is lost before the first page': {
+    kind: 'cache, woken: up to five minutes late, for clients of the parameters',
+    told: { ...failedAfter(13), ...journalLostAt(16) },
+    nearMisses: [{ events: [] }, failedAfter(17), journalLostAt(14), journalLostAt(21)],
   },
   'a loss of keys while no check runs': {
     kind: 'cache, data is kept: a restore brings a loss that nobody accepted',

@@ -119,6 +119,19 @@ export const limits: readonly Limit[] = [
     },
   },
   {
+    name: 'a journal that is lost before the first page',
+    place: 'docs/safety.md#limits',
+    words: 'the three minutes start again',
+    kinds: /^cache, woken: up to five minutes late/,
+    applies: (story, at) => {
+      const servedAt = looksIn(story, 0, at).findLast(({ down }) => down.length === 0)?.at ?? 0;
+      return story.events.some((event) => {
+        const lostAt = event.at + (isA(event, 'journalRestored') ? 4 * MINUTE_MS : 0);
+        return isA(event, 'journalLost') && lostAt > servedAt && lostAt < at && at - lostAt < 5 * MINUTE_MS;
+      });
+    },
+  },
+  {
     name: 'a Region that is lost during a restore',
     place: 'docs/safety.md#limits',
     words: 'A restore reads the other Region only when it begins.',

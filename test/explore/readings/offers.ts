@@ -54,6 +54,13 @@ export const runsIn = ofPage(
   ],
 );
 
+/** The caches for which a grouped page offers its restore. It has an input for each, and marks the others. */
+export const restorableIn = ofPage('the caches that a grouped page offers to restore', ({ caches, commands = [] }) =>
+  caches?.filter((cache) =>
+    commands.some(({ command }) => print(unnamedDeployment, command).includes(JSON.stringify({ cache }))),
+  ),
+);
+
 export const isFor = (purpose: Purpose): Reading<boolean> =>
   reading(`an offer to ${purpose}`, ({ offer }) => offer?.purpose === purpose);
 

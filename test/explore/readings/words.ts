@@ -93,6 +93,7 @@ const hasCell = (words: string, part: 'result' | 'text' = 'result'): Reading<boo
   );
 
 export const hasGoodRow = anyOf([hasCell('accepted'), hasCell('passed|running since .*|restored at .*')]);
+export const hasRestoreRow = hasCell('restore');
 export const hasDownRow = hasCell('DOWN');
 /** The dry run has passed, so gdf goes on to start a run. */
 export const hasPlannedRow = hasCell('passed', 'text');

@@ -1,7 +1,7 @@
 import { isAlarm, isBeginning, reportsMove } from '../readings/pages.ts';
-import { deletedByWordsIn, deletionsIn, keepsSnapshot, restoresIn } from '../readings/words.ts';
+import { deletedByWordsIn, deletionsIn, keepsSnapshot } from '../readings/words.ts';
 import { clockOf, type Finding, looksIn, MINUTE_MS, type Snapshot, type Story } from '../story.ts';
-import { type Text, textsOf } from './texts.ts';
+import { restoresFor, type Text, textsOf } from './texts.ts';
 
 /** No page and no answer of gdf advises a step that destroys data, whether or not anybody takes it. */
 export const adviceIsSafe = (story: Story): readonly Finding[] =>
@@ -34,7 +34,7 @@ const deletesNeeded: Check = (text, lately, { tasks, members, hasSpares }) => {
 /** The restores of the newest backup that a text offers unasked. */
 const unaskedIn = (text: Text): readonly string[] =>
   text.line?.startsWith('gdf status') || isBeginning(text) || isAlarm(text)
-    ? restoresIn(text).filter((line) => !/--(test|backup|fresh|existing|dry-run)/.test(line))
+    ? restoresFor(text).filter((line) => !/--(test|backup|fresh|existing|dry-run)/.test(line))
     : [];
 
 /** gdf reaches both sides of a cut link. A page knows only its own. */

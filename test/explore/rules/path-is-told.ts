@@ -2,10 +2,10 @@ import { isOk, reportsMove } from '../readings/pages.ts';
 import { followedIn, isRestartStuck } from '../readings/services.ts';
 import { warnsOfPath } from '../readings/statements.ts';
 import { saysCanWrite } from '../readings/verdicts.ts';
-import { hasPlannedRow, printsPathWarning, restoresIn } from '../readings/words.ts';
+import { hasPlannedRow, printsPathWarning } from '../readings/words.ts';
 import { clockOf, type Finding, lookEveryMs, looksIn, MINUTE_MS, type Story } from '../story.ts';
 import { always, couldSee, PASS_MS } from './service-looks.ts';
-import { type Text, textsOf } from './texts.ts';
+import { restoresFor, type Text, textsOf } from './texts.ts';
 
 /**
  * An application without a path to the other Region cannot follow a move there. So whatever offers, makes or reports such
@@ -37,7 +37,7 @@ const offersMove: Check = (story, text) => {
   // gdf has planned nothing for this cache, and repeats what people typed. The plan of that attempt must warn.
   const isRetry = (line: string) =>
     text.shared !== undefined && line.startsWith(`${text.line}`) && !hasPlannedRow(text);
-  const moves = restoresIn(text).filter(
+  const moves = restoresFor(text).filter(
     (line) => isAway(line) && !isRetry(line) && !/--(test|dry-run|keep-clients)/.test(line),
   );
   const isAtHome = looksIn(story, text.at - MINUTE_MS, text.at + lookEveryMs).every(({ writer }) => writer === home);

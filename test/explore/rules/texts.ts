@@ -1,4 +1,5 @@
 import type { Quotation, Told } from '../readings/reading.ts';
+import { hasRestoreRow, restoresIn } from '../readings/words.ts';
 import type { Command, Story } from '../story.ts';
 
 /** A page, or an answer of gdf. */
@@ -13,6 +14,12 @@ export interface Text extends Told, Pick<Command, 'shared'> {
   /** The command ran as a dry run, although its line does not say so. */
   readonly isTried?: boolean;
 }
+
+/** The restores that a text offers for its story's cache. In `gdf status`, `--all` means the rows whose next step is a restore. */
+export const restoresFor = (text: Text): readonly string[] =>
+  restoresIn(text).filter(
+    (line) => !line.includes('--all') || !text.line?.startsWith('gdf status') || hasRestoreRow(text),
+  );
 
 /** All that people could read in a story. */
 export const textsOf = ({ pages, commands, tried }: Story): readonly Text[] => [
