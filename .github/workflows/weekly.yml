@@ -29,6 +29,8 @@ jobs:
             script: explore -- --runs 9999 --minutes 20 --shape cache,cache-both-ways,backups,sharded-backups,spares,sharded-spares
           - name: search with other kinds of cache
             script: explore -- --runs 9999 --minutes 15 --shape serverless,lone-node
+          - name: search with several caches
+            script: explore -- --runs 9999 --minutes 20 --shape caches
           - name: search with ECS services
             script: explore -- --runs 9999 --minutes 20 --services
           - name: search with the fast profile
