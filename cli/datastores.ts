@@ -48,12 +48,14 @@ export const theDatastore = (
 };
 
 /** The cache under `backups` that people named, or the only one. Throws `UsageError`. */
-export const theCache = ({ backups = {} }: Config, typed: string | undefined): readonly [string, BackedUpCache] => {
+export const theCache = ({ datastores, backups = {} }: Config, typed: string | undefined): readonly [string, BackedUpCache] => {
   const all = Object.entries(backups);
   const names = Object.keys(backups);
   const [first] = all;
   if (!first) throw new UsageError('no cache is backed up: add it to `backups` in the configuration, and deploy');
   if (typed === undefined && names.length > 1) throw new UsageError(`name a cache: ${names.join(', ')}`);
+  if (typed !== undefined && Object.hasOwn(datastores, typed))
+    throw new UsageError(`${typed} is a datastore, not a backed-up cache: choose from ${names.join(', ')}`);
   const name = known('backed-up cache', typed ?? first[0], names);
   return all.find(([each]) => each === name) ?? first;
 };

@@ -29,6 +29,8 @@ export const restoreCache = async (options: RunOptions, typed: string | undefine
   checkOptions(options);
   const { existing, keepClients, test } = options.request;
   const session = await openSession(options);
+  const all = Object.keys(session.config.backups ?? {});
+  if (typed === undefined && all.length > 1) throw new UsageError(`give --all, or name a cache: ${all.join(', ')}`);
   const [name, cache] = theCache(session.config, typed);
   const reading = test ? undefined : await readCache(session, [name, cache]);
   const region = regionOfRestore(session, { name, cache, regions: reading?.regions ?? [] }, options);

@@ -61,7 +61,7 @@ test('a service that follows and has no path keeps a status from the all-clear, 
   expect(leadWith()).toMatchObject({
     state: 'served',
     isIdle: false,
-    line: 'The cache accepts writes: a test write passed. The ECS services in us-east-1 may have no network path to it.',
+    line: 'The cache accepts writes: a test write passed. The ECS services in us-east-1 may have no network path to the cache.',
   });
   expect(leadWith(true)).toMatchObject({ line: 'Clients can write: a test write passed.', todo: nothingToDo });
 });

@@ -40,6 +40,7 @@ test('gdf restore --all restores each cache of a lost Region once, also after Ct
 test('a mistake in a command for several caches gets one line, and starts nothing', () =>
   told('caches', async (stage, gdf) => {
     const mistakes = {
+      '--dry-run': 'give --all, or name a cache',
       '--all catalog': 'either --all or',
       '--all --backup b': '--backup is for one cache',
       'catalog carts --cluster-id c': '--cluster-id is for one cache',

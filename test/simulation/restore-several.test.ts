@@ -120,6 +120,7 @@ test('a single restore offers its own command after --dry-run, but not before it
 
 test('gdf evacuate names the restarts, and prints one command for the caches without running it', () =>
   told({ shape: 'seven', ecsServices: true }, async (stage, gdf) => {
+    expect(await gdf('gdf restore catalog accounts')).toMatchObject(saying(2, /^accounts is a datastore/));
     const plan = await gdf(`gdf evacuate ${home} --dry-run`);
     expect(plan.text).toMatch(/restart.*\n {2}production\/web in us-east-1, for \w+, \w+/);
     expect(offered(plan, 'To move them')).toMatch(/^gdf restore( \w+){5} --fresh --region us-west-2$/);

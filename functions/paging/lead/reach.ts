@@ -55,7 +55,7 @@ export const regionsWithoutPath = (cache: Listing, question: Question): readonly
 export const someLackPath = (cache: Listing, question: Question): string | undefined => {
   const regions = question.services ? regionsWithoutPath(cache, question) : [];
   return regions.length > 0
-    ? `The ECS services in ${regions.join(' and ')} may have no network path to it.`
+    ? `The ECS services in ${regions.join(' and ')} may have no network path to the cache.`
     : undefined;
 };
 

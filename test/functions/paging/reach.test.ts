@@ -48,7 +48,7 @@ test('only gdf, which has read the services, says that some of them lack a path'
   const question = { stage: 'past', to: west } as const;
   expect(
     [undefined, []].map((services) => someLackPath(listing([east, west], false), { ...question, services })),
-  ).toEqual([undefined, 'The ECS services in us-east-1 may have no network path to it.']);
+  ).toEqual([undefined, 'The ECS services in us-east-1 may have no network path to the cache.']);
 });
 
 const apart = listing([], false);
