@@ -37,6 +37,8 @@ export interface Row {
   readonly dataFrom?: string | undefined;
   /** The cluster that clients used at first. */
   readonly sourceId?: string | undefined;
+  /** When an earlier restore moved the clients. */
+  readonly movedAt?: string;
   readonly page?: Page | undefined;
   readonly notes?: readonly Advice[] | undefined;
   readonly offers?: readonly Offer[] | undefined;

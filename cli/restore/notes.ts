@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { type Advice, partsOf } from '../../functions/contract/advice.ts';
+import { type Advice, advice, gdf, partsOf } from '../../functions/contract/advice.ts';
 import type { PageRequest } from '../../functions/contract/message.ts';
 import { composePage } from '../../functions/paging/pages/compose.ts';
 import { commandOf } from '../../functions/paging/pages/gdf-command.ts';
@@ -68,9 +68,17 @@ const routine: readonly RegExp[] = [
   /^R[TP]O: /,
 ];
 
+/** Each cache lists other services. One paragraph for each would push the table off the screen. */
+const serviceNotes: readonly (readonly [start: string, general: Advice])[] = [
+  ['These ECS services get a new host', 'Their ECS services get a new host only with a restart, which takes minutes.'],
+  ['Listed ECS services: ', advice`To see whether their ECS services follow: ${gdf('status')}`],
+];
+
 /** A note in words that fit other caches too. A command needs its names. */
 const inGeneral = (session: Audience, { name, id, sourceId, outcome, ok }: Row, note: Advice): string => {
   const text = typedIn(session, note);
+  const [, withoutList] = serviceNotes.find(([start]) => text.startsWith(start)) ?? [];
+  if (withoutList) return typedIn(session, withoutList);
   if (!ok || partsOf(note).some((part) => typeof part === 'object' && part.kind !== 'runbook')) return text;
   const { dns = 'none' } = session.config.backups?.[name] ?? {};
   const words = new Map([
@@ -90,7 +98,7 @@ export const offersOf = (session: Audience, rows: readonly Row[]): readonly Offe
     const { requests = [], commands = [] } = row.page ? composePage(row.page, session.config) : {};
     return [
       ...requests.map((request) => [request.why, sharedCommand(request, rows)] as const),
-      ...commands.map(({ why, gdf, command }) => [why, gdf || command] as const),
+      ...commands.map((each) => [each.why, each.gdf || each.command] as const),
       ...(row.offers ?? []),
     ].map(([why, command]): Offer => [inGeneral(session, row, why), command]);
   });

@@ -9,6 +9,7 @@ import type { Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
 import { type Batch, type Row, skipped } from './batch.ts';
+import { withEarlierReports } from './earlier-runs.ts';
 import { planMove } from './move-row.ts';
 import { planRestore, planToFollow } from './restore-row.ts';
 import { type Candidate, select } from './select.ts';
@@ -35,7 +36,7 @@ export const planBatch = async (
   });
   const regions = new Set(rows.flatMap(({ region, runs }) => (runs?.dryRun && region ? region : [])));
   await Promise.all([...regions].map((region) => warnIfOtherIsDeployed(session, region)));
-  return rows;
+  return withEarlierReports(session, rows);
 };
 
 const readCandidates = async (session: Session, caches: readonly NamedCache[]): Promise<readonly Candidate[]> => {

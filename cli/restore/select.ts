@@ -95,7 +95,7 @@ export const alreadyRestored = ({ reading, all }: Candidate): Row | undefined =>
   // The run may have ended after Ctrl-C, so nobody has read what follows its move.
   const { cache } = reading;
   const afterMove = [pathWarning(cache, { stage: 'past', to: inUse.region }), restartClients(cache), holdApplies];
-  return { ...row, notes: [...(row.notes ?? []), ...afterMove.filter((note) => note !== undefined)] };
+  return { ...row, movedAt, notes: [...(row.notes ?? []), ...afterMove.filter((note) => note !== undefined)] };
 };
 
 /** A cache that needs no run. Some of its clients may still not reach it. */

@@ -147,3 +147,13 @@ test('a cache that was restored while gdf did not run still gets the steps that 
     await gdf('gdf restore --all');
     expect(await gdf('gdf restore --all')).toMatchObject(saying(0, /reachesOthers.*Restart your app.*Terraform/s));
   }));
+
+test('a cache that was restored while gdf did not run is not called done without its missing keys', () =>
+  told('caches', async (stage, gdf) => {
+    stage.caches.behaviour.serverlessInfo = 'bare';
+    stage.elasticache.behaviour.serverlessFromS3 = 'empty';
+    await backUpAll(stage, gdf);
+    await loseHome(stage);
+    await gdf('gdf restore carts');
+    expect((await gdf('gdf restore --all --dry-run')).text).toMatch(/carts .*; see below\n.*has 0 of the backup's/s);
+  }));
