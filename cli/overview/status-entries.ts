@@ -6,7 +6,6 @@ import type { Lead } from '../../functions/paging/lead/lead.ts';
 import { pendingQuestion } from '../../functions/reconcile/question.ts';
 import type { PlacedState } from '../../functions/restart/service-state.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { durationOf } from '../../functions/shared/time.ts';
 import { outageOf } from '../caches/cache-clients.ts';
 import { cacheDetailLines, leadOfCache, waysHome } from '../caches/cache-status.ts';
 import { adviceOf } from '../caches/cache-todo.ts';
@@ -17,7 +16,7 @@ import { factsOfStatus } from '../status/facts.ts';
 import type { Status } from '../status/read-status.ts';
 import { detailLines, leadOfStatus } from '../status/status-lines.ts';
 import { type Hints, todoOf } from '../status/todo.ts';
-import { alarming, type Line, timeText, warning } from '../text.ts';
+import { alarming, type Line, warning } from '../text.ts';
 import { backupCell, servicesCell, standbyCell, writesCell } from './cells.ts';
 import type { Cells } from './frame.ts';
 import type { Entry, Note } from './notes.ts';
@@ -40,7 +39,10 @@ export interface StatusEntry extends Entry {
 /** A step that fits into a cell, and that one command takes for several rows. */
 export interface Action {
   readonly code: 'approve' | 'restore' | 'wait';
+  /** One word, so that the table fits into 80 columns. */
   readonly cell: string;
+  /** When a request expires, as Unix time in milliseconds. */
+  readonly deadline?: number;
   /** The same step as the details print it. */
   readonly todo: string | undefined;
   /** When to take it. It begins a sentence. */
@@ -80,14 +82,14 @@ export const datastoreEntry = (status: Status, context: Context): StatusEntry =>
 const datastoreAction = (status: Status, hints: Hints): Action | undefined => {
   const { regions, readAt: now } = status;
   const [step, todo] = [nextStep(factsOfStatus(status)), todoOf(status, hints)];
-  if (step.code === 'FollowRun') return { code: 'wait', cell: 'wait for the run', todo };
+  if (step.code === 'FollowRun') return { code: 'wait', cell: 'wait', todo };
   if (step.code !== 'Answer') return undefined;
   const incident = valueIfAnswered(regions.find(({ region }) => region === step.region)?.incident);
   const request = incident && pendingQuestion(incident, now);
   // `gdf approve --all` leaves a separation open.
   if (!request || request.asked.action === 'separate') return undefined;
-  const deadline = timeText(deadlineOf(request, incident.gameDayPause, now), now).replace(/:\d\d UTC/, ' UTC');
-  return { code: 'approve', cell: `approve by ${deadline}`, todo };
+  const deadline = Date.parse(deadlineOf(request, incident.gameDayPause, now));
+  return { code: 'approve', cell: 'approve', deadline, todo };
 };
 
 export const cacheEntry = (reading: CacheReading, context: Context): StatusEntry => {
@@ -112,11 +114,11 @@ export const cacheEntry = (reading: CacheReading, context: Context): StatusEntry
 };
 
 const cacheAction = (reading: CacheReading, { flags }: Hints): Action | undefined => {
-  const { run, now } = reading;
+  const { run } = reading;
   const { step, todos, condition } = adviceOf(reading, flags);
   if (step === 'Restore') return { code: 'restore', cell: 'restore', todo: todos[0], condition };
   if (!run || (step !== undefined && step !== 'AwaitRun')) return undefined;
-  return { code: 'wait', cell: `restoring, ${durationOf(now.getTime() - Date.parse(run.startedAt))}`, todo: todos[0] };
+  return { code: 'wait', cell: 'restoring', todo: todos[0] };
 };
 
 /** Unless a cache is away from home or about to move, this warning only repeats the one about its ECS services. */

@@ -1,4 +1,5 @@
 import { nothingToDo } from '../../functions/paging/lead/lead.ts';
+import { timeOf } from '../../functions/shared/time.ts';
 import { counted } from '../../report/format.ts';
 import { gdf } from '../programs.ts';
 import type { Hints } from '../status/todo.ts';
@@ -45,7 +46,8 @@ const approvalLines = (all: readonly StatusEntry[], flags: string): readonly Lin
   const [first, second] = these;
   if (!first) return [];
   const which = areAll(these, all) ? '--all' : second ? 'NAME' : first.name;
-  return [stepLine(`To answer ${counted(these.length, 'request')}`, `${gdf} approve ${which}${flags}`)];
+  const deadline = timeOf(Math.min(...these.flatMap(({ action }) => action?.deadline ?? [])));
+  return [stepLine(`To answer ${counted(these.length, 'request')} by ${deadline}`, `${gdf} approve ${which}${flags}`)];
 };
 
 /** A restore loses writes, so it keeps its condition. */

@@ -17,7 +17,7 @@ const claims: Readonly<Record<'status' | 'ready', readonly (readonly [cell: RegE
     [/^backup, /, / old /],
     [/^ok$/, /^(?!.* {2}(stuck|restarting|behind|unknown) {2})/s],
     [/^stuck$/, / stuck /],
-    [/^approve by/, /waits for approval\. To answer it/],
+    [/^approve$/, /waits for approval\. To answer it/],
     [/^restore$/, /restore the cache in \S+ To do that/],
     [/^restoring/, /A restore has been running/],
   ],
@@ -71,7 +71,10 @@ test.each([{}, { ecsServices: true } as const])(
       await stage.advance(5 * minuteMs);
       await expectOneScreen(stage, gdf);
       expect(await gdf('gdf status')).toMatchObject(
-        saying(1, /^us-east-1 does not answer\..*approve --all\nIf your application fails too.*restore --all$/s),
+        saying(
+          1,
+          /^us-east-1 does not answer\..* by [\d:]+ UTC: \S+ approve --all\nIf your application fails too.*restore --all$/s,
+        ),
       );
 
       const recovery = Promise.all([gdf('gdf approve --all'), gdf('gdf restore --all')]);
