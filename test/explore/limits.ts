@@ -114,7 +114,8 @@ export const limits: readonly Limit[] = [
     kinds: /^cache, woken: up to five minutes late/,
     applies: (story, at) => {
       const { at: servedAt = 0, writer } = looksIn(story, 0, at).findLast(({ down }) => down.length === 0) ?? {};
-      const lostAt = faultsIn(story, at, at).find((fault) => isA(fault, 'dark', writer))?.at ?? 0;
+      // A Region that returns before the other one pages needs a minute for its first pass.
+      const lostAt = faultsIn(story, at - MINUTE_MS, at).find((fault) => isA(fault, 'dark', writer))?.at ?? 0;
       return lostAt > servedAt + MINUTE_MS && at - lostAt < 6 * MINUTE_MS;
     },
   },

@@ -85,6 +85,10 @@ export const keyCountsIn = reading('gdf counts keys', ({ result, text }) =>
   result === undefined ? [] : [...text.matchAll(/(\d+) keys?/g)].map(([, count]) => Number(count)),
 );
 
+export const pagedKeysIn = reading('a page counts keys', ({ result, text }) =>
+  result === undefined ? [...text.matchAll(/holds (\d+) keys?/g)].map(([, count]) => Number(count)) : [],
+);
+
 // The tables for several caches have only words.
 
 const hasCell = (words: string, part: 'result' | 'text' = 'result'): Reading<boolean> =>

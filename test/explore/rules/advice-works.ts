@@ -9,10 +9,11 @@ import {
   isFailover,
   isPromotionUndone,
   namesCooldown,
+  reportsMove,
 } from '../readings/pages.ts';
 import { allowedMsIn, dataFromIn, doubtsOutage, saysWouldFail, seesData } from '../readings/statements.ts';
 import { showsWrites } from '../readings/verdicts.ts';
-import { asksForAccept, keyCountsIn } from '../readings/words.ts';
+import { asksForAccept, keyCountsIn, pagedKeysIn } from '../readings/words.ts';
 import {
   type Command,
   clockOf,
@@ -171,7 +172,7 @@ const lostMore: Check = ({ pages }, { line, at, status, ...answer }) => {
     : undefined;
 };
 
-const lessData: Check = ({ moves, events }, { line, at, endedAt, status, ...answer }) => {
+const lessData: Check = ({ moves, events, pages }, { line, at, endedAt, status, ...answer }) => {
   const move = moves.find((each) => each.at > at && each.at < endedAt + 15_000);
   if (!move || status !== 0 || !line.startsWith('gdf restore') || /--test|--dry-run/.test(line)) return undefined;
   // A cluster may lose its keys right after they were counted.
@@ -180,7 +181,13 @@ const lessData: Check = ({ moves, events }, { line, at, endedAt, status, ...answ
   const { keys, lostSince = Infinity } = move;
   const dataFrom = dataFromIn(answer) ?? -Infinity;
   if (lostSince < dataFrom - MINUTE_MS) return 'the backup lacks writes from before its time';
-  const isTold = keyCountsIn(answer).some((count) => Math.abs(count - keys.to) < 10);
+  // After Ctrl-C, only the run's page can tell.
+  const paged = pages.filter(
+    (page) => Number(answer.shared?.endedAt) < page.at && page.at < move.at + MINUTE_MS && reportsMove(page),
+  );
+  const isTold = [...keyCountsIn(answer), ...paged.flatMap(pagedKeysIn)].some(
+    (count) => Math.abs(count - keys.to) < 10,
+  );
   return keys.to < keys.from / 2 && !isTold ? 'clients get far fewer keys, and nobody is told' : undefined;
 };
 
