@@ -44,7 +44,7 @@ export const regionDownPage = (pair: RegionPair, { incident, caches, now }: Regi
     ...ofIncident(pair, incident),
     kind: 'began',
     caches: caches.map(({ name }) => name),
-    headline: `${there} does not answer`,
+    headline: `${there} does not answer ${here}`,
     clients: { state: 'unknown', isLikelyDown: true, detail: `${here} gets no answer from ${there}` },
     todo: advice`To see the next step for each cache, run: ${gdf('status')}`,
     facts: [
@@ -82,7 +82,7 @@ export const regionBackPage = (pair: RegionPair, moves: readonly Left[]): Page =
     datastore: undefined,
     caches: moves.map(({ name }) => name),
     region: here,
-    headline: `clients use ${there}`,
+    headline: `from ${here} to ${there}`,
     about: ['Lead clients home after a restore'],
     clients: { state: 'unchecked' },
     summary: `The parameters in ${here} now point to ${there} too. Old connections still go to ${here}.`,

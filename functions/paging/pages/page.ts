@@ -24,10 +24,10 @@ export type { Message, Page, PageCommand, PageKind, PageRequest };
 /** A page as text, with what the pager and the chat get of it. Pure. */
 export const renderPage = (given: Page, audience: Audience & Caches): Message => {
   const page = composePage(given, audience);
-  const { kind, datastore = nameOfSeveral(page), region, outage, headline, commands } = page;
+  const { kind, outage, headline, commands } = page;
   const name = outage === undefined ? '' : `, outage of ${minuteOf(outage)}`;
   const word = kind === 'question' ? subjectPrefixes[kind] : `${subjectPrefixes[kind]}:`;
-  const subject = `${word} ${datastore} in ${region}${name}${headline === undefined ? '' : `: ${headline}`}`;
+  const subject = `${word} ${topicOf(page)}${name}${headline === undefined ? '' : `: ${headline}`}`;
   const links = linksOf(page);
   return {
     subject: subject.replace(/[^\x20-\x7e]+/g, ' ').slice(0, 100),
@@ -41,8 +41,11 @@ export const renderPage = (given: Page, audience: Audience & Caches): Message =>
   };
 };
 
-const nameOfSeveral = ({ caches = ['a datastore'] }: Page): string =>
-  caches.length > 1 ? `${caches.length} caches` : caches.join();
+/** A page about several caches names its Regions in the headline. */
+const topicOf = ({ datastore = 'a datastore', caches, region }: Page): string => {
+  if (!caches) return `${datastore} in ${region}`;
+  return caches.length > 1 ? `${caches.length} caches` : caches.join();
+};
 
 /** More lines before the commands would push them off the screen of a phone. Two of the lines are empty. */
 const maxLines = 12;

@@ -50,7 +50,7 @@ test('the end resolves the incident of its own deployment', () => {
 
 test('a page offers no restore if no listed cache can be restored', () => {
   const { subject, body } = messageOf(regionDownPage(pair, withoutBackup));
-  expect(subject).toMatch(/^ALARM: a in us-west-2/);
+  expect(subject).toMatch(/^ALARM: a, outage of/);
   expect(body).not.toContain('gdf restore');
 });
 
