@@ -14,8 +14,8 @@ import {
 
 /** The time until the first page, as in `woken.ts`. */
 const PAGE_MS = 7 * MINUTE_MS;
-/** While checks fail or do not run, a dead man's switch takes up to this long. */
-const SWITCH_MS = 15 * MINUTE_MS;
+/** The checks may stop just before the page of the fourth minute. A dead man's switch then takes up to 13 more. */
+const SWITCH_MS = 17 * MINUTE_MS;
 /** One incident may be resolved in one pass, and its successor opened in the next. */
 const HANDOVER_MS = 1.5 * MINUTE_MS;
 
