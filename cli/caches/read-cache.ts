@@ -3,6 +3,7 @@ import { monitoring } from '../../functions/aws/monitoring.ts';
 import { parameters } from '../../functions/aws/parameters.ts';
 import { restores } from '../../functions/aws/restores.ts';
 import type { ClusterView, RestoreExecution, Restores } from '../../functions/backup-ports.ts';
+import { unlessSuperseded } from '../../functions/backups/advice/next-step.ts';
 import { chooseRefuge, type SeenCluster } from '../../functions/backups/advice/refuges.ts';
 import type { CacheHere } from '../../functions/backups/catalog.ts';
 import type { FoundBackup } from '../../functions/backups/choose-backup.ts';
@@ -145,12 +146,13 @@ export const readCache = async (
     const watchAlarm = alarms.outcome === 'answered' ? alarms.value[0]?.state : ('unread' as const);
     return { region, seen, published, notes, backups, watchAlarm, isProven: valueIfAnswered(unproven) === false };
   };
-  const [read, { run, stopped }, listed] = await Promise.all([
+  const [read, { run, stopped: lastStopped }, listed] = await Promise.all([
     Promise.all(Object.keys(cache.replicationGroups).map(readRegion)),
     readRunOrStopped(runs, { name, regions: Object.keys(cache.replicationGroups) }),
     readServices(session, cache),
   ]);
   const inUse = highestOf(read.map(({ published }) => valueIfAnswered(published)));
+  const stopped = unlessSuperseded(lastStopped, inUse?.promotedAt);
   const goodOf = (found: readonly FoundBackup[]) => newestBackup(doubtingLeftClusters(found, inUse))?.manifest;
   const good = goodOf(read.flatMap(({ backups }) => valueIfAnswered(backups) ?? []));
   const regions = read.map(({ backups, seen, notes, isProven: _, ...others }): CacheRegion => {

@@ -43,6 +43,18 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     ),
   },
   {
+    fault: 'A page offers to continue a stopped restore that has moved the clients already.',
+    shape: 'spares',
+    sequence: story(
+      chapter(
+        10,
+        step('the cache of @ is down', inUse),
+        step('in the next restore, PublishCache dies after its effect, and is stopped', inUse),
+        step('the cache of @ is down', inUse, { seconds: 720 }),
+      ),
+    ),
+  },
+  {
     fault: 'After a restore, gdf ready passes although no Region could restore the cache.',
     shape: 'cache',
     sequence: { ...story(lost, deletion), readinessOf: 'catalog' },

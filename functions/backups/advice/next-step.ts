@@ -83,4 +83,10 @@ export const isWorthResuming = (
   !(refuge.region === stopped.region && isDoomed(refuge.status)) &&
   (!stopped.asked.existing || stopped.region !== published || (refuge.region === published && isUsable(refuge.status)));
 
+/** A stopped restore has nothing left to do if clients have moved since it began, by that run or by a later one. */
+export const unlessSuperseded = (
+  stopped: RestoreExecution | undefined,
+  movedAt: string | undefined,
+): RestoreExecution | undefined => (stopped && movedAt && movedAt > stopped.startedAt ? undefined : stopped);
+
 const isDoomed = (status = ''): boolean => status === 'deleting' || status.endsWith('failed');

@@ -11,6 +11,7 @@ import { minuteMs } from '../../shared/time.ts';
 import { firstIn } from '../../state/named-cluster.ts';
 import type { PublishedResult } from '../../state/observation.ts';
 import { conditionOf } from '../advice/condition.ts';
+import { unlessSuperseded } from '../advice/next-step.ts';
 import { abroadOf, chooseRefuge, isFree, refugesOf } from '../advice/refuges.ts';
 import { type CacheHere, isUsable } from '../catalog.ts';
 import { lastingObstacles, refugeOf } from '../checks/refuge.ts';
@@ -56,7 +57,8 @@ export const pageAvailability = async (
   if (from?.replaced === here && published !== here)
     return await pageMoveOnce(ports, watched, { own, inUse, movedAt, from });
   const regions = availability.isRegionSilent ? [here] : Object.keys(cache.replicationGroups);
-  const runs = from?.downSince ? await readRunOrStopped(ports.restores, { name, regions }) : {};
+  const { run, stopped } = from?.downSince ? await readRunOrStopped(ports.restores, { name, regions }) : {};
+  const runs = { run, stopped: unlessSuperseded(stopped, movedAt) };
   const now = ports.clock.now();
   const { to, page } = planOutage(from, { here, published, availability, ...runs, now: now.getTime() });
   const isNoted = to === from || (await ports.journal.changeOutage(name, { from, to }));

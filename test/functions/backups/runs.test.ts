@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
+import { unlessSuperseded } from '../../../functions/backups/advice/next-step.ts';
 import { readRunOrStopped } from '../../../functions/backups/io/runs.ts';
-import { answered, aRun, away, denied, home } from './a-backup.ts';
+import { ago, answered, aRun, away, denied, home } from './a-backup.ts';
 
 test.each([
   ['stopped', 'no other one runs', answered([])],
@@ -13,4 +14,12 @@ test.each([
     { name: 'catalog', regions: [home, away] },
   );
   expect(seen).toEqual(fact ? { [fact]: aRun } : {});
+});
+
+test.each([
+  [true, 'never', undefined],
+  [true, 'before it began', ago(900_000)],
+  [false, 'since it began', ago(300_000)],
+])('a stopped restore can be continued: %s, if clients have moved %s', (expected, _, movedAt) => {
+  expect(unlessSuperseded(aRun, movedAt) !== undefined).toBe(expected);
 });
