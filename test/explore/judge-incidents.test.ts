@@ -28,7 +28,7 @@ test.each<[kind: string, when: string, alerts: SeenAlert[], more: Told]>([
   [none, 'only the return of a Region is paged', ofReturn, {}],
   [none, 'only an older problem is open', incident(0, 26), {}],
   [none, 'the journal fails, and no alarm says so', [], withoutJournal],
-  [none, 'SNS works again, and no page follows', [], failing('SNS', 8)],
+  [none, 'SNS works again, and no page follows', [], failing('SNS', 7)],
   [tooEarly, 'the grouped incident ends with another cache', grouped(9, 15), {}],
   [tooEarly, 'there is a gap between two incidents', [...grouped(7, 8), ...own(11, 26)], {}],
   [tooEarly, "no page follows the end of a dead man's switch", deadMansSwitch(9, 12), failing('DynamoDB', 11)],
