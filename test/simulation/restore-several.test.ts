@@ -157,3 +157,16 @@ test('a cache that was restored while gdf did not run is not called done without
     await gdf('gdf restore carts');
     expect((await gdf('gdf restore --all --dry-run')).text).toMatch(/carts .*; see below\n.*has 0 of the backup's/s);
   }));
+
+test('a check that began before a restore ended does not make the cache look down again', () =>
+  told('caches', async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    await loseHome(stage);
+    stage.functions.setSchedule(away, 'WatchCaches', false);
+    stage.network.route53('up');
+    const restored = gdf('gdf restore catalog');
+    await stage.next('the last step', ({ name }) => name === 'PublishCache', { within: 10 * minuteMs });
+    stage.faults.add({ function: 'WatchCaches', operation: 'Invoke' }, { kind: 'slow', ms: 5000 });
+    await Promise.all([restored, stage.functions.invoke(away, 'WatchCaches', {})]);
+    expect(stage.see.incident(away).outage?.downSince).toBeUndefined();
+  }));

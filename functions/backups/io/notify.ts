@@ -25,8 +25,12 @@ import { countBoth, countKeys } from './count-keys.ts';
 import { readLastCheck } from './notes.ts';
 import { readRunOrStopped } from './runs.ts';
 
-/** Without a batch, each page is sent at once. */
-export type Watched = CacheHere & { readonly batch?: Batch | undefined };
+export interface Watched extends CacheHere {
+  /** When the pass began, as Unix time in milliseconds. */
+  readonly beganAt: number;
+  /** Without a batch, each page is sent at once. */
+  readonly batch?: Batch | undefined;
+}
 
 type Checked = Pick<CacheOutageSeen, 'availability' | 'inUse' | 'hasDoubt'>;
 
@@ -50,7 +54,7 @@ export const pageAvailability = async (
   watched: Watched,
   { own, movedAt, ...checked }: Checked & Pick<Leaving, 'own' | 'movedAt'>,
 ): Promise<void> => {
-  const { here, name, cache } = watched;
+  const { here, name, cache, beganAt } = watched;
   const { availability, inUse } = checked;
   const published = inUse.region;
   const { outage: from } = await ports.journal.readIncident(name);
@@ -60,7 +64,7 @@ export const pageAvailability = async (
   const { run, stopped } = from?.downSince ? await readRunOrStopped(ports.restores, { name, regions }) : {};
   const runs = { run, stopped: unlessSuperseded(stopped, movedAt) };
   const now = ports.clock.now();
-  const { to, page } = planOutage(from, { here, published, availability, ...runs, now: now.getTime() });
+  const { to, page } = planOutage(from, { here, published, availability, ...runs, beganAt, now: now.getTime() });
   const isNoted = to === from || (await ports.journal.changeOutage(name, { from, to }));
   if (isNoted) await pageOutage(ports, { ...watched, ...checked, ...runs, now }, { to, page, movedAt });
   // This Region cannot see its own cache. The error raises the alarm `caches-unwatched`, which pages people.

@@ -29,8 +29,9 @@ import { watchContents } from './watch-contents.ts';
  */
 export const watchCache = async (
   ports: WatchPorts,
-  { config, batch, ...watched }: Watched & Configured,
+  { config, batch, ...watched }: Omit<Watched, 'beganAt'> & Configured,
 ): Promise<PassPlan['outcome']> => {
+  const beganAt = ports.clock.now().getTime();
   const seen = await observe(ports, watched);
   const planned = planParameter(seen);
   await applyParameter(ports, seen, planned);
@@ -44,7 +45,7 @@ export const watchCache = async (
   const followed = plan.record ? await followRecord(ports, seen, plan.record) : {};
   // Pages offer only the spares that a run would use.
   const cache = withKnownSpares(seen.cache, { reported, inUse: plan.checked });
-  await notify(ports, { ...pass, ...plan, followed, config }, { ...watched, cache, batch });
+  await notify(ports, { ...pass, ...plan, followed, config }, { ...watched, cache, batch, beganAt });
   // After the pages, so that a refused write hides no outage.
   if (confirmed && seen.copies.differ && !planned.write) await repairCopies(ports, seen, confirmed);
   // Route 53's control plane may be down for as long as a Region is. Any other failure raises `caches-unwatched`.

@@ -4,7 +4,7 @@ import type { Region } from '../../contract/region.ts';
 import type { InUse } from '../../contract/restore.ts';
 import { followOutage, pagesSinceEnd, wasEndPaged } from '../../paging/outage-log.ts';
 import { isPageDue } from '../../paging/repeat.ts';
-import { minuteMs } from '../../shared/time.ts';
+import { ageOf, minuteMs } from '../../shared/time.ts';
 import { inUseOf } from '../advice/condition.ts';
 import type { CacheAvailability } from './observation.ts';
 
@@ -18,6 +18,8 @@ interface OutageCheck {
   readonly availability: CacheAvailability;
   /** A restore that somebody has stopped, if no other one runs. */
   readonly stopped?: RestoreExecution | undefined;
+  /** When the pass began to read. It takes many seconds while a Region does not answer. */
+  readonly beganAt?: number;
   readonly now: number;
 }
 
@@ -30,7 +32,7 @@ export interface OutagePlan {
 /** People are paged every hour while clients are not served, and once when they are served again. */
 export const planOutage = (
   from: Outage | undefined,
-  { here, published, availability, stopped, now }: OutageCheck,
+  { here, published, availability, stopped, now, beganAt = now }: OutageCheck,
 ): OutagePlan => {
   const { state, isLoginRefused, isRegionSilent } = availability;
   // A cluster that refuses our login answers again. An outage that stayed open would hide the next one.
@@ -38,6 +40,8 @@ export const planOutage = (
   // The Region that clients use pages about itself. Another Region pages only if that Region cannot.
   const isDown = published === here ? state === 'unserved' : isRegionSilent;
   if (!isServed && !isDown) return { to: from };
+  // A restore has ended the outage during this pass, which has checked the cluster that clients have left.
+  if (isDown && from?.servedSince && ageOf(from.servedSince, now) < now - beganAt) return { to: from };
   const to = followOutage(isServed ? from : withoutMove(from, now), { isServed, since: now, now });
   if (!to) return { to };
   if (isServed) return wasEndPaged(to) ? { to } : { to, page: { topic: 'over' } };

@@ -258,3 +258,18 @@ test.each([
     expect(planParameter({ ...pass, judged } as never).parameter?.epoch).toEqual({ counter, region: home });
   },
 );
+
+test.each([
+  [undefined, 'during the pass', 10_000],
+  [ago(0), 'before the pass', 30_000],
+])('a failed check records a relapse at %s, if a restore ended the outage %s', (downSince, _, endedMs) => {
+  const over = {
+    since: ago(600_000),
+    servedSince: ago(endedMs),
+    told: [{ topic: 'over', at: ago(endedMs) }],
+    revision: 1,
+  };
+  const availability = { state: 'unknown', detail: 'd', isRegionSilent: true, isLoginRefused: false } as const;
+  const check = { here: away, published: home, availability, beganAt: now.getTime() - 20_000, now: now.getTime() };
+  expect(planOutage(over, check).to?.downSince).toBe(downSince);
+});
