@@ -53,11 +53,11 @@ type Claim = (story: Story, page: SeenPage) => Finding | undefined;
 const isSurprised = ({ events }: Story, at: number): boolean =>
   events.some(({ by, at: since }) => by === 'fault' && since <= at && at - since < 3000);
 
-/** Whether a fault began or a parameter was edited after a page, and before the next snapshot. */
+/** Whether a fault began or a parameter was edited while a page was written or after it, and before the next snapshot. */
 const isStruckUnseen = ({ events, looks }: Story, at: number): boolean => {
   const nextAt = looks.find((look) => look.at > at)?.at ?? at;
   return events.some(
-    (event) => (event.by === 'fault' || isA(event, 'parameterEdited')) && event.at > at && event.at <= nextAt,
+    (event) => (event.by === 'fault' || isA(event, 'parameterEdited')) && event.at > at - 1000 && event.at <= nextAt,
   );
 };
 
