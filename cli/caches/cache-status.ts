@@ -61,6 +61,17 @@ export const waysHome = (reading: CacheReading, flags: string): readonly string[
   return outageOf(reading) || namesPath(cache, { from: home, to: regionInUse(regions) ?? home }) ? [] : ways;
 };
 
+/** The dry run that moves a cache back with its present data, while its old cluster at home still exists. Pure. */
+export const freshMoveHome = (reading: CacheReading, flags: string): string | undefined => {
+  const { name, cache, regions, run } = reading;
+  const { home } = cache;
+  const atHome = seenClusters(reading).filter(({ region }) => region === home);
+  const isAway = (regionInUse(regions) ?? home) !== home && !run && isCacheServed(reading);
+  return isAway && atHome.some(isFree) && atHome.some(({ found }) => isUsable(valueIfAnswered(found)?.status))
+    ? `${gdf} restore ${name} --fresh --region ${home} --dry-run${flags}`
+    : undefined;
+};
+
 const rowOf = (read: CacheRegion, { cache, now }: CacheReading): readonly Piece[] => {
   const { region, cluster, both, published, notes, backup } = read;
   if (isSilent(read)) return [region, { text: 'does not answer', style: 'bad' }];

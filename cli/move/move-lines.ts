@@ -42,10 +42,12 @@ export const planned = (
     facts: [
       `The move backs up ${from.id} in ${from.region}, restores that as ${to.id} in ${to.region}${order?.nodeType ? ` on ${order.nodeType}` : ''}, and moves the clients there.`,
       ...warnings,
-      ...older.map(({ id }) => `${id} stays as it is, and the move takes none of its keys.`),
+      ...older.map(
+        ({ id }) => `The older cluster ${id} in ${to.region} stays as it is, and the move takes none of its keys.`,
+      ),
       'What clients write after the snapshot is lost. To lose nothing, stop your writers until they have moved.',
       ...notes,
-      ...(hasServices(cache) ? ['What they write until then is lost too.'] : []),
+      ...(hasServices(cache) ? ['What the ECS services write until their restart is lost too.'] : []),
       ...(lost.length > 0 ? [`The restored cluster lacks what the cache had: ${lost.join(', ')}.`] : []),
       ...found.map(({ detail }) => storedAdvice(ended(detail))),
       ...(lastPass ? [`A restore test ${describePass(lastPass, now)}.`] : []),

@@ -7,7 +7,7 @@ import { pendingQuestion } from '../../functions/reconcile/question.ts';
 import type { PlacedState } from '../../functions/restart/service-state.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { outageOf } from '../caches/cache-clients.ts';
-import { cacheDetailLines, leadOfCache, waysHome } from '../caches/cache-status.ts';
+import { cacheDetailLines, freshMoveHome, leadOfCache, waysHome } from '../caches/cache-status.ts';
 import { adviceOf } from '../caches/cache-todo.ts';
 import { type CacheReading, regionInUse } from '../caches/read-cache.ts';
 import { serviceWarnings } from '../services/service-status.ts';
@@ -96,6 +96,7 @@ export const cacheEntry = (reading: CacheReading, context: Context): StatusEntry
   const { follows, regions, now } = reading;
   const lead = leadOfCache(reading, context.flags);
   const [outage, inUse] = [outageOf(reading), regionInUse(regions)];
+  const moveHome = freshMoveHome(reading, context.flags);
   const found: Found = {
     ...reading,
     kind: 'backed-up cache',
@@ -107,7 +108,10 @@ export const cacheEntry = (reading: CacheReading, context: Context): StatusEntry
         ? { WRITES: writesCell(lead, { outage, now: now.getTime() }), FALLBACK: backupCell(reading) }
         : { WRITES: `see ${follows}`, REGION: undefined, FALLBACK: backupCell(reading) },
     action: cacheAction(reading, context),
-    lastSteps: waysHome(reading, context.flags).map((way) => `If your application cannot reach ${inUse}, ${way}`),
+    lastSteps: [
+      ...(moveHome ? [`To see how to move home with the current data: ${moveHome}`] : []),
+      ...waysHome(reading, context.flags).map((way) => `If your application cannot reach ${inUse}, ${way}`),
+    ],
     isInAll: outage !== undefined,
   };
   return entryOf(found, context);

@@ -68,17 +68,18 @@ const routine: readonly RegExp[] = [
   /^R[TP]O: /,
 ];
 
-/** Each cache lists other services. One paragraph for each would push the table off the screen. */
-const serviceNotes: readonly (readonly [start: string, general: Advice])[] = [
+/** These name other services or clusters for each cache. One paragraph for each would push the table off the screen. */
+const perCacheNotes: readonly (readonly [start: string, general: Advice])[] = [
   ['These ECS services get a new host', 'Their ECS services get a new host only with a restart, which takes minutes.'],
+  ['The older cluster ', 'Their older clusters stay as they are, and the move takes no keys from those.'],
   ['Listed ECS services: ', advice`To see whether their ECS services follow: ${gdf('status')}`],
 ];
 
 /** A note in words that fit other caches too. A command needs its names. */
 const inGeneral = (session: Audience, { name, id, sourceId, outcome, ok }: Row, note: Advice): string => {
   const text = typedIn(session, note);
-  const [, withoutList] = serviceNotes.find(([start]) => text.startsWith(start)) ?? [];
-  if (withoutList) return typedIn(session, withoutList);
+  const [, forAll] = perCacheNotes.find(([start]) => text.startsWith(start)) ?? [];
+  if (forAll) return typedIn(session, forAll);
   if (!ok || partsOf(note).some((part) => typeof part === 'object' && part.kind !== 'runbook')) return text;
   const { dns = 'none' } = session.config.backups?.[name] ?? {};
   const words = new Map([

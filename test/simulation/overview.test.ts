@@ -87,6 +87,7 @@ test.each([{}, { ecsServices: true } as const])(
       stage.network.heal(home);
       await stage.advance(10 * minuteMs);
       await expectTrueRows(stage, gdf);
+      expect((await gdf('gdf status')).text).toContain(`restore --all --fresh --region ${home} --dry-run`);
       expect((await gdf('gdf ready')).text).toMatch(
         /(.* --dry-run\n){5}When no restore .*:\n( {2}aws elasticache delete-.* --final-snapshot.*\n){5}/,
       );
