@@ -29,8 +29,7 @@ export const planned = (
 ): Ending => {
   const { cache, from, to } = move;
   const { now } = reading;
-  const beside = from.region === to.region ? undefined : besideOf(cache, to);
-  const older = beside && viewOf(reading, beside) ? [beside] : [];
+  const older = olderClusters(move, reading);
   const { warnings, notes } = caveatsOf(move, 'offered');
   const lost = manifest && order ? lostSettings(manifest, order) : [];
   // The new backup will have the present layout, and its copy is awaited.
@@ -57,6 +56,12 @@ export const planned = (
       ['To move it', commandsOf(move).again],
     ],
   };
+};
+
+/** The other cluster in the target Region, if clients come from another Region. */
+const olderClusters = ({ cache, from, to }: Move, reading: CacheReading): readonly Move['to'][] => {
+  const beside = from.region === to.region ? undefined : besideOf(cache, to);
+  return beside && viewOf(reading, beside) ? [beside] : [];
 };
 
 interface Arrival extends Made {
@@ -91,6 +96,9 @@ export const moved = (move: Move, { backup, dataFrom, report, reading }: Arrival
         ? [`The listed ECS services write to ${id} until their restart, which takes minutes.`]
         : []),
       ...notes,
+      ...olderClusters(move, reading).map(
+        ({ region }) => `An older cluster in ${region} now blocks the next restore there.`,
+      ),
       adoptionLine(to.id),
     ],
     offers: [...(isUnused ? [deletion] : []), ['To see what the next restore needs', gdfCommand('ready', name)]],

@@ -18,7 +18,7 @@ import { backupCell, restoreTarget, standbyCell } from './cells.ts';
 import { type Cells, headline, type Readings, silentRegions, sparseTable } from './frame.ts';
 import { type Entry, type Note, noteLines } from './notes.ts';
 
-const titles = ['NAME', 'READY', 'FALLBACK', 'LAST TEST', 'FINDINGS'] as const;
+const titles = ['NAME', 'READY', 'FALLBACK', 'FALLBACK TEST', 'FINDINGS'] as const;
 
 type Reader = Pick<Session, 'config' | 'flags' | 'awsFlags' | 'place'>;
 
@@ -82,7 +82,7 @@ const cacheEntry = (reading: CacheReading, session: Reader): ReadyEntry => {
   return {
     name,
     kind: 'backed-up cache',
-    cells: { READY: restoreCell(all), FALLBACK: backupCell(reading), 'LAST TEST': testCell(reading) },
+    cells: { READY: restoreCell(all), FALLBACK: backupCell(reading), 'FALLBACK TEST': testCell(reading) },
     checks: all.map((readiness) => ({ ...readiness, findings: [], ...cacheReadinessRow(session, { readiness, now }) })),
     isInOutage: outageOf(reading) !== undefined,
   };
