@@ -31,8 +31,10 @@ const Input = z.object({});
 export const watchCaches =
   (ports: WatchPorts & BatchPorts, settings: Settings) => (): Promise<Record<string, string>> => {
     const shared = { ...ports, restores: askingOnce(ports.restores) };
-    const batch: Batch | undefined = settings.config.fewerWakes === 'grouped' ? { outages: [], moves: [] } : undefined;
-    return forEvery(cachesIn(settings.config, settings.region), (name) => {
+    const caches = cachesIn(settings.config, settings.region);
+    const isGrouped = settings.config.fewerWakes === 'grouped' && caches.length > 1;
+    const batch: Batch | undefined = isGrouped ? { outages: [], moves: [] } : undefined;
+    return forEvery(caches, (name) => {
       const subject = subjectOf(settings, name);
       return subject.kind === 'cache'
         ? watchCache(shared, { ...subject, config: settings.config, batch })
