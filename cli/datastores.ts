@@ -48,7 +48,10 @@ export const theDatastore = (
 };
 
 /** The cache under `backups` that people named, or the only one. Throws `UsageError`. */
-export const theCache = ({ datastores, backups = {} }: Config, typed: string | undefined): readonly [string, BackedUpCache] => {
+export const theCache = (
+  { datastores, backups = {} }: Config,
+  typed: string | undefined,
+): readonly [string, BackedUpCache] => {
   const all = Object.entries(backups);
   const names = Object.keys(backups);
   const [first] = all;
