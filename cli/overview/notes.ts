@@ -1,4 +1,5 @@
 import type { Region } from '../../functions/contract/region.ts';
+import { groupsBy } from '../groups-by.ts';
 import { gdf } from '../programs.ts';
 import { compact, type Line, type Style } from '../text.ts';
 
@@ -40,13 +41,6 @@ export const noteLines = <Each extends Entry>(
   );
 };
 
-/** The items that share a key, in the order of their first appearance. */
-export const groupsBy = <Item>(
-  items: readonly Item[],
-  keyOf: (item: Item) => string,
-): readonly (readonly [Item, ...Item[]])[] =>
-  [...Map.groupBy(items, keyOf).values()].flatMap(([first, ...others]) => (first ? [[first, ...others] as const] : []));
-
 /** A time of day, or the figure of a duration. Caches that fail or move together differ in these by some seconds. */
 const times = /(?<= )(?:(\d\d):\d\d:\d\d(?= UTC)|\d+(?= (?:s|min|hours)\b))/g;
 
@@ -71,9 +65,7 @@ const labelOf = (names: readonly string[], all: readonly Entry[]): string => {
   const others = all.flatMap(({ name, kind }) => (kinds.includes(kind) && !names.includes(name) ? name : []));
   const each = `Each ${kinds.length > 1 ? 'cache' : kinds.join()}`;
   if (others.length === 0) return each;
-  return names.length > 2 * Math.max(maxListed, others.length)
-    ? `${each} except ${others.join(', ')}`
-    : names.join(', ');
+  return names.length > maxListed + others.length ? `${each} except ${others.join(', ')}` : names.join(', ');
 };
 
 interface Command {

@@ -3,6 +3,7 @@ import { print, statementsIn } from '../../functions/contract/advice.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { deadlineOf } from '../../functions/paging/deadline.ts';
 import type { Lead } from '../../functions/paging/lead/lead.ts';
+import { type Listing, serviceWarning } from '../../functions/paging/lead/reach.ts';
 import { pendingQuestion } from '../../functions/reconcile/question.ts';
 import type { PlacedState } from '../../functions/restart/service-state.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
@@ -64,6 +65,7 @@ export const datastoreEntry = (status: Status, context: Context): StatusEntry =>
   const found: Found = {
     ...status,
     kind: 'datastore',
+    cache: status.datastore,
     lead: withoutRepeatedPath(lead),
     isReplaced: (successor ?? unpublished) !== undefined,
     // The roles are unknown in an outage.
@@ -132,6 +134,7 @@ const withoutRepeatedPath = (lead: Lead): Lead => ({
 });
 
 interface Found extends Omit<StatusEntry, 'warnings' | 'steps'> {
+  readonly cache: Listing;
   readonly lead: Lead;
   readonly inUse: Region | undefined;
   /** Another Region may have taken over from that one. */
@@ -142,9 +145,12 @@ interface Found extends Omit<StatusEntry, 'warnings' | 'steps'> {
 }
 
 const entryOf = (found: Found, { config, silent }: Context): StatusEntry => {
-  const { name, kind, lead, inUse, details, services, cells, action, lastSteps = [], isInAll } = found;
+  const { name, kind, cache, lead, inUse, details, services, cells, action, lastSteps = [], isInAll } = found;
   const todos = lead.isIdle ? [] : [lead.todo, ...lead.moreTodos].map((each) => print(config, each));
   const steps = [...todos.filter((each) => each !== action?.todo), ...lastSteps];
+  const isLost = inUse !== undefined && silent.includes(inUse) && !found.isReplaced;
+  // It goes without saying that no service uses a cache in a lost Region.
+  const unused = isLost && serviceWarning(cache, { stage: 'past', to: inUse, services });
   return {
     name,
     kind,
@@ -158,8 +164,8 @@ const entryOf = (found: Found, { config, silent }: Context): StatusEntry => {
       ...cells,
     },
     warnings: [
-      ...caveatsOf(lead, inUse !== undefined && silent.includes(inUse) && !found.isReplaced),
-      ...lead.warnings.map((each) => warning(print(config, each))),
+      ...caveatsOf(lead, isLost),
+      ...lead.warnings.filter((each) => each !== unused).map((each) => warning(print(config, each))),
       ...warningsIn([...details, ...serviceWarnings(services)], silent),
     ],
     steps: steps.map((text) => ({ text, style: 'strong' })),

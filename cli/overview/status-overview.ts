@@ -1,11 +1,12 @@
 import { nothingToDo } from '../../functions/paging/lead/lead.ts';
 import { timeOf } from '../../functions/shared/time.ts';
 import { counted } from '../../report/format.ts';
+import { groupsBy } from '../groups-by.ts';
 import { gdf } from '../programs.ts';
 import type { Hints } from '../status/todo.ts';
 import { compact, type Line, rendered } from '../text.ts';
 import { headline, type Readings, silentRegions, sparseTable } from './frame.ts';
-import { groupsBy, noteLines } from './notes.ts';
+import { noteLines } from './notes.ts';
 import { type Action, cacheEntry, datastoreEntry, type StatusEntry, statusTitles } from './status-entries.ts';
 
 /** `gdf status` for several datastores and caches: one row each, then the warnings, then the next steps. Pure. */

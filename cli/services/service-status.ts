@@ -2,6 +2,8 @@ import { serviceName } from '../../functions/contract/ecs-services.ts';
 import { laggingAmong } from '../../functions/paging/lead/groups.ts';
 import { isBlocking } from '../../functions/problems/problem.ts';
 import { lineOf, type PlacedState } from '../../functions/restart/service-state.ts';
+import { ended } from '../../functions/shared/sentence.ts';
+import { groupsBy } from '../groups-by.ts';
 import { gdf } from '../programs.ts';
 import { indented, type Line, table, warning } from '../text.ts';
 
@@ -37,30 +39,36 @@ export const serviceLines = (services: readonly PlacedState[] = []): readonly Li
 export const serviceWarnings = (services: readonly PlacedState[] = []): readonly Line[] => [
   ...laggingAmong(services)
     .filter(({ state }) => state !== 'restarting')
-    .map((each) => ({ text: lineOf(each), style: styles[each.state] })),
+    .map((each) => ({ text: warningOf(each), style: styles[each.state] })),
   ...findingLines(services),
 ];
+
+/** The cause of `unknown` lies in the Region. Without the service's name, one line covers all caches. */
+const warningOf = (each: PlacedState): string =>
+  each.state === 'unknown'
+    ? `Whether the ECS services in ${each.region} follow is not known: ${ended(each.detail)}`
+    : lineOf(each);
 
 /** A hundred services may each have the tag `latest`. */
 const maxFindings = 5;
 
 /** What would hinder the next restart, the most serious first. The row of a stuck service has its cause already. */
 const findingLines = (services: readonly PlacedState[]): readonly Line[] => {
-  const all = services
+  const found = services
     .flatMap(({ region, state, findings = [] }) =>
       findings
         .map((each) => ({ ...each, region, blocks: isBlocking(each) }))
         .filter(({ blocks }) => !blocks || state !== 'stuck'),
     )
     .toSorted((a, b) => Number(b.blocks) - Number(a.blocks));
+  const all = groupsBy(found, ({ reason, detail }) => `${reason}: ${detail}`);
   const more = all.length - maxFindings;
   return [
-    ...all.slice(0, maxFindings).map(
-      ({ reason, region, detail, blocks }): Line => ({
-        text: `${reason} in ${region}: ${detail}`,
-        style: blocks ? 'bad' : 'warn',
-      }),
-    ),
+    ...all.slice(0, maxFindings).map((same): Line => {
+      const [{ reason, detail, blocks }] = same;
+      const regions = same.map(({ region }) => region).join(' and ');
+      return { text: `${reason} in ${regions}: ${detail}`, style: blocks ? 'bad' : 'warn' };
+    }),
     ...(more > 0 ? [warning(`${gdf} ready shows ${more} more.`)] : []),
   ];
 };

@@ -134,9 +134,54 @@ test.each([
   expect(textOf(lines)).toBe(expected);
 });
 
-test('a warning for nearly all caches names the exceptions', () => {
-  const lines = noteLines(cachesNamed('a b c d e f g h'), ({ name }) => (name === 'c' ? [] : [warning('Look.')]));
-  expect(textOf(lines)).toBe('Each backed-up cache except c: Look.');
+test.each([
+  ['a b c d e f', 'Each backed-up cache except c'],
+  ['a b c d e', 'a, b, d, e'],
+])('of %s, a warning for all but c begins with "%s"', (names, label) => {
+  const lines = noteLines(cachesNamed(names), ({ name }) => (name === 'c' ? [] : [warning('Look.')]));
+  expect(textOf(lines)).toBe(`${label}: Look.`);
+});
+
+/** A datastore with a service of the same name in both Regions, and no path between them. */
+const withServices = (name: string, stateIn: (region: string) => Partial<PlacedState>): Status => {
+  const [status, service] = [statusOf(name), { cluster: 'prod', service: name }];
+  const network = Object.entries(datastore.network).map(([region, each]) => [
+    region,
+    { ...each, reachesOthers: false },
+  ]);
+  return {
+    ...status,
+    datastore: {
+      ...status.datastore,
+      network: Object.fromEntries(network),
+      ecsServices: { [east]: [service], [west]: [service] },
+    },
+    services: [east, west].map((region) => ({ ...service, region, state: 'follows', detail: '', ...stateIn(region) })),
+  };
+};
+
+test('the same finding of a service in two Regions takes one line', () => {
+  const findings = [{ reason: 'RestartRisky', detail: 'why' }];
+  const text = textOf(overviewOf({ datastores: [statusOf('a'), withServices('b', () => ({ findings }))] }));
+  expect(text.match(/.*RestartRisky.*/g)).toEqual(['b: RestartRisky in us-east-1 and us-west-2: why']);
+});
+
+test('the services of a Region that is not watched take one line for all caches', () => {
+  const stateIn = (region: string) => (region === west ? ({ state: 'unknown', detail: 'why' } as const) : {});
+  const text = textOf(overviewOf({ datastores: ['a', 'b'].map((name) => withServices(name, stateIn)) }));
+  expect(text.match(/.*: why.*/g)).toEqual(['a, b: Whether the ECS services in us-west-2 follow is not known: why.']);
+});
+
+test.each([
+  [false, 'does not answer', { ...reportOf(east), group: dark, published: dark }],
+  [true, 'answers', reportOf(east)],
+])('the overview says that no service uses a cache that is down: %s, if its Region %s', (isSaid, _, report) => {
+  const down = (name: string): Status => ({
+    ...withServices(name, (region) => (region === east ? { state: 'unknown', isSilent: true } : {})),
+    regions: [report, reportOf(west)],
+    availability: { state: 'unserved', detail: 'why' },
+  });
+  expect(textOf(overviewOf({ datastores: [down('a'), down('b')] })).includes('No listed ECS service')).toBe(isSaid);
 });
 
 test.each<[string, Partial<PlacedState>[]]>([
