@@ -113,7 +113,7 @@ const isRegion = (part: unknown): boolean => schemaOf(part).pattern === z.toJSON
 
 const defaultOf = ({ schema, isRequired, statedDefault }: Setting): string => {
   if (isRequired) return 'required';
-  const isLiteral = schema.default !== undefined || schema.type === 'boolean';
+  const isLiteral = schema.default !== undefined || schema.type === 'boolean' || schema.enum?.includes(false);
   return isLiteral ? `\`${statedDefault}\`` : (statedDefault ?? 'none');
 };
 
