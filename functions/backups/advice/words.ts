@@ -98,5 +98,5 @@ const problems: Readonly<Record<string, string>> = {
     'the DNS record could not be changed. If its clients cannot wait, point them to the cluster by hand.',
   Unconfirmed: 'a parameter is missing, or names a cluster that is not confirmed. Do what the page says.',
   'caches-unwatched':
-    'the health checks of a Region fail or do not run. Check the log and the schedule of WatchCaches.',
+    'the health checks of a Region fail or do not run. If that Region has just returned, wait ten minutes. Otherwise check the log and the schedule of WatchCaches.',
 };
