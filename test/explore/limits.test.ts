@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
 import { gdf } from '../../functions/contract/advice.ts';
 import { guardLine } from '../../functions/paging/pages/lines.ts';
-import { difference, east, event, page, ran, stated, story, type Told, until, west } from './a-story.ts';
+import { difference, east, event, incident, page, ran, stated, story, type Told, until, west } from './a-story.ts';
 import { abilitiesOf } from './answers.ts';
 import { limitOf, limits } from './limits.ts';
 import { foreign } from './parameter-acts.ts';
@@ -29,6 +29,10 @@ const unknownMove = {
 const journalLostAt = (at: number): Told => ({
   events: [event(at, 'the item incident of the journal of @ is lost', west)],
 });
+const journalSavedAt = (at: number, region = west): Told => ({
+  events: [event(at, 'the journal of @ is restored later to how it is now', region)],
+});
+const earlierOutage = (to: number): Told => ({ alerts: incident(5, to, { says: { kind: 'began' } }) });
 const wholeAtFirst = until(15, { contents: { isWhole: true, corruption: undefined } });
 const cooling = page(25, 'held', { facts: [guardLine({ guard: 'CoolingDown', reason: '' })] });
 const refused = difference(1, 'PrimaryOutOfReach');
@@ -107,6 +111,17 @@ const examples: Readonly<Record<string, Example>> = {
     kind: 'cache, woken: up to five minutes late, for clients of the parameters',
     told: { ...failedAfter(13), ...journalLostAt(16) },
     nearMisses: [{ events: [] }, failedAfter(17), journalLostAt(14), journalLostAt(21)],
+  },
+  'a journal that is restored to an earlier outage': {
+    kind: 'cache, woken: nobody, for clients of the parameters',
+    told: { ...earlierOutage(10), ...journalSavedAt(8) },
+    nearMisses: [
+      { events: [] },
+      { alerts: incident(5, 10) },
+      earlierOutage(13),
+      journalSavedAt(11),
+      journalSavedAt(8, east),
+    ],
   },
   'a loss of keys while no check runs': {
     kind: 'cache, data is kept: a restore brings a loss that nobody accepted',

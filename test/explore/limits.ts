@@ -1,12 +1,14 @@
 import { isAheadOfClock } from '../../functions/publication/announcement.ts';
 import { isA } from './events.ts';
 import { isOfKey, wasFalseEpochLost } from './false-epoch.ts';
+import { incidentsOf } from './pager.ts';
 import { foreign } from './parameter-acts.ts';
 import { forbiddenIn } from './readings/offers.ts';
 import {
   doubtsBackup,
   endsProblem,
   executionIn,
+  isBeginning,
   isDataLoss,
   isDifference,
   isEdit,
@@ -131,6 +133,23 @@ export const limits: readonly Limit[] = [
         return isA(event, 'journalLost') && lostAt > servedAt && lostAt < at && at - lostAt < 5 * MINUTE_MS;
       });
     },
+  },
+  {
+    name: 'a journal that is restored to an earlier outage',
+    place: 'docs/safety.md#limits',
+    words: 'a present outage counts as paged already',
+    kinds: /^cache, (woken: (nobody|resolved too early)|an incident is open)/,
+    applies: (story, at) =>
+      story.events
+        .filter((event) => isA(event, 'journalRestored'))
+        .some(({ at: savedAt, region }) => {
+          const restoredAt = savedAt + 4 * MINUTE_MS;
+          const forgotten = incidentsOf(story).filter(
+            (each) => each.at < savedAt && savedAt < each.resolvedAt && each.resolvedAt < restoredAt,
+          );
+          const wasOutage = forgotten.some((each) => each.region === region && isBeginning(each));
+          return wasOutage && restoredAt < at && at < savedAt + 61 * MINUTE_MS;
+        }),
   },
   {
     name: 'a Region that is lost during a restore',
