@@ -1,14 +1,6 @@
 import { expect, test } from '@jest/globals';
-import {
-  afterNextStart,
-  backUpAll,
-  caches,
-  loseHome,
-  offered,
-  outcomesOf,
-  regionsInUse,
-  restoresIn,
-} from './several-caches.ts';
+import { backUpAll } from '../stage/nights.ts';
+import { afterNextStart, caches, loseHome, offered, outcomesOf, regionsInUse, restoresIn } from './several-caches.ts';
 import { away, home, saying, told } from './with-gdf.ts';
 
 test('gdf restore --all restores each cache of a lost Region once, also after Ctrl-C', () =>

@@ -1,14 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { minuteMs } from '../../functions/shared/time.ts';
-import {
-  afterNextStart,
-  backUpAll,
-  loseHome,
-  offered,
-  outcomesOf,
-  regionsInUse,
-  restoresIn,
-} from './several-caches.ts';
+import { backUpAll } from '../stage/nights.ts';
+import { afterNextStart, loseHome, offered, outcomesOf, regionsInUse, restoresIn } from './several-caches.ts';
 import { away, home, saying, told } from './with-gdf.ts';
 
 const starts = { operation: 'StartExecution', from: 'outside' } as const;

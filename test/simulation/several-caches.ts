@@ -1,17 +1,10 @@
 import { minuteMs } from '../../functions/shared/time.ts';
-import type { Gdf, Ran } from '../stage/actors/gdf.ts';
+import type { Ran } from '../stage/actors/gdf.ts';
 import type { Stage } from '../stage/stage.ts';
 import { away, home } from './with-gdf.ts';
 
 /** The caches of the shape `caches`. */
 export const caches = ['catalog', 'legacy', 'carts'] as const;
-
-/** Gives each cache some keys, and a backup of them in both Regions. */
-export const backUpAll = async (stage: Stage, gdf: Gdf['run']): Promise<void> => {
-  for (const name of caches) stage.of(name).caches.store(home, 200);
-  await Promise.all(caches.map((name) => gdf(`gdf backup ${name}`)));
-  await stage.advance(minuteMs);
-};
 
 /** Returns once the outage is noted. */
 export const loseHome = async (stage: Stage): Promise<void> => {
