@@ -79,7 +79,7 @@ const readinessIn = (read: CacheRegion, reading: CacheReading): CacheReadiness =
   const ofRefuge = refugeFindings(place);
   const untested = isUnproven && !isInUse ? [...tested.filter(isBlocking), unproven(deployment, name)] : tested;
   const isNamed = ofRefuge.some(({ subject }) => subject === 'cluster');
-  const blocked = isCertain(reading) ? howToAllowTest(place) : undefined;
+  const blocked = isNamed || isCertain(reading) ? howToAllowTest(place) : undefined;
   const todo = blocked && isNamed ? 'A test cannot start while a cluster is in the way.' : blocked;
   // The copy of a datastore has no clients that could miss a setting.
   const lacking = reading.follows === undefined ? settingsFindings(valueIfAnswered(backup), { cache, region }) : [];

@@ -22,6 +22,8 @@ import {
   home,
   manifest,
   now,
+  spare,
+  withSpare,
 } from '../functions/backups/a-backup.ts';
 import { printed } from '../support/printed.ts';
 
@@ -219,6 +221,19 @@ test('after a restore, gdf ready judges the Region that clients have left, and a
   ).toEqual([
     [home, false, ['refuge', 'cluster']],
     [away, true, []],
+  ]);
+});
+
+test('gdf ready advises no test beside a cluster in the way, even if a parameter is not read', () => {
+  const both = [catalog.replicationGroups[home], spare.id].map((id) => ({
+    ...{ region: home, id },
+    found: answered({ status: 'available' }),
+  }));
+  const here = { both, backup: answered(manifest), ...notes({ tests: {} }) };
+  const [atHome] = cacheReadiness({ ...reading({ published: dark }, here), cache: withSpare });
+  expect(atHome?.findings.map(({ todo }) => todo)).toEqual([
+    expect.stringMatching(/^Change nothing yet/),
+    expect.stringMatching(/^A test cannot start/),
   ]);
 });
 
