@@ -1,10 +1,13 @@
+import { isDeepStrictEqual } from 'node:util';
+import { gdf } from '../../functions/contract/advice.ts';
 import { BackupReport } from '../../functions/contract/backup-run.ts';
 import { knownParts } from '../../functions/contract/known-parts.ts';
+import { gdfCommand } from '../../functions/paging/pages/gdf-command.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { dateOf } from '../../functions/shared/time.ts';
 import { seenClusters } from '../caches/cache-clusters.ts';
 import type { CacheReading } from '../caches/read-cache.ts';
-import { commandsOf, type Ending, isWell, type Reporter } from '../move/move.ts';
+import { commandsOf, type Ending, isWell, type Offer, type Reporter } from '../move/move.ts';
 import { withPathWarning } from '../move/move-lines.ts';
 import { unreadIn, whyNotNow } from '../move/obstacles.ts';
 import { carryOut, type Moving, rehearseMove } from '../move/steps.ts';
@@ -95,7 +98,13 @@ const rowOf = (move: Moving, ending: Ending): Row => {
     hasWarnings,
     page,
     notes: ok ? facts : [summary, ...facts],
-    offers,
+    offers: offers?.map((offer) => withOverview(offer, name)),
     runs,
   };
 };
+
+/** `gdf ready` without a name covers all caches. */
+const withOverview = ([why, command]: Offer, name: string): Offer => [
+  why,
+  isDeepStrictEqual(command, gdfCommand('ready', name)) ? gdf('ready') : command,
+];

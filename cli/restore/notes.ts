@@ -72,6 +72,7 @@ const routine: readonly RegExp[] = [
 const perCacheNotes: readonly (readonly [start: string, general: Advice])[] = [
   ['These ECS services get a new host', 'Their ECS services get a new host only with a restart, which takes minutes.'],
   ['The older cluster ', 'Their older clusters stay as they are, and the move takes no keys from those.'],
+  ['What clients wrote to ', 'What clients wrote to the old clusters after the backups has not moved.'],
   ['Listed ECS services: ', advice`To see whether their ECS services follow: ${gdf('status')}`],
 ];
 

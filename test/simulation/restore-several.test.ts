@@ -25,11 +25,13 @@ test('all caches get the backups that were shown, within 45 s of the slowest res
     await stage.advance(5 * minuteMs);
     expect(await gdf(`gdf restore --all --existing --region ${home}`)).toMatchObject(saying(0, /name them/));
     const goHome = `gdf restore --all --fresh --region ${home}`;
-    expect(await gdf(goHome)).toMatchObject(
+    const moved = await gdf(goHome);
+    expect(moved).toMatchObject(
       saying(0, /blocks the next restore[\s\S]*delete it:(\n {2}aws .*){3}[\s\S]*Moved 3 of 3/),
     );
+    expect([/has not moved/g, /gdf ready/g].map((words) => moved.result.match(words)?.length)).toEqual([1, 1]);
     await stage.advance(2 * minuteMs);
-    expect((await gdf('gdf ready')).text).toMatch(/^(?!.*--test).*A test cannot start/s);
+    expect((await gdf(offered(moved, 'To see what the next'))).text).toMatch(/^(?!.*--test).*A test cannot start/s);
     expect(await gdf(goHome)).toMatchObject(saying(0, /(already there.*){3}Nothing was started/s));
   }));
 
