@@ -1,3 +1,4 @@
+import { randomInt } from 'node:crypto';
 import { SFNClient, StartExecutionCommand } from '@aws-sdk/client-sfn';
 import { partitionOf } from '../../functions/contract/aws-regions.ts';
 import { namesIn } from '../../functions/contract/deployment.ts';
@@ -35,7 +36,7 @@ export const startRun = async (
   // Every run of a datastore follows a dry run, so only that waits for this read.
   if (input.dryRun === true && typeof input.datastore === 'string')
     await refuseUndeployed(session, workflow.region, input.datastore);
-  const id = `${new Date().toISOString().replace(/\W/g, '')}-${process.pid}`;
+  const id = `${new Date().toISOString().replace(/\W/g, '')}-${randomInt(1_000_000)}`;
   const command = new StartExecutionCommand({
     stateMachineArn: machineArn(session, workflow),
     name: gdfExecutionName(`${input.datastore ?? input.cache}`, {
