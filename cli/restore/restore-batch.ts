@@ -13,6 +13,7 @@ import { batchData, batchLines, changeOf, verdictOfPlans, verdictOfResults } fro
 import { offerLines } from './notes.ts';
 import { type NamedCache, planBatch } from './plan-batch.ts';
 import { runBatch } from './run-batch.ts';
+import { toSeeStatus } from './select.ts';
 
 /**
  * Restores, moves or tests several caches by ordinary runs, after one table of dry runs and one confirmation. Nothing is
@@ -42,9 +43,15 @@ export const restoreBatch = async (batch: Batch): Promise<number> => {
   const { confirm } = dialogueHere(batch.yes || batch.request.test ? { yes: true } : {});
   if (startsAny) await confirm(changeOf(batch, plans), 'all');
   const results = await runBatch(session, batch, plans);
-  print(...linesOf(results, 'RESULT'));
+  print(...linesOf(results.map(withoutOldAdvice), 'RESULT'));
   return conclude(results, verdictOfResults(batch, results));
 };
+
+/** A cache was skipped before the runs, which may take hours. By now, clients may use a cluster that was in the way. */
+const withoutOldAdvice = (row: Row): Row =>
+  row.outcome === 'skipped' && !row.awaitsClients
+    ? { ...row, page: undefined, notes: [], offers: [toSeeStatus(row)] }
+    : row;
 
 const checkBatch = (batch: Batch): void => {
   const { all, names, fresh, region, request } = batch;

@@ -77,7 +77,7 @@ const notKnown = (batch: Batch, reading: CacheReading): Row => {
   });
 };
 
-const toSeeStatus = ({ name }: CacheReading): Offer => ['To see what to do', gdfCommand('status', name)];
+export const toSeeStatus = ({ name }: Pick<Row, 'name'>): Offer => ['To see what to do', gdfCommand('status', name)];
 
 /**
  * The row of a cache that accepts writes, if a restore has brought it back in this outage. The journal forgets an outage

@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals';
+import { startRun } from '../../cli/runs/start-run.ts';
 import { minuteMs } from '../../functions/shared/time.ts';
 import { backUpAll } from '../stage/nights.ts';
 import { afterNextStart, loseHome, offered, outcomesOf, regionsInUse, restoresIn } from './several-caches.ts';
@@ -168,4 +169,23 @@ test('a check that began before a restore ended does not make the cache look dow
     stage.faults.add({ function: 'WatchCaches', operation: 'Invoke' }, { kind: 'slow', ms: 5000 });
     await Promise.all([restored, stage.functions.invoke(away, 'WatchCaches', {})]);
     expect(stage.see.incident(away).outage?.downSince).toBeUndefined();
+  }));
+
+test('the result repeats no advice for a skipped cache, because that may be hours old', () =>
+  told('caches', async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    await loseHome(stage);
+    stage.faults.add({ ...starts, nth: 1 }, { kind: 'deny' });
+    const { text, result } = await gdf('gdf restore --all');
+    expect(text).toContain('StartExecution');
+    expect(result).toMatch(/^(?!.*StartExecution).*catalog .*skipped.*gdf status catalog\n/s);
+  }));
+
+test('two commands that start a run of one cache in the same millisecond both start it', () =>
+  told('caches', async (stage) => {
+    const workflow = { region: away, machine: 'restore' };
+    const arns = await Promise.all(
+      [1, 2].map(() => startRun(stage.session, workflow, { cache: 'carts', dryRun: true })),
+    );
+    expect(new Set(arns).size).toBe(2);
   }));
