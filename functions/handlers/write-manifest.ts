@@ -3,7 +3,7 @@ import { journal } from '../aws/journal.ts';
 import { objects } from '../aws/objects.ts';
 import { parameters } from '../aws/parameters.ts';
 import { snapshots } from '../aws/snapshots.ts';
-import type { BackupPorts } from '../backup-ports.ts';
+import type { BackupPorts, SnapshotView } from '../backup-ports.ts';
 import { filesOf, manifestKey } from '../backups/catalog.ts';
 import { doubtingLeftClusters, type FoundBackup } from '../backups/choose-backup.ts';
 import { holderOf, readLosses } from '../backups/io/notes.ts';
@@ -34,27 +34,32 @@ export const writeManifest =
   async ({ state: { backup } }: BackupInput): Promise<Written> => {
     const bucket = namesIn(settings.config).backupBucket(settings.region);
     const { name, cache, accept } = backup;
+    // Before the manifests, because another run deletes the snapshot once it has written the manifest.
+    const snapshot = await ports.snapshots.read(name);
     const found = await readBackups(ports, settings, cache);
     // An earlier attempt may have written it, or another run of the same minute. Only `accept` changes it then.
     const written = found.find((each) => each.name === name && each.bucket === bucket)?.manifest;
-    const { isQuiet, ...judged }: Written = written ?? (await describe(ports, settings, { backup, bucket, found }));
+    const { isQuiet, ...judged }: Written =
+      written ?? (await describe(ports, settings, { backup, bucket, snapshot, found }));
     const manifest = accept ? asAccepted(judged) : judged;
     if (!written || accept) await ports.objects.write(bucket, manifestKey(name), JSON.stringify(manifest));
     await ports.snapshots.remove(name);
     return { ...manifest, ...(isQuiet && { isQuiet }) };
   };
 
+interface Exported {
+  readonly backup: Backup;
+  readonly bucket: string;
+  readonly snapshot: SnapshotView | undefined;
+  readonly found: readonly FoundBackup[];
+}
+
 const describe = async (
   ports: Used,
   { config, region }: Settings,
-  {
-    backup,
-    bucket,
-    found,
-  }: { readonly backup: Backup; readonly bucket: string; readonly found: readonly FoundBackup[] },
+  { backup, bucket, snapshot, found }: Exported,
 ): Promise<Written> => {
   const { name, cache, source, afterMove } = backup;
-  const snapshot = await ports.snapshots.read(name);
   if (!snapshot || !source) throw new BackupFailed(`the snapshot ${name} is gone`);
   // ElastiCache refuses this while it exports, even if it does not show that. The workflow then tries again.
   if (snapshot.hidesShards) await ports.snapshots.remove(name);

@@ -65,11 +65,27 @@ test.each([
     write: async (_: string, __: string, text: string) => written.push(JSON.parse(text)),
   };
   const write = writeManifest(
-    { objects, snapshots: { remove: async () => {} } } as never,
+    { objects, snapshots: { read: async () => undefined, remove: async () => {} } } as never,
     { config, region: home } as never,
   );
   await write({ state: { backup: { cache: 'catalog', name: made.backup, accept } } } as never);
   expect(written).toEqual(expected);
+});
+
+test('a run does not fail if another one of the same minute completes the backup between its reads', async () => {
+  let isComplete = false;
+  const objects = {
+    list: async () => (isComplete ? [...made.shards, { key: `${made.backup}.json` }] : made.shards),
+    read: async () => JSON.stringify(made),
+  };
+  const read = async () => {
+    isComplete = true;
+  };
+  const write = writeManifest(
+    { objects, snapshots: { read, remove: async () => {} } } as never,
+    { config, region: home } as never,
+  );
+  expect(await write({ state: { backup: { cache: 'catalog', name: made.backup } } } as never)).toEqual(made);
 });
 
 test("a backup without its files fails, although the other Region's backup of the same minute is complete", async () => {
