@@ -58,7 +58,8 @@ export const waysHome = (reading: CacheReading, flags: string): readonly string[
       ? [`see how to go home: ${command('--fresh')}`]
       : [];
   // In an outage, the warning is about the move that the next step offers.
-  return outageOf(reading) || namesPath(cache, { from: home, to: regionInUse(regions) ?? home }) ? [] : ways;
+  const isBusy = outageOf(reading) || reading.run;
+  return isBusy || namesPath(cache, { from: home, to: regionInUse(regions) ?? home }) ? [] : ways;
 };
 
 /** The dry run that moves a cache back with its present data, while its old cluster at home still exists. Pure. */

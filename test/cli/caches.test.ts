@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { cacheReadiness, cacheReadinessRow, outageLines } from '../../cli/caches/cache-readiness.ts';
-import { cacheStatusData, cacheStatusLines, leadOfCache } from '../../cli/caches/cache-status.ts';
+import { cacheStatusData, cacheStatusLines, leadOfCache, waysHome } from '../../cli/caches/cache-status.ts';
 import { type CacheReading, type CacheRegion, regionInUse, subjectsNamed } from '../../cli/caches/read-cache.ts';
 import { rowLines } from '../../cli/ready/readiness.ts';
 import { restoreWorkflow } from '../../cli/runs/restore-cache.ts';
@@ -225,7 +225,7 @@ test('after a restore, gdf ready judges the Region that clients have left, and a
 });
 
 test('gdf ready advises no test beside a cluster in the way, even if a parameter is not read', () => {
-  const both = [catalog.replicationGroups[home], spare.id].map((id) => ({
+  const both = ['catalog-use1', spare.id].map((id) => ({
     ...{ region: home, id },
     found: answered({ status: 'available' }),
   }));
@@ -235,6 +235,13 @@ test('gdf ready advises no test beside a cluster in the way, even if a parameter
     expect.stringMatching(/^Change nothing yet/),
     expect.stringMatching(/^A test cannot start/),
   ]);
+});
+
+test.each([
+  [1, undefined],
+  [0, aRun],
+])('gdf status offers %i ways home (none while a restore runs)', (count, run) => {
+  expect(waysHome({ ...restored(), cache: withSpare, run }, '')).toHaveLength(count);
 });
 
 test('gdf ready fails while the Region that makes the backups does not reach the other one', () => {
