@@ -78,6 +78,18 @@ test.each([
   }),
 );
 
+test('an outage whose page was never recorded leaves no incident open that would swallow the next one', () =>
+  told({ ...grouped, shape: 'spares' }, async (stage) => {
+    stage.faults.add({ ...publish, nth: 3 }, { kind: 'crash-after' });
+    const incidents = await wakesIn(stage, async () => {
+      stage.network.blackout(home);
+      await stage.until('a page', () => stage.see.pages(away).length > 0, { within: 6 * minute });
+      await heal(stage);
+      await lose(stage);
+    });
+    expect(named(incidents)).toEqual(['catalog ALARM', 'catalog ALARM']);
+  }));
+
 /** Until it has reported one refusal, `WatchCaches` may publish only to the topic for mail. */
 const refuseOnePage = (stage: Stage, region: string) => {
   const restore = stage.withdraw({ ...watch, region }, ({ sid }) => sid === 'PagePeople', {

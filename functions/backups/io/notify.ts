@@ -20,7 +20,7 @@ import type { Batch, Send } from '../grouping/batch.ts';
 import { cacheFollowsPage, type Left } from '../watch/cache-pages.ts';
 import { cacheDownPage, cacheUpPage } from '../watch/outage-pages.ts';
 import type { CacheOutageSeen, WaysOut } from '../watch/outage-seen.ts';
-import { type OutagePlan, planOutage } from '../watch/plan-outage.ts';
+import { mayBePaged, type OutagePlan, planOutage } from '../watch/plan-outage.ts';
 import { countBoth, countKeys } from './count-keys.ts';
 import { readLastCheck } from './notes.ts';
 import { readRunOrStopped } from './runs.ts';
@@ -67,9 +67,25 @@ export const pageAvailability = async (
   const { to, page } = planOutage(from, { here, published, availability, ...runs, beganAt, now: now.getTime() });
   const isNoted = to === from || (await ports.journal.changeOutage(name, { from, to }));
   if (isNoted) await pageOutage(ports, { ...watched, ...checked, ...runs, now }, { to, page, movedAt });
+  if (isNoted && !to?.downSince && from && mayBePaged(from, now.getTime())) await resolveUnrecorded(ports, watched);
   // This Region cannot see its own cache. The error raises the alarm `caches-unwatched`, which pages people.
   if (availability.state === 'unknown' && published === here) throw new Error(`${name}: ${availability.detail}`);
 };
+
+/** An incident that stayed open would swallow the page of the next outage. Never rejects. */
+const resolveUnrecorded = ({ pager }: WatchPorts, { here, name }: CacheHere): Promise<unknown> =>
+  attempt(() =>
+    pager.resolve({
+      kind: 'over',
+      datastore: name,
+      region: here,
+      about: ['Restore a cache'],
+      clients: { state: 'unchecked' },
+      summary: `Resolved: the outage of ${name}.`,
+      facts: [],
+      ends: ['ALARM'],
+    }),
+  );
 
 /** Sends the page that is due, or leaves it to the batch if the cache's Region does not answer. */
 const pageOutage = async (

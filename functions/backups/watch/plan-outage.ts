@@ -48,6 +48,12 @@ export const planOutage = (
   return planDown(withCause(to, { refusal: inUseOf(published, availability).refusal, now }), { stopped, now });
 };
 
+/** Whether a page was due, and none is recorded. A pass may have crashed after it sent that page. */
+export const mayBePaged = (outage: Outage, now: number): boolean =>
+  outage.downSince !== undefined &&
+  ageOf(outage.downSince, now) >= unavailableForMs &&
+  pagesSinceEnd(outage).length === 0;
+
 /** The note of a move is no outage. So a failure soon after it is no relapse, and has its own time. */
 const withoutMove = (noted: Outage | undefined, now: number): Outage | undefined =>
   noted?.told[0]?.topic === 'follows' && noted.told.length === 1

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { onProblem } from '../../../functions/backups/advice/words.ts';
-import { planOutage } from '../../../functions/backups/watch/plan-outage.ts';
+import { mayBePaged, planOutage } from '../../../functions/backups/watch/plan-outage.ts';
 import { claimsOwnCluster, planParameter } from '../../../functions/backups/watch/plan-parameter.ts';
 import { afterRecord, planPass } from '../../../functions/backups/watch/plan-pass.ts';
 import {
@@ -272,4 +272,16 @@ test.each([
   const availability = { state: 'unknown', detail: 'd', isRegionSilent: true, isLoginRefused: false } as const;
   const check = { here: away, published: home, availability, beganAt: now.getTime() - 20_000, now: now.getTime() };
   expect(planOutage(over, check).to?.downSince).toBe(downSince);
+});
+
+test.each([
+  [true, 'its page was due, and is not recorded', 200_000, []],
+  [false, 'its page was not due yet', 170_000, []],
+  [false, 'its page is recorded', 200_000, [{ topic: 'began', at: ago(10_000) }]],
+])('an outage may have left an unknown incident: %s, if %s', (expected, _, ms, told) => {
+  expect(mayBePaged({ since: ago(ms), downSince: ago(ms), told, revision: 1 }, now.getTime())).toBe(expected);
+});
+
+test('an outage that has ended leaves no unknown incident', () => {
+  expect(mayBePaged({ since: ago(900_000), servedSince: ago(0), told: [], revision: 1 }, now.getTime())).toBe(false);
 });
