@@ -82,10 +82,9 @@ const judgeEndpoints = (parameter: PublishedEndpoint, { cache, published, noted,
     const isShared = [...published.values()]
       .map(valueIfAnswered)
       .every((each) => !each || samePublished(each, parameter));
-    // A Region that cannot be read agrees with nothing.
+    // A Region that cannot be read agrees with nothing. Without the journal, only the host can show an edit.
     const isNew =
-      noted !== undefined &&
-      !isSame(clusterNamedBy(cache, noted), { region: there, id }) &&
+      (noted ? !isSame(clusterNamedBy(cache, noted), { region: there, id }) : isForeign(parameter)) &&
       [...published.values()].some(({ outcome }) => outcome !== 'answered');
     return (isShared && !isNew ? unknown : refuted)(`there is no cluster ${id} in ${there}`);
   }

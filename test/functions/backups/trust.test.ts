@@ -40,6 +40,18 @@ test.each([
   expect(judgeParameter({ ...parameter, primary: 'a.example' }, sources as never).verdict).toBe(verdict);
 });
 
+test.each([
+  ['refuted', 'a.example'],
+  ['unknown', 'master.catalog-use1.x.use1.cache.amazonaws.com'],
+])(
+  'without the journal and the other Region, a cluster that does not exist is %s with the host %s',
+  (verdict, primary) => {
+    const value = { ...parameter, primary };
+    const sources = { cache: catalog, earlier: [], member: absent, ...published(answered(value), denied) };
+    expect(judgeParameter(value, sources as never).verdict).toBe(verdict);
+  },
+);
+
 test('a wrong parameter misleads clients until a higher one replaces it', () => {
   const higher = {
     region: away,
