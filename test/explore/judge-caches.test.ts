@@ -107,6 +107,11 @@ test.each<[kind: string, what: string, ...told: Told[]]>([
   ['nothing', 'people ask for the move', hasData, moved('gdf restore --fresh', 10.2 * minute)],
   ['a planned move loses writes from before it began', 'its backup is old', moved('gdf restore --fresh', 9 * minute)],
   [
+    'nothing',
+    'a later restore has overtaken that move',
+    { moves: moves(10.5, 9 * minute), commands: [ran(10, 'gdf restore --fresh'), ran(10.2, 'gdf restore')] },
+  ],
+  [
     'a restore brings back what people rolled back',
     'it names no backup',
     until(10, { contents: corrupt }),

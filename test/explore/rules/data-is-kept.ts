@@ -82,9 +82,14 @@ const restoredLoss: Check = (story, command) => {
   return isAccepted ? undefined : 'a restore brings a loss that nobody accepted';
 };
 
-const movedOldData: Check = (story, command) =>
-  command.line.includes('--fresh') && (moveBy(story, command)?.lostSince ?? Infinity) < command.at
-    ? 'a planned move loses writes from before it began'
-    : undefined;
+const movedOldData: Check = (story, command) => {
+  const move = moveBy(story, command);
+  if (!command.line.includes('--fresh') || (move?.lostSince ?? Infinity) >= command.at) return undefined;
+  // A Region was lost during the move, and an ordinary restore has moved the clients instead.
+  const isOvertaken = story.commands.some(
+    (each) => isRestore(each) && isPlain(each) && each.at > command.at && moveBy(story, each) === move,
+  );
+  return isOvertaken ? undefined : 'a planned move loses writes from before it began';
+};
 
 const checks: readonly Check[] = [leftGoodCache, undidRollback, restoredLoss, movedOldData];
