@@ -1,5 +1,5 @@
 import type { Kind } from './contract/backups.ts';
-import type { ClusterSettings, Tags } from './contract/manifest.ts';
+import type { ClusterSettings, Engine, Tags } from './contract/manifest.ts';
 import type { Region } from './contract/region.ts';
 import type { ClusterOrder, RestoreReport } from './contract/restore.ts';
 import type { CallResult, Ports } from './ports.ts';
@@ -71,6 +71,8 @@ export interface Snapshots {
 export interface Clusters {
   /** Also reads a cluster that has no endpoints yet. The default Region is this one. */
   readonly read: (replicationGroupId: string, region?: Region) => Promise<ClusterView | undefined>;
+  /** The engine that a cluster runs. Rejects if there is no such cluster. */
+  readonly engine: (replicationGroupId: string, region: Region) => Promise<Engine>;
   /** All tags of a cluster in this Region. Rejects unless the cluster is `available`. */
   readonly tags: (replicationGroupId: string) => Promise<Tags>;
   /** Starts to create a cluster. Rejects with `ClusterRefused` if ElastiCache refuses the order. */

@@ -13,6 +13,7 @@ import {
 import { isUsable } from '../../functions/backups/catalog.ts';
 import { lastingObstacles } from '../../functions/backups/checks/refuge.ts';
 import { clusterOf, idIfNeeded, isSame } from '../../functions/backups/clusters.ts';
+import { askedFor } from '../../functions/backups/restore/empty.ts';
 import type { Move } from '../../functions/contract/page.ts';
 import type { InUse } from '../../functions/contract/restore.ts';
 import { namesPath } from '../../functions/paging/lead/reach.ts';
@@ -105,7 +106,7 @@ const howTo = (
     case 'ResumeRestore':
       return stopped
         ? `Somebody has stopped it. To continue: ${restore({ region: stopped.region, ...stopped.asked })}`
-        : `ElastiCache is creating its cluster, but no run is seen. To continue: ${restore()}`;
+        : `ElastiCache is creating its cluster, but no run is seen. To continue: ${restore(askedFor(valueIfAnswered(found)))}`;
     case 'CompareClusters':
       return `To see that: ${restore({ existing: true, region, clusterId: idIfNeeded(cache, target), dryRun: true })}`;
     case 'ConfigureRestore':

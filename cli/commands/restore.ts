@@ -4,13 +4,14 @@ import { command, dryRunOption, reasonOption, yesOption } from '../options.ts';
 export const restore = command('restore', {
   summary: 'restore caches from backups, move them, or test a restore',
   about:
-    'For caches under `backups` in the configuration. Shows a dry run first, with the backup, its age, and what is missing. After you type the name of the cache, it restores the cache and moves its clients. What was written after the backup is lost.\n\nWith --fresh it moves a cache that still has its data: it makes a backup, restores that beside the cache or in the other Region, and moves the clients. Stop your writers first, or what they write after the snapshot is lost.\n\nWith --existing it restores nothing, and shows how many keys each cluster holds before it moves the clients. With --test it restores into a cluster that is deleted afterwards, moves no clients, and asks nothing.\n\nWith several names or --all, it shows one table, asks once, and works on the caches side by side. A cache with a problem is skipped, and the exit status is 1. After Ctrl-C, it prints how to continue.',
+    'For caches under `backups` in the configuration. Shows a dry run first, with the backup, its age, and what is missing. After you type the name of the cache, it restores the cache and moves its clients. What was written after the backup is lost.\n\nWith --empty it creates a cluster with the same settings and no keys, for a queue whose finished jobs must not run again, or for sessions that were revoked.\n\nWith --fresh it moves a cache that still has its data: it makes a backup, restores that beside the cache or in the other Region, and moves the clients. Stop your writers first, or what they write after the snapshot is lost.\n\nWith --existing it restores nothing, and shows how many keys each cluster holds before it moves the clients. With --test it restores into a cluster that is deleted afterwards, moves no clients, and asks nothing.\n\nWith several names or --all, it shows one table, asks once, and works on the caches side by side. A cache with a problem is skipped, and the exit status is 1. After Ctrl-C, it prints how to continue.',
   task: 'backups.md#restore-a-cache',
   examples: [
     'gdf restore --all',
     'gdf restore --all --fresh --region us-east-1',
     'gdf restore catalog --dry-run',
     'gdf restore catalog --test',
+    'gdf restore jobs --empty',
     'gdf restore catalog --region us-west-2',
     'gdf restore catalog --fresh --region us-west-2',
     'gdf restore catalog --fresh --node-type cache.r7g.xlarge',
@@ -26,6 +27,14 @@ export const restore = command('restore', {
   )
   .option('--cluster-id <id>', 'with a spare: the cluster to create, or with --existing the one that gets the clients')
   .option('--backup <name>', 'the backup to restore (default: the one that gdf backups marks)')
+  .addOption(
+    new Option('--empty', 'load no backup: clients get a cluster without keys').conflicts([
+      'backup',
+      'fresh',
+      'existing',
+      'test',
+    ]),
+  )
   .addOption(
     new Option('--fresh', 'move on purpose: make a backup now, restore it, and move the clients').conflicts([
       'backup',
@@ -48,6 +57,7 @@ export const restore = command('restore', {
   .action(async (names, given) => {
     const {
       backup,
+      empty,
       clusterId,
       nodeType,
       existing,
@@ -58,7 +68,7 @@ export const restore = command('restore', {
       by: requestedBy,
       ...rest
     } = given;
-    const request = { backup, clusterId, nodeType, existing, accept, keepClients, test, reason, requestedBy };
+    const request = { backup, empty, clusterId, nodeType, existing, accept, keepClients, test, reason, requestedBy };
     const options = { ...rest, request };
     if (options.all || names.length > 1) {
       const { restoreBatch } = await import('../restore/restore-batch.ts');

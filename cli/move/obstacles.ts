@@ -6,7 +6,9 @@ import { unprovenLine } from '../../functions/backups/checks/proof.ts';
 import { refugeOf } from '../../functions/backups/checks/refuge.ts';
 import { isSame } from '../../functions/backups/clusters.ts';
 import { deletionOf, deletionWithSnapshot } from '../../functions/backups/deletion.ts';
+import { fromText } from '../../functions/backups/restore/empty.ts';
 import { type Cluster, spareIn } from '../../functions/contract/backup-clusters.ts';
+import { emptyOrigin } from '../../functions/contract/lineage.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { RestoreReport } from '../../functions/contract/restore.ts';
 import { gdfCommand } from '../../functions/paging/pages/gdf-command.ts';
@@ -98,13 +100,16 @@ const inTheWay = (move: Move, { cluster, ...checked }: Checked & { readonly clus
       `${cause}. No restore made it, so choose another id in ${isSpare ? `restore.${to}.spare` : `replicationGroups.${to}`}, and deploy`,
     );
   if (status === 'creating')
-    return held(`${id} is being created`, backup ? ['To continue that restore', restore(backup)] : look(move));
+    return held(
+      `${id} is being created`,
+      backup && backup !== emptyOrigin ? ['To continue that restore', restore(backup)] : look(move),
+    );
   // ElastiCache takes no snapshot of a cluster that it could not create.
   if (status.endsWith('failed'))
     return held(`${id} is ${status}`, ['Delete it', deletionOf({ ...move.to, kind })], then);
   if (mayHaveClients(move.to, checked)) return held(`${cause}. Some clients may still be led to it`, look(move));
   return held(
-    backup === undefined ? cause : `${cause}. It was restored from ${backup}`,
+    backup === undefined ? cause : `${cause}. It was restored ${fromText(backup)}`,
     [
       'Once its metric SetTypeCmds stays at zero, delete it',
       deletionWithSnapshot({ ...move.to, kind }, checked.reading.now),

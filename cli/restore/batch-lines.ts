@@ -43,9 +43,12 @@ const verdictCell = ({ ok, summary, hasWarnings }: Pick<Row, 'ok' | 'summary' | 
 export const changeOf = (batch: Batch, rows: readonly Row[]): string => {
   const caches = counted(rows.filter(({ outcome }) => outcome === 'planned').length, 'cache');
   const verb = batch.dryRun ? 'would' : 'will';
+  const { empty } = batch.request;
+  const what = `${caches}${empty ? ' without data' : ''}`;
+  const loss = empty ? 'All their keys are lost.' : 'Writes after the backup are lost, and deleted keys come back.';
   const changes: Readonly<Record<Mode, string>> = {
-    restore: `gdf ${verb} restore ${caches}, and move the clients of each when its cluster is ready, unless the old one answers. Writes after the backup are lost, and deleted keys come back.`,
-    keepClients: `gdf ${verb} restore ${caches}, and move no clients.`,
+    restore: `gdf ${verb} restore ${what}, and move the clients of each when its cluster is ready, unless the old one answers. ${loss}`,
+    keepClients: `gdf ${verb} restore ${what}, and move no clients.`,
     existing: `gdf ${verb} move the clients of ${caches} to the clusters above, with the data that those hold. Nothing is restored.`,
     test: `gdf ${verb} test a restore of ${caches}. Clients are not affected. The test clusters are deleted afterwards.`,
     fresh: `gdf ${verb} back up ${caches}, and move each to ${batch.region} with its clients. Stop your writers first, and keep gdf running until the end.`,

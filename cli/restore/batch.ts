@@ -44,6 +44,8 @@ export interface Row {
   readonly offers?: readonly Offer[] | undefined;
   /** The target cluster gets its clients only with `--existing`. */
   readonly awaitsClients?: boolean;
+  /** It was created without data. */
+  readonly isEmpty?: boolean | undefined;
   readonly runs?: Moving['runs'];
   /** Carries out the plan. Throws `UsageError`. */
   readonly run?: (progress: Progress) => Promise<Row>;

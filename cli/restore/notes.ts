@@ -119,13 +119,16 @@ export const cutoverOffers = ({ all, fresh }: Batch, rows: readonly Row[]): read
   const why = fresh
     ? 'If your writers have stayed stopped, to move the clients once the restores have ended'
     : 'To move the clients, if they can do without what they wrote since the backups';
-  const byRegion = Map.groupBy(rows, ({ region }) => region);
-  // `--all` leaves out a cache that has recovered meanwhile.
-  const isAll = all && !fresh && byRegion.size === 1;
-  return [...byRegion].map(([region, those]) => [
-    why,
-    restoreCommand(isAll ? [] : namesOf(those), { existing: true, region }),
-  ]);
+  const groups = Map.groupBy(rows, ({ region, isEmpty = false }) => `${region} ${isEmpty}`);
+  return [...groups.values()].map((those) => {
+    const { region, isEmpty } = { ...those[0] };
+    // `--all` leaves out a cache that has recovered meanwhile. But `--accept` is only for the empty clusters.
+    const isAll = all && !fresh && !isEmpty && groups.size === 1;
+    return [
+      isEmpty ? 'To move the clients to the empty clusters, if they can do without all their keys' : why,
+      restoreCommand(isAll ? [] : namesOf(those), { existing: true, accept: isEmpty, region }),
+    ];
+  });
 };
 
 /** Commands with the same purpose share a heading. */

@@ -152,7 +152,7 @@ const resultOf = ({ output, page, result }: Ended): Omit<Row, 'name'> => {
   const ok = result === 'done';
   const awaitsClients = outcome === 'held' && ok && page.move !== undefined;
   const summaries: Readonly<Record<RestoreReport['outcome'], string>> = {
-    restored: 'restored',
+    restored: report.asked?.empty ? 'restored without data' : 'restored',
     published: 'clients moved',
     planned: 'passed',
     passed: isNoProof(report) ? 'data not proven' : `passed in ${durationOf((measured?.rtoSeconds ?? 0) * 1000)}`,
@@ -168,5 +168,6 @@ const resultOf = ({ output, page, result }: Ended): Omit<Row, 'name'> => {
     hasWarnings: hasTasksLeft(report),
     page: awaitsClients ? { ...page, requests: [] } : page,
     awaitsClients,
+    isEmpty: report.asked?.empty,
   };
 };

@@ -1,5 +1,6 @@
 import type { RestoreExecution } from '../../functions/backup-ports.ts';
 import { isTestedIn } from '../../functions/contract/backup-clusters.ts';
+import { emptyOrigin } from '../../functions/contract/lineage.ts';
 import { holdApplies, restartClients } from '../../functions/paging/lead/after-move.ts';
 import { pathWarning } from '../../functions/paging/lead/reach.ts';
 import { gdfCommand } from '../../functions/paging/pages/gdf-command.ts';
@@ -42,7 +43,8 @@ const selectForRestore = (batch: Batch, candidate: Candidate): Selection => {
   const isServed = judgeCache(reading)?.condition === 'served';
   // Behind a network partition, only the other Region notes an outage. Its page has sent people here.
   if (batch.all && isServed && !isNotedAnywhere(reading)) return alreadyRestored(candidate) ?? 'omit';
-  const follow = runs.find(({ asked }) => batch.request.keepClients || !asked.keepClients);
+  const { keepClients, empty } = batch.request;
+  const follow = runs.find(({ asked }) => (keepClients || !asked.keepClients) && (asked.empty || !empty));
   if (follow) return { follow };
   if (!batch.all || isServed) return 'dryRun';
   if (!outageOf(reading)) return isLost(reading) ? 'dryRun' : notKnown(batch, reading);
@@ -86,12 +88,16 @@ export const toSeeStatus = ({ name }: Pick<Row, 'name'>): Offer => ['To see what
 export const alreadyRestored = ({ reading, all }: Candidate): Row | undefined => {
   const inUse = clusterInUse(reading);
   const movedAt = highestOf(reading.regions.map(({ published }) => valueIfAnswered(published)))?.promotedAt;
-  if (!inUse || !movedAt || viewOf(reading, inUse)?.backup === undefined || lossOf(reading)) return undefined;
+  const origin = inUse && viewOf(reading, inUse)?.backup;
+  if (!inUse || !movedAt || origin === undefined || lossOf(reading)) return undefined;
   const now = reading.now.getTime();
   const outages = all.flatMap((each) => outageOf(each) ?? []).map(({ since }) => Date.parse(since));
   const since = Math.min(now - (unreadIn(reading) ? dayMs : hourMs), ...outages);
   if (Date.parse(movedAt) < since) return undefined;
-  const row = unchanged(reading, `restored at ${timeText(movedAt, now)}`);
+  const row = unchanged(
+    reading,
+    `restored${origin === emptyOrigin ? ' without data' : ''} at ${timeText(movedAt, now)}`,
+  );
   // The run may have ended after Ctrl-C, so nobody has read what follows its move.
   const { cache } = reading;
   const afterMove = [pathWarning(cache, { stage: 'past', to: inUse.region }), restartClients(cache), holdApplies];

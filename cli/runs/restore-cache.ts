@@ -27,7 +27,7 @@ import { withSecondSight } from './second-sight.ts';
 /** Restores a cache from its backup. Returns the exit status. */
 export const restoreCache = async (options: RunOptions, typed: string | undefined): Promise<number> => {
   checkOptions(options);
-  const { existing, keepClients, test } = options.request;
+  const { empty, keepClients, test } = options.request;
   const session = await openSession(options);
   const all = Object.keys(session.config.backups ?? {});
   if (typed === undefined && all.length > 1) throw new UsageError(`give --all, or name a cache: ${all.join(', ')}`);
@@ -50,8 +50,8 @@ export const restoreCache = async (options: RunOptions, typed: string | undefine
   }
   const change =
     keepClients || reading?.follows
-      ? `${name} will be restored in ${region}. No clients will be moved.`
-      : changeOf(name, region, existing === true);
+      ? `${name} will be restored in ${region}${empty ? ' without data' : ''}. No clients will be moved.`
+      : changeOf(name, region, options.request);
   return rehearseThenRun(
     session,
     { ...plan, workflow: withSecondSight(despiteFindings, sight), name, change },
@@ -70,10 +70,10 @@ export const checkOptions = (options: RunOptions): void => {
 };
 
 /** What people confirm before the run starts. */
-export const changeOf = (name: string, region: string, isExisting: boolean): string =>
-  isExisting
+export const changeOf = (name: string, region: string, { existing, empty }: RunOptions['request']): string =>
+  existing
     ? `The clients of ${name} will be moved to its cluster in ${region}, with the data that it holds. Nothing will be restored.`
-    : `${name} will be restored in ${region}. Its clients will be moved there, unless their cluster still answers.`;
+    : `${name} will be restored in ${region}${empty ? ' without data' : ''}. Its clients will be moved there, unless their cluster still answers.`;
 
 const detailOf = ({ kind, state, at, payload }: Step): Advice | undefined => {
   if (kind === 'entered') return undefined;
@@ -94,7 +94,8 @@ const detailOf = ({ kind, state, at, payload }: Step): Advice | undefined => {
   }
 };
 
-const planOf = ({ manifest, order, test }: Partial<Restoration> = {}): string => {
+const planOf = ({ manifest, order, test, empty }: Partial<Restoration> = {}): string => {
+  if (empty) return 'no backup is loaded';
   if (!manifest) return 'nothing was found against it';
   return `the backup is ${manifest.backup}${test && order ? `. ${costOfTest(order, manifest)}` : ''}`;
 };
@@ -148,7 +149,7 @@ const verdictOf = ({ end }: EndedRun): Advice | undefined => {
   const place = inUse?.id === undefined ? `its cluster in ${region}` : `${id} in ${region}`;
   const rest = hasTasksLeft(report) ? ` ${leftToDo}` : '';
   const verdicts: Readonly<Record<RestoreReport['outcome'], Advice>> = {
-    restored: `${cache} is restored in ${region}, and its parameter points there.${rest}`,
+    restored: `${cache} is restored in ${region}${asked?.empty ? ' without data' : ''}, and its parameter points there.${rest}`,
     published: `The parameter of ${cache} points to ${place}.${rest}`,
     planned: `Dry run: ${obstacles.length > 0 ? 'a real run would stop or fail' : clear}. Nothing changed.`,
     passed: isNoProof(report) ? noProof : `The restore test passed.${rest}`,

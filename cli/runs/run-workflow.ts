@@ -10,6 +10,7 @@ import type { Session } from '../session.ts';
 import { interruptible } from '../terminal.ts';
 import type { Line } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
+import { flagOf } from './check-request.ts';
 import { type End, type EndedRun, followRun, type Step } from './follow-run.ts';
 import { startRun } from './start-run.ts';
 import { stepPrinter } from './step-lines.ts';
@@ -85,7 +86,7 @@ export const watchRun = async (session: Session, { workflow, arn, isDry, beginsA
     `${what} continues without gdf. To see how it ends: ${gdf} history${isDry ? ' --all' : ''}${session.flags}`,
     () => followRun(session, { executionArn: arn, pollMs: workflow.pollMs }, onStep),
   );
-  refuseWrongRequest(run.end);
+  refuseWrongRequest(run.end, arn);
   const page = await workflow.pageOf(session, run);
   const output = run.end.output ?? { ...run.end, execution: arn };
   const result = workflow.resultOf(run);
@@ -103,10 +104,16 @@ interface Watched {
 
 const styles = { done: 'strong', held: 'warn', failed: 'bad' } as const;
 
-/** The workflow rejected the request itself, so the user has typed something wrong. */
-const refuseWrongRequest = ({ error, cause }: End): void => {
-  if (error === 'InvalidRequest' || error === 'UnknownDatastore')
-    throw new UsageError(errorMessage({ Error: error, Cause: cause }));
+/** The workflow rejected the request itself. gdf has checked its members, so only an older release rejects one as unknown. */
+const refuseWrongRequest = ({ error, cause }: End, arn: string): void => {
+  if (error !== 'InvalidRequest' && error !== 'UnknownDatastore') return;
+  const message = errorMessage({ Error: error, Cause: cause });
+  const [, member] = /^the input: Unrecognized keys?: "(\w+)"/.exec(message) ?? [];
+  if (member === undefined) throw new UsageError(message);
+  const region = arn.split(':')[3];
+  throw new UsageError(
+    `${region} runs an older release, which has no ${flagOf(member)}: upgrade it. Nothing was changed`,
+  );
 };
 
 /** The page for a run that ended without an outcome, from what its execution shows. */

@@ -8,15 +8,27 @@ import { isThrottled } from '../shared/call-result.ts';
 import { isNoSuchCluster } from '../shared/errors.ts';
 import { clientsOf } from './clients.ts';
 import { given, isNamed } from './given.ts';
-import { createGroup, readGroup, removeGroup } from './kinds/group.ts';
-import { isLoneNode, readNode } from './kinds/node.ts';
-import { createServerless, readServerless, removeServerless } from './kinds/serverless.ts';
+import { createGroup, readGroup, readGroupEngine, removeGroup } from './kinds/group.ts';
+import { isLoneNode, readNode, readNodeEngine } from './kinds/node.ts';
+import { createServerless, readServerless, readServerlessEngine, removeServerless } from './kinds/serverless.ts';
 
 /** `resource` is the type in an ARN. A restore makes a replication group of a lone node, and nothing deletes a node. */
 const kinds = {
-  group: { read: readGroup, create: createGroup, remove: removeGroup, resource: 'replicationgroup' },
-  node: { read: readNode, create: createGroup, remove: removeGroup, resource: 'cluster' },
-  serverless: { read: readServerless, create: createServerless, remove: removeServerless, resource: 'serverlesscache' },
+  group: {
+    read: readGroup,
+    engine: readGroupEngine,
+    create: createGroup,
+    remove: removeGroup,
+    resource: 'replicationgroup',
+  },
+  node: { read: readNode, engine: readNodeEngine, create: createGroup, remove: removeGroup, resource: 'cluster' },
+  serverless: {
+    read: readServerless,
+    engine: readServerlessEngine,
+    create: createServerless,
+    remove: removeServerless,
+    resource: 'serverlesscache',
+  },
 };
 
 /**
@@ -30,6 +42,8 @@ export const clusters: Adapter<Clusters> = (runtime) => {
   const callsFor = (id: string, region = here) => kinds[kindAt(config, { region, id }) ?? 'group'];
   return {
     read: (id, region = here) => callsFor(id, region).read(clientIn(region), id).catch(ignoreIfAbsent),
+
+    engine: (id, region) => callsFor(id, region).engine(clientIn(region), id),
 
     tags: async (id) => {
       const { resource } = callsFor(id) === kinds.node && !(await isLoneNode(client, id)) ? kinds.group : callsFor(id);

@@ -1,6 +1,6 @@
 import type { BackedUpCache } from '../contract/backups.ts';
 import { intervalMs } from '../contract/backups.ts';
-import type { UsedRestore } from '../contract/lineage.ts';
+import { emptyOrigin, type UsedRestore } from '../contract/lineage.ts';
 import type { Manifest } from '../contract/manifest.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import { dateOf, dayMs } from '../shared/time.ts';
@@ -61,8 +61,8 @@ export const doubtingLeftClusters = (
   });
 
 /**
- * Puts in doubt the backups that people passed over when they gave clients an older one. The backup that they chose is
- * beyond doubt. For each backup, their last decision counts.
+ * Puts in doubt the backups that people passed over when they gave clients an older one, or an empty cache. The backup
+ * that they chose is beyond doubt. For each backup, their last decision counts.
  */
 export const doubtingPassedOver = (
   found: readonly FoundBackup[],
@@ -77,7 +77,8 @@ export const doubtingPassedOver = (
       .sort((a, b) => b.usedAt.localeCompare(a.usedAt))[0];
     if (!last) return backup;
     if (last.dataFrom === manifest.dataFrom) return { ...backup, manifest, ...(last.isRollback && { rollback: last }) };
-    const doubt = own ?? `clients got the older backup ${last.backup} on ${dateOf(last.usedAt)}`;
+    const got = last.backup === emptyOrigin ? 'an empty cache' : `the older backup ${last.backup}`;
+    const doubt = own ?? `clients got ${got} on ${dateOf(last.usedAt)}`;
     return { ...backup, manifest: { ...manifest, doubt }, rollback: last };
   });
 

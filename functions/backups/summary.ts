@@ -21,12 +21,13 @@ export const restoreSummary = ({
   endpoint,
   degraded,
   findings,
+  asked,
 }: RestoreReport): string => {
   const clear = findings?.some(isWarning)
     ? "a real run would start, but 'notes' begin with a warning"
     : 'nothing was found against a real run';
   const done = {
-    restored: `${cache} is restored in ${region}, and its parameter points to ${endpoint}`,
+    restored: `${cache} is restored in ${region}${asked?.empty ? ' without data' : ''}, and its parameter points to ${endpoint}`,
     published: `The parameter of ${cache} points to its cluster in ${region}, ${endpoint}`,
     planned: `Dry run: ${obstacles.length > 0 ? 'a real run would stop or fail' : clear}`,
     passed: `The restore test of ${cache} in ${region} passed`,

@@ -3,6 +3,13 @@ import { Instant, Region } from './region.ts';
 
 /** What the data of a cache descends from. Unknown members are ignored, so that a Region can read a newer release's. */
 
+/**
+ * Stands for the backup of a cluster that was created empty, in its description and in these notes. Its data counts as
+ * older than every backup. So every release knows that a restore made the cluster, and passed over all earlier backups.
+ */
+export const emptyOrigin = 'nothing';
+export const emptyDataFrom = '1970-01-01T00:00:00.000Z';
+
 /** A cluster that a restore has made. */
 const Restored = z.object({
   region: Region,

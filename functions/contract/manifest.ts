@@ -110,3 +110,6 @@ export const Manifest = z.object({
   accepted: z.boolean().optional(),
 });
 export type Manifest = z.infer<typeof Manifest>;
+
+export const Engine = Manifest.pick({ engine: true, engineVersion: true });
+export type Engine = z.infer<typeof Engine>;

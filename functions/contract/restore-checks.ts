@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import { Engine, Limits } from './manifest.ts';
 import { Instant } from './region.ts';
 
 /**
@@ -20,12 +21,29 @@ export const RestoreFinding = z.object({
 });
 export type RestoreFinding = z.infer<typeof RestoreFinding>;
 
+/** The cluster that clients use, as ElastiCache describes it. A member is absent if it could not be read. */
+const Present = z
+  .object({
+    runs: Engine,
+    nodeType: z.string(),
+    /** It has cluster mode. */
+    cluster: z.boolean(),
+    shards: z.number(),
+    /** The most replicas in a shard. */
+    replicas: z.number(),
+    limits: Limits,
+  })
+  .partial();
+export type Present = z.infer<typeof Present>;
+
 /** The last check of what a restore needs. */
 export const RestoreCheck = z.object({
   checkedAt: Instant,
   /** The hash of the deployed settings. */
   settings: z.string(),
   findings: z.array(RestoreFinding),
+  /** For a restore after the loss of the cache's Region. It must not cost the findings if it cannot be parsed. */
+  present: Present.extend({ seenAt: Instant }).optional().catch(undefined),
 });
 export type RestoreCheck = z.infer<typeof RestoreCheck>;
 

@@ -14,6 +14,8 @@ export const RestoreRequest = z.strictObject({
   cache: CacheName,
   /** The name of a backup. Default: the newest complete one. */
   backup: z.string().min(1).max(60).optional(),
+  /** Create a cluster with the settings of the newest backup, and none of its keys. */
+  empty: z.boolean().optional(),
   /** In a Region with a spare: the cluster to create, or with `existing` the one that gets the clients. */
   clusterId: ClusterId.optional(),
   /** Another node type, in case AWS has no capacity for the usual one. */
@@ -39,6 +41,7 @@ export type RestoreRequest = z.infer<typeof RestoreRequest>;
 export const Asked = z.object(
   RestoreRequest.pick({
     backup: true,
+    empty: true,
     clusterId: true,
     nodeType: true,
     existing: true,
@@ -72,7 +75,7 @@ export const ClusterOrder = z.strictObject({
   replicas: z.number().int(),
   /** The slots of each shard. Empty without cluster mode. */
   slots: z.array(z.string()),
-  /** The ARNs of the backup's files. */
+  /** The ARNs of the backup's files. None for an empty cluster. */
   files: z.array(z.string()),
   tls: z.boolean(),
   subnetGroup: z.string().optional(),
@@ -118,7 +121,10 @@ export const Restoration = RestoreRequest.extend({
   inUse: InUse.optional(),
   /** Set if the DNS record does not lead its clients there. */
   dns: DnsClients.optional(),
+  /** Absent if the run loads no backup. */
   manifest: Manifest.optional(),
+  /** With `existing`: the cluster was created empty, and these are its first clients. */
+  isFirstUseOfEmpty: z.boolean().optional(),
   order: ClusterOrder.optional(),
   /** The function that fills the cache before clients are sent there. */
   warmUp: z.string().optional(),

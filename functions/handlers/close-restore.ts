@@ -11,7 +11,7 @@ import { keepProof } from '../backups/io/proof.ts';
 import { restorePage } from '../backups/restore/restore-pages.ts';
 import { restoreReport } from '../backups/restore/restore-report.ts';
 import { restoreSummary } from '../backups/summary.ts';
-import { hasMovedClients } from '../backups/watch/held.ts';
+import { hasMovedClients, startsEmpty } from '../backups/watch/held.ts';
 import { datastoreBehind } from '../contract/backup-clusters.ts';
 import { isGdfDryRun } from '../contract/execution-name.ts';
 import { names } from '../contract/names.ts';
@@ -81,9 +81,12 @@ export const closeRestore =
     return withSummary(restoreSummary(report), report);
   };
 
-/** The name is the same in each attempt, so one backup starts. */
-const startBackup = (ports: Used, { cache, openedAt }: Restoration): Promise<unknown> =>
-  ports.executions.start(`${cache}-after-move-${Date.parse(openedAt)}`, JSON.stringify({ cache, afterMove: true }));
+/** The name is the same in each attempt, so one backup starts. People have chosen an empty cache, so it is not suspect. */
+const startBackup = (ports: Used, restore: Restoration): Promise<unknown> => {
+  const { cache, openedAt } = restore;
+  const request = { cache, afterMove: true, ...(startsEmpty(restore) && { accept: true }) };
+  return ports.executions.start(`${cache}-after-move-${Date.parse(openedAt)}`, JSON.stringify(request));
+};
 
 /** A run that did not begin has not read where the clients are. The request may name any cache. */
 const moveOf = ({ config, region }: Settings, name: string): Move | undefined => {

@@ -10,10 +10,12 @@ import { forgetPredecessor, noteCreation } from '../backups/io/lineage.ts';
 import { orderCluster } from '../backups/io/order-cluster.ts';
 import { readBackups } from '../backups/io/read-backups.ts';
 import { clusterOrder } from '../backups/restore/create-cluster-request.ts';
-import { attemptsAt } from '../backups/restore/lesser-orders.ts';
+import { chooseSettings, fromText } from '../backups/restore/empty.ts';
+import { attemptsAt, attemptsWithoutUpgrade } from '../backups/restore/lesser-orders.ts';
 import { awsText } from '../contract/advice.ts';
 import { isTestedIn, testClusterOf } from '../contract/backup-clusters.ts';
 import { ClusterRefused } from '../contract/errors.ts';
+import { emptyOrigin } from '../contract/lineage.ts';
 import { type ClusterCheck, RestoreInput } from '../contract/restore.ts';
 import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
@@ -26,8 +28,8 @@ import { ended } from '../shared/sentence.ts';
  * Task state `CreateCluster`: lets ElastiCache create a cluster from the backup. May be retried, and run by two people
  * at once, because the cluster's name is fixed and its description names the backup.
  *
- * Whoever may invoke the function writes its payload. So the payload chooses only what a request can choose: the cache,
- * one of its ids, the backup, the node type, and whether it is a test. The network, the login and the key come from the configuration.
+ * Whoever may invoke the function writes its payload. So the payload chooses only the cache, one of its ids, the backup
+ * or none, the node type, a later engine, and whether it is a test. The network, the login and the key come from the configuration.
  */
 export const createCluster =
   (ports: Pick<BackupPorts, 'clusters' | 'journal' | 'log' | 'objects' | 'secrets'>, settings: Settings) =>
@@ -35,25 +37,28 @@ export const createCluster =
     const { clusters, secrets } = ports;
     const { config, region } = settings;
     const cache = cacheOf(config, restore.cache);
-    const name = restore.order?.backup;
+    const { test, empty, execution, order: planned } = restore;
+    const name = empty ? emptyOrigin : planned?.backup;
     if (name === undefined) throw new ClusterRefused('the run has no backup to restore');
     const id = clusterOfRun(settings, restore);
     const found = await clusters.read(id);
     // `CheckCluster` decides what becomes of a test that finds the cluster of another one.
     if (found && found.backup !== name && !restore.test)
-      throw new ClusterRefused(`${id} exists and was made from ${found.backup ?? 'no backup'}`);
+      throw new ClusterRefused(`${id} exists and was made ${fromText(found.backup)}`);
     if (found?.status === 'creating') await noteCreation(ports, settings, restore);
     if (found) return { isOver: false, detail: found.status };
 
-    const backup = chooseBackup(await readBackups(ports, settings, restore.cache), name);
+    const backups = await readBackups(ports, settings, restore.cache);
+    const backup = empty ? chooseSettings(backups) : chooseBackup(backups, name);
     if ('none' in backup) throw new ClusterRefused(backup.none);
-    const { test, execution, order: planned } = restore;
     const made = { replicationGroupId: id, ...(test && { testedBy: execution.name }) };
-    const order = clusterOrder(backup, { cache, region, nodeType: planned?.nodeType, made });
-    if (!order) throw new ClusterRefused(`nothing is configured for a restore in ${region}`);
+    const wanted = { cache, region, nodeType: planned?.nodeType, empty, made };
+    const [order, ofBackup] = [clusterOrder(backup, { ...wanted, runs: planned }), clusterOrder(backup, wanted)];
+    if (!order || !ofBackup) throw new ClusterRefused(`nothing is configured for a restore in ${region}`);
     // The cluster itself has a password only if it has no user group.
     const credentials = order.userGroups ? undefined : await secrets.credentials(restore.cache, region);
-    const ordered = { attempts: attemptsAt(order, config.tags), authToken: credentials?.password };
+    const attempts = [...attemptsAt(order, config.tags), ...attemptsWithoutUpgrade({ order, ofBackup }, config.tags)];
+    const ordered = { attempts, authToken: credentials?.password };
     await forgetPredecessor(ports, settings, restore);
     const lacks = await orderCluster(clusters, ordered).catch(async (error: unknown) => {
       const mayBeCrowded = error instanceof ClusterRefused && !test && isTestedIn(cache, region);
@@ -64,7 +69,7 @@ export const createCluster =
     await noteCreation(ports, settings, restore);
     return {
       isOver: false,
-      detail: lacks ?? `ElastiCache creates ${id} from ${name}`,
+      detail: lacks ?? `ElastiCache creates ${id} ${fromText(name)}`,
       ...(lacks !== undefined && { lacks }),
     };
   };

@@ -47,7 +47,7 @@ export const openRestore =
     const { obstacles, notes, backup, ...plan } = planRestore(facts, (chosen) => {
       const asked = request.nodeType ?? cache.restore[region]?.nodeType;
       const nodeType = asked ?? grownNodeType({ ...facts.present }, chosen.manifest);
-      return clusterOrder(chosen, { cache, region, nodeType, made });
+      return clusterOrder(chosen, { cache, region, nodeType, runs: facts.present?.runs, empty: request.empty, made });
     });
     const warmUp = request.existing || request.test ? undefined : cache.restore[region]?.warmUp;
     const { restoredAs, needsProof } = traitsOf(cache);
@@ -69,14 +69,16 @@ export const openRestore =
       ...(facts.servedBy !== undefined && { servedBy: facts.servedBy }),
       ...(clients && { inUse: clients.inUse }),
       ...(clients?.dns && { dns: clients.dns }),
-      ...(backup && { manifest: backup.manifest }),
+      ...(backup && !request.empty && { manifest: backup.manifest }),
       ...(warmUp !== undefined && { warmUp }),
     };
-    return request.dryRun ? withFindings(ports, settings, { ...observed, restoration }) : restoration;
+    return request.dryRun
+      ? withFindings(ports, settings, { ...observed, restoration, manifest: backup?.manifest })
+      : restoration;
   };
 
 const refuseWrongRequest = (
-  { cache: name, clusterId, nodeType, existing, accept, keepClients, test }: RestoreRequest,
+  { cache: name, backup, empty, clusterId, nodeType, existing, accept, keepClients, test }: RestoreRequest,
   { cache, region, execution }: { cache: BackedUpCache; region: string; execution: string },
 ): void => {
   if (cache.replicationGroups[region] === undefined)
@@ -89,6 +91,8 @@ const refuseWrongRequest = (
     throw new InvalidRequest('accept: only a move needs it; add "existing": true, or leave it out');
   if (keepClients && existing)
     throw new InvalidRequest('keepClients: "existing" moves the clients; leave out one of them');
+  const [other] = Object.entries({ backup, existing, test }).find(([, value]) => value) ?? [];
+  if (empty && other) throw new InvalidRequest(`empty: it does not go with "${other}"; leave out one of them`);
   if (!test) return;
   if (existing || clusterId !== undefined)
     throw new InvalidRequest(`test: a test makes its own cluster; leave out "${existing ? 'existing' : 'clusterId'}"`);

@@ -5,6 +5,7 @@ import type { BackupPorts } from '../backup-ports.ts';
 import { cacheOf, clusterOfRun } from '../backups/catalog.ts';
 import { readMemberOf } from '../backups/io/publish.ts';
 import { WarmUpFailed } from '../contract/errors.ts';
+import { emptyDataFrom } from '../contract/lineage.ts';
 import { RestoreInput, type WarmedUp } from '../contract/restore.ts';
 import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
@@ -27,7 +28,7 @@ export const warmUp =
   (ports: Pick<BackupPorts, 'clock' | 'hooks' | 'topology'>, { config, region: here }: Settings) =>
   async ({ state: { restore, warm } }: RestoreInput): Promise<WarmedUp> => {
     if (restore.test) throw new WarmUpFailed('a test calls no function of yours');
-    const { cache: name, manifest } = restore;
+    const { cache: name, manifest, empty } = restore;
     const cache = cacheOf(config, name);
     const hook = cache.restore[here]?.warmUp;
     const now = ports.clock.now();
@@ -45,6 +46,8 @@ export const warmUp =
         backup: manifest?.backup,
         dataFrom: manifest?.dataFrom,
         keys: manifest?.keys,
+        // A function that adds what has changed since `dataFrom` then adds everything.
+        ...(empty && { empty, dataFrom: emptyDataFrom, keys: 0 }),
       }),
     );
     if (!answer.success) throw new WarmUpFailed(`${hook} must answer {"done": true}, or false to be called again`);

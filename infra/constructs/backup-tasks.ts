@@ -72,6 +72,7 @@ export const restoreTasks = (scope: Construct, { context, may }: Given): Tasks =
     OpenRestore: task('OpenRestore', [
       ...checking,
       may.readOtherClusters,
+      may.readNodes,
       may.readEndpoints,
       may.readBackups,
       may.readJournal,
@@ -150,7 +151,14 @@ export const watchers = (
     ],
   });
   const isRestoring = cachesAt(context).some(([, { restore }]) => restore[context.region]);
-  const ahead = [may.readPrerequisites, may.readSecrets, may.tryLogins, may.removeTests, may.noteRestores];
+  const ahead = [
+    may.readPrerequisites,
+    may.readClustersInUse,
+    may.readSecrets,
+    may.tryLogins,
+    may.removeTests,
+    may.noteRestores,
+  ];
   // It also removes the clusters of tests. A function of their own would take more of a stack's 500 resources.
   const measure = new TaskFunction(scope, 'MeasureBackups', {
     ...props,

@@ -22,9 +22,10 @@ const isAskedFor = (record: RunRecord, backup: string, at: number): boolean =>
 const creationsIn = (record: RunRecord): readonly { call: Entry; id: unknown; backup: string }[] =>
   ['elasticache:CreateReplicationGroup', 'elasticache:CreateServerlessCache']
     .flatMap((name) => entriesOf(record, 'call', name))
-    .map((call) => {
+    .flatMap((call) => {
       const input = object(call.detail?.input);
-      const [arn = ''] = [input.SnapshotArns ?? input.SnapshotArnsToRestore].flat();
+      const [arn] = [input.SnapshotArns ?? input.SnapshotArnsToRestore].flat();
+      if (arn === undefined) return [];
       const [, first = ''] = String(arn).split('/');
       const backup = first.replace(/(-\d{4})?\.rdb$/, '');
       return { call, id: input.ReplicationGroupId ?? input.ServerlessCacheName, backup };

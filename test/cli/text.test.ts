@@ -54,6 +54,6 @@ test('the AWS commands of a page act where gdf acts, for example on the sandbox'
 });
 
 test('nobody is asked to confirm a restore where clients only get the existing cluster', () => {
-  expect(changeOf('catalog', 'us-east-1', true)).toContain('Nothing will be restored');
-  expect(changeOf('catalog', 'us-west-2', false)).toContain('catalog will be restored in us-west-2');
+  expect(changeOf('catalog', 'us-east-1', { existing: true })).toContain('Nothing will be restored');
+  expect(changeOf('catalog', 'us-west-2', {})).toContain('catalog will be restored in us-west-2');
 });

@@ -49,7 +49,7 @@ export interface StageNetwork {
 export interface StageElastiCache
   extends Pick<
     ElastiCache,
-    'addReplicationGroup' | 'changeReplicationGroup' | 'addShard' | 'status' | 'truth' | 'view' | 'writer'
+    'addReplicationGroup' | 'changeReplicationGroup' | 'addShard' | 'cluster' | 'status' | 'truth' | 'view' | 'writer'
   > {
   readonly id: string;
   readonly behaviour: Behaviour;

@@ -14,7 +14,9 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
   'Further simulated cases. Each plays long stories, or needs stacks of its own.': [
     'test/simulation/backup-tasks.test.ts',
     'test/simulation/cache-advice.test.ts',
+    'test/simulation/changed-cache.test.ts',
     'test/simulation/edited-parameters.test.ts',
+    'test/simulation/empty-restore.test.ts',
     'test/simulation/garbled.test.ts',
     'test/simulation/grouped-paging.test.ts',
     'test/simulation/kinds.test.ts',

@@ -7,6 +7,9 @@ import { type Code, loadHandlers } from '../simulation/functions/handlers.ts';
 /** Later versions must read what a release stored, and must work beside Regions that still run it. */
 export const lastRelease = 'c108f51f';
 
+/** It has no empty restores. */
+export const sixthRelease = '5c0a4a8d';
+
 /** It dates no move. */
 export const fourthRelease = 'ddfd381b';
 

@@ -1,7 +1,9 @@
 import { expect } from '@jest/globals';
+import { minuteMs } from '../../functions/shared/time.ts';
 import { manifest, ofServerless } from '../functions/backups/a-backup.ts';
+import { away, home, saying, told } from '../simulation/with-gdf.ts';
 import { expectUpgrades, skipped, withRelease } from './played.ts';
-import { lastRelease, releasedFunctions, secondRelease } from './released.ts';
+import { lastRelease, releasedFunctions, releasedHandlers, secondRelease, sixthRelease } from './released.ts';
 
 withRelease(
   `Regions are upgraded from the last release one after the other: each move is made once, and everything agrees in the end${skipped}`,
@@ -16,3 +18,30 @@ withRelease.each([secondRelease, lastRelease])(
     expect(manifests.map((each) => Manifest.safeParse(each).success)).toEqual([true, false, false]);
   },
 );
+
+withRelease(`beside ${sixthRelease}, no restore brings back what an empty one has left behind${skipped}`, async () => {
+  const code = await releasedHandlers(sixthRelease);
+  const story: Parameters<typeof told>[1] = async (stage, gdf) => {
+    stage.caches.store(home, 300, { prefix: 'job' });
+    await stage.advance(minuteMs);
+    await gdf('gdf backup catalog');
+    const refusal = /us-west-2 runs an older release, which has no --empty: upgrade it/;
+    expect(await gdf(`gdf restore catalog --empty --region ${away}`)).toMatchObject(saying(2, refusal));
+
+    stage.caches.kill(home);
+    await stage.advance(3 * minuteMs);
+    const mend = stage.faults.add({ service: 'elasticache', operation: 'CreateSnapshot' }, { kind: '500-before' });
+    expect(await gdf('gdf restore catalog --empty')).toMatchObject(saying(0, /restored in us-east-1 without data/));
+    await stage.advance(5 * minuteMs);
+    const again = `gdf restore catalog --region ${away} --keep-clients`;
+    expect(await gdf(again)).toMatchObject(saying(1, /there is no complete backup here/));
+
+    mend();
+    await stage.caches.write({ region: home, id: 'catalog-use1-b' }, 'new');
+    await gdf('gdf backup catalog');
+    await stage.advance(5 * minuteMs);
+    expect(await gdf(again)).toMatchObject({ status: 0 });
+    expect(['job:1', 'new'].map((key) => stage.see.holds(away, key))).toEqual([false, true]);
+  };
+  await told('spares', story, (region) => (region === away ? code : undefined));
+});

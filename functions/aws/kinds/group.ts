@@ -1,7 +1,9 @@
 import {
+  type CacheCluster,
   CreateReplicationGroupCommand,
   type CreateReplicationGroupCommandInput,
   DeleteReplicationGroupCommand,
+  DescribeCacheClustersCommand,
   DescribeReplicationGroupsCommand,
   type Durability,
   type ElastiCacheClient,
@@ -11,7 +13,7 @@ import {
   type Tag,
 } from '@aws-sdk/client-elasticache';
 import type { ClusterView } from '../../backup-ports.ts';
-import type { ClusterSettings, LogDelivery } from '../../contract/manifest.ts';
+import type { ClusterSettings, Engine, LogDelivery } from '../../contract/manifest.ts';
 import type { ClusterOrder } from '../../contract/restore.ts';
 import type { MemberView } from '../../ports.ts';
 import { given } from '../given.ts';
@@ -25,6 +27,18 @@ export const readGroup = async (client: ElastiCacheClient, id: string): Promise<
 
 export const readGroupMember = async (client: ElastiCacheClient, id: string): Promise<MemberView> =>
   memberView(await describeGroup(client, id));
+
+/** Only its nodes show the version of a replication group. */
+export const readGroupEngine = async (client: ElastiCacheClient, id: string): Promise<Engine> => {
+  const CacheClusterId = given((await describeGroup(client, id)).MemberClusters?.[0], 'a node');
+  const { CacheClusters } = await client.send(new DescribeCacheClustersCommand({ CacheClusterId }));
+  return engineOf(given(CacheClusters?.[0], 'the node'));
+};
+
+export const engineOf = (node: Pick<CacheCluster, 'Engine' | 'EngineVersion'>): Engine => ({
+  engine: given(node.Engine, 'an engine').toLowerCase(),
+  engineVersion: given(node.EngineVersion, 'an engine version'),
+});
 
 export const createGroup = (client: ElastiCacheClient, order: ClusterOrder, AuthToken?: string): Promise<unknown> =>
   client.send(new CreateReplicationGroupCommand({ ...requestOf(order), AuthToken }));
@@ -131,6 +145,9 @@ export const tagsOf = ({ kept }: ClusterOrder): Tag[] | undefined => {
   return tags.length > 0 ? tags : undefined;
 };
 
+/** The SDK would send an empty list too. */
+export const filesOf = ({ files }: ClusterOrder): string[] | undefined => (files.length > 0 ? files : undefined);
+
 /** ElastiCache stores the names of subnet groups, parameter groups and user groups in lower case. */
 const requestOf = (order: ClusterOrder): CreateReplicationGroupCommandInput => ({
   ReplicationGroupId: order.replicationGroupId,
@@ -145,7 +162,7 @@ const requestOf = (order: ClusterOrder): CreateReplicationGroupCommandInput => (
   // In cluster mode, ElastiCache creates no cluster without this, not even one without replicas.
   AutomaticFailoverEnabled: order.replicas > 0 || order.slots.length > 0,
   MultiAZEnabled: order.replicas > 0,
-  SnapshotArns: [...order.files],
+  SnapshotArns: filesOf(order),
   SnapshotRetentionLimit: order.kept?.snapshotRetentionDays ?? 1,
   SnapshotWindow: order.kept?.snapshotWindow,
   PreferredMaintenanceWindow: order.kept?.maintenanceWindow,

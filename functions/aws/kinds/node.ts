@@ -1,9 +1,10 @@
 import { type CacheCluster, DescribeCacheClustersCommand, type ElastiCacheClient } from '@aws-sdk/client-elasticache';
 import type { ClusterView } from '../../backup-ports.ts';
 import { maxIdLength } from '../../contract/kinds.ts';
+import type { Engine } from '../../contract/manifest.ts';
 import type { MemberView } from '../../ports.ts';
 import { given, unless } from '../given.ts';
-import { logsOf, readGroup, readGroupMember } from './group.ts';
+import { engineOf, logsOf, readGroup, readGroupEngine, readGroupMember } from './group.ts';
 
 /**
  * A lone node. A restore makes a replication group, so its id leads to one once the node is deleted. Each read rejects
@@ -43,6 +44,11 @@ export const readNodeMember = async (client: ElastiCacheClient, id: string): Pro
     ...(node.AuthTokenEnabled && { hasAuthToken: true }),
     nodes: [id],
   };
+};
+
+export const readNodeEngine = async (client: ElastiCacheClient, id: string): Promise<Engine> => {
+  const node = await describe(client, id);
+  return node ? engineOf(node) : readGroupEngine(client, id);
 };
 
 export const isLoneNode = async (client: ElastiCacheClient, id: string): Promise<boolean> =>

@@ -7,12 +7,12 @@ import {
   type ServerlessCache,
 } from '@aws-sdk/client-elasticache';
 import type { ClusterView } from '../../backup-ports.ts';
-import type { Limits } from '../../contract/manifest.ts';
+import type { Engine, Limits } from '../../contract/manifest.ts';
 import type { ClusterOrder } from '../../contract/restore.ts';
 import type { MemberView } from '../../ports.ts';
 import { given } from '../given.ts';
 import { descriptionOf, originIn } from './description.ts';
-import { tagsOf } from './group.ts';
+import { engineOf, filesOf, tagsOf } from './group.ts';
 
 /**
  * A serverless cache. Each read rejects if there is none.
@@ -54,6 +54,11 @@ export const readServerlessMember = async (client: ElastiCacheClient, name: stri
   };
 };
 
+export const readServerlessEngine = async (client: ElastiCacheClient, name: string): Promise<Engine> => {
+  const cache = await describe(client, name);
+  return engineOf({ Engine: cache.Engine, EngineVersion: cache.MajorEngineVersion });
+};
+
 export const createServerless = (client: ElastiCacheClient, order: ClusterOrder): Promise<unknown> =>
   client.send(
     new CreateServerlessCacheCommand({
@@ -61,7 +66,7 @@ export const createServerless = (client: ElastiCacheClient, order: ClusterOrder)
       Description: descriptionOf(order),
       Engine: order.engine,
       MajorEngineVersion: order.engineVersion.split('.')[0],
-      SnapshotArnsToRestore: [...order.files],
+      SnapshotArnsToRestore: filesOf(order),
       SubnetIds: order.subnets,
       SecurityGroupIds: [...order.securityGroups],
       UserGroupId: order.userGroups?.[0]?.toLowerCase(),

@@ -206,7 +206,7 @@ const parameterGroup: PrerequisiteCheck<'parameterGroup'> = (family, facts) => {
   return needed === undefined || needed === family
     ? undefined
     : [
-        `The parameter group ${name} is for ${family}, but the backup needs ${needed}`,
+        `The parameter group ${name} is for ${family}, but the restored cluster needs ${needed}`,
         `Create a group for ${needed}. Then ${correct(region, 'parameterGroup')}`,
       ];
 };

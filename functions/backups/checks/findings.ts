@@ -86,6 +86,7 @@ const dependsOn: Readonly<Record<string, string>> = {
   foreignCluster: 'testCluster',
   refuge: 'cluster',
   parameterGroup: 'versions',
+  upgrade: 'versions',
   userGroup: 'login',
 };
 

@@ -12,6 +12,7 @@ import { idIfNeeded, isSame } from '../clusters.ts';
 import { deletionOf, deletionWithSnapshot } from '../deletion.ts';
 import type { Finding } from './findings.ts';
 import { howToProve, unprovenLine } from './proof.ts';
+import { upgradeSubject } from './upgrade.ts';
 
 /** The refuge of a cache is the Region that its clients do not use. So it changes whenever they move. */
 
@@ -47,7 +48,7 @@ export const subjectsOfRefuge: readonly string[] = ['refuge', 'cluster'];
 /** What the last check found against a restore, as far as it still counts in an outage. */
 export const lastingObstacles = (check: RestoreCheck | undefined): readonly RestoreFinding[] =>
   (check?.findings ?? []).filter(
-    ({ reason, subject }) => reason === 'RestoreWouldFail' && !subjectsOfRefuge.includes(subject),
+    ({ reason, subject }) => reason === 'RestoreWouldFail' && ![...subjectsOfRefuge, upgradeSubject].includes(subject),
   );
 
 /** Why a Region could not take a restore. The one that clients use must be able to only if it has a spare. */

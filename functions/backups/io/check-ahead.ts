@@ -1,5 +1,5 @@
 import type { BackupPorts } from '../../backup-ports.ts';
-import { idsIn, isTestedIn, spareIn } from '../../contract/backup-clusters.ts';
+import { type Cluster, idsIn, isTestedIn, spareIn } from '../../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import { metrics } from '../../contract/names.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
@@ -24,12 +24,14 @@ import {
 import { findingsOverPage, findingsPage } from '../checks/findings-pages.ts';
 import { refugeFindings, subjectsOfRefuge } from '../checks/refuge.ts';
 import { doubtingLeftClusters, newestBackup } from '../choose-backup.ts';
+import { lastKnown } from '../restore/present.ts';
 import { subjectOf } from '../subject.ts';
 import { shareRestore } from './lineage.ts';
 import { keepLastCheck, readLastCheck, settingsHash } from './notes.ts';
 import { readIsUnproven } from './proof.ts';
 import { readBackups } from './read-backups.ts';
 import { findObstacles, tryPassword } from './read-prerequisites.ts';
+import { readPresent } from './read-warnings.ts';
 import { removeTest } from './remove-test.ts';
 import { readReportedSpares } from './spares.ts';
 
@@ -84,7 +86,7 @@ export const checkAhead = async (ports: AheadPorts, settings: Settings, subject:
   const parameter = valueIfAnswered(published);
   const inUse = parameter ? clusterNamedBy(cache, parameter) : firstIn(cache, cache.home);
   const [checked, refuge, password] = await Promise.all([
-    last ? undefined : check(ports, settings, { ...subject, parameter }),
+    last ? undefined : check(ports, settings, { ...subject, parameter, inUse: isCopy ? undefined : inUse, before }),
     checkRefuge(ports, settings, { ...subject, published, isCopy }),
     // Without a spare, no restore runs beside the cluster in use.
     inUse.region === region && spareIn(cache, region) === undefined
@@ -95,7 +97,8 @@ export const checkAhead = async (ports: AheadPorts, settings: Settings, subject:
   if (read.outcome !== 'answered') throw new Error(`${name}: ${read.detail}`);
 
   const found = [...(checked?.findings ?? ofLastCheck), ...refuge, ...password, ...left];
-  const after = { checkedAt: last?.checkedAt ?? now.toISOString(), settings: hash };
+  const present = checked?.present ?? before?.present;
+  const after = { checkedAt: last?.checkedAt ?? now.toISOString(), settings: hash, ...(present && { present }) };
   const findings = followFindings(old, { found, now });
   await pageFindings(
     ports,
@@ -110,21 +113,29 @@ const unpublished: PublishedResult = { outcome: 'answered', value: undefined };
 
 const ofEveryPass = ['testCluster', 'foreignCluster', 'password', ...subjectsOfRefuge];
 
-const check = async (
-  ports: AheadPorts,
-  settings: Settings,
-  { name, cache, parameter }: CheckedCache & { readonly parameter: PublishedEndpoint | undefined },
-) => {
+interface Checked extends CheckedCache {
+  readonly parameter: PublishedEndpoint | undefined;
+  /** Undefined for the copy of a datastore. */
+  readonly inUse: Cluster | undefined;
+  readonly before: RestoreCheck | undefined;
+}
+
+const check = async (ports: AheadPorts, settings: Settings, { name, cache, parameter, inUse, before }: Checked) => {
   const { region } = settings;
   const restore = cache.restore[region];
   if (!restore) return { ageHours: undefined, findings: [] };
-  const manifest = newestBackup(doubtingLeftClusters(await readBackups(ports, settings, name), parameter))?.manifest;
+  const seenAt = ports.clock.now().toISOString();
+  const [found, read] = await Promise.all([readBackups(ports, settings, name), inUse && readPresent(ports, inUse)]);
+  const manifest = newestBackup(doubtingLeftClusters(found, parameter))?.manifest;
   const ageHours = manifest ? (ports.clock.now().getTime() - Date.parse(manifest.dataFrom)) / hourMs : noBackupHours;
   const value = { name: metrics.backupAge, value: ageHours, highResolution: false };
   ports.meter.record([value], { [metrics.dimension]: name });
-  const obstacles = await findObstacles(ports, { name, region, access: cache.access, settings: restore, manifest });
+  const runs = read && lastKnown(read, { check: before, found }).runs;
+  const planned = { name, region, access: cache.access, settings: restore, manifest, runs };
+  const obstacles = await findObstacles(ports, planned);
   return {
     ageHours,
+    present: read?.runs && { ...read, seenAt },
     findings: [...(manifest ? [] : [noBackup(settings.config, { home: cache.home, region })]), ...obstacles],
   };
 };

@@ -1,4 +1,5 @@
 import { isTestedIn, spareIn } from '../../contract/backup-clusters.ts';
+import type { Manifest } from '../../contract/manifest.ts';
 import type { Restoration } from '../../contract/restore.ts';
 import type { Settings } from '../../contract/settings.ts';
 import { isBlocking } from '../../problems/problem.ts';
@@ -6,12 +7,17 @@ import { attempt, valueIfAnswered } from '../../shared/call-result.ts';
 import { ended } from '../../shared/sentence.ts';
 import { clusterNamedBy, firstIn } from '../../state/named-cluster.ts';
 import { describe, describePass, type Finding, isWarning, testFindings, triedOrEarlier } from '../checks/findings.ts';
+import { beforeNextBackup } from '../checks/upgrade.ts';
 import { readLastCheck, settingsHash } from './notes.ts';
 import type { RestoreObservation, RestorePorts } from './observe-restore.ts';
 import { findObstacles, tryPassword } from './read-prerequisites.ts';
 import { findDnsObstacle, findNewerBackup } from './read-warnings.ts';
 
-type Planned = RestoreObservation & { readonly restoration: Restoration };
+interface Planned extends RestoreObservation {
+  readonly restoration: Restoration;
+  /** The backup whose settings the cluster gets. */
+  readonly manifest: Manifest | undefined;
+}
 
 /**
  * Adds what a dry run finds. A real run does not look: a wrong finding must not stop it, and ElastiCache refuses what it
@@ -47,10 +53,10 @@ const findWarnings = async (
   settings: Settings,
   { restoration, subject, clients, facts }: Planned,
 ): Promise<readonly Finding[]> => {
-  const { test, existing, backup } = restoration;
+  const { test, existing, backup, empty } = restoration;
   if (test) return [];
   const planned = { ...subject, parameter: clients?.parameter };
-  const takesNewest = !existing && backup === undefined && clients?.inUse.condition !== 'unseen';
+  const takesNewest = !existing && !empty && backup === undefined && clients?.inUse.condition !== 'unseen';
   const found = await Promise.all([
     takesNewest ? findNewerBackup(ports, settings, { ...planned, found: facts.found }) : [],
     clients ? findDnsObstacle(ports, planned) : [],
@@ -58,18 +64,18 @@ const findWarnings = async (
   return found.flat();
 };
 
-const checkResources = async (ports: RestorePorts, { restoration, subject, clients }: Planned) => {
+const checkResources = async (ports: RestorePorts, { manifest, subject, clients, facts }: Planned) => {
   const { here: region, name, cache } = subject;
   const settings = cache.restore[region];
   const inUse = clients?.parameter ? clusterNamedBy(cache, clients.parameter) : firstIn(cache, cache.home);
   const [read, password, last] = await Promise.all([
     settings
-      ? findObstacles(ports, { name, region, access: cache.access, settings, manifest: restoration.manifest })
+      ? findObstacles(ports, { name, region, access: cache.access, settings, manifest, runs: facts.present?.runs })
       : [],
     tryPassword(ports, subject, inUse),
     attempt(() => readLastCheck(ports.journal, name)).then(valueIfAnswered),
   ]);
-  return [...read, ...triedOrEarlier(password, last?.findings ?? [])];
+  return [...read.map(beforeNextBackup), ...triedOrEarlier(password, last?.findings ?? [])];
 };
 
 const findUntested = ({ config }: Settings, { subject, clients, tests, facts }: Planned): readonly Finding[] => {

@@ -1,6 +1,8 @@
 import type { BackupPorts } from '../../backup-ports.ts';
 import { type Cluster, idsIn, sparesOf, testClusterOf } from '../../contract/backup-clusters.ts';
 import type { Execution } from '../../contract/execution.ts';
+import { kindAt } from '../../contract/kinds.ts';
+import { emptyOrigin } from '../../contract/lineage.ts';
 import type { RestoreRequest } from '../../contract/restore.ts';
 import type { LastTests } from '../../contract/restore-checks.ts';
 import type { Settings } from '../../contract/settings.ts';
@@ -11,15 +13,15 @@ import { earlierParameters } from '../../state/io/earlier-parameters.ts';
 import { readPublished } from '../../state/io/read-published.ts';
 import { clusterNamedBy } from '../../state/named-cluster.ts';
 import { clusterIn } from '../catalog.ts';
-import { chooseBackup, doubtingLeftClusters } from '../choose-backup.ts';
+import { chooseBackup, doubtingLeftClusters, type FoundBackup } from '../choose-backup.ts';
 import { clusterOf, idOfSpare, isSame } from '../clusters.ts';
 import { type Candidate, chooseCluster } from '../restore/choose-cluster.ts';
 import { leftAt } from '../restore/compare-clusters.ts';
+import { lastKnown } from '../restore/present.ts';
 import type { RestoreFacts } from '../restore/restore-facts.ts';
-import type { Present } from '../restore/warnings.ts';
 import { datastoreWith, type Subject, subjectOf } from '../subject.ts';
 import { countBoth } from './count-keys.ts';
-import { readLastTests } from './notes.ts';
+import { readLastCheck, readLastTests } from './notes.ts';
 import { readIsUnproven } from './proof.ts';
 import { readBackups } from './read-backups.ts';
 import type { Clients } from './read-clients.ts';
@@ -89,7 +91,7 @@ export const observeRestore = async (
   const chosen = chooseCluster({
     request,
     candidates,
-    backup: 'none' in backup ? undefined : backup.name,
+    backup: request.empty ? emptyOrigin : 'none' in backup ? undefined : backup.name,
     isUnpublished: clients?.parameter === undefined,
     isBesideRun: run?.region === region,
   });
@@ -103,7 +105,8 @@ export const observeRestore = async (
     cluster: chosen.cluster,
     isUsed: chosen.isUsed,
     ...(candidates.length > 1 && { candidates, isAmbiguous: chosen.isAmbiguous }),
-    ...(clients && (await readBeside(ports, { subject, request, clients, chosen }))),
+    ...(clients && (await readBeside(ports, { subject, request, clients, chosen, found }))),
+    ...(kindAt(settings.config, { region, id: chosen.id }) === 'node' && { isIdOfNode: true }),
     memberOf: datastoreWith(settings.config, { region, id: chosen.id }) ?? chosen.cluster?.globalReplicationGroupId,
     copyOf: subject.kind === 'copy' ? subject.datastore : undefined,
     run,
@@ -161,12 +164,13 @@ interface Chosen {
   readonly request: RestoreRequest;
   readonly clients: Clients;
   readonly chosen: Candidate;
+  readonly found: readonly FoundBackup[];
 }
 
 /** How the chosen cluster stands to the one that clients use. */
 const readBeside = async (
   ports: RestorePorts,
-  { subject, request, clients, chosen }: Chosen,
+  { subject, request, clients, chosen, found }: Chosen,
 ): Promise<Partial<RestoreFacts>> => {
   const { here, name, cache } = subject;
   const { parameter, inUse, misleading, dns } = clients;
@@ -174,11 +178,12 @@ const readBeside = async (
   const isPublished = isSame(from, to);
   const isBehind = !isPublished && chosen.isNamed;
   const isMove = request.existing === true && !isPublished;
-  const [sides, earlier, present] = await Promise.all([
+  const [sides, earlier, present, check] = await Promise.all([
     isMove ? countBoth(ports, subject, { from, to }) : undefined,
     // With two clusters, the last move is the one that left the other.
     isMove && sparesOf(cache).length > 0 ? earlierParameters(ports, here, name) : [],
-    request.existing || inUse.condition === 'unseen' ? ({} satisfies Present) : readPresent(ports, from),
+    request.existing || inUse.condition === 'unseen' ? {} : readPresent(ports, from),
+    request.existing ? undefined : attempt(() => readLastCheck(ports.journal, name)).then(valueIfAnswered),
   ]);
   return {
     isPublished,
@@ -187,6 +192,6 @@ const readBeside = async (
     mayHaveClients: isBehind || areAnyStranded(dns),
     misleading,
     sides,
-    present,
+    present: lastKnown(present, { check, found }),
   };
 };

@@ -2,16 +2,35 @@ import type { BackupPorts, Prerequisites } from '../../backup-ports.ts';
 import type { Cluster } from '../../contract/backup-clusters.ts';
 import type { Restore } from '../../contract/backups.ts';
 import { isPasswordTried } from '../../contract/kinds.ts';
+import type { Engine } from '../../contract/manifest.ts';
 import { attempt } from '../../shared/call-result.ts';
 import type { CacheHere } from '../catalog.ts';
 import type { Planned, Readings } from '../checks/check-prerequisites.ts';
 import { checkPrerequisites, stalePassword } from '../checks/check-prerequisites.ts';
 import type { Finding } from '../checks/findings.ts';
+import { afterUpgrade, isAboutEngine } from '../checks/upgrade.ts';
+import { withUpgrade } from '../restore/engine.ts';
 import { countKeys } from './count-keys.ts';
 
-/** Reads all that a restore of a cache needs in this Region, and judges it. Changes nothing, and never rejects. */
+type Used = Pick<BackupPorts, 'prerequisites' | 'secrets'>;
+
+/**
+ * Reads all that a restore of a cache needs in this Region, and judges it. `runs` is the cache's present engine. Changes
+ * nothing, and never rejects.
+ */
 export const findObstacles = async (
-  { prerequisites: read, secrets }: Pick<BackupPorts, 'prerequisites' | 'secrets'>,
+  ports: Used,
+  { runs, ...planned }: Planned & { readonly name: string; readonly runs?: Engine | undefined },
+): Promise<readonly Finding[]> => {
+  const { manifest } = planned;
+  const upgraded = manifest && withUpgrade(manifest, runs);
+  const found = await readAndCheck(ports, { ...planned, manifest: upgraded });
+  if (!manifest || !upgraded || upgraded === manifest || !found.some(isAboutEngine)) return found;
+  return afterUpgrade(found, { from: manifest, to: upgraded, withoutUpgrade: await readAndCheck(ports, planned) });
+};
+
+const readAndCheck = async (
+  { prerequisites: read, secrets }: Used,
   { name, ...planned }: Planned & { readonly name: string },
 ): Promise<readonly Finding[]> => {
   const { settings, manifest, region } = planned;

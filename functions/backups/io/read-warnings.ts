@@ -1,6 +1,7 @@
 import type { BackupPorts } from '../../backup-ports.ts';
 import type { Cluster } from '../../contract/backup-clusters.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
+import type { Present } from '../../contract/restore-checks.ts';
 import type { Settings } from '../../contract/settings.ts';
 import { obstacleTo, readDnsRecord } from '../../publication/io/dns-record.ts';
 import { attempt, valueIfAnswered } from '../../shared/call-result.ts';
@@ -11,17 +12,26 @@ import type { Finding } from '../checks/findings.ts';
 import { refugeOf } from '../checks/refuge.ts';
 import { doubtingLeftClusters, newestBackup } from '../choose-backup.ts';
 import type { RestoreFacts } from '../restore/restore-facts.ts';
-import { dnsWarnings, newerBackupWarnings, type Present } from '../restore/warnings.ts';
+import { dnsWarnings, newerBackupWarnings } from '../restore/warnings.ts';
 import { readBackups } from './read-backups.ts';
 
-/** The size of the cluster that clients use, as far as ElastiCache says it. Never rejects. */
+/** The cluster that clients use, as far as ElastiCache describes it. Never rejects. */
 export const readPresent = async (
   { clusters, topology }: Pick<BackupPorts, 'clusters' | 'topology'>,
   { region, id }: Cluster,
 ): Promise<Present> => {
-  const [view, member] = await Promise.all([attempt(() => clusters.read(id, region)), topology.readMember(region, id)]);
-  const { nodeType, settings } = { ...valueIfAnswered(view) };
-  return { nodeType, limits: settings?.limits, shards: valueIfAnswered(member)?.shards };
+  const [view, runs, member] = await Promise.all([
+    attempt(() => clusters.read(id, region)).then(valueIfAnswered),
+    attempt(() => clusters.engine(id, region)).then(valueIfAnswered),
+    topology.readMember(region, id).then(valueIfAnswered),
+  ]);
+  const replicas = Math.max(0, ...(member?.shards ?? []).map(({ nodes = 1 }) => nodes - 1));
+  return {
+    ...(runs && { runs }),
+    ...(view?.nodeType && { nodeType: view.nodeType }),
+    ...(view?.settings?.limits && { limits: view.settings.limits }),
+    ...(member && { cluster: member.cluster, shards: member.shards.length, replicas }),
+  };
 };
 
 interface Planned extends CacheHere {

@@ -1,4 +1,5 @@
 import type { Cluster, WithClusters } from '../../contract/backup-clusters.ts';
+import { emptyOrigin } from '../../contract/lineage.ts';
 import type { Manifest } from '../../contract/manifest.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { CallResult } from '../../ports.ts';
@@ -121,6 +122,7 @@ export const farLess = 'less than half';
 export const whyRisky = ({ from, to, backup, origin, dataFrom, leftFor }: Move): string | undefined => {
   const keys = valueIfAnswered(to.count)?.keys;
   if (keys === undefined) return `what ${to.id} holds is not known`;
+  if (leftFor === emptyOrigin) return `clients left ${to.id} for an empty cache, and would get its keys back`;
   if (leftFor !== undefined) return `clients left ${to.id} to go back to ${leftFor}, so it may hold damaged data`;
   if (from.count.outcome === 'answered')
     return holdsFarLess(to, from) ? `${to.id} holds ${farLess} the keys of ${from.id}` : undefined;

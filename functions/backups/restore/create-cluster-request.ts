@@ -1,14 +1,20 @@
 import { partitionOf } from '../../contract/aws-regions.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import { traitsOf } from '../../contract/kinds.ts';
+import { emptyOrigin } from '../../contract/lineage.ts';
+import type { Engine } from '../../contract/manifest.ts';
 import { KeptSettings, type Manifest } from '../../contract/manifest.ts';
 import type { ClusterOrder } from '../../contract/restore.ts';
 import type { CompleteBackup } from '../choose-backup.ts';
+import { withUpgrade } from './engine.ts';
 
 interface Wanted {
   readonly cache: BackedUpCache;
   readonly region: string;
   readonly nodeType?: string | undefined;
+  /** The engine that the cache runs now. It counts if it is an upgrade. */
+  readonly runs?: Engine | undefined;
+  readonly empty?: boolean | undefined;
   /** The id, if it is not the first one. It and `testedBy` are the only differences between a test and a real restore. */
   readonly made?: Pick<ClusterOrder, 'replicationGroupId' | 'testedBy'> | undefined;
 }
@@ -18,9 +24,10 @@ interface Wanted {
  * Region. Pure.
  */
 export const clusterOrder = (
-  { manifest, bucket }: Pick<CompleteBackup, 'manifest' | 'bucket'>,
-  { cache, region, nodeType: asked, made }: Wanted,
+  backup: Pick<CompleteBackup, 'manifest' | 'bucket'>,
+  { cache, region, nodeType: asked, runs, empty, made }: Wanted,
 ): ClusterOrder | undefined => {
+  const [manifest, bucket] = [withUpgrade(backup.manifest, runs), backup.bucket];
   const { [region]: settings } = cache.restore;
   const { [region]: replicationGroupId } = cache.replicationGroups;
   if (!settings || replicationGroupId === undefined) return undefined;
@@ -35,14 +42,14 @@ export const clusterOrder = (
     ...given,
     replicationGroupId,
     cache: manifest.cache,
-    backup: manifest.backup,
+    backup: empty ? emptyOrigin : manifest.backup,
     engine: manifest.engine,
     engineVersion: versionToAskFor(manifest.engineVersion),
     ...(nodeType !== undefined && { nodeType }),
     port: manifest.port,
     replicas: manifest.replicas,
     slots: manifest.cluster ? rangesOf(manifest.shards) : [],
-    files: manifest.shards.map(({ key }) => `arn:${partitionOf(region) ?? 'aws'}:s3:::${bucket}/${key}`),
+    files: (empty ? [] : manifest.shards).map(({ key }) => `arn:${partitionOf(region) ?? 'aws'}:s3:::${bucket}/${key}`),
     tls,
     ...(manifest.settings && {
       kept: {

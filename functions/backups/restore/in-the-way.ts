@@ -1,7 +1,9 @@
 import type { ClusterView } from '../../backup-ports.ts';
 import { advice, awsText, gdf, print } from '../../contract/advice.ts';
+import { emptyOrigin } from '../../contract/lineage.ts';
 import { unprovenLine } from '../checks/proof.ts';
 import { deletionOf, deletionWithSnapshot } from '../deletion.ts';
+import { fromText } from './empty.ts';
 import { failedCluster } from './judge-restored.ts';
 import { isServing, type RestoreFacts, type TestFacts } from './restore-facts.ts';
 
@@ -24,14 +26,16 @@ export const inTheWay = (cluster: ClusterView, backup: string, facts: RestoreFac
       obstacle: `${id} is a member of the Global Datastore ${memberOf}. A restore needs an id that no cluster has`,
     };
   if (status.endsWith('failed')) return { obstacle: failedCluster({ region, replicationGroupId: id, kind }, status) };
-  if (origin === backup && !isUsed && !isServing(facts)) return undefined;
+  // All empty clusters have the same origin, so only the journal tells this run's from one with old keys.
+  const isUntouched = backup === emptyOrigin ? isUsed === false : !isUsed;
+  if (origin === backup && isUntouched && !isServing(facts)) return undefined;
   if (status === 'creating')
     return {
-      obstacle: `${id} is being created from ${origin ?? 'no backup of ours'}, perhaps for a colleague. Wait for it, and see whether you still need ${backup}`,
+      obstacle: `${id} is being created ${fromText(origin)}, perhaps for a colleague. Wait for it, and see whether you still need ${backup === emptyOrigin ? 'an empty one' : backup}`,
     };
   if (facts.run?.region === region) return { obstacle: `another restore works on ${id}. Wait for its end` };
   if (!isPublished) return { obstacle: leftover(cluster, backup, facts) };
-  const same = origin === backup ? ', which was restored from this backup' : '';
+  const same = origin === backup && backup !== emptyOrigin ? ', which was restored from this backup' : '';
   const obstacle = `clients already use ${id} in ${region}${same}`;
   return facts.isUnproven ? { obstacle: `${obstacle}. For now, ${keepIt(facts)}` } : { obstacle, isInPlace: true };
 };
@@ -43,9 +47,9 @@ const keepIt = ({ request: { cache } }: RestoreFacts): string =>
 const leftover = ({ backup: origin, kind }: ClusterView, backup: string, facts: RestoreFacts): string => {
   const { replicationGroupId: id, region, isUsed, copyOf, misleading, mayHaveClients, now } = facts;
   const what =
-    origin === backup
+    origin === backup && isUsed
       ? `${id} exists in ${region}, and clients have changed its data since it was restored`
-      : `${id} exists in ${region}, and ${origin === undefined ? 'no restore made it' : `was restored from ${origin}`}`;
+      : `${id} exists in ${region}, and ${origin === undefined ? 'no restore made it' : `was restored ${fromText(origin)}`}`;
   // A wrong parameter may name either cluster of its Region.
   if (mayHaveClients || misleading?.parameter.primaryRegion === region)
     return print(facts.deployment, advice`${what}. Some clients may use it: see ${gdf('status')} first`);

@@ -8,8 +8,9 @@ import type { CallResult } from '../../ports.ts';
 import { whyFailed } from '../../shared/redis-errors.ts';
 import { ownKeysPerShard } from '../contents.ts';
 import { deletionOf } from '../deletion.ts';
+import { fromText, originOf } from './empty.ts';
 
-type Run = Pick<Restoration, 'test' | 'region' | 'replicationGroupId' | 'kind' | 'execution' | 'manifest'>;
+type Run = Pick<Restoration, 'test' | 'region' | 'replicationGroupId' | 'kind' | 'execution' | 'manifest' | 'empty'>;
 
 interface Clusters {
   /** The cluster that the run makes. */
@@ -23,7 +24,7 @@ interface Clusters {
  * `RestoreFailed` if the cluster failed, or is not the one that the run ordered. Pure.
  */
 export const judgeCluster = (run: Run, { found, real }: Clusters): ClusterCheck | undefined => {
-  const { test, replicationGroupId: id, execution, manifest } = run;
+  const { test, replicationGroupId: id, execution } = run;
   if (real) return { isOver: true, hasYielded: true, detail: 'a real restore has begun' };
   if (!found) throw new RestoreFailed(`${id} was deleted`);
   if (test && found.testedBy === undefined) throw new RestoreFailed(`${id} exists, and no restore test made it`);
@@ -33,8 +34,8 @@ export const judgeCluster = (run: Run, { found, real }: Clusters): ClusterCheck 
   if (found.globalReplicationGroupId)
     throw new RestoreFailed(`${id} is a member of the Global Datastore ${found.globalReplicationGroupId}`);
   if (found.status.endsWith('failed')) throw new RestoreFailed(failedCluster(run, found.status));
-  if (found.backup !== manifest?.backup)
-    throw new RestoreFailed(`${id} was made from ${found.backup ?? 'no backup'}, not from ${manifest?.backup}`);
+  if (found.backup !== originOf(run))
+    throw new RestoreFailed(`${id} was made ${fromText(found.backup)}, not ${fromText(originOf(run))}`);
   return undefined;
 };
 

@@ -1,6 +1,7 @@
 import type { Tags } from '../../contract/manifest.ts';
 import type { ClusterOrder } from '../../contract/restore.ts';
 import { canonical } from '../../state/published-parameter.ts';
+import { compareEngines, engineText } from './engine.ts';
 
 /** One way to order a cluster. `without` names what it gives up, as parts of a sentence. */
 export interface Attempt {
@@ -33,7 +34,22 @@ export const attemptsAt = (order: ClusterOrder, ofDeployment: Tags = {}): readon
 };
 
 /**
- * Whether a refusal may be due to tags or log delivery. Those share their codes with other mistakes, so only the codes
+ * An upgraded engine may not cost a restore either: the Region may not offer it, or the parameter group may not fit it.
+ * `ofBackup` is the same order with the engine of the backup. Pure.
+ */
+export const attemptsWithoutUpgrade = (
+  { order, ofBackup }: Readonly<Record<'order' | 'ofBackup', ClusterOrder>>,
+  ofDeployment: Tags | undefined,
+): readonly Attempt[] =>
+  compareEngines(order, ofBackup) === 0
+    ? []
+    : attemptsAt(ofBackup, ofDeployment).map((each) => ({
+        ...each,
+        without: [`the upgrade to ${engineText(order)}`, ...each.without],
+      }));
+
+/**
+ * Whether a refusal may be due to the engine, tags or log delivery. Those share their codes with other mistakes, so only the codes
  * are known that are about something else. Capacity may return between two calls, and that must not cost the tags.
  */
 export const mayBeAboutExtras = (refusal: string): boolean =>

@@ -1,4 +1,5 @@
 import { executionNameOf } from '../../contract/execution-name.ts';
+import { emptyOrigin } from '../../contract/lineage.ts';
 import type { ClusterOrder } from '../../contract/restore.ts';
 import { sentenceOf } from '../../shared/sentence.ts';
 import { timeOf } from '../../shared/time.ts';
@@ -12,10 +13,12 @@ import { notesOn } from './backup-notes.ts';
 import type { Candidate } from './choose-cluster.ts';
 import { ageLine, dataTimeOf, keysLine, newerLines, rolledBackTo, whyRisky } from './compare-clusters.ts';
 import { lostSettings } from './create-cluster-request.ts';
+import { chooseSettings, emptyLine, notesOnEmpty, toStartEmpty } from './empty.ts';
+import { compareEngines, engineText } from './engine.ts';
 import { inTheWay, whyNoTest } from './in-the-way.ts';
 import { isServing, type RestoreFacts } from './restore-facts.ts';
 import { costOfTest } from './test-notes.ts';
-import { limitsText, sizeWarnings } from './warnings.ts';
+import { changeWarnings, limitsText } from './warnings.ts';
 
 /** What a restore would do, the obstacles that stop it, and notes that people should read first. */
 export interface Plan {
@@ -23,6 +26,7 @@ export interface Plan {
   readonly notes: readonly string[];
   readonly needsAccept?: true;
   readonly isInPlace?: true;
+  readonly isFirstUseOfEmpty?: true;
   readonly backup?: CompleteBackup;
   /** The warnings among the notes. */
   readonly findings?: Finding[];
@@ -50,47 +54,89 @@ export const planRestore = (
 };
 
 const planOf: typeof planRestore = (facts, orderOf) => {
-  const { request, cluster, replicationGroupId: id, region, found, run } = facts;
+  const { request, cluster, replicationGroupId: id, region, found } = facts;
   if (request.existing) return planMove(facts);
-  // Whichever of two restores ended first would get the clients, perhaps with the backup that people want to undo.
-  if (run && run.region !== region && !facts.test)
-    return { obstacles: [`a restore is under way in ${run.region}. Wait for it, or stop its execution`], notes: [] };
-  const backup = chooseBackup(found, request.backup);
-  if ('none' in backup) return { obstacles: [backup.none], notes: [] };
+  const why = whyNotNow(facts);
+  if (why !== undefined) return { obstacles: [why], notes: [] };
+  const backup = request.empty ? chooseSettings(found) : chooseBackup(found, request.backup);
+  if ('none' in backup) return { obstacles: [backup.none], notes: mayStartEmpty(facts) ? [toStartEmpty] : [] };
   const order = orderOf(backup);
   if (!order) return { obstacles: [`nothing is configured for a restore in ${region}`], notes: [], backup };
-  const blocked = cluster && !facts.test ? inTheWay(cluster, backup.name, facts) : undefined;
+  const blocked = cluster && !facts.test ? inTheWay(cluster, order.backup, facts) : undefined;
   const obstacle = facts.test ? whyNoTest(facts.test, facts) : (whyNotSpare(facts) ?? blocked?.obstacle);
-  const others = found
-    .filter((each) => isComplete(each) && each.name !== backup.name)
-    .map(({ name, manifest }) => (manifest?.doubt ? `${name} (in doubt)` : name));
-  const newer = request.backup === undefined ? whyNoNewer(found, backup) : undefined;
-  const lost = lostSettings(backup.manifest, order);
-  const present = { ...facts.present };
   // People who name a node type know its size.
-  const smaller = sizeWarnings(order, { present, manifest: backup.manifest }).filter(
+  const changes = changeWarnings(order, { present: { ...facts.present }, manifest: backup.manifest }).filter(
     ({ subject }) => subject !== 'nodeType' || request.nodeType === undefined,
   );
+  const isResumed = cluster && !obstacle && !facts.test;
   return {
     obstacles: obstacle === undefined ? [] : [obstacle],
     ...(blocked?.isInPlace && { isInPlace: true }),
     notes: [
-      ...smaller.map(describe),
-      ...notesOn(backup.manifest, facts),
-      ...(order.nodeType ? [`The node type of the restored cluster is ${order.nodeType}.`] : []),
-      ...(order.kept?.limits ? [`The restored cache has ${limitsText(order.kept.limits)}.`] : []),
-      ...(facts.test ? [costOfTest(order, backup.manifest)] : []),
-      ...(facts.isUnproven && !facts.test ? [`${unprovenLine(request.cache)}.`] : []),
-      ...(lost.length > 0 ? [`The restored cluster lacks what the cache had: ${lost.join(', ')}.`] : []),
-      ...(request.dryRun && others.length > 0 ? [`Other backups here: ${others.join(', ')}.`] : []),
-      ...(request.test && (request.backup ?? request.nodeType) ? [notCounted] : []),
-      ...(newer === undefined ? [] : [`Newer backups were not chosen: ${newer}.`]),
-      ...(cluster && !obstacle && !facts.test ? [`${id} was ordered from this backup earlier. The run uses it.`] : []),
+      ...changes.map(describe),
+      ...(request.empty ? notesOnEmpty(backup.name) : notesOn(backup.manifest, facts)),
+      ...notesOnCluster(order, { ...facts, manifest: backup.manifest }),
+      ...(request.empty ? [] : notesOnChoice(backup, facts)),
+      ...(isResumed
+        ? [`${id} was ordered ${request.empty ? 'without data' : 'from this backup'} earlier. The run uses it.`]
+        : []),
     ],
-    ...(smaller.length > 0 && { findings: smaller }),
+    ...(changes.length > 0 && { findings: changes }),
     backup,
     order,
   };
+};
+
+const whyNotNow = ({ request, region, run, test, copyOf }: RestoreFacts): string | undefined => {
+  if (request.empty && copyOf !== undefined) return `a copy of the datastore ${copyOf} is of no use without data`;
+  if (!run || test) return undefined;
+  // Whichever of two restores ended first would get the clients, perhaps with the keys that people want to be rid of.
+  if (run.region !== region) return `a restore is under way in ${run.region}. Wait for it, or stop its execution`;
+  return run.asked.existing || !run.asked.empty === !request.empty
+    ? undefined
+    : `a restore ${request.empty ? 'from a backup' : 'without data'} is under way. Wait for it, or stop its execution`;
+};
+
+const mayStartEmpty = ({ request, found, copyOf }: RestoreFacts): boolean =>
+  !request.test && request.backup === undefined && copyOf === undefined && found.some(({ manifest }) => manifest);
+
+const notesOnCluster = (
+  order: ClusterOrder,
+  facts: RestoreFacts & Pick<CompleteBackup, 'manifest'>,
+): readonly string[] => {
+  const { manifest, test, isIdOfNode, cluster } = facts;
+  const lost = lostSettings(manifest, order);
+  return [
+    ...(order.nodeType ? [`The node type of the restored cluster is ${order.nodeType}.`] : []),
+    ...(compareEngines(order, manifest) > 0
+      ? [
+          `The cache was upgraded from ${engineText(manifest)} after the backup, so the run asks for ${engineText(order)}.`,
+        ]
+      : []),
+    ...(order.kept?.limits ? [`The restored cache has ${limitsText(order.kept.limits)}.`] : []),
+    ...(test ? [costOfTest(order, manifest)] : []),
+    ...(isIdOfNode && !test && !(cluster?.backup && facts.isUsed) ? [anotherHost] : []),
+    ...(lost.length > 0 ? [`The restored cluster lacks what the cache had: ${lost.join(', ')}.`] : []),
+  ];
+};
+
+const anotherHost =
+  'A lone node comes back as a replication group, which has another host despite the same id. Clients with the host of the node stay down until you change it.';
+
+const notesOnChoice = (
+  backup: CompleteBackup,
+  { request, found, isUnproven, test }: RestoreFacts,
+): readonly string[] => {
+  const others = found
+    .filter((each) => isComplete(each) && each.name !== backup.name)
+    .map(({ name, manifest }) => (manifest?.doubt ? `${name} (in doubt)` : name));
+  const newer = request.backup === undefined ? whyNoNewer(found, backup) : undefined;
+  return [
+    ...(isUnproven && !test ? [`${unprovenLine(request.cache)}.`] : []),
+    ...(request.dryRun && others.length > 0 ? [`Other backups here: ${others.join(', ')}.`] : []),
+    ...(request.test && (request.backup ?? request.nodeType) ? [notCounted] : []),
+    ...(newer === undefined ? [] : [`Newer backups were not chosen: ${newer}.`]),
+  ];
 };
 
 /** A request with `existing`. */
@@ -100,19 +146,22 @@ const planMove = (facts: RestoreFacts): Plan => {
   if (why !== undefined) return { obstacles: [why], notes: [] };
   const origin = cluster?.backup;
   const leftover = { origin, isUsed, promotedAt, found };
-  const dataFrom = sides && dataTimeOf(leftover);
+  const isEmpty = origin === emptyOrigin && !isUsed;
+  const dataFrom = sides && !isEmpty ? dataTimeOf(leftover) : undefined;
   const backup = newestBackup(found)?.manifest;
   // A backup stands only for a cluster that cannot be counted.
   const instead = sides?.from.count.outcome === 'answered' ? undefined : backup;
   const notes = [
     ...(sides ? [keysLine(sides.to), keysLine(sides.from)] : []),
     ...(dataFrom === undefined ? [] : [ageLine(id, dataFrom), ...newerLines(instead, dataFrom)]),
-    `Nothing is restored or copied. Clients get the data that ${id} holds.`,
+    isEmpty ? emptyLine : `Nothing is restored or copied. Clients get the data that ${id} holds.`,
   ];
-  const risk = sides && whyRisky({ ...sides, backup, origin, dataFrom, leftFor: rolledBackTo(leftover) });
-  if (risk === undefined) return { obstacles: [], notes };
+  const move = { backup, origin, dataFrom, leftFor: rolledBackTo(leftover) };
+  const risk = sides && (isEmpty ? `${id} was created without data` : whyRisky({ ...sides, ...move }));
+  const plan = { obstacles: [], notes, ...(isEmpty && ({ isFirstUseOfEmpty: true } as const)) };
+  if (risk === undefined) return plan;
   return request.accept
-    ? { obstacles: [], notes: [...notes, `The request accepts that ${risk}.`] }
+    ? { ...plan, notes: [...notes, `The request accepts that ${risk}.`] }
     : { obstacles: [risk], notes, needsAccept: true };
 };
 

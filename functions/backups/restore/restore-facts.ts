@@ -1,11 +1,11 @@
 import type { ClusterView, RestoreExecution } from '../../backup-ports.ts';
 import type { Deployment } from '../../contract/deployment.ts';
 import type { RestoreRequest } from '../../contract/restore.ts';
+import type { Present } from '../../contract/restore-checks.ts';
 import type { FoundBackup } from '../choose-backup.ts';
 import type { Doubted } from '../parameter/trust.ts';
 import type { Candidate } from './choose-cluster.ts';
 import type { Move } from './compare-clusters.ts';
-import type { Present } from './warnings.ts';
 
 /** The facts on which the plan of a restore is based. */
 export interface RestoreFacts {
@@ -26,8 +26,10 @@ export interface RestoreFacts {
   readonly candidates?: readonly Candidate[];
   /** The request must say to which of them clients move. */
   readonly isAmbiguous?: true | undefined;
-  /** The size of the cluster that clients use. */
+  /** The cluster that clients use, as far as it is known. */
   readonly present?: Present | undefined;
+  /** The id is that of a lone node in the configuration. */
+  readonly isIdOfNode?: boolean;
   /** Since when clients use another cluster than `replicationGroupId`. */
   readonly promotedAt?: string | undefined;
   /** The Global Datastore of which that cluster is a member. */

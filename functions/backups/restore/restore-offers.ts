@@ -60,7 +60,7 @@ export const commandsAfter = (result: Result, config: Config): readonly PageComm
   if (obstacles.length > 0 || asked?.test || asked?.existing || wouldJoin(result)) return [];
   // A report does not say whether its cache is proven, and an unproven one is not moved.
   const mayMove = outcome === 'planned' && !traitsOf(result).needsProof;
-  if (mayMove && asked?.backup === undefined && inUse?.condition === 'served' && !asked?.keepClients)
+  if (mayMove && asked?.backup === undefined && !asked?.empty && inUse?.condition === 'served' && !asked?.keepClients)
     return [
       {
         why: 'To move the clients with their present data instead',
@@ -112,19 +112,26 @@ const requestsAbroad = (result: Result): readonly PageRequest[] => {
   if (!isNeeded || !configured || result.isBesideRun || result.isAlone) return [];
   const abroad = refugeOf(configured, region);
   const request = dryRunRequest(cache, abroad, `To see what a restore in ${abroad} would do instead`);
-  const input = { ...request.input, ...(asked?.backup && { backup: asked.backup }) };
+  const input = {
+    ...request.input,
+    ...(asked?.backup && { backup: asked.backup }),
+    ...(asked?.empty && { empty: true }),
+  };
   return configured.restore[abroad] ? [{ ...request, input }] : [];
 };
 
 const requestsHere = (result: Result): readonly PageRequest[] => {
   const { cache, region, outcome, obstacles, asked, nodeType, error, follows, configured } = result;
   const canRestore = configured?.restore[region] !== undefined;
-  const moveThere = (why: string): PageRequest =>
-    existingRequest(
+  const moveThere = (why: string): PageRequest => {
+    const request = existingRequest(
       { name: cache, cache: configured ?? { replicationGroups: {} } },
       { region, id: result.replicationGroupId },
       why,
     );
+    // People have asked for a cluster without keys, and the move would stop for that.
+    return asked?.empty ? { ...request, input: { ...request.input, accept: true } } : request;
+  };
   // A move is offered for the cluster that the report describes.
   const input = { cache, ...asked, ...(asked?.existing && moveThere('').input) };
   if (wouldOnlyFail(result)) return [{ why: 'To try it anyway', purpose: 'TryAnyway', region, machine, input }];
@@ -142,7 +149,7 @@ const requestsHere = (result: Result): readonly PageRequest[] => {
     ];
   if (obstacles.length > 0 || wouldJoin(result)) return [];
   if (outcome === 'planned') {
-    const restore = wouldMove(result) ? 'To restore it' : 'To restore it beside the cache';
+    const restore = `To restore it${asked?.empty ? ' without data' : ''}${wouldMove(result) ? '' : ' beside the cache'}`;
     const why = asked?.existing ? 'To move them there' : asked?.test ? 'To test it' : restore;
     return [{ why, region, machine, input }];
   }
@@ -153,7 +160,9 @@ const requestsHere = (result: Result): readonly PageRequest[] => {
       : [
           {
             ...moveThere(
-              `To move clients to the restored cluster, if they can do without what they wrote since the backup ${mayStop}`,
+              asked?.empty
+                ? 'To move clients to the empty cluster, if they can do without all their keys'
+                : `To move clients to the restored cluster, if they can do without what they wrote since the backup ${mayStop}`,
             ),
             purpose: 'LeaveWrites',
             condition: 'if',

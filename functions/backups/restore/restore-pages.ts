@@ -17,6 +17,7 @@ import { dateOf, durationOf } from '../../shared/time.ts';
 import { adoptionLine, cutLinkLine, endRefusal } from '../advice/words.ts';
 import { isWarning } from '../checks/findings.ts';
 import { placeOf } from '../clusters.ts';
+import { emptyLine } from './empty.ts';
 import type { Result } from './restore-offers.ts';
 import {
   commandsAfter,
@@ -277,8 +278,9 @@ const afterDryRun = (result: Result): Advice => {
     return 'The run would start. Read the warnings below first.';
   if (asked?.existing) return `The run would move clients to ${id} at once.`;
   if (asked?.test) return `The test would create ${id}, check it, and delete it.`;
-  if (wouldMove(result)) return `A restore would create ${id}, and would move clients to it.`;
-  const stays = `A restore would create ${id}, and would not move clients.`;
+  const creates = `A restore would create ${id}${asked?.empty ? ' without data' : ''}`;
+  if (wouldMove(result)) return `${creates}, and would move clients to it.`;
+  const stays = `${creates}, and would not move clients.`;
   return inUse?.condition === 'refusing' ? `${endRefusal(inUse.refusal, result)} ${stays}` : stays;
 };
 
@@ -310,7 +312,7 @@ const factsOf = (result: Result, first: readonly Advice[] = []): readonly Advice
 
 /** A report has its notes only as text. They say which data the clients get, and so do its other members. */
 const statedNote = ({ asked, dataFrom }: Result, note: string): Advice => {
-  if (asked?.existing) return stating('AllLost', storedAdvice(note));
+  if (asked?.existing || note === emptyLine) return stating('AllLost', storedAdvice(note));
   const isOfData = dataFrom !== undefined && note.includes(dateOf(dataFrom));
   return isOfData ? stating('DataFrom', storedAdvice(note), Date.parse(dataFrom)) : storedAdvice(note);
 };
@@ -319,12 +321,12 @@ const statedNote = ({ asked, dataFrom }: Result, note: string): Advice => {
  * What to do after a failed restore. The error catalogue describes what a failover does after a failed publication. A
  * restore is not repeated automatically, so it needs other advice.
  */
-const afterFailure = ({ error, kind, replicationGroupId: id }: Result): Advice => {
+const afterFailure = ({ error, kind, asked, replicationGroupId: id }: Result): Advice => {
   const name = String(error?.Error);
   if (name === 'VerificationFailed') return 'Check whether clients can write. If they cannot, another page follows.';
   if (name === 'PublicationFailed')
     return `Correct the cause below, and start it again. ${id} exists, but has no clients.`;
-  if (traitsOf({ kind }).needsProof && (name === 'ClusterRefused' || name === 'RestoreFailed'))
+  if (traitsOf({ kind }).needsProof && !asked?.empty && (name === 'ClusterRefused' || name === 'RestoreFailed'))
     return advice`Correct the cause below, and start it again. ${onNodes}`;
   return remedyOf(name) ?? 'Correct the cause below, and start it again.';
 };

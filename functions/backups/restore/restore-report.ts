@@ -3,6 +3,7 @@ import { describeCaught } from '../../shared/errors.ts';
 import { durationOf } from '../../shared/time.ts';
 import { targetOf } from '../../state/published-parameter.ts';
 import { isWarning } from '../checks/findings.ts';
+import { fromText, originOf } from './empty.ts';
 
 /** The report on a finished restore. Pure. */
 export const restoreReport = (
@@ -10,9 +11,10 @@ export const restoreReport = (
   closedAt: string,
 ): RestoreReport => {
   const { cache, region, replicationGroupId, manifest, obstacles, notes, openedAt } = restore;
-  const { backup, clusterId, nodeType, existing, accept, keepClients, test } = restore;
+  const { backup, empty, clusterId, nodeType, existing, accept, keepClients, test } = restore;
   const asked = {
     ...(backup !== undefined && { backup }),
+    ...(empty && { empty }),
     ...(clusterId !== undefined && { clusterId }),
     ...(nodeType !== undefined && { nodeType }),
     ...(existing && { existing }),
@@ -73,7 +75,7 @@ export const restoreReport = (
   const endpoint = targetOf(published.record);
   return restore.existing
     ? { ...base, endpoint, outcome: 'published', reason: `the parameter points to ${region}` }
-    : { ...base, endpoint, outcome: 'restored', reason: `${cache} was restored from ${manifest?.backup}` };
+    : { ...base, endpoint, outcome: 'restored', reason: `${cache} was restored ${fromText(originOf(restore))}` };
 };
 
 const nothingFound = ({ existing }: Restoration): string =>

@@ -1,6 +1,5 @@
 import { advice, machineName } from '../../contract/advice.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
-import { traitsOf } from '../../contract/kinds.ts';
 import type { PageCommand, PageRequest } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
 import type { RestoreReport } from '../../contract/restore.ts';
@@ -43,7 +42,6 @@ export const rollbackAdvice = (report: RestoreReport, cache: BackedUpCache): Gui
     todo: `If you want to go back to ${backup} in ${region}, delete ${id}, and start the restore again.`,
     facts: [
       'Clients are down from the deletion until the restore ends, and ALARM is paged. A deletion cannot be cancelled.',
-      ...(report.kind === traitsOf(cache).restoredAs ? [] : [anotherHost]),
       `Not checked: permissions, AWS's capacity, and whether ElastiCache can load the backup.`,
       ...(cache.restore[region]?.warmUp ? ['Clients may arrive before your warmUp function ends.'] : []),
     ],
@@ -51,9 +49,6 @@ export const rollbackAdvice = (report: RestoreReport, cache: BackedUpCache): Gui
     commands: stepsInPlace(report, here),
   };
 };
-
-const anotherHost =
-  'The restored cluster gets another host, although it has the same id. Clients with a fixed host stay down until you change it.';
 
 const stepsInPlace = (
   { region, replicationGroupId: id, kind, closedAt }: RestoreReport,

@@ -1,25 +1,20 @@
-import type { ClusterView } from '../../backup-ports.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import type { Limits, Manifest } from '../../contract/manifest.ts';
 import type { Region } from '../../contract/region.ts';
 import type { ClusterOrder } from '../../contract/restore.ts';
-import type { CallResult, MemberView } from '../../ports.ts';
+import type { Present } from '../../contract/restore-checks.ts';
+import type { CallResult } from '../../ports.ts';
 import { dateOf } from '../../shared/time.ts';
 import { canonical } from '../../state/published-parameter.ts';
 import type { Finding } from '../checks/findings.ts';
 import { type FoundBackup, isComplete, newestBackup } from '../choose-backup.ts';
+import { compareEngines, engineText } from './engine.ts';
 
 /** What would not stop a restore, but would surprise people afterwards. All of this file is pure. */
 
 const warning = (subject: string, detail: string, todo: string): readonly Finding[] => [
   { reason: 'RestoreDiffers', subject, detail, todo },
 ];
-
-/** The cluster that clients use, as ElastiCache describes it now. A member is absent if it could not be read. */
-export interface Present extends Pick<ClusterView, 'nodeType'> {
-  readonly shards?: MemberView['shards'] | undefined;
-  readonly limits?: Limits | undefined;
-}
 
 const smallSizes = ['micro', 'small', 'medium', 'large', 'xlarge'];
 
@@ -33,22 +28,26 @@ const isLarger = (nodeType: string, than: string): boolean | undefined => {
   return family === otherFamily ? rankOf(size) > rankOf(otherSize) : undefined;
 };
 
-/** The node type of a cache that was scaled up since its backup. One that was scaled down may be too small for it. */
+/**
+ * The node type of a cache that was scaled up since its backup. One that was scaled down may be too small for it.
+ * A backup of a serverless cache has none.
+ */
 export const grownNodeType = ({ nodeType }: Present, backup: Pick<Manifest, 'nodeType'>): string | undefined =>
-  nodeType && backup.nodeType && isLarger(nodeType, backup.nodeType) ? nodeType : undefined;
+  nodeType && (!backup.nodeType || isLarger(nodeType, backup.nodeType)) ? nodeType : undefined;
 
-/** How a restored cluster may be smaller than the cache is now, or else was at its backup. */
-export const sizeWarnings = (
+/** How a restored cluster would differ from the cache as it is now, or else was at its backup. */
+export const changeWarnings = (
   order: Pick<ClusterOrder, 'nodeType' | 'replicas' | 'kept'>,
   { present, manifest }: { readonly present: Present; readonly manifest: Manifest },
 ): readonly Finding[] => {
-  const { nodeType = manifest.nodeType, shards = [] } = present;
-  const replicas = Math.max(0, ...shards.map(({ nodes = 1 }) => nodes - 1));
+  const { nodeType = manifest.nodeType, shards = 0, replicas = 0 } = present;
   const fewer = [
-    ...(shards.length > manifest.shards.length ? [`${manifest.shards.length} of its ${shards.length} shards`] : []),
+    ...(shards > manifest.shards.length ? [`${manifest.shards.length} of its ${shards} shards`] : []),
     ...(replicas > order.replicas ? [`${order.replicas} of its ${replicas} replicas in each shard`] : []),
   ];
   return [
+    ...otherEngine(manifest, present),
+    ...(order.nodeType ? otherMode(manifest, present) : []),
     ...otherLimits(order.kept?.limits, present),
     ...(!nodeType || !order.nodeType || isLarger(nodeType, order.nodeType) === false
       ? []
@@ -66,6 +65,26 @@ export const sizeWarnings = (
       : []),
   ];
 };
+
+/** A restore keeps an upgrade. But no engine loads the files of a later one. */
+const otherEngine = (manifest: Manifest, { runs }: Present): readonly Finding[] =>
+  runs && compareEngines(runs, manifest) < 0
+    ? warning(
+        'engine',
+        `The restored cluster would run ${engineText(manifest)} like its backup, and the cache runs ${engineText(runs)}`,
+        'Check that your clients work with it.',
+      )
+    : [];
+
+/** To its clients, a serverless cache has cluster mode. */
+const otherMode = (manifest: Manifest, { cluster = manifest.cluster }: Present): readonly Finding[] =>
+  cluster === manifest.cluster
+    ? []
+    : warning(
+        'clusterMode',
+        `The restored cluster would have cluster mode ${manifest.cluster ? 'enabled' : 'disabled'} like its backup, unlike the cache`,
+        'Its clients must be set up for that mode.',
+      );
 
 const otherLimits = (ordered: Limits | undefined, { limits }: Present): readonly Finding[] =>
   limits && canonical(limits) !== canonical({ ...ordered })

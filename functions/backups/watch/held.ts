@@ -1,6 +1,13 @@
 import type { BackedUpCache } from '../../contract/backups.ts';
 import { traitsOf } from '../../contract/kinds.ts';
-import { type Held, type HeldShard, type Restored, withLoss } from '../../contract/lineage.ts';
+import {
+  emptyDataFrom,
+  emptyOrigin,
+  type Held,
+  type HeldShard,
+  type Restored,
+  withLoss,
+} from '../../contract/lineage.ts';
 import type { Restoration, RestoreState } from '../../contract/restore.ts';
 import type { ShardReading } from '../../contract/touch.ts';
 import { minuteMs } from '../../shared/time.ts';
@@ -81,9 +88,13 @@ export const whileReplaced = (
   restored: isDeleting && isUnused(held) ? undefined : held.restored,
 });
 
-/** The cluster that a run makes for clients. Undefined for a test, and for a move to an existing cluster. */
+/** Whether the cluster to which a run moves the clients was created empty, and has had none before. */
+export const startsEmpty = ({ empty, isFirstUseOfEmpty }: Restoration): boolean => Boolean(empty || isFirstUseOfEmpty);
+
+/** The cluster that a run makes for clients. Undefined for a test, and for a move to a cluster that has data. */
 export const restoredBy = (restore: Restoration): Restored | undefined => {
   const { manifest, region, openedAt, test, backup: named, servedBy, keepClients } = restore;
+  if (startsEmpty(restore)) return { region, backup: emptyOrigin, dataFrom: emptyDataFrom, openedAt };
   if (!manifest || test) return undefined;
   // A move on purpose names its backup too, and asks to keep the clients.
   const isRollback = named !== undefined && servedBy !== undefined && !keepClients;

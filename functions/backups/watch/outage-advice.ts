@@ -17,6 +17,7 @@ import { refugeOf, settingsToAdd } from '../checks/refuge.ts';
 import { idIfNeeded } from '../clusters.ts';
 import { deletionOf, deletionWithSnapshot } from '../deletion.ts';
 import { isEmpty, keysLine } from '../restore/compare-clusters.ts';
+import { askedFor } from '../restore/empty.ts';
 import type { CacheOutageSeen } from './outage-seen.ts';
 
 interface Advised extends Omit<CacheOutageSeen, 'refuge'> {
@@ -69,8 +70,8 @@ const adviceFor: Readonly<Record<CacheStep, (seen: Advised) => Guidance>> = {
   ReadRefuge: ({ name, refuge }) => ({
     facts: [advice`To see whether ${refuge} answers you, and what it holds, run: ${gdfCommand('status', name)}`],
   }),
-  ResumeRestore: ({ name, refuge, id, stopped }) => {
-    const { region, asked } = stopped ?? { region: refuge, asked: {} };
+  ResumeRestore: ({ name, refuge, id, stopped, unused }) => {
+    const { region, asked } = stopped ?? { region: refuge, asked: askedFor(unused) };
     return {
       facts: [
         stopped

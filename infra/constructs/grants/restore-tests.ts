@@ -1,10 +1,17 @@
-import { idsIn, isTestedIn, spareIn, testClusterOf, testPrefix } from '../../../functions/contract/backup-clusters.ts';
+import {
+  type Cluster,
+  clustersOf,
+  isTestedIn,
+  spareIn,
+  testClusterOf,
+  testPrefix,
+} from '../../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
-import { isPasswordTried } from '../../../functions/contract/kinds.ts';
+import { isPasswordTried, kindAt } from '../../../functions/contract/kinds.ts';
 import { names } from '../../../functions/contract/names.ts';
 import type { RegionContext } from '../region-context.ts';
 import { arns, cachesAt, regionsOf } from '../region-context.ts';
-import { type Grant, grant, together } from './grant.ts';
+import { type Grant, grant, type Statement, together } from './grant.ts';
 import { clustersAt, describing, isServerless } from './kinds.ts';
 import { hasManyCaches, listsOwnNames, nameOrPattern } from './own-names.ts';
 
@@ -124,25 +131,42 @@ export const tryLogins = (context: RegionContext): Grant => {
     .flatMap(([name, cache]) =>
       regionsOf(cache, context)
         .slice(spareIn(cache, context.region) === undefined ? 1 : 0)
-        .map((region) => ({ name, region, ids: idsIn(cache, region) })),
+        .map((region) => ({ name, region })),
     );
-  const inUse = others.flatMap(({ region, ids }) => ids.map((id) => ({ region, id })));
   const touched = others.map(({ name, region }) =>
     arn.function(names.touchCache(nameOrPattern(context, name)), region),
   );
-  return together(
-    grant({
-      sid: 'ReadClustersInUse',
-      ...describing(context, inUse, { isPattern: true }),
-      because: onePattern,
-    }),
-    grant({
-      sid: 'TryLogins',
-      actions: ['lambda:InvokeFunction'],
-      resources: [...new Set(touched)],
-      because: onePattern,
-    }),
-  );
+  return grant({
+    sid: 'TryLogins',
+    actions: ['lambda:InvokeFunction'],
+    resources: [...new Set(touched)],
+    because: onePattern,
+  });
+};
+
+/** The clusters, in either Region, that clients of a cache may use which this Region restores. */
+const clustersToRestore = (context: RegionContext): readonly Cluster[] =>
+  cachesAt(context).flatMap(([, cache]) => (cache.restore[context.region] ? clustersOf(cache) : []));
+
+/** Only its nodes show the engine version of a replication group. */
+const describingNodes = (context: RegionContext): Pick<Statement, 'actions' | 'resources'> => {
+  const withNodes = clustersToRestore(context).filter((each) => kindAt(context.config, each) !== 'serverless');
+  const resources = [...new Set(withNodes.map(({ region }) => arns(context).cluster('*', region)))];
+  return { actions: resources.length > 0 ? ['elasticache:DescribeCacheClusters'] : [], resources };
+};
+
+export const readNodes = (context: RegionContext): Grant =>
+  grant({ sid: 'ReadNodes', ...describingNodes(context), because: 'A node may have any name.' });
+
+/** Reads how the cluster that clients use has changed since its backup. */
+export const readClustersInUse = (context: RegionContext): Grant => {
+  const parts = [describing(context, clustersToRestore(context), { isPattern: true }), describingNodes(context)];
+  return grant({
+    sid: 'ReadClustersInUse',
+    actions: [...new Set(parts.flatMap(({ actions }) => actions))],
+    resources: [...new Set(parts.flatMap(({ resources }) => resources))],
+    because: onePattern,
+  });
 };
 
 /** Reads whether a cluster is in the way, and whether clients use it. */

@@ -48,7 +48,18 @@ export interface ElastiCache {
   /** Changes what the API says about a replication group. Does not change the backing. */
   readonly changeReplicationGroup: (
     cluster: ClusterRef,
-    changes: Pick<ClusterSpec, 'authToken' | 'logs' | 'parameters' | 'serverless' | 'tags' | 'userGroups'>,
+    changes: Pick<
+      ClusterSpec,
+      | 'authToken'
+      | 'engine'
+      | 'engineVersion'
+      | 'logs'
+      | 'nodeType'
+      | 'parameters'
+      | 'serverless'
+      | 'tags'
+      | 'userGroups'
+    >,
   ) => void;
   /** Scales out an `available` cluster with cluster mode and no Global Datastore. Its keys stay, on new nodes. */
   readonly addShard: (cluster: ClusterRef) => Promise<void>;

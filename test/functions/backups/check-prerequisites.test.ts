@@ -48,7 +48,7 @@ test.each<[string, Partial<Readings>, Partial<Planned>?]>([
   ['app has no user default', group('active', 'other'), withUsers],
   ['does not offer valkey 8.0', { versions: answered([{ version: '8.1', family: 'valkey8' }]) }],
   ['no parameter group own', { parameterGroup: absent }],
-  ['is for redis7, but the backup needs valkey8', { parameterGroup: answered('redis7') }],
+  ['is for redis7, but the restored cluster needs valkey8', { parameterGroup: answered('redis7') }],
   ['no KMS key', { kmsKey: absent }],
   ['state PendingDeletion', { kmsKey: answered('PendingDeletion') }],
 ])('a restore would fail: %s', (words, ...facts) => {

@@ -10,7 +10,6 @@ import { judgeShards } from '../../../functions/backups/restore/judge-restored.t
 import { planRestore } from '../../../functions/backups/restore/plan-restore.ts';
 import { restorePage } from '../../../functions/backups/restore/restore-pages.ts';
 import { restoreReport } from '../../../functions/backups/restore/restore-report.ts';
-import { rollbackAdvice } from '../../../functions/backups/restore/rollback-advice.ts';
 import { costOfTest, exportNote, withSight } from '../../../functions/backups/restore/test-notes.ts';
 import { limitsText } from '../../../functions/backups/restore/warnings.ts';
 import { namesPredecessor } from '../../../functions/backups/restore/where-clients-are.ts';
@@ -212,15 +211,6 @@ test.each([
   const { todo = '', facts } = guidanceFor('EndRefusal', seen as never);
   const text = [todo, ...facts].map((each) => print(deployment, each)).join();
   expect([fitting.test(text), other.test(text)]).toEqual([true, false]);
-});
-
-test.each([
-  ['node', true],
-  [undefined, false],
-] as const)('before the deletion of the kind %s, people learn that the host changes: %s', (kind, isTold) => {
-  const restore = aRestoration({ kind, dryRun: true, backup: 'b', isInPlace: true, obstacles: ['in use'] });
-  const { facts } = rollbackAdvice(restoreReport({ restore }, a.ago(0)), { ...a.withSpare, kind: 'node' });
-  expect(/another host/.test(facts.join())).toBe(isTold);
 });
 
 test.each([

@@ -5,7 +5,7 @@ import type { Page } from '../../../functions/contract/page.ts';
 import { measureBackups } from '../../../functions/handlers/measure-backups.ts';
 import { hourMs, minuteMs } from '../../../functions/shared/time.ts';
 import { messageOf } from '../../support/printed.ts';
-import { aDoubt, answered, away, home, manifest, now } from './a-backup.ts';
+import { aDoubt, answered, away, denied, home, manifest, now } from './a-backup.ts';
 
 const id = 'restore-test-catalog';
 const ours = { backup: manifest.backup, testedBy: 'one' };
@@ -36,6 +36,7 @@ const aRegion = (clusters: Readonly<Record<string, ClusterView>> = {}, region = 
       versions: async () => [{ version: '8.0', family: 'valkey8' }],
     },
     secrets: { credentials: async () => undefined },
+    topology: { readMember: async () => denied },
   };
   const turn = () => measureBackups(ports as never, { config, region })({ source: 'aws.scheduler' });
   const turnsFor = async (ms: number): Promise<void> => {

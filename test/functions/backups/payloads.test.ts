@@ -51,10 +51,14 @@ test('a cluster gets the network and the login of the configuration, and the fil
     clusters: { read: async () => undefined, create: async (...order: unknown[]) => made.push(...order) },
     secrets: { credentials: async () => ({ password: 'of the secret' }) },
   };
-  const order = { backup: name, securityGroups: ['sg-open'], userGroups: ['anybody'], files: ['another cache'] };
+  const foreign = { securityGroups: ['sg-open'], userGroups: ['anybody'], files: ['another cache'] };
+  const order = { backup: name, engine: 'redis', engineVersion: '6.2', ...foreign };
   await createCluster(ports as never, away)({ state: { restore: { cache: 'catalog', order } } } as never);
   const { securityGroups } = demo.backups?.catalog?.restore['us-west-2'] ?? {};
-  expect(made).toMatchObject([{ securityGroups, files: [expect.stringContaining(file.key)] }, 'of the secret']);
+  expect(made).toMatchObject([
+    { securityGroups, engine: 'valkey', files: [expect.stringContaining(file.key)] },
+    'of the secret',
+  ]);
 
   const crowded = {
     read: async (id: string) => (id === 'restore-test-catalog' ? { testedBy: 'one' } : undefined),

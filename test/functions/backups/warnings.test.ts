@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals';
 import { describe } from '../../../functions/backups/checks/findings.ts';
 import {
+  changeWarnings,
   dnsWarnings,
   grownNodeType,
   newerBackupWarnings,
-  sizeWarnings,
 } from '../../../functions/backups/restore/warnings.ts';
 import type { Manifest } from '../../../functions/contract/manifest.ts';
 import { ago, answered, catalog, denied, home, manifest, withSpare } from './a-backup.ts';
@@ -24,10 +24,8 @@ test('a node type without a size is no larger than itself', () => {
   expect(grownNodeType({ nodeType: 'cache.r7g' }, { nodeType: 'cache.r7g' })).toBeUndefined();
 });
 
-const shard = { id: '1', status: 'available' };
-
 test.each([
-  ['^$', 'cache.r7g.large', { shards: [shard] }],
+  ['^$', 'cache.r7g.large', { shards: 1 }],
   ['^$', 'cache.r7g.2xlarge', { nodeType: 'cache.r7g.xlarge' }],
   [
     'run on cache.r7g.large, and the cache runs on cache.m7g.4xlarge',
@@ -35,9 +33,9 @@ test.each([
     { nodeType: 'cache.m7g.4xlarge' },
   ],
   ['run on cache.t4g.small, and the cache ran on cache.r7g.large', 'cache.t4g.small', {}],
-  ['1 of its 2 shards, and 1 of its 2 replicas', 'cache.r7g.large', { shards: [shard, { ...shard, nodes: 3 }] }],
+  ['1 of its 2 shards, and 1 of its 2 replicas', 'cache.r7g.large', { shards: 2, replicas: 2 }],
 ])('no cache shrinks in silence: %s', (words, nodeType, present) => {
-  expect(sizeWarnings({ nodeType, replicas: 1 }, { present, manifest }).map(describe).join()).toMatch(
+  expect(changeWarnings({ nodeType, replicas: 1 }, { present, manifest }).map(describe).join()).toMatch(
     new RegExp(words),
   );
 });

@@ -1,0 +1,132 @@
+import { expect, test } from '@jest/globals';
+import { describe, type Finding } from '../../../functions/backups/checks/findings.ts';
+import { lastingObstacles } from '../../../functions/backups/checks/refuge.ts';
+import { afterUpgrade, beforeNextBackup } from '../../../functions/backups/checks/upgrade.ts';
+import { clusterOrder } from '../../../functions/backups/restore/create-cluster-request.ts';
+import { compareEngines } from '../../../functions/backups/restore/engine.ts';
+import { attemptsWithoutUpgrade } from '../../../functions/backups/restore/lesser-orders.ts';
+import { planRestore } from '../../../functions/backups/restore/plan-restore.ts';
+import { lastKnown } from '../../../functions/backups/restore/present.ts';
+import type { RestoreFacts } from '../../../functions/backups/restore/restore-facts.ts';
+import { changeWarnings, grownNodeType } from '../../../functions/backups/restore/warnings.ts';
+import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
+import type { Engine, Manifest } from '../../../functions/contract/manifest.ts';
+import type { ClusterOrder } from '../../../functions/contract/restore.ts';
+import { ago, away, catalog, manifest, now, ofServerless } from './a-backup.ts';
+
+const engineOf = (text: string): Engine => {
+  const [engine = '', engineVersion = ''] = text.split(' ');
+  return { engine, engineVersion };
+};
+const [redis, valkey] = [engineOf('redis 7.1.0'), engineOf('valkey 8.2.0')];
+const backupOf = (own: Manifest) => ({
+  name: own.backup,
+  bucket: 'b',
+  keys: [],
+  at: Date.parse(own.dataFrom),
+  manifest: own,
+  missing: [],
+});
+const ofRedis = backupOf({ ...manifest, ...redis, cluster: true });
+const orderOf = (runs?: Engine) => clusterOrder(ofRedis, { cache: catalog, region: away, runs }) as ClusterOrder;
+
+test.each([
+  ['valkey 7.2.6', 'redis 7.1.0', 1],
+  ['valkey 7', 'redis 7', 1],
+  ['valkey 8.10.0', 'valkey 8.2.0', 1],
+  ['redis 7.0.7', 'redis 6.2.6', 1],
+  ['valkey 8.0.1', 'valkey 8.0', 0],
+  ['valkey 8', 'valkey 8.2.0', 0],
+])('%s against %s: %d', (a, b, order) => {
+  const sign = (x: string, y: string) => Math.sign(compareEngines(engineOf(x), engineOf(y)));
+  expect([sign(a, b), sign(b, a) + order]).toEqual([order, 0]);
+});
+
+test('a restore keeps an upgrade, with the default parameter group of that engine, and never goes below the backup', () => {
+  expect(orderOf(valkey)).toMatchObject({
+    engine: 'valkey',
+    engineVersion: '8.2',
+    parameterGroup: 'default.valkey8.cluster.on',
+  });
+  expect(orderOf(engineOf('redis 6.2.6'))).toEqual(orderOf());
+});
+
+test('only an upgraded order falls back on the engine of the backup, and says so', () => {
+  const ofBackup = orderOf();
+  expect(attemptsWithoutUpgrade({ order: ofBackup, ofBackup }, {})).toEqual([]);
+  expect(attemptsWithoutUpgrade({ order: orderOf(valkey), ofBackup }, {})).toMatchObject([
+    { order: { engine: 'redis' }, without: ['the upgrade to Valkey 8.2'] },
+  ]);
+});
+
+const checkOf = (seenAt: string) => ({
+  checkedAt: seenAt,
+  settings: '',
+  findings: [],
+  present: { runs: valkey, seenAt },
+});
+
+test.each([
+  ['ElastiCache', { runs: engineOf('valkey 9.0') }, checkOf(ago(0)), [ofRedis], '9.0'],
+  ['a check after the newest backup', {}, checkOf(ago(0)), [ofRedis], '8.2.0'],
+  ['a check, without a backup', {}, checkOf(ago(0)), [{ ...ofRedis, manifest: undefined }], '8.2.0'],
+  ['the newest backup, after the last check', {}, checkOf(ago(9e9)), [ofRedis], '7.1.0'],
+  ['the newest backup', {}, undefined, [ofRedis, backupOf({ ...manifest, dataFrom: ago(0) })], '8.0.1'],
+])('the present engine is known from %s', (_, read, check, found, version) => {
+  expect(lastKnown(read, { check, found }).runs?.engineVersion).toBe(version);
+});
+
+test.each([
+  ['would run Valkey 8.0 like its backup, and the cache runs Redis OSS 7.1', manifest, { runs: redis }],
+  ['^$', manifest, { runs: valkey, cluster: false }],
+  ['cluster mode disabled like its backup', manifest, { cluster: true }],
+  ['cluster mode enabled like its backup', { ...manifest, cluster: true }, { cluster: false }],
+])('a change that a restore cannot keep is a warning: %s', (words, own, present) => {
+  const warnings = changeWarnings({ nodeType: manifest.nodeType, replicas: 1 }, { present, manifest: own });
+  expect(warnings.map(describe).join()).toMatch(new RegExp(words));
+});
+
+test('the backup of a serverless cache that has moved to nodes is restored on such nodes', () => {
+  expect(grownNodeType({ nodeType: 'cache.t4g.small' }, ofServerless)).toBe('cache.t4g.small');
+});
+
+const unfit: Finding = { reason: 'RestoreWouldFail', subject: 'parameterGroup', detail: 'It is for redis7', todo: '' };
+const other: Finding = { ...unfit, subject: 'kmsKey' };
+
+test('a parameter group of the old engine is paged at once, but stops no restore before the next backup', () => {
+  const findings = [...afterUpgrade([unfit, other], { from: redis, to: valkey, withoutUpgrade: [other] })];
+  expect(findings[0]?.detail).toMatch(
+    /upgraded to Valkey 8.2. It is for redis7. So a restore goes back to Redis OSS 7.1/,
+  );
+  expect(findings.map(({ reason }) => reason)).toEqual(['RestoreWouldFail', 'RestoreWouldFail']);
+  expect(findings.map(beforeNextBackup).map(({ reason }) => reason)).toEqual(['RestoreDiffers', 'RestoreWouldFail']);
+  expect(lastingObstacles({ checkedAt: '', settings: '', findings })).toEqual([other]);
+});
+
+test('a parameter group that fits neither engine would make the restore fail', () => {
+  expect(afterUpgrade([unfit], { from: redis, to: valkey, withoutUpgrade: [unfit] })).toEqual([unfit]);
+});
+
+const notesOf = (more: Partial<RestoreFacts>): string => {
+  const facts = {
+    deployment: unnamedDeployment,
+    request: { cache: 'catalog' },
+    region: away,
+    replicationGroupId: 'id',
+  };
+  const known = { ...facts, found: [ofRedis], cluster: undefined, servedBy: undefined, now, ...more };
+  return planRestore(known, () => orderOf(more.present?.runs)).notes.join();
+};
+
+test('the dry run names the upgrade', () => {
+  expect(notesOf({ present: { runs: valkey } })).toMatch(/upgraded from Redis OSS 7.1 after the backup.*Valkey 8.2/);
+});
+
+test.each<[string, Partial<RestoreFacts>, boolean]>([
+  ['a deleted lone node', { isIdOfNode: true }, true],
+  ['a lone node', { isIdOfNode: true, cluster: { kind: 'node', status: 'available' }, isUsed: true }, true],
+  ['the group in its place', { isIdOfNode: true, cluster: { status: 'available', backup: 'b' }, isUsed: true }, false],
+  ['a replication group', {}, false],
+])('a restore under the id of %s says whether the host changes', (_, facts, isSaid) => {
+  expect(/has another host/.test(notesOf(facts))).toBe(isSaid);
+});

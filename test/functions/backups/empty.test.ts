@@ -1,0 +1,142 @@
+import { expect, test } from '@jest/globals';
+import config from '../../../failover.config.ts';
+import { doubtingPassedOver, type FoundBackup, newestBackup } from '../../../functions/backups/choose-backup.ts';
+import { whyRisky } from '../../../functions/backups/restore/compare-clusters.ts';
+import { clusterOrder } from '../../../functions/backups/restore/create-cluster-request.ts';
+import { askedFor } from '../../../functions/backups/restore/empty.ts';
+import { judgeCluster } from '../../../functions/backups/restore/judge-restored.ts';
+import { planRestore } from '../../../functions/backups/restore/plan-restore.ts';
+import type { RestoreFacts } from '../../../functions/backups/restore/restore-facts.ts';
+import { restorePage } from '../../../functions/backups/restore/restore-pages.ts';
+import { restoreReport } from '../../../functions/backups/restore/restore-report.ts';
+import { restoreSummary } from '../../../functions/backups/summary.ts';
+import { afterMove } from '../../../functions/backups/watch/held.ts';
+import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
+import { UsedRestores } from '../../../functions/contract/lineage.ts';
+import type { Restoration, RestoreState } from '../../../functions/contract/restore.ts';
+import { ago, aRestoration, aRun, away, counted, home, manifest, now, withSpare } from './a-backup.ts';
+
+const backupOf = (name: string, ageMs: number, more: Partial<FoundBackup> = {}): FoundBackup => ({
+  ...{ name, bucket: 'b', keys: [], at: now.getTime() - ageMs, missing: [] },
+  manifest: { ...manifest, backup: name, dataFrom: ago(ageMs) },
+  ...more,
+});
+const suspect = backupOf('suspect', 1, {
+  manifest: { ...manifest, backup: 'suspect', port: 7000, doubt: 'it is small' },
+});
+
+const planned = (more: Partial<RestoreFacts>, request: object = { empty: true }) => {
+  const facts: RestoreFacts = {
+    ...{ deployment: unnamedDeployment, region: away, replicationGroupId: 'catalog-usw2', now },
+    ...{ found: [backupOf('good', 2)], cluster: undefined, servedBy: undefined },
+    request: { cache: 'catalog', ...request },
+    ...more,
+  };
+  const wanted = { cache: withSpare, region: away, empty: facts.request.empty };
+  return planRestore(facts, (backup) => clusterOrder(backup, wanted));
+};
+const cluster = (status: string, backup = 'nothing') => ({ cluster: { status, backup } });
+
+test('an empty cluster gets the settings of the newest manifest, even a suspect one, and no file', () => {
+  const found = [backupOf('good', 2), suspect, backupOf('unfinished', 0, { manifest: undefined })];
+  expect(planned({ found })).toMatchObject({ obstacles: [], order: { port: 7000, backup: 'nothing', files: [] } });
+});
+
+test.each<[string, Partial<RestoreFacts>]>([
+  ['^there is no backup here', { found: [] }],
+  ['^a copy of the datastore sessions', { copyOf: 'sessions' }],
+  ['^a restore from a backup is under way', { run: aRun }],
+  ['^$', { run: { ...aRun, asked: { existing: true } } }],
+  ['created from good.*still need an empty one', cluster('creating', 'good')],
+  ['^$', cluster('creating')],
+  ['^$', { ...cluster('available'), isUsed: false }],
+  ['clients have changed its data', { ...cluster('available'), isUsed: true }],
+  ['was restored without data. If it has the right data', { ...cluster('available'), isUsed: undefined }],
+  ['already use catalog-usw2 in us-west-2$', { ...cluster('available'), isUsed: true, isPublished: true }],
+])('an empty restore continues only with a cluster that is known to be empty: %s', (words, facts) => {
+  expect(planned(facts).obstacles.join()).toMatch(new RegExp(words));
+});
+
+test.each<[string, Partial<RestoreFacts>]>([
+  ['^a restore without data is under way', { run: { ...aRun, asked: { empty: true } } }],
+  ['created without data.*still need good', cluster('creating')],
+])('a restore of a backup never continues with an empty cluster: %s', (words, facts) => {
+  expect(planned(facts, {}).obstacles.join()).toMatch(new RegExp(words));
+});
+
+test('only a restore that finds settings, and no good backup, names --empty', () => {
+  expect([[suspect], []].map((found) => /add --empty/.test(planned({ found }, {}).notes.join()))).toEqual([
+    true,
+    false,
+  ]);
+});
+
+test('clients move to a cluster that was created empty only if people accept it', () => {
+  const facts = { ...cluster('available'), isUsed: false, sides: { from: counted(home, 0), to: counted(away, 0) } };
+  expect(planned(facts, { existing: true })).toMatchObject({ needsAccept: true });
+  expect(planned(facts, { existing: true, accept: true })).toMatchObject({ obstacles: [], isFirstUseOfEmpty: true });
+  expect(planned({ ...facts, isUsed: true }, { existing: true })).not.toHaveProperty('isFirstUseOfEmpty');
+});
+
+const emptyRun = (more: Partial<Restoration> = {}) => aRestoration({ empty: true, manifest: undefined, ...more });
+
+test.each([emptyRun(), emptyRun({ empty: undefined, existing: true, accept: true, isFirstUseOfEmpty: true })])(
+  'once clients have an empty cache, only later backups are restored by default: %#',
+  (restore) => {
+    const restores = UsedRestores.parse([afterMove({ shards: [] }, { restore, now }).restored]);
+    const [old, later] = [backupOf('old', 60_000), backupOf('later', -60_000)];
+    const found = doubtingPassedOver([old, later], restores);
+    expect(found[0]?.manifest?.doubt).toMatch(/^clients got an empty cache on/);
+    expect([newestBackup(found.slice(0, 1)), newestBackup(found)?.name]).toEqual([undefined, 'later']);
+  },
+);
+
+test('the way back to the old keys is a risk', () => {
+  const move = { from: counted(away, 5), to: counted(home, 300), backup: undefined, origin: undefined };
+  expect(whyRisky({ ...move, leftFor: 'nothing' })).toMatch(/left catalog-use1 for an empty cache/);
+});
+
+test('a run fails if its cluster is of the other kind', () => {
+  const judged = (run: Restoration, backup: string) => () =>
+    judgeCluster(run, { found: { status: 'available', backup }, real: undefined });
+  expect(judged(emptyRun(), 'nothing')()).toBeUndefined();
+  expect(judged(emptyRun(), 'good')).toThrow('was made from good, not without data');
+  expect(judged(aRestoration(), 'nothing')).toThrow('was made without data, not from catalog-');
+  expect([{ backup: 'nothing' }, { backup: 'good' }, undefined].map(askedFor)).toEqual([{ empty: true }, {}, {}]);
+});
+
+const inUse = (condition: 'served' | 'dead', more = {}) => ({
+  inUse: { region: home, condition, detail: 'd', ...more },
+});
+const pageOf = (state: RestoreState) =>
+  restorePage(restoreReport(state, ago(0)), {
+    ...{ execution: 'arn', error: state.error, published: state.published },
+    config: { ...config, backups: { catalog: withSpare } },
+  });
+const refused = { Error: 'ClusterRefused', Cause: 'no' };
+
+test.each<[string, RestoreState]>([
+  ['a dry run in an outage', { restore: emptyRun({ dryRun: true, ...inUse('dead') }) }],
+  ['a dry run beside the cache', { restore: emptyRun({ dryRun: true, servedBy: home, ...inUse('served') }) }],
+  ['a failure', { restore: emptyRun({ kind: 'serverless' }), error: refused }],
+  [
+    'a failure beside a dead cache',
+    { restore: emptyRun({ region: home, ...inUse('dead', { id: 'catalog-use1' }) }), error: refused },
+  ],
+])('each command that a page offers keeps the cache empty: %s', (_, state) => {
+  const { requests = [], commands = [] } = pageOf(state);
+  expect(new Set(requests.map(({ input }) => input.empty))).toEqual(new Set([true]));
+  expect(commands).toEqual([]);
+});
+
+test('the page of an empty cluster without clients offers a move that does not stop', () => {
+  const restore = emptyRun({ servedBy: home, ...inUse('served'), notes: [...planned({}).notes] });
+  const { requests } = pageOf({ restore, published: { held: 'it takes writes', degraded: [] } });
+  const why = expect.stringMatching(/without all their keys/);
+  expect(requests).toMatchObject([{ why, input: { existing: true, accept: true } }]);
+});
+
+test('the summary says that the cache has no data', () => {
+  const report = restoreReport({ restore: emptyRun() }, ago(0));
+  expect(restoreSummary({ ...report, outcome: 'restored' })).toMatch(/^catalog is restored in us-west-2 without data,/);
+});

@@ -1,0 +1,71 @@
+import { expect, test } from '@jest/globals';
+import { hourMs, minuteMs } from '../../functions/shared/time.ts';
+import type { Gdf } from '../stage/actors/gdf.ts';
+import type { Stage } from '../stage/stage.ts';
+import { loseHome } from './several-caches.ts';
+import { away, home, saying, told } from './with-gdf.ts';
+
+const redis = { engine: 'redis', engineVersion: '7.1.0' } as const;
+const valkey = { engine: 'valkey', engineVersion: '8.2.0' } as const;
+
+type Change = Parameters<Stage['elasticache']['changeReplicationGroup']>[1];
+
+/** Returns the name of a backup from before the change. */
+const changeAfterBackup = async (stage: Stage, gdf: Gdf['run'], [before, after]: readonly [Change, Change]) => {
+  const change = (to: Change) => stage.elasticache.changeReplicationGroup(stage.caches.clusterIn(home), to);
+  change(before);
+  stage.caches.store(home, 300);
+  await stage.advance(2 * minuteMs);
+  const { text } = await gdf('gdf backup catalog');
+  change(after);
+  await stage.advance(5 * minuteMs);
+  return /catalog-\d{12}/.exec(text)?.[0];
+};
+
+const restoredIn = (stage: Stage, region: string) =>
+  stage.elasticache.cluster({ region, id: region === home ? 'catalog-use1-b' : 'catalog-usw2' });
+
+test.each(['spares', 'sharded-spares', 'lone-node', 'serverless'] as const)(
+  'a dead cache comes back with the engine to which it was upgraded: %s',
+  (shape) =>
+    told(shape, async (stage, gdf) => {
+      await changeAfterBackup(stage, gdf, [redis, valkey]);
+      stage.caches.kill(home);
+      await stage.advance(3 * minuteMs);
+      expect(await gdf('gdf restore catalog')).toMatchObject(saying(0, /upgraded from Redis OSS 7.*asks for Valkey 8/));
+      expect(restoredIn(stage, home)).toMatchObject({ engine: 'valkey', engineVersion: expect.stringMatching(/^8/) });
+    }),
+);
+
+test('the hourly check remembers the engine and the node type for the loss of their Region', () =>
+  told('cache', async (stage, gdf) => {
+    await changeAfterBackup(stage, gdf, [redis, { ...valkey, nodeType: 'cache.r7g.2xlarge' }]);
+    await stage.advance(hourMs);
+    await loseHome(stage);
+    // A check that reads nothing must not forget them.
+    await stage.advance(hourMs);
+    expect(await gdf('gdf restore catalog')).toMatchObject({ status: 0 });
+    expect(restoredIn(stage, away)).toMatchObject({ engine: 'valkey', nodeType: 'cache.r7g.2xlarge' });
+  }));
+
+test('an engine that the other Region cannot run is paged within the hour, and costs no restore', () =>
+  told('cache', async (stage, gdf) => {
+    stage.elasticache.behaviour.flaws = { 'valkey 8.2': 'absent' };
+    await changeAfterBackup(stage, gdf, [redis, valkey]);
+    await stage.advance(70 * minuteMs);
+    const finding =
+      /upgraded to Valkey 8.2. us-west-2 does not offer valkey 8.2. So a restore goes back to Redis OSS 7.1/;
+    expect(JSON.stringify(stage.see.pages())).toMatch(finding);
+    await loseHome(stage);
+    expect(await gdf('gdf restore catalog --dry-run')).toMatchObject(saying(0, finding));
+    expect(await gdf('gdf restore catalog')).toMatchObject(saying(0, /is created without the upgrade to Valkey 8.2/));
+    expect(restoredIn(stage, away)).toMatchObject({ engine: 'redis' });
+  }));
+
+test('a backup of a later engine keeps its own, and the dry run warns of that', () =>
+  told('cache', async (stage, gdf) => {
+    await changeAfterBackup(stage, gdf, [{ engine: 'valkey', engineVersion: '7.2.6' }, redis]);
+    const warning = /would run Valkey 7.2 like its backup, and the cache runs Redis OSS 7.1/;
+    expect(await gdf('gdf restore catalog')).toMatchObject(saying(1, warning));
+    expect(restoredIn(stage, away)).toMatchObject({ engine: 'valkey' });
+  }));

@@ -1,0 +1,109 @@
+import { expect, test } from '@jest/globals';
+import { minuteMs } from '../../functions/shared/time.ts';
+import type { Gdf } from '../stage/actors/gdf.ts';
+import { backUpAll } from '../stage/nights.ts';
+import type { Stage } from '../stage/stage.ts';
+import { afterNextStart, caches, loseHome, offered, outcomesOf, regionsInUse, restoresIn } from './several-caches.ts';
+import { away, home, inUse, saying, told } from './with-gdf.ts';
+
+const [first, spare] = [
+  { region: home, id: 'catalog-use1' },
+  { region: home, id: 'catalog-use1-b' },
+];
+const empty = 'gdf restore catalog --empty';
+
+/** Both Regions have a backup with 300 jobs. */
+const backUpJobs = async (stage: Stage, gdf: Gdf['run']) => {
+  stage.caches.store(home, 300, { prefix: 'job' });
+  await stage.advance(minuteMs);
+  await gdf('gdf backup catalog');
+  await stage.advance(5 * minuteMs);
+};
+
+test.each(['spares', 'sharded-spares', 'lone-node', 'serverless'] as const)(
+  'after an empty restore, the next restore has the new keys and no old one: %s',
+  (shape) =>
+    told(shape, async (stage, gdf) => {
+      await backUpJobs(stage, gdf);
+      await loseHome(stage);
+      expect(await gdf(empty)).toMatchObject(
+        saying(0, /database takes the full load.*restored in us-west-2 without data/s),
+      );
+      expect(inUse(stage)).toBe(away);
+      expect(stage.see.holds(away, 'job:1')).toBe(false);
+
+      await stage.caches.write(away, 'new');
+      stage.network.heal(home);
+      await stage.advance(10 * minuteMs);
+      expect(await gdf('gdf backup catalog')).toMatchObject({ status: 0 });
+      await stage.advance(5 * minuteMs);
+      stage.network.blackout(away);
+      await stage.advance(3 * minuteMs);
+      expect(await gdf('gdf restore catalog')).toMatchObject(saying(0, /is restored in us-east-1,/));
+      expect(['job:1', 'new'].map((key) => stage.see.holds(spare, key))).toEqual([false, true]);
+      expect(JSON.stringify(stage.see.pages())).not.toMatch(/DATA LOST:|in doubt\./);
+    }),
+);
+
+test('until the empty cache has a backup, a restore takes none by itself, and can start empty again', () =>
+  told('spares', async (stage, gdf) => {
+    await backUpJobs(stage, gdf);
+    stage.caches.kill(home);
+    await stage.advance(3 * minuteMs);
+    stage.faults.add({ service: 'elasticache', region: home, operation: 'CreateSnapshot' }, { kind: '500-before' });
+    expect(await gdf(empty)).toMatchObject({ status: 0 });
+    await stage.advance(5 * minuteMs);
+    stage.network.blackout(home);
+    await stage.advance(3 * minuteMs);
+    expect(await gdf('gdf restore catalog')).toMatchObject(saying(1, /clients got an empty cache on.*add --empty/s));
+    expect(await gdf(empty)).toMatchObject(saying(0, /restored in us-west-2 without data/));
+  }));
+
+test('beside a working cache, the offered commands give clients the empty cluster, and the way back needs --accept', () =>
+  told('spares', async (stage, gdf) => {
+    await backUpJobs(stage, gdf);
+    const created = await gdf(offered(await gdf(`${empty} --dry-run`), 'To restore it without data'));
+    expect(created).toMatchObject(saying(1, /Clients were not moved/));
+    const move = `gdf restore catalog --existing --cluster-id ${spare.id}`;
+    expect(await gdf(move)).toMatchObject(saying(1, /catalog-use1-b was created without data/));
+    expect(await gdf(offered(created, 'To move clients to the empty cluster'))).toMatchObject({ status: 0 });
+    expect(stage.see.holds(spare, 'job:1')).toBe(false);
+
+    await stage.advance(10 * minuteMs);
+    const back = await gdf(`gdf restore catalog --existing --cluster-id ${first.id}`);
+    expect(back).toMatchObject(saying(1, /clients left catalog-use1 for an empty cache/));
+    await gdf(`gdf restore catalog --region ${away}`);
+    expect(stage.elasticache.status({ region: away, id: 'catalog-usw2' })).toBe('available');
+    expect(stage.see.holds(away, 'job:1')).toBe(false);
+  }));
+
+test.each([
+  ['', ' --empty', /a restore from a backup is under way/, /created from catalog-\d+/],
+  [' --empty', '', /a restore without data is under way/, /created without data/],
+])('a run never continues with the cluster of the other kind: "%s", then "%s"', (begun, other, running, stopped) =>
+  told('cache', async (stage, gdf) => {
+    await backUpJobs(stage, gdf);
+    await loseHome(stage);
+    await gdf(`gdf restore catalog${begun}`, afterNextStart(stage));
+    await stage.advance(minuteMs / 2);
+    expect(await gdf(`gdf restore catalog${other}`)).toMatchObject(saying(1, running));
+    await stage.people.stop(restoresIn(stage).at(-1)?.arn ?? '');
+    expect(await gdf(`gdf restore catalog${other}`)).toMatchObject(saying(1, stopped));
+    const [, again = ''] = /To continue: .*?(gdf restore .*)/.exec((await gdf('gdf status catalog')).text) ?? [];
+    expect(await gdf(again)).toMatchObject({ status: 0 });
+    expect(stage.see.holds(away, 'job:1')).toBe(begun === '');
+  }),
+);
+
+test('several caches start empty with one command, and the others get their backups', () =>
+  told('caches', async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    await loseHome(stage);
+    const created = await gdf('gdf restore legacy carts --empty --keep-clients');
+    expect(created).toMatchObject(saying(0, /No key of the old cluster comes back/));
+    expect(await gdf(offered(created, 'To move the clients to the empty clusters'))).toMatchObject({ status: 0 });
+    const rest = await gdf('gdf restore --all --json');
+    expect(outcomesOf(rest)).toEqual({ catalog: 'restored', legacy: 'unchanged', carts: 'unchanged' });
+    expect(regionsInUse(stage)).toEqual([away, away, away]);
+    expect(caches.map((name) => stage.of(name).see.holds(away, 'key:1'))).toEqual([true, false, false]);
+  }));
