@@ -5,7 +5,7 @@ import { Profile } from '../functions/contract/policy.ts';
 import { parse, runProgram, UsageError, wholeNumber } from '../sandbox/commands/command-line.ts';
 import { courseOf, type Explored, judged } from './explore/explore.ts';
 import { configIn, shapes, slowShapes, type World } from './explore/play.ts';
-import { type Sequence, sequenceOf } from './explore/sequence.ts';
+import { chaptersOf, type Sequence, sequenceOf } from './explore/sequence.ts';
 import { summaryOf } from './explore/summary.ts';
 import type { Share } from './explore/worker.ts';
 import { inProcesses } from './simulation/campaign/processes.ts';
@@ -23,6 +23,7 @@ npm run explore -- --sequence JSON [--shape SHAPE] [--profile P]
   --profile P      fast or economy                                  (economy)
   --takeover       with dns.takeover, its flag, and outages of Route 53's control plane
   --services       every story has ECS services                     (a quarter of them)
+  --with PATTERN   only seeds whose sequence has an act that matches
   --channels       changes nothing: every story has a pager and a chat
   --minutes M      no sequence begins after so long
   --shrinks N      runs for showing a finding in fewer steps        (20)
@@ -38,6 +39,7 @@ const SEQUENCES_PER_WORKER = 40;
 
 const options = {
   ...{ runs: text, seed: text, jobs: text, shape: text, profile: text, minutes: text, shrinks: text, sequence: text },
+  with: text,
   takeover: { type: 'boolean', default: false },
   services: { type: 'boolean', default: false },
   channels: { type: 'boolean', default: false },
@@ -65,7 +67,7 @@ await runProgram('explore', async () => {
   const jobs = Math.min(runs, number('jobs', 1, availableParallelism()));
   const until = Date.now() + number('minutes', 1, 1e6) * 60_000;
   const how = { ...setting, shapes: chosen, until, shrinks: number('shrinks', 0, 20) };
-  const shares = batchesOf({ ...how, first: seed, runs }, jobs);
+  const shares = batchesOf({ ...how, seeds: seedsOf(how, { first: seed, runs, acts: values.with }) }, jobs);
   console.log(`seed ${seed}, ${runs} sequences on ${jobs} jobs`);
   const played: Explored[] = [];
   await inProcesses<Explored>(new URL('./explore/worker.ts', import.meta.url), shares, {
@@ -92,9 +94,22 @@ await runProgram('explore', async () => {
 
 /** Splits the seeds among short-lived workers, until the time is over. */
 function* batchesOf(all: Share, jobs: number): Generator<Share> {
-  const size = Math.min(SEQUENCES_PER_WORKER, Math.ceil(all.runs / jobs));
-  for (let done = 0; done < all.runs && Date.now() < all.until; done += size)
-    yield { ...all, first: all.first + done, runs: Math.min(size, all.runs - done) };
+  const size = Math.min(SEQUENCES_PER_WORKER, Math.ceil(all.seeds.length / jobs));
+  for (let done = 0; done < all.seeds.length && Date.now() < all.until; done += size)
+    yield { ...all, seeds: all.seeds.slice(done, done + size) };
+}
+
+function seedsOf(how: Omit<Share, 'seeds'>, { first, runs, acts }: { first: number; runs: number; acts?: string }) {
+  if (acts === undefined) return Array.from({ length: runs }, (_, index) => first + index);
+  const configs = how.shapes.map((shape) => configIn({ ...how, shape }));
+  const seeds: number[] = [];
+  for (let seed = first; seeds.length < runs; seed++) {
+    if (seed - first > 1000 * (seeds.length + 1)) throw new UsageError(`--with: hardly any act matches '${acts}'`);
+    const config = configs[seed % configs.length];
+    const steps = config ? chaptersOf(sequenceOf(seed, config)).flatMap((chapter) => chapter.steps) : [];
+    if (steps.some(({ act }) => act.match(acts))) seeds.push(seed);
+  }
+  return seeds;
 }
 
 function say(line: string): number {

@@ -1,3 +1,5 @@
+import type { Engine } from '../../functions/contract/manifest.ts';
+import type { ClusterRef } from '../../sandbox/aws/services/elasticache.ts';
 import type { Entry } from '../../sandbox/history.ts';
 import type { Site } from '../stage/clusters.ts';
 import type { Stage } from '../stage/stage.ts';
@@ -24,6 +26,20 @@ export const contentsOf = ({ caches, see }: Stage, site: Site): Contents => ({
   isWhole: sample.every((key) => see.holds(site, key)),
   corruption: caches.get(site, 'price'),
 });
+
+/** The sandbox's default, for a cluster that names none. */
+const firstEngine: Engine = { engine: 'valkey', engineVersion: '8.0.1' };
+
+/** Undefined if there is no such cluster. */
+export const engineOf = ({ elasticache }: Stage, cluster: ClusterRef | undefined): Engine | undefined => {
+  const found = cluster && elasticache.cluster(cluster);
+  return (
+    found && {
+      engine: found.engine ?? firstEngine.engine,
+      engineVersion: found.engineVersion ?? firstEngine.engineVersion,
+    }
+  );
+};
 
 /**
  * Whether a cluster is deleted, or has nodes whose process has ended. Only then is its data gone. The simulation still

@@ -41,6 +41,20 @@ export const dataActs: readonly Act[] = [
   ),
 ];
 
+/** A copy of a datastore has no clients that could get an empty cache, and its engine is that of the datastore. */
+export const contentActs: readonly Act[] = [
+  routine(
+    1,
+    'the engine of @ is upgraded',
+    ifServing(({ caches, elasticache }, region) =>
+      elasticache.changeReplicationGroup(caches.clusterIn(region), { engineVersion: '9.0.0' }),
+    ),
+  ),
+  person(1, 'people restore the cache without data', ({ datastore }, _, { carryOut }) =>
+    carryOut(`gdf restore ${datastore} --empty`),
+  ),
+];
+
 export const fullCache: Act = fault(2, 'the cache of @ is full', ({ caches }, region) => {
   const nodes = { ...caches.clusterIn(region), nodes: 'all' } as const;
   caches.nemesis.ail(nodes, 'oom');

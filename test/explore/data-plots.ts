@@ -25,6 +25,10 @@ const expiry = [
   at(14, backup),
 ];
 
+const [dies, dark] = ['the cache of @ is down', '@ is dark'];
+const empty = 'people restore the cache without data';
+const upgrade = at(0, 'the engine of @ is upgraded');
+
 /** What happens to the data of a cache. Each needs several steps in order, which chance seldom brings together. */
 export const cachePlots = {
   expiry,
@@ -41,13 +45,20 @@ export const cachePlots = {
     at(5, 'a restore is started in the console of @', other),
   ],
   full: [at(0, 'the cache of @ is full'), at(6, restore)],
+  expiredAndLost: [...expiry.slice(0, 2), at(8, dark)],
+  emptied: [at(0, empty)],
+  emptiedAndLost: [at(0, empty), at(9, dark)],
+  diesAndIsEmptied: [at(0, dies), at(2, empty)],
+  lostAndEmptied: [at(0, dark), at(3, empty)],
+  upgradedAndDies: [upgrade, at(5, dies)],
+  upgradedAndLost: [upgrade, at(58, dark)],
+  upgradedAndRolledBack: [upgrade, at(1, backup), at(6, rollback)],
 } as const satisfies Record<string, readonly Step[]>;
 
 const beside = 'people restore a good backup beside the cluster in use';
 const across = 'people move the clients to the other cluster of @';
 const back = `${across}, whatever it holds`;
 const tidy = 'people delete the cluster that gdf or a page calls left over';
-const dies = 'the cache of @ is down';
 
 /** What people do with spares. */
 export const sparePlots = {
@@ -81,6 +92,7 @@ export const interruptedPlots: readonly { readonly minute: number; readonly step
   { minute: 0, steps: [at(0, '@ is dark')] },
   { minute: 0, steps: [...corrupted, at(6, rollback)] },
   { minute: 0, steps: [at(0, move)] },
+  { minute: 0, steps: cachePlots.diesAndIsEmptied },
 ];
 
 /** The same with spares: a move to the restored cluster, and a restore under an id that clients have used. */

@@ -45,6 +45,7 @@ export const actsByCode = {
   full: ['the cache of @ is full'],
   nodesLost: [...nodesLost, '@ is dark, and returns with new nodes'],
   keysExpire: ['the application stores many keys in @ that expire in ten minutes'],
+  upgraded: ['the engine of @ is upgraded'],
   infoForbidden: ['INFO and ROLE are forbidden in @'],
   linkCut: ['no link leads from @ to other Regions'],
   elasticacheFails: ['ElastiCache of @ fails'],

@@ -89,7 +89,27 @@ const restoredAt = (at: number): Told => ({ restored: [{ at: at * minute, region
 const hangs: Told = { events: [event(7, 'the cache of @ hangs', west)] };
 const badRestore: Told = { pages: [page(9, 'failed', { facts: ['RestoreFailed: two has 0 keys'] })] };
 
+const wasEmptied: Told = {
+  ...restoring(whole),
+  restored: [{ at: minute, region: east, id: 'one', ...emptied, isEmpty: true }, ...(restoring(whole).restored ?? [])],
+};
+const valkey = (engineVersion: string) => ({ runs: { engine: 'valkey', engineVersion } });
+
 test.each<[kind: string, what: string, ...told: Told[]]>([
+  ['a restore brings back the keys from before an empty one', 'clients had it', wasEmptied, inUse],
+  ['nothing', 'the empty cluster never had clients', wasEmptied],
+  [
+    'an empty restore has the old keys',
+    'it loads a backup',
+    restoring(whole),
+    { commands: [{ ...restore, line: 'gdf restore --empty' }] },
+  ],
+  [
+    'a restore undoes an upgrade of the engine',
+    'it takes that of the backup',
+    restoring({ ...whole, ...valkey('8.0') }),
+    until(30, valkey('9.0')),
+  ],
   ['clients are moved from a cache that has its data', 'a plain restore does it', hasData, moved('gdf restore')],
   [
     'nothing',

@@ -15,6 +15,7 @@ import { followedIn, isRestartStuck } from './readings/services.ts';
 import { adviceIsSafe } from './rules/advice-is-safe.ts';
 import { adviceWorks } from './rules/advice-works.ts';
 import { asked } from './rules/asked.ts';
+import { cacheComesBack } from './rules/cache-comes-back.ts';
 import { clientsFollow } from './rules/clients-follow.ts';
 import { copyHasNoClients } from './rules/copy-has-no-clients.ts';
 import { dataIsKept } from './rules/data-is-kept.ts';
@@ -141,6 +142,7 @@ const rules: readonly (readonly [string, (story: Story) => readonly Finding[]])[
   ['advice is safe', adviceIsSafe],
   ['proof comes first', proofComesFirst],
   ['data is kept', dataIsKept],
+  ['the cache comes back', cacheComesBack],
   ['path is told', pathIsTold],
   ['a copy has no clients', copyHasNoClients],
   ['true', truthful],

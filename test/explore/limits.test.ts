@@ -41,6 +41,8 @@ const unpublished = difference(17, 'AutomationOff', {
   requests: [{ why: '', purpose: 'PointClients', region: west, input: {} }],
   commands: [{ why: '', command: gdf('resume') }],
 });
+const upgradeAt = (at: number) => event(at, 'the engine of @ is upgraded', east);
+const lossAt10 = { ...event(10, '@ is dark', east), until: 25 * minute };
 const forbidden = during('INFO and ROLE are forbidden in @');
 const expiring = during('the application stores many keys in @ that expire in ten minutes');
 const [edited, dark] = [during('the key gets a high epoch of @', west), during('@ is dark', west)];
@@ -225,6 +227,11 @@ const examples: Readonly<Record<string, Example>> = {
       ...lostAt(10.5),
     },
     nearMisses: [lostAt(12), { tasks: [] }],
+  },
+  'a cache that is lost within an hour of its upgrade': {
+    kind: 'cache, the cache comes back: a restore undoes an upgrade of the engine',
+    told: { ...until(30, { runs: { engine: 'valkey', engineVersion: '9.0' } }), events: [upgradeAt(5), lossAt10] },
+    nearMisses: [{ events: [upgradeAt(-60), lossAt10] }, { events: [upgradeAt(5)] }],
   },
   'an edited key that names a silent Region': {
     kind: 'clients follow: not those of the key',

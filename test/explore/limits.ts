@@ -294,10 +294,29 @@ export const limits: readonly Limit[] = [
     name: 'a Region that is lost right after a rollback',
     place: 'docs/safety.md#limits',
     words: 'If a Region is lost right after a rollback',
-    kinds: /^cache, data is kept: a restore brings back what people rolled back/,
+    kinds: /: a restore brings back (what people rolled back|the keys from before an empty one)/,
     applies: (story, at) => {
-      const doneAt = story.tasks.findLast(({ line, until }) => line.includes('--backup') && until < at)?.until ?? 0;
+      const doneAt = story.tasks.findLast(({ line, until }) => /--backup|--empty/.test(line) && until < at)?.until ?? 0;
       return faultsIn(story, at, at).some((fault) => isA(fault, 'dark') && Math.abs(fault.at - doneAt) < MINUTE_MS);
+    },
+  },
+  {
+    name: 'a cache that is lost within an hour of its upgrade',
+    place: 'docs/safety.md#limits',
+    words: 'If a cache is deleted, or its Region is lost, within an hour of an engine upgrade',
+    kinds: /^cache, the cache comes back: a restore undoes an upgrade of the engine/,
+    applies: (story, at) => {
+      const { at: upgradedAt = 0, region } =
+        story.events.findLast((each) => isA(each, 'upgraded') && each.at < at) ?? {};
+      const codes = ['dark', 'linkCut', 'elasticacheFails'] as const;
+      const faults = faultsIn(story, at, at).filter((fault) => codes.some((code) => isA(fault, code)));
+      const isDeleted = looksIn(story, 0, at).at(-1)?.runs === undefined;
+      return (
+        region !== undefined &&
+        [...faults.map((fault) => fault.at), ...(isDeleted ? [at] : [])].some(
+          (lostAt) => lostAt - upgradedAt < 56 * MINUTE_MS,
+        )
+      );
     },
   },
   {

@@ -4,7 +4,7 @@ import { names } from '../../functions/contract/names.ts';
 import { subjectIn } from '../stage/subject.ts';
 import { type Act, fault, person, routine, storeLogin, typed, unlessDeleted } from './act.ts';
 import { acts, outages, route53Down, takeoverActs } from './acts.ts';
-import { dataActs, fullCache } from './data-acts.ts';
+import { contentActs, dataActs, fullCache } from './data-acts.ts';
 import { endpointActs, plainActs } from './parameter-acts.ts';
 import { regionActs } from './region-acts.ts';
 import { deleteUnnamed, interruptionActs, spareActs } from './restore-acts.ts';
@@ -120,6 +120,7 @@ export const chores: readonly Act[] = [
     }),
   ),
   ...only(isCache, ...dataActs),
+  ...only((stage) => isCache(stage) && originalOf(stage) === undefined, ...contentActs),
   ...only(
     hasNodes,
     routine(1, 'a shard is added in @', ({ elasticache, caches, see }, region) =>

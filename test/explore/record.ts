@@ -1,8 +1,10 @@
+import { originIn } from '../../functions/aws/kinds/description.ts';
 import { testClusterOf } from '../../functions/contract/backup-clusters.ts';
 import { namesIn } from '../../functions/contract/deployment.ts';
 import type { Epoch } from '../../functions/contract/epoch.ts';
 import { isGdfDryRun } from '../../functions/contract/execution-name.ts';
 import { proofKey } from '../../functions/contract/kinds.ts';
+import { emptyOrigin } from '../../functions/contract/lineage.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import { isPausing } from '../../functions/paging/lead/game-day.ts';
@@ -15,7 +17,7 @@ import type { Site } from '../stage/clusters.ts';
 import type { Stage } from '../stage/stage.ts';
 import { subjectIn } from '../stage/subject.ts';
 import { type Answers, abilitiesOf } from './answers.ts';
-import { type Contents, contentsOf, isWiped } from './contents.ts';
+import { type Contents, contentsOf, engineOf, isWiped } from './contents.ts';
 import type { Event } from './events.ts';
 import { mendFalseEpoch } from './false-epoch.ts';
 import { Applications, confinementOf, highestLead, type Lead, leadIn } from './followers.ts';
@@ -204,7 +206,11 @@ const snapshotOf = (
     byDns: byDns.map((to) => (to === cluster || to?.region !== writer ? to?.region : undefined)),
     taking: [...new Set(stage.caches.clusters.filter(see.takesWrites).map(({ region }) => region))],
     keys: Object.fromEntries(regions.map((region) => [region, stage.caches.keys(region)])),
-    ...(story.isCache && { contents: heldBy(stage, cluster), restoring: restoringIn(stage) }),
+    ...(story.isCache && {
+      contents: heldBy(stage, cluster),
+      restoring: restoringIn(stage),
+      runs: engineOf(stage, cluster),
+    }),
     isPaused: writer !== undefined && see.isPaused(writer),
     canTell: !regions.every(see.isDark),
     down: [...led].flatMap(([group, to]) => (to && serves(to) ? [] : [group])),
@@ -305,7 +311,10 @@ const noteNews = (stage: Stage, { story, wires }: News, entry: Entry): void => {
     story.byPeople.add(stage.see.executions(region).find((each) => each.name === detail.execution)?.arn ?? '');
   const cluster = clusterNamed(stage, detail.cluster);
   if (name === 'elasticache:created' && cluster)
-    story.restored.push({ at: entry.at, region, id: cluster.id, ...contentsOf(stage, cluster) });
+    story.restored.push({
+      ...{ at: entry.at, region, id: cluster.id, runs: engineOf(stage, cluster), ...contentsOf(stage, cluster) },
+      isEmpty: originIn(stage.elasticache.cluster(cluster)?.description).backup === emptyOrigin,
+    });
   noteProof(stage, { story, wires }, entry);
 };
 

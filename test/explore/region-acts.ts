@@ -32,6 +32,12 @@ export const restoreByName = person(1, 'people restore two caches by name', ({ a
   ),
 );
 
+export const emptyAll = person(
+  1,
+  'people restore all caches that are down without data',
+  ({ after }, _, { allCaches }) => after(0, () => allCaches.run('gdf restore --all --empty')),
+);
+
 export const goHome = person(1, 'people move all caches home', ({ after, primary }, _, { allCaches }) =>
   after(0, () => allCaches.run(`gdf restore --all --fresh --region ${primary}`)),
 );
@@ -50,4 +56,4 @@ export const pagingFaults: readonly Act[] = [
   ...acts.filter(({ name }) => /^(DynamoDB of|the item incident of|the journal of) /.test(name)),
 ];
 
-export const regionActs: readonly Act[] = [...ctrlCActs, restoreAll, restoreByName, goHome, ...pagingFaults];
+export const regionActs: readonly Act[] = [...ctrlCActs, restoreAll, restoreByName, emptyAll, goHome, ...pagingFaults];

@@ -2,7 +2,7 @@ import type { Config } from '../../functions/contract/config.ts';
 import { oneOf } from '../simulation/dice.ts';
 import type { Act } from './act.ts';
 import { actNamed, cacheActs, cachesWithClients, losses } from './plots.ts';
-import { ctrlCActs, goHome, pagingFaults, restoreAll, restoreByName } from './region-acts.ts';
+import { ctrlCActs, emptyAll, goHome, pagingFaults, restoreAll, restoreByName } from './region-acts.ts';
 import { interruptionActs } from './restore-acts.ts';
 import type { Chapter, Step } from './sequence.ts';
 
@@ -40,8 +40,8 @@ const loss = (draw: Draw): Chapter => {
       ...sometimes(returnsEarly ? 0.6 : 0, stepAt(draw, dark, { minute: minutes + after(1, 2, 5) })),
       ...sometimes(0.6, stepAt(draw, ctrlCActs)),
       ...sometimes(
-        isGrouped ? 0.2 : 1,
-        stepAt(draw, [restoreAll, restoreAll, restoreByName], { minute: after(2, 4, 4, 7) }),
+        isGrouped ? 0.3 : 1,
+        stepAt(draw, [restoreAll, restoreAll, restoreByName, emptyAll], { minute: after(2, 4, 4, 7) }),
       ),
       ...sometimes(
         0.5,

@@ -1,4 +1,5 @@
 import type { Epoch } from '../../functions/contract/epoch.ts';
+import type { Engine } from '../../functions/contract/manifest.ts';
 import type { Policy } from '../../functions/contract/policy.ts';
 import type { ClusterRef } from '../../sandbox/aws/services/elasticache.ts';
 import type { Contents } from './contents.ts';
@@ -46,6 +47,9 @@ export interface Restored extends Contents {
   readonly at: number;
   readonly region: string;
   readonly id: string;
+  /** It was created without a backup. */
+  readonly isEmpty?: boolean;
+  readonly runs?: Engine | undefined;
 }
 
 /** A rollback or a planned move, from its first command to its last. */
@@ -88,6 +92,8 @@ export interface Snapshot {
   readonly writer: string | undefined;
   /** The id of the writer's cluster. */
   readonly cluster?: string | undefined;
+  /** The engine of that cluster, for a cache. */
+  readonly runs?: Engine | undefined;
   /** What the writer of a cache holds, if all its shards answer. */
   readonly contents?: Contents | undefined;
   /** The living Region in which a running restore creates the cluster. */

@@ -1,20 +1,20 @@
-/** A worker process: plays `runs` seeds from `first` on, and sends what it finds. */
+/** A worker process: plays its seeds, and sends what it finds. */
 import { explore } from './explore.ts';
 import type { World } from './play.ts';
 
 export interface Share extends Omit<World, 'shape'> {
   /** Seeds take them in turn. */
   readonly shapes: readonly World['shape'][];
-  readonly first: number;
-  readonly runs: number;
+  readonly seeds: readonly number[];
   readonly shrinks: number;
   /** No sequence begins after this instant, in milliseconds since the epoch. */
   readonly until: number;
 }
 
-process.once('message', async ({ first, runs, until, shapes, ...how }: Share) => {
+process.once('message', async ({ seeds, until, shapes, ...how }: Share) => {
   const known = new Set<string>();
-  for (let seed = first; seed < first + runs && Date.now() < until; seed++) {
+  for (const seed of seeds) {
+    if (Date.now() >= until) break;
     const explored = await explore(seed, { ...how, known, shape: shapes[seed % shapes.length] ?? 'default' });
     for (const { kind } of explored.found) known.add(kind);
     process.send?.(explored);

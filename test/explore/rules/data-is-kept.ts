@@ -23,18 +23,29 @@ export const dataIsKept = (story: Story): readonly Finding[] =>
 
 type Check = (story: Story, command: Command) => string | undefined;
 
-const isRestore = ({ line }: Command): boolean => line.startsWith('gdf restore') && !/--test|--dry-run/.test(line);
+export const isRestore = ({ line }: Command): boolean =>
+  line.startsWith('gdf restore') && !/--test|--dry-run/.test(line);
 
 /** The command leaves the choice of the data to us. */
-const isPlain = ({ line }: Command): boolean => !/--backup|--fresh|--existing/.test(line);
+export const isPlain = ({ line }: Command): boolean => !/--backup|--fresh|--existing/.test(line);
 
 const moveBy = ({ moves }: Story, { at, endedAt, status }: Command): Story['moves'][number] | undefined =>
   moves.find((move) => status === 0 && move.at > at && move.at < endedAt + 15_000);
 
-const clusterBy = ({ restored }: Story, { at, endedAt, regionsOfRuns, ...answer }: Command): Restored | undefined =>
+export const clusterBy = (
+  { restored }: Story,
+  { at, endedAt, regionsOfRuns, ...answer }: Command,
+): Restored | undefined =>
   restored.find(
     (each) => each.at > at && each.at <= endedAt && (regionsOfRuns ?? regionsOfRunsIn(answer)).includes(each.region),
   );
+
+/** When clients last came to a cluster that was created empty, before a time. */
+export const emptiedAt = ({ restored, looks }: Story, before: number): number | undefined =>
+  restored
+    .filter(({ isEmpty }) => isEmpty)
+    .flatMap(({ id, at }) => looks.find((look) => look.at > at && look.cluster === id)?.at ?? [])
+    .findLast((at) => at < before);
 
 const leftGoodCache: Check = (story, command) => {
   const move = moveBy(story, command);
@@ -71,7 +82,10 @@ const undidRollback: Check = (story, command) => {
 
 /** People accept a loss by their word, or by moving clients to the data that is left. */
 const restoredLoss: Check = (story, command) => {
-  if (!isPlain(command) || clusterBy(story, command)?.isWhole !== false) return undefined;
+  const { isWhole = true, isEmpty } = { ...clusterBy(story, command) };
+  if (!isPlain(command) || isWhole) return undefined;
+  // Another command may have asked for that cluster.
+  if (isEmpty && (command.line.includes('--empty') || !moveBy(story, command) || command.shared)) return undefined;
   // AWS has lost the keys, and the run has kept the clients from that cache.
   if (story.serverless?.canLoad === false && !moveBy(story, command)) return undefined;
   const wholeAt = story.looks.findLast(({ at, contents }) => at < command.at && contents?.isWhole)?.at ?? 0;
@@ -79,7 +93,9 @@ const restoredLoss: Check = (story, command) => {
     ({ line, status, at, endedAt }) =>
       /--accept|--existing/.test(line) && status === 0 && endedAt > wholeAt - 15_000 && at < command.at,
   );
-  return isAccepted ? undefined : 'a restore brings a loss that nobody accepted';
+  return isAccepted || Number(emptiedAt(story, command.at)) > wholeAt
+    ? undefined
+    : 'a restore brings a loss that nobody accepted';
 };
 
 const movedOldData: Check = (story, command) => {

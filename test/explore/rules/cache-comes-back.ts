@@ -1,0 +1,34 @@
+import { compareEngines } from '../../../functions/backups/restore/engine.ts';
+import { type Command, clockOf, type Finding, looksIn, type Restored, type Story } from '../story.ts';
+import { clusterBy, emptiedAt, isPlain, isRestore } from './data-is-kept.ts';
+
+/** A restored cluster is the cache that people had, or the empty one that they asked for. */
+export const cacheComesBack = (story: Story): readonly Finding[] =>
+  story.commands.filter(isRestore).flatMap((command) => {
+    const cluster = clusterBy(story, command);
+    return checks.flatMap((check) => {
+      const kind = cluster && check(story, command, cluster);
+      return kind ? { kind, at: command.at, text: `${command.line} at ${clockOf(story, command.at)}` } : [];
+    });
+  });
+
+type Check = (story: Story, command: Command, cluster: Restored) => string | undefined;
+
+/** A command that is refused has created nothing, so another one has made that cluster. */
+const notEmpty: Check = (_, { line, status }, { isWhole }) =>
+  line.includes('--empty') && status === 0 && isWhole ? 'an empty restore has the old keys' : undefined;
+
+/** People may go back to the old keys themselves. Then those are the cache's again. */
+const oldKeys: Check = (story, command, { isWhole }) => {
+  const since = emptiedAt(story, command.at);
+  if (!isPlain(command) || !isWhole || since === undefined) return undefined;
+  const hasReturned = looksIn(story, since, command.at).some(({ contents }) => contents?.isWhole);
+  return hasReturned ? undefined : 'a restore brings back the keys from before an empty one';
+};
+
+const oldEngine: Check = (story, { at }, { runs }) => {
+  const had = looksIn(story, 0, at).findLast((look) => look.runs)?.runs;
+  return runs && had && compareEngines(runs, had) < 0 ? 'a restore undoes an upgrade of the engine' : undefined;
+};
+
+const checks: readonly Check[] = [notEmpty, oldKeys, oldEngine];
