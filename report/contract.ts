@@ -43,7 +43,7 @@ export type Stage = z.infer<typeof Stage>;
 export const Point = z.strictObject({ at: Instant, value: z.number() });
 export type Point = z.infer<typeof Point>;
 
-/** Values over time. With `steps`, each value holds until the next one. */
+/** Values over time. With `steps`, each value holds for one period. A period without data has no point. */
 export const Plot = z.strictObject({
   title: z.string(),
   about: z.string(),

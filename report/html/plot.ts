@@ -2,6 +2,7 @@ import { scaleLinear } from 'd3-scale';
 import { area, curveLinear, curveStepAfter, line } from 'd3-shape';
 import { h, type JSX } from 'preact';
 import type { Plot, Point, Report } from '../contract.ts';
+import { isoOf } from '../format.ts';
 import { afterOf, axis, gridLines, placeOf, type Span, spanOf } from './axis.ts';
 import { headCell, legend } from './elements.ts';
 
@@ -68,12 +69,28 @@ const curve = (points: readonly Point[], { y, span, shape, tone }: Frame): JSX.E
   const height = ({ value }: Point): number => y(value);
   const stroke = line<Point>(x, height).curve(form).digits(2);
   const fill = area<Point>(x, size.height, height).curve(form).digits(2);
+  const parts = shape === 'steps' ? withoutGaps(points) : [[...points]];
   return h(
     'g',
     { class: tone },
-    h('path', { class: 'fill', d: fill([...points]) ?? '' }),
-    h('path', { class: 'stroke', d: stroke([...points]) ?? '' }),
+    h('path', { class: 'fill', d: parts.map((part) => fill(part)).join('') }),
+    h('path', { class: 'stroke', d: parts.map((part) => stroke(part)).join('') }),
   );
+};
+
+/** Splits steps where data is missing. The last value before an outage would otherwise be drawn across it. */
+const withoutGaps = (points: readonly Point[]): Point[][] => {
+  const times = points.map(({ at }) => Date.parse(at));
+  const gaps = times.slice(1).map((at, index) => at - (times[index] ?? at));
+  const periodMs = Math.min(...gaps);
+  const parts: Point[][] = [[]];
+  for (const [index, point] of points.entries()) {
+    parts.at(-1)?.push(point);
+    if ((gaps[index] ?? 0) <= periodMs) continue;
+    parts.at(-1)?.push({ ...point, at: isoOf(Date.parse(point.at) + periodMs) });
+    parts.push([]);
+  }
+  return parts;
 };
 
 /** The values of a plot as a table, for people who cannot see the plot or need exact values. */

@@ -42,7 +42,8 @@ dd{flex:1;margin:0}dd strong{font-size:1.5rem;line-height:1.3}
 .failed .what::before{content:"✕ ";color:var(--bad)}
 .later{position:absolute;right:0;top:50%;transform:translateY(-50%);font-size:.8rem;color:var(--tone)}
 .bar,.dot{position:absolute;top:50%;background:var(--paint,var(--tone))}
-.bar{height:.7rem;margin-top:-.35rem;min-width:6px;border-radius:2px}
+.bar{height:.7rem;margin-top:-.35rem;min-width:2px;border-radius:2px}
+.continues::after{content:"";position:absolute;left:100%;top:-.25rem;border:.6rem solid transparent;border-left:.5rem solid var(--tone);border-right:0}
 .dot{width:.7rem;height:.7rem;margin:-.35rem 0 0 -.35rem;border-radius:50%}
 .axis{position:relative;height:1.5rem;font-size:.85rem}
 .axis span{position:absolute;transform:translateX(-50%);white-space:nowrap}

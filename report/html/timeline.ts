@@ -9,9 +9,11 @@ import { legend, unbroken } from './elements.ts';
 export const timeline = ({ happenings, origin, runs, writtenAt }: Report): JSX.Element => {
   // A lost Region may copy the parameter hours later. Such an event is drawn at the edge, so that the axis stays short.
   const end = Date.parse(runs[0]?.endedAt ?? writtenAt) + afterwardsMs;
+  const isEarly = (at: string): boolean => Date.parse(at) <= end;
+  // A restart outlasts the run by minutes, and clients wait for it. An alarm may last for hours after they are served.
   const instants = happenings
-    .flatMap(({ at, until }) => (until === undefined ? [at] : [at, until]))
-    .filter((at) => Date.parse(at) <= end);
+    .filter(({ at }) => isEarly(at))
+    .flatMap(({ at, until = at, kind }) => (kind === 'work' || isEarly(until) ? [at, until] : [at]));
   const span = spanOf(instants, Date.parse(origin.at));
   const tones = new Set<string>(happenings.map(toneOf));
   return h(
@@ -27,7 +29,7 @@ export const timeline = ({ happenings, origin, runs, writtenAt }: Report): JSX.E
   );
 };
 
-/** The time axis ends at most this long after the run. */
+/** What begins more than this long after the run does not extend the time axis. */
 const afterwardsMs = 2 * minuteMs;
 
 const meanings = {
@@ -58,11 +60,12 @@ const line = (event: TimelineEvent, span: Span): JSX.Element => {
   );
 };
 
-/** A dot for an instant, a bar for a duration, or an arrow for what began after the end of the axis. */
+/** A dot for an instant, or a bar for a duration. An arrow marks what begins or ends after the end of the axis. */
 const mark = (from: number, to: number | undefined, span: Span): JSX.Element => {
   if (from > span.to) return h('i', { class: 'later' }, 'later →');
   const within = (at: number): number => Math.min(100, placeOf(at, span));
   const left = `left:${within(from).toFixed(3)}%`;
   if (to === undefined) return h('i', { class: 'dot', style: left });
-  return h('i', { class: 'bar', style: `${left};width:${(within(to) - within(from)).toFixed(3)}%` });
+  const style = `${left};width:${(within(to) - within(from)).toFixed(3)}%`;
+  return h('i', { class: to > span.to ? 'bar continues' : 'bar', style });
 };

@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { Report } from '../../report/contract.ts';
+import { isoOf } from '../../report/format.ts';
 import { htmlOf } from '../../report/html/page.ts';
 import { size } from '../../report/html/plot.ts';
 import { reportOf } from '../../report/main.ts';
@@ -90,6 +91,29 @@ test('each mark on the timeline is placed at its time', () => {
     expect(Math.abs(toTime(left) - (times[index]?.at ?? 0))).toBeLessThan(10);
     expect(Math.abs(toTime(right) - (times[index]?.until ?? 0))).toBeLessThan(10);
   }
+});
+
+/** How long an event that follows the run is drawn, by the scale of the run's own bar. */
+const barAfterRun = (kind: 'work' | 'trouble', seconds: number) => {
+  const last = { at: isoOf(at(45)), until: isoOf(at(45 + seconds)), what: 'Last', kind };
+  const run = { at: isoOf(at(0)), until: isoOf(at(45)), what: 'Run', kind: 'work' } as const;
+  const page = htmlOf({ ...json, happenings: [run, last] });
+  const [first, second] = [...page.matchAll(/<i class="(bar[^"]*)" style="[^"]*width:([\d.]+)%/g)];
+  return { class: second?.[1], seconds: (45 * Number(second?.[2])) / Number(first?.[2]) };
+};
+
+test('a restart that outlasts the run is drawn in its whole length', () => {
+  expect(barAfterRun('work', 206)).toEqual({ class: 'bar', seconds: expect.closeTo(206, 0) });
+});
+
+test('an alarm that lasts for hours does not stretch the axis, and its bar shows that it continues', () => {
+  expect(barAfterRun('trouble', 7200)).toMatchObject({ class: 'bar continues' });
+});
+
+test('a plot shows no writes for the minutes without data', () => {
+  const points = [0, 1, 10, 11].map((minute) => ({ at: at(minute * 60), value: 5 }));
+  const page = reportOf(aSource({ metrics: [{ name: 'SetTypeCmds', region: 'us-east-1', points }] })).html;
+  expect(textOf(page, /<path class="stroke" d="([^"]+)"/).match(/M/g)).toHaveLength(2);
 });
 
 test('each curve passes through its data points', () => {
