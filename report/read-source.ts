@@ -2,6 +2,7 @@ import { servicesOf } from '../functions/contract/ecs-services.ts';
 import { parseJson } from '../functions/contract/parse-json.ts';
 import { PublishedEndpoint } from '../functions/contract/published-endpoint.ts';
 import { minuteMs } from '../functions/shared/time.ts';
+import { targetOf } from '../functions/state/published-parameter.ts';
 import type { ReportedDatastore, Window } from './aws/connect.ts';
 import { readAlarms, readMetrics } from './aws/read-cloudwatch.ts';
 import { readPublished } from './aws/read-published.ts';
@@ -48,14 +49,15 @@ export const readSource = async (
         services.length > 0 ? attempt(`the restarts of ${region}`, undefined, () => readRestarts(place)) : undefined,
       ]);
       published[region] = versions;
-      const host = hostOf(versions, region);
+      const hosts = hostsOf(versions, { region, window });
       return {
         alarms,
         askers,
         services: services.length > 0 ? [{ region, services, note }] : [],
-        metrics: host
-          ? await attempt(`the metrics of ${region}`, [], () => readMetrics(place, { host, window, now }))
-          : [],
+        metrics:
+          hosts.length > 0
+            ? await attempt(`the metrics of ${region}`, [], () => readMetrics(place, { hosts, window, now }))
+            : [],
       };
     }),
   );
@@ -90,9 +92,16 @@ const windowOf = (runs: readonly RunRecord[], now: number): Window => ({
   to: Math.min(now, Math.max(...runs.map(({ endedAt }) => endedAt ?? now)) + marginMs),
 });
 
-/** The last published endpoint of the Region's own cluster. */
-const hostOf = (versions: readonly PublishedVersion[], region: string): string | undefined => {
-  const parameters = versions.map(({ value }) => PublishedEndpoint.safeParse(parseJson(value)).data);
-  const own = parameters.findLast((parameter) => parameter?.primaryRegion === region);
-  return own?.configuration ?? own?.primary;
+/** The Region's own endpoints that were published in the window. A secondary has none then, so its last one counts. */
+const hostsOf = (
+  versions: readonly PublishedVersion[],
+  { region, window }: { readonly region: string; readonly window: Window },
+): readonly string[] => {
+  const own = versions.flatMap(({ at, value }, index) => {
+    const parameter = PublishedEndpoint.safeParse(parseJson(value)).data;
+    const isInWindow = at <= window.to && (versions[index + 1]?.at ?? window.to) >= window.from;
+    return parameter?.primaryRegion === region ? { host: targetOf(parameter), isInWindow } : [];
+  });
+  const used = own.filter(({ isInWindow }) => isInWindow);
+  return (used.length > 0 ? used : own.slice(-1)).map(({ host }) => host);
 };

@@ -35,43 +35,66 @@ export const readAlarms = async (
   return changes.sort((a, b) => a.at - b.at);
 };
 
-/**
- * The metrics of a node. Writes are added up over the nodes of a cluster. Of the replication lag, the longest counts.
- */
-const measured = [
-  {
-    name: 'SetTypeCmds',
-    stat: 'Sum',
-    join: (values: readonly number[]) => values.reduce((sum, value) => sum + value, 0),
-  },
-  { name: 'GlobalDatastoreReplicationLag', stat: 'Maximum', join: (values: readonly number[]) => Math.max(...values) },
-] as const;
+interface Wanted {
+  /** The published endpoints of the clusters. */
+  readonly hosts: readonly string[];
+  readonly window: Window;
+  readonly now: number;
+}
 
-/** The metrics of the cluster with the published endpoint `host`, for the time around a run. */
+/** The writes to the primary nodes, and the longest replication lag. Only a replication group has these metrics. */
 export const readMetrics = async (
   { connect, region }: Place,
-  { host, window, now }: { readonly host: string; readonly window: Window; readonly now: number },
+  { hosts, window, now }: Wanted,
 ): Promise<readonly Metric[]> => {
-  const nodes = await nodesBehind(connect(ElastiCacheClient, region), host);
+  const nodes = await nodesBehind(connect(ElastiCacheClient, region), hosts);
   if (nodes.length === 0) return [];
+  const client = connect(CloudWatchClient, region);
   const period = periodFor(now - window.from);
-  const queries = measured.flatMap(({ name, stat }, kind) =>
-    nodes.map((node, index) => ({
-      Id: `m${kind}_${index}`,
+  const read = async (name: string, stat: string): Promise<readonly Sample[]> => {
+    const queries = nodes.map((node, index) => ({
+      Id: `node${index}`,
       MetricStat: { Metric: nodeMetric(name, node), Period: period, Stat: stat },
-    })),
-  );
-  const [from, to] = [new Date(window.from), new Date(window.to)];
-  const points = [...(await readMetricData(connect(CloudWatchClient, region), { queries, from, to }))];
-  return measured.map(({ name, stat, join }, kind) => {
-    // Older data has longer periods. Sums are converted to values per minute.
-    const minutes = stat === 'Sum' ? period / 60 : 1;
-    const own = points.flatMap(([id, values]) => (id.startsWith(`m${kind}_`) ? values : []));
-    const byTime = Map.groupBy(own, ({ at }) => at.getTime());
-    const joined = [...byTime].map(([at, values]) => ({ at, value: join(values.map(({ value }) => value)) / minutes }));
-    return { name, region, points: joined.sort((a, b) => a.at - b.at) };
-  });
+    }));
+    const found = await readMetricData(client, { queries, from: new Date(window.from), to: new Date(window.to) });
+    return [...found].flatMap(([node, points]) => points.map(({ at, value }) => ({ node, at: at.getTime(), value })));
+  };
+  const [writes, roles, lags] = await Promise.all([
+    read('SetTypeCmds', 'Sum'),
+    read('IsMaster', 'Maximum'),
+    read('GlobalDatastoreReplicationLag', 'Maximum'),
+  ]);
+  // Older data has longer periods.
+  const perMinute = (values: readonly number[]): number => values.reduce((sum, each) => sum + each, 0) / (period / 60);
+  return [
+    { name: 'SetTypeCmds', region, points: joined(onPrimaries(writes, roles), perMinute) },
+    { name: 'GlobalDatastoreReplicationLag', region, points: joined(lags, (values) => Math.max(...values)) },
+  ];
 };
+
+interface Sample {
+  readonly node: string;
+  readonly at: number;
+  readonly value: number;
+}
+
+/**
+ * A replica counts replicated writes and expiries too. `IsMaster` is 1 or 0, and has the role at that time.
+ * DescribeReplicationGroups has only the present role, and none in cluster mode.
+ */
+const onPrimaries = (writes: readonly Sample[], roles: readonly Sample[]): readonly Sample[] => {
+  const keyOf = ({ node, at }: Sample): string => `${node} ${at}`;
+  const isPrimary = new Map(roles.map((role) => [keyOf(role), role.value > 0]));
+  return writes
+    .filter((sample) => isPrimary.has(keyOf(sample)))
+    .map((sample) => (isPrimary.get(keyOf(sample)) ? sample : { ...sample, value: 0 }));
+};
+
+/** One value for each time, oldest first. */
+const joined = (samples: readonly Sample[], join: (values: readonly number[]) => number): Metric['points'] =>
+  [...Map.groupBy(samples, ({ at }) => at)]
+    .map(([at, own]) => ({ at, value: join(own.map(({ value }) => value)) }))
+    .sort((a, b) => a.at - b.at);
 
 /**
  * The metric period in seconds. CloudWatch keeps 1-minute periods for 15 days, 5-minute periods for 63, and hours for
@@ -82,12 +105,11 @@ const periodFor = (ageMs: number): number => {
   return ageMs < 63 * dayMs ? 300 : 3600;
 };
 
-const nodesBehind = async (client: ElastiCacheClient, host: string): Promise<readonly string[]> => {
-  for await (const { ReplicationGroups = [] } of paginateDescribeReplicationGroups({ client }, {})) {
-    const found = ReplicationGroups.find((group) => endpointsOf(group).includes(host));
-    if (found) return found.MemberClusters ?? [];
-  }
-  return [];
+const nodesBehind = async (client: ElastiCacheClient, hosts: readonly string[]): Promise<readonly string[]> => {
+  const groups: ReplicationGroup[] = [];
+  for await (const { ReplicationGroups = [] } of paginateDescribeReplicationGroups({ client }, {}))
+    groups.push(...ReplicationGroups.filter((group) => hosts.some((host) => endpointsOf(group).includes(host))));
+  return groups.flatMap(({ MemberClusters = [] }) => MemberClusters);
 };
 
 const endpointsOf = ({ ConfigurationEndpoint, NodeGroups = [] }: ReplicationGroup): (string | undefined)[] => [

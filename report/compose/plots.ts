@@ -1,24 +1,25 @@
 import type { Plot, Point } from '../contract.ts';
 import { isoOf } from '../format.ts';
-import type { Metric, Observed, Source } from '../source.ts';
+import type { Metric, Observed, RunRecord, Source } from '../source.ts';
 import { type Known, knownOf } from './known.ts';
 
 /** The plots for which there is data. */
 export const plotsOf = (source: Source): readonly Plot[] => {
   const { observed, metrics } = source;
   return [
-    ...(observed ? writesSeen(observed) : plotOf(metrics, 'SetTypeCmds', executedWrites)),
+    ...(observed ? writesSeen(observed) : plotOf(metrics, 'SetTypeCmds', executedWrites(source.run))),
     ...heartbeatAge(observed, knownOf(source.run)),
     ...plotOf(metrics, 'GlobalDatastoreReplicationLag', lag),
   ];
 };
 
-const executedWrites: Omit<Plot, 'series'> = {
+/** AWS does not document whether a secondary cluster has a node with `IsMaster` 1. */
+const executedWrites = ({ workflow }: RunRecord): Omit<Plot, 'series'> => ({
   title: 'Write commands',
-  about: 'From CloudWatch. A secondary may also count the writes that it replicates.',
+  about: `On the primary nodes, from CloudWatch.${workflow === 'restore' ? '' : ' A secondary may also count the writes that it replicates.'}`,
   unit: 'commands per minute',
   shape: 'steps',
-};
+});
 
 const lag: Omit<Plot, 'series'> = {
   title: 'Replication lag',
