@@ -4,6 +4,7 @@ import { knownParts } from '../functions/contract/known-parts.ts';
 import { failureKindOf } from '../functions/shared/call-result.ts';
 import type { ReportedDatastore } from './aws/connect.ts';
 import { readExecution } from './aws/read-execution.ts';
+import { downSinceOf } from './compose/restore-outage.ts';
 import type { PastRun } from './read-history.ts';
 import type { RunRecord } from './source.ts';
 
@@ -66,8 +67,9 @@ export const othersOf = async (
 /** The most other runs to show. More add nothing, because a run that holds is started again every minute. */
 const maxBesides = 10;
 
-const besides = ({ name, region, startedAt, endedAt, state }: RunRecord, past: readonly PastRun[]): PastRun[] => {
-  const { badSince } = Object(Object(Object(state).assessment).evidence);
+const besides = (main: RunRecord, past: readonly PastRun[]): PastRun[] => {
+  const { name, region, startedAt, endedAt, state } = main;
+  const { badSince = downSinceOf(main) } = Object(Object(Object(state).assessment).evidence);
   const since = typeof badSince === 'number' ? Math.min(badSince, startedAt) : startedAt;
   return past
     .filter((other) => other.region === region && other.run !== name && !isGdfDryRun(other.run))

@@ -8,6 +8,7 @@ import { readAlarms, readMetrics } from './aws/read-cloudwatch.ts';
 import { readPublished } from './aws/read-published.ts';
 import { readRestarts } from './aws/read-restarts.ts';
 import { knownOf, outageOf } from './compose/known.ts';
+import { downSinceOf } from './compose/restore-outage.ts';
 import { whyUnread } from './failure.ts';
 import { askersIn } from './find-askers.ts';
 import { findRun, othersOf } from './find-run.ts';
@@ -87,8 +88,11 @@ const withAskers = (noted: readonly RunRecord[], askers: readonly RunRecord[]): 
 /** How much time before and after the runs is shown, for comparison. */
 const marginMs = 10 * minuteMs;
 
+const beginOf = (run: RunRecord): number =>
+  Math.min(run.startedAt, outageOf(knownOf(run))?.firstBadAt ?? downSinceOf(run) ?? run.startedAt);
+
 const windowOf = (runs: readonly RunRecord[], now: number): Window => ({
-  from: Math.min(...runs.map((run) => Math.min(run.startedAt, outageOf(knownOf(run))?.firstBadAt ?? now))) - marginMs,
+  from: Math.min(...runs.map(beginOf)) - marginMs,
   to: Math.min(now, Math.max(...runs.map(({ endedAt }) => endedAt ?? now)) + marginMs),
 });
 

@@ -11,11 +11,12 @@ import { plotsOf } from './plots.ts';
 import { flagOf, publicationsIn, recordChangeOf } from './published.ts';
 import { type Request, requestsAround, requestsOf } from './requests.ts';
 import { restoreParts } from './restore.ts';
+import { downSinceOf, withOutage } from './restore-outage.ts';
 import { withServices } from './services.ts';
 import { stagesOf, stagesOfGameDay } from './stages.ts';
 import { timelineOf } from './timeline-events.ts';
 import { verdictOf } from './verdict.ts';
-import { longestMeasured, longestOf, waitsOf } from './waits.ts';
+import { longestMeasured, longestOf, timeWithoutWrites, waitsOf } from './waits.ts';
 
 /** Composes the report from what was read. Pure. */
 export const composed = (source: Source): Report => {
@@ -59,7 +60,7 @@ export const composed = (source: Source): Report => {
     unread: [...source.unread],
     ...(run.workflow === 'restore' && restoreParts(run)),
   });
-  return withServices(report, source);
+  return withServices(run.workflow === 'restore' ? withOutage(report, source) : report, source);
 };
 
 /** A drill that failed says so at the top, even if its run succeeded. */
@@ -82,8 +83,8 @@ type Origin = Observed['origin'];
 
 const originOf = (main: Known, { observed }: Pick<Source, 'observed'>): Origin => {
   if (observed) return observed.origin;
-  const outage = outageOf(main);
-  if (outage) return { at: outage.firstBadAt, what: 'the first failed health check' };
+  const firstBadAt = outageOf(main)?.firstBadAt ?? downSinceOf(main.record);
+  if (firstBadAt !== undefined) return { at: firstBadAt, what: 'the first failed health check' };
   return { at: main.record.startedAt, what: 'the start of the run' };
 };
 
@@ -127,7 +128,7 @@ const figuresOf = (
 
 const waitFigure = (waits: readonly Wait[]): Figure => {
   const [first] = waits;
-  const name = 'Time without writes (RTO)';
+  const name = timeWithoutWrites;
   const longest = longestOf(waits);
   if (longest === undefined) return { name, value: 'not known' };
   const source = first?.by === 'clients' ? 'measured by the clients' : 'estimated by the run';

@@ -11,7 +11,7 @@ import { unendedVerdict } from './unended.ts';
 
 /** What is known about a restore, which may not have ended. */
 export const restoreOf = ({ state, output }: RunRecord) => ({
-  state: RestoreState.safeParse(state).data,
+  state: knownParts(RestoreState, state),
   report: knownParts(RestoreReport, output),
 });
 

@@ -29,9 +29,20 @@ export const withServices = (report: Report, source: Source): Report => {
       mark: isOpen && verdict.mark === 'good' ? 'mixed' : verdict.mark,
       sentences: [...verdict.sentences, ...all.map((each) => ended(`The ECS service ${lineOf(each)}`))],
     },
-    figures: [...report.figures.map((figure) => withoutRestart(figure, source)), ...figureOf(all)],
+    figures: [...report.figures.map((figure) => withoutRestart(figure, source)), ...figureOf(all, report)],
     happenings: [...report.happenings, ...all.flatMap(eventsOf)].sort((a, b) => Date.parse(a.at) - Date.parse(b.at)),
   };
+};
+
+/**
+ * When the last service had restarted. Undefined if the run restarted none. The services of a `lost` Region do not
+ * count: they were down with it, and restart whenever it returns.
+ */
+export const restartedAtOf = (source: Source, lost: string | undefined): number | 'not known' | undefined => {
+  const all = followedIn(source).filter(({ region }) => region !== lost);
+  if (all.some(({ state }) => state !== 'follows')) return 'not known';
+  const ends = all.flatMap(({ restarts }) => restarts.map(({ at }) => Date.parse(at)));
+  return ends.length === 0 ? undefined : Math.max(...ends);
 };
 
 /** A restore that only leads clients to an existing cluster moves no data, but changes the host. */
@@ -76,20 +87,20 @@ const windowIn = ({ published, run, readAt }: Source, region: string): { from: n
   return from === undefined ? undefined : { from, to };
 };
 
-/** A run knows when the cache took writes again. Only a drill measures an application. */
-const withoutRestart = (figure: Figure, { observed }: Source): Figure =>
-  figure.name.endsWith('(RTO)') && !observed
+/** A failover knows when the cache took writes again. Only a drill measures an application. */
+const withoutRestart = (figure: Figure, { observed, run }: Source): Figure =>
+  figure.name.endsWith('(RTO)') && !observed && run.workflow !== 'restore'
     ? { ...figure, note: [figure.note ?? [], 'without the restart of the ECS services'].flat().join(', ') }
     : figure;
 
-const figureOf = (all: readonly Followed[]): readonly Figure[] => {
+const figureOf = (all: readonly Followed[], { kind }: Report): readonly Figure[] => {
   const name = 'Restart of the ECS services';
   if (all.some(({ state }) => state === 'restarting' || state === 'stuck')) return [{ name, value: 'not ended' }];
   const times = all
     .flatMap(({ restarts }) => restarts)
     .filter(({ state }) => state === 'follows')
     .map(({ at, changedAt }) => Date.parse(at) - Date.parse(changedAt));
-  const note = 'the longest, from the publication, checked once a minute. It adds to their time without writes';
+  const note = `the longest, from the publication, checked once a minute${kind === 'restore' ? '' : '. It adds to their time without writes'}`;
   return times.length === 0 ? [] : [{ name, value: lengthOf(Math.max(...times)), note }];
 };
 

@@ -3,6 +3,9 @@ import { isoOf, lengthOf } from '../format.ts';
 import type { RunRecord, Source } from '../source.ts';
 import { dnsFailureOf, gameDayOf, interruptionOf, type Known } from './known.ts';
 
+/** The name of the figure. */
+export const timeWithoutWrites = 'Time without writes (RTO)';
+
 /** When clients could not write: as they measured it themselves, or else by what each run saw. */
 export const waitsOf = (runs: readonly Known[], { run, observed }: Source): readonly Wait[] => {
   if (observed)

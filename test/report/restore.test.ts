@@ -2,8 +2,8 @@ import { expect, test } from '@jest/globals';
 import { Report } from '../../report/contract.ts';
 import { isoOf } from '../../report/format.ts';
 import { reportOf } from '../../report/main.ts';
-import type { RunRecord } from '../../report/source.ts';
-import { west } from '../support/sessions.ts';
+import type { RunRecord, Source } from '../../report/source.ts';
+import { east, endpointOf, west } from '../support/sessions.ts';
 import { aSource, at, published } from './a-source.ts';
 
 const arn = 'arn:aws:states:us-west-2:111122223333:execution:restore:one';
@@ -60,7 +60,7 @@ test('the report of a restore has the age of the data, the missing keys, and the
       headline: 'sessions was restored in us-west-2',
       sentences: ['About 4 of 100 keys will have expired.'],
     },
-    figures: [{ value: '2 h' }, { value: '14 min 50 s' }, { value: '96' }],
+    figures: [{ value: 'not known' }, { value: '2 h' }, { value: '14 min 50 s' }, { value: '96' }],
     people: [{ who: 'ada', did: 'started the restore (name not verified): the Region is lost' }],
   });
   expect(json.published.find(({ where }) => where === west)?.after?.about).toBe('us-west-2, epoch 2');
@@ -92,4 +92,92 @@ test.each([
     ],
     loss: { verdict: 'nothing-moved' },
   });
+});
+
+const lost = { region: east, condition: 'unseen', detail: 'us-east-1 does not answer' };
+const downSince = isoOf(at(-290));
+
+/** The report of that restore, if it began with these facts, and ended with this result. */
+const reportAfter = (facts: object, result: object = {}, changes: Partial<Source> = {}): Report => {
+  const { restore: opened, ...state } = Object(restore.state);
+  const run = {
+    ...restore,
+    ...changes.run,
+    state: { ...state, restore: { ...opened, ...facts } },
+    output: { ...Object(restore.output), ...facts, ...result },
+  };
+  return Report.parse(reportOf(aSource({ alarms: [], ...changes, run })).json);
+};
+
+/** A Region with one service, whose restart is in this state since that time. */
+const serviceIn = (region: string, state: 'rolling' | 'follows', seconds: number) => {
+  const restart = { caches: ['sessions'], changedAt: isoOf(at(805)), state, at: isoOf(at(seconds)) };
+  const note = {
+    installation: 'one',
+    hosts: {},
+    services: { 'production/web': { restart } },
+    untold: [],
+    standing: {},
+  };
+  return { region, services: [{ cluster: 'production', service: 'web' }], note };
+};
+
+test('the time without writes lasts from the first failed check until the published endpoint accepted a write', () => {
+  expect(reportAfter({ inUse: lost, downSince })).toMatchObject({
+    origin: { at: downSince },
+    verdict: {
+      sentences: [expect.stringMatching(/from 11:55:10 UTC.*partition.*for about 18 min 20 s/), expect.any(String)],
+    },
+    figures: [{ name: 'Time without writes (RTO)', value: '18 min 20 s' }, {}, { value: '14 min 50 s' }, {}],
+    waits: [{ from: downSince, until: isoOf(at(810)) }],
+    stages: [300, 1, 789, 10].map((seconds) => ({ ms: seconds * 1000 })),
+  });
+});
+
+test('it includes the restart of the ECS services, but not of those in the lost Region', () => {
+  const services = [serviceIn(west, 'follows', 1010), serviceIn(east, 'follows', 9000)];
+  const { figures, stages = [] } = reportAfter({ inUse: lost, downSince }, {}, { services });
+  expect(figures[0]).toMatchObject({ value: '21 min 40 s', besides: { value: '18 min 20 s' } });
+  expect(stages.at(-1)).toMatchObject({ what: 'Restarting the ECS services', ms: 200_000 });
+});
+
+test('it says that it lacks the restart, as long as one service has not followed', () => {
+  const services = [serviceIn(west, 'follows', 1010), serviceIn(east, 'rolling', 820)];
+  expect(reportAfter({ inUse: { ...lost, condition: 'dead' }, downSince }, {}, { services }).figures[0]).toMatchObject({
+    value: '18 min 20 s',
+    note: 'until the cache accepted writes, without the restart of the ECS services',
+  });
+});
+
+test('an outage whose start was not recorded has only a lower bound', () => {
+  const { figures, waits, stages } = reportAfter({ inUse: lost });
+  expect([figures[0]?.value, waits, stages]).toEqual(['at least 13 min 20 s', [], []]);
+});
+
+test('a cluster with the host of its predecessor ends the outage as soon as it is available', () => {
+  const run = { ...restore, steps: [{ name: 'CheckCluster', from: at(499), to: at(500) }, ...restore.steps.slice(-1)] };
+  const versions = { [west]: [{ version: 1, at: at(-900), value: JSON.stringify(published(west, 1)) }] };
+  const facts = { inUse: { ...lost, region: west, condition: 'dead' }, downSince };
+  const { waits } = reportAfter(facts, { endpoint: endpointOf(west) }, { run, published: versions });
+  expect(waits).toMatchObject([{ until: isoOf(at(500)) }]);
+});
+
+test('a restore that only the journal remembers counts until its end', () => {
+  const { stages } = reportAfter({ inUse: lost, downSince }, {}, { run: { ...restore, steps: [] } });
+  expect(stages).toMatchObject([{ ms: 300_000 }, { what: 'Restoring the cache', ms: 890_000 }]);
+});
+
+const served = { inUse: { ...lost, condition: 'served' } };
+
+test.each([
+  ['a planned move', served, 'published', undefined, /^Clients could write when the run began/],
+  ['a held run', { inUse: lost, downSince }, 'held', undefined, /does not show when the outage ended/],
+  ['a failed run', { inUse: lost, downSince }, 'failed', undefined, /does not show when the outage ended/],
+  ['a test', { inUse: lost, test: true }, 'yielded', undefined, /^It was/],
+  ['a dry run', { inUse: lost, dryRun: true }, 'planned', undefined, /^It was/],
+  ['a cache that failed during the run', served, 'restored', 'not known', /^About/],
+  ['a run beside another one', { inUse: lost, downSince, isBesideRun: true }, 'restored', 'not known', /unreachable/],
+])('the report of %s claims no time without writes', (_, facts, outcome, value, sentence) => {
+  const { figures, waits, verdict } = reportAfter(facts, { outcome });
+  expect([figures[0]?.value, waits, verdict.sentences[0]]).toEqual([value, [], expect.stringMatching(sentence)]);
 });

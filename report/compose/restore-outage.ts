@@ -1,0 +1,148 @@
+import * as z from 'zod';
+import { parseJson } from '../../functions/contract/parse-json.ts';
+import { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
+import { Instant } from '../../functions/contract/region.ts';
+import type { InUse, RestoreReport } from '../../functions/contract/restore.ts';
+import { targetOf } from '../../functions/state/published-parameter.ts';
+import type { Figure, Report, Stage, TimelineEvent, Wait } from '../contract.ts';
+import { isoOf, lengthOf, timeOf } from '../format.ts';
+import type { RunRecord, Source } from '../source.ts';
+import { restoreOf } from './restore.ts';
+import { restartedAtOf } from './services.ts';
+import { timeWithoutWrites } from './waits.ts';
+
+const Recorded = z.object({ restore: z.object({ downSince: Instant }) });
+
+/** The first failed health check before a restore. Undefined if the Region of the run had recorded none. */
+export const downSinceOf = ({ state }: RunRecord): number | undefined => {
+  const since = Recorded.safeParse(state).data?.restore.downSince;
+  return since === undefined ? undefined : Date.parse(since);
+};
+
+/** The report of a restore with the time in which clients could not write, as far as it is known. Pure. */
+export const withOutage = (report: Report, source: Source): Report => {
+  const { sentences = [], figures = [], happenings = [], ...parts } = partsOf(source);
+  return {
+    ...report,
+    ...parts,
+    verdict: { ...report.verdict, sentences: [...sentences, ...report.verdict.sentences] },
+    figures: [...figures, ...report.figures],
+    happenings: [...happenings, ...report.happenings].sort((a, b) => Date.parse(a.at) - Date.parse(b.at)),
+  };
+};
+
+type Parts = Partial<Pick<Report, 'figures' | 'happenings' | 'waits' | 'stages'> & { sentences: string[] }>;
+
+const partsOf = (source: Source): Parts => {
+  const { state, report } = restoreOf(source.run);
+  const { inUse, isBesideRun } = { ...(report ?? state?.restore) };
+  if (state?.restore.test || state?.restore.dryRun || report?.asked?.test || report?.outcome === 'planned') return {};
+  const isDown = inUse !== undefined && ['dead', 'refusing', 'unseen'].includes(inUse.condition);
+  // A drill knows when it cut off the Region.
+  const since = source.observed?.origin.at ?? downSinceOf(source.run);
+  const cause = isDown ? [causeLine(inUse, downSinceOf(source.run))] : [];
+  if (report?.outcome !== 'restored' && report?.outcome !== 'published')
+    return { sentences: cause.map((line) => `${line} This run does not show when the outage ended.`) };
+  if (report.outcome === 'published' && inUse?.condition === 'served')
+    return { sentences: ['Clients could write when the run began.'] };
+  // The other restore may have ended the outage earlier.
+  if (!isDown || isBesideRun) return { sentences: cause, figures: [{ name: timeWithoutWrites, value: 'not known' }] };
+  const outage: Outage = {
+    from: since ?? source.run.startedAt,
+    isStartKnown: since !== undefined,
+    servedAt: servedAtOf(report, source),
+    restartedAt: restartedAtOf(source, inUse.condition === 'unseen' ? inUse.region : undefined),
+  };
+  return {
+    sentences: [[...cause, ...lengthLines(outage)].join(' ')],
+    figures: [figureOf(outage)],
+    happenings: waitsOf(outage).map((wait) => eventOf(wait, outage, source)),
+    // Programs take these for the whole outage.
+    ...(outage.isStartKnown && { waits: waitsOf(outage), stages: stagesOf(outage, source.run) }),
+  };
+};
+
+interface Outage {
+  /** If the start is not known, that of the run. */
+  readonly from: number;
+  readonly isStartKnown: boolean;
+  /** When the published endpoint accepted writes. */
+  readonly servedAt: number;
+  readonly restartedAt: ReturnType<typeof restartedAtOf>;
+}
+
+const causeLine = ({ region, condition }: InUse, since: number | undefined): string => {
+  const when = since === undefined ? 'when the run began' : `from ${timeOf(isoOf(since))}`;
+  return condition === 'unseen'
+    ? `The cache in ${region} was unreachable ${when}. If that was a network partition, clients there may have kept writing.`
+    : `The cache in ${region} did not accept writes ${when}.`;
+};
+
+const servedAtOf = ({ endpoint, closedAt }: RestoreReport, { run, published }: Source): number => {
+  const endOf = (step: string): number | undefined => run.steps.findLast(({ name }) => name === step)?.to;
+  const before = published[run.region]?.findLast(({ at }) => at < run.startedAt);
+  const parameter = PublishedEndpoint.safeParse(parseJson(before?.value)).data;
+  // A cluster that gets the host of its predecessor has clients at once, also during the warm-up.
+  const isSameHost = parameter !== undefined && targetOf(parameter) === endpoint;
+  return (isSameHost ? endOf('CheckCluster') : undefined) ?? endOf('PublishCache') ?? Date.parse(closedAt);
+};
+
+/** The end of the outage for the ECS services, if it is known and later than for other clients. */
+const laterEndOf = ({ servedAt, restartedAt }: Outage): number | undefined =>
+  typeof restartedAt === 'number' && restartedAt > servedAt ? restartedAt : undefined;
+
+const lengthLines = (outage: Outage): readonly string[] => {
+  const { from, isStartKnown, servedAt } = outage;
+  const end = laterEndOf(outage);
+  const until = (at: number): string => `for ${isStartKnown ? 'about' : 'at least'} ${lengthOf(at - from)}`;
+  const services = end === undefined ? '' : `, and the ECS services ${until(end)}`;
+  return [
+    `Clients could not write ${until(servedAt)}${services}.`,
+    ...(isStartKnown ? [] : ['The start of the outage was not recorded, so this counts from the start of the run.']),
+  ];
+};
+
+const figureOf = (outage: Outage): Figure => {
+  const { from, isStartKnown, servedAt, restartedAt } = outage;
+  const until = (at: number): string => `${isStartKnown ? '' : 'at least '}${lengthOf(at - from)}`;
+  const [name, note, end] = [timeWithoutWrites, 'until the cache accepted writes', laterEndOf(outage)];
+  if (end !== undefined) {
+    const besides = { value: until(servedAt), note };
+    return { name, value: until(end), note: 'until the ECS services had restarted', besides };
+  }
+  const without = restartedAt === 'not known' ? ', without the restart of the ECS services' : '';
+  return { name, value: until(servedAt), note: `${note}${without}` };
+};
+
+const waitsOf = (outage: Outage): Wait[] =>
+  Object.entries({ Clients: outage.servedAt, 'The ECS services': laterEndOf(outage) }).flatMap(([who, end]) =>
+    end === undefined ? [] : { who, by: 'run', from: isoOf(outage.from), until: isoOf(end) },
+  );
+
+const eventOf = ({ who, from, until }: Wait, { isStartKnown }: Outage, { observed }: Source): TimelineEvent => {
+  const detail = isStartKnown ? 'It may have begun one health check earlier.' : 'It began before the run.';
+  return { at: from, until, what: `${who} cannot write`, kind: 'trouble', ...(!observed && { detail }) };
+};
+
+/** Each stage lasts until the next one begins, so they add up to the longest wait. */
+const stagesOf = (outage: Outage, run: RunRecord): Stage[] => {
+  const { from, servedAt } = outage;
+  const startOf = (step: string): number | undefined => run.steps.find(({ name }) => name === step)?.from;
+  const hasWarmUp = restoreOf(run).state?.restore.warmUp !== undefined;
+  const ofRun = [
+    { what: 'Until the restore was started', kind: 'people', at: from },
+    // A note in the journal has no steps.
+    { what: run.steps.length > 0 ? 'Planning the restore' : 'Restoring the cache', kind: 'work', at: run.startedAt },
+    { what: 'AWS creating the cluster', kind: 'change', at: startOf('CreateCluster') },
+    { what: 'Warming up the cache', kind: 'work', at: hasWarmUp ? startOf('WarmUp') : undefined },
+    { what: 'Directing clients to the cluster', kind: 'work', at: startOf('PublishCache') },
+  ] as const;
+  const starts = [
+    ...ofRun.flatMap(({ at, ...stage }) => (at !== undefined && at < servedAt ? { ...stage, at } : [])),
+    { what: 'Restarting the ECS services', kind: 'work', at: servedAt } as const,
+  ];
+  const end = laterEndOf(outage) ?? servedAt;
+  return starts
+    .map(({ at, ...stage }, index) => ({ ...stage, ms: (starts[index + 1]?.at ?? end) - at }))
+    .filter(({ ms }) => ms > 0);
+};
