@@ -91,7 +91,8 @@ export type Publication = z.infer<typeof Publication>;
 export const Loss = z.strictObject({
   /**
    * `possible`: acknowledged writes may be lost. If `boundMs` is known, these are the writes of about the last
-   * `boundMs` milliseconds. `since-backup`: all writes after `recoveryPoint` are lost.
+   * `boundMs` milliseconds. `since-backup`: all writes after `recoveryPoint` are lost. Without that member, the cache
+   * started empty.
    */
   verdict: z.enum(['none', 'possible', 'since-backup', 'nothing-moved']),
   /** The Region of the old primary. */

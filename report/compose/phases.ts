@@ -25,6 +25,7 @@ const confirming = work('waits until ElastiCache shows the new roles', 'does not
 const closing = work('records its result', 'does not record its result');
 const paging: Phase = { does: 'pages people for help', fails: 'cannot page people', kind: 'people' };
 const loading = work('waits until the cluster has loaded the backup', 'does not get a cluster with the backup');
+const creating = work('waits until the cluster is available', 'does not get a cluster');
 const warming = work('warms up the cache', 'does not finish the warm-up');
 const trying = work('tests the alarm', 'does not see its test alarm arrive');
 const pausing = work('pauses writes until a failover moves the primary', 'does not see a lossless failover');
@@ -126,6 +127,8 @@ const failureOf = ({ name, to, error }: Step, { endedAt, failure }: RunRecord): 
 const replacementsIn = (record: RunRecord): Readonly<Record<string, Phase | undefined>> => {
   const { run, promotion, publication, outcome } = knownOf(record);
   const dns = publication && 'outcome' in publication[1] ? publication[1].outcome : undefined;
+  const { state, report } = restoreOf(record);
+  const isEmpty = report ? report.backup === undefined : state !== undefined && !state.restore.manifest;
   return {
     ...(run?.fence === false && { SwitchOver: calling }),
     ...(promotion?.outcome === 'already-primary' && {
@@ -138,7 +141,8 @@ const replacementsIn = (record: RunRecord): Readonly<Record<string, Phase | unde
     }),
     ...(dns === 'not-configured' && { UpdateDns: undefined }),
     ...(dns === 'already-so' && { UpdateDns: work('finds the DNS record correct', '') }),
-    ...(restoreOf(record).state?.restore.warmUp === undefined && { WarmUp: undefined }),
+    ...(state?.restore.warmUp === undefined && { WarmUp: undefined }),
+    ...(isEmpty && { CheckCluster: creating, WaitForCluster: creating, WaitLongerForCluster: creating }),
   };
 };
 

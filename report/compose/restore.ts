@@ -16,7 +16,7 @@ export const restoreOf = ({ state, output }: RunRecord) => ({
 });
 
 const headlines: Readonly<Record<RestoreReport['outcome'], (report: RestoreReport) => string>> = {
-  restored: ({ cache, region }) => `${cache} was restored in ${region}`,
+  restored: ({ cache, region, backup }) => `${cache} was restored in ${region}${backup ? '' : ' as an empty cache'}`,
   published: ({ cache, region }) => `Clients of ${cache} were moved to ${region}`,
   held: ({ asked }) => (asked?.test ? 'The restore test did not run' : 'The restore held: clients were not moved'),
   planned: () => 'A dry run of a restore: nothing was changed',
@@ -104,6 +104,8 @@ const timesOf = ({ dataFrom, openedAt, closedAt }: RestoreReport): Report['figur
   ];
 };
 
-/** The consequence of restoring a backup. */
+/** The consequence of a restore. Only one without a backup has no time of its data. */
 export const backupLine = (dataFrom: Loss['recoveryPoint']): string =>
-  `The cache has the data of ${dataFrom === undefined ? 'its backup' : dateTimeOf(dataFrom)}. Later writes are lost. Keys that were deleted later are back.`;
+  dataFrom === undefined
+    ? 'The cache started empty: no backup was loaded. It has none of the earlier keys.'
+    : `The cache has the data of ${dateTimeOf(dataFrom)}. Later writes are lost. Keys that were deleted later are back.`;

@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { Report } from '../../report/contract.ts';
 import { isoOf } from '../../report/format.ts';
+import { htmlOf } from '../../report/html/page.ts';
 import { reportOf } from '../../report/main.ts';
 import type { RunRecord, Source } from '../../report/source.ts';
 import { east, endpointOf, west } from '../support/sessions.ts';
@@ -180,4 +181,11 @@ test.each([
 ])('the report of %s claims no time without writes', (_, facts, outcome, value, sentence) => {
   const { figures, waits, verdict } = reportAfter(facts, { outcome });
   expect([figures[0]?.value, waits, verdict.sentences[0]]).toEqual([value, [], expect.stringMatching(sentence)]);
+});
+
+test('the report of a restore without a backup says that the cache started empty', () => {
+  const report = reportAfter({}, { backup: undefined, dataFrom: undefined, notes: [] });
+  expect(report.verdict.headline).toBe('sessions was restored in us-west-2 as an empty cache');
+  expect(htmlOf(report)).toContain('The cache started empty');
+  expect(htmlOf(report)).not.toMatch(/loaded the backup|Age of the data|are back/);
 });
