@@ -9,7 +9,7 @@ import { isoOf, lengthOf, timeOf } from '../format.ts';
 import type { RunRecord, Source } from '../source.ts';
 import { restoreOf } from './restore.ts';
 import { restartedAtOf } from './services.ts';
-import { timeWithoutWrites } from './waits.ts';
+import { timeWithoutWrites, whoWaited } from './waits.ts';
 
 const Recorded = z.object({ restore: z.object({ downSince: Instant }) });
 
@@ -51,10 +51,12 @@ const partsOf = (source: Source): Parts => {
     from: since ?? source.run.startedAt,
     isStartKnown: since !== undefined,
     servedAt: servedAtOf(report, source),
+    // The DNS record is all that a restore can leave undone.
+    isDnsLate: report.degraded.length > 0,
     restartedAt: restartedAtOf(source, inUse.condition === 'unseen' ? inUse.region : undefined),
   };
   return {
-    sentences: [[...cause, ...lengthLines(outage)].join(' ')],
+    sentences: [lengthLines(outage).join(' '), ...cause],
     figures: [figureOf(outage)],
     happenings: waitsOf(outage).map((wait) => eventOf(wait, outage, source)),
     // Programs take these for the whole outage.
@@ -68,6 +70,7 @@ interface Outage {
   readonly isStartKnown: boolean;
   /** When the published endpoint accepted writes. */
   readonly servedAt: number;
+  readonly isDnsLate: boolean;
   readonly restartedAt: ReturnType<typeof restartedAtOf>;
 }
 
@@ -92,13 +95,14 @@ const laterEndOf = ({ servedAt, restartedAt }: Outage): number | undefined =>
   typeof restartedAt === 'number' && restartedAt > servedAt ? restartedAt : undefined;
 
 const lengthLines = (outage: Outage): readonly string[] => {
-  const { from, isStartKnown, servedAt } = outage;
+  const { from, isStartKnown, servedAt, isDnsLate } = outage;
   const end = laterEndOf(outage);
   const until = (at: number): string => `for ${isStartKnown ? 'about' : 'at least'} ${lengthOf(at - from)}`;
   const services = end === undefined ? '' : `, and the ECS services ${until(end)}`;
   return [
     `Clients could not write ${until(servedAt)}${services}.`,
     ...(isStartKnown ? [] : ['The start of the outage was not recorded, so this counts from the start of the run.']),
+    ...(isDnsLate ? ['Clients that use DNS waited longer.'] : []),
   ];
 };
 
@@ -115,8 +119,8 @@ const figureOf = (outage: Outage): Figure => {
 };
 
 const waitsOf = (outage: Outage): Wait[] =>
-  Object.entries({ Clients: outage.servedAt, 'The ECS services': laterEndOf(outage) }).flatMap(([who, end]) =>
-    end === undefined ? [] : { who, by: 'run', from: isoOf(outage.from), until: isoOf(end) },
+  Object.entries({ [whoWaited(outage.isDnsLate)]: outage.servedAt, 'The ECS services': laterEndOf(outage) }).flatMap(
+    ([who, end]) => (end === undefined ? [] : { who, by: 'run', from: isoOf(outage.from), until: isoOf(end) }),
   );
 
 const eventOf = ({ who, from, until }: Wait, { isStartKnown }: Outage, { observed }: Source): TimelineEvent => {

@@ -15,12 +15,15 @@ export const waitsOf = (runs: readonly Known[], { run, observed }: Source): read
   const staged = stagedWaitOf(run);
   const estimated = runs.flatMap((known): Wait[] => {
     const wait = staged && known.run?.mode !== 'switchover' ? undefined : interruptionOf(known);
-    return wait ? [{ who: whoWaited(known), by: 'run', ...between(wait.from, wait.to) }] : [];
+    return wait
+      ? [{ who: whoWaited(dnsFailureOf(known) !== undefined), by: 'run', ...between(wait.from, wait.to) }]
+      : [];
   });
   return staged ? [staged, ...estimated] : estimated;
 };
 
-const whoWaited = (known: Known): string => (dnsFailureOf(known) ? 'Clients that read Parameter Store' : 'Clients');
+/** Whose wait a run knows. If it could not change the DNS record, that is not every client's. */
+export const whoWaited = (isDnsLate: boolean): string => (isDnsLate ? 'Clients that read Parameter Store' : 'Clients');
 
 /** The run measures the wait at its own Region's parameter. The other Regions and DNS may follow later. */
 export const elsewhereLines = (known: Known, [wait]: readonly Wait[]): readonly string[] => {

@@ -67,7 +67,7 @@ const tile = ({ name, besides, ...first }: Figure): JSX.Element =>
     { class: besides && 'double' },
     h('dt', null, name),
     [first, ...(besides ? [besides] : [])].map(({ value, note }) =>
-      h('dd', null, h('strong', null, value), note && h('small', null, note)),
+      h('dd', null, h('strong', null, unbroken(value)), note && h('small', null, note)),
     ),
   );
 

@@ -25,10 +25,10 @@ header{border-left:.35rem solid var(--soft);padding-left:1rem}
 header p{margin:.45rem 0}
 header.good{border-color:var(--good)}header.mixed{border-color:var(--mixed)}header.bad{border-color:var(--bad)}
 dl{display:flex;flex-wrap:wrap;gap:.75rem;margin:1.2rem 0 0}
-dl div{flex:1 1 11rem;display:flex;flex-wrap:wrap;align-content:start;gap:0 1rem;background:var(--panel);border:1px solid var(--line);border-radius:.5rem;padding:.7rem .9rem}
-dl .double{flex:2 1 22rem}
+dl div{flex:1 1 13rem;display:flex;flex-wrap:wrap;align-content:start;gap:0 1rem;background:var(--panel);border:1px solid var(--line);border-radius:.5rem;padding:.7rem .9rem}
+dl .double{flex:2 1 26rem}
 dt{width:100%;color:var(--soft);font-size:.85rem}
-dd{flex:1;margin:0}dd strong{font-size:1.5rem;line-height:1.3}
+dd{flex:1 1 10rem;margin:0}dd strong{font-size:1.5rem;line-height:1.3}
 .stages li{display:grid;grid-template-columns:20rem 6.5rem 1fr;gap:0 .8rem;align-items:center;padding:.2rem 0}
 .stages strong{text-align:right}
 .stages i{height:.7rem;min-width:3px;border-radius:2px;background:var(--tone)}

@@ -127,7 +127,11 @@ test('the time without writes lasts from the first failed check until the publis
   expect(reportAfter({ inUse: lost, downSince })).toMatchObject({
     origin: { at: downSince },
     verdict: {
-      sentences: [expect.stringMatching(/from 11:55:10 UTC.*partition.*for about 18 min 20 s/), expect.any(String)],
+      sentences: [
+        expect.stringMatching(/^Clients could not write for about 18 min 20 s\.$/),
+        expect.stringMatching(/from 11:55:10 UTC.*partition/),
+        expect.any(String),
+      ],
     },
     figures: [{ name: 'Time without writes (RTO)', value: '18 min 20 s' }, {}, { value: '14 min 50 s' }, {}],
     waits: [{ from: downSince, until: isoOf(at(810)) }],
@@ -148,6 +152,12 @@ test('it says that it lacks the restart, as long as one service has not followed
     value: '18 min 20 s',
     note: 'until the cache accepted writes, without the restart of the ECS services',
   });
+});
+
+test('it is not claimed for the clients of a DNS record that was not changed', () => {
+  const { verdict, waits } = reportAfter({ inUse: lost, downSince }, { degraded: ['the DNS record was not changed'] });
+  expect(verdict.sentences[0]).toMatch(/Clients that use DNS waited longer/);
+  expect(waits).toMatchObject([{ who: 'Clients that read Parameter Store' }]);
 });
 
 test('an outage whose start was not recorded has only a lower bound', () => {
