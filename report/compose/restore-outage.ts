@@ -35,7 +35,7 @@ type Parts = Partial<Pick<Report, 'figures' | 'happenings' | 'waits' | 'stages'>
 
 const partsOf = (source: Source): Parts => {
   const { state, report } = restoreOf(source.run);
-  const { inUse, isBesideRun } = { ...(report ?? state?.restore) };
+  const { inUse, isBesideRun } = report ?? state?.restore ?? {};
   if (state?.restore.test || state?.restore.dryRun || report?.asked?.test || report?.outcome === 'planned') return {};
   const isDown = inUse !== undefined && ['dead', 'refusing', 'unseen'].includes(inUse.condition);
   // A drill knows when it cut off the Region.
