@@ -119,6 +119,8 @@ export const Restoration = RestoreRequest.extend({
   servedBy: Region.optional(),
   /** As of the start of the run. Absent for the copy of a datastore. */
   inUse: InUse.optional(),
+  /** The first failed health check of the outage, if this Region has recorded one. The journal soon forgets it. */
+  downSince: Instant.optional(),
   /** Set if the DNS record does not lead its clients there. */
   dns: DnsClients.optional(),
   /** Absent if the run loads no backup. */

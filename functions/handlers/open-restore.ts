@@ -41,7 +41,7 @@ export const openRestore =
     const cache = cacheOf(config, request.cache);
     refuseWrongRequest(request, { cache, region, execution: execution.name });
     const observed = await observeRestore(ports, settings, { request, execution });
-    const { facts, clients, tests } = observed;
+    const { facts, clients, tests, downSince } = observed;
     const replicationGroupId = facts.test?.id ?? facts.replicationGroupId;
     const made = { replicationGroupId, ...(facts.test && { testedBy: execution.name }) };
     const { obstacles, notes, backup, ...plan } = planRestore(facts, (chosen) => {
@@ -68,6 +68,7 @@ export const openRestore =
       ...(tests?.passed && { lastPass: tests.passed }),
       ...(facts.servedBy !== undefined && { servedBy: facts.servedBy }),
       ...(clients && { inUse: clients.inUse }),
+      ...(downSince && { downSince }),
       ...(clients?.dns && { dns: clients.dns }),
       ...(backup && !request.empty && { manifest: backup.manifest }),
       ...(warmUp !== undefined && { warmUp }),

@@ -1,7 +1,5 @@
-import * as z from 'zod';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
-import { Instant } from '../../functions/contract/region.ts';
 import type { InUse, RestoreReport } from '../../functions/contract/restore.ts';
 import { targetOf } from '../../functions/state/published-parameter.ts';
 import type { Figure, Report, Stage, TimelineEvent, Wait } from '../contract.ts';
@@ -11,11 +9,9 @@ import { restoreOf } from './restore.ts';
 import { restartedAtOf } from './services.ts';
 import { timeWithoutWrites, whoWaited } from './waits.ts';
 
-const Recorded = z.object({ restore: z.object({ downSince: Instant }) });
-
 /** The first failed health check before a restore. Undefined if the Region of the run had recorded none. */
-export const downSinceOf = ({ state }: RunRecord): number | undefined => {
-  const since = Recorded.safeParse(state).data?.restore.downSince;
+export const downSinceOf = (run: RunRecord): number | undefined => {
+  const since = restoreOf(run).state?.restore.downSince;
   return since === undefined ? undefined : Date.parse(since);
 };
 

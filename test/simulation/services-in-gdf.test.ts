@@ -63,6 +63,19 @@ test('the services of a cache are restarted when a restore moves its clients', (
     expect((await gdf('gdf report catalog --json')).result).toContain('Restart of the ECS services');
   }));
 
+test('the report of a restore has the whole outage, also after the journal has forgotten it', () =>
+  told({ shape: 'spares', ecsServices: true }, async ({ advance, network }, gdf) => {
+    await advance(10 * minuteMs);
+    network.blackout(home);
+    await advance(6 * minuteMs);
+    expect(await gdf(`gdf restore catalog --region ${away}`)).toMatchObject({ status: 0 });
+    await advance(30 * minuteMs);
+    const { origin, stages } = JSON.parse((await gdf('gdf report catalog --json')).result);
+    expect(origin.what).toBe('the first failed health check');
+    expect(stages[0].ms).toBeGreaterThan(4 * minuteMs);
+    expect(stages.at(-1).what).toBe('Restarting the ECS services');
+  }));
+
 test('gdf status shows what became of a service after it had followed', () =>
   told({ ecsServices: true }, async ({ advance, ecs, see }, gdf) => {
     const status = async (minutes: number) => {

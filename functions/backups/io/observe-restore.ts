@@ -4,10 +4,10 @@ import type { Execution } from '../../contract/execution.ts';
 import { kindAt } from '../../contract/kinds.ts';
 import { emptyOrigin } from '../../contract/lineage.ts';
 import type { RestoreRequest } from '../../contract/restore.ts';
-import type { LastTests } from '../../contract/restore-checks.ts';
+import type { LastTests, RestoreCheck } from '../../contract/restore-checks.ts';
 import type { Settings } from '../../contract/settings.ts';
 import { areAnyStranded } from '../../publication/dns-lines.ts';
-import { attempt, valueIfAnswered } from '../../shared/call-result.ts';
+import { attempt, attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
 import { executionArnOf } from '../../state/claim.ts';
 import { earlierParameters } from '../../state/io/earlier-parameters.ts';
 import { readPublished } from '../../state/io/read-published.ts';
@@ -53,6 +53,8 @@ export interface RestoreObservation {
   /** Undefined for the copy of a datastore. */
   readonly clients: Clients | undefined;
   readonly tests: LastTests | undefined;
+  /** The first failed health check, if the cache is down and this Region has recorded that. */
+  readonly downSince: string | undefined;
 }
 
 interface Opening {
@@ -69,7 +71,7 @@ export const observeRestore = async (
   const subject = subjectOf(settings, request.cache);
   const { here: region, name, cache } = subject;
   const testId = testClusterOf(settings.config, name);
-  const [whereabouts, stored, testCluster, backups, tests, runs, isUnproven] = await Promise.all([
+  const [whereabouts, stored, testCluster, backups, tests, runs, isUnproven, check, incident] = await Promise.all([
     subject.kind === 'cache' ? findClients(ports, subject) : undefined,
     readCandidates(ports, subject),
     request.test ? ports.clusters.read(testId) : undefined,
@@ -78,6 +80,9 @@ export const observeRestore = async (
     request.existing ? undefined : attempt(() => readLastTests(ports.journal, name)).then(valueIfAnswered),
     readRuns(ports.restores, { name, regions: request.test ? [] : Object.keys(cache.replicationGroups) }),
     readIsUnproven(ports, settings, name).catch(() => true),
+    // A restore does not need the journal.
+    attemptOrUnknown(() => readLastCheck(ports.journal, name)).then(valueIfAnswered),
+    attemptOrUnknown(() => ports.journal.readIncident(name)).then(valueIfAnswered),
   ]);
   const clients = whereabouts?.clients;
   const found = doubtingLeftClusters(backups, clients?.parameter);
@@ -105,7 +110,7 @@ export const observeRestore = async (
     cluster: chosen.cluster,
     isUsed: chosen.isUsed,
     ...(candidates.length > 1 && { candidates, isAmbiguous: chosen.isAmbiguous }),
-    ...(clients && (await readBeside(ports, { subject, request, clients, chosen, found }))),
+    ...(clients && (await readBeside(ports, { subject, request, clients, chosen, found, check }))),
     ...(kindAt(settings.config, { region, id: chosen.id }) === 'node' && { isIdOfNode: true }),
     memberOf: datastoreWith(settings.config, { region, id: chosen.id }) ?? chosen.cluster?.globalReplicationGroupId,
     copyOf: subject.kind === 'copy' ? subject.datastore : undefined,
@@ -115,7 +120,7 @@ export const observeRestore = async (
     servedBy,
     now: ports.clock.now(),
   };
-  return { subject, facts, clients, tests };
+  return { subject, facts, clients, tests, downSince: servedBy ? undefined : incident?.outage?.downSince };
 };
 
 interface Whereabouts {
@@ -165,12 +170,13 @@ interface Chosen {
   readonly clients: Clients;
   readonly chosen: Candidate;
   readonly found: readonly FoundBackup[];
+  readonly check: RestoreCheck | undefined;
 }
 
 /** How the chosen cluster stands to the one that clients use. */
 const readBeside = async (
   ports: RestorePorts,
-  { subject, request, clients, chosen, found }: Chosen,
+  { subject, request, clients, chosen, found, check }: Chosen,
 ): Promise<Partial<RestoreFacts>> => {
   const { here, name, cache } = subject;
   const { parameter, inUse, misleading, dns } = clients;
@@ -178,12 +184,11 @@ const readBeside = async (
   const isPublished = isSame(from, to);
   const isBehind = !isPublished && chosen.isNamed;
   const isMove = request.existing === true && !isPublished;
-  const [sides, earlier, present, check] = await Promise.all([
+  const [sides, earlier, present] = await Promise.all([
     isMove ? countBoth(ports, subject, { from, to }) : undefined,
     // With two clusters, the last move is the one that left the other.
     isMove && sparesOf(cache).length > 0 ? earlierParameters(ports, here, name) : [],
     request.existing || inUse.condition === 'unseen' ? {} : readPresent(ports, from),
-    request.existing ? undefined : attempt(() => readLastCheck(ports.journal, name)).then(valueIfAnswered),
   ]);
   return {
     isPublished,
