@@ -42,18 +42,19 @@ export const openRestore =
     refuseWrongRequest(request, { cache, region, execution: execution.name });
     const observed = await observeRestore(ports, settings, { request, execution });
     const { facts, clients, tests, downSince } = observed;
+    const { empty } = facts.request;
     const replicationGroupId = facts.test?.id ?? facts.replicationGroupId;
     const made = { replicationGroupId, ...(facts.test && { testedBy: execution.name }) };
     const { obstacles, notes, backup, ...plan } = planRestore(facts, (chosen) => {
       const asked = request.nodeType ?? cache.restore[region]?.nodeType;
       const nodeType = asked ?? grownNodeType({ ...facts.present }, chosen.manifest);
-      return clusterOrder(chosen, { cache, region, nodeType, runs: facts.present?.runs, empty: request.empty, made });
+      return clusterOrder(chosen, { cache, region, nodeType, runs: facts.present?.runs, empty, made });
     });
     const warmUp = request.existing || request.test ? undefined : cache.restore[region]?.warmUp;
     const { restoredAs, needsProof } = traitsOf(cache);
     const kind = (!facts.test && facts.cluster?.kind) || restoredAs;
     const restoration: Restoration = {
-      ...request,
+      ...facts.request,
       region,
       execution,
       openedAt: facts.now.toISOString(),
@@ -70,7 +71,7 @@ export const openRestore =
       ...(clients && { inUse: clients.inUse }),
       ...(downSince && { downSince }),
       ...(clients?.dns && { dns: clients.dns }),
-      ...(backup && !request.empty && { manifest: backup.manifest }),
+      ...(backup && !empty && { manifest: backup.manifest }),
       ...(warmUp !== undefined && { warmUp }),
     };
     return request.dryRun

@@ -45,7 +45,7 @@ test.each(['spares', 'sharded-spares', 'lone-node', 'serverless'] as const)(
     }),
 );
 
-test('until the empty cache has a backup, a restore takes none by itself, and can start empty again', () =>
+test('until the empty cache has a backup, a restore starts empty again', () =>
   told('spares', async (stage, gdf) => {
     await backUpJobs(stage, gdf);
     stage.caches.kill(home);
@@ -55,8 +55,9 @@ test('until the empty cache has a backup, a restore takes none by itself, and ca
     await stage.advance(5 * minuteMs);
     stage.network.blackout(home);
     await stage.advance(3 * minuteMs);
-    expect(await gdf('gdf restore catalog')).toMatchObject(saying(1, /clients got an empty cache on.*add --empty/s));
-    expect(await gdf(empty)).toMatchObject(saying(0, /restored in us-west-2 without data/));
+    const again = /Clients got an empty cache on.*restored in us-west-2 without data/s;
+    expect(await gdf('gdf restore catalog')).toMatchObject(saying(0, again));
+    expect(stage.see.holds(away, 'job:1')).toBe(false);
   }));
 
 test('beside a working cache, the offered commands give clients the empty cluster, and the way back needs --accept', () =>

@@ -17,6 +17,7 @@ import { chooseBackup, doubtingLeftClusters, type FoundBackup } from '../choose-
 import { clusterOf, idOfSpare, isSame } from '../clusters.ts';
 import { type Candidate, chooseCluster } from '../restore/choose-cluster.ts';
 import { leftAt } from '../restore/compare-clusters.ts';
+import { emptySince } from '../restore/empty.ts';
 import { lastKnown } from '../restore/present.ts';
 import type { RestoreFacts } from '../restore/restore-facts.ts';
 import { datastoreWith, type Subject, subjectOf } from '../subject.ts';
@@ -66,19 +67,19 @@ interface Opening {
 export const observeRestore = async (
   ports: RestorePorts,
   settings: Settings,
-  { request, execution }: Opening,
+  { request: asked, execution }: Opening,
 ): Promise<RestoreObservation> => {
-  const subject = subjectOf(settings, request.cache);
+  const subject = subjectOf(settings, asked.cache);
   const { here: region, name, cache } = subject;
   const testId = testClusterOf(settings.config, name);
   const [whereabouts, stored, testCluster, backups, tests, runs, isUnproven, check, incident] = await Promise.all([
     subject.kind === 'cache' ? findClients(ports, subject) : undefined,
     readCandidates(ports, subject),
-    request.test ? ports.clusters.read(testId) : undefined,
+    asked.test ? ports.clusters.read(testId) : undefined,
     // A move needs no backup, so it must not fail with S3.
-    readBackups(ports, settings, name).catch((error: unknown) => (request.existing ? [] : Promise.reject(error))),
-    request.existing ? undefined : attempt(() => readLastTests(ports.journal, name)).then(valueIfAnswered),
-    readRuns(ports.restores, { name, regions: request.test ? [] : Object.keys(cache.replicationGroups) }),
+    readBackups(ports, settings, name).catch((error: unknown) => (asked.existing ? [] : Promise.reject(error))),
+    asked.existing ? undefined : attempt(() => readLastTests(ports.journal, name)).then(valueIfAnswered),
+    readRuns(ports.restores, { name, regions: asked.test ? [] : Object.keys(cache.replicationGroups) }),
     readIsUnproven(ports, settings, name).catch(() => true),
     // A restore does not need the journal.
     attemptOrUnknown(() => readLastCheck(ports.journal, name)).then(valueIfAnswered),
@@ -86,6 +87,8 @@ export const observeRestore = async (
   ]);
   const clients = whereabouts?.clients;
   const found = doubtingLeftClusters(backups, clients?.parameter);
+  const since = emptySince(asked, found);
+  const request = since === undefined ? asked : { ...asked, empty: true };
   const run = runs.find(
     ({ arn, startedAt }) =>
       arn !== executionArnOf(execution.id) && Date.parse(startedAt) < Date.parse(execution.startedAt),
@@ -104,6 +107,7 @@ export const observeRestore = async (
   const facts: RestoreFacts = {
     deployment: settings.config,
     request,
+    emptySince: since,
     region,
     replicationGroupId: chosen.id,
     found,

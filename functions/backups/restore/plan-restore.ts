@@ -74,7 +74,7 @@ const planOf: typeof planRestore = (facts, orderOf) => {
     ...(blocked?.isInPlace && { isInPlace: true }),
     notes: [
       ...changes.map(describe),
-      ...(request.empty ? notesOnEmpty(backup.name) : notesOn(backup.manifest, facts)),
+      ...(request.empty ? notesOnEmpty(backup.name, facts.emptySince) : notesOn(backup.manifest, facts)),
       ...notesOnCluster(order, { ...facts, manifest: backup.manifest }),
       ...(request.empty ? [] : notesOnChoice(backup, facts)),
       ...(isResumed
@@ -87,12 +87,12 @@ const planOf: typeof planRestore = (facts, orderOf) => {
   };
 };
 
-const whyNotNow = ({ request, region, run, test, copyOf }: RestoreFacts): string | undefined => {
+const whyNotNow = ({ request, emptySince, region, run, test, copyOf }: RestoreFacts): string | undefined => {
   if (request.empty && copyOf !== undefined) return `a copy of the datastore ${copyOf} is of no use without data`;
   if (!run || test) return undefined;
   // Whichever of two restores ended first would get the clients, perhaps with the keys that people want to be rid of.
   if (run.region !== region) return `a restore is under way in ${run.region}. Wait for it, or stop its execution`;
-  return run.asked.existing || !run.asked.empty === !request.empty
+  return run.asked.existing || emptySince !== undefined || !run.asked.empty === !request.empty
     ? undefined
     : `a restore ${request.empty ? 'from a backup' : 'without data'} is under way. Wait for it, or stop its execution`;
 };

@@ -11,6 +11,8 @@ import type { Move } from './compare-clusters.ts';
 export interface RestoreFacts {
   readonly deployment: Deployment;
   readonly request: RestoreRequest;
+  /** Set if the request has `empty` only because of an earlier empty restore, at this time. */
+  readonly emptySince?: string | undefined;
   readonly region: string;
   readonly replicationGroupId: string;
   readonly found: readonly FoundBackup[];

@@ -3,7 +3,7 @@ import config from '../../../failover.config.ts';
 import { doubtingPassedOver, type FoundBackup, newestBackup } from '../../../functions/backups/choose-backup.ts';
 import { whyRisky } from '../../../functions/backups/restore/compare-clusters.ts';
 import { clusterOrder } from '../../../functions/backups/restore/create-cluster-request.ts';
-import { askedFor } from '../../../functions/backups/restore/empty.ts';
+import { askedFor, emptySince } from '../../../functions/backups/restore/empty.ts';
 import { judgeCluster } from '../../../functions/backups/restore/judge-restored.ts';
 import { planRestore } from '../../../functions/backups/restore/plan-restore.ts';
 import type { RestoreFacts } from '../../../functions/backups/restore/restore-facts.ts';
@@ -90,6 +90,18 @@ test.each([emptyRun(), emptyRun({ empty: undefined, existing: true, accept: true
     expect([newestBackup(found.slice(0, 1)), newestBackup(found)?.name]).toEqual([undefined, 'later']);
   },
 );
+
+test('until an empty cache has a good backup, a request that names none starts empty again', () => {
+  const restores = UsedRestores.parse([afterMove({ shards: [] }, { restore: emptyRun(), now }).restored]);
+  const found = doubtingPassedOver([backupOf('old', 60_000), backupOf('later', -60_000)], restores);
+  const sinceOf = (request: object, backups = found.slice(0, 1)) =>
+    emptySince({ cache: 'catalog', ...request }, backups);
+  expect(sinceOf({})).toBe(ago(0));
+  const others = [{ backup: 'old' }, { empty: true }, { existing: true }, { test: true }].map((each) => sinceOf(each));
+  expect([...others, sinceOf({}, [...found]), sinceOf({}, [suspect])].filter(Boolean)).toEqual([]);
+  const { notes, obstacles } = planned({ emptySince: ago(0), run: aRun });
+  expect([notes[1], obstacles]).toEqual([expect.stringMatching(/^Clients got an empty cache on/), []]);
+});
 
 test('the way back to the old keys is a risk', () => {
   const move = { from: counted(away, 5), to: counted(home, 300), backup: undefined, origin: undefined };
