@@ -21,6 +21,7 @@ const measurements: Readonly<Record<string, () => Promise<Measure>>> = {
   'seven-caches': async () => (await import('./seven-caches.ts')).sevenCaches,
   evacuation: async () => (await import('./whole-region.ts')).evacuation,
   restore: async () => (await import('./restore.ts')).restore,
+  expiry: async () => (await import('./expiry.ts')).expiry,
   restart: async () => (await import('./restart.ts')).restart,
   init: async () => (await import('./init.ts')).init,
   fencing: async () => (await import('./fencing.ts')).fencing,

@@ -149,6 +149,7 @@ export type WatchPorts = Pick<
   | 'functions'
   | 'journal'
   | 'log'
+  | 'objects'
   | 'pager'
   | 'parameters'
   | 'records'

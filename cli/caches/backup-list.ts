@@ -1,9 +1,10 @@
+import { expiryWarning } from '../../functions/backups/advice/expiry.ts';
 import { bytesOf, type FoundBackup, isComplete, newestBackup } from '../../functions/backups/choose-backup.ts';
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { valueIfAnswered } from '../../functions/shared/call-result.ts';
 import { dateOf } from '../../functions/shared/time.ts';
-import { indented, type Line, type Piece, table } from '../text.ts';
+import { indented, type Line, type Piece, table, warning } from '../text.ts';
 import type { Stored } from './read-stored.ts';
 
 /** The backups of a cache, newest first. This is also the JSON of `gdf backups`. */
@@ -79,6 +80,13 @@ export const backupListLines = ({ cache, backups, restoreTakes, unread }: Backup
   ];
   const lines = table(['BACKUP', 'DATA FROM', 'KEYS', 'SIZE', 'COMPLETE IN'], rows).map(indented);
   return [title, ...lines, ...(notes.length > 0 ? ['', ...notes.map(indented)] : [])];
+};
+
+/** What follows the list if most keys of the last good backup expire before the next one. Pure. */
+export const expiryLinesOf = ({ every }: BackedUpCache, stored: readonly Stored[]): readonly Line[] => {
+  const good = newestBackup(stored.flatMap(({ found }) => valueIfAnswered(found) ?? []));
+  const notes = expiryWarning(good?.manifest, { every, isCopy: good?.isOfDatastore === true });
+  return notes.map(warning).map(indented);
 };
 
 const rowOf = ({ backup, dataFrom, keys, bytes, completeIn, doubt }: Listed, isTaken: boolean): readonly Piece[] => [

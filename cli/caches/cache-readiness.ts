@@ -1,3 +1,4 @@
+import { expiryWarning } from '../../functions/backups/advice/expiry.ts';
 import {
   describePass,
   hasLasted,
@@ -7,6 +8,7 @@ import {
 } from '../../functions/backups/checks/findings.ts';
 import { unproven } from '../../functions/backups/checks/proof.ts';
 import { howToAllowTest, refugeFindings, refugeOf, subjectsOfRefuge } from '../../functions/backups/checks/refuge.ts';
+import { boundAt } from '../../functions/backups/contents.ts';
 import { advice, machineName, partsOf, print } from '../../functions/contract/advice.ts';
 import { isTestedIn, spareIn } from '../../functions/contract/backup-clusters.ts';
 import { intervalMs } from '../../functions/contract/backups.ts';
@@ -24,7 +26,7 @@ import { lookAgain } from '../look-again.ts';
 import { gdf } from '../programs.ts';
 import type { Conclusion, Finding, LastCheck, Row } from '../ready/readiness.ts';
 import type { Session } from '../session.ts';
-import { type Line, placesOf } from '../text.ts';
+import { type Line, placesOf, warning } from '../text.ts';
 import { clientsOfCache, isCacheServed, outageOf } from './cache-clients.ts';
 import { clusterInUse, seenClusters, viewOf } from './cache-clusters.ts';
 import { type CacheReading, type CacheRegion, isUnwatched, regionInUse, unreadAmong } from './read-cache.ts';
@@ -197,6 +199,18 @@ export const outageLines = (reading: CacheReading, flags: string): readonly Line
         `  See what to do first: ${gdf} status ${reading.name}${flags}`,
       ]
     : [];
+
+/** A backup whose keys expire can be restored all the same, so this changes no verdict. Pure. */
+export const expiryNotes = ({ good, cache, follows }: CacheReading): readonly string[] =>
+  expiryWarning(good, { every: cache.every, isCopy: follows !== undefined });
+
+/** Those notes for a single cache. If they cannot be known, their absence must not pass for good news. Pure. */
+export const expiryLines = (reading: CacheReading): readonly Line[] => {
+  const { name, good } = reading;
+  if (good && !boundAt(good, 0))
+    return [`${name}: The cache reports no TTLs, so how many keys a restore would bring back is unknown.`];
+  return expiryNotes(reading).map((note, index) => (index === 0 ? warning(`${name}: ${note}`) : `  ${note}`));
+};
 
 /** Whether the caches are ready for a restore, in one line. None if there are no caches. Pure. */
 export const cacheReadinessVerdict = (all: readonly CacheReadiness[]): readonly Conclusion[] => {

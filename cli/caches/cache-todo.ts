@@ -1,11 +1,12 @@
 import type { CacheOutage, CacheStep } from '../../functions/backups/advice/next-step.ts';
-import { isWorthResuming, nextCacheStep } from '../../functions/backups/advice/next-step.ts';
+import { isDeleted, isWorthResuming, nextCacheStep } from '../../functions/backups/advice/next-step.ts';
 import type { SeenCluster } from '../../functions/backups/advice/refuges.ts';
 import {
   afterDeletion,
   ifItLasts,
   inTheWayLine,
   onProblem,
+  replacedLine,
   runLine,
   stayLine,
   wordsOfStep,
@@ -67,7 +68,8 @@ const inOutage = (reading: InOutage, words: Words): Advised => {
   const { cache, inUse: judged, stopped } = reading;
   const inUse = clusterOf(cache, judged);
   const target = refugeFor(reading, { ...inUse, condition: judged.condition });
-  const step = nextCacheStep(outageIn(reading, target));
+  const outage = outageIn(reading, target);
+  const step = nextCacheStep(outage);
   const isUnseen = judged.condition === 'unseen';
   const facts = { cache, inUse, target, refusal: judged.refusal, stoppedIn: stopped?.region, isUnseen };
   const todo = wordsOfStep(step, facts);
@@ -79,6 +81,7 @@ const inOutage = (reading: InOutage, words: Words): Advised => {
     condition: ifItLasts(facts),
     todos: [
       [todo, howTo(step, { reading, target }, words) ?? []].flat().join(' '),
+      ...(isDeleted(outage.used) && !reading.run ? [replacedLine(reading, inUse)] : []),
       ...(mayStay
         ? [`${stayLine(move)} To check that: ${words.command('restore')} --region ${move.from} --dry-run`]
         : []),

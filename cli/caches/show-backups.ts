@@ -2,7 +2,7 @@ import { theCache } from '../datastores.ts';
 import { explain, refuseBadCredentials } from '../failure.ts';
 import { type Connection, openSession } from '../session.ts';
 import { terminal } from '../terminal.ts';
-import { backupList, backupListLines } from './backup-list.ts';
+import { backupList, backupListLines, expiryLinesOf } from './backup-list.ts';
 import { readStored } from './read-stored.ts';
 
 /** Lists the backups of one cache, or of all. Returns the exit status. */
@@ -14,9 +14,12 @@ export const showBackups = async (connection: Connection, typed: string | undefi
   const results = read.flatMap(({ stored }) => stored.map(({ region, found }) => [region, found] as const));
   refuseBadCredentials(session, results);
 
-  const lists = read.map(({ named, stored }) => backupList(named, stored));
-  if (session.output === 'json') terminal.printData(lists);
-  else terminal.print(...lists.flatMap((list) => ['', ...backupListLines(list)]).slice(1));
+  const shown = read.map(({ named, stored }) => ({
+    list: backupList(named, stored),
+    expiry: expiryLinesOf(named[1], stored),
+  }));
+  if (session.output === 'json') terminal.printData(shown.map(({ list }) => list));
+  else terminal.print(...shown.flatMap(({ list, expiry }) => ['', ...backupListLines(list), ...expiry]).slice(1));
   const failures = results.flatMap(([region, found]) =>
     found.outcome === 'answered'
       ? []

@@ -24,7 +24,9 @@ export const choicesIn = (config: ConfigInput, account: FoundInAccount): readonl
   ...(config.backups && account.found.length === 0 ? [] : onDatastores(config, account)),
   ...(account.caches ?? []).flatMap((cache) => onCache(cache, config, account).map((line) => `${cache.name}.${line}`)),
   ...(config.backups
-    ? ["every: '1d' and keep: 2, so a restore loses up to a day of writes, and goes back about two days"]
+    ? [
+        "every: '1d' and keep: 2, so a restore loses up to a day of writes, and goes back about two days. Sessions that last less than a day may all have expired by then, and a queue's finished jobs run again",
+      ]
     : []),
   config.fewerWakes
     ? "fewerWakes: 'grouped' and wakeOnCompositeAlarms: false, so that a pager wakes you less often"

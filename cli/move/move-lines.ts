@@ -79,7 +79,7 @@ export const moved = (move: Move, { backup, dataFrom, report, reading }: Arrival
   // Clients of a DNS record that has not followed still use the old cluster.
   const isUnused = degraded.length === 0 && viewOf(reading, from)?.globalReplicationGroupId === undefined;
   const deletion: Offer = [
-    `AWS still bills ${id}. Once its metric SetTypeCmds stays at zero, delete it`,
+    `AWS still bills ${id}. Once the metric SetTypeCmds stays at zero on each of its primary nodes, delete it`,
     deletionWithSnapshot({ ...from, kind: viewOf(reading, from)?.kind }, new Date(closedAt)),
   ];
   return {

@@ -5,7 +5,7 @@ import { ended } from '../../functions/shared/sentence.ts';
 import { durationOf } from '../../functions/shared/time.ts';
 import { whereToRead } from '../audience.ts';
 import { outageOf } from '../caches/cache-clients.ts';
-import { cacheReadiness, cacheReadinessRow } from '../caches/cache-readiness.ts';
+import { cacheReadiness, cacheReadinessRow, expiryNotes } from '../caches/cache-readiness.ts';
 import type { CacheReading } from '../caches/read-cache.ts';
 import { gdf } from '../programs.ts';
 import { furtherStep, isInOutage, isReady, readinessOfStatus, readinessRow } from '../ready/datastore-readiness.ts';
@@ -30,6 +30,8 @@ interface ReadyEntry extends Entry {
   readonly checks: readonly Check[];
   readonly isInOutage: boolean;
   readonly step?: string | undefined;
+  /** Empty unless most keys expire between two backups. */
+  readonly expiry?: readonly string[];
 }
 
 /** `gdf ready` for several datastores and caches: one row each, then the findings, then the next steps. Pure. */
@@ -55,6 +57,7 @@ export const readyOverview = (
     ...sparseTable(titles, rows),
     '',
     ...noteLines(all, (entry) => checksOf(entry).flatMap((check) => notesOf(check, { ...session, silent }))),
+    ...(isUrgent ? [] : expiryLines(all)),
     ...noteLines(all, (entry) => stepsOf(entry, session)),
     ...deletionLines(findingsIn(all.flatMap(checksOf))),
   ];
@@ -85,6 +88,7 @@ const cacheEntry = (reading: CacheReading, session: Reader): ReadyEntry => {
     cells: { READY: restoreCell(all), FALLBACK: backupCell(reading), 'FALLBACK TEST': testCell(reading) },
     checks: all.map((readiness) => ({ ...readiness, findings: [], ...cacheReadinessRow(session, { readiness, now }) })),
     isInOutage: outageOf(reading) !== undefined,
+    expiry: expiryNotes(reading),
   };
 };
 
@@ -148,6 +152,12 @@ const findingNote = ({ text, hints, isBlocking, section, deletion }: Finding, co
   const remedy = isBlocking && hints.length === 0 ? [`See: ${whereToRead(config, section)}`] : hints;
   return { text: [ended(text), ...remedy].join(' '), style };
 };
+
+/** Each cache has its own figures, but many share a remedy. */
+const expiryLines = (all: readonly ReadyEntry[]): readonly Line[] => [
+  ...noteLines(all, ({ expiry = [] }) => expiry.slice(0, 1).map(warning)),
+  ...noteLines(all, ({ expiry = [] }) => expiry.slice(1).map((text) => ({ text, style: undefined }))),
+];
 
 const stepsOf = ({ name, isInOutage: isDown, step }: ReadyEntry, { flags }: Reader): readonly Note[] => {
   if (isDown) return [alarming(`There may be an outage now. See what to do first: ${gdf} status ${name}${flags}`)];

@@ -1,5 +1,11 @@
 import { outageOf } from '../caches/cache-clients.ts';
-import { cacheReadiness, cacheReadinessRow, cacheReadinessVerdict, outageLines } from '../caches/cache-readiness.ts';
+import {
+  cacheReadiness,
+  cacheReadinessRow,
+  cacheReadinessVerdict,
+  expiryLines,
+  outageLines,
+} from '../caches/cache-readiness.ts';
 import { type CacheReading, subjectsNamed } from '../caches/read-cache.ts';
 import { readCaches } from '../caches/read-caches.ts';
 import { type Readings, uncountedCaches } from '../overview/frame.ts';
@@ -62,6 +68,7 @@ const detailLines = (
   ...caches
     .flatMap(cacheReadiness)
     .flatMap((readiness) => rowLines(session.config, cacheReadinessRow(session, { readiness, now: new Date() }))),
+  ...caches.flatMap(expiryLines),
   ...caches.flatMap((each) => outageLines(each, session.flags)),
   ...services.flatMap((each) => rowLines(session.config, serviceReadinessRow(each))),
   '',

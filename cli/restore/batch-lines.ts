@@ -45,7 +45,9 @@ export const changeOf = (batch: Batch, rows: readonly Row[]): string => {
   const verb = batch.dryRun ? 'would' : 'will';
   const { empty } = batch.request;
   const what = `${caches}${empty ? ' without data' : ''}`;
-  const loss = empty ? 'All their keys are lost.' : 'Writes after the backup are lost, and deleted keys come back.';
+  const loss = empty
+    ? 'All their keys are lost.'
+    : 'Writes after the backup are lost, deleted keys come back, and finished jobs run again.';
   const changes: Readonly<Record<Mode, string>> = {
     restore: `gdf ${verb} restore ${what}, and move the clients of each when its cluster is ready, unless the old one answers. ${loss}`,
     keepClients: `gdf ${verb} restore ${what}, and move no clients.`,

@@ -57,10 +57,12 @@ export const notesOf = (
  */
 const routine: readonly RegExp[] = [
   /^The backup \S+ has the data of [^.]+\.$/,
-  /^It lacks all later writes\. Keys that were deleted later come back\.$/,
+  /^It lacks all later writes\. Keys that were deleted later come back(, so finished jobs run again)?\.$/,
   /^The backup has \d+ keys, of which none expires\.$/,
+  /^\d+ keys of the backup have a TTL, so /,
   /^The node type of the restored cluster is \S+$/,
   /^Other backups here: /,
+  /^To start without data instead, /,
   /^A restore test passed /,
   /^(\S+|The restored cluster) holds \d+ keys\.$/,
   /^The parameter points to \S+$/,

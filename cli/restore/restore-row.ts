@@ -2,6 +2,7 @@ import type { RestoreExecution } from '../../functions/backup-ports.ts';
 import { hasItsData } from '../../functions/backups/advice/condition.ts';
 import { isWarning } from '../../functions/backups/checks/findings.ts';
 import { idIfNeeded } from '../../functions/backups/clusters.ts';
+import { boundAt, isMostlyExpired } from '../../functions/backups/contents.ts';
 import { wouldMove, wouldOnlyFail } from '../../functions/backups/restore/restore-offers.ts';
 import { isNoProof } from '../../functions/backups/restore/restore-pages.ts';
 import { knownParts } from '../../functions/contract/known-parts.ts';
@@ -54,9 +55,16 @@ export const planRestore = async (session: Session, batch: Batch, candidate: Can
     hasWarnings:
       seen !== undefined ||
       (reading.isUnproven && report.backup !== undefined && !batch.request.test) ||
+      hasMostlyExpired(reading, report) ||
       report.findings?.some(isWarning),
     run: (progress) => start(session, { batch, reading, report }, progress),
   };
+};
+
+const hasMostlyExpired = ({ regions, now }: CacheReading, report: RestoreReport): boolean => {
+  const manifest = regions.map(({ backup }) => valueIfAnswered(backup)).find((each) => each?.backup === report.backup);
+  const bound = manifest && boundAt(manifest, now.getTime() - Date.parse(manifest.dataFrom));
+  return bound !== undefined && isMostlyExpired(bound);
 };
 
 /** Whether the batch is only for caches that have lost their data. */

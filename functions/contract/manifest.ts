@@ -100,6 +100,8 @@ export const Manifest = z.object({
   expiring: count.optional(),
   /** The average time to live of the keys that expire, in milliseconds. */
   averageTtlMs: count.optional(),
+  /** How many of those keys are in shards that gave no average. `averageTtlMs` counts their times as zero. */
+  withUnknownTtl: count.optional(),
   /** Absent in older backups. Settings that cannot be read count as absent, because they must not stop a restore. */
   settings: ClusterSettings.optional().catch(undefined),
   /** Without cluster mode: the snapshot is of a replica, which may have lacked the last writes. */

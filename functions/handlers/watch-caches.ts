@@ -11,7 +11,7 @@ import { topology } from '../aws/topology.ts';
 import type { WatchPorts } from '../backup-ports.ts';
 import { cachesIn } from '../backups/catalog.ts';
 import type { Batch } from '../backups/grouping/batch.ts';
-import { type BatchPorts, pageBatch } from '../backups/io/page-batch.ts';
+import { pageBatch } from '../backups/io/page-batch.ts';
 import { askingOnce } from '../backups/io/runs.ts';
 import { watchCache, watchCopy } from '../backups/io/watch.ts';
 import { subjectOf } from '../backups/subject.ts';
@@ -28,19 +28,18 @@ const Input = z.object({});
  * Runs every minute, and checks each cache that this Region holds or restores. A failure of one cache never stops the
  * others. If any cache failed, the invocation fails after all were checked.
  */
-export const watchCaches =
-  (ports: WatchPorts & BatchPorts, settings: Settings) => (): Promise<Record<string, string>> => {
-    const shared = { ...ports, restores: askingOnce(ports.restores) };
-    const caches = cachesIn(settings.config, settings.region);
-    const isGrouped = settings.config.fewerWakes === 'grouped' && caches.length > 1;
-    const batch: Batch | undefined = isGrouped ? { outages: [], moves: [] } : undefined;
-    return forEvery(caches, (name) => {
-      const subject = subjectOf(settings, name);
-      return subject.kind === 'cache'
-        ? watchCache(shared, { ...subject, config: settings.config, batch })
-        : watchCopy(shared, subject);
-    }).finally(() => batch && pageBatch(ports, settings, batch));
-  };
+export const watchCaches = (ports: WatchPorts, settings: Settings) => (): Promise<Record<string, string>> => {
+  const shared = { ...ports, restores: askingOnce(ports.restores) };
+  const caches = cachesIn(settings.config, settings.region);
+  const isGrouped = settings.config.fewerWakes === 'grouped' && caches.length > 1;
+  const batch: Batch | undefined = isGrouped ? { outages: [], moves: [] } : undefined;
+  return forEvery(caches, (name) => {
+    const subject = subjectOf(settings, name);
+    return subject.kind === 'cache'
+      ? watchCache(shared, { ...subject, config: settings.config, batch })
+      : watchCopy(shared, subject);
+  }).finally(() => batch && pageBatch(ports, settings, batch));
+};
 
 export const watchCachesStep = step(
   Input,

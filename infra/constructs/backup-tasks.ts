@@ -4,6 +4,7 @@ import type { Construct } from 'constructs';
 import { EveryMinute, onlyNow, untraced } from './every-minute.ts';
 import type { BackupGrants } from './grants/backups.ts';
 import { loadBackupsWithLogs, readClustersAndTags } from './grants/kept-settings.ts';
+import { isLarge } from './grants/own-names.ts';
 import type { Grants } from './grants/vocabulary.ts';
 import { cachesAt, type RegionContext } from './region-context.ts';
 import { TaskFunction, tasksIn } from './task-function.ts';
@@ -147,7 +148,8 @@ export const watchers = (
       may.changeJournal,
       may.noteInJournal,
       may.pagePeople,
-      ...(context.config.fewerWakes === 'grouped' ? [may.readBackups] : []),
+      // Only pages need it. They do without the age of a backup where a longer policy might not fit.
+      ...(context.config.fewerWakes === 'grouped' || !isLarge(context) ? [may.readBackups] : []),
     ],
   });
   const isRestoring = cachesAt(context).some(([, { restore }]) => restore[context.region]);

@@ -115,6 +115,18 @@ test('plain parameters take no room from many caches, and each function may stil
   expect(['c0'.padEnd(24, 'x'), 'c0'.padEnd(25, 'x'), 'sessions'].map(mayWrite)).toEqual([true, false, false]);
 });
 
+test.each([
+  [4, true],
+  [5, false],
+])(
+  'with %i caches, WatchCaches may read backups for its pages: %s, so a stack that was full still fits',
+  (count, may) => {
+    const policies = policiesIn(memberStack(defineConfig(cheapCaches(count)), 'us-east-1'));
+    const own = policies.filter(({ id }) => id.includes('WatchCachesRole'));
+    expect([own.length, JSON.stringify(own).includes('s3:ListBucket')]).toEqual([1, may]);
+  },
+);
+
 test('the count of caches refuses only what no stack has room for', () => {
   const [one = 0, two = 0] = [1, 2].map(
     (count) => Object.keys(memberStack(defineConfig(cheapCaches(count)), 'us-east-1').resources).length,

@@ -13,6 +13,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
   ],
   'Further simulated cases. Each plays long stories, or needs stacks of its own.': [
     'test/simulation/backup-tasks.test.ts',
+    'test/simulation/backup-worth.test.ts',
     'test/simulation/cache-advice.test.ts',
     'test/simulation/changed-cache.test.ts',
     'test/simulation/edited-parameters.test.ts',
@@ -39,6 +40,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
     'test/world/break-glass.world.test.ts',
     'test/world/break-glass-trouble.world.test.ts',
   ],
+  'Keys that expire on real servers, in real time.': ['test/functions/redis/expired-backup.test.ts'],
   'Further configurations on real servers. Each synthesises its own stacks, and starts many servers.': [
     'test/cli/init.world.test.ts',
     'test/sandbox/own-configuration.world.test.ts',

@@ -58,8 +58,7 @@ export const nextCacheStep = ({
   // That cluster gets the clients, with or without a run.
   if (valueIfAnswered(used)?.status === 'creating') return 'AwaitCluster';
   // A rollback begins with a deletion.
-  const isDeleted = used?.outcome === 'answered' && (used.value?.status ?? 'deleting') === 'deleting';
-  if (isDeleted && isReplaceable && refuge?.status === undefined) return 'ChooseBackup';
+  if (isDeleted(used) && isReplaceable && refuge?.status === undefined) return 'ChooseBackup';
   if (!refuge) return 'ReadRefuge';
   if (refuge.status === 'creating') return 'ResumeRestore';
   if (isUsable(refuge.status)) return 'CompareClusters';
@@ -67,6 +66,10 @@ export const nextCacheStep = ({
   if (refuge.status !== undefined) return 'ClearRefuge';
   return refuge.isHindered ? 'CorrectFindings' : 'Restore';
 };
+
+/** ElastiCache says that it is deleting the cluster, or has none with that id. */
+export const isDeleted = (cluster: CacheOutage['used']): boolean =>
+  cluster?.outcome === 'answered' && (cluster.value?.status ?? 'deleting') === 'deleting';
 
 /**
  * No run continues with a cluster that has failed or is being deleted. A move within the Region of the clients needs a

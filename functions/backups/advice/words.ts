@@ -1,12 +1,13 @@
 import { freeMemory } from '../../advice/words.ts';
 import type { RestoreExecution } from '../../backup-ports.ts';
 import { type Advice, advice, runbookSection } from '../../contract/advice.ts';
-import type { Cluster } from '../../contract/backup-clusters.ts';
+import { type Cluster, spareIn } from '../../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import { traitsOf } from '../../contract/kinds.ts';
 import type { Region } from '../../contract/region.ts';
 import { withoutRegion } from '../../problems/problem.ts';
 import { timeOf } from '../../shared/time.ts';
+import type { CacheHere } from '../catalog.ts';
 import type { CacheStep } from './next-step.ts';
 
 /** The sentences that pages, runs and gdf share. */
@@ -77,6 +78,18 @@ export const ifItLasts = ({ inUse, isUnseen }: StepFacts): string =>
 
 export const afterDeletion = ({ id, region }: Cluster): string =>
   `Find out who deleted ${id}, and why. Once it is gone, restore a backup by its name in ${region}.`;
+
+/** A new id in Terraform or CloudFormation replaces the cluster. To our functions, that looks like a deletion. */
+export const replacedLine = ({ name, cache }: Omit<CacheHere, 'here'>, { id, region }: Cluster): string => {
+  const setting = spareIn(cache, region) === id ? `restore.${region}.spare` : `replicationGroups.${region}`;
+  return `If Terraform or CloudFormation has replaced ${id} under another id, your application may be working. Then set backups.${name}.${setting} to the new id, and deploy to both Regions.`;
+};
+
+/** A queue that has worked off its backlog looks like a cache that has lost its keys. */
+export const drainedQueueLines = (name: string): readonly string[] => [
+  'If the cache is a queue that has drained, restoring the older backup runs finished jobs again.',
+  `If it is normal for this cache to shrink so much, set backups.${name}.flushedOnPurpose.`,
+];
 
 export const inTheWayLine = (id: string, status: string | undefined): string =>
   `${id} is ${status}. No restore can begin while it exists.`;

@@ -14,8 +14,6 @@ export type Send = (how: { readonly isQuiet: boolean }) => Promise<unknown>;
 export interface DeferredOutage {
   readonly name: string;
   readonly downSince: string;
-  /** When its clients moved to that Region, if they ever did. */
-  readonly movedAt: string | undefined;
   readonly read: () => Promise<CacheOutageSeen>;
   /** Set if its page is due. */
   readonly send: Send | undefined;

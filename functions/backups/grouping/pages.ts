@@ -1,4 +1,5 @@
 import { type Advice, advice, gdf, joined, machineName, stating } from '../../contract/advice.ts';
+import type { Contents } from '../../contract/backup-run.ts';
 import type { GroupedIncident } from '../../contract/grouped-incidents.ts';
 import type { Manifest } from '../../contract/manifest.ts';
 import type { PageCommand } from '../../contract/message.ts';
@@ -9,7 +10,9 @@ import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { CallResult } from '../../ports.ts';
 import { workflowsLink } from '../../shared/console-link.ts';
 import { durationOf } from '../../shared/time.ts';
+import { boundText } from '../advice/expiry.ts';
 import type { CacheStep } from '../advice/next-step.ts';
+import { boundAt, isMostlyExpired } from '../contents.ts';
 import { holdsFarLess, keysLine } from '../restore/compare-clusters.ts';
 import type { Left } from '../watch/cache-pages.ts';
 
@@ -25,7 +28,7 @@ export interface ListedCache {
   readonly name: string;
   readonly step: CacheStep;
   /** The backup that a restore would use. */
-  readonly backup: CallResult<Pick<Manifest, 'dataFrom'> | undefined>;
+  readonly backup: CallResult<Pick<Manifest, 'dataFrom' | keyof Contents> | undefined> | undefined;
 }
 
 interface RegionOutage {
@@ -91,7 +94,7 @@ export const regionBackPage = (pair: RegionPair, moves: readonly Left[]): Page =
     facts: [
       ...moves.map(keysOf),
       ...(returnable.length > 0 ? [advice`To see how they can return with their data, run: ${dryRun}`] : []),
-      `Nothing copies keys from the old clusters in ${here}. Before you delete one, check that its metric SetTypeCmds is zero.`,
+      `Nothing copies keys from the old clusters in ${here}. Before you delete one, check that the metric SetTypeCmds is zero on each of its primary nodes.`,
     ],
     wakes: true,
     occasion: scoped(pair, moves[0]?.missedAt),
@@ -108,7 +111,7 @@ const scoped = ({ there, deployment }: RegionPair, time: string | undefined): st
 
 /** If the backups could not be read, the restore reads them again. */
 const isRestorable = ({ step, backup }: ListedCache): boolean =>
-  step === 'Restore' && (backup.outcome !== 'answered' || backup.value !== undefined);
+  step === 'Restore' && (backup?.outcome !== 'answered' || backup.value !== undefined);
 
 const rowOf = (cache: ListedCache, at: { readonly here: Region; readonly now: Date }): Advice => {
   const { name, step } = cache;
@@ -118,10 +121,12 @@ const rowOf = (cache: ListedCache, at: { readonly here: Region; readonly now: Da
 };
 
 const backupAge = ({ backup }: ListedCache, { here, now }: { readonly here: Region; readonly now: Date }): string => {
-  if (backup.outcome !== 'answered') return 'its backups could not be read';
-  return backup.value
-    ? `the backup is ${durationOf(now.getTime() - Date.parse(backup.value.dataFrom))} old`
-    : `there is no good backup in ${here}`;
+  if (backup?.outcome !== 'answered') return 'its backups could not be read';
+  if (!backup.value) return `there is no good backup in ${here}`;
+  const ageMs = now.getTime() - Date.parse(backup.value.dataFrom);
+  const bound = boundAt(backup.value, ageMs);
+  const left = bound && isMostlyExpired(bound) ? `, and would bring back ${boundText(bound)}` : '';
+  return `the backup is ${durationOf(ageMs)} old${left}`;
 };
 
 const restoreAll = (caches: readonly string[], region: Region): PageCommand => ({

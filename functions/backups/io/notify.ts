@@ -1,5 +1,6 @@
 import type { WatchPorts } from '../../backup-ports.ts';
 import { type Cluster, spareIn } from '../../contract/backup-clusters.ts';
+import type { Config } from '../../contract/config.ts';
 import { groupIdIn } from '../../contract/config-regions.ts';
 import type { Outage } from '../../contract/journal.ts';
 import type { Region } from '../../contract/region.ts';
@@ -15,6 +16,7 @@ import { unlessSuperseded } from '../advice/next-step.ts';
 import { abroadOf, chooseRefuge, isFree, refugesOf } from '../advice/refuges.ts';
 import { type CacheHere, isUsable } from '../catalog.ts';
 import { lastingObstacles, refugeOf } from '../checks/refuge.ts';
+import { doubtingLeftClusters, newestBackup } from '../choose-backup.ts';
 import { isSame } from '../clusters.ts';
 import type { Batch, Send } from '../grouping/batch.ts';
 import { cacheFollowsPage, type Left } from '../watch/cache-pages.ts';
@@ -23,9 +25,11 @@ import type { CacheOutageSeen, WaysOut } from '../watch/outage-seen.ts';
 import { mayBePaged, type OutagePlan, planOutage } from '../watch/plan-outage.ts';
 import { countBoth, countKeys } from './count-keys.ts';
 import { readLastCheck } from './notes.ts';
+import { readBackups } from './read-backups.ts';
 import { readRunOrStopped } from './runs.ts';
 
 export interface Watched extends CacheHere {
+  readonly config: Config;
   /** When the pass began, as Unix time in milliseconds. */
   readonly beganAt: number;
   /** Without a batch, each page is sent at once. */
@@ -94,7 +98,11 @@ const pageOutage = async (
   { to, page, movedAt }: OutagePlan & Pick<Leaving, 'movedAt'>,
 ): Promise<void> => {
   const { here, name, inUse, availability, batch } = facts;
-  const ways = page && (await readClusters(ports, facts));
+  const readWays = async (): Promise<WaysOut> => {
+    const backup = page?.topic === 'over' ? undefined : readLastGood(ports, { ...facts, movedAt });
+    return { ...(await readClusters(ports, facts)), backup: await backup };
+  };
+  const ways = page && (await readWays());
   const pageOf = page?.topic === 'over' ? cacheUpPage : cacheDownPage;
   const send: Send | undefined =
     page &&
@@ -107,8 +115,8 @@ const pageOutage = async (
   if (batch && to?.downSince && inUse.region !== here && availability.isRegionSilent) {
     // A restore that somebody has stopped is news about this cache alone.
     const isDeferred = !page?.wakesAgain && openIncidents(to).length === 0;
-    const read = async () => ({ ...facts, ...(ways ?? (await readClusters(ports, facts))), outage: to.since });
-    batch.outages.push({ name, downSince: to.downSince, movedAt, read, send: isDeferred ? send : undefined });
+    const read = async () => ({ ...facts, ...(ways ?? (await readWays())), outage: to.since });
+    batch.outages.push({ name, downSince: to.downSince, read, send: isDeferred ? send : undefined });
     if (isDeferred) return;
   }
   await send?.({ isQuiet: false });
@@ -129,6 +137,22 @@ export const pageWithoutParameter = async (
   const detail = `${here} has no parameter, and gets no answer from ${there}`;
   const availability = { state: 'unknown', detail, isRegionSilent, isLoginRefused: false } as const;
   await pageAvailability(ports, watched, { availability, inUse: firstIn(cache, there), own: firstIn(cache, here) });
+};
+
+/** A page without the age of a backup is better than a late one. */
+const maxReadMs = 5000;
+
+/** The backup that a restore in this Region would use. Never rejects. */
+const readLastGood = (
+  ports: WatchPorts,
+  { config, here, name, inUse, movedAt }: Watched & Pick<Leaving, 'inUse' | 'movedAt'>,
+): Promise<WaysOut['backup']> => {
+  const newest = attempt(async () => {
+    const found = await readBackups(ports, { config, region: here }, name);
+    return newestBackup(doubtingLeftClusters(found, { primaryRegion: inUse.region, promotedAt: movedAt }))?.manifest;
+  });
+  const late = ports.clock.sleep(maxReadMs).then(() => ({ outcome: 'unknown', detail: 'no answer in time' }) as const);
+  return Promise.race([newest, late]);
 };
 
 /** The clusters of the cache. If the refuge refuses the read, the page still offers a restore: the run reads again. */

@@ -3,11 +3,9 @@ import { type GroupedIncident, GroupedIncidents } from '../../contract/grouped-i
 import { severalCaches } from '../../contract/page.ts';
 import { parseJson } from '../../contract/parse-json.ts';
 import type { Settings } from '../../contract/settings.ts';
-import { attempt } from '../../shared/call-result.ts';
 import { forEvery } from '../../state/io/for-every.ts';
 import { cachesIn } from '../catalog.ts';
 import { refugeOf } from '../checks/refuge.ts';
-import { doubtingLeftClusters, newestBackup } from '../choose-backup.ts';
 import type { Batch, DeferredMove, DeferredOutage, Send } from '../grouping/batch.ts';
 import { incidentFor, isOver } from '../grouping/incidents.ts';
 import {
@@ -18,14 +16,10 @@ import {
   regionOverPage,
 } from '../grouping/pages.ts';
 import { stepOf } from '../watch/outage-pages.ts';
-import { readBackups } from './read-backups.ts';
 
-export type BatchPorts = Pick<BackupPorts, 'clock' | 'journal' | 'log' | 'objects' | 'pager'>;
+type BatchPorts = Pick<BackupPorts, 'clock' | 'journal' | 'log' | 'pager'>;
 
 type Scope = RegionPair & { readonly settings: Settings };
-
-/** A page without the age of a backup is better than a late one. */
-const maxReadMs = 5000;
 
 /**
  * Sends the pages that a pass has deferred, with one incident for the caches of each other Region.
@@ -66,7 +60,7 @@ const pageOutages = async (ports: BatchPorts, scope: Scope, outages: readonly De
   const unreachable = outages.map((each) => ({ ...each, isDue: each.send !== undefined }));
   const incident = incidentFor(unreachable, { open, now });
   if (!incident) return false;
-  const caches = await Promise.all(outages.map((each) => readListed(ports, scope, each)));
+  const caches = await Promise.all(outages.map(readListed));
   // Before the page, because nothing would resolve an incident that the journal lacks.
   if (!open.includes(incident)) await keepIncidents(ports, scope, [...open, incident]);
   return (await ports.pager.page(regionDownPage(scope, { incident, caches, now }))) !== 'NotPaged';
@@ -90,18 +84,9 @@ const resolveEnded = async (ports: BatchPorts, scope: Scope, outages: readonly D
   await keepIncidents(ports, scope, remaining);
 };
 
-const readListed = async (
-  ports: BatchPorts,
-  { settings, there }: Scope,
-  { name, movedAt, read }: DeferredOutage,
-): Promise<ListedCache> => {
-  const newest = attempt(async () => {
-    const found = await readBackups(ports, settings, name);
-    return newestBackup(doubtingLeftClusters(found, { primaryRegion: there, promotedAt: movedAt }))?.manifest;
-  });
-  const late = ports.clock.sleep(maxReadMs).then(() => ({ outcome: 'unknown', detail: 'no answer in time' }) as const);
-  const [seen, backup] = await Promise.all([read(), Promise.race([newest, late])]);
-  return { name, step: stepOf(seen), backup };
+const readListed = async ({ name, read }: DeferredOutage): Promise<ListedCache> => {
+  const seen = await read();
+  return { name, step: stepOf(seen), backup: seen.backup };
 };
 
 const noteKey = ({ there }: RegionPair): string => `incidents of ${there}`;

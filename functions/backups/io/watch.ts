@@ -29,7 +29,7 @@ import { watchContents } from './watch-contents.ts';
  */
 export const watchCache = async (
   ports: WatchPorts,
-  { config, batch, ...watched }: Omit<Watched, 'beganAt'> & Configured,
+  { config, batch, ...watched }: Omit<Watched, 'beganAt'>,
 ): Promise<PassPlan['outcome']> => {
   const beganAt = ports.clock.now().getTime();
   const seen = await observe(ports, watched);
@@ -45,7 +45,7 @@ export const watchCache = async (
   const followed = plan.record ? await followRecord(ports, seen, plan.record) : {};
   // Pages offer only the spares that a run would use.
   const cache = withKnownSpares(seen.cache, { reported, inUse: plan.checked });
-  await notify(ports, { ...pass, ...plan, followed, config }, { ...watched, cache, batch, beganAt });
+  await notify(ports, { ...pass, ...plan, followed, config }, { ...watched, config, cache, batch, beganAt });
   // After the pages, so that a refused write hides no outage.
   if (confirmed && seen.copies.differ && !planned.write) await repairCopies(ports, seen, confirmed);
   // Route 53's control plane may be down for as long as a Region is. Any other failure raises `caches-unwatched`.

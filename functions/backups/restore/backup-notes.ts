@@ -1,35 +1,45 @@
 import type { Manifest } from '../../contract/manifest.ts';
 import { dateOf, durationOf } from '../../shared/time.ts';
+import { boundText } from '../advice/expiry.ts';
+import { drainedQueueLines } from '../advice/words.ts';
+import { doubtAbout, type FoundBackup, whyTooSmall } from '../choose-backup.ts';
+import { boundAt, isMostlyExpired } from '../contents.ts';
 import type { RestoreFacts } from './restore-facts.ts';
 
 /** What people should know of a backup before they restore it. */
-export const notesOn = (manifest: Manifest, { now, test, request }: RestoreFacts): readonly string[] => {
-  const { backup, dataFrom, keys, doubt } = manifest;
-  const share = expiredShare(manifest, now);
+export const notesOn = (manifest: Manifest, { now, test, request, found }: RestoreFacts): readonly string[] => {
+  const { backup, dataFrom, doubt } = manifest;
+  const ageMs = now.getTime() - Date.parse(dataFrom);
   return [
-    `The backup ${backup} has the data of ${dateOf(dataFrom)} (${durationOf(now.getTime() - Date.parse(dataFrom))} old${request.dryRun ? '' : ' when the run began'}).`,
-    ...(test ? [] : ['It lacks all later writes. Keys that were deleted later come back.']),
-    keys === undefined ? 'The keys of the backup were not counted.' : `The backup has ${keys} keys${expired(share)}.`,
+    `The backup ${backup} has the data of ${dateOf(dataFrom)} (${durationOf(ageMs)} old${request.dryRun ? '' : ' when the run began'}).`,
+    ...(test ? [] : ['It lacks all later writes. Keys that were deleted later come back, so finished jobs run again.']),
+    keysNote(manifest, ageMs),
+    ...(!test && found.some((each) => hasShrunkSince(manifest, each)) ? drainedQueueLines(request.cache) : []),
     ...(doubt === undefined ? [] : [`The backup is in doubt: ${doubt}.`]),
   ];
 };
 
-const expired = (share: number | undefined): string => {
-  if (share === undefined) return '; how many of them have expired is not known';
-  return share === 0 ? ', of which none expires' : `, of which about ${Math.round(share * 100)} % have expired`;
-};
+/** What people can do about a backup that they have named, and that is not there. */
+export const notesOnMissing = ({ request: { backup }, found }: RestoreFacts): readonly string[] =>
+  backup === undefined || found.some(({ name }) => name === backup)
+    ? []
+    : [
+        `If ${backup} was deleted in the last 7 days, S3 still has its files. To recover them, see docs/backups.md#recover-a-deleted-backup`,
+      ];
 
-/**
- * Estimates which share of a backup's keys has expired at an instant, from 0 to 1. Undefined if the keys were not
- * counted. The estimate assumes that times to live are spread evenly between zero and twice their average.
- */
-export const expiredShare = (
-  { keys, expiring, averageTtlMs, dataFrom }: Pick<Manifest, 'keys' | 'expiring' | 'averageTtlMs' | 'dataFrom'>,
-  at: Date,
-): number | undefined => {
-  if (keys === undefined || expiring === undefined) return undefined;
-  if (keys === 0 || expiring === 0) return 0;
-  if (!averageTtlMs) return undefined;
-  const ageMs = Math.max(0, at.getTime() - Date.parse(dataFrom));
-  return (expiring / keys) * Math.min(1, ageMs / (2 * averageTtlMs));
+/** Whether a later backup is in doubt, and much smaller. */
+const hasShrunkSince = (chosen: Manifest, { manifest: later }: FoundBackup): boolean =>
+  later?.doubt !== undefined &&
+  later.dataFrom > chosen.dataFrom &&
+  (doubtAbout(later.keys, chosen) ?? whyTooSmall(later, chosen)) !== undefined;
+
+const keysNote = (manifest: Manifest, ageMs: number): string => {
+  const { keys, expiring } = manifest;
+  const bound = boundAt(manifest, ageMs);
+  if (keys === undefined) return 'The keys of the backup were not counted.';
+  if (!bound) return `The backup has ${keys} keys; how many of them have expired is not known.`;
+  if (expiring === 0) return `The backup has ${keys} keys, of which none expires.`;
+  return isMostlyExpired(bound)
+    ? `Most of the backup has expired: a restore brings back ${boundText(bound)}.`
+    : `${expiring} keys of the backup have a TTL, so a restore brings back ${boundText(bound)}.`;
 };

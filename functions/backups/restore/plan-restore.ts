@@ -9,7 +9,7 @@ import { unprovenLine } from '../checks/proof.ts';
 import type { CompleteBackup } from '../choose-backup.ts';
 import { chooseBackup, isComplete, newestBackup, whyNoNewer } from '../choose-backup.ts';
 import { doubtOf } from '../parameter/trust.ts';
-import { notesOn } from './backup-notes.ts';
+import { notesOn, notesOnMissing } from './backup-notes.ts';
 import type { Candidate } from './choose-cluster.ts';
 import { ageLine, dataTimeOf, keysLine, newerLines, rolledBackTo, whyRisky } from './compare-clusters.ts';
 import { lostSettings } from './create-cluster-request.ts';
@@ -59,7 +59,7 @@ const planOf: typeof planRestore = (facts, orderOf) => {
   const why = whyNotNow(facts);
   if (why !== undefined) return { obstacles: [why], notes: [] };
   const backup = request.empty ? chooseSettings(found) : chooseBackup(found, request.backup);
-  if ('none' in backup) return { obstacles: [backup.none], notes: mayStartEmpty(facts) ? [toStartEmpty] : [] };
+  if ('none' in backup) return { obstacles: [backup.none], notes: [...notesOnMissing(facts), ...offerOfEmpty(facts)] };
   const order = orderOf(backup);
   if (!order) return { obstacles: [`nothing is configured for a restore in ${region}`], notes: [], backup };
   const blocked = cluster && !facts.test ? inTheWay(cluster, order.backup, facts) : undefined;
@@ -75,6 +75,7 @@ const planOf: typeof planRestore = (facts, orderOf) => {
     notes: [
       ...changes.map(describe),
       ...(request.empty ? notesOnEmpty(backup.name, facts.emptySince) : notesOn(backup.manifest, facts)),
+      ...(request.dryRun && !request.empty ? offerOfEmpty(facts) : []),
       ...notesOnCluster(order, { ...facts, manifest: backup.manifest }),
       ...(request.empty ? [] : notesOnChoice(backup, facts)),
       ...(isResumed
@@ -97,8 +98,10 @@ const whyNotNow = ({ request, emptySince, region, run, test, copyOf }: RestoreFa
     : `a restore ${request.empty ? 'from a backup' : 'without data'} is under way. Wait for it, or stop its execution`;
 };
 
-const mayStartEmpty = ({ request, found, copyOf }: RestoreFacts): boolean =>
-  !request.test && request.backup === undefined && copyOf === undefined && found.some(({ manifest }) => manifest);
+const offerOfEmpty = ({ request, found, copyOf }: RestoreFacts): readonly string[] =>
+  !request.test && request.backup === undefined && copyOf === undefined && found.some(({ manifest }) => manifest)
+    ? [toStartEmpty]
+    : [];
 
 const notesOnCluster = (
   order: ClusterOrder,

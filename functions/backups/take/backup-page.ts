@@ -3,6 +3,7 @@ import type { BackupReport, Written } from '../../contract/backup-run.ts';
 import { names } from '../../contract/names.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
+import { drainedQueueLines } from '../advice/words.ts';
 
 /** A backup failed, or is in doubt. */
 export const backupPage = (report: BackupReport, execution: string, written?: Written): Page => {
@@ -28,6 +29,8 @@ export const backupPage = (report: BackupReport, execution: string, written?: Wr
       ? [
           `${backup} is complete, but ${reason}.`,
           'Until you accept what the cache holds, a restore takes an older backup. The alarm backup-age pages when that is too old.',
+          // A quiet doubt follows a loss or a move of clients, so a queue does not explain it.
+          ...(written?.isQuiet ? [] : drainedQueueLines(cache)),
           advice`To see the backups, run: ${gdfCommand('backups', cache)}`,
         ]
       : [reason, backup === undefined ? 'No backup was made. Earlier backups are kept.' : `${backup} is complete.`],

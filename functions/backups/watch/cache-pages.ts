@@ -53,7 +53,7 @@ export const cacheFollowsPage = ({
   facts: [
     keysLine(left),
     keysLine(used),
-    `Nothing copies keys from ${left.id} to ${used.id}. Before you delete ${left.id}, check that its metric SetTypeCmds is zero.`,
+    `Nothing copies keys from ${left.id} to ${used.id}. Before you delete ${left.id}, check that the metric SetTypeCmds is zero on each of its primary nodes.`,
     ...nextRestoreLines({ name, cache, here, left, used }),
   ],
   // A run would hold such a move.

@@ -1,16 +1,19 @@
-import { advice, stating } from '../../contract/advice.ts';
+import { type Advice, advice, stating } from '../../contract/advice.ts';
 import type { Cluster } from '../../contract/backup-clusters.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
 import { dnsTodo } from '../../publication/dns-lines.ts';
+import { durationOf } from '../../shared/time.ts';
 import { firstIn } from '../../state/named-cluster.ts';
 import { conditionOf } from '../advice/condition.ts';
+import { boundText } from '../advice/expiry.ts';
 import type { CacheStep } from '../advice/next-step.ts';
-import { isWorthResuming, nextCacheStep } from '../advice/next-step.ts';
-import { cutLinkLine, runLine } from '../advice/words.ts';
+import { isDeleted, isWorthResuming, nextCacheStep } from '../advice/next-step.ts';
+import { cutLinkLine, replacedLine, runLine } from '../advice/words.ts';
 import { isUsable } from '../catalog.ts';
 import { refugeOf } from '../checks/refuge.ts';
 import { idIfNeeded, placeOf } from '../clusters.ts';
+import { boundAt } from '../contents.ts';
 import type { CacheAvailability } from './observation.ts';
 import { guidanceFor } from './outage-advice.ts';
 import type { CacheOutageSeen, WaysOut } from './outage-seen.ts';
@@ -23,7 +26,8 @@ export const cacheDownPage = (seen: CacheOutageSeen): Page => {
   const { region: refuge, id } = refugeIn(seen);
   const { detail } = availability;
   const isOwn = published === here;
-  const way = guidanceFor(stepOf(seen), { ...seen, obstacles: seen.obstacles ?? [], published, refuge, id });
+  const step = stepOf(seen);
+  const way = guidanceFor(step, { ...seen, obstacles: seen.obstacles ?? [], published, refuge, id });
   return {
     kind: 'began',
     datastore: name,
@@ -36,12 +40,27 @@ export const cacheDownPage = (seen: CacheOutageSeen): Page => {
     ...way,
     facts: [
       ...runLines(seen),
+      ...(isDeleted(seen.used) && !seen.run ? [replacedLine(seen, seen.inUse)] : []),
+      ...(withoutNewRestore.includes(step) ? [] : [backupLine(seen)]),
       ...shardLines(availability),
       ...(isOwn ? [] : [stating('MayBeCutLink', cutLinkLine(here, published))]),
       ...way.facts,
     ],
     execution: (seen.run ?? seen.stopped)?.arn,
   };
+};
+
+/** In these steps a restore does not help, or has its backup already. That may not be the newest. */
+const withoutNewRestore: readonly CacheStep[] = ['EndRefusal', 'AwaitRun', 'AwaitCluster', 'ResumeRestore'];
+
+const backupLine = ({ name, here, backup, now }: CacheOutageSeen): Advice => {
+  const list = gdfCommand('backups', name);
+  if (backup?.outcome !== 'answered') return advice`To see how old the last backup is, run: ${list}`;
+  if (!backup.value) return advice`There is no good backup in ${here}. To see all backups, run: ${list}`;
+  const ageMs = now.getTime() - Date.parse(backup.value.dataFrom);
+  const bound = boundAt(backup.value, ageMs);
+  const left = bound ? ` A restore would bring back ${boundText(bound)}.` : '';
+  return `The last good backup is ${durationOf(ageMs)} old.${left}`;
 };
 
 const refugeIn = ({ cache, inUse, refuge }: CacheOutageSeen): Cluster =>

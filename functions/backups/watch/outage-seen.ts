@@ -1,6 +1,8 @@
 import type { ClusterView, RestoreExecution } from '../../backup-ports.ts';
 import type { Cluster } from '../../contract/backup-clusters.ts';
+import type { Manifest } from '../../contract/manifest.ts';
 import type { RestoreFinding } from '../../contract/restore-checks.ts';
+import type { CallResult } from '../../ports.ts';
 import type { CacheOutage } from '../advice/next-step.ts';
 import type { CacheHere } from '../catalog.ts';
 import type { Counted } from '../restore/compare-clusters.ts';
@@ -19,6 +21,8 @@ export interface WaysOut {
   readonly isRefugeSilent?: boolean;
   /** `refuge` is in the Region of the clients, and the other Region has a free id too. */
   readonly isFreeAbroad?: boolean;
+  /** The last good backup in the Region that pages. */
+  readonly backup?: CallResult<Manifest | undefined> | undefined;
   /** What the last check found against a restore. */
   readonly obstacles?: readonly RestoreFinding[] | undefined;
   /** The restore that runs, or else one that somebody has just stopped. */

@@ -185,7 +185,9 @@ const portsIn = (stage: Stage, here: string): WatchPorts => {
   };
   const page = async (sent: ComposedPage) => void stage.pages.push(composePage(sent, stage.config));
   const ports = {
-    clock: { now: () => stage.now },
+    // S3 has no backups, and says so in time.
+    clock: { now: () => stage.now, sleep: () => new Promise(() => {}) },
+    objects: { list: async () => [] },
     log: { info: () => {}, warn: () => {} },
     secrets: { credentials: async () => undefined },
     pager: { page, resolve: page },

@@ -11,7 +11,6 @@ import {
   whyNoNewer,
   whyTooSmall,
 } from '../../../functions/backups/choose-backup.ts';
-import { expiredShare } from '../../../functions/backups/restore/backup-notes.ts';
 import { clusterOrder } from '../../../functions/backups/restore/create-cluster-request.ts';
 import { planRestore } from '../../../functions/backups/restore/plan-restore.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
@@ -146,14 +145,6 @@ test('what a cluster backs up after its clients have left is restored only by na
   // Without a time of the move, or without a parameter, nothing is known of it.
   expect(doubtingLeftClusters(all, { primaryRegion: 'us-west-2' })).toEqual(all);
   expect(doubtingLeftClusters(all, undefined)).toEqual(all);
-});
-
-test('the share of expired keys is estimated from their average time to live', () => {
-  const at = (hours: number) => new Date(Date.parse('2026-12-22T00:00:00.000Z') + hours * hourMs);
-  const expiring = manifest('monday', { expiring: 50, averageTtlMs: 2 * hourMs });
-  expect([0, 2, 4, 99].map((hours) => expiredShare(expiring, at(hours)))).toEqual([0, 0.25, 0.5, 0.5]);
-  expect(expiredShare(manifest('monday', { expiring: 0 }), at(9))).toBe(0);
-  expect(expiredShare(manifest('monday', { keys: undefined }), at(9))).toBeUndefined();
 });
 
 test('a file belongs to a backup only if its name begins with the name of the backup', () => {

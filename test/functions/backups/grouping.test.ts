@@ -3,7 +3,7 @@ import { incidentFor, isOver } from '../../../functions/backups/grouping/inciden
 import { regionBackPage, regionDownPage, regionOverPage } from '../../../functions/backups/grouping/pages.ts';
 import { incidentsOf } from '../../../functions/paging/incidents.ts';
 import { messageOf } from '../../support/printed.ts';
-import { ago, answered, away, catalog, counted, home, now } from './a-backup.ts';
+import { ago, answered, away, catalog, counted, home, manifest, now } from './a-backup.ts';
 
 const [first, later] = [ago(240_000), ago(180_000)];
 const due = (name: string, downSince = first) => ({ name, downSince, isDue: true });
@@ -58,4 +58,13 @@ test('a Region without settings for a restore does not offer to take the caches 
   const cache = { ...catalog, restore: {} };
   const move = { name: 'a', here: home, cache, left: counted(home, 9), used: counted(away, 9), open: [] };
   expect(messageOf(regionBackPage({ ...pair, here: home, there: away }, [move])).body).not.toContain('--fresh');
+});
+
+test('a row has the bound only if most of its backup has expired', () => {
+  const listed = (name: string, expiring: number) =>
+    ({ name, step: 'Restore', backup: answered({ ...manifest, expiring, averageTtlMs: 1000 }) }) as const;
+  expect(regionDownPage(pair, { incident, now, caches: [listed('a', 10), listed('b', 2)] }).facts.slice(1)).toEqual([
+    'a: the backup is 3 hours old, and would bring back at most 1 key of 10 (10 %).',
+    'b: the backup is 3 hours old.',
+  ]);
 });

@@ -27,7 +27,9 @@ import {
   away,
   catalog,
   counted,
+  denied,
   home,
+  manifest,
   now,
   spare,
   withSpare,
@@ -64,6 +66,7 @@ const seen = {
   outage: undefined,
   now,
 };
+const backedUp = (more: object) => ({ ...seen, backup: answered({ ...manifest, ...more }) });
 const answering = (more: object) => ({ ...seen, availability: { ...seen.availability, ...more } });
 const inUse = (condition: InUse['condition'], refusal?: string) => ({
   inUse: { region: home, condition, detail: 'd', refusal },
@@ -336,6 +339,21 @@ test.each<[string, Page, cache?: typeof catalog]>([
     cacheDownPage({ ...seen, unused: { status: 'available' }, held: { ...counted(away, 9), refusal: 'OOM' } }),
   ],
   ['DRY RUN||^Wait for the restore|^(?!.*gdf restore)', ending({ ...dryRun, isBesideRun: true })],
+  ['ALARM|||backup is 3 hours old. A restore would bring back at most 10 keys\\.', cacheDownPage(backedUp({}))],
+  ['ALARM|||3 hours old.*at most 1 key of 10 ', cacheDownPage(backedUp({ expiring: 10, averageTtlMs: 1000 }))],
+  ['ALARM|||backup is 3 hours old(?!.*at most)', cacheDownPage(backedUp({ expiring: 10, averageTtlMs: 0 }))],
+  ['ALARM||^Wait for the restore|^(?!.*hours old)', cacheDownPage({ ...backedUp({}), run: aRun })],
+  ['ALARM|||no good backup in us-west-2', cacheDownPage({ ...seen, backup: answered(undefined) })],
+  ['ALARM||restore the cache|how old the last backup is.*gdf backups', cacheDownPage({ ...seen, backup: denied })],
+  [
+    'ALARM|||replaced catalog-use1 .*backups.catalog.replicationGroups.us-east-1 to the new id',
+    cacheDownPage({ ...seen, used: answered(undefined) }),
+  ],
+  [
+    'ALARM|||replaced catalog-use1-b .*backups.catalog.restore.us-east-1.spare to the new id',
+    cacheDownPage({ ...dead, inUse: spare, refuge: atHome, used: answered({ status: 'deleting' }) }),
+  ],
+  ['ALARM|||^(?!.*new id)', cacheDownPage({ ...seen, used: answered({ status: 'available' }) })],
   ['ALARM|||Other shards still answer', cacheDownPage(answering({ hasLivingShard: true }))],
   ['ALARM||Free memory|^(?!.*Other shards)', cacheDownPage(answering({ hasLivingShard: true, refusal: 'OOM' }))],
   ['OK|||will not move clients', cacheUpPage({ ...seen, run: aRun, unused: { status: 'creating' } })],
@@ -357,8 +375,12 @@ test.each<[string, Page, cache?: typeof catalog]>([
     cacheUnconfirmedPage({ ...doubted, here: home, doubted: { ...aDoubt, verdict: 'unknown' } }),
   ],
   [
-    'BACKUP.*doubtful|not checked|lost its data|"accept"',
+    'BACKUP.*doubtful|not checked|lost its data|finished jobs again.*flushedOnPurpose.*"accept"',
     backupPage({ ...backup, outcome: 'doubtful', backup: 'b' }, 'arn'),
+  ],
+  [
+    'BACKUP.*doubtful|||^(?!.*flushedOnPurpose)',
+    backupPage({ ...backup, outcome: 'doubtful', backup: 'b' }, 'arn', { isQuiet: true } as never),
   ],
   ['BACKUP.*failed||start the backup again|No backup', backupPage({ ...backup, outcome: 'failed' }, 'arn')],
   [

@@ -91,6 +91,7 @@ test.each<[string, Partial<RestoreFacts>]>([
 });
 
 const later = { backup: 'later', doubt: 'it is small' };
+const shrunk = { ...later, dataFrom: ago(0), keys: 1 };
 const { keys: _, ...uncounted } = manifest;
 
 test.each<[string, Partial<RestoreFacts>]>([
@@ -114,7 +115,13 @@ test.each<[string, Partial<RestoreFacts>]>([
   ['^The backup', { ...asking({ nodeType: 'cache.t4g.small' }), present: { nodeType: 'cache.m7g.large' } }],
   ['The keys of the backup were not counted', { found: [{ ...backupOf(), manifest: uncounted }] }],
   ['The backup has \\d+ keys; .*expired is not known', { found: [backupOf({ expiring: 5 })] }],
-  ['about 50 % have expired', { found: [backupOf({ expiring: 5, averageTtlMs: 1000 })] }],
+  [
+    '5 keys .* have a TTL.* at most 6 keys of 10 \\(60 %\\)',
+    { found: [backupOf({ expiring: 5, averageTtlMs: 1000 })] },
+  ],
+  ['Most of the backup has expired.* at most 1 key of 10', { found: [backupOf({ expiring: 10, averageTtlMs: 1000 })] }],
+  ['finished jobs again.*backups.catalog.flushedOnPurpose', { found: [backupOf(), backupOf(shrunk, 2)] }],
+  ['^(?!.*flushedOnPurpose).*finished jobs run again', { found: [backupOf(), backupOf({ ...shrunk, keys: 9 }, 2)] }],
   ['lacks what the cache had: IPv6', { found: [backupOf({ settings: { networkType: 'dual_stack' } })] }],
 ])('a run goes on, and says: %s', (words, facts) => {
   const { obstacles, notes } = planned(facts);
@@ -251,4 +258,13 @@ test.each<[string, boolean, object, string[], Partial<RestoreFacts>]>([
   const found = doubtingPassedOver([manifest.dataFrom, ...newer].map(dated), [restore as never]);
   const { obstacles } = moving(100, 100, { found, promotedAt: ago(1000), ...more });
   expect(obstacles).toEqual(isHeld ? [expect.stringContaining('may hold damaged data')] : []);
+});
+
+test.each([
+  ['a backup that is not there', 'pruned', 1],
+  ['no backup', undefined, 0],
+  ['a backup that is there, but incomplete', manifest.backup, 0],
+])('only a missing backup may be among the deleted files: the request names %s', (_, backup, count) => {
+  const { notes } = planned({ ...asking({ backup }), found: [{ ...backupOf(), missing: ['file'] }] });
+  expect(notes).toEqual(Array(count).fill(expect.stringContaining('#recover-a-deleted-backup')));
 });

@@ -27,6 +27,7 @@ import { assessmentOf, nothingBeside } from '../../support/evidence.ts';
 import { aRun, arnOf } from '../../support/run.ts';
 import { ago, east, endpointOf, instant, now, config as ofSessions, sessions, west } from '../../support/sessions.ts';
 import { intent } from '../../support/standing.ts';
+import { answered, manifest } from '../backups/a-backup.ts';
 
 const datastore = 'sessions';
 const at = { datastore, region: west };
@@ -136,6 +137,13 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
         cache,
         here: west,
         inUse: { region: east, id: 'catalog-use1' },
+        backup: answered({
+          ...manifest,
+          dataFrom: instant(Date.parse(inOutage.outage) - 10_800_000),
+          keys: 2000,
+          expiring: 1900,
+          averageTtlMs: 900_000,
+        }),
         now: new Date(inOutage.outage),
         outage: inOutage.outage,
         availability: {

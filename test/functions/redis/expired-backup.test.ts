@@ -1,0 +1,70 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { expect, test } from '@jest/globals';
+import { notesOn } from '../../../functions/backups/restore/backup-notes.ts';
+import type { RestoreFacts } from '../../../functions/backups/restore/restore-facts.ts';
+import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
+import type { Manifest } from '../../../functions/contract/manifest.ts';
+import { eventually } from '../../support/eventually.ts';
+import { abroad, manifest as aManifest } from '../backups/a-backup.ts';
+import { aServer } from './a-server.ts';
+import { countOn, storeKeys } from './expiring-keys.ts';
+
+const [expiring, lasting] = [10_000, 500];
+/** The share of all keys by which the bound may be too low, as docs/measurements.md says. */
+const tolerance = 0.05;
+const ageMs = 16_000;
+
+test.concurrent.each<[string, ttlOf: (index: number) => number]>([
+  ['one time to live', () => 8000],
+  ['times that are spread evenly', (index) => 6000 + (index % 100) * 140],
+  ['some keys that just outlive the backup', (index) => (index % 5 < 2 ? 19_000 : 6000)],
+])('a real server loads no more keys than the dry run has said: %s', async (_, ttlOf) => {
+  const dir = mkdtempSync(path.join(tmpdir(), 'expired-backup-'));
+  try {
+    const manifest = await backUp(dir, ttlOf);
+    await eventually(() => Date.now() - Date.parse(manifest.dataFrom) >= ageMs);
+    const atMost = Number(/at most (\d+) keys/.exec(dryRunOf(manifest))?.[1]);
+    const restored = await aServer('--dir', dir);
+    const keys = await restored.client.dbsize().finally(restored.stop);
+    expect(keys).toBeGreaterThanOrEqual(lasting);
+    expect(keys).toBeLessThanOrEqual(atMost + tolerance * Number(manifest.keys));
+    expect(atMost).toBeLessThan(Number(manifest.keys));
+  } finally {
+    rmSync(dir, { recursive: true });
+  }
+});
+
+/** Fills a server, counts its keys as a backup does, and then saves them in `dir`. */
+const backUp = async (dir: string, ttlOf: (index: number) => number): Promise<Manifest> => {
+  const server = await aServer('--dir', dir);
+  try {
+    await server.client.mset(Array.from({ length: lasting }, (_, index) => [`lasting:${index}`, 'value']).flat());
+    await storeKeys(server, { count: expiring, ttlOf });
+    // A server has no average before its first sample.
+    const contents = await eventually(async () => {
+      const counted = await countOn(server);
+      return Number(counted.averageTtlMs) > 0 && counted;
+    });
+    const dataFrom = new Date().toISOString();
+    await server.client.save();
+    return { ...aManifest, ...contents, dataFrom };
+  } finally {
+    await server.stop();
+  }
+};
+
+const dryRunOf = (manifest: Manifest): string => {
+  const facts: RestoreFacts = {
+    deployment: unnamedDeployment,
+    request: { cache: 'catalog', dryRun: true },
+    region: abroad.region,
+    replicationGroupId: abroad.id,
+    found: [],
+    cluster: undefined,
+    servedBy: undefined,
+    now: new Date(),
+  };
+  return notesOn(manifest, facts).join(' ');
+};

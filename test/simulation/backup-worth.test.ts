@@ -1,0 +1,80 @@
+import { expect, test } from '@jest/globals';
+import { hourMs, minuteMs } from '../../functions/shared/time.ts';
+import { asInitWrites } from '../stage/nights.ts';
+import type { Stage } from '../stage/stage.ts';
+import { loseHome } from './several-caches.ts';
+import { away, home, saying, told } from './with-gdf.ts';
+
+const pageWith = (stage: Stage, subject: RegExp): string =>
+  String(stage.see.pages().findLast(({ detail }) => subject.test(String(detail?.subject)))?.detail?.message);
+
+test('people learn before an outage that their sessions expire between backups, and nobody is paged', () =>
+  told('spares', async (stage, gdf) => {
+    stage.caches.store(home, 2000, { ttlMs: 30 * minuteMs });
+    await gdf('gdf backup');
+    await stage.advance(6 * minuteMs);
+    const warning = /Most keys expire between backups.* at most \d{3} keys of 20\d\d .*cold cache/s;
+    expect(await gdf('gdf ready')).toMatchObject(saying(0, warning));
+    expect(await gdf('gdf backups')).toMatchObject(saying(0, warning));
+    expect(stage.see.pages()).toEqual([]);
+  }));
+
+test('among several caches, only the one whose backup has mostly expired stands out', () =>
+  told({ ...asInitWrites, shape: 'caches' }, async (stage, gdf) => {
+    stage.of('catalog').caches.store(home, 2000, { ttlMs: 5 * minuteMs });
+    stage.of('legacy').caches.store(home, 2000, { ttlMs: 100 * hourMs });
+    await Promise.all(['catalog', 'legacy', 'carts'].map((name) => gdf(`gdf backup ${name}`)));
+    await stage.advance(15 * minuteMs);
+    expect((await gdf('gdf ready')).text.match(/^.*: Most keys expire/gm)).toEqual(['catalog: Most keys expire']);
+    expect((await gdf('gdf ready carts')).text).toMatch(/carts: The cache reports no TTLs/);
+    const beside = await gdf('gdf restore catalog legacy --keep-clients --dry-run');
+    expect(beside.text).toMatch(/^catalog .* passed; see below\nlegacy .* passed\n/m);
+
+    await loseHome(stage);
+    await stage.advance(2 * minuteMs);
+    const grouped = pageWith(stage, /^ALARM: 3 caches/);
+    expect(grouped).toMatch(
+      /\ncatalog: the backup is \d+ min old, and would bring back at most \d+ keys.*\nlegacy: [^,]*\n/,
+    );
+    const { text } = await gdf('gdf restore --all --dry-run');
+    expect(text).toMatch(/\ncatalog:\n {2}Most of the backup has expired: a restore brings back at most \d+ keys/);
+    expect(text).not.toMatch(/have a TTL|lacks all later writes/);
+  }));
+
+test.each([
+  ['answers', undefined, /The last good backup is \d+ min old\. A restore would bring back at most \d+ keys/],
+  ['denies the read', 'deny', /To see how old the last backup is/],
+  ['does not answer', 'timeout-before', /To see how old the last backup is/],
+] as const)('the page of an outage comes in time if S3 %s', (_, kind, words) =>
+  told('spares', async (stage, gdf) => {
+    stage.caches.store(home, 2000, { ttlMs: 30 * minuteMs });
+    await gdf('gdf backup');
+    if (kind) stage.faults.add({ function: 'WatchCaches', service: 's3' }, { kind });
+    stage.caches.kill(home);
+    await stage.advance(5 * minuteMs);
+    expect(pageWith(stage, /^ALARM: catalog/)).toMatch(words);
+  }),
+);
+
+test('after a queue has drained, the page and the dry run say that finished jobs would run again', () =>
+  told('spares', async (stage, gdf) => {
+    stage.caches.store(home, 90, { prefix: 'job' });
+    await gdf('gdf backup');
+    // So few keys are no loss to the check of every minute.
+    stage.caches.flush(home);
+    await stage.advance(2 * minuteMs);
+    await gdf('gdf backup');
+    await stage.advance(2 * minuteMs);
+    const warning = /runs finished jobs again.*backups\.catalog\.flushedOnPurpose/s;
+    expect(pageWith(stage, /doubtful/)).toMatch(warning);
+    expect((await gdf(`gdf restore --region ${away} --dry-run`)).text).toMatch(warning);
+  }));
+
+test('if the cluster is gone, the page and gdf suggest that it may have a new id', () =>
+  told('spares', async (stage, gdf) => {
+    await stage.people.deleteCluster(home);
+    await stage.advance(12 * minuteMs);
+    const hint = /set backups\.catalog\.replicationGroups\.us-east-1 to the new id/;
+    expect(pageWith(stage, /^ALARM: catalog/)).toMatch(hint);
+    expect(await gdf('gdf status')).toMatchObject(saying(1, hint));
+  }));
