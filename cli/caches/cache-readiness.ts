@@ -9,9 +9,13 @@ import {
 import { unproven } from '../../functions/backups/checks/proof.ts';
 import { howToAllowTest, refugeFindings, refugeOf, subjectsOfRefuge } from '../../functions/backups/checks/refuge.ts';
 import { boundAt } from '../../functions/backups/contents.ts';
+import { clusterOrder } from '../../functions/backups/restore/create-cluster-request.ts';
+import { seenSince } from '../../functions/backups/restore/present.ts';
+import { changeWarnings } from '../../functions/backups/restore/warnings.ts';
 import { advice, machineName, partsOf, print } from '../../functions/contract/advice.ts';
 import { isTestedIn, spareIn } from '../../functions/contract/backup-clusters.ts';
 import { intervalMs } from '../../functions/contract/backups.ts';
+import type { Manifest } from '../../functions/contract/manifest.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { LastTests, RestoreFinding } from '../../functions/contract/restore-checks.ts';
@@ -90,7 +94,7 @@ const readinessIn = (read: CacheRegion, reading: CacheReading): CacheReadiness =
     ...onBackup(read, reading),
     ...noted,
     ...lacking,
-    ...onSize(read, reading),
+    ...onChanges(read, reading),
     ...untested.map((each) => (todo && !isBlocking(each) ? { ...each, todo } : each)),
   ].map((each) => ({
     ...withSafeTodo(each, reading),
@@ -160,14 +164,29 @@ const onWatch = (read: CacheRegion, { follows, now }: CacheReading): string | un
     ? 'the alarm caches-unwatched is not OK, so this Region might not report an outage. See that alarm in the runbook.'
     : undefined;
 
-/** A restore reads the present size only while the Region of the clients answers. */
-const onSize = ({ region, backup }: CacheRegion, reading: CacheReading): readonly RestoreFinding[] => {
+/** How the cache has changed since its newest backup, as far as a restore would not follow. */
+const onChanges = ({ region, backup, notes }: CacheRegion, reading: CacheReading): readonly RestoreFinding[] => {
+  const { cache, deployment, name } = reading;
+  const manifest = valueIfAnswered(backup);
+  // No setting depends on the bucket.
+  const order = manifest && clusterOrder({ manifest, bucket: '' }, { cache, region });
+  if (!manifest || !order) return [];
+  const present = { ...seenSince(manifest.dataFrom, valueIfAnswered(notes)?.check) };
+  const todo = print(deployment, advice`Make a new backup: ${gdfCommand('backup', name)}`);
+  const noted = changeWarnings(order, { present, manifest }).filter(({ subject }) => subject !== 'nodeType');
+  return [...onNodeType(manifest, { region, reading }), ...noted].map((finding) => ({ ...finding, todo }));
+};
+
+/** A restore keeps a larger node type only within a family, and only once a check has seen it. */
+const onNodeType = (
+  { nodeType: had }: Manifest,
+  { region, reading }: { readonly region: Region; readonly reading: CacheReading },
+): readonly Omit<RestoreFinding, 'todo'>[] => {
   const inUse = clusterInUse(reading);
-  const [present, had] = [inUse && viewOf(reading, inUse)?.nodeType, valueIfAnswered(backup)?.nodeType];
+  const present = inUse && viewOf(reading, inUse)?.nodeType;
   if (!present || !had || present === had || reading.cache.restore[region]?.nodeType !== undefined) return [];
   const detail = `The cache runs on ${present}, and its newest backup may be restored on ${had}`;
-  const todo = print(reading.deployment, advice`Make a new backup: ${gdfCommand('backup', reading.name)}`);
-  return [{ reason: 'RestoreDiffers', subject: 'nodeType', detail, todo }];
+  return [{ reason: 'RestoreDiffers', subject: 'nodeType', detail }];
 };
 
 const onBackup = (

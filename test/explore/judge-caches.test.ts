@@ -99,6 +99,12 @@ test.each<[kind: string, what: string, ...told: Told[]]>([
   ['a restore brings back the keys from before an empty one', 'clients had it', wasEmptied, inUse],
   ['nothing', 'the empty cluster never had clients', wasEmptied],
   [
+    'a restore brings back more keys than it said',
+    'its bound is too low',
+    restoring({ ...whole, ...{ keys: 300 } }),
+    { commands: [ran(20, 'gdf restore', { result: `arn:aws:states:${west}: brings back at most 100 keys` })] },
+  ],
+  [
     'an empty restore has the old keys',
     'it loads a backup',
     restoring(whole),

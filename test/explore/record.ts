@@ -313,6 +313,7 @@ const noteNews = (stage: Stage, { story, wires }: News, entry: Entry): void => {
   if (name === 'elasticache:created' && cluster)
     story.restored.push({
       ...{ at: entry.at, region, id: cluster.id, runs: engineOf(stage, cluster), ...contentsOf(stage, cluster) },
+      keys: stage.caches.keys(cluster),
       isEmpty: originIn(stage.elasticache.cluster(cluster)?.description).backup === emptyOrigin,
     });
   noteProof(stage, { story, wires }, entry);

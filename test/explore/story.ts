@@ -47,6 +47,7 @@ export interface Restored extends Contents {
   readonly at: number;
   readonly region: string;
   readonly id: string;
+  readonly keys?: number;
   /** It was created without a backup. */
   readonly isEmpty?: boolean;
   readonly runs?: Engine | undefined;

@@ -69,3 +69,13 @@ test('a backup of a later engine keeps its own, and the dry run warns of that', 
     expect(await gdf('gdf restore catalog')).toMatchObject(saying(1, warning));
     expect(restoredIn(stage, away)).toMatchObject({ engine: 'valkey' });
   }));
+
+test('gdf ready names what the hourly check has seen, until a backup has it', () =>
+  told('sharded-spares', async (stage, gdf) => {
+    await stage.elasticache.addShard(stage.caches.clusterIn(home));
+    await stage.advance(hourMs);
+    expect(await gdf('gdf ready catalog')).toMatchObject(saying(0, /has grown since the backup.*Make a new backup/s));
+    await gdf('gdf backup catalog');
+    await stage.advance(5 * minuteMs);
+    expect((await gdf('gdf ready catalog')).text).not.toMatch(/has grown/);
+  }));

@@ -1,4 +1,5 @@
 import { compareEngines } from '../../../functions/backups/restore/engine.ts';
+import { boundsIn } from '../readings/words.ts';
 import { type Command, clockOf, type Finding, looksIn, type Restored, type Story } from '../story.ts';
 import { clusterBy, emptiedAt, isPlain, isRestore } from './data-is-kept.ts';
 
@@ -31,4 +32,12 @@ const oldEngine: Check = (story, { at }, { runs }) => {
   return runs && had && compareEngines(runs, had) < 0 ? 'a restore undoes an upgrade of the engine' : undefined;
 };
 
-const checks: readonly Check[] = [notEmpty, oldKeys, oldEngine];
+/** The manual allows 5 %, and clients write a few keys between the count and the snapshot. */
+const moreKeys: Check = (_, command, { keys = 0 }) => {
+  const bound = boundsIn(command).at(-1);
+  return command.status === 0 && bound !== undefined && !command.shared && keys > bound * 1.05 + 10
+    ? 'a restore brings back more keys than it said'
+    : undefined;
+};
+
+const checks: readonly Check[] = [notEmpty, oldKeys, oldEngine, moreKeys];
