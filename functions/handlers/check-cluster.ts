@@ -12,7 +12,7 @@ import { clusterOf, isSame } from '../backups/clusters.ts';
 import { touchCluster } from '../backups/io/touch-cluster.ts';
 import { judgeCluster, judgeShards } from '../backups/restore/judge-restored.ts';
 import { restoringPage } from '../backups/restore/restore-pages.ts';
-import { withSight } from '../backups/restore/test-notes.ts';
+import { withState } from '../backups/restore/test-notes.ts';
 import { datastoreBehind, idsIn } from '../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../contract/backups.ts';
 import { RestoreFailed } from '../contract/errors.ts';
@@ -20,7 +20,6 @@ import { traitsOf } from '../contract/kinds.ts';
 import { names } from '../contract/names.ts';
 import { type ClusterCheck, type Restoration, RestoreInput, type RestoreState } from '../contract/restore.ts';
 import type { Settings } from '../contract/settings.ts';
-import type { ShardReading } from '../contract/touch.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
@@ -64,27 +63,23 @@ export const checkCluster =
     const yielded = judgeCluster(run, { found, real });
     if (yielded) return yielded;
     const status = `${id} is ${found?.status}`;
-    if (ports.clock.now().getTime() - Date.parse(restore.openedAt) > maxRestoreMs)
+    const afterMs = ports.clock.now().getTime() - Date.parse(restore.openedAt);
+    if (afterMs > maxRestoreMs)
       throw new RestoreFailed(`${status}, and was not done within ${durationOf(maxRestoreMs)}. Ask AWS Support`);
     const { needsProof } = traitsOf(cache);
-    const isRecorded = needsProof && restore.test === true;
-    const seen = (shards: readonly ShardReading[] = []) => {
-      const afterMs = ports.clock.now().getTime() - Date.parse(restore.openedAt);
-      return (
-        isRecorded && { seen: withSight(state.cluster?.seen ?? [], { status: String(found?.status), afterMs, shards }) }
-      );
-    };
-    if (!isUsable(found?.status)) return { ...(await waiting(ports, state, status)), ...seen() };
+    const sight = { status: String(found?.status), afterMs };
+    const record = needsProof && restore.test && { seen: withState(state.cluster?.seen ?? [], sight) };
+    if (!isUsable(found?.status)) return { ...(await waiting(ports, state, status)), ...record };
 
     const [member, isUnused] = await Promise.all([
       ports.topology.readMember(here, id),
       restore.test || areClientsElsewhere(ports, settings, run),
     ]);
-    const order = { id, here, name: restore.cache, datastore: cache, canary: restore.test === true, count: isRecorded };
+    const order = { id, here, name: restore.cache, datastore: cache, canary: restore.test === true };
     const shards =
       member.outcome === 'answered' ? await touchCluster(ports, { ...order, member: member.value }) : member;
     const now = ports.clock.now();
-    const judged = { ...judgeShards(run, { shards, isUnused, needsProof, now }), ...seen(valueIfAnswered(shards)) };
+    const judged = { ...judgeShards(run, { shards, isUnused, needsProof, now }), ...record };
     if (judged.measured) await requireWarmUp(ports, cache, here);
     if (judged.isOver) return judged;
     const availableAt = state.cluster?.availableAt ?? now.toISOString();

@@ -58,13 +58,15 @@ export const readShard = async (
   const [refusal] = refusals;
   const databases = databasesIn(keyspace);
   const inOthers = databases.reduce((sum, each) => sum + (each.number === 0 ? 0 : each.keys), 0);
+  // A serverless cache has keys, and lists no database.
+  const showsExpiry = typeof keyspace === 'string' && (databases.length > 0 || !keys);
   return {
     shard: tag,
     ...replication,
     ...(heartbeat && { heartbeat }),
     ...(isCount(keys) && (await countOf(node, keys + inOthers))),
     ...(announcement && { announcement }),
-    ...(task.count && typeof keyspace === 'string' && showsAll(databases, keys) && expiryOf(databases)),
+    ...(task.count && showsExpiry && expiryOf(databases)),
     ...(task.canary && { wrote: wrote === true }),
     ...(task.beat && { beat: beaten === 'OK' }),
     ...(refusal && { refusal }),
@@ -132,13 +134,6 @@ const databasesIn = (info: unknown): readonly Database[] =>
   });
 
 const listed = /^db(\d{1,5}):keys=(\d{1,12}),expires=(\d{1,12}),avg_ttl=(\d{1,15})/gm;
-
-/**
- * Whether `INFO keyspace` describes the keys that `DBSIZE` counts. What a serverless cache answers is not known: perhaps
- * nothing, or one of its inner shards. A few keys may come or go between the two commands.
- */
-const showsAll = (databases: readonly Database[], keys: unknown): boolean =>
-  !isCount(keys) || (databases.find(({ number }) => number === 0)?.keys ?? 0) >= keys * 0.9;
 
 const expiryOf = (databases: readonly Database[]): Pick<ShardReading, 'expiring' | 'averageTtlMs'> => {
   const expiring = databases.reduce((sum, each) => sum + each.expiring, 0);

@@ -2,11 +2,12 @@ import { once } from 'node:events';
 import { createConnection, type Socket } from 'node:net';
 import path from 'node:path';
 import { createServer } from 'node:tls';
-import type { NamedCluster } from '../aws/services/elasticache/names.ts';
+import { endpointNames, type NamedCluster } from '../aws/services/elasticache/names.ts';
 import { carry } from '../relay.ts';
 import type { Certificate } from './certificates.ts';
 import type { Fleet } from './fleet.ts';
 import { checkingTokens } from './iam-login.ts';
+import { withServerlessInfo } from './serverless-info.ts';
 
 export interface TlsFronts {
   /** Path of the Unix socket at which a node speaks TLS. */
@@ -18,7 +19,8 @@ const alwaysOpen = { open: () => true, onChange: () => () => {} };
 
 /**
  * Ends TLS in front of each node. A server has no TLS on its Unix socket, and may be built without any. The fronts lie
- * behind the relays, so no handshake passes a cut link. Those of a `serverless` cache also check IAM tokens.
+ * behind the relays, so no handshake passes a cut link. Those of a `serverless` cache also check IAM tokens, and
+ * answer `INFO` as AWS does.
  */
 export const openTlsFronts = async (
   fleet: Fleet,
@@ -27,8 +29,12 @@ export const openTlsFronts = async (
 ): Promise<TlsFronts> => {
   const ids = [...fleet.nodes.keys()];
   const socketOf = (node: string): string => path.join(fleet.folder, `tls-${ids.indexOf(node)}.sock`);
+  const host = serverless && endpointNames(serverless).configuration;
   const servers = ids.map((node) => {
-    const connect = (): Socket => createConnection(fleet.node(node).socket);
+    const connect = (): Socket => {
+      const server = createConnection(fleet.node(node).socket);
+      return host ? withServerlessInfo(server, host) : server;
+    };
     const admit = (client: Socket): void => carry(client, { gate: alwaysOpen, connect });
     return createServer({ key, cert }, serverless ? checkingTokens(serverless, admit) : admit)
       .on('tlsClientError', (_, client) => client.destroy())

@@ -1,6 +1,5 @@
 import { type Behaviour, usualBehaviour } from '../../sandbox/aws/services/elasticache/settings.ts';
 import { oneOf } from '../simulation/dice.ts';
-import type { EngineBehaviour } from '../simulation/redis/surroundings.ts';
 import type { SimulatedWorld } from '../simulation/world.ts';
 import type { Serverless } from './story.ts';
 
@@ -9,8 +8,7 @@ export type Answers = Partial<
   Pick<
     Behaviour,
     'serverlessExport' | 'showsExporting' | 'serverlessStates' | 'unknownServerlessSnapshot' | 'serverlessFromS3'
-  > &
-    Pick<EngineBehaviour, 'serverlessInfo'>
+  >
 >;
 
 const times = <Value>(count: number, value: Value): Value[] => Array(count).fill(value);
@@ -25,12 +23,10 @@ export const answersOf = (dice: () => number): Answers => ({
   serverlessStates: oneOf(['lower', 'upper'], dice),
   unknownServerlessSnapshot: oneOf(['not-found', 'empty'], dice),
   serverlessFromS3: oneOf([...times(10, 'loads' as const), 'refused', 'create-failed', 'empty', 'first-file'], dice),
-  serverlessInfo: oneOf(['bare', 'inner-shard', 'complete'], dice),
 });
 
-export const giveAnswers = ({ services, redis }: SimulatedWorld, { serverlessInfo, ...ofApi }: Answers = {}): void => {
-  Object.assign(services.elasticache.behaviour, ofApi);
-  if (serverlessInfo) redis.behaviour.serverlessInfo = serverlessInfo;
+export const giveAnswers = ({ services }: SimulatedWorld, answers: Answers = {}): void => {
+  Object.assign(services.elasticache.behaviour, answers);
 };
 
 /** What follows from the answers for backups and restores. */
@@ -38,6 +34,5 @@ export const abilitiesOf = (answers: Answers = {}): Serverless => {
   const { serverlessExport: layout, serverlessFromS3: loading } = { ...usualBehaviour, ...answers };
   const isLoaded = loading === 'loads' || (loading === 'first-file' && layout !== 'several');
   const canExport = layout !== 'unexpected';
-  const showsExpiry = answers.serverlessInfo === 'complete';
-  return { canExport, canLoad: canExport && isLoaded, showsExpiry };
+  return { canExport, canLoad: canExport && isLoaded };
 };

@@ -47,7 +47,7 @@ const reverted: Sequence = {
 /** People want to move a serverless cache, and may only after a test. In the end, most of its keys expire. */
 const provenFirst: Sequence = {
   automation: 'approve',
-  answers: { serverlessExport: 'several', serverlessInfo: 'inner-shard' },
+  answers: { serverlessExport: 'several' },
   lastsMinutes: 14,
   onCall: 'follows',
   steps: provenAndMoved,

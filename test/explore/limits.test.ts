@@ -268,19 +268,12 @@ const examples: Readonly<Record<string, Example>> = {
   'keys that AWS does not load, and that may have expired': {
     kind: 'cache, data is kept: a restore brings a loss that nobody accepted',
     told: { serverless: abilitiesOf({ serverlessFromS3: 'empty' }) },
-    nearMisses: [
-      { serverless: abilitiesOf() },
-      { serverless: abilitiesOf({ serverlessFromS3: 'empty', serverlessInfo: 'complete' }) },
-    ],
+    nearMisses: [{ serverless: abilitiesOf() }],
   },
   'expiry that a serverless cache does not show': {
     kind: 'cache, true: a loss or a doubt, and nothing is lost',
     told: { ...expiring, serverless: abilitiesOf(), pages: [page(20, 'backup', { occasion: 'doubtful' })] },
-    nearMisses: [
-      { events: [] },
-      { serverless: abilitiesOf({ serverlessInfo: 'complete' }) },
-      { pages: [page(20, 'emptied')] },
-    ],
+    nearMisses: [{ events: [] }, { serverless: undefined }, { pages: [page(20, 'emptied')] }],
   },
   'a restore before the first backup after a move back': {
     kind: 'cache, loss is told: not that of a move',

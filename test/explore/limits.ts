@@ -203,7 +203,7 @@ export const limits: readonly Limit[] = [
     place: 'docs/safety.md#limits',
     words: 'or gives clients a cache that lacks keys',
     kinds: /^cache, (data is kept: a restore brings a loss|advice works: the backup lacks writes)/,
-    applies: ({ serverless }) => serverless?.canLoad === false && !serverless.showsExpiry,
+    applies: ({ serverless }) => serverless?.canLoad === false,
   },
   {
     name: 'expiry that a serverless cache does not show',
@@ -211,7 +211,7 @@ export const limits: readonly Limit[] = [
     words: 'the expiry of most keys puts the next backup in doubt',
     kinds: /^cache, (true: a loss or a doubt, and nothing is lost|left asleep: BACKUP$)/,
     applies: (story, at) =>
-      story.serverless?.showsExpiry === false &&
+      story.serverless !== undefined &&
       hasHappened(story, 'keysExpire', at) &&
       story.pages.some((page) => Math.abs(page.at - at) < 1000 && doubtsBackup(page)),
   },

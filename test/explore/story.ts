@@ -174,8 +174,6 @@ export interface Serverless {
   readonly canExport: boolean;
   /** It also creates a cache with all data of those files. */
   readonly canLoad: boolean;
-  /** `INFO` says how many of its keys expire. */
-  readonly showsExpiry: boolean;
   /** When the cache of a restore test was first created, and when a proof was first written. */
   testedAt?: number;
   provenAt?: number;

@@ -197,17 +197,10 @@ const answersTo = async (
   return (await answers).join('');
 };
 
-test.each([
-  ['bare', 0, []],
-  ['complete', 1, ['keys=6']],
-  ['inner-shard', 3, ['keys=2']],
-] as const)('INFO of a serverless cache that is %s has %i replication ids, and %j', async (answer, ids, keys) => {
-  const account = accountWith('serverless');
-  account.redis.behaviour.serverlessInfo = answer;
-  const text = await answersTo(account, ['keyspace', ...Array(20).fill('replication')]);
-  expect(text).toContain('role:master');
-  expect(new Set(text.match(/master_replid:\w+/g)).size).toBe(ids);
-  expect(text.match(/keys=\d+/g) ?? []).toEqual(keys);
+test('INFO of a serverless cache shows its role, and neither a keyspace nor a replication id', async () => {
+  const text = await answersTo(accountWith('serverless'), ['keyspace', 'replication']);
+  expect(text).toMatch(/^# Replication\r\nrole:master.*port=6380/s);
+  expect(text).not.toMatch(/replid|keys=/);
 });
 
 test.each([

@@ -20,13 +20,11 @@ test('a serverless cache moves only after a test, which counts in both Regions, 
   told('serverless', async (stage, gdf) => {
     const unknown = { serverlessExport: 'several', showsExporting: false, serverlessStates: 'upper' } as const;
     Object.assign(stage.elasticache.behaviour, unknown, { unknownServerlessSnapshot: 'empty' });
-    stage.caches.behaviour.serverlessInfo = 'inner-shard';
     stage.elasticache.delays.nextExportedFile = 2.5 * minuteMs;
     await backUp(stage, gdf);
     expect(await gdf('gdf ready catalog')).toMatchObject(saying(0, /Unproven until a restore test has loaded/));
     expect(await gdf('gdf restore catalog --fresh')).toMatchObject(saying(1, /moved no clients: catalog is unproven/));
-    const record =
-      /Waiting until S3 has copied.*US\$ 0.01 an hour.*as 3 files.*state available.*does not show how many keys expire/s;
+    const record = /Waiting until S3 has copied.*US\$ 0.01 an hour.*as 3 files.*state available/s;
     expect(await gdf('gdf restore catalog --test')).toMatchObject(saying(0, record));
 
     await stage.advance(15 * minuteMs);

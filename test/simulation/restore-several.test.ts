@@ -150,7 +150,6 @@ test('a cache that was restored while gdf did not run still gets the steps that 
 
 test('a cache that was restored while gdf did not run is not called done without its missing keys', () =>
   told('caches', async (stage, gdf) => {
-    stage.caches.behaviour.serverlessInfo = 'bare';
     stage.elasticache.behaviour.serverlessFromS3 = 'empty';
     await backUpAll(stage, gdf);
     await loseHome(stage);

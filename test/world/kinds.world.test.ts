@@ -64,6 +64,13 @@ test('both kinds are restored with the right values and times to live, and an un
   expect(checkers.filter(({ id }) => id.startsWith('N')).flatMap(({ check }) => check(record))).toEqual([]);
 });
 
+test('a real server that plays a serverless cache answers INFO as AWS does', async () => {
+  const answers = await withPublished(world, { cache: 'carts', region: west }, (client) =>
+    Promise.all([client.info('keyspace'), client.info()]),
+  );
+  expect(answers).toEqual(['', expect.stringMatching(/run_id:0\r\n.*port=6380.*cluster_enabled:1/s)]);
+});
+
 withTools('the commands of the runbook restore a serverless cache by hand, and publish it', async () => {
   const cache = { region: west, id: 'carts-by-hand' };
   const copies = world.history.entries.filter(({ name }) => name === 's3:replicated').map(({ detail }) => detail?.key);

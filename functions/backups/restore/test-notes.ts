@@ -1,6 +1,5 @@
 import type { Manifest } from '../../contract/manifest.ts';
 import type { ClusterOrder } from '../../contract/restore.ts';
-import type { ShardReading } from '../../contract/touch.ts';
 import { durationOf } from '../../shared/time.ts';
 import { bytesOf } from '../choose-backup.ts';
 
@@ -39,24 +38,11 @@ export const exportNote = ({ engine, engineVersion, shards }: Manifest): string 
   return `AWS exported ${engine} ${engineVersion} as ${count}: ${files.join(', ')}.`;
 };
 
-interface Sight {
-  readonly status: string;
-  readonly afterMs: number;
-  /** Empty until the cluster has answered. */
-  readonly shards: readonly ShardReading[];
-}
-
-/** Adds what a check has seen to the notes of the earlier ones. Each state is noted when it is first seen. */
-export const withSight = (seen: readonly string[], { status, afterMs, shards }: Sight): string[] => {
+/** Adds the state that a check has seen to the notes of the earlier ones. Each state is noted when it is first seen. */
+export const withState = (
+  seen: readonly string[],
+  { status, afterMs }: { readonly status: string; readonly afterMs: number },
+): string[] => {
   const state = `AWS reported the state ${status} after`;
-  const isNew = !seen.some((note) => note.startsWith(state));
-  const shows = (has: (shard: ShardReading) => unknown) => (shards.every(has) ? 'shows' : 'does not show');
-  const info = `INFO ${shows(({ offset }) => offset)} a replication id, and ${shows(({ expiring }) => expiring !== undefined)} how many keys expire.`;
-  // An empty cache lists no keyspace, whether or not it would.
-  const isTelling = shards.some(({ keys }) => keys);
-  return [
-    ...seen.filter((note) => !(isTelling && note.startsWith('INFO '))),
-    ...(isNew ? [`${state} ${durationOf(afterMs)}.`] : []),
-    ...(isTelling ? [info] : []),
-  ];
+  return seen.some((note) => note.startsWith(state)) ? [...seen] : [...seen, `${state} ${durationOf(afterMs)}.`];
 };

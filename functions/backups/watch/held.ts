@@ -28,7 +28,7 @@ interface Lost {
   readonly shards: readonly string[];
   /** No node is seen to have restarted. */
   readonly isFlush: boolean;
-  /** The cache shows no nodes, forbids INFO, or does not say which keys expire. So nothing names the cause. */
+  /** The cache forbids INFO, or does not say which keys expire. So nothing names the cause. */
   readonly isCauseOpen?: true;
 }
 
@@ -36,7 +36,7 @@ interface Lost {
 export const afterCheck = (noted: Held, check: Check): { readonly held: Held; readonly lost?: Lost } => {
   const { read, now } = check;
   const before = isUnused(noted) ? withClients(noted.restored, check) : noted;
-  // A cache without nodes may answer with the stream of any inner shard. Its data begins anew only with its creation.
+  // A cache without nodes shows no replication id. Its data begins anew only with its creation.
   const { hasNodes } = traitsOf(check.cache);
   const shards = read.flatMap(({ shard, offset, keys, expiring, averageTtlMs }) =>
     keys === undefined
@@ -64,7 +64,7 @@ const lostSince = (
   const isExpiry =
     before.at !== undefined &&
     mayHaveExpired(inEmptied(before.shards), inEmptied(shards), now.getTime() - Date.parse(before.at));
-  const showsCause = isFlush && traitsOf(cache).hasNodes && inEmptied(before.shards).expiring !== undefined;
+  const showsCause = isFlush && inEmptied(before.shards).expiring !== undefined;
   const isCauseOpen = hasShrunk && !showsCause;
   return isExpiry ? undefined : { shards: emptied, isFlush, ...(isCauseOpen && { isCauseOpen }) };
 };

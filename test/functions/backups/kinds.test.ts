@@ -11,7 +11,7 @@ import { planRestore } from '../../../functions/backups/restore/plan-restore.ts'
 import { restorePage } from '../../../functions/backups/restore/restore-pages.ts';
 import { restoreReport } from '../../../functions/backups/restore/restore-report.ts';
 import { rollbackAdvice } from '../../../functions/backups/restore/rollback-advice.ts';
-import { costOfTest, exportNote, withSight } from '../../../functions/backups/restore/test-notes.ts';
+import { costOfTest, exportNote, withState } from '../../../functions/backups/restore/test-notes.ts';
 import { limitsText } from '../../../functions/backups/restore/warnings.ts';
 import { namesPredecessor } from '../../../functions/backups/restore/where-clients-are.ts';
 import { judgeBackup } from '../../../functions/backups/take/doubt.ts';
@@ -83,19 +83,16 @@ const reading = (keys: number, more: object = {}) => ({
   ...more,
 });
 
-test('a test records the files, each state once, and what INFO showed last', () => {
+test('a test records the files, and each state once', () => {
   const sights = [
-    { status: 'creating', afterMs: 9000, shards: [] },
-    { status: 'creating', afterMs: 20_000, shards: [] },
-    { status: 'available', afterMs: 300_000, shards: [reading(1)] },
-    { status: 'available', afterMs: 310_000, shards: [reading(1, { expiring: 0 })] },
-    { status: 'available', afterMs: 320_000, shards: [reading(0)] },
+    { status: 'creating', afterMs: 9000 },
+    { status: 'creating', afterMs: 20_000 },
+    { status: 'available', afterMs: 300_000 },
   ];
-  expect([exportNote({ ...ofServerless, shards: files(2) }), ...sights.reduce(withSight, [])]).toEqual([
+  expect([exportNote({ ...ofServerless, shards: files(2) }), ...sights.reduce(withState, [])]).toEqual([
     'AWS exported valkey 8 as 2 files: f0 (1 bytes), f1 (1 bytes).',
     'AWS reported the state creating after 9 s.',
     'AWS reported the state available after 5 min.',
-    'INFO does not show a replication id, and shows how many keys expire.',
   ]);
   expect(exportNote(ofServerless)).toContain('as 1 file:');
 });
@@ -263,23 +260,16 @@ const lostBetween = (before: object, after: object, cache = serverless) => {
   const { held } = afterCheck({ shards: [] }, { read: [reading(0, before)], cache, now });
   return afterCheck(held, { read: [reading(0, after)], cache, now }).lost;
 };
-const stream = (id: string) => ({ offset: { stream: id, position: 0 } });
 
-test.each([{}, { expiring: 0 }])(
-  'a serverless cache that loses its keys is paged quietly, without a cause: %j',
-  (info) => {
-    const lost = lostBetween({ keys: 900, ...info, ...stream('1') }, { ...info, ...stream('2') });
-    const facts = { datastore: 'catalog', region: home, availability: { state: 'served' }, at: 0, of: 1, ...lost };
-    expect(emptiedPage(facts as never)).toMatchObject({
-      headline: 'the cache lost keys',
-      wakes: false,
-    });
-    expect(JSON.stringify(emptiedPage(facts as never))).toMatch(/does not show why/);
-  },
-);
+test('a serverless cache that loses its keys is paged quietly, without a cause', () => {
+  const lost = lostBetween({ keys: 900 }, {});
+  const facts = { datastore: 'catalog', region: home, availability: { state: 'served' }, at: 0, of: 1, ...lost };
+  expect(emptiedPage(facts as never)).toMatchObject({ headline: 'the cache lost keys', wakes: false });
+  expect(JSON.stringify(emptiedPage(facts as never))).toMatch(/does not show why/);
+});
 
-test('a serverless cache has lost nothing by another replication id, or by a flush on purpose', () => {
-  expect(lostBetween({ keys: 50, ...stream('1') }, { keys: 20, ...stream('2') })).toBeUndefined();
+test('a serverless cache has lost nothing by a few keys, or by a flush on purpose', () => {
+  expect(lostBetween({ keys: 50 }, { keys: 20 })).toBeUndefined();
   expect(lostBetween({ keys: 900 }, {}, { ...serverless, flushedOnPurpose: true })).toBeUndefined();
 });
 

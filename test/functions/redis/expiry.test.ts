@@ -5,11 +5,9 @@ const listing = (keys: number) => `# Keyspace\r\ndb0:keys=${keys},expires=5,avg_
 
 test.each([
   ['all keys', 100, listing(100), 5],
-  ['nearly all keys', 100, listing(95), 5],
-  ['one inner shard', 100, listing(50), undefined],
   ['nothing', 100, '', undefined],
   ['nothing, in an empty cache', 0, '', 0],
-])('expiry is known only if INFO keyspace covers the keys: it shows %s', async (_, keys, keyspace, expiring) => {
+])('expiry is known only if INFO keyspace lists the keys: it shows %s', async (_, keys, keyspace, expiring) => {
   const answers: Record<string, unknown> = {
     DBSIZE: keys,
     'INFO keyspace': keyspace,

@@ -1,3 +1,5 @@
+import { endpointNames } from '../../../sandbox/aws/services/elasticache/names.ts';
+import { serverlessInfo } from '../../../sandbox/redis/serverless-info.ts';
 import type { Node } from './node.ts';
 import { refusals, replyError } from './refusals.ts';
 import {
@@ -8,8 +10,6 @@ import {
   serverSection,
   slotsReply,
 } from './replies.ts';
-import { serverlessInfo } from './serverless.ts';
-import type { EngineBehaviour } from './surroundings.ts';
 
 interface Running {
   readonly node: Node;
@@ -17,7 +17,6 @@ interface Running {
   readonly now: number;
   readonly random: () => number;
   readonly backlogBytes: number;
-  readonly behaviour: EngineBehaviour;
 }
 
 /** One command of Redis 7, with its flags as `COMMAND INFO` tells them. */
@@ -49,15 +48,11 @@ const deleteKeys = ({ node, args, now }: Running): number => {
   return present.length;
 };
 
-const info = (running: Running): string => {
-  const { node, random, behaviour } = running;
+const info = ({ node, args, now, random, backlogBytes }: Running): string => {
   if (node.ailments.has('garbled-info')) return garbage(random);
-  const complete = sectionOf(running);
-  return node.cluster.spec.kind === 'serverless' ? serverlessInfo(complete, { behaviour, random }) : complete;
-};
-
-const sectionOf = ({ node, args, now, backlogBytes }: Running): string => {
   const [section = 'default'] = args;
+  const { spec } = node.cluster;
+  if (spec.kind === 'serverless') return serverlessInfo(String(endpointNames(spec).configuration), section);
   if (section.toLowerCase() === 'server') return serverSection(node);
   if (section.toLowerCase() === 'persistence') return persistenceSection(node);
   if (section.toLowerCase() === 'keyspace') return keyspaceSection(node, now);

@@ -42,8 +42,8 @@ const executeOne = (node: Node, asked: Asked, around: Surroundings): unknown => 
   try {
     refuse(node, { command, called, args, session: asked.session });
     if (node.role === 'master') node.expire(now);
-    const { random, times, behaviour } = around;
-    const reply = command.run({ node, args, now, random, behaviour, backlogBytes: times.replBacklogBytes });
+    const { random, times } = around;
+    const reply = command.run({ node, args, now, random, backlogBytes: times.replBacklogBytes });
     note?.('OK');
     return reply;
   } catch (error) {

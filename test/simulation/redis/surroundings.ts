@@ -31,11 +31,6 @@ export interface EngineBehaviour {
   pausedSecondary: 'stops' | 'goes-on';
   /** The parameter `min-replicas-to-write`. Another Region's copy counts as a replica. */
   minReplicasToWrite: number;
-  /**
-   * What `INFO` of a serverless cache shows. No recording is known. `bare`: no keyspace and no replication id.
-   * `inner-shard`: those of one of its three inner shards, and each call may reach another one.
-   */
-  serverlessInfo: 'complete' | 'bare' | 'inner-shard';
 }
 
 export const usualBehaviour: Readonly<EngineBehaviour> = {
@@ -44,7 +39,6 @@ export const usualBehaviour: Readonly<EngineBehaviour> = {
   secondaryAddsTimestamps: false,
   pausedSecondary: 'stops',
   minReplicasToWrite: 0,
-  serverlessInfo: 'bare',
 };
 
 interface Times {
