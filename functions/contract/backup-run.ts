@@ -21,7 +21,7 @@ export const BackupRequest = z.strictObject({
 });
 
 /** What the cache held when the backup began. */
-export const Contents = Manifest.pick({ keys: true, expiring: true, averageTtlMs: true });
+export const Contents = Manifest.pick({ keys: true, expiring: true, averageTtlMs: true, hasHeartbeat: true });
 export type Contents = z.infer<typeof Contents>;
 
 /** Output of `OpenBackup`. Every later state uses it. */

@@ -203,6 +203,12 @@ export class RestoreFailed extends FailoverError {
   readonly remedy = 'Do what the message says, and start again. A run goes on with a cluster that is available.';
 }
 
+/** The restored cache is empty, although its backup has a key that never expires. Clients were not sent there. */
+export class BackupNotLoaded extends FailoverError {
+  override readonly name = 'BackupNotLoaded';
+  readonly remedy = 'Restore the backup on nodes, or start again with "existing": true to use the empty cache.';
+}
+
 /** The function that fills the restored cache failed, or took too long. Clients were not sent there. */
 export class WarmUpFailed extends FailoverError {
   override readonly name = 'WarmUpFailed';

@@ -100,6 +100,8 @@ export const Manifest = z.object({
   expiring: count.optional(),
   /** The average time to live of the keys that expire, in milliseconds. */
   averageTtlMs: count.optional(),
+  /** The cache held our heartbeat, which never expires. Only a cache that needs a proof gets one for its backups. */
+  hasHeartbeat: z.boolean().optional(),
   /** Absent in older backups. Settings that cannot be read count as absent, because they must not stop a restore. */
   settings: ClusterSettings.optional().catch(undefined),
   /** Without cluster mode: the snapshot is of a replica, which may have lacked the last writes. */

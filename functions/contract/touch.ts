@@ -87,7 +87,7 @@ export const ShardReading = z.strictObject({
   copying: z.boolean().optional(),
   /** Set if this node is a replica that has not heard from its primary lately. */
   silent: z.boolean().optional(),
-  /** A shard that is all but empty leaves out the key that names the primary. */
+  /** A shard that is all but empty leaves out the key that names the primary. A serverless cache leaves out the heartbeat. */
   keys: z.number().int().optional(),
   /** Set if the shard holds two keys, and ElastiCache's own timestamp is seen not to be one of them. */
   lacksTimestamp: z.boolean().optional(),

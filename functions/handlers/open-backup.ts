@@ -18,6 +18,7 @@ import type { Datastore } from '../contract/config.ts';
 import { BackupFailed, InvalidRequest } from '../contract/errors.ts';
 import { OpenInput } from '../contract/execution.ts';
 import { isGdfFresh } from '../contract/execution-name.ts';
+import { traitsOf } from '../contract/kinds.ts';
 import { problems } from '../contract/problems.ts';
 import type { Region } from '../contract/region.ts';
 import type { Settings } from '../contract/settings.ts';
@@ -37,7 +38,7 @@ const schedulerSkewMs = minuteMs;
 
 /**
  * Task state `OpenBackup`: checks the request, and whether clients use this Region's cluster. Counts the keys of the
- * cluster. Changes nothing; may be retried.
+ * cluster, and writes the heartbeat to one that needs a proof. May be retried.
  */
 export const openBackup =
   (ports: Used, settings: Settings) =>
@@ -94,13 +95,16 @@ const readSource = async (
   const result = await ports.topology.readMember(here, id);
   if (result.outcome !== 'answered') throw new BackupFailed(`${id} could not be read: ${result.detail}`);
   const member = result.value;
+  // All other keys may expire before a restore. This one then shows whether AWS has loaded anything.
+  const { needsProof: beat } = traitsOf(cache);
   const shards =
-    valueIfAnswered(await touchCluster(ports, { id, here, name, datastore: cache, member, count: true })) ?? [];
+    valueIfAnswered(await touchCluster(ports, { id, here, name, datastore: cache, member, count: true, beat })) ?? [];
   if (datastore && !isCurrent({ role: member.role, isPublished: primary === here, shards, now: ports.clock.now() }))
     return { refusal: `no data of ${behind} is seen to arrive in ${id}, so its backup would hold old data` };
   const replicas = Math.max(0, ...member.shards.map(({ nodes = 1 }) => nodes - 1));
   const { cluster, port } = member;
-  return { source: { replicationGroupId: id, cluster, port, replicas, contents: contentsOf(shards) } };
+  const contents = { ...contentsOf(shards), ...(shards.some((shard) => shard.beat) && { hasHeartbeat: true }) };
+  return { source: { replicationGroupId: id, cluster, port, replicas, contents } };
 };
 
 /**

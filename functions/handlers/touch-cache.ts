@@ -1,4 +1,5 @@
 import { sparesOf } from '../contract/backup-clusters.ts';
+import { traitsOf } from '../contract/kinds.ts';
 import type { Settings } from '../contract/settings.ts';
 import { sparesRequest, type TouchAnswer, TouchRequest } from '../contract/touch.ts';
 import { deployed } from '../middleware/deployed.ts';
@@ -19,9 +20,14 @@ export const touchCache =
   async (request: TouchRequest, { requestId }: Invocation): Promise<TouchAnswer> => {
     const { local, remote, control, resolve } = request;
     const now = surroundings.clock.now;
+    // Such a cache has the heartbeat only for its backups. No caller must take it for data, whatever its release.
+    const { needsProof: omitsHeartbeat } = traitsOf({ ...config.backups?.[request.datastore] });
     const [atHome, afar, controlled, names] = await Promise.all([
       local &&
-        touchLocal(surroundings, { target: local.target, task: { ...local, token: `${region}:${requestId}`, now } }),
+        touchLocal(surroundings, {
+          target: local.target,
+          task: { ...local, omitsHeartbeat, token: `${region}:${requestId}`, now },
+        }),
       remote && touchRemote(surroundings, { target: remote.target, token: `${region}:${requestId}:remote` }),
       control && reachControl(surroundings, control),
       resolve && Promise.all(resolve.map((name) => resolveName(surroundings, name))),

@@ -16,6 +16,8 @@ export interface Task {
   readonly beat: boolean;
   readonly canary: boolean;
   readonly count?: boolean | undefined;
+  /** Leave the heartbeat out of `keys`. */
+  readonly omitsHeartbeat?: boolean;
   readonly announce?: 'read' | Epoch | undefined;
   /** Unique to this request and this part of it, so that two requests at once never read each other's canary. */
   readonly token: string;
@@ -58,13 +60,14 @@ export const readShard = async (
   const [refusal] = refusals;
   const databases = databasesIn(keyspace);
   const inOthers = databases.reduce((sum, each) => sum + (each.number === 0 ? 0 : each.keys), 0);
+  const omitted = task.omitsHeartbeat && typeof value === 'string' ? 1 : 0;
   // A serverless cache has keys, and lists no database.
   const showsExpiry = typeof keyspace === 'string' && (databases.length > 0 || !keys);
   return {
     shard: tag,
     ...replication,
     ...(heartbeat && { heartbeat }),
-    ...(isCount(keys) && (await countOf(node, keys + inOthers))),
+    ...(isCount(keys) && (await countOf(node, Math.max(0, keys + inOthers - omitted)))),
     ...(announcement && { announcement }),
     ...(task.count && showsExpiry && expiryOf(databases)),
     ...(task.canary && { wrote: wrote === true }),

@@ -16,6 +16,10 @@ const backUp = async (stage: Stage, gdf: Gdf['run']) => {
   return gdf('gdf backup catalog');
 };
 
+/** The first command of gdf in an answer that has this option. */
+const offeredIn = ({ text }: { readonly text: string }, option: string): string =>
+  text.match(/gdf restore .*/g)?.find((line) => line.includes(option)) ?? `no command with ${option}`;
+
 test('a serverless cache moves only after a test, which counts in both Regions, and keeps its limits and users', () =>
   told('serverless', async (stage, gdf) => {
     const unknown = { serverlessExport: 'several', showsExporting: false, serverlessStates: 'upper' } as const;
@@ -41,7 +45,7 @@ test('a serverless cache moves only after a test, which counts in both Regions, 
 test.each([
   ['refused', 1, /would probably fail too.*Please send it/s],
   ['create-failed', 1, /is create-failed/],
-  ['empty', 1, /has not proven.*restore it on nodes/s],
+  ['empty', 1, /would probably fail too.*is empty.*restore it on nodes/s],
   ['first-file', 1, /of the backup's 320 keys/],
 ] as const)('if AWS answers a restore from S3 with %s, the cache stays unproven', (serverlessFromS3, status, words) =>
   told('serverless', async (stage, gdf) => {
@@ -63,6 +67,48 @@ test('an export in an unknown layout fails clearly, and an unproven cache is res
     expect(JSON.stringify(deletions)).not.toContain(/catalog-\d{12}/.exec(failed.text)?.[0]);
     stage.network.blackout(home);
     expect(await gdf('gdf restore catalog')).toMatchObject(saying(0, /catalog-usw2 holds 320 keys/));
+    expect(inUse(stage)).toBe(away);
+  }));
+
+test('clients get a serverless cache that has loaded nothing only when people accept that, also in an outage', () =>
+  told('serverless', async (stage, gdf) => {
+    stage.elasticache.behaviour.serverlessFromS3 = 'empty';
+    await backUp(stage, gdf);
+    await stage.advance(2 * minuteMs);
+    stage.network.blackout(home);
+    const failed = await gdf('gdf restore catalog');
+    expect(failed).toMatchObject(saying(1, /catalog-usw2 is empty/));
+    await stage.advance(5 * minuteMs);
+    expect(inUse(stage)).toBe(home);
+    const compared = await gdf(offeredIn(failed, '--existing'));
+    expect(compared).toMatchObject(saying(1, /catalog-usw2 in us-west-2 holds 0 keys/));
+    expect(await gdf(offeredIn(compared, '--accept'))).toMatchObject({ status: 0 });
+    expect(inUse(stage)).toBe(away);
+  }));
+
+test('a serverless cache without keys of its users is counted as empty, restored, and not proven by the heartbeat', () =>
+  told('serverless', async (stage, gdf) => {
+    await backUp(stage, gdf);
+    stage.caches.flush(home);
+    await stage.advance(minuteMs);
+    await gdf('gdf backup catalog --accept');
+    await stage.advance(minuteMs);
+    expect(await gdf('gdf backup catalog --json')).toMatchObject(saying(0, /"keys": 0\b/));
+    expect(await gdf('gdf restore catalog --test')).toMatchObject(saying(1, /has not proven.*holds 0 keys/s));
+    stage.network.blackout(home);
+    expect(await gdf('gdf restore catalog')).toMatchObject(saying(0, /catalog-usw2 holds 0 keys/));
+  }));
+
+test('a backup to which the heartbeat could not be written is restored, although all its keys have expired', () =>
+  told('serverless', async (stage, gdf) => {
+    await stage.advance(10 * minuteMs);
+    stage.caches.flush(home);
+    stage.caches.store(home, 300, { ttlMs: 5 * minuteMs });
+    stage.caches.nemesis.ail(first, 'no-permission');
+    expect(await gdf('gdf backup catalog --accept')).toMatchObject({ status: 0 });
+    await stage.advance(10 * minuteMs);
+    stage.network.blackout(home);
+    expect((await gdf('gdf restore catalog')).text).toMatch(/has 0 of the backup's 300 keys/);
     expect(inUse(stage)).toBe(away);
   }));
 

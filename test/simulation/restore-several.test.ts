@@ -150,11 +150,11 @@ test('a cache that was restored while gdf did not run still gets the steps that 
 
 test('a cache that was restored while gdf did not run is not called done without its missing keys', () =>
   told('caches', async (stage, gdf) => {
-    stage.elasticache.behaviour.serverlessFromS3 = 'empty';
+    Object.assign(stage.elasticache.behaviour, { serverlessExport: 'several', serverlessFromS3: 'first-file' });
     await backUpAll(stage, gdf);
     await loseHome(stage);
     await gdf('gdf restore carts');
-    expect((await gdf('gdf restore --all --dry-run')).text).toMatch(/carts .*; see below\n.*has 0 of the backup's/s);
+    expect((await gdf('gdf restore --all --dry-run')).text).toMatch(/carts .*; see below\n.*has \d+ of the backup's/s);
   }));
 
 test('a check that began before a restore ended does not make the cache look down again', () =>

@@ -1,6 +1,6 @@
 import type { ClusterView } from '../../backup-ports.ts';
 import { aws, awsText } from '../../contract/advice.ts';
-import { RestoreFailed } from '../../contract/errors.ts';
+import { BackupNotLoaded, RestoreFailed } from '../../contract/errors.ts';
 import type { Manifest } from '../../contract/manifest.ts';
 import type { ClusterCheck, Restoration } from '../../contract/restore.ts';
 import type { ShardReading } from '../../contract/touch.ts';
@@ -69,14 +69,15 @@ interface Contents {
   readonly now: Date;
 }
 
-const afterMissingKeys = ({ test, region, replicationGroupId: id, kind }: Run, isUnused = false): string => {
+const afterMissingKeys = (run: Run, { isUnused = false, deleteIt = 'Delete it' }): string => {
+  const { test, region, replicationGroupId: id, kind } = run;
   if (test) return `Its events may say why: ${eventsOf(region, id)}`;
   return isUnused
-    ? `Delete it: ${awsText(deletionOf({ region, id, kind }))}`
+    ? `${deleteIt}: ${awsText(deletionOf({ region, id, kind }))}`
     : 'Clients may use it already. Check its data, and restore another backup if that is wrong';
 };
 
-/** Whether the cluster holds its data, and for a test takes writes. Throws `RestoreFailed` if keys are missing. Pure. */
+/** Whether the cluster holds its data, and for a test takes writes. Throws if keys are missing that never expire. Pure. */
 export const judgeShards = (run: Run, { shards: read, isUnused, needsProof, now }: Contents): ClusterCheck => {
   const { test, replicationGroupId: id, manifest, execution } = run;
   const notYet = (why: string) => ({ isOver: false, detail: `${id} is available, but ${why}` });
@@ -87,12 +88,16 @@ export const judgeShards = (run: Run, { shards: read, isUnused, needsProof, now 
     return notYet(`${failing.keys === undefined ? 'cannot be read' : 'takes no write'}: ${whyFailed(failing)}`);
 
   const keys = shards.reduce((sum, shard) => sum + Number(shard.keys), 0);
+  if (manifest?.hasHeartbeat && keys <= ownKeysPerShard && !shards.some(({ heartbeat }) => heartbeat)) {
+    const next = afterMissingKeys(run, { isUnused, deleteIt: 'Unless you move clients to it, delete it' });
+    throw new BackupNotLoaded(`${id} is empty, although its backup has a key that never expires. ${next}`);
+  }
   // Unless the manifest says how many keys expire, all of them may have.
   const { keys: counted = 0, expiring = counted } = { ...manifest };
   const lasting = counted - expiring;
   if (keys * 2 < lasting)
     throw new RestoreFailed(
-      `${id} has ${keys} keys, and ${lasting} of its backup never expire. ${afterMissingKeys(run, isUnused)}`,
+      `${id} has ${keys} keys, and ${lasting} of its backup never expire. ${afterMissingKeys(run, { isUnused })}`,
     );
   const isShort = needsProof && manifest && keys < counted && !isWhole(keys, manifest);
   const lacks = `${id} has ${keys} of the backup's ${counted} keys. The others have expired, or AWS has not loaded them.`;

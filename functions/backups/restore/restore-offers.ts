@@ -163,6 +163,16 @@ const requestsHere = (result: Result): readonly PageRequest[] => {
   if (outcome !== 'failed' || error?.Error === 'VerificationFailed') return [];
   if (error?.Error === 'WarmUpFailed' && !asked?.test && !follows)
     return [moveThere('To move clients there without the function')];
+  // Another run would continue with the same empty cache.
+  if (error?.Error === 'BackupNotLoaded')
+    return asked?.test || result.servedBy
+      ? []
+      : [
+          {
+            ...moveThere(`If clients can start without data, to move them to the empty cache ${mayStop}`),
+            condition: 'if',
+          },
+        ];
   const larger = lacksCapacity(error) ? largerThan(nodeType) : undefined;
   return larger === undefined
     ? [

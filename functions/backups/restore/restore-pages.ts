@@ -324,6 +324,8 @@ const afterFailure = ({ error, kind, replicationGroupId: id }: Result): Advice =
   if (name === 'VerificationFailed') return 'Check whether clients can write. If they cannot, another page follows.';
   if (name === 'PublicationFailed')
     return `Correct the cause below, and start it again. ${id} exists, but has no clients.`;
+  if (name === 'BackupNotLoaded')
+    return advice`AWS has not loaded the backup into ${id}. To get its data, restore it on nodes: ${runbookSection('BackupNotLoaded')}`;
   if (traitsOf({ kind }).needsProof && (name === 'ClusterRefused' || name === 'RestoreFailed'))
     return advice`Correct the cause below, and start it again. ${onNodes}`;
   return remedyOf(name) ?? 'Correct the cause below, and start it again.';

@@ -1,4 +1,4 @@
-import { RestoreFailed } from '../../../functions/contract/errors.ts';
+import { BackupNotLoaded, RestoreFailed } from '../../../functions/contract/errors.ts';
 import type { Page, PageKind } from '../../../functions/contract/page.ts';
 import type { Guard } from '../../../functions/contract/request.ts';
 import type { ProblemName } from '../../../functions/problems/problem.ts';
@@ -105,8 +105,9 @@ export const lacksTestWrite = reading('a guard that needs test writes, in an ans
 
 /** The name of an error is never reworded either. */
 export const statesBadRestore = reading(
-  'the error RestoreFailed',
-  ({ page, text }) => page?.kind === 'failed' && text.includes(RestoreFailed.name),
+  'the error RestoreFailed or BackupNotLoaded',
+  ({ page, text }) =>
+    page?.kind === 'failed' && [RestoreFailed, BackupNotLoaded].some(({ name }) => text.includes(name)),
 );
 
 export const isEdit = reports('ParameterEdited');

@@ -19,6 +19,8 @@ import { afterCheck } from '../../../functions/backups/watch/held.ts';
 import { guidanceFor } from '../../../functions/backups/watch/outage-advice.ts';
 import { awsText, print } from '../../../functions/contract/advice.ts';
 import { unnamedDeployment as deployment } from '../../../functions/contract/deployment.ts';
+import { BackupNotLoaded } from '../../../functions/contract/errors.ts';
+import type { ShardReading } from '../../../functions/contract/touch.ts';
 import { emptiedPage } from '../../../functions/paging/pages/outage.ts';
 import { groupIdOf } from '../../../functions/shared/host.ts';
 import { composed, printed } from '../../support/printed.ts';
@@ -115,6 +117,43 @@ test('a restore whose keys may all have expired does not fail, and its page says
   const cluster = judgeShards(restore, { shards: answered([reading(0)]), needsProof: true, now });
   expect(cluster.isOver).toBe(true);
   expect(restoreReport({ restore, cluster }, a.ago(0)).notes[0]).toMatch(/has 0 of the backup's 1000 keys/);
+});
+
+const judging = (hasHeartbeat: boolean | undefined, shard: ShardReading) => () =>
+  judgeShards(aRestoration({ kind: 'serverless', manifest: { ...ofServerless, hasHeartbeat } }), {
+    shards: answered([shard]),
+    isUnused: true,
+    needsProof: true,
+    now,
+  });
+
+test('a restored cache that is empty fails if its backup has the heartbeat', () => {
+  expect(judging(true, reading(0))).toThrow(BackupNotLoaded);
+  expect(judging(true, reading(0))).toThrow(/is empty, .* Unless you move clients to it, delete it: aws/);
+});
+
+test.each([
+  ['only the heartbeat is left', true, reading(0, { heartbeat: { writtenAt: 1, count: 1 } })],
+  ['it has other keys than the heartbeat', true, reading(3)],
+  ['its backup has no heartbeat', undefined, reading(0)],
+])('a restored cache is accepted, and said to lack keys, if %s', (_, hasHeartbeat, shard) =>
+  expect(judging(hasHeartbeat, shard)()).toMatchObject({ isOver: true, lacks: expect.any(String) }),
+);
+
+test.each([
+  [{}, [{ cache: 'catalog', existing: true }]],
+  [{ servedBy: home }, []],
+  [{ test: true }, []],
+])('after a restore with %j has loaded nothing, its page offers %j', (more, inputs) => {
+  const error = { Error: 'BackupNotLoaded', Cause: 'no' };
+  const report = restoreReport({ restore: aRestoration({ kind: 'serverless', ...more }), error }, a.ago(0));
+  const {
+    requests = [],
+    todo,
+    facts,
+  } = restorePage(report, { execution: 'e', error, config: { backups: {} } as never });
+  expect(requests.map(({ input }) => input)).toEqual(inputs);
+  expect(JSON.stringify([todo, facts])).toMatch(/restore it on nodes/);
 });
 
 test.each([
