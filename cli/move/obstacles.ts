@@ -1,10 +1,11 @@
 import type { ClusterView } from '../../functions/backup-ports.ts';
 import { hasItsData } from '../../functions/backups/advice/condition.ts';
+import { mayStop } from '../../functions/backups/advice/requests.ts';
 import { isUsable } from '../../functions/backups/catalog.ts';
 import { describe } from '../../functions/backups/checks/findings.ts';
-import { unprovenLine } from '../../functions/backups/checks/proof.ts';
+import { shortLivedLine, unprovenLine } from '../../functions/backups/checks/proof.ts';
 import { refugeOf } from '../../functions/backups/checks/refuge.ts';
-import { isSame } from '../../functions/backups/clusters.ts';
+import { idIfNeeded, isSame } from '../../functions/backups/clusters.ts';
 import { deletionOf, deletionWithSnapshot } from '../../functions/backups/deletion.ts';
 import { type Cluster, spareIn } from '../../functions/contract/backup-clusters.ts';
 import type { Region } from '../../functions/contract/region.ts';
@@ -41,15 +42,42 @@ export const whyNotNow = (move: Move, reading: CacheReading): Ending | undefined
   if (inUse === undefined) return held(`no parameter of ${name} names a cluster`, look(move));
   if (viewOf(reading, inUse)?.status === 'deleting')
     return held(`${inUse.id} is being deleted, and ElastiCache makes no backup of it`, look(move));
-  if (reading.isUnproven)
-    return held(
-      unprovenLine(name),
-      ['Make a backup', gdfCommand('backup', name)],
-      ['Then test it', gdfCommand('restore', name, { test: true })],
-    );
+  if (reading.isUnproven) return untilProven(move, reading);
   if (!reading.run) return undefined;
   const { region, startedAt } = reading.run;
   return held(`a restore has been running in ${region} since ${timeOf(startedAt)}. Wait for its page`);
+};
+
+/**
+ * A move with the data needs the proof. After a test that has passed without one, people also get the steps of a move
+ * that compares both caches, and deletes neither.
+ */
+const untilProven = (move: Move, reading: CacheReading): Ending => {
+  const { name } = move;
+  const cause = unprovenLine(name);
+  const proving: readonly Offer[] = [
+    ['Make a backup', gdfCommand('backup', name)],
+    ['Then test it', gdfCommand('restore', name, { test: true })],
+  ];
+  const tests = reading.regions.flatMap(({ notes }) => valueIfAnswered(notes)?.tests ?? []);
+  if (!tests.some(({ passed, failed }) => passed && !failed)) return held(cause, ...proving);
+  const facts = [`The last test found too few keys. ${shortLivedLine}`];
+  return { ...held(cause, ...proving, ...withoutKeys(move, reading)), facts };
+};
+
+/** A cache that exists comes first. An unproven one is kept, so a second one beside it would leave its Region no free id. */
+const withoutKeys = (move: Move, reading: CacheReading): readonly Offer[] => {
+  const { name, cache, from, to } = move;
+  const or = 'Or, if clients can do without their present keys,';
+  const unused = seenClusters(reading).find(
+    (each) => each.region === to.region && !isSame(each, from) && isUsable(valueIfAnswered(each.found)?.status),
+  );
+  if (unused) return [[`${or} move them to ${unused.id} ${mayStop}`, commandsOf({ ...move, to: unused }).existing]];
+  const options = { keepClients: true, region: to.region, clusterId: idIfNeeded(cache, to) };
+  return [
+    [`${or} create ${to.id}`, gdfCommand('restore', name, options)],
+    [`Then move them there ${mayStop}`, commandsOf(move).existing],
+  ];
 };
 
 /** Why no backup would hold the data. A Region up to 0.3.0 does not say why writes fail, but the notes may. */

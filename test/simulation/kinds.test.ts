@@ -112,6 +112,36 @@ test('a backup to which the heartbeat could not be written is restored, although
     expect(inUse(stage)).toBe(away);
   }));
 
+test('a serverless cache whose keys expire before any test moves away and home by the commands of the refusal', () =>
+  told('serverless', async (stage, gdf) => {
+    const keepBusy = (region: string) => stage.caches.store(region, 300, { ttlMs: 2 * minuteMs });
+    const refusalOf = (region: string) => gdf(`gdf restore catalog --fresh --region ${region}`);
+    const accept = async (line: string) => {
+      await gdf(offeredIn(await gdf(line), '--accept'));
+      await stage.advance(10 * minuteMs);
+    };
+    await stage.advance(10 * minuteMs);
+    expect((await refusalOf(away)).text).not.toContain('--existing');
+    stage.caches.flush(home);
+    keepBusy(home);
+    await gdf('gdf backup catalog --accept');
+    expect(await gdf('gdf restore catalog --test')).toMatchObject(saying(1, /no test can find them/));
+    await stage.advance(15 * minuteMs);
+
+    const leaving = await refusalOf(away);
+    expect(await gdf(offeredIn(leaving, '--keep-clients'))).toMatchObject(saying(0, /is ready/));
+    keepBusy(home);
+    await accept(offeredIn(leaving, '--existing'));
+    expect(inUse(stage)).toBe(away);
+
+    const returning = await refusalOf(home);
+    expect(returning).toMatchObject(saying(1, /is unproven.*move them to catalog-use1 /s));
+    keepBusy(away);
+    await accept(offeredIn(returning, '--existing'));
+    expect(inUse(stage)).toBe(home);
+    expect((await gdf('gdf ready catalog')).text).toMatch(/unproven/i);
+  }));
+
 test('a deleted lone node is restored as a replication group with its id, and then treated as one', () =>
   told('lone-node', async (stage, gdf) => {
     await stage.caches.write(first, 'early');

@@ -15,6 +15,9 @@ export const unprovenLine = (name: string): string =>
 export const howToProve = (name: string): Advice =>
   advice`Make a backup: ${gdfCommand('backup', name)}. Then test it: ${gdfCommand('restore', name, { test: true })}`;
 
+/** Why a test that passed may have proven nothing, however often people repeat it. */
+export const shortLivedLine = 'If the keys expire within minutes, no test can find them.';
+
 export const unproven = (deployment: Deployment, name: string): Finding => ({
   reason: 'RestoreUntested',
   subject: 'test',

@@ -16,6 +16,7 @@ import { storedAdvice } from '../../shared/stored-advice.ts';
 import { dateOf, durationOf } from '../../shared/time.ts';
 import { adoptionLine, cutLinkLine, endRefusal } from '../advice/words.ts';
 import { isWarning } from '../checks/findings.ts';
+import { shortLivedLine } from '../checks/proof.ts';
 import { placeOf } from '../clusters.ts';
 import type { Result } from './restore-offers.ts';
 import {
@@ -198,6 +199,7 @@ const ofTest = (result: Result): Pick<Page, 'clients' | 'summary' | 'todo' | 'fa
       `RPO: ${durationOf(measured.rpoSeconds * 1000)}, the age of the backup.`,
       ...notes.map(storedAdvice),
       `The restored cluster holds ${result.keys} keys.`,
+      ...(isNoProof(result) ? [advice`${shortLivedLine} See ${runbookSection('RestoreUntested')}`] : []),
       removal,
       ...sharing,
     ],
