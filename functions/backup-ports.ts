@@ -82,7 +82,7 @@ export interface Clusters {
 /** The resources of this Region that a restored cluster needs. Undefined means that there is no such resource. */
 export interface Prerequisites {
   readonly subnetGroup: (name: string) => Promise<{ readonly vpc: string; readonly zones: number } | undefined>;
-  readonly subnet: (id: string) => Promise<{ readonly vpc: string } | undefined>;
+  readonly subnet: (id: string) => Promise<{ readonly vpc: string; readonly zone?: string } | undefined>;
   readonly isSecurityGroupIn: (id: string, vpc: string) => Promise<boolean>;
   /** `users` has the names with which the users log in. */
   readonly userGroup: (

@@ -33,7 +33,8 @@ export const readSubnet = async (client: ElastiCacheClient, id: string, endpoint
   const subnet = answer.subnetSet?.item;
   if (subnet?.subnetId !== id) return undefined;
   const range: string | undefined = subnet.cidrBlock;
-  return { vpc: String(subnet.vpcId), ...(range && { range }) };
+  const zone: string | undefined = subnet.availabilityZone;
+  return { vpc: String(subnet.vpcId), ...(zone && { zone }), ...(range && { range }) };
 };
 
 /** A rule of a security group. The protocol `-1` stands for all, and has no ports. */

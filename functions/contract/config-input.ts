@@ -457,7 +457,7 @@ type BackedUpCacheInput = {
 type RestoreInput = {
   /** The name of an ElastiCache subnet group in this Region. Every cache needs it, except a serverless one. */
   subnetGroup?: string | undefined;
-  /** For a serverless cache: the ids of its subnets in this Region, each in another Availability Zone of one VPC. */
+  /** For a serverless cache: the ids of two or three subnets in this Region, each in another Availability Zone of one VPC. */
   subnets?: string[] | undefined;
   /** The ids of the cluster's security groups. They must allow ingress from your clients and the functions. */
   securityGroups: string[];

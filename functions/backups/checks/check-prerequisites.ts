@@ -155,14 +155,19 @@ const subnetGroup: PrerequisiteCheck<'subnetGroup'> = (
     : undefined;
 };
 
+/** A serverless cache takes two or three subnets, and its VPC endpoint only one in each Availability Zone. */
 const subnets: PrerequisiteCheck<'subnets'> = (found, { region, settings }) => {
   const ids = [settings.subnets].flat();
   const absent = ids.filter((_, index) => !found[index]);
-  const todo = `Choose subnets of one VPC: ${correct(region, 'subnets')}`;
+  const todo = `Choose two or three subnets of one VPC, each in a different Availability Zone: ${correct(region, 'subnets')}`;
   if (absent.length > 0) return [`${region} has no subnet ${absent.join(' or ')}`, todo];
-  return new Set(found.map((each) => each?.vpc)).size > 1
-    ? [`The subnets ${ids.join(', ')} are in different VPCs`, todo]
-    : undefined;
+  if (new Set(found.map((each) => each?.vpc)).size > 1)
+    return [`The subnets ${ids.join(', ')} are in different VPCs`, todo];
+  if (ids.length < 2 || ids.length > 3)
+    return [`A serverless cache needs two or three subnets, and ${region} has ${ids.length} configured`, todo];
+  const zones = found.flatMap((each) => each?.zone ?? []);
+  const shared = zones.find((zone, index) => zones.indexOf(zone) < index);
+  return shared === undefined ? undefined : [`More than one of the subnets ${ids.join(', ')} is in ${shared}`, todo];
 };
 
 const securityGroups: PrerequisiteCheck<'securityGroups'> = (strays, { region, settings }) =>

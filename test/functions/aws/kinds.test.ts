@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { clusters } from '../../../functions/aws/clusters.ts';
+import { prerequisites } from '../../../functions/aws/prerequisites.ts';
 import { secrets } from '../../../functions/aws/secrets.ts';
 import { topology } from '../../../functions/aws/topology.ts';
 import { isAbsent } from '../../../functions/backups/parameter/trust.ts';
@@ -44,6 +45,12 @@ test('a limit of zero is none', async () => {
   const DescribeServerlessCaches = () => ({ ServerlessCaches: [{ Status: 'AVAILABLE', CacheUsageLimits }] });
   const view = await clusters(worldOf(serverless, { DescribeServerlessCaches })).read(atHome.id, home);
   expect([view?.status, view?.settings?.limits]).toEqual(['available', { maxEcpu: 5000 }]);
+});
+
+test('a subnet is read with its Availability Zone', async () => {
+  const DescribeSubnets = () => [{ subnetId: 'subnet-1', vpcId: 'vpc-1', availabilityZone: 'us-west-2a' }];
+  const { world } = frontWorld([{ id: 'ec2', operations: { DescribeSubnets } }]);
+  expect(await prerequisites(world).subnet('subnet-1')).toEqual({ vpc: 'vpc-1', zone: 'us-west-2a' });
 });
 
 test('an IAM token says that its cache is serverless', async () => {

@@ -276,6 +276,21 @@ test.each([
   ]);
 });
 
+test.each([
+  [['a'], [/needs two or three subnets, and us-west-2 has 1/]],
+  [['a', 'b'], []],
+  [['a', 'b', 'c'], []],
+  [['a', 'b', 'c', 'd'], [/has 4/]],
+  [['a', 'b', 'a'], [/More than one of the subnets .* is in a/]],
+])('subnets in the zones %j have the faults %s', (zones, faults) => {
+  const readings = { login: answered(undefined), subnets: answered(zones.map((zone) => ({ vpc: 'v', zone }))) };
+  const settings = { subnets: zones.map((_, index) => `subnet-${index}`), securityGroups: [] };
+  const planned = { region: away, access: serverless.access, settings, manifest: undefined };
+  expect(checkPrerequisites(readings as never, planned)).toMatchObject(
+    faults.map((words) => ({ reason: 'RestoreWouldFail', detail: expect.stringMatching(words) })),
+  );
+});
+
 test('keys are counted although it is not known which of them expire', () => {
   expect(contentsOf([{ keys: 3 }, { keys: 4, expiring: 1 }])).toEqual({ keys: 7 });
 });
