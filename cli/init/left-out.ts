@@ -1,4 +1,5 @@
 import type { GlobalReplicationGroup, ReplicationGroup } from '@aws-sdk/client-elasticache';
+import { isPublicHost } from '../../functions/shared/host.ts';
 import { idOf } from './cache-names.ts';
 import type { Cluster, RegionEstate } from './inventory.ts';
 import type { Protected } from './read-protected.ts';
@@ -53,6 +54,8 @@ const whyNoBackups = (cluster: Cluster, { neighbours, deployed }: Around): strin
   if (CacheNodeType === 'cache.t1.micro') return 'AWS makes no snapshot of a cache.t1.micro. Change its node type';
   if (NetworkType === 'ipv6')
     return 'our functions cannot reach a cache that has only IPv6. Restore a snapshot of it into one with dual stack';
+  if (isPublicHost(cluster.group.ConfigurationEndpoint?.Address))
+    return 'it has a public endpoint, and a restore creates a cache in a VPC. Move it and its clients into a VPC';
   if (cluster.isClassic) return 'our functions cannot reach a node outside a VPC. Restore a snapshot of it into a VPC';
   if (cluster.group.ClusterEnabled && IpDiscovery === 'ipv6')
     return 'for `backups`, first set its IP discovery to ipv4';

@@ -2,7 +2,7 @@
 export const normalizeHost = (host: string): string => host.toLowerCase().replace(/\.$/, '');
 
 /** A serverless cache has its name and a hash in one label: `carts-x1y2z3.serverless.use1.cache.amazonaws.com`. */
-const ofServerless = /^([^.]+)-[^.-]+\.serverless\..+\.cache\.amazonaws\.com(?:\.cn)?$/;
+const ofServerless = /^([^.]+)-[^.-]+\.(?:public\.)?serverless\..+\.cache\.amazonaws\.com(?:\.cn)?$/;
 const ofNodes = /^(?:master\.|clustercfg\.)?([^.]+)\..+\.cache\.amazonaws\.com(?:\.cn)?$/;
 
 /** The cluster whose endpoint a host is, by its name. Undefined if ElastiCache gives no such names. */
@@ -10,6 +10,12 @@ export const groupIdOf = (host: string): string | undefined => {
   const name = normalizeHost(host);
   return (ofServerless.exec(name) ?? ofNodes.exec(name))?.[1];
 };
+
+/**
+ * Whether a host is the public endpoint of a serverless cache. The SDK does not have the field `ConnectionType` yet.
+ * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/serverless-public-endpoints-chapter.html
+ */
+export const isPublicHost = (host = ''): boolean => /^[^.]+\.public\.serverless\./i.test(host);
 
 /** Whether a host has the name that ElastiCache gives an endpoint of that replication group. */
 export const isEndpointOf = (replicationGroupId: string | undefined, host: string): boolean =>

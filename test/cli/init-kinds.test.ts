@@ -111,6 +111,11 @@ test.each<[string, Partial<Lists>, string?]>([
   ],
   ['a serverless cache with dual stack', aServerless({ Status: 'AVAILABLE', NetworkType: 'dual_stack' })],
   ['a serverless cache with only IPv6', aServerless({ NetworkType: 'ipv6' }), 'only IPv6'],
+  [
+    'a serverless cache with a public endpoint',
+    aServerless({ Endpoint: { Address: 'carts-x1y2z3.public.serverless.use1.cache.amazonaws.com' } }),
+    'it has a public endpoint',
+  ],
   ['a serverless cache that failed', aServerless({ Status: 'CREATE-FAILED' }), 'its status is create-failed'],
   ['serverless Memcached', aServerless({ Engine: 'memcached' }), 'Run a second pool'],
   [

@@ -4,6 +4,7 @@ import type { Manifest } from '../../contract/manifest.ts';
 import type { Credentials } from '../../contract/touch.ts';
 import type { CallResult } from '../../ports.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
+import { isPublicHost } from '../../shared/host.ts';
 import type { Counted } from '../restore/compare-clusters.ts';
 import { versionToAskFor } from '../restore/create-cluster-request.ts';
 import type { Finding } from './findings.ts';
@@ -32,6 +33,8 @@ export interface Planned {
   readonly settings: Restore;
   /** Undefined while there is no backup. */
   readonly manifest: Manifest | undefined;
+  /** The configuration endpoint that clients use, if a parameter names one. */
+  readonly host?: string | undefined;
 }
 
 type Fault = readonly [detail: string, todo: string] | undefined;
@@ -66,6 +69,7 @@ export const checkPrerequisites = (readings: Readings, planned: Planned): readon
     ...judge(['versions', 'The engine versions'], readings.versions, versions),
     ...judge(['parameterGroup', 'The parameter group'], readings.parameterGroup, parameterGroup),
     ...judge(['kmsKey', 'The KMS key'], readings.kmsKey, kmsKey),
+    ...publicEndpoint(planned),
     ...unusualToken(facts),
     ...warmUpFindings(readings.warmUp, planned),
   ];
@@ -100,6 +104,14 @@ export const stalePassword = ({ id, count }: Counted, region: string): readonly 
   }
   const detail = `${id} refused the password in the secret in ${region} when it last answered (WRONGPASS). A restore there uses that password`;
   return [{ reason: 'RestoreWouldFail', subject, detail, todo: storePassword(region) }];
+};
+
+const publicEndpoint = ({ host }: Planned): readonly Finding[] => {
+  if (!isPublicHost(host)) return [];
+  const detail =
+    'The cache has a public endpoint. A restore creates a cache in a VPC, which clients outside it cannot reach';
+  const todo = 'Move the cache and its clients into a VPC, or remove it from backups and deploy.';
+  return [{ reason: 'RestoreWouldFail', subject: 'endpoint', detail, todo }];
 };
 
 const correct = (region: string, setting: keyof Restore): string => `correct restore.${region}.${setting} and deploy.`;

@@ -122,7 +122,8 @@ const check = async (
   const ageHours = manifest ? (ports.clock.now().getTime() - Date.parse(manifest.dataFrom)) / hourMs : noBackupHours;
   const value = { name: metrics.backupAge, value: ageHours, highResolution: false };
   ports.meter.record([value], { [metrics.dimension]: name });
-  const obstacles = await findObstacles(ports, { name, region, access: cache.access, settings: restore, manifest });
+  const planned = { name, region, access: cache.access, settings: restore, manifest, host: parameter?.configuration };
+  const obstacles = await findObstacles(ports, planned);
   return {
     ageHours,
     findings: [...(manifest ? [] : [noBackup(settings.config, { home: cache.home, region })]), ...obstacles],

@@ -62,9 +62,10 @@ const checkResources = async (ports: RestorePorts, { restoration, subject, clien
   const { here: region, name, cache } = subject;
   const settings = cache.restore[region];
   const inUse = clients?.parameter ? clusterNamedBy(cache, clients.parameter) : firstIn(cache, cache.home);
+  const host = clients?.parameter?.configuration;
   const [read, password, last] = await Promise.all([
     settings
-      ? findObstacles(ports, { name, region, access: cache.access, settings, manifest: restoration.manifest })
+      ? findObstacles(ports, { name, region, access: cache.access, settings, manifest: restoration.manifest, host })
       : [],
     tryPassword(ports, subject, inUse),
     attempt(() => readLastCheck(ports.journal, name)).then(valueIfAnswered),

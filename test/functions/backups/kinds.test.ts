@@ -34,6 +34,7 @@ const files = (count: number) => Array.from({ length: count }, (_, n) => ({ key:
 
 test.each([
   ['carts-b-x1y2z3.serverless.use1.cache.amazonaws.com', 'carts-b'],
+  ['carts-x1y2z3.public.serverless.use1.cache.amazonaws.com', 'carts'],
   ['old-node.x1y2z3.0001.use1.cache.amazonaws.com', 'old-node'],
   ['master.my-serverless.x1y2z3.use1.cache.amazonaws.com', 'my-serverless'],
   ['master.serverless.x1y2z3.use1.cache.amazonaws.com', 'serverless'],
@@ -289,6 +290,20 @@ test.each([
   expect(checkPrerequisites(readings as never, planned)).toMatchObject(
     faults.map((words) => ({ reason: 'RestoreWouldFail', detail: expect.stringMatching(words) })),
   );
+});
+
+test.each([
+  ['carts-x1y2z3.public.serverless.use1.cache.amazonaws.com', [{ reason: 'RestoreWouldFail', subject: 'endpoint' }]],
+  ['public-x1y2z3.serverless.use1.cache.amazonaws.com', []],
+])('a cache whose clients use %s has the findings %j', (host, findings) => {
+  const planned = {
+    region: away,
+    access: serverless.access,
+    settings: { securityGroups: [] },
+    manifest: undefined,
+    host,
+  };
+  expect(checkPrerequisites({ login: answered(undefined) } as never, planned)).toMatchObject(findings);
 });
 
 test('keys are counted although it is not known which of them expire', () => {
