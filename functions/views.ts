@@ -41,6 +41,8 @@ export interface MemberView {
   readonly reader?: string;
   readonly configuration?: string;
   readonly port: number;
+  /** The port on which a serverless cache announces a replica. */
+  readonly readerPort?: number;
   /** `nodes`: the number of nodes in the shard, including its primary. */
   readonly shards: readonly { readonly id: string; readonly status: string; readonly nodes?: number }[];
   /** When a cache without nodes was created. That alone tells it from an earlier one of the same name. */

@@ -42,7 +42,7 @@ export const TouchRequest = z.strictObject({
   remote: z.strictObject({ target: Target }).optional(),
   /**
    * A host outside the primary Region. If this host does not answer, a failure to reach the primary from this network
-   * proves nothing.
+   * proves nothing. A restore test tries the reader port of a serverless cache this way.
    */
   control: z.strictObject({ host: z.string(), port: z.number().int() }).optional(),
   /** Names to resolve in this network, where private hosted zones answer. */

@@ -12,7 +12,7 @@ import { clusterOf, isSame } from '../backups/clusters.ts';
 import { touchCluster } from '../backups/io/touch-cluster.ts';
 import { judgeCluster, judgeShards } from '../backups/restore/judge-restored.ts';
 import { restoringPage } from '../backups/restore/restore-pages.ts';
-import { withState } from '../backups/restore/test-notes.ts';
+import { closedPortNote, withState } from '../backups/restore/test-notes.ts';
 import { datastoreBehind, idsIn } from '../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../contract/backups.ts';
 import { RestoreFailed } from '../contract/errors.ts';
@@ -25,6 +25,7 @@ import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll } from '../paging/io/notify.ts';
 import { pager } from '../paging/io/pager.ts';
+import type { MemberView } from '../ports.ts';
 import { repeatMs } from '../problems/memory.ts';
 import { isBlocking } from '../problems/problem.ts';
 import { attempt, valueIfAnswered } from '../shared/call-result.ts';
@@ -80,7 +81,11 @@ export const checkCluster =
       member.outcome === 'answered' ? await touchCluster(ports, { ...order, member: member.value }) : member;
     const now = ports.clock.now();
     const judged = { ...judgeShards(run, { shards, isUnused, needsProof, now }), ...record };
-    if (judged.measured) await requireWarmUp(ports, cache, here);
+    if (judged.measured) {
+      await requireWarmUp(ports, cache, here);
+      const closed = await tryReaderPort(ports, restore.cache, valueIfAnswered(member));
+      if (closed) return { ...judged, seen: [...(judged.seen ?? []), closed] };
+    }
     if (judged.isOver) return judged;
     const availableAt = state.cluster?.availableAt ?? now.toISOString();
     if (now.getTime() - Date.parse(availableAt) <= readableWithinMs)
@@ -116,6 +121,18 @@ const requireWarmUp = async (ports: Used, { restore }: BackedUpCache, region: st
   const exists = await attempt(() => ports.prerequisites.hasFunction(warmUp));
   const missing = warmUpFindings(exists, { region, settings }).find(isBlocking);
   if (missing) throw new RestoreFailed(describe(missing));
+};
+
+/** A note if the cache has a second port that does not answer. Never rejects. */
+const tryReaderPort = async (
+  ports: Used,
+  name: string,
+  member: MemberView | undefined,
+): Promise<string | undefined> => {
+  const { configuration: host, readerPort: port } = { ...member };
+  if (host === undefined || port === undefined) return undefined;
+  const touched = await attempt(() => ports.functions.touch(name, { datastore: name, control: { host, port } }));
+  return valueIfAnswered(touched)?.control?.reach === 'unreachable' ? closedPortNote(port) : undefined;
 };
 
 /** Tells people every hour how far a real restore is, because ElastiCache may take that long. */

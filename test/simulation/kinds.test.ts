@@ -142,6 +142,15 @@ test('a serverless cache whose keys expire before any test moves away and home b
     expect((await gdf('gdf ready catalog')).text).toMatch(/unproven/i);
   }));
 
+test.each([true, false])('a test passes, and names port 6380 unless that is open: %s', (isReaderPortOpen) =>
+  told('serverless', async (stage, gdf) => {
+    stage.caches.behaviour.isReaderPortOpen = isReaderPortOpen;
+    await backUp(stage, gdf);
+    const { status, text } = await gdf('gdf restore catalog --test');
+    expect([status, text.includes('Port 6380 did not answer')]).toEqual([0, !isReaderPortOpen]);
+  }),
+);
+
 test('a deleted lone node is restored as a replication group with its id, and then treated as one', () =>
   told('lone-node', async (stage, gdf) => {
     await stage.caches.write(first, 'early');

@@ -40,13 +40,14 @@ export const readServerless = async (client: ElastiCacheClient, name: string): P
 
 /** Clients see a cluster of one shard, however many shards ElastiCache runs behind it. */
 export const readServerlessMember = async (client: ElastiCacheClient, name: string): Promise<MemberView> => {
-  const { Status, Endpoint, UserGroupId, CreateTime } = await describe(client, name);
+  const { Status, Endpoint, ReaderEndpoint, UserGroupId, CreateTime } = await describe(client, name);
   const status = stateOf(Status);
   return {
     status,
     cluster: true,
     ...(Endpoint?.Address && { configuration: Endpoint.Address }),
     port: given(Endpoint?.Port, 'a port'),
+    ...(ReaderEndpoint?.Port && { readerPort: ReaderEndpoint.Port }),
     shards: [{ id: '0001', status }],
     ...(CreateTime && { createdAt: CreateTime.toISOString() }),
     ...(UserGroupId && { userGroups: [UserGroupId] }),

@@ -46,3 +46,7 @@ export const withState = (
   const state = `AWS reported the state ${status} after`;
   return seen.some((note) => note.startsWith(state)) ? [...seen] : [...seen, `${state} ${durationOf(afterMs)}.`];
 };
+
+/** Only a note, because the security groups may admit the clients on this port, and not our functions. */
+export const closedPortNote = (port: number): string =>
+  `Port ${port} did not answer the test. Many clients connect to it too: check that the security groups under restore allow it.`;

@@ -11,7 +11,7 @@ import { planRestore } from '../../../functions/backups/restore/plan-restore.ts'
 import { restorePage } from '../../../functions/backups/restore/restore-pages.ts';
 import { restoreReport } from '../../../functions/backups/restore/restore-report.ts';
 import { rollbackAdvice } from '../../../functions/backups/restore/rollback-advice.ts';
-import { costOfTest, exportNote, withState } from '../../../functions/backups/restore/test-notes.ts';
+import { closedPortNote, costOfTest, exportNote, withState } from '../../../functions/backups/restore/test-notes.ts';
 import { limitsText } from '../../../functions/backups/restore/warnings.ts';
 import { namesPredecessor } from '../../../functions/backups/restore/where-clients-are.ts';
 import { judgeBackup } from '../../../functions/backups/take/doubt.ts';
@@ -99,6 +99,8 @@ test('a test records the files, and each state once', () => {
   ]);
   expect(exportNote(ofServerless)).toContain('as 1 file:');
 });
+
+test('the note on a closed port names the port', () => expect(closedPortNote(6380)).toMatch(/^Port 6380 /));
 
 test.each([
   [501, 1, {}, true],

@@ -95,8 +95,9 @@ export const accepted = async (
   around: Surroundings,
 ): Promise<void> => {
   const there = node.cluster.region;
+  const isReaderPort = node.cluster.spec.kind === 'serverless' && port === 6380;
   // Security groups drop packets silently.
-  if (port !== node.cluster.port) return silence();
+  if (isReaderPort ? !around.behaviour.isReaderPortOpen : port !== node.cluster.port) return silence();
   await roundTrip({ ...caller, to: there }, around);
   if (!node.running) throw connectionRefused(node.ip, port);
 };

@@ -31,6 +31,8 @@ export interface EngineBehaviour {
   pausedSecondary: 'stops' | 'goes-on';
   /** The parameter `min-replicas-to-write`. Another Region's copy counts as a replica. */
   minReplicasToWrite: number;
+  /** Whether the security groups of a serverless cache allow port 6380. */
+  isReaderPortOpen: boolean;
 }
 
 export const usualBehaviour: Readonly<EngineBehaviour> = {
@@ -39,6 +41,7 @@ export const usualBehaviour: Readonly<EngineBehaviour> = {
   secondaryAddsTimestamps: false,
   pausedSecondary: 'stops',
   minReplicasToWrite: 0,
+  isReaderPortOpen: true,
 };
 
 interface Times {

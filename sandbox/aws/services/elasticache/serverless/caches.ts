@@ -75,7 +75,8 @@ export const shownCache = (state: AccountState, cache: ClusterSpec): ServerlessC
     ...(cache.userGroups && { UserGroupId: cache.userGroups[0] }),
     ...(clusterExists(status) && {
       Endpoint: { Address, Port: portOf(cache) },
-      ReaderEndpoint: { Address, Port: 6380 },
+      // A real server has one port.
+      ReaderEndpoint: { Address, Port: state.core.backing.portOfServerless ? portOf(cache) : 6380 },
     }),
     SecurityGroupIds: networkOf.SecurityGroups?.flatMap(({ SecurityGroupId }) => SecurityGroupId ?? []),
     SubnetIds: [...subnetIds],
