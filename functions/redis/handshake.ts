@@ -1,5 +1,6 @@
 import type { Target } from '../contract/touch.ts';
 import type { CacheConnection } from '../middleware/cache-network.ts';
+import { isServerlessHost } from '../shared/host.ts';
 
 /** The error of a server that has too many clients, and then closes the connection. */
 export const full = /^-?(ERR max number of clients(?: reached)?)/;
@@ -11,7 +12,7 @@ export const full = /^-?(ERR max number of clients(?: reached)?)/;
  */
 export const handshake = async (
   connection: Pick<CacheConnection, 'call'>,
-  { credentials, cluster }: Pick<Target, 'credentials' | 'cluster'>,
+  { host, credentials, cluster }: Pick<Target, 'host' | 'credentials' | 'cluster'>,
 ): Promise<void> => {
   if (credentials) {
     const { username, password } = credentials;
@@ -21,7 +22,8 @@ export const handshake = async (
   // https://valkey.io/commands/readonly/
   // Nobody waits for the answer, because the node reads this before any later command. Between distant Regions, each
   // answer takes a fifth of a second.
-  if (cluster) connection.call('READONLY').catch(() => undefined);
+  // A serverless cache would read from a replica after this command, and so might miss the key that was just written.
+  if (cluster && !isServerlessHost(host)) connection.call('READONLY').catch(() => undefined);
 };
 
 const throwUnlessRefused = (error: unknown): void => {

@@ -11,6 +11,8 @@ export const groupIdOf = (host: string): string | undefined => {
   return (ofServerless.exec(name) ?? ofNodes.exec(name))?.[1];
 };
 
+export const isServerlessHost = (host: string): boolean => ofServerless.test(normalizeHost(host));
+
 /**
  * Whether a host is the public endpoint of a serverless cache. The SDK does not have the field `ConnectionType` yet.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/serverless-public-endpoints-chapter.html

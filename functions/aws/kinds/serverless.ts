@@ -69,7 +69,8 @@ export const createServerless = (client: ElastiCacheClient, order: ClusterOrder)
       KmsKeyId: order.kmsKey,
       CacheUsageLimits: limitsRequestOf(order.kept?.limits),
       SnapshotRetentionLimit: order.kept?.snapshotRetentionDays ?? 1,
-      DailySnapshotTime: order.kept?.dailySnapshotTime,
+      // The time means nothing without a retention, and ElastiCache might refuse the combination.
+      DailySnapshotTime: order.kept?.snapshotRetentionDays === 0 ? undefined : order.kept?.dailySnapshotTime,
       Tags: tagsOf(order),
     }),
   );

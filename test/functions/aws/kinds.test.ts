@@ -40,6 +40,21 @@ test('a serverless cache is created from all files, with its limits, its users a
   ]);
 });
 
+test.each([
+  [7, '03:00'],
+  [0, undefined],
+])(
+  'a serverless cache that keeps snapshots for %i days is created with the time %s',
+  async (snapshotRetentionDays, time) => {
+    const manifest = { ...ofServerless, settings: { snapshotRetentionDays, dailySnapshotTime: '03:00' } };
+    const times: unknown[] = [];
+    const CreateServerlessCache = (input: unknown) => ({ count: times.push(Object(input).DailySnapshotTime) });
+    const order = clusterOrder({ manifest, bucket: 'own' }, { cache: serverless, region: away });
+    await clusters(worldOf(serverless, { CreateServerlessCache })).create(order as never, undefined);
+    expect(times).toEqual([time]);
+  },
+);
+
 test('a limit of zero is none', async () => {
   const CacheUsageLimits = { DataStorage: { Maximum: 0, Unit: 'GB' }, ECPUPerSecond: { Maximum: 5000 } };
   const DescribeServerlessCaches = () => ({ ServerlessCaches: [{ Status: 'AVAILABLE', CacheUsageLimits }] });
