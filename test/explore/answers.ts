@@ -34,5 +34,5 @@ export const abilitiesOf = (answers: Answers = {}): Serverless => {
   const { serverlessExport: layout, serverlessFromS3: loading } = { ...usualBehaviour, ...answers };
   const isLoaded = loading === 'loads' || (loading === 'first-file' && layout !== 'several');
   const canExport = layout !== 'unexpected';
-  return { canExport, canLoad: canExport && isLoaded };
+  return { canExport, canLoad: canExport && isLoaded, loadsPart: loading === 'first-file' && !isLoaded };
 };

@@ -267,8 +267,8 @@ const examples: Readonly<Record<string, Example>> = {
   },
   'keys that AWS does not load, and that may have expired': {
     kind: 'cache, data is kept: a restore brings a loss that nobody accepted',
-    told: { serverless: abilitiesOf({ serverlessFromS3: 'empty' }) },
-    nearMisses: [{ serverless: abilitiesOf() }],
+    told: { serverless: abilitiesOf({ serverlessFromS3: 'first-file', serverlessExport: 'several' }) },
+    nearMisses: [{ serverless: abilitiesOf() }, { serverless: abilitiesOf({ serverlessFromS3: 'empty' }) }],
   },
   'expiry that a serverless cache does not show': {
     kind: 'cache, true: a loss or a doubt, and nothing is lost',

@@ -203,7 +203,7 @@ export const limits: readonly Limit[] = [
     place: 'docs/safety.md#limits',
     words: 'or gives clients a cache that lacks keys',
     kinds: /^cache, (data is kept: a restore brings a loss|advice works: the backup lacks writes)/,
-    applies: ({ serverless }) => serverless?.canLoad === false,
+    applies: ({ serverless }) => serverless?.loadsPart === true,
   },
   {
     name: 'expiry that a serverless cache does not show',

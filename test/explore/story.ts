@@ -174,6 +174,8 @@ export interface Serverless {
   readonly canExport: boolean;
   /** It also creates a cache with all data of those files. */
   readonly canLoad: boolean;
+  /** It creates a cache with some of those files, and not all. */
+  readonly loadsPart: boolean;
   /** When the cache of a restore test was first created, and when a proof was first written. */
   testedAt?: number;
   provenAt?: number;
