@@ -102,6 +102,8 @@ export const Manifest = z.object({
   averageTtlMs: count.optional(),
   /** How many of those keys are in shards that gave no average. `averageTtlMs` counts their times as zero. */
   withUnknownTtl: count.optional(),
+  /** The cache held our heartbeat, which never expires. Only a cache that needs a proof gets one for its backups. */
+  hasHeartbeat: z.boolean().optional(),
   /** Absent in older backups. Settings that cannot be read count as absent, because they must not stop a restore. */
   settings: ClusterSettings.optional().catch(undefined),
   /** Without cluster mode: the snapshot is of a replica, which may have lacked the last writes. */

@@ -42,7 +42,7 @@ export const TouchRequest = z.strictObject({
   remote: z.strictObject({ target: Target }).optional(),
   /**
    * A host outside the primary Region. If this host does not answer, a failure to reach the primary from this network
-   * proves nothing.
+   * proves nothing. A restore test tries the reader port of a serverless cache this way.
    */
   control: z.strictObject({ host: z.string(), port: z.number().int() }).optional(),
   /** Names to resolve in this network, where private hosted zones answer. */
@@ -87,7 +87,7 @@ export const ShardReading = z.strictObject({
   copying: z.boolean().optional(),
   /** Set if this node is a replica that has not heard from its primary lately. */
   silent: z.boolean().optional(),
-  /** A shard that is all but empty leaves out the key that names the primary. */
+  /** A shard that is all but empty leaves out the key that names the primary. A serverless cache leaves out the heartbeat. */
   keys: z.number().int().optional(),
   /** Set if the shard holds two keys, and ElastiCache's own timestamp is seen not to be one of them. */
   lacksTimestamp: z.boolean().optional(),

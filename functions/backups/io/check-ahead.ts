@@ -131,7 +131,15 @@ const check = async (ports: AheadPorts, settings: Settings, { name, cache, param
   const value = { name: metrics.backupAge, value: ageHours, highResolution: false };
   ports.meter.record([value], { [metrics.dimension]: name });
   const runs = read && lastKnown(read, { check: before, found }).runs;
-  const planned = { name, region, access: cache.access, settings: restore, manifest, runs };
+  const planned = {
+    name,
+    region,
+    access: cache.access,
+    settings: restore,
+    manifest,
+    runs,
+    host: parameter?.configuration,
+  };
   const obstacles = await findObstacles(ports, planned);
   return {
     ageHours,

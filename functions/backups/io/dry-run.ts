@@ -68,9 +68,18 @@ const checkResources = async (ports: RestorePorts, { manifest, subject, clients,
   const { here: region, name, cache } = subject;
   const settings = cache.restore[region];
   const inUse = clients?.parameter ? clusterNamedBy(cache, clients.parameter) : firstIn(cache, cache.home);
+  const host = clients?.parameter?.configuration;
   const [read, password, last] = await Promise.all([
     settings
-      ? findObstacles(ports, { name, region, access: cache.access, settings, manifest, runs: facts.present?.runs })
+      ? findObstacles(ports, {
+          name,
+          region,
+          access: cache.access,
+          settings,
+          manifest,
+          host,
+          runs: facts.present?.runs,
+        })
       : [],
     tryPassword(ports, subject, inUse),
     attempt(() => readLastCheck(ports.journal, name)).then(valueIfAnswered),

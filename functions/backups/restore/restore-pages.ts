@@ -16,6 +16,7 @@ import { storedAdvice } from '../../shared/stored-advice.ts';
 import { dateOf, durationOf } from '../../shared/time.ts';
 import { adoptionLine, cutLinkLine, endRefusal } from '../advice/words.ts';
 import { isWarning } from '../checks/findings.ts';
+import { shortLivedLine } from '../checks/proof.ts';
 import { placeOf } from '../clusters.ts';
 import { emptyLine } from './empty.ts';
 import type { Result } from './restore-offers.ts';
@@ -199,6 +200,7 @@ const ofTest = (result: Result): Pick<Page, 'clients' | 'summary' | 'todo' | 'fa
       `RPO: ${durationOf(measured.rpoSeconds * 1000)}, the age of the backup.`,
       ...notes.map(storedAdvice),
       `The restored cluster holds ${result.keys} keys.`,
+      ...(isNoProof(result) ? [advice`${shortLivedLine} See ${runbookSection('RestoreUntested')}`] : []),
       removal,
       ...sharing,
     ],
@@ -326,6 +328,8 @@ const afterFailure = ({ error, kind, asked, replicationGroupId: id }: Result): A
   if (name === 'VerificationFailed') return 'Check whether clients can write. If they cannot, another page follows.';
   if (name === 'PublicationFailed')
     return `Correct the cause below, and start it again. ${id} exists, but has no clients.`;
+  if (name === 'BackupNotLoaded')
+    return advice`AWS has not loaded the backup into ${id}. To get its data, restore it on nodes: ${runbookSection('BackupNotLoaded')}`;
   if (traitsOf({ kind }).needsProof && !asked?.empty && (name === 'ClusterRefused' || name === 'RestoreFailed'))
     return advice`Correct the cause below, and start it again. ${onNodes}`;
   return remedyOf(name) ?? 'Correct the cause below, and start it again.';

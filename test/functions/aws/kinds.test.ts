@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { clusters } from '../../../functions/aws/clusters.ts';
+import { prerequisites } from '../../../functions/aws/prerequisites.ts';
 import { secrets } from '../../../functions/aws/secrets.ts';
 import { topology } from '../../../functions/aws/topology.ts';
 import { isAbsent } from '../../../functions/backups/parameter/trust.ts';
@@ -39,11 +40,32 @@ test('a serverless cache is created from all files, with its limits, its users a
   ]);
 });
 
+test.each([
+  [7, '03:00'],
+  [0, undefined],
+])(
+  'a serverless cache that keeps snapshots for %i days is created with the time %s',
+  async (snapshotRetentionDays, time) => {
+    const manifest = { ...ofServerless, settings: { snapshotRetentionDays, dailySnapshotTime: '03:00' } };
+    const times: unknown[] = [];
+    const CreateServerlessCache = (input: unknown) => ({ count: times.push(Object(input).DailySnapshotTime) });
+    const order = clusterOrder({ manifest, bucket: 'own' }, { cache: serverless, region: away });
+    await clusters(worldOf(serverless, { CreateServerlessCache })).create(order as never, undefined);
+    expect(times).toEqual([time]);
+  },
+);
+
 test('a limit of zero is none', async () => {
   const CacheUsageLimits = { DataStorage: { Maximum: 0, Unit: 'GB' }, ECPUPerSecond: { Maximum: 5000 } };
   const DescribeServerlessCaches = () => ({ ServerlessCaches: [{ Status: 'AVAILABLE', CacheUsageLimits }] });
   const view = await clusters(worldOf(serverless, { DescribeServerlessCaches })).read(atHome.id, home);
   expect([view?.status, view?.settings?.limits]).toEqual(['available', { maxEcpu: 5000 }]);
+});
+
+test('a subnet is read with its Availability Zone', async () => {
+  const DescribeSubnets = () => [{ subnetId: 'subnet-1', vpcId: 'vpc-1', availabilityZone: 'us-west-2a' }];
+  const { world } = frontWorld([{ id: 'ec2', operations: { DescribeSubnets } }]);
+  expect(await prerequisites(world).subnet('subnet-1')).toEqual({ vpc: 'vpc-1', zone: 'us-west-2a' });
 });
 
 test('an IAM token says that its cache is serverless', async () => {

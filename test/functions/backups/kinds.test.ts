@@ -10,7 +10,7 @@ import { judgeShards } from '../../../functions/backups/restore/judge-restored.t
 import { planRestore } from '../../../functions/backups/restore/plan-restore.ts';
 import { restorePage } from '../../../functions/backups/restore/restore-pages.ts';
 import { restoreReport } from '../../../functions/backups/restore/restore-report.ts';
-import { costOfTest, exportNote, withSight } from '../../../functions/backups/restore/test-notes.ts';
+import { closedPortNote, costOfTest, exportNote, withState } from '../../../functions/backups/restore/test-notes.ts';
 import { limitsText } from '../../../functions/backups/restore/warnings.ts';
 import { namesPredecessor } from '../../../functions/backups/restore/where-clients-are.ts';
 import { judgeBackup } from '../../../functions/backups/take/doubt.ts';
@@ -18,6 +18,8 @@ import { afterCheck } from '../../../functions/backups/watch/held.ts';
 import { guidanceFor } from '../../../functions/backups/watch/outage-advice.ts';
 import { awsText, print } from '../../../functions/contract/advice.ts';
 import { unnamedDeployment as deployment } from '../../../functions/contract/deployment.ts';
+import { BackupNotLoaded } from '../../../functions/contract/errors.ts';
+import type { ShardReading } from '../../../functions/contract/touch.ts';
 import { emptiedPage } from '../../../functions/paging/pages/outage.ts';
 import { groupIdOf } from '../../../functions/shared/host.ts';
 import { composed, printed } from '../../support/printed.ts';
@@ -31,6 +33,7 @@ const files = (count: number) => Array.from({ length: count }, (_, n) => ({ key:
 
 test.each([
   ['carts-b-x1y2z3.serverless.use1.cache.amazonaws.com', 'carts-b'],
+  ['carts-x1y2z3.public.serverless.use1.cache.amazonaws.com', 'carts'],
   ['old-node.x1y2z3.0001.use1.cache.amazonaws.com', 'old-node'],
   ['master.my-serverless.x1y2z3.use1.cache.amazonaws.com', 'my-serverless'],
   ['master.serverless.x1y2z3.use1.cache.amazonaws.com', 'serverless'],
@@ -82,22 +85,21 @@ const reading = (keys: number, more: object = {}) => ({
   ...more,
 });
 
-test('a test records the files, each state once, and what INFO showed last', () => {
+test('a test records the files, and each state once', () => {
   const sights = [
-    { status: 'creating', afterMs: 9000, shards: [] },
-    { status: 'creating', afterMs: 20_000, shards: [] },
-    { status: 'available', afterMs: 300_000, shards: [reading(1)] },
-    { status: 'available', afterMs: 310_000, shards: [reading(1, { expiring: 0 })] },
-    { status: 'available', afterMs: 320_000, shards: [reading(0)] },
+    { status: 'creating', afterMs: 9000 },
+    { status: 'creating', afterMs: 20_000 },
+    { status: 'available', afterMs: 300_000 },
   ];
-  expect([exportNote({ ...ofServerless, shards: files(2) }), ...sights.reduce(withSight, [])]).toEqual([
+  expect([exportNote({ ...ofServerless, shards: files(2) }), ...sights.reduce(withState, [])]).toEqual([
     'AWS exported valkey 8 as 2 files: f0 (1 bytes), f1 (1 bytes).',
     'AWS reported the state creating after 9 s.',
     'AWS reported the state available after 5 min.',
-    'INFO does not show a replication id, and shows how many keys expire.',
   ]);
   expect(exportNote(ofServerless)).toContain('as 1 file:');
 });
+
+test('the note on a closed port names the port', () => expect(closedPortNote(6380)).toMatch(/^Port 6380 /));
 
 test.each([
   [501, 1, {}, true],
@@ -117,6 +119,43 @@ test('a restore whose keys may all have expired does not fail, and its page says
   const cluster = judgeShards(restore, { shards: answered([reading(0)]), needsProof: true, now });
   expect(cluster.isOver).toBe(true);
   expect(restoreReport({ restore, cluster }, a.ago(0)).notes[0]).toMatch(/has 0 of the backup's 1000 keys/);
+});
+
+const judging = (hasHeartbeat: boolean | undefined, shard: ShardReading) => () =>
+  judgeShards(aRestoration({ kind: 'serverless', manifest: { ...ofServerless, hasHeartbeat } }), {
+    shards: answered([shard]),
+    isUnused: true,
+    needsProof: true,
+    now,
+  });
+
+test('a restored cache that is empty fails if its backup has the heartbeat', () => {
+  expect(judging(true, reading(0))).toThrow(BackupNotLoaded);
+  expect(judging(true, reading(0))).toThrow(/is empty, .* Unless you move clients to it, delete it: aws/);
+});
+
+test.each([
+  ['only the heartbeat is left', true, reading(0, { heartbeat: { writtenAt: 1, count: 1 } })],
+  ['it has other keys than the heartbeat', true, reading(3)],
+  ['its backup has no heartbeat', undefined, reading(0)],
+])('a restored cache is accepted, and said to lack keys, if %s', (_, hasHeartbeat, shard) =>
+  expect(judging(hasHeartbeat, shard)()).toMatchObject({ isOver: true, lacks: expect.any(String) }),
+);
+
+test.each([
+  [{}, [{ cache: 'catalog', existing: true }]],
+  [{ servedBy: home }, []],
+  [{ test: true }, []],
+])('after a restore with %j has loaded nothing, its page offers %j', (more, inputs) => {
+  const error = { Error: 'BackupNotLoaded', Cause: 'no' };
+  const report = restoreReport({ restore: aRestoration({ kind: 'serverless', ...more }), error }, a.ago(0));
+  const {
+    requests = [],
+    todo,
+    facts,
+  } = restorePage(report, { execution: 'e', error, config: { backups: {} } as never });
+  expect(requests.map(({ input }) => input)).toEqual(inputs);
+  expect(JSON.stringify([todo, facts])).toMatch(/restore it on nodes/);
 });
 
 test.each([
@@ -230,6 +269,35 @@ test.each([
   ]);
 });
 
+test.each([
+  [['a'], [/needs two or three subnets, and us-west-2 has 1/]],
+  [['a', 'b'], []],
+  [['a', 'b', 'c'], []],
+  [['a', 'b', 'c', 'd'], [/has 4/]],
+  [['a', 'b', 'a'], [/More than one of the subnets .* is in a/]],
+])('subnets in the zones %j have the faults %s', (zones, faults) => {
+  const readings = { login: answered(undefined), subnets: answered(zones.map((zone) => ({ vpc: 'v', zone }))) };
+  const settings = { subnets: zones.map((_, index) => `subnet-${index}`), securityGroups: [] };
+  const planned = { region: away, access: serverless.access, settings, manifest: undefined };
+  expect(checkPrerequisites(readings as never, planned)).toMatchObject(
+    faults.map((words) => ({ reason: 'RestoreWouldFail', detail: expect.stringMatching(words) })),
+  );
+});
+
+test.each([
+  ['carts-x1y2z3.public.serverless.use1.cache.amazonaws.com', [{ reason: 'RestoreWouldFail', subject: 'endpoint' }]],
+  ['public-x1y2z3.serverless.use1.cache.amazonaws.com', []],
+])('a cache whose clients use %s has the findings %j', (host, findings) => {
+  const planned = {
+    region: away,
+    access: serverless.access,
+    settings: { securityGroups: [] },
+    manifest: undefined,
+    host,
+  };
+  expect(checkPrerequisites({ login: answered(undefined) } as never, planned)).toMatchObject(findings);
+});
+
 test('keys are counted although it is not known which of them expire', () => {
   expect(contentsOf([{ keys: 3 }, { keys: 4, expiring: 1 }])).toEqual({ keys: 7 });
 });
@@ -253,23 +321,16 @@ const lostBetween = (before: object, after: object, cache = serverless) => {
   const { held } = afterCheck({ shards: [] }, { read: [reading(0, before)], cache, now });
   return afterCheck(held, { read: [reading(0, after)], cache, now }).lost;
 };
-const stream = (id: string) => ({ offset: { stream: id, position: 0 } });
 
-test.each([{}, { expiring: 0 }])(
-  'a serverless cache that loses its keys is paged quietly, without a cause: %j',
-  (info) => {
-    const lost = lostBetween({ keys: 900, ...info, ...stream('1') }, { ...info, ...stream('2') });
-    const facts = { datastore: 'catalog', region: home, availability: { state: 'served' }, at: 0, of: 1, ...lost };
-    expect(emptiedPage(facts as never)).toMatchObject({
-      headline: 'the cache lost keys',
-      wakes: false,
-    });
-    expect(JSON.stringify(emptiedPage(facts as never))).toMatch(/does not show why/);
-  },
-);
+test('a serverless cache that loses its keys is paged quietly, without a cause', () => {
+  const lost = lostBetween({ keys: 900 }, {});
+  const facts = { datastore: 'catalog', region: home, availability: { state: 'served' }, at: 0, of: 1, ...lost };
+  expect(emptiedPage(facts as never)).toMatchObject({ headline: 'the cache lost keys', wakes: false });
+  expect(JSON.stringify(emptiedPage(facts as never))).toMatch(/does not show why/);
+});
 
-test('a serverless cache has lost nothing by another replication id, or by a flush on purpose', () => {
-  expect(lostBetween({ keys: 50, ...stream('1') }, { keys: 20, ...stream('2') })).toBeUndefined();
+test('a serverless cache has lost nothing by a few keys, or by a flush on purpose', () => {
+  expect(lostBetween({ keys: 50 }, { keys: 20 })).toBeUndefined();
   expect(lostBetween({ keys: 900 }, {}, { ...serverless, flushedOnPurpose: true })).toBeUndefined();
 });
 
