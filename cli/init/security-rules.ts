@@ -20,15 +20,19 @@ export interface Firewall {
   readonly ranges: ReadonlyMap<string, string>;
 }
 
-/** One for each cache and Region. Where a restore would create the cluster, it gets the groups under `restore`. Pure. */
+/** A serverless cache announces a replica on this port, and a restore test tries it. */
+const readerPort = 6380;
+
+/** One for each cache, Region and port. Where a restore would create the cluster, it gets the groups under `restore`. Pure. */
 export const connectionsOf = (config: ConfigInput, caches: readonly NamedCache[]): readonly Connection[] =>
   caches.flatMap(({ name, clusters }) =>
-    Object.entries({ ...config.datastores, ...config.backups }[name]?.network ?? {}).map(([region, network]) => {
+    Object.entries({ ...config.datastores, ...config.backups }[name]?.network ?? {}).flatMap(([region, network]) => {
       const { subnets = [], securityGroups: from = [] } = network;
       const cluster = clusters.find((each) => each.region === region);
       const to = cluster?.securityGroups ?? config.backups?.[name]?.restore[region]?.securityGroups ?? [];
       const [port = 6379] = (cluster ? [cluster] : clusters).map(portOf);
-      return { region, port, subnets, from, to };
+      const ports = config.backups?.[name]?.kind === 'serverless' ? [port, readerPort] : [port];
+      return ports.map((each) => ({ region, port: each, subnets, from, to }));
     }),
   );
 

@@ -139,7 +139,7 @@ const inTheWay = (move: Move, { cluster, ...checked }: Checked & { readonly clus
   return held(
     backup === undefined ? cause : `${cause}. It was restored ${fromText(backup)}`,
     [
-      'Once its metric SetTypeCmds stays at zero, delete it',
+      'Once the metric SetTypeCmds stays at zero on each of its primary nodes, delete it',
       deletionWithSnapshot({ ...move.to, kind }, checked.reading.now),
     ],
     then,
