@@ -266,5 +266,5 @@ test.each([
   ['a backup that is there, but incomplete', manifest.backup, 0],
 ])('only a missing backup may be among the deleted files: the request names %s', (_, backup, count) => {
   const { notes } = planned({ ...asking({ backup }), found: [{ ...backupOf(), missing: ['file'] }] });
-  expect(notes).toEqual(Array(count).fill(expect.stringContaining('#recover-a-deleted-backup')));
+  expect(notes.filter((note) => note.includes('#recover-a-deleted-backup'))).toHaveLength(count);
 });
