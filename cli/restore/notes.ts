@@ -63,6 +63,7 @@ const routine: readonly RegExp[] = [
   /^The node type of the restored cluster is \S+$/,
   /^Other backups here: /,
   /^To start without data instead, /,
+  /^The cluster gets the settings of the backup \S+$/,
   /^A restore test passed /,
   /^(\S+|The restored cluster) holds \d+ keys\.$/,
   /^The parameter points to \S+$/,

@@ -60,7 +60,7 @@ const backupLine = ({ name, here, backup, now }: CacheOutageSeen): Advice => {
   const ageMs = now.getTime() - Date.parse(backup.value.dataFrom);
   const bound = boundAt(backup.value, ageMs);
   const left = bound ? ` A restore would bring back ${boundText(bound)}.` : '';
-  return `The last good backup is ${durationOf(ageMs)} old.${left}`;
+  return `The last good backup is ${durationOf(ageMs)} old.${left} To start without data instead, add --empty.`;
 };
 
 const refugeIn = ({ cache, inUse, refuge }: CacheOutageSeen): Cluster =>
