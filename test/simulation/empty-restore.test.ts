@@ -60,6 +60,17 @@ test('until the empty cache has a backup, a restore starts empty again', () =>
     expect(stage.see.holds(away, 'job:1')).toBe(false);
   }));
 
+test('the first backup of an empty cache is good, even if the list of restores cannot be written', () =>
+  told('cache', async (stage, gdf) => {
+    await backUpJobs(stage, gdf);
+    await loseHome(stage);
+    for (const each of ['CloseRestore', 'MeasureBackups'])
+      stage.faults.add({ service: 's3', operation: 'PutObject', function: each }, { kind: '500-before' });
+    await gdf(empty);
+    await stage.advance(5 * minuteMs);
+    expect((await gdf('gdf backups catalog')).text).toMatch(/catalog-\d+ \* +\S+ \S+ UTC +0 /);
+  }));
+
 test('beside a working cache, the offered commands give clients the empty cluster, and the way back needs --accept', () =>
   told('spares', async (stage, gdf) => {
     await backUpJobs(stage, gdf);

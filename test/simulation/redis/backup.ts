@@ -10,12 +10,13 @@ export const dumpOf = (cluster: Cluster, node?: string): readonly Content[] => {
 };
 
 /**
- * Loads all keys of the files into the cluster, whichever shards they came from. Throws if a file is not one of the
- * model's.
+ * Loads the keys of the files into the cluster, whichever shards they came from. Like a real primary, it skips those that
+ * have expired. Throws if a file is not one of the model's.
  */
-export const loaded = (cluster: Cluster, contents: readonly Content[]): Cluster => {
+export const loaded = (cluster: Cluster, contents: readonly Content[], now: number): Cluster => {
   for (const [key, value, expiresAt] of contents.flatMap(entriesOf))
-    cluster.shardOf(slotOfKey(key)).leader.data.set(key, value, expiresAt ?? undefined);
+    if (expiresAt === null || expiresAt > now)
+      cluster.shardOf(slotOfKey(key)).leader.data.set(key, value, expiresAt ?? undefined);
   cluster.begin(undefined);
   return cluster;
 };

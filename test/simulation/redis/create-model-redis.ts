@@ -55,7 +55,8 @@ export const createModelRedis = (options: ModelOptions): ModelRedis => {
     ...keeper({ find, datastoreOf }, around),
     dump: async (ref, node) => dumpOf(find(ref), node),
     split,
-    create: async (spec, contents) => add(loaded(new Cluster(spec, started.length * 16 + 1, around), contents)),
+    create: async (spec, contents) =>
+      add(loaded(new Cluster(spec, started.length * 16 + 1, around), contents, around.clock.now())),
     remove: async ({ region, id }) => {
       const cluster = lookUp({ region, id });
       if (!cluster) return;
