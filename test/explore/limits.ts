@@ -82,7 +82,8 @@ export const limits: readonly Limit[] = [
     name: 'a restore that only a lost Region knows of',
     place: 'docs/safety.md#limits',
     words: 'a Region that has been cut off since before a restore',
-    kinds: /^cache, (status is true: it exits with 0|woken: ).* clients of the parameters/,
+    kinds:
+      /^cache, ((status is true: it exits with 0|woken: ).* clients of the parameters|an incident is open: none opens)/,
     applies: isMoveUnknown,
   },
   {
