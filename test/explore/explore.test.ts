@@ -68,6 +68,14 @@ const lostRegion: Sequence = {
   lastsMinutes: 10,
   onCall: 'follows',
 };
+/** The keys of a backup expire, and the engine is upgraded, before the cache dies. */
+const expiredAndUpgraded: Sequence = {
+  automation: 'approve',
+  lastsMinutes: 12,
+  onCall: 'follows',
+  steps: [...cachePlots.expiry.slice(0, 2), ...cachePlots.upgradedAndDies],
+};
+const spares = { shape: 'spares', profile: 'economy' } as const;
 const caches = { shape: 'caches', profile: 'economy' } as const;
 const serverless = { shape: 'serverless', profile: 'economy' } as const;
 const unconnected = { shape: 'default', profile: 'economy' } as const;
@@ -121,6 +129,12 @@ test('people restore the caches of a lost Region despite Ctrl-C, and move all ho
   expect(stories.map(({ looks }) => looks.at(-1)?.writer)).toEqual(['us-east-1', 'us-east-1', 'us-west-2']);
 }, 300_000);
 
+test('a dead cache comes back with its new engine, and with no more keys than people were told', async () => {
+  const { findings, limited, stories } = await judgedOnce(expiredAndUpgraded, spares);
+  expect([findings, limited]).toEqual([[], []]);
+  expect(stories[0]?.restored).toMatchObject([{ isWhole: true, runs: { engineVersion: expect.stringMatching(/^9/) } }]);
+});
+
 // If it is the only test that runs, it plays all stories itself.
 test('each reading matches something that the product says', async () => {
   const real = [...allPages.map(([, page]) => page), ...rarePages].map((page) =>
@@ -132,6 +146,7 @@ test('each reading matches something that the product says', async () => {
     { sequence: unpeered, world: unconnected },
     { sequence: provenFirst, world: serverless },
     { sequence: lostRegion, world: caches },
+    { sequence: expiredAndUpgraded, world: spares },
   ])
     for (const { pages, commands, tried } of (await judgedOnce(sequence, world)).stories)
       real.push(...pages, ...commands, ...tried);

@@ -286,4 +286,16 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
       dns: 'none',
     },
   },
+  {
+    fault: 'after an empty restore whose run died, no restore could end the next outage',
+    shape: 'spares',
+    sequence: story(
+      chapter(
+        12,
+        step('in the next restore, PublishCache dies after its effect, and keeps dying', inUse),
+        step('people restore the cache without data', inUse),
+      ),
+      lost,
+    ),
+  },
 ];

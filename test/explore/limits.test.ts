@@ -43,6 +43,7 @@ const unpublished = difference(17, 'AutomationOff', {
 });
 const upgradeAt = (at: number) => event(at, 'the engine of @ is upgraded', east);
 const lossAt10 = { ...event(10, '@ is dark', east), until: 25 * minute };
+const cutAt = (at: number) => ({ ...event(at, 'no link leads from @ to other Regions', west), until: 25 * minute });
 const forbidden = during('INFO and ROLE are forbidden in @');
 const expiring = during('the application stores many keys in @ that expire in ten minutes');
 const [edited, dark] = [during('the key gets a high epoch of @', west), during('@ is dark', west)];
@@ -227,6 +228,14 @@ const examples: Readonly<Record<string, Example>> = {
       ...lostAt(10.5),
     },
     nearMisses: [lostAt(12), { tasks: [] }],
+  },
+  'the loss of a restored cache behind a partition that is older than the restore': {
+    kind: 'cache, an incident is open: none opens',
+    told: {
+      moves: [{ at: 5 * minute, keys: { from: 1, to: 1 }, lostSince: undefined }],
+      events: [cutAt(0), lossAt10],
+    },
+    nearMisses: [{ events: [cutAt(7), lossAt10] }, { events: [cutAt(0)] }, { moves: [] }],
   },
   'a cache that is lost within an hour of its upgrade': {
     kind: 'cache, the cache comes back: a restore undoes an upgrade of the engine',

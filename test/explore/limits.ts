@@ -82,9 +82,20 @@ export const limits: readonly Limit[] = [
     name: 'a restore that only a lost Region knows of',
     place: 'docs/safety.md#limits',
     words: 'a Region that has been cut off since before a restore',
-    kinds:
-      /^cache, ((status is true: it exits with 0|woken: ).* clients of the parameters|an incident is open: none opens)/,
+    kinds: /^cache, (status is true: it exits with 0|woken: ).* clients of the parameters/,
     applies: isMoveUnknown,
+  },
+  {
+    name: 'the loss of a restored cache behind a partition that is older than the restore',
+    place: 'docs/safety.md#limits',
+    words: "it pages no outage if the restored cluster's Region is then lost",
+    kinds: /^cache, an incident is open: none opens/,
+    applies: (story, at) => {
+      const movedAt = story.moves.findLast((move) => move.at < at)?.at ?? at;
+      const faults = faultsIn(story, at, at);
+      const isLost = faults.some((fault) => isA(fault, 'dark', looksIn(story, 0, at).at(-1)?.writer));
+      return isLost && movedAt < at && faults.some((fault) => isA(fault, 'linkCut') && fault.at < movedAt);
+    },
   },
   {
     name: 'a loss of keys while the cache refuses our login',
