@@ -2,7 +2,7 @@ import type { ClusterView } from '../../backup-ports.ts';
 import { emptyOrigin } from '../../contract/lineage.ts';
 import type { Restoration, RestoreRequest } from '../../contract/restore.ts';
 import { dateOf } from '../../shared/time.ts';
-import { type CompleteBackup, type FoundBackup, newestBackup } from '../choose-backup.ts';
+import type { CompleteBackup, FoundBackup } from '../choose-backup.ts';
 
 /** A restore with `empty` creates a cluster with the settings of a backup, and none of its keys. All of this file is pure. */
 
@@ -16,10 +16,14 @@ export const chooseSettings = (found: readonly FoundBackup[]): CompleteBackup | 
 
 /**
  * When clients got an empty cache that has no good backup yet. That cache is then the last known state, so a request that
- * names no backup starts empty again. Undefined for any other request.
+ * names no backup starts empty again. Undefined for any other request, and if a good backup only lacks a file.
  */
 export const emptySince = (request: RestoreRequest, found: readonly FoundBackup[]): string | undefined =>
-  request.backup !== undefined || request.empty || request.existing || request.test || newestBackup(found)
+  request.backup !== undefined ||
+  request.empty ||
+  request.existing ||
+  request.test ||
+  found.some(({ manifest }) => manifest && !manifest.doubt)
     ? undefined
     : found.find(({ rollback }) => rollback?.backup === emptyOrigin)?.rollback?.usedAt;
 

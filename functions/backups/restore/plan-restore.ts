@@ -11,7 +11,15 @@ import { chooseBackup, isComplete, newestBackup, whyNoNewer } from '../choose-ba
 import { doubtOf } from '../parameter/trust.ts';
 import { notesOn, notesOnMissing } from './backup-notes.ts';
 import type { Candidate } from './choose-cluster.ts';
-import { ageLine, dataTimeOf, keysLine, newerLines, rolledBackTo, whyRisky } from './compare-clusters.ts';
+import {
+  ageLine,
+  dataTimeOf,
+  isEmpty as holdsNothing,
+  keysLine,
+  newerLines,
+  rolledBackTo,
+  whyRisky,
+} from './compare-clusters.ts';
 import { lostSettings } from './create-cluster-request.ts';
 import { chooseSettings, emptyLine, notesOnEmpty, toStartEmpty } from './empty.ts';
 import { compareEngines, engineText } from './engine.ts';
@@ -149,7 +157,8 @@ const planMove = (facts: RestoreFacts): Plan => {
   if (why !== undefined) return { obstacles: [why], notes: [] };
   const origin = cluster?.backup;
   const leftover = { origin, isUsed, promotedAt, found };
-  const isEmpty = origin === emptyOrigin && !isUsed;
+  // Without the journal, only the count shows whether clients have filled the cluster.
+  const isEmpty = origin === emptyOrigin && !(isUsed ?? (sides && !holdsNothing(sides.to)));
   const dataFrom = sides && !isEmpty ? dataTimeOf(leftover) : undefined;
   const backup = newestBackup(found)?.manifest;
   // A backup stands only for a cluster that cannot be counted.

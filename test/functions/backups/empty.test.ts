@@ -78,6 +78,14 @@ test('clients move to a cluster that was created empty only if people accept it'
   expect(planned({ ...facts, isUsed: true }, { existing: true })).not.toHaveProperty('isFirstUseOfEmpty');
 });
 
+test.each([
+  [0, true],
+  [300, undefined],
+])('without the journal, a cluster that was created empty and has %d keys counts as unused: %s', (keys, isUnused) => {
+  const facts = { ...cluster('available'), sides: { from: counted(home, 0), to: counted(away, keys) } };
+  expect(planned(facts, { existing: true, accept: true }).isFirstUseOfEmpty).toBe(isUnused);
+});
+
 const emptyRun = (more: Partial<Restoration> = {}) => aRestoration({ empty: true, manifest: undefined, ...more });
 
 test.each([emptyRun(), emptyRun({ empty: undefined, existing: true, accept: true, isFirstUseOfEmpty: true })])(
@@ -97,6 +105,12 @@ test('until an empty cache has a good backup, a request that names none starts e
   const sinceOf = (request: object, backups = found.slice(0, 1)) =>
     emptySince({ cache: 'catalog', ...request }, backups);
   expect(sinceOf({})).toBe(ago(0));
+  expect(
+    sinceOf(
+      {},
+      found.map((each) => ({ ...each, missing: ['file'] })),
+    ),
+  ).toBeUndefined();
   const others = [{ backup: 'old' }, { empty: true }, { existing: true }, { test: true }].map((each) => sinceOf(each));
   expect([...others, sinceOf({}, [...found]), sinceOf({}, [suspect])].filter(Boolean)).toEqual([]);
   const { notes, obstacles } = planned({ emptySince: ago(0), run: aRun });
