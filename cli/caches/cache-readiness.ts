@@ -194,7 +194,7 @@ const onBackup = (
   { deployment, name, cache, now }: CacheReading,
 ): readonly RestoreFinding[] => {
   if (backup?.outcome !== 'answered') return [];
-  if (!backup.value) return [noBackup(deployment, { home: cache.home, region })];
+  if (!backup.value) return [noBackup(deployment, { name, region })];
   if (now.getTime() - Date.parse(backup.value.dataFrom) <= 2 * intervalMs(cache.every)) return [];
   const detail = `The newest backup without a doubt is older than twice ${cache.every}`;
   return [

@@ -1,12 +1,11 @@
 import { chooseBackup } from '../../functions/backups/choose-backup.ts';
-import { BackupReport, BackupState } from '../../functions/contract/backup-run.ts';
-import { knownParts } from '../../functions/contract/known-parts.ts';
+import type { BackupState } from '../../functions/contract/backup-run.ts';
 import { dateOf, durationOf, hourMs, minuteMs } from '../../functions/shared/time.ts';
 import { readStoredIn } from '../caches/read-stored.ts';
 import { explain } from '../failure.ts';
 import { pause } from '../in-turns.ts';
-import { backupWorkflow } from '../runs/back-up-cache.ts';
-import { type Ended, runWorkflow } from '../runs/run-workflow.ts';
+import { backupWorkflow, runBackup, stateOf } from '../runs/back-up-cache.ts';
+import type { Ended } from '../runs/run-workflow.ts';
 import type { Session } from '../session.ts';
 import type { Move, Reporter } from './move.ts';
 
@@ -16,30 +15,15 @@ export interface Made {
   readonly dataFrom: string;
 }
 
-/**
- * Makes a backup that has every write from before this call. All runs that start in one minute share one backup, whose
- * snapshot may be older, or of a replica. Then a second run follows, in a later minute. Only times of AWS are compared.
- */
+/** Makes a backup that has every write from before this call, from the primary node if possible. */
 export const backUpNow = async (
   session: Session,
   { name, from, reporter }: Move & { readonly reporter: Reporter },
 ): Promise<Ended> => {
   const workflow = reporter.following({ ...backupWorkflow, isFresh: true });
-  const backUp = () => runWorkflow(session, { workflow, region: from.region, request: { cache: name } });
-  const first = await backUp();
-  const report = knownParts(BackupReport, first.output);
-  if (report?.dataFrom === undefined) return first;
-  const { backup, manifest } = stateOf(first);
-  const startedAt = Date.parse(backup?.execution.startedAt ?? report.closedAt);
-  if (Date.parse(report.dataFrom) >= startedAt && !manifest?.fromReplica) return warningOfLag(first, reporter);
-  reporter.say(`Another run had begun ${report.backup}, so it may lack the last writes. A new backup follows.`);
-  const nextMinute = startedAt - (startedAt % minuteMs) + minuteMs;
-  await pause(session, Math.max(0, nextMinute - Date.parse(report.closedAt)) + clockSkewMs);
-  return warningOfLag(await backUp(), reporter);
+  const run = { workflow, region: from.region, request: { cache: name } };
+  return warningOfLag(await runBackup(session, run, reporter.say), reporter);
 };
-
-const stateOf = ({ state }: Ended): Partial<BackupState> =>
-  knownParts(BackupState.pick({ backup: true, manifest: true }), state) ?? {};
 
 const warningOfLag = (run: Ended, reporter: Reporter): Ended => {
   const text = lagWarning(stateOf(run));
@@ -56,9 +40,6 @@ export const lagWarning = ({ backup, manifest }: Partial<BackupState>): string |
   if (backup.fromPrimary && !backup.source.cluster && !manifest.fromReplica) return undefined;
   return `${backup.name} may be a snapshot of replicas, which lacks the last writes if they lagged. Before you delete ${backup.source.replicationGroupId}, check that its metric ReplicationLag was near zero at ${dateOf(manifest.dataFrom)}.`;
 };
-
-/** The clocks of Lambda and of Step Functions differ by less than this. */
-const clockSkewMs = 1000;
 
 const maxWaitMs = hourMs;
 const pollMs = 2000;

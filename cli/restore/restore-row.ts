@@ -125,7 +125,7 @@ export const planToFollow = (session: Session, execution: RestoreExecution): Row
   region: execution.region,
   outcome: 'running',
   ok: true,
-  summary: `running since ${timeText(execution.startedAt, Date.now())}`,
+  summary: `running${execution.asked.empty ? ' without data' : ''} since ${timeText(execution.startedAt, Date.now())}`,
   run: (progress) => follow(session, execution, progress),
 });
 

@@ -3,19 +3,21 @@ import { parameters } from '../../functions/aws/parameters.ts';
 import { backupPage } from '../../functions/backups/take/backup-page.ts';
 import { makerOf } from '../../functions/backups/take/backup-source.ts';
 import { datastoreBehind } from '../../functions/contract/backup-clusters.ts';
-import { BackupReport, Progress } from '../../functions/contract/backup-run.ts';
+import { BackupReport, BackupState, Progress } from '../../functions/contract/backup-run.ts';
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
 import { knownParts } from '../../functions/contract/known-parts.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
+import { minuteMs } from '../../functions/shared/time.ts';
 import { readPublishedIn } from '../../functions/state/io/read-published.ts';
 import { readParameters, regionInUse } from '../caches/read-cache.ts';
 import { theCache } from '../datastores.ts';
+import { pause } from '../in-turns.ts';
 import { known } from '../nearest.ts';
 import { type ChangeOptions, openSession, type Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import { conclude } from './rehearse-then-run.ts';
-import { failedPage, runWorkflow, type Workflow } from './run-workflow.ts';
+import { type Ended, failedPage, runWorkflow, type Workflow } from './run-workflow.ts';
 
 const Waiting = z.object({ snapshot: Progress.optional(), export: Progress.optional() });
 
@@ -60,7 +62,7 @@ export const backUpCache = async (
     else terminal.print(`Would back up ${cache} in ${region}${options.accept ? ', and accept its size' : ''}.`);
     return 0;
   }
-  const ended = await runWorkflow(session, { workflow: backupWorkflow, region, request });
+  const ended = await runBackup(session, { workflow: backupWorkflow, region, request }, terminal.say);
   const report = knownParts(BackupReport, ended.output);
   // Only a backup that went wrong has a page.
   if (session.output === 'json' || !report || ['failed', 'doubtful'].includes(report.outcome))
@@ -68,6 +70,33 @@ export const backUpCache = async (
   terminal.print(ended.verdict);
   return ended.result === 'done' ? 0 : 1;
 };
+
+/**
+ * Makes a backup that is not older than this call. All runs that start in one minute share one backup, whose snapshot may
+ * be older, or of a replica. Then a second run follows, in a later minute. Only times of AWS are compared.
+ */
+export const runBackup = async (
+  session: Session,
+  run: Parameters<typeof runWorkflow>[1],
+  say: (text: string) => void,
+): Promise<Ended> => {
+  const first = await runWorkflow(session, run);
+  const report = knownParts(BackupReport, first.output);
+  if (report?.dataFrom === undefined) return first;
+  const { backup, manifest } = stateOf(first);
+  const startedAt = Date.parse(backup?.execution.startedAt ?? report.closedAt);
+  if (Date.parse(report.dataFrom) >= startedAt && !(run.workflow.isFresh && manifest?.fromReplica)) return first;
+  say(`Another run had begun ${report.backup}, so it may lack the last writes. A new backup follows.`);
+  const nextMinute = startedAt - (startedAt % minuteMs) + minuteMs;
+  await pause(session, Math.max(0, nextMinute - Date.parse(report.closedAt)) + clockSkewMs);
+  return runWorkflow(session, run);
+};
+
+/** The clocks of Lambda and of Step Functions differ by less than this. */
+const clockSkewMs = 1000;
+
+export const stateOf = ({ state }: Ended): Partial<BackupState> =>
+  knownParts(BackupState.pick({ backup: true, manifest: true }), state) ?? {};
 
 /** The Region that makes the backups. Those of a datastore's copy follow the parameters of that datastore. */
 const readMaker = async (

@@ -63,6 +63,7 @@ export const restoreCache = async (options: RunOptions, typed: string | undefine
 export const checkOptions = (options: RunOptions): void => {
   const { clusterId, existing, accept, keepClients, test } = options.request;
   if (keepClients && existing) throw new UsageError('--existing moves the clients: give either it or --keep-clients');
+  if (accept && options.request.empty) throw new UsageError('--empty needs no --accept: leave it out');
   if (accept && !existing) throw new UsageError('only a move needs --accept: add --existing, or leave it out');
   if (test && existing) throw new UsageError('a test makes its own cluster: give either --test or --existing');
   if (test && clusterId) throw new UsageError('a test makes its own cluster: give either --test or --cluster-id');

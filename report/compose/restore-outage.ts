@@ -52,13 +52,20 @@ const partsOf = (source: Source): Parts => {
     restartedAt: restartedAtOf(source, inUse.condition === 'unseen' ? inUse.region : undefined),
   };
   return {
-    sentences: [lengthLines(outage).join(' '), ...cause],
+    sentences: [
+      [...lengthLines(outage), ...(outage.isStartKnown && !source.observed ? [beforeCheck] : [])].join(' '),
+      ...cause,
+    ],
     figures: [figureOf(outage)],
     happenings: waitsOf(outage).map((wait) => eventOf(wait, outage, source)),
     // Programs take these for the whole outage.
     ...(outage.isStartKnown && { waits: waitsOf(outage), stages: stagesOf(outage, source.run) }),
   };
 };
+
+/** The checks run once a minute, and one that gets no answer takes up to another. */
+const beforeCheck =
+  'This counts from the first failed health check, and the outage may have begun up to two minutes earlier.';
 
 interface Outage {
   /** If the start is not known, that of the run. */
@@ -120,7 +127,7 @@ const waitsOf = (outage: Outage): Wait[] =>
   );
 
 const eventOf = ({ who, from, until }: Wait, { isStartKnown }: Outage, { observed }: Source): TimelineEvent => {
-  const detail = isStartKnown ? 'It may have begun one health check earlier.' : 'It began before the run.';
+  const detail = isStartKnown ? 'It may have begun up to two minutes earlier.' : 'It began before the run.';
   return { at: from, until, what: `${who} cannot write`, kind: 'trouble', ...(!observed && { detail }) };
 };
 

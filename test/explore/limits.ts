@@ -322,7 +322,9 @@ export const limits: readonly Limit[] = [
         story.events.findLast((each) => isA(each, 'upgraded') && each.at < at) ?? {};
       const codes = ['dark', 'linkCut', 'elasticacheFails'] as const;
       const faults = faultsIn(story, at, at).filter((fault) => codes.some((code) => isA(fault, code)));
-      const isDeleted = looksIn(story, 0, at).at(-1)?.runs === undefined;
+      const { runs, cluster } = { ...looksIn(story, 0, at).at(-1) };
+      // A restore under the same id may begin before a look has seen the deletion.
+      const isDeleted = !runs || (cluster !== undefined && story.restored.find((each) => each.at > at)?.id === cluster);
       return (
         region !== undefined &&
         [...faults.map((fault) => fault.at), ...(isDeleted ? [at] : [])].some(

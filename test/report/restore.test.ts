@@ -128,7 +128,7 @@ test('the time without writes lasts from the first failed check until the publis
     origin: { at: downSince },
     verdict: {
       sentences: [
-        expect.stringMatching(/^Clients could not write for about 18 min 20 s\.$/),
+        expect.stringMatching(/^Clients could not write for about 18 min 20 s\. .* up to two minutes earlier\.$/),
         expect.stringMatching(/from 11:55:10 UTC.*partition/),
         expect.any(String),
       ],

@@ -35,6 +35,10 @@ test.each(['spares', 'sharded-spares', 'lone-node', 'serverless'] as const)(
       await stage.caches.write(away, 'new');
       stage.network.heal(home);
       await stage.advance(10 * minuteMs);
+      const onReturn = stage.see.pages().find(({ detail }) => /clients use us-west-2/.test(String(detail?.subject)));
+      expect(onReturn?.detail?.message).toMatch(
+        /^(?!.*(Do not delete|--existing)).*restored without data, on purpose/s,
+      );
       expect(await gdf('gdf backup catalog')).toMatchObject({ status: 0 });
       await stage.advance(5 * minuteMs);
       stage.network.blackout(away);

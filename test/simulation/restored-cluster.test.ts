@@ -59,3 +59,15 @@ test.each([
   const state = { backup: { source, fromPrimary }, manifest: { dataFrom: '2026-12-22T03:00:00.000Z' } };
   expect(lagWarning(state as never) !== undefined).toBe(isWarned);
 });
+
+test('gdf backup has the writes from before it, even if another backup shares its minute', () =>
+  told('cache', async (stage, gdf) => {
+    await stage.advance(5 * minuteMs - (stage.now() % minuteMs));
+    await stage.people.start(home, { datastore: undefined, cache: 'catalog' }, { workflow: 'backup' });
+    await stage.advance(20_000);
+    await stage.caches.write(home, 'last');
+    expect(await gdf('gdf backup catalog')).toMatchObject(saying(0, /A new backup follows/));
+    await stage.advance(5 * minuteMs);
+    await gdf('gdf restore catalog --keep-clients');
+    expect(stage.see.holds(away, 'last')).toBe(true);
+  }));

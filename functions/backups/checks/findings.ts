@@ -1,9 +1,8 @@
-import { advice, gdf, machineName, print } from '../../contract/advice.ts';
+import { advice, gdf, print } from '../../contract/advice.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import type { Deployment } from '../../contract/deployment.ts';
 import type { Standing } from '../../contract/journal.ts';
 import type { Manifest } from '../../contract/manifest.ts';
-import { names } from '../../contract/names.ts';
 import type { LastTests, RestoreFinding } from '../../contract/restore-checks.ts';
 import type { restoreFindings } from '../../problems/catalogue.ts';
 import { isBlocking, type Problem, reasonOf } from '../../problems/problem.ts';
@@ -181,13 +180,13 @@ export const withPages = (
 
 export const noBackup = (
   deployment: Deployment,
-  { home, region }: Readonly<Record<'home' | 'region', string>>,
+  { name, region }: Readonly<Record<'name' | 'region', string>>,
 ): Finding => ({
   reason: 'NoBackup',
   subject: 'backup',
-  detail: `${region} has no complete backup`,
+  detail: `${region} has no complete backup that a restore would take`,
   todo: print(
     deployment,
-    advice`The first one starts with the deployment. If it does not arrive, read the last execution of "${machineName(names.backup)}" in ${home}.`,
+    advice`One starts with the deployment, and after each move of clients. If none arrives, run: ${gdf(`backup ${name}`)}`,
   ),
 });

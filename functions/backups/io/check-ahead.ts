@@ -144,7 +144,7 @@ const check = async (ports: AheadPorts, settings: Settings, { name, cache, param
   return {
     ageHours,
     present: read?.runs && { ...read, seenAt },
-    findings: [...(manifest ? [] : [noBackup(settings.config, { home: cache.home, region })]), ...obstacles],
+    findings: [...(manifest ? [] : [noBackup(settings.config, { name, region })]), ...obstacles],
   };
 };
 

@@ -3,6 +3,7 @@ import { type Cluster, spareIn } from '../../contract/backup-clusters.ts';
 import type { Config } from '../../contract/config.ts';
 import { groupIdIn } from '../../contract/config-regions.ts';
 import type { Outage } from '../../contract/journal.ts';
+import { emptyOrigin } from '../../contract/lineage.ts';
 import type { Region } from '../../contract/region.ts';
 import { openIncidents } from '../../paging/incidents.ts';
 import { pageOnce } from '../../paging/io/notify.ts';
@@ -214,9 +215,13 @@ const readMove = async (
   watched: CacheHere,
   { own, inUse, movedAt, from }: Leaving & { readonly from?: Outage },
 ): Promise<Left> => {
-  const { to: left, from: used } = await countBoth(ports, watched, { from: inUse, to: own });
+  const [{ to: left, from: used }, view] = await Promise.all([
+    countBoth(ports, watched, { from: inUse, to: own }),
+    attempt(() => ports.clusters.read(inUse.id, inUse.region)).then(valueIfAnswered),
+  ]);
+  const isEmptied = view?.backup === emptyOrigin;
   const isLate = movedAt !== undefined && ports.clock.now().getTime() - Date.parse(movedAt) > followsWithinMs;
-  return { ...watched, left, used, missedAt: isLate ? movedAt : undefined, open: openIncidents(from) };
+  return { ...watched, left, used, isEmptied, missedAt: isLate ? movedAt : undefined, open: openIncidents(from) };
 };
 
 /** Pages people about the noted move, and notes that they know. A page that would wake them is left to the batch. */

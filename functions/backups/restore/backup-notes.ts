@@ -39,6 +39,8 @@ const keysNote = (manifest: Manifest, ageMs: number): string => {
   if (keys === undefined) return 'The keys of the backup were not counted.';
   if (!bound) return `The backup has ${keys} keys; how many of them have expired is not known.`;
   if (expiring === 0) return `The backup has ${keys} keys, of which none expires.`;
+  if (bound.atMost === keys)
+    return `${expiring} keys of the backup have a TTL, so some of its ${keys} keys may have expired.`;
   return isMostlyExpired(bound)
     ? `Most of the backup has expired: a restore brings back ${boundText(bound)}.`
     : `${expiring} keys of the backup have a TTL, so a restore brings back ${boundText(bound)}.`;

@@ -22,6 +22,8 @@ export interface Left extends CacheHere {
   /** This Region's cluster, and the one that clients use now. */
   readonly left: Counted;
   readonly used: Counted;
+  /** People have asked for a cluster without the keys of `left`. */
+  readonly isEmptied?: boolean;
   /** The time of the move, if this Region learns of it late. Whoever made it may have gone. */
   readonly missedAt?: string | undefined;
   /** The incidents of the outage that the move ends. */
@@ -36,6 +38,7 @@ export const cacheFollowsPage = ({
   left,
   used,
   used: { region: published },
+  isEmptied,
   missedAt,
   open,
 }: Left): Page => ({
@@ -47,18 +50,20 @@ export const cacheFollowsPage = ({
   clients: { state: 'unchecked' },
   summary: `The parameter in ${here} now points to ${published} too. Old connections still go to ${here}.`,
   move: { stage: 'done', from: here, to: published },
-  todo: holdsFarLess(used, left)
-    ? `Do not delete ${left.id} yet: it holds far more keys than the cluster that clients use.`
-    : `Decide what to do with ${left.id} in ${here}.`,
+  todo:
+    holdsFarLess(used, left) && !isEmptied
+      ? `Do not delete ${left.id} yet: it holds far more keys than the cluster that clients use.`
+      : `Decide what to do with ${left.id} in ${here}.`,
   facts: [
     keysLine(left),
     keysLine(used),
+    ...(isEmptied ? [`${used.id} was restored without data, on purpose.`] : []),
     `Nothing copies keys from ${left.id} to ${used.id}. Before you delete ${left.id}, check that the metric SetTypeCmds is zero on each of its primary nodes.`,
     ...nextRestoreLines({ name, cache, here, left, used }),
   ],
   // A run would hold such a move.
   requests:
-    left.count.outcome !== 'answered' || holdsFarLess(left, used)
+    isEmptied || left.count.outcome !== 'answered' || holdsFarLess(left, used)
       ? []
       : [
           {
