@@ -298,4 +298,15 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
       lost,
     ),
   },
+  {
+    fault: 'two edits that named one host at different times restarted a service',
+    shape: 'serverless',
+    sequence: {
+      ...story(
+        chapter(4, step('the plain parameter configuration of @ is overwritten', inUse)),
+        chapter(6, step("the parameter of @ gets a stranger's host", inUse)),
+      ),
+      ecsServices: true,
+    },
+  },
 ];

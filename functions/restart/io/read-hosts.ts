@@ -99,11 +99,15 @@ const hadOtherHost = async (
     earlierVersions(read, names.endpointParameter(name)),
     earlierVersions(read, plainHostOf(parameter)),
   ]);
-  return endpoints
-    .filter(({ at }) => at > since)
-    .flatMap((version) => publishedIn(version, name) ?? [])
-    .map(targetOf)
-    .some((host) => host !== targetOf(parameter) && copies.some(({ value, at }) => value === host && at > since));
+  return endpoints.some((version) => {
+    const other = version.at > since ? publishedIn(version, name) : undefined;
+    if (!other || targetOf(other) === targetOf(parameter)) return false;
+    // Two edits that name one host at different times are no publication.
+    const isEdit = hasForeignHost(other, targetOf(parameter));
+    return copies
+      .filter(({ value, at }) => value === targetOf(other) && at > since)
+      .some(({ at, until }) => !isEdit || (at <= version.until && version.at <= until));
+  });
 };
 
 const plainHostOf = ({ datastore, configuration }: PublishedEndpoint): string =>
@@ -112,10 +116,14 @@ const plainHostOf = ({ datastore, configuration }: PublishedEndpoint): string =>
 /** Two parameters share one call, which takes ten names. */
 const maxVersions = 5;
 
-const earlierVersions = async (read: Read, name: string): Promise<readonly Dated[]> => {
-  const newest = (await read(name))?.version ?? 1;
+/** The newest first, each with the time at which it was replaced. */
+const earlierVersions = async (read: Read, name: string): Promise<readonly (Dated & { readonly until: string })[]> => {
+  const { version: newest = 1, at: changedAt = '' } = { ...(await read(name)) };
   const versions = Array.from({ length: Math.min(maxVersions, newest - 1) }, (_, index) => newest - 1 - index);
-  return (await Promise.all(versions.map((version) => read(`${name}:${version}`)))).flatMap((each) => each ?? []);
+  const found = (await Promise.all(versions.map((version) => read(`${name}:${version}`)))).flatMap(
+    (each) => each ?? [],
+  );
+  return found.map((each, index) => ({ ...each, until: found[index - 1]?.at ?? changedAt }));
 };
 
 const publishedIn = (value: Parameter | undefined, name: string): PublishedEndpoint | undefined =>
