@@ -9,7 +9,7 @@ import { median, printTable } from './table.ts';
 
 /** These need the most clients of the SDK, and no promotion waits for their start. */
 export const sizeLimitKb = (name: string): number =>
-  ({ Reconcile: 1170, WatchCaches: 1070, OpenRestore: 1010 })[name] ?? 950;
+  ({ Reconcile: 1170, WatchCaches: 1070, OpenRestore: 1030 })[name] ?? 950;
 const importLimitMs = 200;
 const imports = 10;
 

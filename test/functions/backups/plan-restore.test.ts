@@ -116,6 +116,10 @@ test.each<[string, Partial<RestoreFacts>]>([
   ['The keys of the backup were not counted', { found: [{ ...backupOf(), manifest: uncounted }] }],
   ['The backup has \\d+ keys; .*expired is not known', { found: [backupOf({ expiring: 5 })] }],
   [
+    '5 keys .* have a TTL, so some of its 10 keys may have expired',
+    { found: [backupOf({ expiring: 5, averageTtlMs: 864e5 })] },
+  ],
+  [
     '5 keys .* have a TTL.* at most 6 keys of 10 \\(60 %\\)',
     { found: [backupOf({ expiring: 5, averageTtlMs: 1000 })] },
   ],
