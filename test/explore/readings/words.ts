@@ -1,6 +1,7 @@
 import { storePassword } from '../../../functions/backups/checks/check-prerequisites.ts';
 import { unprovenLine } from '../../../functions/backups/checks/proof.ts';
 import { farLess } from '../../../functions/backups/restore/compare-clusters.ts';
+import { emptyLine } from '../../../functions/backups/restore/empty.ts';
 import { print } from '../../../functions/contract/advice.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import { nothingToDo } from '../../../functions/paging/lead/lead.ts';
@@ -86,7 +87,9 @@ export const deletedByWordsIn = reading('a sentence that advises a deletion', ({
 
 /** A restore stores the counts of both clusters only in its notes. */
 export const keyCountsIn = reading('gdf counts keys', ({ result, text }) =>
-  result === undefined ? [] : [...text.matchAll(/(\d+) keys?/g)].map(([, count]) => Number(count)),
+  result === undefined
+    ? []
+    : [...text.replace(emptyLine, '0 keys').matchAll(/(\d+) keys?/g)].map(([, count]) => Number(count)),
 );
 
 export const pagedKeysIn = reading('a page counts keys', ({ result, text }) =>
