@@ -36,9 +36,7 @@ test.each(['spares', 'sharded-spares', 'lone-node', 'serverless'] as const)(
       stage.network.heal(home);
       await stage.advance(10 * minuteMs);
       const onReturn = stage.see.pages().find(({ detail }) => /clients use us-west-2/.test(String(detail?.subject)));
-      expect(onReturn?.detail?.message).toMatch(
-        /^(?!.*(Do not delete|--existing)).*restored without data, on purpose/s,
-      );
+      expect(onReturn?.detail?.message).toMatch(/^(?!.*(Do not delete|--existing)).*was created without data/s);
       expect(await gdf('gdf backup catalog')).toMatchObject({ status: 0 });
       await stage.advance(5 * minuteMs);
       stage.network.blackout(away);

@@ -22,7 +22,7 @@ export interface Left extends CacheHere {
   /** This Region's cluster, and the one that clients use now. */
   readonly left: Counted;
   readonly used: Counted;
-  /** People have asked for a cluster without the keys of `left`. */
+  /** The cluster in use was created without data. That may be long ago, so it does not show that `left` is obsolete. */
   readonly isEmptied?: boolean;
   /** The time of the move, if this Region learns of it late. Whoever made it may have gone. */
   readonly missedAt?: string | undefined;
@@ -50,14 +50,13 @@ export const cacheFollowsPage = ({
   clients: { state: 'unchecked' },
   summary: `The parameter in ${here} now points to ${published} too. Old connections still go to ${here}.`,
   move: { stage: 'done', from: here, to: published },
-  todo:
-    holdsFarLess(used, left) && !isEmptied
-      ? `Do not delete ${left.id} yet: it holds far more keys than the cluster that clients use.`
-      : `Decide what to do with ${left.id} in ${here}.`,
+  todo: holdsFarLess(used, left)
+    ? `${isEmptied ? `Delete ${left.id} only if nobody needs its keys` : `Do not delete ${left.id} yet`}: it holds far more keys than the cluster that clients use.`
+    : `Decide what to do with ${left.id} in ${here}.`,
   facts: [
     keysLine(left),
     keysLine(used),
-    ...(isEmptied ? [`${used.id} was restored without data, on purpose.`] : []),
+    ...(isEmptied ? [`${used.id} was created without data.`] : []),
     `Nothing copies keys from ${left.id} to ${used.id}. Before you delete ${left.id}, check that the metric SetTypeCmds is zero on each of its primary nodes.`,
     ...nextRestoreLines({ name, cache, here, left, used }),
   ],

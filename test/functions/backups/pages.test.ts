@@ -364,7 +364,10 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ['OK|||move clients back.*the run stops if(?!.*--accept)', cacheFollowsPage(left(90, 100))],
   ['Unconfirmed|||move all clients.*the run stops if(?!.*--accept)', cacheUnconfirmedPage(doubted)],
   ['OK|||no backup can be restored', cacheFollowsPage({ ...left(90, 100), cache: both })],
-  ['OK||Decide|^(?!.*--existing).*without data, on purpose', cacheFollowsPage({ ...left(100, 1), isEmptied: true })],
+  [
+    'OK||only if nobody needs its keys: it holds far more|^(?!.*--existing).*created without data',
+    cacheFollowsPage({ ...left(100, 1), isEmptied: true }),
+  ],
   ['OK||Do not delete catalog-use1 yet|holds 1 key now', cacheFollowsPage(left(100, 1))],
   [
     'OK.*DNS record follows|a.name follow after|point them to a.name again|now points to new.host',
