@@ -28,6 +28,7 @@ import { Reconcile } from './constructs/reconcile.ts';
 import type { RegionContext } from './constructs/region-context.ts';
 import { cachesAt, datastoresAt } from './constructs/region-context.ts';
 import { hasRestart, Restart } from './constructs/restart.ts';
+import { Shared } from './constructs/shared.ts';
 import { stackContext } from './constructs/stack-context.ts';
 import { taskFunctions } from './constructs/task-functions.ts';
 import { pagingTopics, type TopicProps } from './constructs/topic.ts';
@@ -90,6 +91,7 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
     applyPlatformSettings(this, context);
     refuseLongPolicies(this);
     exportClaims(this, context);
+    if (config.compact) new Shared(this, config);
 
     this.connections = connections;
     this.journal = new Journal(this, 'Journal');

@@ -69,6 +69,12 @@ export type ConfigInput = {
    */
   runbook?: string | undefined;
   /**
+   * Whether functions of the same privilege share a role, and a stack's functions share three log groups. That leaves
+   * half as many roles to review. Changing it later deletes the functions' logs, and roles that your policies may name.
+   * @default false
+   */
+  compact?: boolean | undefined;
+  /**
    * Up to 50 tags for the stacks' resources, such as `{ team: 'payments' }`. A health check of `dns.takeover` gets the
    * first nine. The cluster of a restore test gets them too. Any other restored cluster gets the old one's, and these only
    * if AWS refuses those. In GovCloud and China, stacks, dashboards and event source mappings get none.

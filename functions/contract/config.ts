@@ -86,6 +86,7 @@ export const Config = z.strictObject({
       'expected the address of a page, without #',
     )
     .default(runbookPath),
+  compact: z.boolean().optional(),
   tags: Tags.optional(),
   permissionsBoundary: PermissionsBoundary.optional(),
   logRetention: LogRetention.optional(),

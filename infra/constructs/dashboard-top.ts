@@ -5,7 +5,7 @@ import { metrics, type PrimaryRow, primaryLogLine } from '../../functions/contra
 import type { Region } from '../../functions/contract/region.ts';
 import { metricOf } from './alarms/parts.ts';
 import { cachesAt, datastoresAt, type RegionContext, regionsOf } from './region-context.ts';
-import type { TaskFunction } from './task-function.ts';
+import { logGroupsOf, type TaskFunction } from './task-function.ts';
 
 /*
  * What the dashboard shows first. CloudWatch shows the latest value in a widget's time range, however old it is. So each
@@ -42,7 +42,7 @@ export const primaries = (context: RegionContext, functions: readonly TaskFuncti
   const latest = Object.entries(columns).map(([heading, field]) => `latest(${field}) as ${heading}`);
   return new LogQueryWidget({
     title: `Which Region is the primary? Expect ${rows} ${rows === 1 ? 'row' : 'rows'}: a row disappears after ${freshMinutes} minutes without a check`,
-    logGroupNames: checks.map(({ logGroup }) => logGroup.logGroupName),
+    logGroupNames: logGroupsOf(checks),
     queryLines: [
       `filter message = "${primaryLogLine}"`,
       `filter toMillis(@timestamp) >= (now() * 1000 - ${Duration.minutes(freshMinutes).toMilliseconds()})`,

@@ -21,7 +21,7 @@ import { metricOf, perMinute } from './alarms/parts.ts';
 import { backupAges, fullWidth, primaries } from './dashboard-top.ts';
 import type { Grant } from './grants/grant.ts';
 import { datastoresAt, type RegionContext } from './region-context.ts';
-import { TaskFunction } from './task-function.ts';
+import { logGroupsOf, TaskFunction } from './task-function.ts';
 
 /**
  * The dashboard of a Region. It shows the alarms and workflows that `scope` has by now, and the pages of the functions
@@ -80,7 +80,7 @@ const alarmStates = (context: RegionContext, all: readonly AlarmBase[]): IWidget
 const lastPages = (functions: readonly TaskFunction[]): IWidget =>
   new LogQueryWidget({
     title: 'Last pages',
-    logGroupNames: [...new Set(functions.map(({ logGroup }) => logGroup))].map(({ logGroupName }) => logGroupName),
+    logGroupNames: logGroupsOf(functions),
     queryLines: [
       `filter message = "${pagedLogLine}"`,
       'fields @timestamp, subject, clients',

@@ -16,20 +16,22 @@ export const taskFunctions = (
   const task = tasksIn(scope, context);
   const smallTask = tasksIn(scope, { config: context.config, isSmall: true });
 
+  // First, because it creates the role of its class.
+  const assessHealth = task('AssessHealth', [
+    ...assessOutage(allow),
+    allow.changeJournal,
+    allow.readRecords,
+    allow.readProtections,
+    allow.readSwitches,
+    allow.readSubscriptions,
+    allow.readConcurrency,
+    allow.readClusterSettings,
+    allow.nudgeOthers,
+    allow.fenceCaches,
+  ]);
   return {
     OpenIncident: smallTask('OpenIncident', [allow.readJournal, allow.changeJournal, allow.describeRuns]),
-    AssessHealth: task('AssessHealth', [
-      ...assessOutage(allow),
-      allow.changeJournal,
-      allow.readRecords,
-      allow.readProtections,
-      allow.readSwitches,
-      allow.readSubscriptions,
-      allow.readConcurrency,
-      allow.readClusterSettings,
-      allow.nudgeOthers,
-      allow.fenceCaches,
-    ]),
+    AssessHealth: assessHealth,
     RequestApproval: smallTask('RequestApproval', [allow.readJournal, allow.changeJournal, allow.pagePeople]),
     /** Only `PromoteRegion`, after an outage, and `SwitchOver`, as planned, may change which Region is primary. */
     PromoteRegion: task(

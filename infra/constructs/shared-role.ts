@@ -1,0 +1,25 @@
+import { type AddToPrincipalPolicyResult, type PolicyStatement, Role } from 'aws-cdk-lib/aws-iam';
+import { partSid } from './grants/grant.ts';
+
+/** The role of several functions. It allows what any of them may do, and has each statement once. */
+export class SharedRole extends Role {
+  private readonly contents = new Set<string>();
+  private readonly sids = new Set<string>();
+
+  override addToPrincipalPolicy(statement: PolicyStatement): AddToPrincipalPolicyResult {
+    const content = JSON.stringify({ ...statement.toStatementJson(), Sid: undefined });
+    if (this.contents.has(content)) return { statementAdded: true, policyDependable: this };
+    this.contents.add(content);
+    if (statement.sid !== undefined) statement.sid = this.takeSid(statement.sid);
+    return super.addToPrincipalPolicy(statement);
+  }
+
+  /** Two functions may have the same grant for different resources, and IAM refuses a policy that repeats an id. */
+  private takeSid(wanted: string): string {
+    let index = 0;
+    while (this.sids.has(partSid(wanted, index))) index += 1;
+    const sid = partSid(wanted, index);
+    this.sids.add(sid);
+    return sid;
+  }
+}
