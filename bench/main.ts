@@ -14,6 +14,7 @@ type Measure = (
  */
 const measurements: Readonly<Record<string, () => Promise<Measure>>> = {
   bundles: async () => (await import('./bundles.ts')).bundles,
+  footprint: async () => (await import('./footprint.ts')).footprint,
   orchestrator: async () => (await import('./orchestrator.ts')).orchestrator,
   detection: async () => (await import('./detection.ts')).detection,
   'lost-region': async () => (await import('./whole-region.ts')).lostRegion('auto'),

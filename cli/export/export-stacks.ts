@@ -1,4 +1,5 @@
 import path from 'node:path';
+import type { Config } from '../../functions/contract/config.ts';
 import { namesIn } from '../../functions/contract/deployment.ts';
 import { NotSynthesised } from '../../infra/not-synthesised.ts';
 import { synthesise } from '../../infra/synthesise.ts';
@@ -8,13 +9,20 @@ import { terminal } from '../terminal.ts';
 import { shellWord } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
 import { exportOf } from './export-files.ts';
-import { scriptFile } from './export-index.ts';
+import { readIndex, scriptFile } from './export-index.ts';
 import { changesIn, droppedFrom, refuseOtherDeployment, writeExport } from './write-export.ts';
 
 type Export = Pick<ChangeOptions, 'config' | 'deployment' | 'dryRun' | 'output'> & { readonly to: string };
 
 const onDropped = (names: readonly string[]): string =>
   `These lose their protection if you deploy this export in place of the last one: ${names.join(', ')}. A second configuration needs a name and a folder of its own.`;
+
+/** A warning if `compact` is not as in the folder's last export. Terraform's plan would show only a changed template. */
+const onOtherLayout = (folder: string, { compact = false }: Config): string | undefined => {
+  const earlier = readIndex(folder);
+  if (!earlier || Boolean(Object(earlier.configuration).compact) === compact) return undefined;
+  return `The last export had compact ${compact ? 'off' : 'on'}. If you deploy this one in its place, the functions' logs are deleted, and many functions get another role. Read docs/change.md#turn-compact-on-or-off first.`;
+};
 
 /** Writes everything that deploys a configuration into a folder. Calls no AWS API. Throws `UsageError`. */
 export const exportStacks = async ({ to, dryRun, output, ...choice }: Export): Promise<void> => {
@@ -28,6 +36,8 @@ export const exportStacks = async ({ to, dryRun, output, ...choice }: Export): P
   const changes = changesIn(to, files);
   const dropped = droppedFrom(to, config);
   if (dropped.length > 0) terminal.say({ text: onDropped(dropped), style: 'warn' });
+  const otherLayout = onOtherLayout(to, config);
+  if (otherLayout) terminal.say({ text: otherLayout, style: 'warn' });
   if (!dryRun) writeExport(to, files, changes);
 
   const stacks = index.stacks.map(({ name }) => name);

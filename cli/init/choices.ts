@@ -31,6 +31,9 @@ export const choicesIn = (config: ConfigInput, account: FoundInAccount): readonl
   config.fewerWakes
     ? "fewerWakes: 'grouped' and wakeOnCompositeAlarms: false, so that a pager wakes you less often"
     : 'fewerWakes and wakeOnCompositeAlarms: not set, because a configuration is deployed already. They change what wakes you',
+  config.compact
+    ? 'compact: true, so that there are half as many roles to review'
+    : "compact: not set, because a configuration is deployed already. Keep what that one says: a change deletes the functions' logs",
   `network: the functions run in the caches' own subnets and security groups${account.areRulesKnown ? '' : ". gdf could not check every group. Each must allow the cache's port from itself (ingress) and to itself (egress); a cache's group often has no egress rule"}`,
 ];
 

@@ -105,6 +105,8 @@ export const composeConfig = (
     ...(witness && { witness }),
     pageTo: [],
     ...onCall,
+    // It would delete the logs and roles of a deployment that lacks it.
+    ...(!isDeployed && { compact: true }),
     datastores: Object.fromEntries(
       found.map((each) => [uniqueName(each, all), { ...datastoreOf(each, { records, users }), ...announcing }]),
     ),

@@ -15,6 +15,8 @@ const comments: Readonly<Record<string, string>> = {
     'A known problem does not wake you again, and the backed-up caches of a lost Region share one incident. A pager must accept composite alarms: the test pages show whether it does.',
   approveInConsole:
     'Adds a workflow to approve from the AWS console. Whoever may start it is an approver. See SECURITY.md.',
+  compact:
+    "Functions of the same privilege share a role, and all share three log groups. Keep it once you have deployed: a change deletes the functions' logs. See SECURITY.md.",
   backups:
     'Caches without a standby. Each is backed up to a second Region, and restored when you ask. See docs/backups.md.',
   home: 'The Region of the cluster that exists. The id in the other Region is for the cluster that a restore creates.',

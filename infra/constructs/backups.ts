@@ -13,6 +13,7 @@ import { scheduleBackups } from './backup-schedules.ts';
 import { backupTasks, restoreTasks, watchers } from './backup-tasks.ts';
 import { scheduler } from './every-minute.ts';
 import { backupGrants } from './grants/backups.ts';
+import { journalOfCaches } from './grants/journal.ts';
 import type { Granted } from './grants/vocabulary.ts';
 import { cachesAt } from './region-context.ts';
 import { TouchCache } from './touch-cache.ts';
@@ -28,7 +29,7 @@ export class Backups extends Construct {
 
   constructor(scope: Construct, id: string, { context, allow, page }: Granted & Pick<Paging, 'page'>) {
     super(scope, id);
-    const may = { ...allow, ...backupGrants(context) };
+    const may = { ...allow, ...journalOfCaches(context, allow), ...backupGrants(context) };
     new BackupBucket(this, 'Bucket', { context });
     // In the same scope as those of the datastores. So CloudFormation updates the function of a cache that gets a
     // standby and moves to `datastores`. It could not create a second function of the same name.

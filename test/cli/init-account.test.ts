@@ -127,7 +127,9 @@ test('gdf init takes the one plain record of the primary, despite throttling, an
   });
   expect(status).toBe(0);
   expect(written).toMatch(/functionMemory: 1769,.*record: 'sessions.example.internal'.*announcePrimary: true,/s);
-  expect(written).toMatch(/wakeOnCompositeAlarms: false,.*fewerWakes: 'grouped',.*approveInConsole: true,/s);
+  expect(written).toMatch(
+    /wakeOnCompositeAlarms: false,.*fewerWakes: 'grouped',.*approveInConsole: true,.*compact: true,/s,
+  );
   for (const line of [
     /witness: us-east-2/,
     /functionMemory: 1769 MB, to read 500 shards/,
@@ -148,7 +150,7 @@ test('gdf init names what a deployed configuration protects and the new one does
   expect(status).toBe(0);
   expect(err).toMatch(/deployed already in us-east-1, us-west-2\..*\n.*lose their protection: carts, catalog\.\n/);
   expect(err).not.toContain('cdk deploy');
-  expect(written).not.toMatch(/announcePrimary|approveInConsole|wakeOnCompositeAlarms|fewerWakes/);
+  expect(written).not.toMatch(/announcePrimary|approveInConsole|wakeOnCompositeAlarms|fewerWakes|compact/);
   expect(err).toContain('announcePrimary: not set');
 });
 

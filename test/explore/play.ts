@@ -96,6 +96,7 @@ export const play = async (sequence: Sequence, world: World): Promise<Played> =>
       channels: true,
       wakeOnCompositeAlarms,
       fewerWakes,
+      compact: sequence.compact,
       deployment,
       ecsServices,
       policy,

@@ -66,6 +66,7 @@ export interface Sequence extends Chapter {
   readonly dns?: 'none';
   readonly wakeOnCompositeAlarms?: false;
   readonly fewerWakes?: true | 'grouped';
+  readonly compact?: true;
   /** Each Region has an ECS service, which lists every datastore and cache. */
   readonly ecsServices?: true;
   /** A deployment that a rollback revives gets a new date. */
@@ -84,7 +85,9 @@ const delays = [0, 1, 5, 20, 60, 90, 120, 180, 300, 600, 900];
 
 /** The same seed makes the same sequence, as long as the tables of acts are the same. */
 export const sequenceOf = (seed: number, config: Config): Sequence => {
-  const plain = plainSequenceOf(config, diceFor(seed, 'explore'));
+  // Most stories have a role for each function, so that a step which lacks a permission of its own is refused.
+  const layout = diceFor(seed, 'compact')() < 0.3 ? { compact: true as const } : {};
+  const plain = { ...plainSequenceOf(config, diceFor(seed, 'explore')), ...layout };
   const grouped = withGrouping(plain, { config, dice: diceFor(seed, 'grouping') });
   const edited = withEdit(grouped, { config, dice: diceFor(seed, 'edits') });
   const sequence = withServerless(edited, { config, dice: diceFor(seed, 'serverless') });

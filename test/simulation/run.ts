@@ -34,6 +34,7 @@ export const play = async (options: SimulationOptions): Promise<SimulationRun> =
     ...(channels && { channels }),
     ...(scenario.wakeOnCompositeAlarms === false && { wakeOnCompositeAlarms: false }),
     ...(scenario.fewerWakes && { fewerWakes: scenario.fewerWakes }),
+    ...(scenario.compact && { compact: true }),
     ...(gameDays && { gameDays }),
     ...(scenario.ecsServices && { ecsServices: true }),
   });

@@ -15,6 +15,7 @@ export const asInitWrites = {
   channels: true,
   wakeOnCompositeAlarms: false,
   fewerWakes: 'grouped',
+  compact: true,
 } as const;
 
 /** Plays, and returns the incidents that the pager opened meanwhile. */

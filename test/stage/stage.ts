@@ -106,6 +106,8 @@ export interface Scenario {
   readonly wakeOnCompositeAlarms?: false;
   /** Lets one trouble wake people once, as `gdf init` does. */
   readonly fewerWakes?: true | 'grouped';
+  /** Lets functions share roles and log groups, as `gdf init` does. */
+  readonly compact?: true;
   /** Allows game days, also with an outage, as the shape `game-days` does. */
   readonly gameDays?: true;
   /** Every datastore and cache lists one ECS service, `production/web`, in each of its Regions. */

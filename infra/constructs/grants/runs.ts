@@ -1,40 +1,10 @@
-import type { ITable } from 'aws-cdk-lib/aws-dynamodb';
 import type { IKey } from 'aws-cdk-lib/aws-kms';
 import { names } from '../../../functions/contract/names.ts';
-import { restartKey } from '../../../functions/contract/restarts.ts';
 import { variables } from '../../../functions/contract/settings.ts';
 import type { RegionContext } from '../region-context.ts';
 import { arns } from '../region-context.ts';
 import type { Topics } from '../topic.ts';
 import { type Grant, grant, together } from './grant.ts';
-
-/** Permissions for the journal: one grant for each of its three calls, and one for the note of `Restart`. */
-export const journalGrants = (journal: ITable) => {
-  const environment = { [variables.journalTable]: journal.tableName };
-  const on = (sid: string, action: string) =>
-    grant({ sid, actions: [action], resources: [journal.tableArn] }, environment);
-
-  return {
-    readJournal: on('ReadJournal', 'dynamodb:GetItem'),
-    /** Compare-and-set of claims, intents and epochs. */
-    changeJournal: on('ChangeJournal', 'dynamodb:UpdateItem'),
-    /** Writes of whole items, for items that only one function writes. */
-    noteInJournal: on('NoteInJournal', 'dynamodb:PutItem'),
-    /**
-     * Only the partition of that note, because whoever writes a datastore's items can cause a promotion.
-     * https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/specifying-conditions.html
-     */
-    noteRestarts: grant(
-      {
-        sid: 'NoteRestarts',
-        actions: ['dynamodb:GetItem', 'dynamodb:UpdateItem'],
-        resources: [journal.tableArn],
-        conditions: { 'ForAllValues:StringEquals': { 'dynamodb:LeadingKeys': restartKey.datastore } },
-      },
-      environment,
-    ),
-  };
-};
 
 /** Permissions for the workflow's executions. */
 export const executionGrants = (context: RegionContext) => {

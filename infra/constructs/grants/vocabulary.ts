@@ -3,10 +3,11 @@ import type { RegionContext } from '../region-context.ts';
 import type { Topics } from '../topic.ts';
 import { cacheGrants } from './caches.ts';
 import { flagGrants } from './flags.ts';
+import { journalGrants } from './journal.ts';
 import { observationGrants } from './observation.ts';
 import { parameterGrants } from './parameters.ts';
 import { recordGrants } from './records.ts';
-import { executionGrants, journalGrants, noticeGrants } from './runs.ts';
+import { executionGrants, noticeGrants } from './runs.ts';
 import { serviceGrants } from './services.ts';
 
 /** All permissions that a function in a member Region can get, by name. */

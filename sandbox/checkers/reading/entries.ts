@@ -1,5 +1,6 @@
 import type { Datastore } from '../../../functions/contract/config.ts';
 import { names } from '../../../functions/contract/names.ts';
+import { isNamed } from '../../faults.ts';
 import type { Entry } from '../../history.ts';
 import type { RunRecord } from '../checker.ts';
 
@@ -50,12 +51,8 @@ export const clock = ({ truth: { startedAt } }: RunRecord, at: number): string =
 /** Whether a role of the deployed stacks caused an entry, not a person or another tool. */
 export const isOurs = (entry: Entry): boolean => !/^(administrator)?$/.test(text(entry, 'principal'));
 
-/**
- * Whether a function caused an entry. Names and roles of functions contain the handler's name:
- * `failover-…PromoteRegion9F29-DE2V`.
- */
-export const isBy = (entry: Entry, handler: string): boolean =>
-  text(entry, 'function').includes(handler) || text(entry, 'principal').includes(handler);
+/** Whether the function of a handler made a call. The role does not tell, because functions may share one. */
+export const isBy = (call: Entry, handler: string): boolean => isNamed(text(call, 'function'), handler);
 
 /** Invocations of a function that ended without an error. */
 export const endedWell = (record: RunRecord, handler: string): readonly Entry[] =>

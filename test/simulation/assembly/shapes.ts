@@ -116,6 +116,7 @@ export interface Setting {
   readonly channels?: boolean;
   readonly wakeOnCompositeAlarms?: false;
   readonly fewerWakes?: true | 'grouped';
+  readonly compact?: true | undefined;
   readonly gameDays?: true;
   /** Every datastore and cache lists `webService` in each of its Regions. */
   readonly ecsServices?: true;
@@ -150,6 +151,7 @@ export const configOf = (shape: Shape, setting: Setting = {}): Config => {
     ...(setting.channels && { pager: true, chat: true, dashboard: true }),
     ...(setting.wakeOnCompositeAlarms === false && { wakeOnCompositeAlarms: false }),
     ...(setting.fewerWakes && { fewerWakes: setting.fewerWakes }),
+    ...(setting.compact && { compact: true }),
     ...((shape === 'default' || shape === 'seven') && { approveInConsole: true }),
     datastores: Object.fromEntries(datastores),
     ...(caches.length > 0 && { backups: Object.fromEntries(caches) }),

@@ -1,0 +1,62 @@
+import { unzipSync } from 'fflate';
+import { exportOf } from '../cli/export/export-files.ts';
+import type { Config } from '../functions/contract/config.ts';
+import { synthesise } from '../infra/synthesise.ts';
+import { Template } from '../sandbox/cloudformation.ts';
+import sevenCaches from './footprint/seven-caches.config.ts';
+import { printTable, type Row } from './table.ts';
+
+const { accounts } = sevenCaches.datastores;
+const oneDatastore: Config = {
+  ...sevenCaches,
+  pager: undefined,
+  dashboard: undefined,
+  datastores: accounts ? { accounts: { ...accounts, ecsServices: undefined } } : {},
+  backups: undefined,
+};
+
+/** What a security team reviews in the folder of `gdf export`. */
+export const footprint = async (): Promise<void> => {
+  const rows: Row[] = [];
+  for (const [configuration, config] of Object.entries({ 'one datastore': oneDatastore, 'seven caches': sevenCaches }))
+    for (const compact of [false, true])
+      rows.push({ configuration, compact: String(compact), ...countsOf(await exported({ ...config, compact })) });
+
+  const [before, after] = [await exported(sevenCaches), await exported({ ...sevenCaches, logRetention: 30 })];
+  const [was, is] = [before, after].map(({ zips }) => Object.assign({}, ...zips.map((zip) => unzipSync(zip))));
+  const changed = Object.keys(is).filter((file) => !was[file] || Buffer.compare(was[file], is[file]) !== 0);
+  printTable('Footprint: all stacks of an export, in two member Regions and that of the witness', rows, [
+    `A changed setting changes ${changed.length} of ${Object.keys(is).length} files in the zip: ${changed.join(', ')}.`,
+  ]);
+};
+
+interface Exported {
+  readonly templates: readonly Template[];
+  readonly zips: readonly Uint8Array[];
+}
+
+const exported = async (config: Config): Promise<Exported> => {
+  const files = [...exportOf(await synthesise(config), config).files];
+  const under = (folder: string) => files.filter(([file]) => file.startsWith(folder)).map(([, content]) => content);
+  return {
+    templates: under('templates/').map((content) => Template.parse(JSON.parse(Buffer.from(content).toString()))),
+    zips: under('functions/'),
+  };
+};
+
+const countsOf = ({ templates, zips }: Exported): Row => {
+  const resources = templates.flatMap(({ Resources }) => Object.values(Resources));
+  const countOf = (type: string): number => resources.filter(({ Type }) => Type === type).length;
+  return {
+    resources: resources.length,
+    roles: countOf('AWS::IAM::Role'),
+    'IAM statements': resources.filter(({ Type }) => Type.startsWith('AWS::IAM::')).flatMap(statementsIn).length,
+    'log groups': countOf('AWS::Logs::LogGroup'),
+    zips: zips.length,
+    'their MB': Number((zips.reduce((sum, { length }) => sum + length, 0) / 1e6).toFixed(1)),
+  };
+};
+
+/** The statements of a role or a policy, without those of a trust policy. */
+const statementsIn = ({ Properties }: Template['Resources'][string]): readonly unknown[] =>
+  [Properties, Properties.Policies ?? []].flat().flatMap((each) => Object(each).PolicyDocument?.Statement ?? []);

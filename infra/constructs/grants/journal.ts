@@ -1,0 +1,49 @@
+import type { ITable } from 'aws-cdk-lib/aws-dynamodb';
+import { severalCaches } from '../../../functions/contract/page.ts';
+import { restartKey } from '../../../functions/contract/restarts.ts';
+import { variables } from '../../../functions/contract/settings.ts';
+import { cachesAt, type RegionContext } from '../region-context.ts';
+import { type Grant, grant } from './grant.ts';
+import { isLarge } from './own-names.ts';
+
+/** Permissions for the journal: one grant for each of its three calls, and one for the note of `Restart`. */
+export const journalGrants = (journal: ITable) => {
+  const environment = { [variables.journalTable]: journal.tableName };
+  const on = (sid: string, ...actions: string[]) => grant({ sid, actions, resources: [journal.tableArn] }, environment);
+
+  return {
+    readJournal: on('ReadJournal', 'dynamodb:GetItem'),
+    /** Compare-and-set of claims, intents and epochs. */
+    changeJournal: on('ChangeJournal', 'dynamodb:UpdateItem'),
+    /** Writes of whole items, for items that only one function writes. */
+    noteInJournal: on('NoteInJournal', 'dynamodb:PutItem'),
+    noteRestarts: inPartitions(on('NoteRestarts', 'dynamodb:GetItem', 'dynamodb:UpdateItem'), restartKey.datastore),
+  };
+};
+
+type Writes = Pick<ReturnType<typeof journalGrants>, 'changeJournal' | 'noteInJournal'>;
+
+/**
+ * The same writes for the functions of `backups`, without the datastores' items. A large stack without `compact` may have
+ * no room for the longer policies.
+ */
+export const journalOfCaches = (context: RegionContext, { changeJournal, noteInJournal }: Writes): Writes => {
+  if (isLarge(context) && !context.config.compact) return { changeJournal, noteInJournal };
+  const partitions = [...cachesAt(context).map(([name]) => name), severalCaches];
+  return {
+    changeJournal: inPartitions(changeJournal, partitions),
+    noteInJournal: inPartitions(noteInJournal, partitions),
+  };
+};
+
+/**
+ * Limits a grant for the journal to these partitions. Whoever writes a datastore's items can cause a promotion.
+ * https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/specifying-conditions.html
+ */
+const inPartitions = (given: Grant, partitions: string | readonly string[]): Grant => ({
+  ...given,
+  statements: given.statements.map((statement) => ({
+    ...statement,
+    conditions: { 'ForAllValues:StringEquals': { 'dynamodb:LeadingKeys': partitions } },
+  })),
+});
