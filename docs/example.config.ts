@@ -7,6 +7,7 @@ export default defineConfig({
   witness: 'eu-west-1',
   pageTo: ['on-call@example.com'],
   approveInConsole: true,
+  compact: true,
   datastores: {
     sessions: {
       globalReplicationGroupId: 'ldgnf-sessions',

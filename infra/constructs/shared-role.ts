@@ -1,7 +1,10 @@
 import { type AddToPrincipalPolicyResult, type PolicyStatement, Role } from 'aws-cdk-lib/aws-iam';
 import { partSid } from './grants/grant.ts';
 
-/** The role of several functions. It allows what any of them may do, and has each statement once. */
+/**
+ * The role of several functions. It has each of their statements once. A Deny binds all of them, so only a Deny that
+ * all of them declare may be added.
+ */
 export class SharedRole extends Role {
   private readonly contents = new Set<string>();
   private readonly sids = new Set<string>();

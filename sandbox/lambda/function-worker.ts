@@ -42,7 +42,7 @@ export class FunctionWorker implements ExecutionEnvironment {
       transferList: [port],
       execArgv: ['--import', PRELOAD.href],
       env: {
-        ...environmentOf(spec, { credentials: ports.credentialsFor(spec.roleArn), logStream }),
+        ...environmentOf(spec, { credentials: ports.credentialsFor(spec.roleArn, spec.name), logStream }),
         NODE_COMPILE_CACHE: compileCache(),
       },
       resourceLimits: { maxOldGenerationSizeMb: heapLimit(spec.memoryMb), maxYoungGenerationSizeMb: 16 },

@@ -41,7 +41,7 @@ export interface LambdaPorts {
   readonly resolve: (name: string, type: string, origin: Origin) => Resolution;
   /** The real address of a Redis endpoint for a client in `from`. Undefined if the world has no such endpoint. */
   readonly addressFor: (from: Place, host: string, port: number) => Address | undefined;
-  readonly credentialsFor: (roleArn: string) => RoleCredentials;
+  readonly credentialsFor: (roleArn: string, functionName: string) => RoleCredentials;
   readonly log: (region: string, group: string, stream: string, line: string) => void;
   /**
    * Receives Lambda's own metrics, by the function's name: `Invocations` and `Errors` of each invocation, and

@@ -53,21 +53,12 @@ const constructOf = (logicalId: string): string => logicalId.replace(/[0-9A-F]{8
 /** Credentials of roles. The front recognises a caller by the access key that signed the request. */
 export class Credentials {
   readonly byAccessKey = new Map<string, Principal>();
-  readonly #sessionOf: (roleArn: string) => string | undefined;
 
-  /**
-   * `sessionOf`: the session name of a role in access-denied messages. For a function's role, it is the function's
-   * name.
-   */
-  constructor(sessionOf: (roleArn: string) => string | undefined) {
-    this.#sessionOf = sessionOf;
-  }
-
-  readonly of = (roleArn: string): RoleCredentials => {
-    const digest = createHash('sha256').update(roleArn).digest('hex').toUpperCase();
+  /** Lambda names the session of a role after the function, which tells apart functions that share a role. */
+  readonly of = (roleArn: string, session: string): RoleCredentials => {
+    const digest = createHash('sha256').update(`${roleArn}/${session}`).digest('hex').toUpperCase();
     const accessKeyId = `ASIA${digest.slice(0, 16)}`;
-    const session = this.#sessionOf(roleArn);
-    this.byAccessKey.set(accessKeyId, { kind: 'role', roleArn, ...(session === undefined ? {} : { session }) });
+    this.byAccessKey.set(accessKeyId, { kind: 'role', roleArn, session });
     return { accessKeyId, secretAccessKey: digest.slice(16, 56), sessionToken: digest };
   };
 }

@@ -36,11 +36,8 @@ const workersFor = (datastores: number): number => Math.min(8 + 16 * Math.max(0,
  */
 export const connectServices = (base: Base & { redis: WorldRedis; endpoint: () => string }) => {
   const { clock, history, network, account, redis, endpoint, options } = base;
-  const { regions } = network;
   const logs = createLogs({ clock, history, account });
-  const credentials: Credentials = new Credentials(
-    (roleArn) => regions.flatMap((region) => lambda.list(region)).find((spec) => spec.roleArn === roleArn)?.name,
-  );
+  const credentials = new Credentials();
   const published = () => services.route53.published();
   const names = redis.names;
   // A private zone is answered only in the VPC.

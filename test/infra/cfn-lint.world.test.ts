@@ -23,9 +23,9 @@ withLinter('a pipeline that stops at errors of cfn-lint passes the templates (ne
 /** The CDK repeats a function's dependency on its role, and cfn-lint lacks one action of Route 53: see `amendments`. */
 const usualWarnings = /dependency already enforced|listresourcerecordsetprotections/;
 
-withLinter(
-  'the longest names of a deployment, a datastore, each kind of cache and a Region fit (needs cfn-lint)',
-  () => {
+withLinter.each([false, true])(
+  'the longest names of a deployment, a datastore, each kind of cache and a Region fit, with compact: %s (needs cfn-lint)',
+  (compact) => {
     const kinds = { v: cacheOf('serverless', 'v'.repeat(36)), n: cacheOf('node', 'n'.repeat(36)) };
     const moved = JSON.parse(
       JSON.stringify({ ...everyPart, backups: { ...everyPart.backups, ...kinds } })
@@ -35,6 +35,7 @@ withLinter(
     const config = defineConfig({
       ...moved,
       name: 'd'.repeat(12),
+      compact,
       datastores: { ['s'.repeat(40)]: moved.datastores.sessions },
       backups: {
         ['c'.repeat(24)]: moved.backups.catalog,

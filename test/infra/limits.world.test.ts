@@ -63,6 +63,40 @@ test('the promised number of datastores fits with every part, within the limits 
   }
 });
 
+const longSecrets = (name: string) => {
+  const arnIn = (region: string) => `arn:aws:secretsmanager:${region}:${demo.account}:secret:production/${name}-AbCdEf`;
+  return { tls: true, auth: { secret: Object.fromEntries(demo.regions.map((region) => [region, arnIn(region)])) } };
+};
+
+const withSecrets = <T>(entries: readonly (readonly [string, T])[]) =>
+  Object.fromEntries(entries.map(([name, each]) => [name, { ...each, access: longSecrets(name) }]));
+
+const manyCaches = Array.from({ length: roomFor.backups }, (_, index) => {
+  const kind = ([undefined, 'serverless', 'node'] as const)[index % 3];
+  return [`c${index}`.padEnd(24, 'x'), cacheOf(kind, `c${index}`.padEnd(36, 'x'))] as const;
+});
+const onlyCaches = { ...demo, witness: undefined, pager: true, fewerWakes: 'grouped', datastores: {} } as const;
+const iam = { tls: true, auth: { iam: { user: 'failover' } } };
+const longNames = manyDatastores(promised, { nameLength: 40, access: iam, hasTakeover: true });
+
+test.each([
+  ['datastores with game days and IAM', longNames],
+  [
+    'datastores with game days and secrets',
+    { ...longNames, datastores: withSecrets(Object.entries(longNames.datastores)) },
+  ],
+  ['caches with IAM', { ...onlyCaches, backups: Object.fromEntries(manyCaches) }],
+  ['caches with secrets', { ...onlyCaches, backups: withSecrets(manyCaches) }],
+])('with compact, the shared roles hold the promised number of %s, with long names', (_, config) => {
+  const stack = memberStack({ ...config, name: 'd'.repeat(12), compact: true }, 'us-west-2');
+  expect(Buffer.byteLength(stack.text)).toBeLessThanOrEqual(1_000_000);
+  for (const [role, policies] of Map.groupBy(policiesIn(stack), ({ role }) => role)) {
+    const tooLong = policies.filter(({ inlineName, document }) => lengthOf(document) > (inlineName ? 10_240 : 6_144));
+    const managed = policies.filter(({ inlineName }) => !inlineName);
+    expect([role, tooLong, managed.length <= 10]).toEqual([role, [], true]);
+  }
+});
+
 test('eight caches with long names need no managed policy for restore tests, so a stack that was full still fits', () => {
   const caches = Array.from({ length: 8 }, (_, index) => {
     const name = `c${index}`.padEnd(24, 'x');
@@ -81,19 +115,7 @@ test('eight caches with long names need no managed policy for restore tests, so 
 });
 
 test('the promised number of caches fits, with long names, spares, and all kinds among them', () => {
-  const kinds = [undefined, 'serverless', 'node'] as const;
-  const caches = Array.from({ length: roomFor.backups }, (_, index) => [
-    `c${index}`.padEnd(24, 'x'),
-    cacheOf(kinds[index % kinds.length], `c${index}`.padEnd(36, 'x')),
-  ]);
-  const config = defineConfig({
-    ...demo,
-    witness: undefined,
-    pager: true,
-    fewerWakes: 'grouped',
-    datastores: {},
-    backups: Object.fromEntries(caches),
-  });
+  const config = defineConfig({ ...onlyCaches, backups: Object.fromEntries(manyCaches) });
   // The synthesis itself refuses too many resources and too long policies.
   const { text } = memberStack(config, 'us-west-2');
   expect(Buffer.byteLength(text)).toBeLessThanOrEqual(1_000_000);

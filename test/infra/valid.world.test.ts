@@ -3,7 +3,7 @@ import { type App, Validations } from 'aws-cdk-lib';
 import { AwsSolutionsChecks } from 'cdk-nag';
 import demo from '../../failover.config.ts';
 import { addFailoverStacks } from '../../infra/failover-stacks.ts';
-import { everyKind, everyOption, namesWithCapitals } from './configurations.ts';
+import { everyKind, everyOption, everyPart, namesWithCapitals } from './configurations.ts';
 import { iamFaultsIn } from './iam-reference.ts';
 import { templatesOf } from './synthesised.ts';
 
@@ -13,6 +13,7 @@ describe.each([
   ['every option of a datastore', everyOption],
   ['IAM authentication and a key', namesWithCapitals],
   ['each kind of cache', everyKind],
+  ['compact', { ...everyPart, backups: everyKind.backups, compact: true }],
 ])('%s', (_, config) => {
   const add = (app: App): void => {
     addFailoverStacks(app, config);

@@ -113,9 +113,7 @@ export const buildWorld = async (options: WorldOptions): Promise<SimulatedWorld>
       return { primary, clusters: [primary, ...secondaries].map((cluster) => ({ ...cluster, ...common })), content };
     }),
   });
-  const credentials: Credentials = new Credentials(
-    (roleArn) => network.regions.flatMap((region) => lambda.list(region)).find((it) => it.roleArn === roleArn)?.name,
-  );
+  const credentials = new Credentials();
   const coldStart = dice('cold starts');
   const pages: Page[] = [];
   const fleet: Fleet = new Fleet({

@@ -122,11 +122,12 @@ const writeExports = (context: RegionContext): Grant => {
       because: namedByTime,
       resources: [`${own}/*`],
     }),
+    // In a shared role, this would also stop the steps that write and delete manifests.
     grant({
       sid: 'SpareManifests',
       effect: Effect.DENY,
       actions: ['s3:PutObject', 's3:DeleteObject'],
-      resources: [`${own}/*.json`],
+      resources: context.config.compact ? [] : [`${own}/*.json`],
     }),
     grant({
       sid: 'ListBuckets',

@@ -24,7 +24,7 @@ export interface FleetPorts {
   readonly networkOf: (sender: Sender) => CacheNetwork;
   readonly quiet: (key: () => string) => Promise<void>;
   readonly onPage: Surroundings['onPage'];
-  readonly credentialsFor: (roleArn: string) => RoleCredentials;
+  readonly credentialsFor: (roleArn: string, functionName: string) => RoleCredentials;
   readonly coldStartMs: () => number;
   /** Whether a handler's calls may bypass the SDK now (see `SimulationOptions`). */
   readonly bypassesSdk: (handler: string) => boolean;
@@ -91,7 +91,7 @@ export class Fleet {
   #take(spec: FunctionSpec): Container {
     const { ownerOf, handlers, credentialsFor } = this.#ports;
     // Needed in every run, because it makes the access key known to the front of this run.
-    const credentials = credentialsFor(spec.roleArn);
+    const credentials = credentialsFor(spec.roleArn, spec.name);
     const other = this.#ports.codeIn?.(spec.region);
     const free = other ? undefined : this.#idle(spec).pop();
     if (free) return free;

@@ -1,0 +1,133 @@
+import { expect, test } from '@jest/globals';
+import { privilegeClasses } from '../../infra/constructs/privilege-classes.ts';
+import { pageOf } from '../docs/markdown.ts';
+import { everyKind, everyPart, namesWithCapitals } from './configurations.ts';
+import { holdersIn } from './holder.ts';
+import { memberStack } from './synthesised.ts';
+import { functionsIn, policiesIn, type Synthesised } from './templates.ts';
+
+const region = 'us-west-2';
+const config = { ...everyPart, backups: { ...everyKind.backups, ...namesWithCapitals.backups } };
+const separate = memberStack(config, region);
+const compact = memberStack({ ...config, compact: true }, region);
+
+const nameOf = (properties: unknown): string => Object(properties).Environment.Variables.POWERTOOLS_SERVICE_NAME;
+const roleOf = (properties: unknown): string => Object(properties).Role['Fn::GetAtt'][0];
+const logOf = (properties: unknown): string => Object(properties).LoggingConfig.LogGroup.Ref;
+const functionsOf = (stack: Synthesised) => stack.ofType('AWS::Lambda::Function').map(({ Properties }) => Properties);
+const idsOf = ({ resources }: Synthesised, type: string) =>
+  Object.keys(resources).filter((id) => resources[id]?.Type === type);
+
+const statementsOf = (stack: Synthesised, role: string) =>
+  policiesIn(stack).flatMap((policy) => (policy.role === role ? policy.document.Statement : []));
+
+/** What the statements of a role allow or deny, without their ids, and without the writing of its log. */
+const rightsOf = (stack: Synthesised, role: string, effect: 'Allow' | 'Deny') =>
+  statementsOf(stack, role)
+    .filter(({ Effect, Action }) => Effect === effect && !String(Action).includes('logs:PutLogEvents'))
+    .map(({ Sid: _, ...statement }) => JSON.stringify(statement));
+
+/** The names of the functions whose role allows an action. */
+const mayCall = (action: string) =>
+  functionsOf(compact)
+    .filter((each) => rightsOf(compact, roleOf(each), 'Allow').some((right) => right.includes(`"${action}"`)))
+    .map(nameOf);
+
+test('compact changes nothing of a function but its role and its log group, and no other kind of resource', () => {
+  // The code and the hash of the deployment contain the configuration.
+  const differing = /^(Role|RoleArn|LoggingConfig|Code|DEPLOYMENT)$/;
+  const rest = ({ resources }: Synthesised) =>
+    Object.entries(resources)
+      .filter(([, { Type }]) => !/^AWS::(IAM::|Logs::LogGroup|CloudWatch::Dashboard)/.test(Type))
+      .map(([id, { Properties }]) => [
+        id,
+        JSON.stringify(Properties, (key, value) => (differing.test(key) ? '' : value)),
+      ]);
+  expect(Object.fromEntries(rest(compact))).toEqual(Object.fromEntries(rest(separate)));
+});
+
+test('a role allows exactly what its functions may do without compact', () => {
+  const byRole = Map.groupBy(idsOf(compact, 'AWS::Lambda::Function'), (id) =>
+    roleOf(compact.resources[id]?.Properties),
+  );
+  for (const [role, ids] of byRole) {
+    const union = ids.flatMap((id) => rightsOf(separate, roleOf(separate.resources[id]?.Properties), 'Allow'));
+    expect([role, rightsOf(compact, role, 'Allow').sort()]).toEqual([role, [...new Set(union)].sort()]);
+  }
+});
+
+test('only the role in the VPC has a Deny, and that binds the code of every function', () => {
+  const roles = [...new Set(functionsOf(compact).map(roleOf))];
+  const denials = roles.flatMap((role) => statementsOf(compact, role).filter(({ Effect }) => Effect === 'Deny'));
+  expect(denials).toMatchObject([
+    {
+      Sid: 'LeaveNetworkToLambda',
+      Condition: { ArnEquals: { 'lambda:SourceFunctionArn': [`arn:aws:lambda:${region}:111122223333:function:*`] } },
+    },
+  ]);
+});
+
+test.each([
+  ['elasticache:FailoverGlobalReplicationGroup', ['PromoteRegion', 'SwitchOver']],
+  ['elasticache:DisassociateGlobalReplicationGroup', ['SeparateRegion']],
+  ['elasticache:CreateReplicationGroup', ['CreateCluster']],
+  ['elasticache:CreateServerlessCache', ['CreateCluster']],
+  ['elasticache:DeleteReplicationGroup', ['MeasureBackups']],
+  ['elasticache:DeleteServerlessCache', ['MeasureBackups']],
+  ['states:SendTaskSuccess', ['AnswerRequest']],
+  ['ecs:UpdateService', ['Restart']],
+])('one role may call %s: that of %j', (action, functions) => {
+  expect(mayCall(action)).toEqual(functions);
+  expect(new Set(functions.map((name) => roleOf(functionsIn(compact).get(name)))).size).toBe(1);
+});
+
+test('only the role in the VPC is new, and the statements of the other roles stay in place', () => {
+  const before = idsOf(separate, 'AWS::IAM::Role');
+  expect(idsOf(compact, 'AWS::IAM::Role').filter((id) => !before.includes(id))).toEqual([
+    expect.stringContaining('SharedVpcRole'),
+  ]);
+  for (const { functions } of privilegeClasses) {
+    const role = roleOf(functionsIn(separate).get(String(functions[0])));
+    const own = rightsOf(separate, role, 'Allow');
+    expect(rightsOf(compact, role, 'Allow').slice(0, own.length)).toEqual(own);
+    expect(separate.resources[role]?.Properties.Policies).toBeUndefined();
+  }
+});
+
+test('the functions share three log groups, and each may write its own', () => {
+  expect(new Set(functionsOf(compact).map(logOf)).size).toBe(3);
+  for (const each of functionsOf(compact)) {
+    const writes = statementsOf(compact, roleOf(each)).filter(({ Action }) => Action.includes('logs:PutLogEvents'));
+    expect(writes.map(({ Resource }) => Resource)).toEqual([{ 'Fn::GetAtt': [logOf(each), 'Arn'] }]);
+  }
+});
+
+test('no policy repeats the id of a statement', () => {
+  for (const { id, document } of policiesIn(compact)) {
+    const sids = document.Statement.flatMap(({ Sid }) => Sid ?? []);
+    expect([id, sids]).toEqual([id, [...new Set(sids)]]);
+  }
+});
+
+test.each([
+  ['without compact', separate, ['CreateClusterRole', 'CloseRestoreRole', 'WatchCachesRole', 'MeasureBackupsRole']],
+  ['with compact', compact, ['CreateClusterRole', 'OpenRestoreRole', 'WatchCachesRole', 'MeasureBackupsRole']],
+])("%s, the functions of backups cannot write a datastore's items of the journal", (_, stack, roles) => {
+  for (const role of roles) {
+    const { call } = holdersIn(stack, region)(role);
+    const mayWrite = (name: string) =>
+      (['dynamodb:PutItem', 'dynamodb:UpdateItem'] as const).some(
+        (action) => call(action, { TableName: 'journal', Key: { datastore: { S: name } } }).verdict.allowed,
+      );
+    expect([role, ['catalog', 'sessions', '_services'].filter(mayWrite)]).toEqual([role, ['catalog']]);
+  }
+});
+
+test('the table in SECURITY.md has one row for each role of the functions', () => {
+  const known = new Set(functionsOf(compact).map(nameOf));
+  const table = /^\| functions \| may .*?\n\n/ms.exec(pageOf('SECURITY.md').text)?.[0] ?? '';
+  const rows = table.split('\n').map((row) => (row.split('|')[1]?.match(/\w+/g) ?? []).filter((it) => known.has(it)));
+  const classes = [...Map.groupBy(functionsOf(compact), roleOf).values()].map((each) => [...new Set(each.map(nameOf))]);
+  const sorted = (lists: string[][]) => lists.flatMap((names) => names.toSorted().join() || []).sort();
+  expect(sorted(rows)).toEqual(sorted(classes));
+});
