@@ -18,7 +18,7 @@ const onDropped = (names: readonly string[]): string =>
   `These lose their protection if you deploy this export in place of the last one: ${names.join(', ')}. A second configuration needs a name and a folder of its own.`;
 
 /** A warning if `compact` is not as in the folder's last export. Terraform's plan would show only a changed template. */
-const onOtherLayout = (folder: string, { compact = false }: Config): string | undefined => {
+export const onOtherLayout = (folder: string, { compact = false }: Config): string | undefined => {
   const earlier = readIndex(folder);
   if (!earlier || Boolean(Object(earlier.configuration).compact) === compact) return undefined;
   return `The last export had compact ${compact ? 'off' : 'on'}. If you deploy this one in its place, the functions' logs are deleted, and many functions get another role. Read docs/change.md#turn-compact-on-or-off first.`;

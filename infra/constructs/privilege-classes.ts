@@ -27,9 +27,10 @@ export const privilegeClasses: readonly PrivilegeClass[] = [
       'AskForHelp',
     ],
   },
+  // `OpenBackup` stays apart. With many caches, its logins and these steps' snapshots would not fit into one role.
   {
-    description: 'The steps of a backup.',
-    functions: ['OpenBackup', 'TakeSnapshot', 'ExportSnapshot', 'WriteManifest', 'PruneBackups', 'CloseBackup'],
+    description: 'The steps of a backup that do not log in to the cache.',
+    functions: ['TakeSnapshot', 'ExportSnapshot', 'WriteManifest', 'PruneBackups', 'CloseBackup'],
   },
   {
     description: 'The steps of a restore that neither create a cluster nor warm it up.',

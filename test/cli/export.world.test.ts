@@ -17,6 +17,7 @@ import { afterAll, expect, test } from '@jest/globals';
 import { deployScript } from '../../cli/export/deploy-script.ts';
 import { exportOf, type Files, templateBytes } from '../../cli/export/export-files.ts';
 import { attributesFile, indexFile, moduleFile, scriptFile } from '../../cli/export/export-index.ts';
+import { onOtherLayout } from '../../cli/export/export-stacks.ts';
 import { changesIn, writeExport } from '../../cli/export/write-export.ts';
 import config from '../../failover.config.ts';
 import { namesIn } from '../../functions/contract/deployment.ts';
@@ -68,6 +69,17 @@ test('an export replaces and removes the files of the last one, and no others', 
   expect(globSync(['**/*.*', '.*'], { cwd: folder }).sort()).toEqual([...others, ...files.keys()].sort());
   expect(others.map((file) => readFileSync(path.join(folder, file), 'utf8'))).toEqual(others.map(() => 'before'));
   expect(changesIn(folder, files)).toEqual({ write: [], remove: [] });
+});
+
+test('an export warns if compact is not as in the last one', () => {
+  const folder = path.join(root, 'layout');
+  const warnings = () =>
+    [undefined, false, true].map((compact) => onOtherLayout(folder, { ...config, compact })?.split('.')[0]);
+  expect(warnings()).toEqual([undefined, undefined, undefined]);
+  write(`layout/${indexFile}`, JSON.stringify({ stacks: [], configuration: {} }));
+  expect(warnings()).toEqual([undefined, undefined, 'The last export had compact off']);
+  write(`layout/${indexFile}`, JSON.stringify({ stacks: [], configuration: { compact: true } }));
+  expect(warnings()).toEqual(['The last export had compact on', 'The last export had compact on', undefined]);
 });
 
 test('an export writes nothing if a file of somebody else has the name of one of its own', () => {
