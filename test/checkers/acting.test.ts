@@ -174,7 +174,7 @@ refuses([
   [
     'N18',
     'a call by another function',
-    [{ ...calls, detail: { ...calls.detail, function: 'failover-Probe', principal: 'x' } }],
+    [{ ...calls, detail: { ...calls.detail, function: 'failover-Probe' } }],
     'only',
   ],
   [

@@ -5,7 +5,7 @@ import { pageOf } from '../docs/markdown.ts';
 import { synthesise } from './synthesised.ts';
 import { type Synthesised, stackOf } from './templates.ts';
 
-/** One datastore with the settings of `gdf init` that add resources, and one address to page. */
+/** One datastore with the settings of `gdf init` that change the resources, and one address to page. */
 const { globalReplicationGroupId, replicationGroups, access, network, preference } = Object(demo.datastores.sessions);
 const sessions = { globalReplicationGroupId, replicationGroups, access, network, preference, dns: 'none' as const };
 const stacks = synthesise(
@@ -13,6 +13,7 @@ const stacks = synthesise(
     ...demo,
     datastores: { sessions: { ...sessions, profile: 'fast' } },
     approveInConsole: true,
+    compact: true,
     backups: undefined,
   }),
 );

@@ -34,7 +34,7 @@ const datastore = (name: string, auth: object) => ({
 });
 const datastores = { carts: datastore('carts', { secret }), users: datastore('users', { iam: { user: 'failover' } }) };
 const file = path.join(folder, 'failover.config.mjs');
-writeFileSync(file, `export default ${JSON.stringify({ ...demo, backups: undefined, datastores })};`);
+writeFileSync(file, `export default ${JSON.stringify({ ...demo, compact: true, backups: undefined, datastores })};`);
 
 const inChina = path.join(folder, 'china.json');
 const { account, regions } = demo;
