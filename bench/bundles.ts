@@ -1,52 +1,119 @@
-import { spawnSync } from 'node:child_process';
-import { statSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { variables } from '../functions/contract/settings.ts';
+import { failoverHandlers } from '../infra/bundle-functions.ts';
 import { readAssembly } from '../sandbox/cloudformation.ts';
 import { freshAssembly } from '../sandbox/world.ts';
+import { releasedFunctions, sixthRelease } from '../test/upgrade/released.ts';
 import { deployedFunctions } from './deployments.ts';
 import { median, printTable } from './table.ts';
 
 /** These need the most clients of the SDK, and no promotion waits for their start. */
 export const sizeLimitKb = (name: string): number =>
-  ({ Reconcile: 1170, WatchCaches: 1070, OpenRestore: 1030 })[name] ?? 950;
-const importLimitMs = 200;
-const imports = 10;
+  ({ Reconcile: 1270, WatchCaches: 1220, OpenRestore: 1190, MeasureBackups: 1060 })[name] ?? 950;
+const ratioLimit = 1.15;
 
-/** Size and cold import time of each function's bundle, as `cdk synth` wrote it. */
+/** A function, and the module that Lambda imports for it. */
+interface Entry {
+  readonly name: string;
+  readonly file: string;
+}
+
+/** What each function loads and how long it takes to start, beside the last release with a bundle for each function. */
 export const bundles = async (): Promise<void> => {
-  const { directory } = await freshAssembly();
-  const files = new Map(
-    deployedFunctions(readAssembly(directory)).map(({ name, code }) => [name, path.join(code, 'index.mjs')]),
-  );
-  const rows = [...files].sort(([a], [b]) => a.localeCompare(b)).map(([name, file]) => rowOf(name, file));
-  printTable(`Bundles: minified, and imported in a process of its own (median of ${imports})`, rows, [
-    `Limit: ${importLimitMs} ms. On this machine's CPU; a small Lambda has a share of one.`,
+  const released = await releasedBundles();
+  const functions = deployedFunctions(readAssembly((await freshAssembly()).directory));
+  const rows = [...new Map(functions.map(({ name, code }) => [name, path.join(code, 'index.mjs')]))]
+    .sort(([a], [b]) => a.localeCompare(b))
+    .map(([name, file]) => rowOf({ name, file }, path.join(released, `${kebabCase(name)}.mjs`)));
+  printTable(`Cold start: the import and a warm-up call in a new process, in turn with ${sixthRelease}`, rows, [
+    `Times and ratios are medians. The ratio of a failover's functions may be at most ${ratioLimit}.`,
+    "On this machine's CPU; a small Lambda has a share of one.",
   ]);
 };
 
-const rowOf = (name: string, file: string) => {
-  const sizeKb = Math.ceil(statSync(file).size / 1000);
-  const importMs = median(Array.from({ length: imports }, () => importOnce(file)));
-  const within = sizeKb <= sizeLimitKb(name) && importMs <= importLimitMs;
+const rowOf = (entry: Entry, released: string) => {
+  const { name } = entry;
+  const isInFailover = failoverHandlers.includes(kebabCase(name));
+  const starts = Array.from({ length: isInFailover ? 21 : 5 }, () => ({
+    now: coldStart(entry),
+    before: existsSync(released) ? coldStart({ name, file: released }) : undefined,
+  }));
+  const ratio = (time: keyof Times) =>
+    median(starts.flatMap(({ now, before }) => (before ? now[time] / before[time] : [])));
+  const shown = (value: number) => (Number.isNaN(value) ? 'new' : value.toFixed(2));
+  const files = loadedBy(entry);
+  const isAbove = sizeKb(files) > sizeLimitKb(name) || (isInFailover && ratio('cpuMs') > ratioLimit);
   return {
     function: name,
-    'size KB': sizeKb,
+    failover: isInFailover ? 'yes' : '',
+    files: files.length,
+    'loads KB': sizeKb(files),
     'limit KB': sizeLimitKb(name),
-    'import ms': Math.round(importMs),
-    '': within ? 'ok' : 'ABOVE THE LIMIT',
+    starts: starts.length,
+    'wall ms': Math.round(median(starts.map(({ now }) => now.wallMs))),
+    'CPU ms': Math.round(median(starts.map(({ now }) => now.cpuMs))),
+    'wall ratio': shown(ratio('wallMs')),
+    'CPU ratio': shown(ratio('cpuMs')),
+    '': isAbove ? 'ABOVE THE LIMIT' : 'ok',
   };
 };
 
-/** How long the import takes in a new process, in milliseconds. The start of Node does not count. */
-const importOnce = (file: string): number => {
-  const url = JSON.stringify(pathToFileURL(file).href);
-  const script = `const from = performance.now(); await import(${url}); console.log(performance.now() - from); process.exit(0)`;
-  const env = { ...process.env, AWS_REGION: 'us-east-1' };
-  const { stdout, stderr, status } = spawnSync(process.execPath, ['--input-type=module', '-e', script], {
-    encoding: 'utf8',
-    env,
-  });
-  if (status !== 0) throw new Error(`${file} cannot be imported: ${stderr}`);
-  return Number(stdout.trim().split('\n').at(-1));
+export const sizeKb = (files: readonly string[]): number =>
+  Math.ceil(files.reduce((bytes, file) => bytes + statSync(file).size, 0) / 1000);
+
+/** The modules that Node loads for a function's first invocation. Throws if that invocation fails. */
+export const loadedBy = (entry: Entry): readonly string[] => {
+  const urls: string[] = inNewProcess(
+    entry,
+    `const urls = [];
+    (await import('node:module')).registerHooks({ load: (url, context, next) => (urls.push(url), next(url, context)) });
+    ${firstInvocation}
+    console.log(JSON.stringify(urls));`,
+  );
+  return urls.filter((url) => url.startsWith('file:')).map((url) => fileURLToPath(url));
 };
+
+interface Times {
+  readonly wallMs: number;
+  readonly cpuMs: number;
+}
+
+/** The start of Node does not count. */
+const coldStart = (entry: Entry): Times =>
+  inNewProcess(
+    entry,
+    `const [from, cpu] = [performance.now(), process.cpuUsage()];
+    ${firstInvocation}
+    const { user, system } = process.cpuUsage(cpu);
+    console.log(JSON.stringify({ wallMs: performance.now() - from, cpuMs: (user + system) / 1000 }));`,
+  );
+
+/** A warm-up reads the configuration and creates the adapters, and calls nothing. */
+const firstInvocation = `await (await import(process.argv[1])).handler({ warmUp: true }, { awsRequestId: 'first' });`;
+
+const inNewProcess = ({ name, file }: Entry, script: string) => {
+  const settings = Object.fromEntries(Object.values(variables).map((variable) => [variable, 'unused']));
+  const env = { ...settings, AWS_REGION: 'us-east-1', POWERTOOLS_SERVICE_NAME: name };
+  const args = ['--input-type=module', '-e', script, pathToFileURL(file).href];
+  return JSON.parse(execFileSync(process.execPath, args, { encoding: 'utf8', env, stdio: 'pipe' }));
+};
+
+/** Bundles the release with its own bundler and its own demo, and with the dependencies that are installed now. */
+const releasedBundles = async (): Promise<string> => {
+  const root = fileURLToPath(new URL('..', releasedFunctions(sixthRelease)));
+  const imported = (file: string) => {
+    mkdirSync(path.dirname(path.join(root, file)), { recursive: true });
+    writeFileSync(path.join(root, file), execFileSync('git', ['show', `${sixthRelease}:${file}`]));
+    return import(pathToFileURL(path.join(root, file)).href);
+  };
+  const folder = path.join(root, 'bundles');
+  const { outputs } = await (await imported('infra/bundle-functions.ts')).bundleFunctions(folder);
+  const configuration = `const FAILOVER_CONFIG=${JSON.stringify((await imported('failover.config.ts')).default)};\n`;
+  for (const file of Object.keys(outputs)) writeFileSync(file, configuration + readFileSync(file, 'utf8'));
+  return folder;
+};
+
+const kebabCase = (name: string): string => name.replace(/(?<=[a-z0-9])[A-Z]/g, '-$&').toLowerCase();

@@ -5,7 +5,6 @@ import { packagesIn } from './bundled-packages.ts';
 import { bundleEndpoint, bundleLibrary } from './bundles.ts';
 import { writeDeclarations } from './declarations.ts';
 import { demoAssembly } from './demo-assembly.ts';
-import { archiveFunctions } from './function-archive.ts';
 import { licencesOf } from './licences.ts';
 import { bundlePrograms } from './programs.ts';
 import { sbomOf } from './sbom.ts';
@@ -33,7 +32,7 @@ cpSync(source('cli/proxy/lua'), inDist('proxy/lua'), { recursive: true });
 // One after the other, so that esbuild holds only one of them in memory.
 await writeDeclarations(inDist('types'));
 const bundles = [
-  await bundleFunctions(inDist('functions')),
+  ...(await bundleFunctions(inDist('functions'))),
   await bundlePrograms(dist),
   await bundleLibrary(source('infra/index.ts'), inDist('index.js')),
   await bundleEndpoint(source('client/endpoint.ts'), inDist('endpoint.js')),
@@ -42,7 +41,4 @@ const bundles = [
 const packages = packagesIn(bundles, root);
 writeFileSync(inDist('LICENSES.txt'), licencesOf(packages));
 writeFileSync(inDist('sbom.cdx.json'), sbomOf(packages, root));
-
-const functions = archiveFunctions(inDist('functions'), inDist('functions.json.br'));
-rmSync(inDist('functions'), { recursive: true });
-writeFileSync(inDist('demo-assembly.json'), JSON.stringify(demoAssembly(inDist('index.js'), functions)));
+writeFileSync(inDist('demo-assembly.json'), JSON.stringify(demoAssembly(inDist('index.js'))));

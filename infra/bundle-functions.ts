@@ -1,4 +1,4 @@
-import { globSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { build, type Metafile } from 'esbuild';
 
@@ -6,14 +6,51 @@ import { build, type Metafile } from 'esbuild';
 export const requireForDependencies =
   "import{createRequire}from'node:module';const require=createRequire(import.meta.url);";
 
+const root = path.join(import.meta.dirname, '..');
+
 /**
- * Writes one ES module for each handler, with the AWS SDK inside. The synthesis puts the configuration in front of it.
+ * The handlers that run between an alarm and the end of a failover. esbuild writes a chunk for each set of handlers that
+ * share code, and each chunk adds to a cold start. So these share chunks only with each other.
  */
-export const bundleFunctions = async (outdir: string): Promise<Metafile> => {
+export const failoverHandlers: readonly string[] = [
+  'receive-alarm',
+  'open-incident',
+  'assess-health',
+  'witness',
+  'touch-cache',
+  'request-approval',
+  'promote-region',
+  'check-promotion',
+  'publish-parameters',
+  'update-dns',
+  'verify-cutover',
+  'fence-cache',
+  'close-incident',
+];
+
+/**
+ * Writes the code of the functions' zip: `index.mjs`, a module for each handler in `handlers/`, and what they share in
+ * `chunks/`, including the AWS SDK. The same sources give the same files in any folder.
+ */
+export const bundleFunctions = async (outdir: string): Promise<readonly Metafile[]> => {
+  const others = readdirSync(path.join(root, 'functions/handlers'))
+    .flatMap((file) => /^(.*)\.ts$/.exec(file)?.[1] ?? [])
+    .filter((name) => !failoverHandlers.includes(name))
+    .sort();
+  const handlers = [failoverHandlers, others].map((names) => names.map((name) => `handlers/${name}`));
+  return Promise.all([['index'], ...handlers].map((modules) => bundleTogether(modules, path.resolve(outdir))));
+};
+
+const bundleTogether = async (modules: readonly string[], outdir: string): Promise<Metafile> => {
   const { metafile } = await build({
-    entryPoints: globSync(path.join(import.meta.dirname, '../functions/handlers/*.ts')),
+    entryPoints: modules.map((name) => ({ in: `functions/${name}.ts`, out: name })),
     outdir,
     outExtension: { '.js': '.mjs' },
+    splitting: true,
+    chunkNames: 'chunks/[hash]',
+    // A chunk's hash covers the paths of its sources, so these must not depend on where the checkout is.
+    absWorkingDir: root,
+    preserveSymlinks: true,
     bundle: true,
     minify: true,
     platform: 'node',
@@ -21,9 +58,7 @@ export const bundleFunctions = async (outdir: string): Promise<Metafile> => {
     format: 'esm',
     mainFields: ['module', 'main'],
     banner: { js: requireForDependencies },
-    alias: {
-      '@aws-sdk/credential-provider-node': path.join(import.meta.dirname, '../functions/aws/lambda-credentials.ts'),
-    },
+    alias: { '@aws-sdk/credential-provider-node': './functions/aws/lambda-credentials.ts' },
     metafile: true,
     logLevel: 'warning',
   });

@@ -33,7 +33,7 @@ export const synthesise = async (config: Config, outdir: string = temporaryAssem
   }
 };
 
-/** The CDK prints a line for each function, and has no setting against that. */
+/** The CDK prints a line when it stages the functions' code, and has no setting against that. */
 export const quietly = <T>(work: () => T): T => {
   const { write } = process.stderr;
   process.stderr.write = () => true;

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { zipSync } from 'fflate';
 import type { Config } from '../../functions/contract/config.ts';
@@ -90,11 +90,18 @@ const inOrder = (stacks: readonly ExportedStack[]): ExportedStack[] => {
 
 /** A zip file has local times, so a local date gives the same bytes in every time zone. Lambda must be able to read it. */
 const zipOf = (folder: string): Uint8Array =>
-  zipSync(Object.fromEntries(readdirSync(folder).map((name) => [name, readFileSync(path.join(folder, name))])), {
+  zipSync(Object.fromEntries(filesUnder(folder).map((name) => [name, readFileSync(path.join(folder, name))])), {
     mtime: new Date(2000, 0, 1, 12),
     os: unix,
     attrs: 0o100644 * 2 ** 16,
   });
+
+/** With slashes and sorted, so that every system gives the same list. */
+const filesUnder = (folder: string): string[] =>
+  readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((name) => statSync(path.join(folder, name)).isFile())
+    .map((name) => name.replaceAll(path.sep, '/'))
+    .sort();
 
 const unix = 3;
 

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import { Logger } from '@aws-lambda-powertools/logger';
 import { Config } from '../contract/config.ts';
@@ -31,19 +32,20 @@ export const deployed = <Out>(step: Step<Out>): LambdaHandler<Out> => {
   };
 };
 
-/**
- * The configuration, which the bundler inserts as a literal (`define`), so that nothing must be looked up in an
- * emergency.
- */
-declare const FAILOVER_CONFIG: unknown;
-
 /** The configuration this function was deployed with. */
 const deployedConfig = (): Config => {
-  if (typeof FAILOVER_CONFIG === 'undefined') throw new SettingMissing('FAILOVER_CONFIG: not in this bundle');
-
-  const parsed = Config.safeParse(FAILOVER_CONFIG);
-  if (!parsed.success) throw new SettingMissing(problems(parsed.error, 'FAILOVER_CONFIG'));
+  const parsed = Config.safeParse(readConfigFile());
+  if (!parsed.success) throw new SettingMissing(problems(parsed.error, 'config.json'));
   return parsed.data;
+};
+
+/** The file is at the top of the zip, and this code is in `chunks/`. */
+const readConfigFile = (): unknown => {
+  try {
+    return JSON.parse(readFileSync(new URL('../config.json', import.meta.url), 'utf8'));
+  } catch (cause) {
+    throw new SettingMissing("config.json: missing from the function's zip, or not valid JSON", { cause });
+  }
 };
 
 /**

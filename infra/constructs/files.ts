@@ -6,13 +6,9 @@ import { functionBundles } from '../function-bundles.ts';
 /** The root of the repository. In the npm package, `build/packaged-files.ts` replaces this module. */
 export const root = path.join(import.meta.dirname, '../..');
 
-/** The bundle of a function, without its configuration. */
-export const functionCode = (file: string): string => {
-  bundles ??= functionBundles(codeVersion());
-  return readFileSync(path.join(bundles, file), 'utf8');
-};
+/** The folder with the code of all functions, without a configuration. */
+export const functionCode = (): string => functionBundles(codeVersion());
 
-let bundles: string | undefined;
 let version: string | undefined;
 
 /** A hash of the sources of all functions and of the versions of their dependencies. */

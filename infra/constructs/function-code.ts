@@ -1,33 +1,31 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { AssetHashType, DockerImage } from 'aws-cdk-lib';
+import { AssetHashType, DockerImage, FileSystem } from 'aws-cdk-lib';
 import { Code } from 'aws-cdk-lib/aws-lambda';
 import type { Config } from '../../functions/contract/config.ts';
 import { functionCode, root } from './files.ts';
 
 /**
- * The bundle of a function: for `PromoteRegion`, that of `functions/handlers/promote-region.ts`. The configuration is
- * part of the bundle, so that a failover does not depend on reading it from elsewhere.
+ * The one asset of all functions: their code, and `config.json`. The configuration is in the zip, so that a failover
+ * does not depend on reading it from elsewhere.
  */
-export const bundled = (name: string, config: Config): Code => {
-  const file = `${kebabCase(name)}.mjs`;
-  const configuration = `const FAILOVER_CONFIG=${JSON.stringify(config)};\n`;
+export const bundled = (config: Config): Code => {
+  const configuration = `${JSON.stringify(config, undefined, 2)}\n`;
 
   return Code.fromAsset(root, {
     assetHashType: AssetHashType.OUTPUT,
     bundling: {
-      // The CDK caches bundles by these options, so `environment` must differ for each function and configuration. The
-      // image is never pulled, because the local bundler always succeeds or throws.
-      environment: { FILE: file, FAILOVER_CONFIG: configuration },
+      // The CDK caches assets by these options, so it stages and hashes one for each configuration. The image is never
+      // pulled, because the local bundler always succeeds or throws.
+      environment: { CONFIGURATION: configuration },
       image: DockerImage.fromRegistry('none'),
       local: {
         tryBundle: (outputDir) => {
-          writeFileSync(path.join(outputDir, 'index.mjs'), configuration + functionCode(file));
+          FileSystem.copyDirectory(functionCode(), outputDir);
+          writeFileSync(path.join(outputDir, 'config.json'), configuration);
           return true;
         },
       },
     },
   });
 };
-
-const kebabCase = (name: string): string => name.replace(/(?<=[a-z0-9])[A-Z]/g, '-$&').toLowerCase();

@@ -26,7 +26,9 @@ export const exportedAssembly = (folder: string, config: Config): string => {
   };
 
   const zips = [...new Set(index.stacks.flatMap(({ functions }) => functions))];
-  for (const zip of zips) write(`${zip}/index.mjs`, unzipSync(read(zip))['index.mjs'] ?? '');
+  for (const zip of zips)
+    for (const [name, content] of Object.entries(unzipSync(read(zip))))
+      if (!name.endsWith('/')) write(`${zip}/${name}`, content);
   for (const { template } of index.stacks) write(template, read(template));
   const files = zips.map((zip) => [zip, { source: { path: zip }, destinations: { all: { objectKey: zip } } }]);
   write('assets.json', JSON.stringify({ files: Object.fromEntries(files) }));

@@ -3,7 +3,7 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, wr
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { sizeLimitKb } from '../../bench/bundles.ts';
+import { loadedBy, sizeKb, sizeLimitKb } from '../../bench/bundles.ts';
 import { deployedFunctions } from '../../bench/deployments.ts';
 import { readAssembly } from '../../sandbox/cloudformation.ts';
 import { freshAssembly } from '../../sandbox/world/assembly.ts';
@@ -28,28 +28,24 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(at, { recursive: true }));
 
-test('each function is one small bundle, which loads and has the configuration', async () => {
-  // The demo lacks the optional functions.
+/** The functions of the demo, and the optional ones that it lacks. */
+const allFunctions = async () => {
   const demo = readFileSync('failover.config.ts', 'utf8');
   const services = "ecsServices: { 'us-west-2': [{ cluster: 'production', service: 'web' }] },";
   const whole = demo.replace('defineConfig({', '$& approveInConsole: true,').replace('preference:', `${services} $&`);
   writeFileSync(path.join(at, 'failover.config.ts'), whole);
-  const deployed = deployedFunctions(readAssembly((await freshAssembly({ root: at })).directory));
-  const bundles = [...new Set(deployed.map(({ code }) => path.join(code, 'index.mjs')))];
-  expect(bundles).toHaveLength(readdirSync('functions/handlers').length);
-  for (const { name, code } of deployed) {
-    const text = readFileSync(path.join(code, 'index.mjs'), 'utf8');
-    expect([name, text.length < sizeLimitKb(name) * 1000, text.includes('ldgnf-sessions')]).toEqual([name, true, true]);
-  }
-  const program = `for (const file of process.argv.slice(1)) {
-    const { handler } = await import(file);
-    if (typeof handler !== 'function') throw new Error(file + ' has no handler');
-  }`;
-  const { status, stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', program, ...bundles], {
-    encoding: 'utf8',
-    env: { ...process.env, NODE_DISABLE_COMPILE_CACHE: '1' },
+  return deployedFunctions(readAssembly((await freshAssembly({ root: at })).directory));
+};
+
+test('all functions have the same code, of which each loads only its handler and what that needs', async () => {
+  const deployed = await allFunctions();
+  expect(new Set(deployed.map(({ code }) => code)).size).toBe(1);
+  const handlers = [...new Map(deployed.map(({ name, code }) => [name, code]))].flatMap(([name, code]) => {
+    const files = loadedBy({ name, file: path.join(code, 'index.mjs') });
+    expect([name, Math.max(sizeKb(files), sizeLimitKb(name))]).toEqual([name, sizeLimitKb(name)]);
+    return files.flatMap((file) => /handlers\/([\w-]+)\.\w+$/.exec(file)?.[1] ?? []);
   });
-  expect([status, stderr]).toEqual([0, '']);
+  expect(handlers.map((name) => `${name}.ts`).sort()).toEqual(readdirSync('functions/handlers').sort());
 });
 
 test('too many datastores for one stack stop the app with one line and status 2', () => {

@@ -89,6 +89,6 @@ test('settings come from the environment, and the error names every wrong variab
   // The call fails, not the import, because Lambda would report a failed import without the error's name.
   await expect(deployed({ inWorld: () => async () => 'never' })({}, context)).rejects.toMatchObject({
     name: 'SettingMissing',
-    message: expect.stringContaining('FAILOVER_CONFIG'),
+    message: expect.stringContaining('config.json'),
   });
 });
