@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'no
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { variables } from '../functions/contract/settings.ts';
-import { failoverHandlers } from '../infra/bundle-functions.ts';
+import { failoverGroups } from '../infra/bundle-functions.ts';
 import { readAssembly } from '../sandbox/cloudformation.ts';
 import { freshAssembly } from '../sandbox/world.ts';
 import { releasedFunctions, sixthRelease } from '../test/upgrade/released.ts';
@@ -36,7 +36,7 @@ export const bundles = async (): Promise<void> => {
 
 const rowOf = (entry: Entry, released: string) => {
   const { name } = entry;
-  const isInFailover = failoverHandlers.includes(kebabCase(name));
+  const isInFailover = failoverGroups.flat().includes(kebabCase(name));
   const starts = Array.from({ length: isInFailover ? 21 : 5 }, () => ({
     now: coldStart(entry),
     before: existsSync(released) ? coldStart({ name, file: released }) : undefined,

@@ -9,23 +9,16 @@ export const requireForDependencies =
 const root = path.join(import.meta.dirname, '..');
 
 /**
- * The handlers that run between an alarm and the end of a failover. esbuild writes a chunk for each set of handlers that
- * share code, and each chunk adds to a cold start. So these share chunks only with each other.
+ * The handlers that run between an alarm and the end of a failover, in groups that need much the same libraries.
+ * esbuild writes a chunk for each set of handlers that share code, and each chunk adds to a cold start. So a group
+ * shares no chunk with other handlers. The price is a copy of the libraries for each group.
  */
-export const failoverHandlers: readonly string[] = [
-  'receive-alarm',
-  'open-incident',
-  'assess-health',
-  'witness',
-  'touch-cache',
-  'request-approval',
-  'promote-region',
-  'check-promotion',
-  'publish-parameters',
-  'update-dns',
-  'verify-cutover',
-  'fence-cache',
-  'close-incident',
+export const failoverGroups: readonly (readonly string[])[] = [
+  ['touch-cache', 'fence-cache'],
+  ['receive-alarm', 'open-incident', 'witness'],
+  ['assess-health', 'promote-region'],
+  ['request-approval', 'check-promotion', 'verify-cutover', 'close-incident'],
+  ['publish-parameters', 'update-dns'],
 ];
 
 /**
@@ -35,9 +28,9 @@ export const failoverHandlers: readonly string[] = [
 export const bundleFunctions = async (outdir: string): Promise<readonly Metafile[]> => {
   const others = readdirSync(path.join(root, 'functions/handlers'))
     .flatMap((file) => /^(.*)\.ts$/.exec(file)?.[1] ?? [])
-    .filter((name) => !failoverHandlers.includes(name))
+    .filter((name) => !failoverGroups.flat().includes(name))
     .sort();
-  const handlers = [failoverHandlers, others].map((names) => names.map((name) => `handlers/${name}`));
+  const handlers = [...failoverGroups, others].map((names) => names.map((name) => `handlers/${name}`));
   return Promise.all([['index'], ...handlers].map((modules) => bundleTogether(modules, path.resolve(outdir))));
 };
 
