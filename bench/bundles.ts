@@ -11,9 +11,19 @@ import { deployedFunctions } from './deployments.ts';
 import { median, printTable } from './table.ts';
 
 /** These need the most clients of the SDK, and no promotion waits for their start. */
-export const sizeLimitKb = (name: string): number =>
+const sizeLimitKb = (name: string): number =>
   ({ Reconcile: 1270, WatchCaches: 1220, OpenRestore: 1190, MeasureBackups: 1060 })[name] ?? 950;
-const ratioLimit = 1.15;
+
+/** For the functions of a failover. Tests take no times, so they limit the files, each of which adds to a cold start. */
+const [ratioLimit, fileLimit] = [1.15, 12];
+
+const isInFailover = (name: string): boolean => failoverGroups.flat().includes(kebabCase(name));
+
+/** The limits that a function exceeds by loading these files. */
+export const aboveLimits = (name: string, files: readonly string[]): readonly string[] => [
+  ...(sizeKb(files) > sizeLimitKb(name) ? [`${sizeKb(files)} KB`] : []),
+  ...(isInFailover(name) && files.length > fileLimit ? [`${files.length} files`] : []),
+];
 
 /** A function, and the module that Lambda imports for it. */
 interface Entry {
@@ -36,8 +46,7 @@ export const bundles = async (): Promise<void> => {
 
 const rowOf = (entry: Entry, released: string) => {
   const { name } = entry;
-  const isInFailover = failoverGroups.flat().includes(kebabCase(name));
-  const starts = Array.from({ length: isInFailover ? 21 : 5 }, () => ({
+  const starts = Array.from({ length: isInFailover(name) ? 21 : 3 }, () => ({
     now: coldStart(entry),
     before: existsSync(released) ? coldStart({ name, file: released }) : undefined,
   }));
@@ -45,10 +54,10 @@ const rowOf = (entry: Entry, released: string) => {
     median(starts.flatMap(({ now, before }) => (before ? now[time] / before[time] : [])));
   const shown = (value: number) => (Number.isNaN(value) ? 'new' : value.toFixed(2));
   const files = loadedBy(entry);
-  const isAbove = sizeKb(files) > sizeLimitKb(name) || (isInFailover && ratio('cpuMs') > ratioLimit);
+  const isAbove = aboveLimits(name, files).length > 0 || (isInFailover(name) && ratio('cpuMs') > ratioLimit);
   return {
     function: name,
-    failover: isInFailover ? 'yes' : '',
+    failover: isInFailover(name) ? 'yes' : '',
     files: files.length,
     'loads KB': sizeKb(files),
     'limit KB': sizeLimitKb(name),
@@ -61,7 +70,7 @@ const rowOf = (entry: Entry, released: string) => {
   };
 };
 
-export const sizeKb = (files: readonly string[]): number =>
+const sizeKb = (files: readonly string[]): number =>
   Math.ceil(files.reduce((bytes, file) => bytes + statSync(file).size, 0) / 1000);
 
 /** The modules that Node loads for a function's first invocation. Throws if that invocation fails. */

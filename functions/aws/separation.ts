@@ -4,7 +4,7 @@ import type { Separation } from '../ports.ts';
 import { clientsOf } from './clients.ts';
 
 /**
- * The one call that cannot be undone. This call has a file of its own, so that no other bundle contains it.
+ * The one call that cannot be undone. This call has a file of its own, so that no other function loads it.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_DisassociateGlobalReplicationGroup.html
  */
 export const separation: Adapter<Separation> = (runtime) => {

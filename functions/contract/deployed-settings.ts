@@ -10,7 +10,7 @@ export const configurationHash = (config: Config): string =>
 /** A variable of `TouchCache` that only gdf reads: the name of the deployment that protects its cache, if that has one. */
 export const ownerVariable = 'DEPLOYMENT_NAME';
 
-/** A variable of `Reconcile` that only gdf reads: the configuration in a bundle cannot be read from outside. */
+/** A variable of `Reconcile` that only gdf reads: the configuration is in the zip, which gdf does not download. */
 export const settingsVariable = 'DATASTORES';
 
 /**

@@ -1,7 +1,7 @@
 import type { Datastore } from './config.ts';
 import type { Region } from './region.ts';
 
-/* These stand apart from `game-day.ts`, whose schemas would otherwise be bundled into `Reconcile`. */
+/* These stand apart from `game-day.ts`, whose schemas `Reconcile` would otherwise load. */
 
 /**
  * The Region that takes over on game days: the first Region of the preference that is not home. Undefined without game

@@ -48,7 +48,7 @@ type Run<In, Out, Slice> = (ports: Slice, settings: Settings) => (input: In, inv
  *     export const checkPromotionStep = step(Input, { topology, journal, clock }, checkPromotion);
  *     export const handler = deployed(checkPromotionStep);
  *
- * Import only the adapters that `checkPromotion` needs, so that its bundle contains no other SDK client: `topology`
+ * Import only the adapters that `checkPromotion` needs, so that its function loads no other SDK client: `topology`
  * from `../aws/topology.ts`, `clock` and `log` from `./runtime.ts`, and so on. A test calls `checkPromotion` with
  * fakes, or `checkPromotionStep.inWorld(runtime)`.
  *

@@ -61,7 +61,7 @@ export const networkWith = ({ deadlineMs, nameServers }: NetworkOptions): CacheN
 export const realNetwork = networkWith({ deadlineMs: 1000 });
 
 /**
- * Only functions in the network of the caches may import this file, because it brings the Redis client into their
- * bundles.
+ * Only functions in the network of the caches may import this file, because it makes them load the Redis
+ * client.
  */
 export const cacheNetwork: Adapter<CacheNetwork> = (runtime) => runtime.network ?? realNetwork;

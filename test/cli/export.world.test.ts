@@ -14,6 +14,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, expect, test } from '@jest/globals';
+import { FileSystem } from 'aws-cdk-lib';
+import { unzipSync } from 'fflate';
 import { deployScript } from '../../cli/export/deploy-script.ts';
 import { exportOf, type Files, templateBytes } from '../../cli/export/export-files.ts';
 import { attributesFile, indexFile, moduleFile, scriptFile } from '../../cli/export/export-index.ts';
@@ -22,6 +24,7 @@ import { changesIn, writeExport } from '../../cli/export/write-export.ts';
 import config from '../../failover.config.ts';
 import { namesIn } from '../../functions/contract/deployment.ts';
 import { names } from '../../functions/contract/names.ts';
+import { synthesise } from '../../infra/synthesise.ts';
 import { type Assembly, readAssembly } from '../../sandbox/cloudformation.ts';
 import { assemblyOf, freshAssembly } from '../../sandbox/world.ts';
 import { pathOf } from '../support/path-of.ts';
@@ -43,13 +46,20 @@ const write = (file: string, text: string, mode = 0o644): void => {
 };
 const exported = exportTo('failover');
 
-/** The resources of each stack, with the size of each function's code in place of where it is. */
+const hashes = new Map<string, string>();
+const hashOf = (folder: string): string => {
+  const known = hashes.get(folder) ?? FileSystem.fingerprint(folder);
+  hashes.set(folder, known);
+  return known;
+};
+
+/** The resources of each stack, with a hash of each function's code in place of where it is. */
 const deployed = ({ stacks, assets }: Assembly) =>
   Object.fromEntries(
     stacks.map(({ name, region, template: { Resources, Outputs } }) => [
       `${name} ${region}`,
       JSON.stringify({ Resources, Outputs: { ...Outputs, DeployedRevision: undefined } }, (key, value) =>
-        key === 'Code' ? readFileSync(path.join(String(assets.get(value.S3Key)), 'index.mjs')).length : value,
+        key === 'Code' ? hashOf(String(assets.get(value.S3Key))) : value,
       ),
     ]),
   );
@@ -60,10 +70,28 @@ test('the sandbox finds in an export the resources and the code of cdk synth, an
   await expect(assemblyOf({ ...config, pageTo: [] }, exported)).rejects.toThrow('another configuration');
 });
 
+/** The files in the only zip of an export. */
+const unzipped = (these: Files) => {
+  const zips = [...these].flatMap(([file, content]) => (file.endsWith('.zip') ? [content] : []));
+  expect(zips.map(({ length }) => length <= 2_000_000)).toEqual([true]);
+  return new Map(
+    zips.flatMap((zip) => Object.entries(unzipSync(zip))).map(([name, bytes]) => [name, Buffer.from(bytes)]),
+  );
+};
+
+test('an export has one zip of at most 2 MB, in which a changed setting changes only config.json', async () => {
+  const changed = { ...config, tags: { team: 'cache' } };
+  const [before, after] = [unzipped(files), unzipped(exportOf(await synthesise(changed), changed).files)];
+  expect([...after.keys()]).toEqual([...before.keys()]);
+  expect([...after].flatMap(([name, bytes]) => (before.get(name)?.equals(bytes) ? [] : name))).toEqual(['config.json']);
+  expect(String(after.get('config.json'))).toBe(`${JSON.stringify(changed, undefined, 2)}\n`);
+});
+
 test('an export replaces and removes the files of the last one, and no others', () => {
-  const old = { name: 'old', region: 'us-east-1', template: 'templates/old.json', functions: [], after: [] };
+  const functions = ['functions/01.zip', 'functions/02.zip'];
+  const old = { name: 'old', region: 'us-east-1', template: 'templates/old.json', functions, after: [] };
   const others = ['main.tf', 'README.md', 'templates/mine.json', 'functions/abc.zip'];
-  for (const file of [...others, moduleFile, old.template]) write(`shared/${file}`, 'before');
+  for (const file of [...others, moduleFile, old.template, ...functions]) write(`shared/${file}`, 'before');
   write(`shared/${indexFile}`, JSON.stringify({ ...index, stacks: [old] }));
   const folder = exportTo('shared');
   expect(globSync(['**/*.*', '.*'], { cwd: folder }).sort()).toEqual([...others, ...files.keys()].sort());

@@ -1,10 +1,11 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, globSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { loadedBy, sizeKb, sizeLimitKb } from '../../bench/bundles.ts';
+import { aboveLimits, loadedBy } from '../../bench/bundles.ts';
 import { deployedFunctions } from '../../bench/deployments.ts';
+import { functionCode } from '../../infra/constructs/files.ts';
 import { readAssembly } from '../../sandbox/cloudformation.ts';
 import { freshAssembly } from '../../sandbox/world/assembly.ts';
 
@@ -39,13 +40,40 @@ const allFunctions = async () => {
 
 test('all functions have the same code, of which each loads only its handler and what that needs', async () => {
   const deployed = await allFunctions();
-  expect(new Set(deployed.map(({ code }) => code)).size).toBe(1);
-  const handlers = [...new Map(deployed.map(({ name, code }) => [name, code]))].flatMap(([name, code]) => {
+  const [code = '', ...others] = new Set(deployed.map(({ code }) => code));
+  expect(others).toEqual([]);
+  const handlers = [...new Set(deployed.map(({ name }) => name))].flatMap((name) => {
     const files = loadedBy({ name, file: path.join(code, 'index.mjs') });
-    expect([name, Math.max(sizeKb(files), sizeLimitKb(name))]).toEqual([name, sizeLimitKb(name)]);
-    return files.flatMap((file) => /handlers\/([\w-]+)\.\w+$/.exec(file)?.[1] ?? []);
+    expect([name, aboveLimits(name, files)]).toEqual([name, []]);
+    const hasSdk = files.some((file) => readFileSync(file, 'utf8').includes('AWS4-HMAC-SHA256'));
+    expect([name, hasSdk]).toEqual([name, !['TouchCache', 'FenceCache'].includes(name)]);
+    return files.flatMap((file) => /handlers\/([\w-]+)\.mjs$/.exec(file)?.[1] ?? []);
   });
   expect(handlers.map((name) => `${name}.ts`).sort()).toEqual(readdirSync('functions/handlers').sort());
+});
+
+test.each(['PromoteRegions', '../index', undefined])('a function named %s fails with one line', (name) => {
+  const program = `const { handler } = await import(process.argv[1]);
+    await handler({}, {}).catch((error) => console.log(String(error)));`;
+  const args = ['--input-type=module', '-e', program, path.join(functionCode(), 'index.mjs')];
+  const { stdout } = spawnSync(process.execPath, args, { encoding: 'utf8', env: { POWERTOOLS_SERVICE_NAME: name } });
+  expect(stdout).toBe(
+    `SettingMissing: environment variable POWERTOOLS_SERVICE_NAME: expected the name of a handler, such as PromoteRegion, got "${name ?? ''}"\n`,
+  );
+});
+
+test('an app stages the code once for each configuration, with that configuration', () => {
+  const program = `import { App, Stack } from 'aws-cdk-lib';
+    import config from './failover.config.ts';
+    import { bundled } from './infra/constructs/function-code.ts';
+    const app = new App({ outdir: process.argv[1] });
+    for (const [id, name] of ['one', 'two', 'one', 'two'].entries())
+      bundled({ ...config, name }).bind(new Stack(app, 'Stack' + id));`;
+  const outdir = path.join(at, 'two.out');
+  const { stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', program, outdir], { encoding: 'utf8' });
+  expect(stderr.match(/Bundling asset/g)).toHaveLength(2);
+  const configs = globSync(`${outdir}/asset.*/config.json`).map((file) => JSON.parse(readFileSync(file, 'utf8')));
+  expect(configs.map(({ name }) => name).sort()).toEqual(['one', 'two']);
 });
 
 test('too many datastores for one stack stop the app with one line and status 2', () => {

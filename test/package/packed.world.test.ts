@@ -1,10 +1,11 @@
 import { once } from 'node:events';
-import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { build } from 'esbuild';
+import { unzipSync, zipSync } from 'fflate';
 import { Redis } from 'ioredis';
 import { exportOf } from '../../cli/export/export-files.ts';
 import { changesIn } from '../../cli/export/write-export.ts';
@@ -16,7 +17,7 @@ import { freePort } from '../../sandbox/world/datastores.ts';
 import { parseOnly } from '../cli/parse-only.ts';
 import { linksOf, pageOf } from '../docs/markdown.ts';
 import { eventually } from '../support/eventually.ts';
-import { code, commands, restorePath, url } from './readme-path.ts';
+import { checkCode, code, commands, restorePath, url } from './readme-path.ts';
 import { app, install, removeApp, run, start, write } from './user-app.ts';
 
 // The numbered tests walk the README's path with the README's own commands, and each builds on the one before. The
@@ -139,12 +140,42 @@ test('an app that imports the package gets the same templates as this repository
   for (const name of templates) expect(read(`out/${name}`)).toBe(readFileSync(path.join(directory, name), 'utf8'));
 });
 
+test("the command of SECURITY.md finds the package's code in the app's one asset, until a file is added", async () => {
+  const assets = globSync('out/asset.*', { cwd: app });
+  expect(assets).toHaveLength(1);
+  const command = checkCode.ofAsset.replace('cdk.out/asset.<hash>', String(assets));
+  expect(await start(command).ended).toEqual({ status: 0, out: '', err: '' });
+  write(`${assets}/index.js`, '');
+  expect(await start(command).ended).toMatchObject({ status: 1, out: expect.stringContaining('index.js') });
+});
+
 test('gdf export, beside nothing but a configuration, writes the same bytes as this repository', async () => {
   const cwd = path.join(app, 'elsewhere');
   write('elsewhere/failover.config.json', JSON.stringify(config));
   await run(`${gdf} export --to out`, { cwd, env: { TZ: 'Asia/Tokyo' } });
   const { files } = exportOf((await freshAssembly()).directory, config);
   expect(changesIn(path.join(cwd, 'out'), files)).toEqual({ write: [], remove: [] });
+});
+
+test('the command of SECURITY.md accepts that export, and no zip with a changed, added or removed file', async () => {
+  await run('mkdir infra && cp -R elsewhere/out infra/failover');
+  const check = () => start(checkCode.ofExport, { env: { TMPDIR: app } }).ended;
+  expect(await check()).toEqual({ status: 0, out: '', err: '' });
+
+  const [zip = ''] = globSync(path.join(app, 'infra/failover/functions/*.zip'));
+  const clean = unzipSync(readFileSync(zip));
+  const { 'handlers/probe.mjs': _, ...lacking } = clean;
+  const other = Buffer.from('export const handler = async () => {};');
+  for (const [named, files] of [
+    ['promote-region.mjs', { ...clean, 'handlers/promote-region.mjs': other }],
+    ['index.js', { ...clean, 'index.js': other }],
+    ['config.json', { ...clean, 'chunks/config.json': other }],
+    ['probe.mjs', lacking],
+  ] as const) {
+    writeFileSync(zip, zipSync(files, { level: 0 }));
+    expect(await check()).toMatchObject({ status: 1, out: expect.stringContaining(named) });
+  }
+  await run('rm -r infra tmp.*');
 });
 
 test('the compiler reports the mistake in a wrong configuration, and no other', async () => {

@@ -22,6 +22,11 @@ export const commands = {
   ...{ bootstrap, deploy, initTrial, deployTrial },
 };
 
+const [ofExport = '', ofAsset = ''] = commandsUnder('SECURITY.md', 'Check the code');
+
+/** The commands with which a reviewer compares the functions' code with the package. */
+export const checkCode = { ofExport, ofAsset };
+
 const restoring = commandsUnder('README.md', 'Rehearse a restore');
 const [services] = codeUnder(pageOf('README.md'), '2. Start your application as a service');
 

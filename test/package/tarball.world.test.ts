@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import config from '../../failover.config.ts';
+import { functionCode } from '../../infra/constructs/files.ts';
 import { run } from '../script/run-script.ts';
 
 /** The share of the package in the quick part: it builds, and its entries work. packed.world.test.ts walks the README. */
@@ -41,4 +42,8 @@ test('an app can import the library and endpoint()', async () => {
     console.log(defineConfig(${JSON.stringify(config)}).account, typeof endpoint);`;
   writeFileSync(path.join(app, 'app.mjs'), program);
   expect(await output(app, process.execPath, 'app.mjs')).toBe(`${config.account} function`);
+});
+
+test("a build in another folder gives the same functions' code as this checkout", async () => {
+  expect(await output(app, 'diff', '-rq', functionCode(), path.join(installed, 'dist/functions'))).toBe('');
 });
