@@ -9,16 +9,17 @@ export const requireForDependencies =
 const root = path.join(import.meta.dirname, '..');
 
 /**
- * The handlers that run between an alarm and the end of a failover, in groups that need much the same libraries.
+ * The steps of the workflow `failover` and what starts or serves them, in groups that need much the same libraries.
  * esbuild writes a chunk for each set of handlers that share code, and each chunk adds to a cold start. So a group
  * shares no chunk with other handlers. The price is a copy of the libraries for each group.
  */
 export const failoverGroups: readonly (readonly string[])[] = [
   ['touch-cache', 'fence-cache'],
   ['receive-alarm', 'open-incident', 'witness'],
-  ['assess-health', 'promote-region'],
+  ['assess-health', 'promote-region', 'switch-over', 'separate-region'],
   ['request-approval', 'check-promotion', 'verify-cutover', 'close-incident'],
   ['publish-parameters', 'update-dns'],
+  ['request-separation', 'ask-for-help'],
 ];
 
 /**
