@@ -46,6 +46,8 @@ export interface Iam {
    */
   allow(roleArn: string, document: unknown): void;
   trust(roleArn: string, document: unknown): void;
+  /** Deletes a role with its policies. Credentials that were issued for it may do nothing from now on. */
+  remove(roleArn: string): void;
   /** Takes the matching statements from a role's policies, to see what breaks without them. */
   withdraw(roleArn: string, matches: (statement: Statement) => boolean): Withdrawn;
   role(roleArn: string): Role | undefined;
@@ -73,6 +75,7 @@ export const createIam = (): Iam => {
     trust: (arn, document) => {
       roleOf(arn).trust = statementsOf(document, `trust policy of ${arn}`);
     },
+    remove: (arn) => void roles.delete(arn),
     withdraw: (arn, matches) => {
       const role = roleOf(arn);
       const before = role.policies;

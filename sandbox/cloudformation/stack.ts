@@ -84,7 +84,7 @@ const failingAt = async <T>(place: string, work: () => Promise<T>): Promise<T> =
 
 const messageOf = (cause: unknown): string => (cause instanceof Error ? cause.message : String(cause));
 
-const contextOf = (
+export const contextOf = (
   { name, region, account }: AssembledStack,
   { logicalId, targets, assets }: { logicalId: string; targets: Targets; assets: ReadonlyMap<string, string> },
 ): DeployContext => ({
@@ -100,7 +100,7 @@ const contextOf = (
 const outputsOf = ({ template }: AssembledStack, lookup: Lookup): Readonly<Record<string, unknown>> =>
   Object.fromEntries(Object.entries(template.Outputs).map(([name, { Value }]) => [name, resolve(Value, lookup)]));
 
-const lookupIn = (stack: AssembledStack, deployed: ReadonlyMap<string, DeployedResource>): Lookup => {
+export const lookupIn = (stack: AssembledStack, deployed: ReadonlyMap<string, DeployedResource>): Lookup => {
   const { template, name, region, account } = stack;
   const pseudo: Readonly<Record<string, unknown>> = {
     'AWS::Region': region,
@@ -143,7 +143,7 @@ const namesInText = (argument: unknown): readonly string[] => {
 /**
  * The resources of a template, each after those that it needs. Throws an error that names the cycle if there is one.
  */
-const inOrder = ({ Resources }: Pick<Template, 'Resources'>): readonly string[] => {
+export const inOrder = ({ Resources }: Pick<Template, 'Resources'>): readonly string[] => {
   const ordered = new Set<string>();
   const visit = (id: string, path: readonly string[]): void => {
     const resource = Resources[id];

@@ -5,7 +5,7 @@ import { Redis } from 'ioredis';
 import { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import { recordOf } from '../../sandbox/checkers/record-of-world.ts';
 import { checkAll, describeViolation } from '../../sandbox/checkers.ts';
-import { clientErrors, noWorldDelays, startWorld, type World } from '../../sandbox/world.ts';
+import { clientErrors, noWorldDelays, startWorld, type World, type WorldOptions } from '../../sandbox/world.ts';
 import { eventually } from './eventually.ts';
 
 export { watch } from './watch.ts';
@@ -19,8 +19,8 @@ export const datastore = 'sessions';
  * The demo's Regions after a healthy minute: us-east-1 is published everywhere, data arrives, and us-west-2 reaches the
  * primary. Schedules and alarms act only when a test triggers them.
  */
-export const settledWorld = async (): Promise<World> => {
-  const world = await startWorld({ delays: noWorldDelays, schedules: 'never', maxWorkers: 20 });
+export const settledWorld = async (options: WorldOptions = {}): Promise<World> => {
+  const world = await startWorld({ delays: noWorldDelays, schedules: 'never', maxWorkers: 20, ...options });
   await settle(world);
   return world;
 };
@@ -101,8 +101,13 @@ const countErrors = async (world: World): Promise<void> => {
  */
 export const failOver = async (world: World): Promise<void> => {
   world.blackout(east);
+  await outageUntil(world, () => published(world, west)?.primaryRegion === west);
+};
+
+/** Keeps the checks of us-west-2 running and the clients failing, while us-east-1 is lost. */
+export const outageUntil = async (world: World, isOver: () => boolean): Promise<void> => {
   const round = async (): Promise<boolean> => {
-    if (published(world, west)?.primaryRegion === west) return true;
+    if (isOver()) return true;
     await countErrors(world);
     world.evaluateAlarms(witness);
     await look(world, [west]);

@@ -13,7 +13,8 @@ export interface Pattern {
   readonly [member: string]: readonly Wanted[] | Pattern;
 }
 
-type Wanted = string | { readonly prefix: string } | { readonly suffix: string };
+/** In a `wildcard`, `*` is any text. Only the templates of earlier releases have one. */
+type Wanted = string | { readonly prefix: string } | { readonly suffix: string } | { readonly wildcard: string };
 
 /** An `AWS::Events::Rule` on the default bus. Each event that matches invokes the function. */
 interface Rule {
@@ -46,6 +47,8 @@ const isDefaultBus = ({ EventBusName = 'default' }: PutEventsRequestEntry): bool
 const isWanted = (found: unknown, wanted: Wanted): boolean => {
   if (Array.isArray(found)) return found.some((item) => isWanted(item, wanted));
   if (typeof wanted === 'string' || typeof found !== 'string') return found === wanted;
+  if ('wildcard' in wanted)
+    return new RegExp(`^${wanted.wildcard.replaceAll(/[^\w*]/g, '\\$&').replaceAll('*', '.*')}$`).test(found);
   return 'prefix' in wanted ? found.startsWith(wanted.prefix) : found.endsWith(wanted.suffix);
 };
 

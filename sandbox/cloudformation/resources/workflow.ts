@@ -78,7 +78,12 @@ export const schedule = resourceType(
   },
 );
 
-const Wanted = z.union([z.string(), z.strictObject({ prefix: z.string() }), z.strictObject({ suffix: z.string() })]);
+const Wanted = z.union([
+  z.string(),
+  z.strictObject({ prefix: z.string() }),
+  z.strictObject({ suffix: z.string() }),
+  z.strictObject({ wildcard: z.string() }),
+]);
 const EventPattern: z.ZodType<Pattern> = z.record(z.string(), z.union([z.array(Wanted), z.lazy(() => EventPattern)]));
 
 export const eventRule = resourceType(
