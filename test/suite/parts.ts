@@ -37,6 +37,11 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
     'test/clients/multi-db.world.test.ts',
   ],
   'Upgrades from before the last release.': ['test/upgrade/earlier-releases.test.ts'],
+  'An upgrade in place. Each synthesises the stacks of a release, and those of today in both layouts.': [
+    'test/upgrade/export.world.test.ts',
+    'test/upgrade/in-place.world.test.ts',
+    'test/upgrade/rights.world.test.ts',
+  ],
   "The runbook's commands for the AWS CLI. They wait for minutes in real time.": [
     'test/world/break-glass.world.test.ts',
     'test/world/break-glass-trouble.world.test.ts',

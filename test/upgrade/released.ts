@@ -1,7 +1,9 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import type { Config } from '../../functions/contract/config.ts';
+import { temporaryAssembly } from '../../infra/synthesise.ts';
 import { type Code, loadHandlers } from '../simulation/functions/handlers.ts';
 
 /** Later versions must read what a release stored, and must work beside Regions that still run it. */
@@ -37,3 +39,29 @@ export const releasedFunctions = (release: string): URL => {
 
 export const releasedHandlers = (release = secondRelease): Promise<ReadonlyMap<string, Code>> =>
   loadHandlers(new URL('handlers/', releasedFunctions(release)));
+
+/** All files of a release. It runs with the packages that are installed today. */
+export const releasedCheckout = (release: string): string => {
+  const directory = join(root, '.sandbox/released', `${release}-checkout`);
+  if (existsSync(directory)) return directory;
+  mkdirSync(dirname(directory), { recursive: true });
+  // Test files run in parallel, and none may find half of the files.
+  const fresh = mkdtempSync(`${directory}-`);
+  const archive = execFileSync('git', ['archive', release, '--', ':!test'], { cwd: root, maxBuffer: 2 ** 27 });
+  execFileSync('tar', ['-x', '-C', fresh], { input: archive });
+  try {
+    renameSync(fresh, directory);
+  } catch (error) {
+    if (!existsSync(directory)) throw error;
+    rmSync(fresh, { recursive: true });
+  }
+  return directory;
+};
+
+/** The cloud assembly that a release synthesises, with its own templates and bundles. */
+export const releasedAssembly = (release: string, config: Config): string => {
+  const assembly = temporaryAssembly();
+  const synthesiser = join(releasedCheckout(release), 'sandbox/world/synthesiser.ts');
+  execFileSync(process.execPath, [synthesiser, assembly], { input: JSON.stringify(config) });
+  return assembly;
+};

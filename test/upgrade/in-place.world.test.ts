@@ -1,0 +1,155 @@
+import { afterEach, expect } from '@jest/globals';
+import demo from '../../failover.config.ts';
+import type { Datastore } from '../../functions/contract/config.ts';
+import { namesIn } from '../../functions/contract/deployment.ts';
+import { names } from '../../functions/contract/names.ts';
+import { minuteMs } from '../../functions/shared/time.ts';
+import { withService } from '../../sandbox/application/plan.ts';
+import { type Assembly, readAssembly } from '../../sandbox/cloudformation.ts';
+import { withPublished } from '../../sandbox/drill/restore/published.ts';
+import type { Entry } from '../../sandbox/history.ts';
+import { makeFirstBackups } from '../../sandbox/world/first-backups.ts';
+import { watchCachesFirst } from '../../sandbox/world/first-checks.ts';
+import { assemblyOf, type World } from '../../sandbox/world.ts';
+import { runGdf } from '../cli/run-gdf.ts';
+import { eventually } from '../support/eventually.ts';
+import { east, look, outageUntil, reconcile, run, settledWorld, stop, watch, west } from '../support/world.ts';
+import { skipped, withRelease } from './played.ts';
+import { releasedAssembly, sixthRelease } from './released.ts';
+import { LiveStack } from './stack-update.ts';
+
+/*
+ * An upgrade in place at the worst time: us-east-1 is lost, and a failover and a restore are in flight. The templates
+ * and bundles are those of the release and of today, and the Redis servers are real. AWS and the update are simulated.
+ */
+const [datastore, cache] = ['sessions', 'catalog'];
+const sessions = demo.datastores[datastore] as Datastore;
+const policy = { ...sessions.policy, automation: 'approve', persistence: 1 } as const;
+const config = withService({ ...demo, datastores: { [datastore]: { ...sessions, policy } } }, datastore);
+const createMs = 2 * minuteMs;
+
+let released: string | undefined;
+let world: World;
+afterEach(() => world?.stop());
+
+withRelease.each([
+  ['without compact', config],
+  ['that turns compact on', { ...config, compact: true }],
+])(`runs that began on ${sixthRelease} end well after an upgrade %s${skipped}`, async (_, next) => {
+  released ??= releasedAssembly(sixthRelease, config);
+  const assembly = readAssembly(await assemblyOf(next));
+  world = await settledWorld({ config, assembly: released, maxWorkers: 30 });
+  const services = { ...world.services, lambda: world.lambda };
+  const stacks = LiveStack.allOf(readAssembly(released), { stacks: world.stacks, services });
+  await watchCachesFirst(world);
+  await withPublished(world, { cache, region: east }, (client) => client.set('item', 'backed up'));
+  await makeFirstBackups(world);
+  await world.invoke(west, 'Restart');
+  const rolesBefore = rolesOfRestart();
+  expect(rolesBefore).not.toContain(undefined);
+
+  const { failover, restore } = await loseEast();
+  for (const stack of stacks) if (stack.region !== east) await upgrade(stack, assembly);
+  expect([failover, restore].map(statusOf)).toEqual(['RUNNING', 'RUNNING']);
+
+  const sandbox = { GDF_SANDBOX: '1', GDF_PORT: new URL(world.endpoint).port };
+  await look(world, [west]);
+  expect(await runGdf(['approve', datastore, '--yes', '--by', 'ada'], sandbox)).toMatchObject({ status: 0 });
+  expect(await resultOf(failover)).toMatchObject({ outcome: 'lossy', epoch: { region: west } });
+  expect(await write(datastore, west)).toBe(1);
+  // The service follows only if `Restart` still knows the host that it noted before the upgrade.
+  await eventually(() => happened(({ name }) => name === 'ecs:UpdateService').length > 0);
+
+  const seen = watch(world);
+  await whenIdle(() => world.advance(createMs));
+  expect(await resultOf(restore)).toMatchObject({ outcome: 'restored' });
+  expect(await withPublished(world, { cache, region: west }, (client) => client.get('item'))).toBe('backed up');
+  expect(await write(cache, west)).toBe(1);
+
+  world.heal(east);
+  for (const stack of stacks) if (stack.region === east) await upgrade(stack, assembly);
+  await switchBack();
+  expect(await write(datastore, east)).toBe(2);
+  // The restore has started a backup of the new cluster.
+  const backup = String(seen.started().find((arn) => arn.includes(`:${names.backup}:`)));
+  expect(await resultOf(backup)).toMatchObject({ outcome: 'complete' });
+
+  await fireChecks();
+  expect(rolesOfRestart()).toEqual(rolesBefore);
+  expect(happened(({ detail }) => /Denied|Unauthorized|AuthorizationError/.test(`${detail?.outcome}`))).toEqual([]);
+  expect(happened(({ name }) => name === 'lambda:DeliveryRefused')).toEqual([]);
+  // `UpdateDns` fails while Route 53 is lost with us-east-1.
+  expect(happened(({ name, detail }) => detail?.functionError && !name.includes('UpdateDns'))).toEqual([]);
+  await stop(world);
+});
+
+const happened = (matches: (entry: Entry) => unknown): Entry[] => world.history.entries.filter(matches);
+
+/** The name of the first execution that reached a state. */
+const reached = (state: string) =>
+  happened(({ kind, name }) => kind === 'state' && name === state)[0]?.detail?.execution;
+
+const statusOf = (arn: string) =>
+  happened(({ kind, detail }) => kind === 'execution' && arn.endsWith(`:${detail?.execution}`)).at(-1)?.name;
+
+/** Returns the ARNs of a failover that waits for approval, and of a restore that waits for its cluster. */
+const loseEast = async (): Promise<{ failover: string; restore: string }> => {
+  const seen = watch(world);
+  world.blackout(east);
+  await outageUntil(world, () => seen.subjects().some((subject) => subject.includes('APPROVE?')));
+  const failover = String(seen.started().find((arn) => arn.endsWith(`:${reached('RequestApproval')}`)));
+  world.elasticache.delays.createCluster = createMs;
+  const restore = await world.startExecution(west, { cache }, names.restore);
+  await eventually(() => reached('WaitForCluster') !== undefined);
+  return { failover, restore };
+};
+
+const checks = ['Probe', 'Reconcile', 'WatchCaches', 'MeasureBackups', 'Restart'];
+
+const upgrade = async (stack: LiveStack, assembly: Assembly): Promise<void> => {
+  for await (const { action, resource } of stack.update(assembly)) {
+    const name = Object(resource.properties.Environment).Variables?.POWERTOOLS_SERVICE_NAME;
+    // A schedule may start the old code with its new settings.
+    if (action === 'configure' && stack.region === west && checks.includes(name))
+      await world.invoke(stack.region, name, { looks: 1 });
+    // This assumes that no invocation outlasts the update, and so none loses its role in the cleanup.
+    if (action === 'update') await whenIdle(() => {});
+  }
+};
+
+const whenIdle = (act: () => void) => eventually(() => world.lambda.working().length === 0 && act());
+
+/** A fresh run, on today's code alone. */
+const switchBack = async (): Promise<void> => {
+  await eventually(
+    async () => {
+      for (const region of [east, west]) await reconcile(world, region);
+      await look(world, [west, east]);
+      const { output } = await run(world, east, { datastore, mode: 'switchover', dryRun: true });
+      expect(JSON.parse(output ?? '{}')).toMatchObject({ outcome: 'planned' });
+    },
+    { everyMs: 1000 },
+  );
+  const switchover = await world.startExecution(east, { datastore, mode: 'switchover' });
+  expect(await resultOf(switchover)).toMatchObject({ outcome: 'lossless' });
+};
+
+/** Fires the schedules of the checks. That of `Probe` is left out, because it would go on for a minute. */
+const fireChecks = async (): Promise<void> => {
+  const { schedules } = world.services;
+  const all = schedules.list().filter(({ targetArn }) => /^arn:aws:lambda:(?!.*Probe)/.test(targetArn));
+  for (const { name, region } of all) await schedules.fire(name, region);
+  await world.drained();
+  await look(world, [east, west]);
+};
+
+const resultOf = async (execution: string): Promise<unknown> => {
+  const { output, error, cause } = await world.execution(execution);
+  return output === undefined ? { error, cause } : JSON.parse(output);
+};
+
+const write = (name: string, region: string): Promise<number> =>
+  withPublished(world, { cache: name, region }, (client) => client.incr('writes'));
+
+const rolesOfRestart = () =>
+  [east, west].map((region) => world.lambda.find(namesIn(config).restart, region)?.environment.INSTALLATION);

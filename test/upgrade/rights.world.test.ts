@@ -1,0 +1,118 @@
+import { expect } from '@jest/globals';
+import demo from '../../failover.config.ts';
+import { withService } from '../../sandbox/application/plan.ts';
+import { deployAssembly, readAssembly } from '../../sandbox/cloudformation.ts';
+import type { PolicyDocument } from '../../sandbox/iam/policy.ts';
+import type { Iam } from '../../sandbox/iam.ts';
+import { assemblyOf } from '../../sandbox/world.ts';
+import { targetsForTest } from '../support/deploy-targets.ts';
+import { manyDatastores } from '../support/many-datastores.ts';
+import { skipped, withRelease } from './played.ts';
+import { releasedAssembly, sixthRelease } from './released.ts';
+import { LiveStack } from './stack-update.ts';
+
+/* What the roles allow after each operation of a simulated stack update. No function runs here. */
+
+/** Has every kind of function, and is so large that statements overflow into managed policies. */
+const large = {
+  ...manyDatastores(24, { nameLength: 20 }),
+  backups: demo.backups,
+  dashboard: true,
+  approveInConsole: true,
+};
+const config = withService(large, 'catalog');
+
+const synthesise = async () => ({
+  release: releasedAssembly(sixthRelease, config),
+  plain: await assemblyOf(config),
+  compact: await assemblyOf({ ...config, compact: true }),
+});
+let synthesised: ReturnType<typeof synthesise> | undefined;
+const assemblies = () => {
+  synthesised ??= synthesise();
+  return synthesised;
+};
+
+withRelease.each([
+  ['release', 'plain'],
+  ['release', 'compact'],
+  ['plain', 'compact'],
+] as const)(
+  `no function, schedule or workflow lacks a right during an update from %s to %s${skipped}`,
+  async (from, to) => {
+    const all = await assemblies();
+    expect(JSON.stringify(readAssembly(all[to]).stacks)).toContain('OverflowPolicy');
+    for (const reversed of [false, true]) expect(await gapsIn(all[from], { to: all[to], reversed })).toEqual([]);
+  },
+);
+
+/** The role of a class shrinks to the rights of its first function, while the other functions still use it. */
+withRelease(`turning compact off leaves functions without rights until the update reaches them${skipped}`, async () => {
+  const { compact, plain } = await assemblies();
+  expect(await gapsIn(compact, { to: plain, reversed: false })).toContainEqual(
+    expect.stringMatching(/PublishParameters.* lacks .* after update .*AssessHealthRole/),
+  );
+});
+
+const deployed = async (directory: string) => {
+  const services = targetsForTest();
+  const stacks = await deployAssembly(directory, services);
+  return { stacks: LiveStack.allOf(readAssembly(directory), { stacks, services }), iam: services.iam };
+};
+
+/**
+ * Who lacks a right after an operation, although it has that right both before and after the update. So the right to
+ * write to a log group that is replaced does not count. In the end, the roles must be those of a first deployment.
+ */
+const gapsIn = async (from: string, { to, reversed }: { to: string; reversed: boolean }): Promise<string[]> => {
+  const [{ stacks, iam }, fresh] = [await deployed(from), await deployed(to)];
+  const assembly = readAssembly(to);
+  const gaps = new Map<string, string>();
+  for (const [index, stack] of stacks.entries()) {
+    const after = rightsIn(fresh.stacks[index] as LiveStack, fresh.iam);
+    const before = rightsIn(stack, iam);
+    const checked = new Map(before);
+    for await (const { action, resource } of stack.update(assembly, { reversed }))
+      for (const [id, rights] of rightsIn(stack, iam)) {
+        if (checked.get(id) === rights || gaps.has(id)) continue;
+        checked.set(id, rights);
+        const lost = [...(before.get(id) ?? [])].find((right) => after.get(id)?.has(right) && !rights.has(right));
+        if (lost) gaps.set(id, `${id} lacks ${lost} after ${action} ${resource.logicalId}`);
+      }
+  }
+  expect(rolesIn(iam)).toEqual(rolesIn(fresh.iam));
+  return [...gaps.values()];
+};
+
+const rolesIn = (iam: Iam) =>
+  Object.fromEntries(
+    iam.roles().map(({ arn, policies }) => [arn, policies.map((each) => JSON.stringify(each)).sort()]),
+  );
+
+/** What each resource that has a role may do now. */
+const rightsIn = ({ resources, region }: LiveStack, iam: Iam): Map<string, ReadonlySet<string>> =>
+  new Map(
+    [...resources].flatMap(([id, { properties }]) => {
+      const arn = properties.Role ?? properties.RoleArn ?? Object(properties.Target).RoleArn;
+      return arn === undefined ? [] : [[`${id} in ${region}`, rightsOf(iam.role(arn)?.policies ?? [])]];
+    }),
+  );
+
+/** A cache. An operation gives a role a new list of policies, or adds to its list. */
+const known = new WeakMap<object, { count: number; rights: ReadonlySet<string> }>();
+
+/** Each right is listed without its conditions too, so that it still counts if the update changes them. */
+const rightsOf = (policies: readonly PolicyDocument[]): ReadonlySet<string> => {
+  const cached = known.get(policies);
+  if (cached?.count === policies.length) return cached.rights;
+  const rights = new Set<string>();
+  for (const { effect, actions, resources, conditions } of policies.flat()) {
+    if (effect !== 'Allow') continue;
+    const when = JSON.stringify(conditions);
+    for (const action of actions.patterns)
+      for (const resource of resources.patterns)
+        rights.add(`${action} on ${resource}`).add(`${action} on ${resource} if ${when}`);
+  }
+  known.set(policies, { count: policies.length, rights });
+  return rights;
+};
