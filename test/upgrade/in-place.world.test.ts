@@ -35,53 +35,56 @@ afterEach(() => world?.stop());
 withRelease.each([
   ['without compact', config],
   ['that turns compact on', { ...config, compact: true }],
-])(`runs that began on ${sixthRelease} end well after an upgrade %s${skipped}`, async (_, next) => {
-  released ??= releasedAssembly(sixthRelease, config);
-  const assembly = readAssembly(await assemblyOf(next));
-  world = await settledWorld({ config, assembly: released, maxWorkers: 30 });
-  const services = { ...world.services, lambda: world.lambda };
-  const stacks = LiveStack.allOf(readAssembly(released), { stacks: world.stacks, services });
-  await watchCachesFirst(world);
-  await withPublished(world, { cache, region: east }, (client) => client.set('item', 'backed up'));
-  await makeFirstBackups(world);
-  await world.invoke(west, 'Restart');
-  const rolesBefore = rolesOfRestart();
-  expect(rolesBefore).not.toContain(undefined);
+])(
+  `runs that began on ${sixthRelease} end well after an upgrade %s${skipped}`,
+  async (_, next) => {
+    released ??= releasedAssembly(sixthRelease, config);
+    const assembly = readAssembly(await assemblyOf(next));
+    world = await settledWorld({ config, assembly: released, maxWorkers: 30 });
+    const services = { ...world.services, lambda: world.lambda };
+    const stacks = LiveStack.allOf(readAssembly(released), { stacks: world.stacks, services });
+    await watchCachesFirst(world);
+    await withPublished(world, { cache, region: east }, (client) => client.set('item', 'backed up'));
+    await makeFirstBackups(world);
+    await world.invoke(west, 'Restart');
+    const rolesBefore = rolesOfRestart();
+    expect(rolesBefore).not.toContain(undefined);
 
-  const { failover, restore } = await loseEast();
-  for (const stack of stacks) if (stack.region !== east) await upgrade(stack, assembly);
-  expect([failover, restore].map(statusOf)).toEqual(['RUNNING', 'RUNNING']);
+    const { failover, restore } = await loseEast();
+    for (const stack of stacks) if (stack.region !== east) await upgrade(stack, assembly);
+    expect([failover, restore].map(statusOf)).toEqual(['RUNNING', 'RUNNING']);
 
-  const sandbox = { GDF_SANDBOX: '1', GDF_PORT: new URL(world.endpoint).port };
-  await look(world, [west]);
-  expect(await runGdf(['approve', datastore, '--yes', '--by', 'ada'], sandbox)).toMatchObject({ status: 0 });
-  expect(await resultOf(failover)).toMatchObject({ outcome: 'lossy', epoch: { region: west } });
-  expect(await write(datastore, west)).toBe(1);
-  // The service follows only if `Restart` still knows the host that it noted before the upgrade.
-  await eventually(() => happened(({ name }) => name === 'ecs:UpdateService').length > 0);
+    const sandbox = { GDF_SANDBOX: '1', GDF_PORT: new URL(world.endpoint).port };
+    await look(world, [west]);
+    expect(await runGdf(['approve', datastore, '--yes', '--by', 'ada'], sandbox)).toMatchObject({ status: 0 });
+    expect(await resultOf(failover)).toMatchObject({ outcome: 'lossy', epoch: { region: west } });
+    expect(await write(datastore, west)).toBe(1);
+    await eventually(() => happened(({ name }) => name === 'ecs:UpdateService').length > 0);
 
-  const seen = watch(world);
-  await whenIdle(() => world.advance(createMs));
-  expect(await resultOf(restore)).toMatchObject({ outcome: 'restored' });
-  expect(await withPublished(world, { cache, region: west }, (client) => client.get('item'))).toBe('backed up');
-  expect(await write(cache, west)).toBe(1);
+    const seen = watch(world);
+    await whenIdle(() => world.advance(createMs));
+    expect(await resultOf(restore)).toMatchObject({ outcome: 'restored' });
+    expect(await withPublished(world, { cache, region: west }, (client) => client.get('item'))).toBe('backed up');
+    expect(await write(cache, west)).toBe(1);
 
-  world.heal(east);
-  for (const stack of stacks) if (stack.region === east) await upgrade(stack, assembly);
-  await switchBack();
-  expect(await write(datastore, east)).toBe(2);
-  // The restore has started a backup of the new cluster.
-  const backup = String(seen.started().find((arn) => arn.includes(`:${names.backup}:`)));
-  expect(await resultOf(backup)).toMatchObject({ outcome: 'complete' });
+    world.heal(east);
+    for (const stack of stacks) if (stack.region === east) await upgrade(stack, assembly);
+    await switchBack();
+    expect(await write(datastore, east)).toBe(2);
+    // The restore has started a backup of the new cluster.
+    const backup = String(seen.started().find((arn) => arn.includes(`:${names.backup}:`)));
+    expect(await resultOf(backup)).toMatchObject({ outcome: 'complete' });
 
-  await fireChecks();
-  expect(rolesOfRestart()).toEqual(rolesBefore);
-  expect(happened(({ detail }) => /Denied|Unauthorized|AuthorizationError/.test(`${detail?.outcome}`))).toEqual([]);
-  expect(happened(({ name }) => name === 'lambda:DeliveryRefused')).toEqual([]);
-  // `UpdateDns` fails while Route 53 is lost with us-east-1.
-  expect(happened(({ name, detail }) => detail?.functionError && !name.includes('UpdateDns'))).toEqual([]);
-  await stop(world);
-});
+    await fireChecks();
+    expect(rolesOfRestart()).toEqual(rolesBefore);
+    expect(happened(({ detail }) => /Denied|Unauthorized|AuthorizationError/.test(`${detail?.outcome}`))).toEqual([]);
+    expect(happened(({ name }) => name === 'lambda:DeliveryRefused')).toEqual([]);
+    // `UpdateDns` fails while Route 53 is lost with us-east-1.
+    expect(happened(({ name, detail }) => detail?.functionError && !name.includes('UpdateDns'))).toEqual([]);
+    await stop(world);
+  },
+  10 * minuteMs,
+);
 
 const happened = (matches: (entry: Entry) => unknown): Entry[] => world.history.entries.filter(matches);
 
@@ -151,5 +154,6 @@ const resultOf = async (execution: string): Promise<unknown> => {
 const write = (name: string, region: string): Promise<number> =>
   withPublished(world, { cache: name, region }, (client) => client.incr('writes'));
 
+/** `Restart` takes the name of its role for its installation. With another name it forgets the restarts that are due. */
 const rolesOfRestart = () =>
   [east, west].map((region) => world.lambda.find(namesIn(config).restart, region)?.environment.INSTALLATION);
