@@ -19,6 +19,9 @@ export interface Certificate {
 /** One authority for this process, in place of Amazon's. The threads of the functions trust it. */
 let authority: { readonly key: string; readonly cert: string } | undefined;
 
+/** All servers share one key, because an RSA key is slow to generate. */
+let serverKey: string | undefined;
+
 const settings = (hosts: readonly string[]): string => `[req]
 distinguished_name = name
 [name]
@@ -51,10 +54,13 @@ export const issueCertificate = (hosts: readonly string[], folder: string): Cert
   }
   write('ca.key', authority.key);
   write('ca.pem', authority.cert);
-  openssl(`${newKey} -subj /CN=cache -keyout key.pem -out request.pem`, folder);
+  if (serverKey) write('key.pem', serverKey);
+  const withKey = serverKey ? 'req -config openssl.cnf -new -key key.pem' : `${newKey} -keyout key.pem`;
+  openssl(`${withKey} -subj /CN=cache -out request.pem`, folder);
+  serverKey = read('key.pem');
   const signed = `-CA ca.pem -CAkey ca.key -set_serial ${randomInt(2 ** 47)} -sha256 -days 365`;
   openssl(`x509 -req -in request.pem ${signed} -extfile openssl.cnf -extensions server -out cert.pem`, folder);
-  return { key: read('key.pem'), cert: read('cert.pem'), ca: authority.cert, caFile: path.join(folder, 'ca.pem') };
+  return { key: serverKey, cert: read('cert.pem'), ca: authority.cert, caFile: path.join(folder, 'ca.pem') };
 };
 
 const openssl = (args: string, cwd: string): void => {

@@ -25,9 +25,9 @@ export const regionsOf = (endpoints: readonly RedisEndpoint[]): readonly string[
 ];
 
 /** Waits for all starts, even after a failure, so that no server starts after the cleanup. */
-export const allStarted = async (starts: readonly Promise<void>[]): Promise<void> => {
-  const failed = (await Promise.allSettled(starts)).find((result) => result.status === 'rejected');
-  if (failed) throw failed.reason;
+export const allStarted = async <T>(starts: readonly Promise<T>[]): Promise<T[]> => {
+  await Promise.allSettled(starts);
+  return await Promise.all(starts);
 };
 
 /** Real servers take real time: this looks every 25 ms, and after 20 s throws `RedisServerUnusable` with `failure`. */

@@ -4,6 +4,7 @@ import { type Backing, type ClusterRef, type NewCluster, nullBacking } from '../
 import type { Content } from '../aws/services/s3.ts';
 import type { Network } from '../network.ts';
 import { joined, split } from '../redis/rdb.ts';
+import { allStarted } from '../redis/replication.ts';
 import {
   type Address,
   AddressUnavailable,
@@ -70,22 +71,13 @@ interface Request {
  * `SandboxError`.
  */
 export const startWorldRedis = async (request: Request): Promise<WorldRedis> => {
-  const { datastores, network, port, onStarted, loginOfUsers } = request;
+  const { network, onStarted, loginOfUsers } = request;
   const of = new Map<string, DatastoreServers>();
   const byCluster = new Map<string, DatastoreServers>();
   const keep = (clusters: readonly ClusterRef[], servers: DatastoreServers): void => {
-    onStarted(servers);
     for (const cluster of clusters) byCluster.set(keyOf(cluster), servers);
   };
-  for (const [index, { name, primary, secondaries, tls = false, kind, clusterMode, login }] of datastores.entries()) {
-    const clusters = [primary, ...secondaries].map((cluster) => ({
-      ...cluster,
-      tls,
-      ...layoutOf({ kind, clusterMode }),
-    }));
-    request.onStep?.(`Starting the servers of ${name}${clusterMode ? ' in cluster mode' : ''}`);
-    const wanted = port === 0 ? undefined : port + index;
-    const servers = await start({ network, login, clusters, primary, content: sessions }, wanted);
+  for (const { name, clusters, servers } of await startAll(request)) {
     of.set(name, servers);
     keep(clusters, servers);
   }
@@ -107,7 +99,9 @@ export const startWorldRedis = async (request: Request): Promise<WorldRedis> => 
     create: async (cluster, contents) => {
       const login = cluster.password === undefined ? loginOfUsers?.(cluster) : { password: cluster.password };
       const files = cluster.kind === 'serverless' ? joined(contents) : contents;
-      keep([cluster], await startCreated({ network, login }, cluster, files));
+      const servers = await startCreated({ network, login }, cluster, files);
+      onStarted(servers);
+      keep([cluster], servers);
     },
     remove: async (cluster) => {
       const servers = byCluster.get(keyOf(cluster));
@@ -127,6 +121,30 @@ export const startWorldRedis = async (request: Request): Promise<WorldRedis> => 
 const keyOf = ({ region, id }: ClusterRef): string => `${region}/${id}`;
 
 type Options = Parameters<typeof startRedis>[0];
+
+/** A start is mostly waiting: two seconds in cluster mode. But too many at once would miss their deadlines. */
+const startsAtOnce = 8;
+
+/** Starts the servers of the datastores side by side, and returns them in the order of the request. */
+const startAll = async ({ datastores, network, port, onStep, onStarted }: Request) => {
+  const startOne = async (datastore: Request['datastores'][number]) => {
+    const { name, primary, secondaries, tls = false, kind, clusterMode, login } = datastore;
+    const clusters = [primary, ...secondaries].map((cluster) => ({
+      ...cluster,
+      tls,
+      ...layoutOf({ kind, clusterMode }),
+    }));
+    onStep?.(`Starting the servers of ${name}${clusterMode ? ' in cluster mode' : ''}`);
+    const wanted = port === 0 ? undefined : port + datastores.indexOf(datastore);
+    const servers = await start({ network, login, clusters, primary, content: sessions }, wanted);
+    onStarted(servers);
+    return { name, clusters, servers };
+  };
+  const started = [];
+  for (let first = 0; first < datastores.length; first += startsAtOnce)
+    started.push(...(await allStarted(datastores.slice(first, first + startsAtOnce).map(startOne))));
+  return started;
+};
 
 /** Starts the servers of a cluster that ElastiCache created, at the requested port. */
 const startCreated = async (

@@ -110,3 +110,19 @@ test('a serverless cache refuses KEYS, and an IAM token that is not for it', asy
   await expect(asUser('catalog/?Action=connect&User=app', 'DBSIZE')).rejects.toThrow('WRONGPASS');
   await expect(asUser(token.replace('catalog', 'other'), 'DBSIZE')).rejects.toThrow('WRONGPASS');
 });
+
+test('if one cache cannot start, the failure waits for the others, so that the caller can stop them', async () => {
+  const { port } = await world();
+  const started: (readonly string[])[] = [];
+  const starting = startWorldRedis({
+    network: new Network(['us-east-1'], new History(realClock)),
+    port,
+    datastores: ['taken', 'free'].map((id) => ({ name: id, primary: { ...home, id }, secondaries: [] })),
+    onStarted: ({ nodes, stop }) => {
+      started.push(nodes);
+      ends.push(stop);
+    },
+  });
+  await expect(starting).rejects.toMatchObject({ name: 'SandboxError' });
+  expect(started).toEqual([expect.arrayContaining(['free-001'])]);
+});
