@@ -26,10 +26,13 @@ export interface Base {
 }
 
 /**
- * Each datastore has its own functions and runs. With too few workers nearly every call is a cold start, and steps time
- * out.
+ * Each datastore has its own functions and runs, and each backed-up cache a `TouchCache` in two Regions. With too few
+ * workers nearly every call is a cold start, and steps time out.
  */
-const workersFor = (datastores: number): number => Math.min(8 + 16 * Math.max(0, datastores - 1), 64);
+const workersFor = ({ datastores, backups = {} }: Config): number => {
+  const further = (named: object): number => Math.max(0, Object.keys(named).length - 1);
+  return Math.min(8 + 16 * further(datastores) + 4 * further(backups), 64);
+};
 
 /**
  * Creates functions, services and names, which depend on each other. What does not exist yet is passed as a function.
@@ -60,7 +63,7 @@ export const connectServices = (base: Base & { redis: WorldRedis; endpoint: () =
     },
     publish: (region, metrics) => services.cloudwatch.publish(region, metrics),
     ...(retries && { retryDelaysMs: retries }),
-    maxWorkers: options.maxWorkers ?? workersFor(Object.keys(base.config.datastores).length),
+    maxWorkers: options.maxWorkers ?? workersFor(base.config),
   });
   const services: Services = createServices({ ...base, lambda, logs });
   return { services, lambda, credentials, dns: { zones: published, names } };
