@@ -1,5 +1,7 @@
 import { cacheAccessPath, playedPath } from '../cli/aws/sandbox.ts';
 import { configurationHash } from '../functions/contract/deployed-settings.ts';
+import { namesIn } from '../functions/contract/deployment.ts';
+import { names } from '../functions/contract/names.ts';
 import { createFront, type Listening } from './aws/front.ts';
 import type { ClusterRef } from './aws/services/elasticache.ts';
 import { AdjustableClock } from './clock.ts';
@@ -89,7 +91,11 @@ const start = async (options: WorldOptions, cleanup: Cleanup): Promise<World> =>
   const stacks = await deployAssembly(assembly, targets);
   const orchestrator = orchestratorOf({ assembly, targets, stacks, services, lambda, account });
   services.cloudwatch.start();
-  services.schedules.start();
+  const backup = `:${namesIn(config).machine(names.backup)}`;
+  // A scheduled backup would keep its cluster busy for as long as in AWS, and the caller's would have to wait.
+  services.schedules.start(({ targetArn, everyMs }) =>
+    options.makesFirstBackups && targetArn.endsWith(backup) ? everyMs : 0,
+  );
   return worldOf({
     ...base,
     regions,

@@ -75,7 +75,13 @@ const start = async (options: StartOptions, ending: (() => Promise<void>)[]): Pr
   onStep('Building the functions and the templates');
   const { assemblyOf, startWorld } = await import('../world.ts');
   const assembly = await assemblyOf(config);
-  const world = await startWorld({ ...options, assembly, schedules: 'running', alarms: 'running' });
+  const world = await startWorld({
+    ...options,
+    assembly,
+    schedules: 'running',
+    alarms: 'running',
+    makesFirstBackups: true,
+  });
   ending.push(world.stop);
   onStep('Running the first checks');
   const { countFirstChecks, makeFirstChecks, watchCachesFirst } = await import('../world/first-checks.ts');

@@ -39,9 +39,11 @@ export interface WorldOptions {
   readonly behaviour?: Partial<Behaviour>;
   /** Whether schedules fire after the deployment: once, repeatedly, or only by `fire`. @default once */
   readonly schedules?: 'once' | 'running' | 'never';
+  /** Whether the caller runs `makeFirstBackups`. Then the backup schedules first fire one period later. @default false */
+  readonly makesFirstBackups?: boolean;
   /** Whether alarms are evaluated at AWS's cadence, or only by `evaluateAlarms`. @default by `evaluateAlarms` */
   readonly alarms?: 'running' | 'asked';
-  /** The most warm workers of Lambda. Fewer save memory, more save cold starts. @default 8, more for more datastores */
+  /** The most warm workers of Lambda. Fewer save memory, more save cold starts. @default 8, more for more caches */
   readonly maxWorkers?: number;
   /** Called as each step of the start begins, with words for people. */
   readonly onStep?: (step: string) => void;
