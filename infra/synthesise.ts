@@ -22,14 +22,20 @@ export const temporaryAssembly = (): string => {
 /** Writes the cloud assembly of a configuration to a folder, without the CDK's command line. Throws `NotSynthesised`. */
 export const synthesise = async (config: Config, outdir: string = temporaryAssembly()): Promise<string> => {
   const { App, addFailoverStacks } = await loadCdk();
+  const { stackTraceLimit } = Error;
+  // The CDK records a stack trace for each resource and annotation. Its own settings turn off only some of them.
+  Error.stackTraceLimit = 0;
   try {
-    const app = new App({ outdir, analyticsReporting: false, builtinCloudFormationValidation: false });
+    const skipped = { analyticsReporting: false, builtinCloudFormationValidation: false, treeMetadata: false };
+    const app = new App({ outdir, ...skipped });
     quietly(() => addFailoverStacks(app, config));
     refuseLargeTemplates(quietly(() => app.synth()));
     return outdir;
   } catch (cause) {
     const [why] = String(onTooLarge(cause, config) ?? Object(cause).message).split('\n');
     throw new NotSynthesised(`the configuration does not synthesise: ${why}`, { cause });
+  } finally {
+    Error.stackTraceLimit = stackTraceLimit;
   }
 };
 
