@@ -67,8 +67,8 @@ const promotions = (record: RunRecord): readonly Violation[] =>
 /** The run behind a publication: by its invocation, or else by the intent that it publishes. */
 const runOfPublication = (record: RunRecord, { at, region, named, entry }: Written) => {
   const { intent } = incidentAt(record, { region, datastore: named.name, at });
-  const call = causeOf(record, entry) ?? entry;
-  const owner = intent && isBy(call, 'PublishParameters') ? runOf(record, region, intent.owner) : undefined;
+  const call = causeOf(record, entry);
+  const owner = intent && call && isBy(call, 'PublishParameters') ? runOf(record, region, intent.owner) : undefined;
   return runBehind(record, entry) ?? owner;
 };
 
