@@ -76,8 +76,8 @@ const mayHideCache = (invalid: readonly z.core.$ZodIssue[]): boolean =>
 const maxDatastores = 40;
 
 /**
- * The cheapest cache takes four of those resources, and a stack with caches takes 161 for itself. The synthesis finds the
- * exact limit, but takes minutes for hundreds of caches.
+ * Without `compact`, the cheapest cache takes four of those resources, and a stack with caches takes 161 for itself. The
+ * synthesis finds the exact limit, but takes minutes for hundreds of caches.
  */
 export const maxBackups = 84;
 
