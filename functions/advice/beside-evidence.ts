@@ -4,17 +4,17 @@ import { isAlone } from '../health/standby.ts';
 import type { Observation } from '../state/observation.ts';
 import { ownLoginRefusal, untriedWrites } from '../state/own-region.ts';
 
-/** What `Reconcile` has observed, and the evidence does not hold. */
+/** Observations by `Reconcile` that are not part of the evidence. */
 export interface Beside {
-  /** No other Region answers here. Either they are away, or this one is cut off and another may take over. */
+  /** No other Region responds. Either they are down, or this Region is isolated and another Region may take over. */
   readonly isAlone: boolean;
-  /** The Region that should take over first does not answer here. Advice needs no witness for that. */
+  /** The preferred standby Region is unreachable from this Region. Advice does not need a witness to confirm that. */
   readonly isPreferredDark: boolean;
-  /** This Region is the primary, and its own cache refuses our login. */
+  /** This Region is the primary, and its cache rejects our credentials. */
   readonly isLoginRefused: boolean;
-  /** Why the cache of this secondary could not be read, for example because it refuses our login. */
+  /** The reason why this secondary's cache could not be read, such as rejected credentials. */
   readonly unread: string | undefined;
-  /** The primary, if it answers and clients are led elsewhere. */
+  /** The primary Region, if it is responding but clients are pointed to another Region. */
   readonly unpublished: Region | undefined;
 }
 

@@ -7,11 +7,14 @@ import type { Facts, Standby, UnderWay } from './facts.ts';
 
 interface Known {
   readonly availability: Availability;
-  /** Undefined for a run, which keeps only its evidence. */
+  /** Undefined for a run, which only stores its evidence. */
   readonly beside: Beside | undefined;
 }
 
-/** The facts of one assessment, by a run or by `Reconcile`. Without `known`, the verdict is that of the evidence. Pure. */
+/**
+ * Builds the facts from one assessment by a run or by `Reconcile`. Without `context`, availability is derived from the
+ * evidence. Pure.
+ */
 export const factsOfEvidence = (evidence: Evidence, known?: Known): Facts => {
   const { here, roles, change, separated, confirmations } = evidence;
   const { availability, beside } = known ?? { availability: whoCanWrite(signsOf(evidence)), beside: undefined };
@@ -29,10 +32,10 @@ export const factsOfEvidence = (evidence: Evidence, known?: Known): Facts => {
     leaving: evidence.isLeaving && roles.expected !== here ? here : undefined,
     successor: roles.here === 'PRIMARY' ? evidence.successor?.epoch.region : undefined,
     isContested: roles.disagree.length > 0,
-    // A run's evidence has only the parameter of its own Region, which may just lag.
+    // A run's evidence only includes the local parameter, which may simply be lagging.
     unpublished: beside?.unpublished,
     underWay: hasNoOther ? undefined : underWayIn(evidence, refusal),
-    // A request for approval, a problem and the switch have pages of their own.
+    // Approval requests, problems and the automation switch are paged separately.
     asking: [],
     problem: undefined,
     paused: undefined,
@@ -44,7 +47,7 @@ export const factsOfEvidence = (evidence: Evidence, known?: Known): Facts => {
 };
 
 const isPrimarySilent = ({ badSince, change, dataArriving, confirmations }: Evidence): boolean => {
-  // The API may still name the old primary while the data of a new one arrives.
+  // The API may still report the old primary while data is already arriving from the new primary.
   if (change && dataArriving.verdict === 'arriving') return false;
   return (
     badSince !== undefined ||
@@ -56,9 +59,10 @@ const isPrimarySilent = ({ badSince, change, dataArriving, confirmations }: Evid
 const standbyIn = (evidence: Evidence, beside: Beside | undefined): Standby => {
   const { here, target, trigger, preferred, preferredUnable, dataArriving } = evidence;
   const { faultCodes = [] } = target;
-  // Neither its keys nor its heartbeat can be read. A run could promote it, but would never see it take a write.
+  // Neither the standby's keys nor its heartbeat can be read. A run could promote it, but could never verify that it
+  // accepts writes.
   const isLockedOut = faultCodes.includes('Unread') && dataArriving.verdict === 'unknown';
-  // Whoever starts a run has chosen the Region already.
+  // An operator who starts a run has already chosen the Region.
   const isSecond = trigger === 'automatic' && preferred !== here;
   const isPreferredAble = preferredUnable === undefined && !beside?.isPreferredDark;
   return {
@@ -75,7 +79,8 @@ const underWayIn = (
   if (!change) return undefined;
   const { calledAt, since } = change;
   if (calledAt !== undefined) return { kind: 'promotion', region: here, calledAt, ageMs: readAt - calledAt };
-  // A test write follows the parameter. If that is outdated, READONLY says nothing about the primary.
+  // Test writes go to the endpoint in the parameter. If the parameter is outdated, READONLY says nothing about the
+  // primary.
   const isDemoted = refusal === 'READONLY' && !leadsElsewhere(roles.primary, roles.expected);
   const isReplaced = roles.disagree.length > 0 || isDemoted;
   const isTakenOver = roles.here === 'SECONDARY' && isReplaced && dataArriving.verdict === 'arriving';

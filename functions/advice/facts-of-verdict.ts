@@ -2,7 +2,10 @@ import type { Region } from '../contract/region.ts';
 import type { Availability } from '../health/availability.ts';
 import type { Facts } from './facts.ts';
 
-/** The facts of a page that has no current evidence. `separated`: the Region that its run has published on its own. Pure. */
+/**
+ * Builds the facts for a page that has no current evidence. `separated` is the Region that the run published as a
+ * standalone cluster. Pure.
+ */
 export const factsOfVerdict = (availability: Availability, separated: Region | undefined): Facts => ({
   availability,
   primary: undefined,

@@ -2,76 +2,83 @@ import type { Region } from '../contract/region.ts';
 import type { Availability } from '../health/availability.ts';
 
 /**
- * What is known of a datastore, as far as the next step depends on it. Pages and runs take the facts from their
- * evidence, and gdf from what the Regions have stored.
+ * The facts about a datastore that determine the next step. Pages and runs derive them from their evidence, and gdf
+ * derives them from the state stored in each Region.
  *
- * Invariant: a member is set only for something that was read. `undefined`, `false` and an empty list mean "not seen",
- * and never "not so". No member is optional, so the compiler finds a source that forgets a fact.
+ * Invariant: a member is only set for something that was actually read. `undefined`, `false` and an empty list mean
+ * "not observed", never "not the case". No member is optional, so the compiler catches a source that omits a fact.
  */
 export interface Facts {
-  /** The verdict: who can write. */
+  /** Whether clients can write. */
   readonly availability: Availability;
 
-  /** The primary, by ElastiCache. */
+  /** The primary Region, according to ElastiCache. */
   readonly primary: Region | undefined;
-  /** A member Region has found that the primary sends no data, or does not answer. */
+  /** A member Region has detected that the primary has stopped sending data or is not responding. */
   readonly isPrimarySilent: boolean;
-  /** The primary refuses the login of the health checks, or one of their commands. */
+  /** The primary rejects the health checks' credentials, or one of their commands. */
   readonly isLoginRefused: boolean;
-  /** The secondary that would take over. Its own Region has confirmed that role. */
+  /** The secondary that would take over. The secondary's Region has confirmed its role. */
   readonly standby: Standby | undefined;
-  /** Set in the primary's Region: the Global Datastore has no secondary, or no other Region answers there. */
+  /**
+   * Set in the primary Region if the Global Datastore has no secondary (`none`) or no other Region responds (`silent`).
+   */
   readonly others: 'none' | 'silent' | undefined;
   /** The observer's Region, if it cannot read its own role. */
   readonly blind: Region | undefined;
 
-  /** The Region that clients are led to, if its cluster has left the Global Datastore. */
+  /** The Region that clients are pointed to, if its cluster has left the Global Datastore. */
   readonly separated: Region | undefined;
-  /** The Region that would take over, if people take its cluster out of the Global Datastore, and clients use another one. */
+  /**
+   * The Region that would take over, if an operator is removing its cluster from the Global Datastore and clients use a
+   * different cluster.
+   */
   readonly leaving: Region | undefined;
-  /** The Region that has replaced the published primary, or may have. */
+  /** The Region that has replaced, or may have replaced, the published primary. */
   readonly successor: Region | undefined;
-  /** The Regions name different primaries. */
+  /** The Regions report different primaries. */
   readonly isContested: boolean;
-  /** The primary, if it answers and the parameters still lead to a secondary. */
+  /** The primary Region, if it is responding but the parameters still point to a secondary. */
   readonly unpublished: Region | undefined;
 
-  /** The Regions in which a run waits for approval. */
+  /** The Regions in which a run is waiting for approval. */
   readonly asking: readonly Region[];
   readonly underWay: UnderWay | undefined;
 
-  /** The open problem that matters most. */
+  /** The most important open problem. */
   readonly problem: Located | undefined;
-  /** A Region whose switch restricts automation. */
+  /** A Region whose automation switch restricts automation. */
   readonly paused: Region | undefined;
-  /** What else stands between served clients and an all-clear. */
+  /** Anything else that prevents an all-clear although clients can write. */
   readonly remark: Remark | undefined;
 
-  /** Set by gdf. `nothing`: no Region has the datastore. `unpublished`: none has published it yet. */
+  /**
+   * Set by gdf. `nothing`: the datastore is not deployed in any Region. `unpublished`: no Region has published it yet.
+   */
   readonly deployed: 'nothing' | 'unpublished' | undefined;
   /** Set by gdf: the Regions and services that it could not read. */
   readonly unread: readonly string[];
 
-  /** Set for the answer to a run that changed nothing. */
+  /** Set when building the response to a run that changed nothing. */
   readonly stopped: Stopped | undefined;
 }
 
 export interface Standby {
   readonly region: Region;
-  /** Its cache does not answer, or refuses the failover functions. */
+  /** The standby's cache is not responding, or rejects the failover functions. */
   readonly isDown: boolean;
-  /** The Region that should take over before this one. */
+  /** The Region that takes precedence over this standby. */
   readonly after: Region | undefined;
 }
 
-/** `takeover`: another Region is being promoted. `checks`: a new primary waits for its first health checks. */
+/** `takeover`: another Region is being promoted. `checks`: a new primary is waiting for its first health checks. */
 export type UnderWay =
   | { readonly kind: 'run' | 'checks'; readonly region: Region }
   | { readonly kind: 'promotion'; readonly region: Region; readonly calledAt: number; readonly ageMs: number }
   | { readonly kind: 'change'; readonly ageMs: number }
   | { readonly kind: 'takeover' | 'gameDay' };
 
-/** A row of the catalogue of problems, or an alarm. */
+/** A problem from the catalogue, or an alarm, with the Region in which it occurs. */
 export interface Located {
   readonly reason: string;
   readonly region: Region;
@@ -93,8 +100,11 @@ export type Remark =
 
 export interface Stopped {
   readonly region: Region;
-  /** Who wanted the run: automation, or a person who asked for a failover or a switchover. */
+  /** Who started the run: automation, or an operator who requested a failover or a switchover. */
   readonly request: 'automatic' | 'failover' | 'switchover';
-  /** `overtaken`: something has changed since the run's check. `slow`: its evidence became too old. */
+  /**
+   * `overtaken`: the situation changed after the run's check. `slow`: the run's evidence became too old. `people`: the
+   * approval request was declined or not answered.
+   */
   readonly by: 'otherRun' | 'overtaken' | 'slow' | 'people' | 'alreadyPrimary' | 'change' | 'arrivingData' | 'guard';
 }

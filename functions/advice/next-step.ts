@@ -7,13 +7,13 @@ import type { Facts, Stopped } from './facts.ts';
 import type { Step } from './step.ts';
 
 /**
- * The one next step: for pages, stopped runs, `gdf status` and `gdf ready`. Pure and total. The order of the lines is
- * the order of urgency.
+ * Chooses the single next step for pages, stopped runs, `gdf status` and `gdf ready`. Pure and total. The alternatives
+ * are listed in order of urgency.
  *
- * Invariants, which test/functions/advice/next-step.test.ts holds:
+ * Invariants, checked by test/functions/advice/next-step.test.ts:
  *
- * 1. A step names a failover only if `failoverTarget` allows it.
- * 2. `Nothing` needs a proof that all clients can write.
+ * 1. A step only suggests a failover if `failoverTarget` allows it.
+ * 2. `Nothing` requires proof that all clients can write.
  */
 export const nextStep = (facts: Facts): Step => {
   const step =
@@ -24,8 +24,8 @@ export const nextStep = (facts: Facts): Step => {
 };
 
 /**
- * The Region to which people may be advised to fail over. A failover loses data. So it needs a sign that the primary
- * fails, and a standby that was read. What could not be read is no such sign.
+ * Returns the Region that an operator may be advised to fail over to. A failover loses data, so this requires evidence
+ * that the primary is failing and a standby that was read successfully. A failed read is not evidence of failure.
  */
 export const failoverTarget = (facts: Facts): Region | undefined => {
   const { availability, isPrimarySilent, standby, separated, unpublished } = facts;
@@ -33,10 +33,10 @@ export const failoverTarget = (facts: Facts): Region | undefined => {
   return hasSign && !separated && !unpublished && !insteadOfFailover(facts) ? standby?.region : undefined;
 };
 
-/** A change that lasts longer may never end while the primary is lost. */
+/** A change that takes longer than this may never finish while the primary is down. */
 const usualChangeMs = 10 * minuteMs;
 
-/** What to do if a failover cannot help. Undefined if it may. */
+/** Returns the step to take if a failover cannot help, or undefined if a failover might help. */
 export const insteadOfFailover = ({ availability, underWay, standby, leaving }: Facts): Step | undefined => {
   if (underWay?.kind === 'promotion') {
     const { region, calledAt, ageMs } = underWay;
@@ -91,7 +91,7 @@ const whileSeparated = ({ separated: region, availability }: Facts): Step | unde
   return makeRoom(availability) ?? { code, region };
 };
 
-/** Writes that will be discarded come before everything that can be repaired later. */
+/** Stopping writes that will be discarded takes priority over anything that can be repaired later. */
 const protectWrites = ({ problem, successor }: Facts): Step | undefined => {
   if (problem && rowOf(problem).afterLoss) return { code: 'Correct', ...problem };
   return successor === undefined ? undefined : { code: 'KeepWritersAway', region: successor };
@@ -100,11 +100,11 @@ const protectWrites = ({ problem, successor }: Facts): Step | undefined => {
 const leadToPrimary = (facts: Facts): Step | undefined =>
   facts.unpublished === undefined ? undefined : (knownCause(facts) ?? { code: 'Publish', region: facts.unpublished });
 
-/** `Reconcile` has said why it does not lead clients to the primary. */
+/** `Reconcile` has reported why it is not pointing clients to the primary. */
 const knownCause = ({ problem }: Facts): Step | undefined =>
   problem && !isDaily(problem) ? { code: 'Correct', ...problem } : undefined;
 
-/** A primary that refuses a login is alive. */
+/** A primary that rejects credentials is still running. */
 const whileLockedOut = ({ isLoginRefused, availability }: Facts): Step | undefined =>
   isLoginRefused && availability.state === 'unknown' ? { code: 'CorrectLogin' } : undefined;
 
@@ -127,7 +127,10 @@ const findOut = (facts: Facts): Step => lookAgain(facts) ?? knownCause(facts) ??
 const lookAgain = ({ unread }: Facts): Step | undefined =>
   unread.length > 0 ? { code: 'LookAgain', unread } : undefined;
 
-/** The primary takes writes. Do all clients reach it, and would the next failover help them? */
+/**
+ * The primary accepts writes. Checks whether all clients can reach it, and whether the next failover would work for
+ * them.
+ */
 const whileServed = (facts: Facts): Step => {
   const { separated, isContested, problem, paused, remark } = facts;
   if (separated) return { code: 'Rebuild', region: separated };
@@ -148,7 +151,10 @@ const leadStranded = (facts: Facts): Step | undefined => {
   return followWork(facts) ?? (facts.paused ? { code: 'Resume', region: facts.paused } : byHand);
 };
 
-/** A run that changed nothing gives the datastore's own step in an outage. Otherwise it answers its request. */
+/**
+ * During an outage, a run that changed nothing returns the datastore's next step. Otherwise the step responds to the
+ * run's request.
+ */
 const afterStop = ({ region, request, by }: Stopped, { step, facts }: { step: Step; facts: Facts }): Step => {
   const { state } = facts.availability;
   if (state === 'served' && (request === 'automatic' || by === 'people')) return step;

@@ -6,7 +6,7 @@ interface In {
   readonly region: Region;
 }
 
-/** Each thing that people may have to do next, with its arguments. */
+/** Every step that an operator may have to take next, with its arguments. */
 export interface StepArguments {
   Nothing: object;
   LookAgain: { readonly unread: readonly string[] };
@@ -73,5 +73,5 @@ export interface StepArguments {
 
 export type StepCode = keyof StepArguments;
 
-/** The one thing to do next. */
+/** The single next step. */
 export type Step<Code extends StepCode = StepCode> = { [C in Code]: { readonly code: C } & StepArguments[C] }[Code];

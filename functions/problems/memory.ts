@@ -3,38 +3,48 @@ import { shortLine } from '../contract/plain-line.ts';
 import { ageOf, dayMs, hourMs, minuteMs } from '../shared/time.ts';
 import { delayOf, isBlocking, isDaily, nameOf, type Problem, rowOf, withoutRegion } from './problem.ts';
 
-/** What the notifier remembers from pass to pass, and what follows from it. All of it is pure. */
+/**
+ * The active alerts that the notifier keeps between passes, and the decisions that are based on them. Everything here
+ * is pure.
+ */
 
-/** A page is repeated after this time while its cause lasts: an outage, a difference, a failing `Reconcile`, a restore. */
+/**
+ * A page is repeated at this interval while its cause persists, whether that is an outage, a difference, a failing
+ * `Reconcile` or a restore.
+ */
 export const repeatMs = hourMs;
-/** A problem that was absent for this long must last anew. Its incident stays open until its end is paged. */
+/**
+ * After a problem has been absent for this long, its paging delay starts over. Its incident stays open until it is
+ * paged as resolved.
+ */
 const forgottenMs = 10 * minuteMs;
-/** A problem that was absent for three passes of a minute is over. */
+/** A problem is resolved once it has been absent for three one-minute passes. */
 const overMs = 2.5 * minuteMs;
-/** DynamoDB bills a write by the kilobyte. */
+/** DynamoDB bills writes by the kilobyte. */
 const longestDetail = 300;
 
 interface Reviewed<T> {
   readonly standing: readonly Standing[];
-  /** The problems to page now. Each has its own times and its own page, so none hides another. */
+  /** The problems to page now. Each has separate timestamps and a separate page, so that one cannot hide another. */
   readonly due: readonly T[];
-  /** The paged problems that have ended. They stay in `standing` until their end is paged. */
+  /** The paged problems that are resolved. They stay in `standing` until the resolution has been paged. */
   readonly over: readonly Standing[];
 }
 
-/** The memory after a pass has found these problems. */
+/** Updates the active alerts with the problems that a pass found. */
 export const review = <T extends Problem>(
   before: readonly Standing[],
   { found, now }: { readonly found: readonly T[]; readonly now: Date },
 ): Reviewed<T> => {
   const age = (instant: string): number => ageOf(instant, now.getTime());
   const isRecent = ({ lastSeenAt }: Standing): boolean => age(lastSeenAt) < forgottenMs;
-  // The end of a paged problem must be paged too, however long no pass has run.
+  // The resolution of a paged problem must also be paged, no matter how long ago the last pass ran.
   const needsEnd = ({ lastSeenAt, pagedAt }: Standing): boolean =>
     pagedAt !== undefined && Number.isFinite(age(lastSeenAt));
   const mayReturn = (one: Standing): boolean =>
     age(one.lastSeenAt) < (rowOf(one).returnsWithinMs ?? Number.NEGATIVE_INFINITY);
-  // One fault may show as several differences in turn. So an absent one keeps its start while another one is found.
+  // One fault may show up as several differences in turn, so an absent difference keeps its start time while another is
+  // present.
   const isTroubled = found.some((problem) => !isDaily(problem));
   const absent = before
     .filter((one) => !found.some((each) => nameOf(each) === one.reason) && (isRecent(one) || needsEnd(one)))
@@ -46,7 +56,7 @@ export const review = <T extends Problem>(
   const present = found.map((problem) => {
     const reason = nameOf(problem);
     const known = before.find((one) => one.reason === reason);
-    // What an outage has muted may end with that outage, so it must last anew.
+    // A problem that an outage has muted may end with that outage, so its paging delay starts over.
     const isAnew = !known || !isRecent(known) || (problem.isMuted && isDaily(problem) && !known.pagedAt);
     const firstSeenAt = (!isAnew && known.firstSeenAt) || at;
     const hasLasted = age(firstSeenAt) >= delayOf(problem);
@@ -63,18 +73,23 @@ export const review = <T extends Problem>(
   };
 };
 
-/** The memory after somebody has paged a problem: the notifier, or a run in its own page. */
+/** Marks a problem as paged, either by the notifier or by a run in its own page. */
 export const withPaged = (standing: readonly Standing[], name: string, now: Date): Standing[] => {
   const at = now.toISOString();
   const entry = standing.find(({ reason }) => reason === name) ?? { reason: name, firstSeenAt: at, lastSeenAt: at };
   return [...standing.filter((one) => one !== entry), { ...entry, pagedAt: at }];
 };
 
-/** When a problem was last paged. Undefined if it was not, or if its end was paged. */
+/**
+ * Returns the last time that a problem was paged. Undefined if it has not been paged, or has been paged as resolved.
+ */
 export const lastPagedAt = (memory: Pick<ReconcileMemory, 'standing'> | undefined, name: string): string | undefined =>
   memory?.standing?.find(({ reason }) => reason === name)?.pagedAt;
 
-/** Whether a problem had its incident before an instant. People have acknowledged that, so its next page wakes nobody. */
+/**
+ * Whether a problem already had an incident before the given time. Operators have acknowledged that incident, so the
+ * next page will not alert anyone.
+ */
 export const isKnownFromBefore = (
   memory: Pick<ReconcileMemory, 'standing'> | undefined,
   name: string,
@@ -84,14 +99,14 @@ export const isKnownFromBefore = (
   return pagedAt !== undefined && [firstSeenAt, pagedAt].some((instant) => instant && Date.parse(instant) < at);
 };
 
-/** The problems that people were paged about, and that go on. */
+/** Lists the problems that have been paged and are still ongoing. */
 export const pagedProblems = (standing: readonly Standing[] = []): readonly Standing[] =>
   standing.filter((one) => one.pagedAt && goesOn(one));
 
-/** The same, and those that put writes at risk now. */
+/** Lists the ongoing problems that have been paged or that currently put writes at risk. */
 export const openProblems = (standing: readonly Standing[] = []): readonly Standing[] => standing.filter(isOpen);
 
-/** A problem that may return keeps its start while it is absent. */
+/** An intermittent problem keeps its start time while it is absent. */
 const goesOn = (one: Standing): boolean =>
   one.firstSeenAt !== undefined && (one.detail !== undefined || rowOf(one).returnsWithinMs === undefined);
 
@@ -99,9 +114,9 @@ const isOpen = (one: Standing): boolean =>
   Boolean(goesOn(one) && (one.pagedAt || (one.detail && rowOf(one).afterLoss)));
 
 /**
- * All that a Region knows against its next failover, for `gdf ready`, dry runs and game days: what its checks of
- * readiness found, and the notifier's other problems. A difference counts once it is open, because most pass at once.
- * `checked` is a newer result of those checks.
+ * Lists everything that a Region knows would hinder its next failover, for `gdf ready`, dry runs and game days. This
+ * includes the readiness findings and the notifier's other problems. A difference only counts once it is open, because
+ * most clear immediately. `checked` is a more recent result of the readiness checks.
  */
 export const obstaclesIn = (
   memory: Pick<ReconcileMemory, 'standing' | 'obstacles'> | undefined,
@@ -115,9 +130,12 @@ export const obstaclesIn = (
   return [...others, ...checked].toSorted((a, b) => Number(isBlocking(b)) - Number(isBlocking(a)));
 };
 
-/** A Region of release 0.2.0 stores no detail. */
+/** A Region on release 0.2.0 does not store the detail. */
 export const detailOf = (one: Standing): string => one.detail ?? rowOf(one).summary;
 
-/** `Reconcile` checks its readiness every hour. If it has missed two, it does not run, or sees no clients served. */
+/**
+ * `Reconcile` checks readiness every hour. If it has missed two checks, either it is not running or it finds that
+ * clients cannot write.
+ */
 export const isCheckOverdue = (checkedAt: string | undefined, now: number): boolean =>
   checkedAt !== undefined && now - Date.parse(checkedAt) > 2 * hourMs;
