@@ -3,8 +3,8 @@ import { runbookPath } from './names.ts';
 import type { Statement } from './statement.ts';
 
 /**
- * Text for people. Its commands and names stay data until `print` knows who reads them. A plain string is printed as it
- * is, so it may hold what people typed, and must hold no command.
+ * Human-readable text. Its commands and names remain structured data until `print` knows the audience. A plain string
+ * is printed verbatim, so it may contain user input but must not contain a command.
  */
 export type Advice = string | Reference | Composed | Unprinted;
 
@@ -13,22 +13,27 @@ interface Composed {
   readonly statements: readonly Statement[];
 }
 
-/** A command or a name whose spelling depends on the reader, or a quotation. */
+/** A quotation, or a command or name whose spelling depends on the audience. */
 export interface Reference<Kind extends keyof typeof printers = keyof typeof printers> {
   readonly kind: Kind;
   readonly value: string;
 }
 
-/** No value has this type. With a symbol among its members, `Advice` does not compile in an ordinary template. */
+/**
+ * No value has this type. Including a symbol in the `Advice` union makes it a compile error to use advice in an
+ * ordinary template literal.
+ */
 type Unprinted = symbol & { readonly needsPrint: true };
 
-/** Who reads advice. A configuration is the audience of its pages and alarms. */
+/** The reader of advice. For pages and alarms, the configuration serves as the audience. */
 export interface Audience extends Deployment {
-  /** The address where people open the runbook. */
+  /** The URL of the runbook. */
   readonly runbook?: string;
-  /** The options that follow `aws`, each after a space. */
+  /** The options that follow `aws`, each preceded by a space. */
   readonly awsFlags?: string;
-  /** How people start gdf in this terminal, and the options that end each command. Those name the deployment. */
+  /**
+   * The command that starts gdf in this terminal, and the options appended to each command to select the deployment.
+   */
   readonly terminal?: { readonly program: string; readonly flags: string };
 }
 
@@ -46,19 +51,19 @@ const printers = {
   quoted: (text: string): string => text,
 };
 
-/** Advice as text. Pure. */
+/** Renders advice as text. Pure. */
 export const print = (audience: Audience, text: Advice): string =>
   partsOf(text)
     .map((part) => (typeof part === 'string' ? part : printers[part.kind](part.value, audience)))
     .join('');
 
-/** The plain strings and the references of advice, in their order. */
+/** Returns the plain strings and references in a piece of advice, in order. */
 export const partsOf = (text: Advice): readonly (string | Reference)[] => {
   if (typeof text === 'symbol') return [];
   return typeof text === 'object' && 'parts' in text ? text.parts : [text];
 };
 
-/** The tag for a template that holds advice: advice`Run ${gdf('status')}.` */
+/** The tag for template literals that contain advice: advice`Run ${gdf('status')}.` */
 export const advice = (strings: TemplateStringsArray, ...values: readonly (Advice | number)[]): Advice =>
   joined(
     strings.flatMap((text, index) => {
@@ -67,7 +72,7 @@ export const advice = (strings: TemplateStringsArray, ...values: readonly (Advic
     }),
   );
 
-/** Several pieces of advice as one. Without a reference or a statement, that is a plain string. */
+/** Joins several pieces of advice. The result is a plain string unless it contains a reference or a statement. */
 export const joined = (pieces: readonly Advice[], separator = ''): Advice => {
   const parts: (string | Reference)[] = [];
   for (const part of pieces.flatMap((piece, index) => [index === 0 ? '' : separator, ...partsOf(piece)])) {
@@ -79,7 +84,7 @@ export const joined = (pieces: readonly Advice[], separator = ''): Advice => {
   return parts.length > 1 || statements.length > 0 ? { parts, statements } : (parts[0] ?? '');
 };
 
-/** The same words, with a code for what they say. Programs read the code, so the words may change. */
+/** Attaches a code that identifies what the text says. Programs read the code, so the wording is free to change. */
 export const stating = (code: Statement['code'], words: Advice, value?: Statement['value']): Advice => ({
   parts: partsOf(words),
   statements: [{ code, value }, ...statementsIn(words)],
@@ -92,33 +97,39 @@ const referenceTo =
   <Kind extends Reference['kind']>(kind: Kind) =>
   (value: string): Reference<Kind> | Unprinted => ({ kind, value });
 
-/** A command of gdf, without the program: `gdf('status sessions')`. */
+/** A gdf command, without the program name: `gdf('status sessions')`. */
 export const gdf = referenceTo('gdf');
 
-/** A command of the AWS CLI, without the program. */
+/** An AWS CLI command, without the program name. */
 export const aws = referenceTo('aws');
 export type AwsCommand = ReturnType<typeof aws>;
 
-/** For text that is stored. A command of the AWS CLI is the same in every deployment, so it needs no audience. */
+/**
+ * Renders a command for text that is stored. AWS CLI commands are the same in every deployment, so no audience is
+ * needed.
+ */
 export const awsText = (command: AwsCommand): string => print({ account: '' }, command);
 
-/** The name of the state machine of a workflow, such as `names.restore`. */
+/** The state machine name for a workflow, such as `names.restore`. */
 export const machineName = referenceTo('machine');
 
-/** The name of a stack, from what follows `failover-` in it. */
+/** A stack name, given the part that follows `failover-`. */
 export const stackName = referenceTo('stack');
 
-/** The names of a datastore's parameters that operators write. */
+/** The names of the datastore parameters that operators write. */
 export const switchName = referenceTo('switch');
 export const acknowledgedName = referenceTo('acknowledged');
 
-/** A link to the runbook section with that heading. Guards, failures and differences have sections with their names. */
+/**
+ * A link to the runbook section with the given heading. Each guard, failure and difference has a section named after
+ * it.
+ */
 export const runbookSection = referenceTo('runbook');
 
-/** Text with what people typed. A page does not take a word in it for the answer of a cache. */
+/** Text that contains user input. A page never interprets a word in it as a response from a cache. */
 export const quoted = referenceTo('quoted');
 
-/** The anchor follows the rules of GitHub. */
+/** Converts a heading to an anchor, following GitHub's rules. */
 export const anchorOf = (heading: string): string =>
   heading
     .toLowerCase()

@@ -4,7 +4,10 @@ import type { ApprovalRequest } from './approval.ts';
 import { InvalidRequest } from './errors.ts';
 import { parseRequest } from './problems.ts';
 
-/** Tells a request from every other one, also from an earlier one of the same run. It is no secret. */
+/**
+ * Returns an id that distinguishes an approval request from all others, including earlier requests from the same run.
+ * The id is not a secret.
+ */
 export const requestIdOf = ({ owner, askedAt }: ApprovalRequest): string =>
   createHash('sha256').update(`${owner} ${askedAt}`).digest('hex').slice(0, 8);
 
@@ -15,10 +18,12 @@ const flag = z
   })
   .optional();
 
-/** The input of the workflow `failover-approval`. It is strict, so that a misspelt `decline` never approves. */
+/**
+ * The input of the `failover-approval` workflow. The schema is strict, so that a misspelt `decline` can never approve.
+ */
 const ConsoleAnswer = z.strictObject({
   datastore: text("the datastore's name").max(200).toLowerCase(),
-  /** The id of the request for approval. */
+  /** The id of the approval request. */
   request: text('the id from the page').max(200).toLowerCase(),
   by: text('your name').max(200),
   decline: flag,
@@ -27,14 +32,14 @@ const ConsoleAnswer = z.strictObject({
 });
 export type ConsoleAnswer = z.infer<typeof ConsoleAnswer>;
 
-/** Reads an answer as a phone types it, with stray capitals and blanks. Throws `InvalidRequest`. */
+/** Parses an answer, tolerating the stray capitals and spaces that phone keyboards add. Throws `InvalidRequest`. */
 export const parseAnswer = (input: unknown): ConsoleAnswer => {
   const members = Object.entries(Object(input)).map(([key, value]) => [fieldOf(key) ?? key, value] as const);
   const given = members.map(([key]) => key).filter((key) => fields.includes(key));
   if (given.length === 0)
-    throw new InvalidRequest('Paste the line from the page APPROVE? as the input, and put your name into it.');
+    throw new InvalidRequest('Paste the line from the APPROVE? page as the input, and fill in your name.');
   const twice = fields.find((field) => given.indexOf(field) !== given.lastIndexOf(field));
-  if (twice) throw new InvalidRequest(`${twice}: it is given twice`);
+  if (twice) throw new InvalidRequest(`${twice}: specified more than once`);
   return parseRequest(ConsoleAnswer, Object.fromEntries(members));
 };
 
@@ -45,14 +50,16 @@ const fieldOf = (typed: string): string | undefined => {
   return fields.find((field) => field.toLowerCase() === word);
 };
 
-/** The output of that workflow. */
+/** The output of the `failover-approval` workflow. */
 export interface Answered {
   readonly summary: string;
   readonly outcome: 'approved' | 'declined' | 'planned';
-  /** The ARN of the run that asked, and its link in the console. */
+  /** The ARN of the run that requested approval, and its console link. */
   readonly execution: string;
   readonly link: string | undefined;
 }
 
-/** What Step Functions gets with a task token: the output of an approval, or the error of a decline. */
+/**
+ * The result that is sent to Step Functions with a task token: the output for an approval, or the error for a decline.
+ */
 export type TaskAnswer = { readonly output: string } | { readonly error: 'ApprovalDeclined'; readonly cause: string };

@@ -2,70 +2,77 @@ import type { DnsClients } from './dns-clients.ts';
 import type { Region } from './region.ts';
 
 /**
- * Whether clients can write to the endpoint that is published for them. `served` needs a proof, and `unserved` a
- * confirmed failure. Everything else is `unknown`.
+ * Whether clients can write to the published endpoint. `served` means that they can, and requires proof. `unserved`
+ * means that they cannot, and requires a confirmed failure. Everything else is `unknown`.
  */
 export interface Availability {
   readonly state: 'served' | 'unserved' | 'unknown';
   readonly detail: string;
-  /** The Region whose cluster took a test write, if the finding rests on one. */
+  /** The Region whose cluster accepted a test write, if the result is based on a test write. */
   readonly writer?: string | undefined;
-  /** Set if the finding is known only for the clients in this Region. Clients elsewhere may be served. */
+  /** Set if the result only applies to clients in this Region. Clients elsewhere may be able to write. */
   readonly where?: Region;
   /**
-   * Set if clients are served: Regions that still publish another primary. Clients that read the parameters of all
-   * Regions are not misled, unless `isHighestMisleading`: an edited parameter has the highest epoch.
+   * Set if clients can write: the Regions that still publish a different primary. Clients that read the parameters of
+   * all Regions are not affected unless `isHighestMisleading` is set, which means that an edited parameter has the
+   * highest epoch.
    */
   readonly misled?: readonly Region[];
   readonly isHighestMisleading?: true;
-  /** Set by gdf if clients are served: a Region that pages an outage, because it does not reach the primary. */
+  /** Set by gdf if clients can write: a Region that is paging an outage because it cannot reach the primary. */
   readonly cutOff?: Region;
-  /** The finding may be out of date, because it rests on data that arrived earlier, and on no test write. */
+  /** The result may be out of date, because it is based on data that arrived earlier rather than on a test write. */
   readonly isDoubtful?: boolean;
-  /** Set if the clients of the parameter are served, and DNS does not simply lead its clients the same way. */
+  /** Set if clients that read the parameter can write, but DNS clients may not be pointed to the same cluster. */
   readonly dns?: DnsClients | undefined;
-  /** Set if the clients of the parameter are served, and the source of that says nothing about DNS. */
+  /** Set if clients that read the parameter can write, but the source of that result has no information about DNS. */
   readonly isDnsUnknown?: true | undefined;
-  /** The error code with which the cache refuses writes, such as OOM. */
+  /** The error code with which the cache rejects writes, such as OOM. */
   readonly refusal?: string;
 }
 
-/** Clients that find the cache in the same way. */
+/** A group of clients that discover the cache in the same way. */
 export interface Group {
-  /** `parameter` and `region` are named by their Region, and `dns` by the name that clients resolve. */
+  /**
+   * `parameter` and `region` groups are named after their Region, and `dns` groups after the name that clients resolve.
+   */
   readonly kind: 'parameter' | 'region' | 'dns' | 'key' | 'services';
   readonly name?: string;
-  /** Whether they reach the cluster that accepts writes. `following`: DNS was just changed. */
+  /** Whether these clients reach the cluster that accepts writes. `following`: the DNS record has just been changed. */
   readonly state: Availability['state'] | 'following';
-  /** What was found. Absent if nobody has read it, or if it needs no words. */
+  /** The observation behind the state. Absent if nothing was read or no explanation is needed. */
   readonly why?: string;
-  /** This parameter may have the highest epoch. Then it also misleads clients that read all parameters. */
+  /** This parameter may have the highest epoch, in which case it also misdirects clients that read all parameters. */
   readonly mayBeHighest?: true | undefined;
 }
 
-/** A listed ECS service, by the note of its Region. */
+/** The state of a listed ECS service, according to its Region's restart record. */
 export interface SeenService {
   readonly region: Region;
   /**
-   * `unchanged`: no host has changed since the service was listed. `behind`: its Region does not publish the host of the
-   * highest epoch yet. `unknown`: its Region does not answer, or `Restart` does not run there.
+   * `unchanged`: no host has changed since the service was listed. `follows`: the service has picked up the new
+   * endpoint. `behind`: its Region has not yet published the host with the highest epoch. `unknown`: its Region is not
+   * responding, or `Restart` is not running there.
    */
   readonly state: 'unchanged' | 'restarting' | 'follows' | 'stuck' | 'behind' | 'unknown';
-  /** Its Region does not answer. */
+  /** The service's Region is not responding. */
   readonly isSilent?: true;
   readonly isIdle?: true;
 }
 
-/** What was observed now. `isLikelyDown`: a sign of an outage that is not confirmed. */
+/** The currently observed availability. `isLikelyDown`: there is unconfirmed evidence of an outage. */
 export type Observed = Availability & { readonly isLikelyDown?: true };
 
-/** What a page or gdf knows of who can write: of the cache itself, and of the groups that it has read. */
+/**
+ * Everything that a page or gdf knows about write availability, for the cache itself and for the client groups that
+ * were checked.
+ */
 export type Verdict = (
   | Observed
-  /** The cache in `writer` accepted writes at an earlier time. `when` begins a sentence. */
+  /** The cache in `writer` accepted writes at an earlier time. `when` is phrased as the start of a sentence. */
   | { readonly state: 'earlier'; readonly when: string; readonly writer: Region; readonly dns?: DnsClients | undefined }
   | { readonly state: 'unchecked'; readonly detail?: string }
-  /** The page is about something that clients do not use, such as a backup. */
+  /** The page concerns something that clients do not use, such as a backup. */
   | { readonly state: 'unaffected' }
 ) & { readonly groups?: readonly Group[]; readonly services?: readonly SeenService[] | undefined };
 

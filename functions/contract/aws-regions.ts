@@ -1,5 +1,5 @@
 /**
- * AWS's Regions by partition, as `aws-cdk-lib` lists them. A test keeps both lists equal. Regions of different
+ * AWS Regions by partition, as listed in `aws-cdk-lib`. A test keeps the two lists in sync. Regions in different
  * partitions never share an account, a Global Datastore or a permission.
  * https://docs.aws.amazon.com/whitepapers/latest/aws-fault-isolation-boundaries/partitions.html
  */
@@ -50,10 +50,13 @@ export const awsRegions: Readonly<Record<string, readonly string[]>> = {
   'aws-iso-f': ['us-isof-east-1', 'us-isof-south-1'],
 };
 
-/** The partition of a Region. Undefined if the Region does not exist, or is newer than this list. */
+/** Returns a Region's partition. Undefined if the Region does not exist or is newer than this list. */
 export const partitionOf = (region: string): string | undefined =>
   Object.keys(awsRegions).find((partition) => awsRegions[partition]?.includes(region));
 
-/** The partition that has no Region but these, as GovCloud and China have only two. Undefined if another Region exists. */
+/**
+ * Returns the partition whose Regions are all in this list, if any. GovCloud and China, for example, have only two
+ * Regions each.
+ */
 export const partitionFilledBy = (regions: readonly string[]): string | undefined =>
   Object.keys(awsRegions).find((partition) => awsRegions[partition]?.every((region) => regions.includes(region)));

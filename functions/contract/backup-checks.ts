@@ -9,7 +9,7 @@ import { checkGroupId, checkSchedule, checkValues } from './unusable-values.ts';
 
 type Named<T> = readonly [string, T];
 
-/** All contradictions within the backed-up caches, between them, and with the datastores. */
+/** Finds all inconsistencies within each backed-up cache, between the caches, and with the datastores. */
 export const checkBackups = (
   backups: readonly Named<BackedUpCache>[],
   { surroundings, datastores }: { surroundings: Surroundings; datastores: readonly Named<Datastore>[] },
@@ -31,7 +31,10 @@ export const checkBackups = (
   ...checkNames(backups, datastores),
 ];
 
-/** A cron expression begins again each day and each month, so it keeps only an interval that divides a day. */
+/**
+ * A cron expression restarts every day and every month, so it can only express an interval that divides evenly into a
+ * day.
+ */
 const checkTimes = ({ every, at }: BackedUpCache): readonly Problem[] => {
   if (at === undefined || intervalMs('1d') % intervalMs(every) === 0) return [];
   const expected =
@@ -44,12 +47,18 @@ const checkTests = (cache: BackedUpCache): readonly Problem[] =>
     const path = ['restore', region, 'testSchedule'];
     return testSchedule === undefined || isTestedIn(cache, region)
       ? checkSchedule(path, testSchedule)
-      : [{ path, expected: 'tests only in the other Region, unless home has a spare', got: 'one at home' }];
+      : [
+          {
+            path,
+            expected: 'tests only in the recovery Region, unless the home Region has a spare',
+            got: 'a schedule in the home Region',
+          },
+        ];
   });
 
 /**
- * Without a user group, the restored cluster is protected by the password of the login. IAM authentication has no
- * password. Home without a spare is exempt, because such configurations are deployed.
+ * Without a user group, the restored cluster is protected by the password in `auth`, but IAM authentication has no
+ * password. A home Region without a spare is exempt, because such configurations are already deployed.
  */
 const checkUserGroups = (cache: BackedUpCache): readonly Problem[] => {
   const { auth } = cache.access;
@@ -58,23 +67,23 @@ const checkUserGroups = (cache: BackedUpCache): readonly Problem[] => {
     .filter(([region, { userGroups }]) => !userGroups && isTestedIn(cache, region))
     .map(([region]) => ({
       path: ['restore', region, 'userGroups'],
-      expected: 'the user group that holds the IAM user',
+      expected: 'the user group that contains the IAM user',
       got: 'nothing',
     }));
 };
 
-/** The datastore whose cluster is backed up as this cache. */
+/** Finds the datastore whose cluster this cache backs up. */
 const originalOf = ({ home, replicationGroups }: BackedUpCache, datastores: Caches['datastores']): string | undefined =>
   datastores.find(
     ([, each]) => home in replicationGroups && each.replicationGroups[home] === replicationGroups[home],
   )?.[0];
 
-/** The copy of a datastore publishes no host. */
+/** A copy of a datastore does not publish a host. */
 const checkCopy = (cache: BackedUpCache, datastores: Caches['datastores']): readonly Problem[] => {
   const original = originalOf(cache, datastores);
   if (original === undefined || !hasServices(cache)) return [];
   const expected = `the services under datastores.${original}, because this is a copy of that datastore and has no clients`;
-  return [{ path: ['ecsServices'], expected, got: 'them here' }];
+  return [{ path: ['ecsServices'], expected, got: 'services on the copy' }];
 };
 
 interface Caches {
@@ -82,7 +91,9 @@ interface Caches {
   readonly datastores: readonly Named<Datastore>[];
 }
 
-/** A restore creates a cluster under the spare id, and sends the cache's clients there. So nothing else may have it. */
+/**
+ * A restore creates a cluster with the spare id and points the cache's clients to it, so nothing else may use that id.
+ */
 const checkSpares = ([name, cache]: Named<BackedUpCache>, { backups, datastores }: Caches): readonly Problem[] => {
   const { replicationGroups, restore } = cache;
   const original = originalOf(cache, datastores);
@@ -94,11 +105,13 @@ const checkSpares = ([name, cache]: Named<BackedUpCache>, { backups, datastores 
     const first = replicationGroups[region];
     const [owner] = others.find(([, other]) => idsIn(other, region).includes(spare)) ?? [];
     if (original !== undefined)
-      return refused(`none, because this is a copy of the datastore ${original}, and its restore moves no clients`);
-    if (spare === first) return refused(`another id than the one in replicationGroups, such as ${first}-b`);
-    if (owner !== undefined) return refused(`an id that ${owner} does not have in ${region}`);
+      return refused(
+        `none, because this is a copy of the datastore ${original}, and restoring it does not move clients`,
+      );
+    if (spare === first) return refused(`a different id from the one in replicationGroups, such as ${first}-b`);
+    if (owner !== undefined) return refused(`an id that ${owner} does not use in ${region}`);
     if (first !== undefined && areMistakable(first, spare))
-      return refused(`an id that differs from ${first} by more than -ro, which marks the readers' endpoint`);
+      return refused(`an id that differs from ${first} by more than -ro, which identifies the reader endpoint`);
     return checkGroupId(path, spare);
   });
 };
@@ -108,14 +121,14 @@ const checkRegions = (cache: BackedUpCache, surroundings: Surroundings): readonl
   const found = Object.keys(replicationGroups);
   const others = found.filter((region) => region !== home);
   const isPair = found.length === 2 && others.length === 1;
-  // Otherwise it is not known which Region is the other one.
+  // Without exactly two Regions, it is unclear which one is the recovery Region.
   const missing = isPair ? others.filter((region) => restore[region] === undefined) : [];
   const extra = Object.keys(restore).filter((region) => !found.includes(region));
   const abroad = Object.entries(restore).flatMap(([region, { warmUp, kmsKey }]) =>
     Object.entries({ warmUp, kmsKey }).flatMap(([key, arn]) =>
       arn === undefined || arn.split(':')[3] === region
         ? []
-        : [{ path: ['restore', region, key], expected: `one in ${region}`, got: shown(arn) }],
+        : [{ path: ['restore', region, key], expected: `an ARN in ${region}`, got: shown(arn) }],
     ),
   );
   return [
@@ -128,7 +141,7 @@ const checkRegions = (cache: BackedUpCache, surroundings: Surroundings): readonl
     })),
     ...extra.map((region) => ({
       path: ['restore', region],
-      expected: `a Region of replicationGroups (${listed(found)})`,
+      expected: `a Region listed in replicationGroups (${listed(found)})`,
       got: shown(region),
     })),
     ...abroad,
@@ -137,8 +150,8 @@ const checkRegions = (cache: BackedUpCache, surroundings: Surroundings): readonl
 };
 
 /**
- * Parameters, functions and backup files are named after the cache. So no two caches may share a name, and no cache's
- * name may be the beginning of another cache's file names.
+ * Parameters, functions and backup files are named after the cache. Cache names must therefore be unique, and one
+ * cache's name must not be a prefix of another cache's file names.
  */
 const checkNames = (
   backups: readonly Named<BackedUpCache>[],
@@ -154,19 +167,25 @@ const checkNames = (
     const owner = record === undefined ? undefined : records.get(record);
     if (record !== undefined) records.set(record, name);
     return [
-      ...(taken.has(name) ? [{ path: [], expected: 'a name that no datastore has', got: shown(name) }] : []),
+      ...(taken.has(name) ? [{ path: [], expected: 'a name that no datastore uses', got: shown(name) }] : []),
       ...(shorter
         ? [
             {
               path: [],
-              expected: `a name that does not begin with ${shorter[0]}-, as its backups do`,
+              expected: `a name that does not begin with ${shorter[0]}-, which is the prefix of that cache's backups`,
               got: shown(name),
             },
           ]
         : []),
       ...(owner === undefined
         ? []
-        : [{ path: ['dns', 'record'], expected: 'one that no other cache has', got: `${record}, as ${owner}` }]),
+        : [
+            {
+              path: ['dns', 'record'],
+              expected: 'a record that no other cache uses',
+              got: `${record}, which ${owner} also uses`,
+            },
+          ]),
     ].map(below('backups', name));
   });
 };

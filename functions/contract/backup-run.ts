@@ -8,19 +8,25 @@ import { CaughtError } from './run-state.ts';
 /** The request that starts a backup. */
 export const BackupRequest = z.strictObject({
   cache: CacheName,
-  /**
-   * The time for which the schedule planned this backup, to the second. Two starts for the same time make one backup.
-   */
+  /** The scheduled time of this backup, to the second. Two starts for the same time produce a single backup. */
   scheduledAt: z.iso.datetime().max(64).optional(),
-  /** A person confirms that the cache holds the right data. Later backups are compared with this one. */
+  /**
+   * An operator confirms that the cache contains the right data. This backup becomes the baseline for later backups.
+   */
   accept: z.boolean().optional(),
-  /** Set by the restore that has moved clients to the cluster. People chose it, so it may be smaller than the last one. */
+  /**
+   * Set by a restore that has moved clients to the cluster. An operator chose this cluster, so it may be smaller than
+   * the previous one.
+   */
   afterMove: z.boolean().optional(),
-  /** Back up the primary node, because a replica may lack the last writes. With cluster mode, ElastiCache chooses. */
+  /**
+   * Backs up the primary node, because a replica may be missing the latest writes. In cluster mode, ElastiCache chooses
+   * the node.
+   */
   fromPrimary: z.boolean().optional(),
 });
 
-/** What the cache held when the backup began. */
+/** The contents of the cache when the backup began. */
 export const Contents = Manifest.pick({
   keys: true,
   expiring: true,
@@ -34,19 +40,19 @@ export type Contents = z.infer<typeof Contents>;
 export const Backup = z
   .strictObject({
     cache: CacheName,
-    /** The name of the backup, and of ElastiCache's snapshot. */
+    /** The name of the backup, which is also the name of the ElastiCache snapshot. */
     name: z.string(),
     accept: z.boolean(),
     afterMove: z.boolean().optional(),
     fromPrimary: z.boolean().optional(),
     openedAt: Instant,
     execution: Execution,
-    /** A scheduled run whose snapshot has not begun by then leaves the backup to the next one. */
+    /** If a scheduled run has not started its snapshot by this time, it leaves the backup to the next run. */
     skipAt: Instant.optional(),
-    /** Why no backup is made, although the other Region makes none either. */
+    /** The reason why no backup is taken even though the other Region is not taking one either. */
     refusal: z.string().optional(),
     /**
-     * The cluster that clients use. Absent if that cluster is in another Region, because only that Region makes backups.
+     * The cluster that clients use. Absent if that cluster is in another Region, because backups are only taken there.
      */
     source: z
       .strictObject({
@@ -56,7 +62,7 @@ export const Backup = z
       })
       .optional(),
   })
-  // Otherwise a payload could file the data of one cache under the name of another.
+  // Without this check, a payload could store one cache's data under another cache's name.
   .refine(({ cache, name }) => name.replace(/-\d{12}$/, '') === cache, 'expected the name of a backup of that cache');
 export type Backup = z.infer<typeof Backup>;
 
@@ -64,7 +70,10 @@ export type Backup = z.infer<typeof Backup>;
 export const Progress = z.strictObject({ isOver: z.boolean(), detail: z.string(), isSkipped: z.boolean().optional() });
 export type Progress = z.infer<typeof Progress>;
 
-/** Output of `WriteManifest`. `isQuiet`: the page about its doubt wakes nobody, because people know the cause. */
+/**
+ * Output of `WriteManifest`. `isQuiet`: the page about a suspect backup does not open an incident, because operators
+ * already know the cause.
+ */
 export const Written = Manifest.extend({ isQuiet: z.boolean().optional() });
 export type Written = z.infer<typeof Written>;
 
@@ -90,9 +99,12 @@ export const CloseBackupInput = z.strictObject({
 });
 export type CloseBackupInput = z.infer<typeof CloseBackupInput>;
 
-/** The result of a backup: the output of the execution, and the detail of the event. */
+/**
+ * The result of a backup, used as the execution output and the event detail. The outcome `doubtful` marks a suspect
+ * backup.
+ */
 export const BackupReport = z.strictObject({
-  /** What happened, in one sentence for people. Only the execution's output has it. */
+  /** A one-sentence, human-readable summary. Only present in the execution output. */
   summary: z.string().optional(),
   cache: CacheName,
   outcome: z.enum(['complete', 'doubtful', 'failed', 'elsewhere', 'skipped']),

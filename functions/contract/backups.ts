@@ -14,17 +14,17 @@ import { EcsServices } from './ecs-services.ts';
 import { toFillIn } from './placeholders.ts';
 import { Region } from './region.ts';
 
-/** The name of a backed-up cache. The names of its snapshots add the time, and may have 40 characters. */
+/** The name of a backed-up cache. Snapshot names append a timestamp to it and are limited to 40 characters. */
 export const CacheName = z
   .string()
   .max(24)
-  .regex(/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/, 'expected lower-case letters, digits and single hyphens, at most 24');
+  .regex(/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/, 'expected up to 24 lower-case letters, digits and single hyphens');
 
 const hourMs = 3_600_000;
 
 /**
- * The interval between two backups. ElastiCache allows 20 manual backups of a node in 24 hours, so an interval of two
- * hours leaves room for backups that people make.
+ * The interval between backups. ElastiCache allows 20 manual backups per node in 24 hours, so a minimum of two hours
+ * leaves room for backups that operators take.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/backups.html#backups-constraints
  */
 const Interval = z
@@ -45,11 +45,14 @@ export const NodeType = z
 const Arn = (service: string, resource: string, expected: string) =>
   z.string().regex(new RegExp(`^arn:aws[\\w-]*:${service}:[a-z0-9-]+:\\d{12}:${resource}$`), `expected ${expected}`);
 
-/** The name of a group in ElastiCache. No pattern refuses the placeholder of `gdf init` here, so this does. */
+/**
+ * The name of an ElastiCache group. These names have no pattern that would reject the `gdf init` placeholder, so this
+ * check rejects it.
+ */
 const groupName = (name: z.ZodString, expected: string) =>
   name.refine((text) => !text.startsWith(toFillIn), `expected ${expected} in this Region`);
 
-/** What the restored cluster needs in its Region. These resources are Regional, so a backup cannot contain them. */
+/** The resources that a restored cluster needs in its Region. They are Regional, so a backup cannot contain them. */
 const Restore = z.strictObject({
   subnetGroup: groupName(z.string().min(1).max(255), 'the name of an ElastiCache subnet group').optional(),
   subnets: Subnets.optional(),
@@ -62,14 +65,14 @@ const Restore = z.strictObject({
     .min(1)
     .max(1)
     .optional(),
-  // A permission on the ARN of an alias allows nothing on its key.
+  // A permission on an alias ARN grants no access to the underlying key.
   kmsKey: Arn('kms', 'key/(mrk-)?[a-f0-9-]+', 'the ARN of a KMS key, not its id or an alias').optional(),
   warmUp: Arn(
     'lambda',
     'function:[\\w-]+(:([\\w-]+|\\$LATEST(\\.PUBLISHED)?))?',
     'the ARN of a Lambda function, with or without an alias or a version',
   ).optional(),
-  // The first test of a rate would start during the deployment, before there is a backup.
+  // With a rate expression, the first test would start during deployment, before any backup exists.
   testSchedule: z
     .string()
     .regex(/^cron\([^()]+\)$/, 'expected cron(…), such as cron(0 10 ? * WED#1 *)')
@@ -77,11 +80,11 @@ const Restore = z.strictObject({
 });
 export type Restore = z.infer<typeof Restore>;
 
-/** What a cache is, if it is no replication group. `kinds.ts` says what follows from that. */
+/** The kind of cache, if it is not a replication group. `kinds.ts` defines how the kinds differ. */
 export const Kind = z.enum(['node', 'serverless'], "expected 'serverless', 'node', or nothing for a replication group");
 export type Kind = z.infer<typeof Kind>;
 
-/** A cache without a standby, which is backed up to another Region. It needs no Global Datastore. */
+/** A cache that has no standby and is backed up to another Region. It does not need a Global Datastore. */
 export const BackedUpCache = z.strictObject({
   home: Region,
   kind: Kind.optional(),

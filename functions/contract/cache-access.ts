@@ -4,8 +4,8 @@ import { Region } from './region.ts';
 export const perRegion = <T extends z.ZodType>(value: T) => z.record(Region, value);
 
 /**
- * The complete ARN, with the six characters that Secrets Manager adds to the name. A permission on an incomplete ARN
- * allows nothing.
+ * The complete ARN, including the six characters that Secrets Manager appends to the name. A permission on a partial
+ * ARN grants no access.
  * https://docs.aws.amazon.com/secretsmanager/latest/userguide/troubleshoot.html#ARN_secretnamehyphen
  */
 const SecretArn = z
@@ -16,14 +16,14 @@ const SecretArn = z
   );
 
 /**
- * An ElastiCache user, not an IAM user. Only the ids of ElastiCache's own users have a dot, such as `default.iam-user`.
- * https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_CreateUser.html
+ * An ElastiCache user, not an IAM user. Only ElastiCache's built-in users have a dot in their id, such as
+ * `default.iam-user`. https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_CreateUser.html
  */
 const CacheUser = z
   .string()
   .regex(/^(default\.)?[a-zA-Z][a-zA-Z0-9-]*$/, 'expected the id of an ElastiCache user, such as failover');
 
-/** How to log in to the caches. */
+/** The connection and authentication settings for the caches. */
 export const Access = z.strictObject({
   tls: z.boolean(),
   auth: z
@@ -48,8 +48,8 @@ export const Subnets = z
   .min(1);
 
 /**
- * The network in which `TouchCache` and `FenceCache` run. The network is given by ids, because nothing is looked up at
- * synthesis. Leave the ids out if you pass a VPC to the CDK construct.
+ * The network in which `TouchCache` and `FenceCache` run. It is specified by ids, because nothing is looked up during
+ * synthesis. Omit the ids if you pass a VPC to the CDK construct.
  */
 export const Network = z
   .strictObject({
@@ -65,21 +65,23 @@ export const Network = z
   .refine(
     ({ vpc, subnets, securityGroups }) =>
       new Set([vpc, subnets, securityGroups].map((id) => id === undefined)).size === 1,
-    'expected vpc, subnets and securityGroups, or none of them for the VPC that the construct is given',
+    'expected vpc, subnets and securityGroups, or none of them to use the VPC that is passed to the construct',
   );
 export type Network = z.infer<typeof Network>;
 
 const HostName = z.string().regex(/^(?!-)[a-z0-9-]{1,63}(\.[a-z0-9-]{1,63})+$/, 'expected a lower-case host name');
 
 /**
- * Route 53 takes underscores too. Only our own records begin with one, such as `_failover.<record>`.
+ * Route 53 also accepts underscores. Only our own DNS records begin with one, such as `_failover.<record>`.
  * https://docs.aws.amazon.com/Route53/latest/DeveloperGuide/DomainNameFormat.html
  */
 const RecordName = z
   .string()
   .regex(/^(?![-_])[a-z0-9_-]{1,63}(\.[a-z0-9_-]{1,63})+$/, 'expected a lower-case host name');
 
-/** A static name in front of the DNS record. One Region, the refuge, can turn it to itself with a flag in S3. */
+/**
+ * A static name in front of the DNS record. The takeover Region can point this name to itself by creating a flag in S3.
+ */
 const Takeover = z.strictObject({ name: RecordName, region: Region, endpoint: HostName });
 export type Takeover = z.infer<typeof Takeover>;
 
@@ -94,10 +96,10 @@ export const Dns = z.union([
 ]);
 export type Dns = z.infer<typeof Dns>;
 
-/** In megabytes. 256 is the smallest default, and 10,240 is the most that Lambda allots. */
+/** In megabytes. 256 is the smallest default, and 10,240 is Lambda's maximum. */
 export const FunctionMemory = z.number().int().min(256).max(10_240);
 
-/** ElastiCache takes capitals in a request, but stores and reports every id in lower case. */
+/** ElastiCache accepts upper case in a request, but stores and reports all ids in lower case. */
 export const ReplicationGroupId = z
   .string()
   .regex(
@@ -105,19 +107,22 @@ export const ReplicationGroupId = z
     'expected an id as ElastiCache shows it: up to 40 lower-case letters, digits and hyphens, starting with a letter',
   );
 
-/** The id of a cluster under `backups`. Only that of a lone node may be longer than a replication group's. */
+/** The id of a cluster under `backups`. Only a standalone node's id may be longer than a replication group's. */
 export const ClusterId = z
   .string()
   .regex(
     /^[a-z][a-z0-9-]{0,49}$/,
-    'expected an id as ElastiCache shows it: up to 40 lower-case letters, digits and hyphens (50 for a lone node), starting with a letter',
+    'expected an id as ElastiCache shows it: up to 40 lower-case letters, digits and hyphens (50 for a standalone node), starting with a letter',
   );
 
 /**
- * With this memory, in MB, a function has a whole core. More makes no reading faster, because Node.js uses one thread.
- * https://docs.aws.amazon.com/lambda/latest/dg/configuration-memory.html
+ * The memory, in MB, at which a function gets one full vCPU. More memory does not speed up reads, because Node.js uses
+ * a single thread. https://docs.aws.amazon.com/lambda/latest/dg/configuration-memory.html
  */
 export const wholeCore = 1769;
 
-/** The default of `functionMemory`, in MB. TLS costs a handshake for each shard, and memory buys the CPU for it. */
+/**
+ * The default for `functionMemory`, in MB. TLS requires a handshake per shard, and Lambda allocates CPU in proportion
+ * to memory.
+ */
 export const defaultMemory = ({ tls }: Pick<Access, 'tls'>): number => (tls ? 1024 : 256);

@@ -9,8 +9,8 @@ import type { Region } from './region.ts';
 import { checkSchedule, checkValues } from './unusable-values.ts';
 
 /**
- * The parts of the configuration that a datastore is checked against. An invalid part is absent here, because the
- * schema reports it.
+ * The top-level settings that a datastore is checked against. An invalid setting is absent here, because the schema
+ * already reports it.
  */
 export interface Surroundings {
   readonly regions?: readonly Region[] | undefined;
@@ -19,7 +19,7 @@ export interface Surroundings {
 
 type DatastoreCheck = (datastore: Datastore, surroundings: Surroundings) => readonly Problem[];
 
-/** All contradictions within one datastore. Paths begin at the datastore. */
+/** Finds all inconsistencies within one datastore. Paths are relative to the datastore. */
 export const checkDatastore: DatastoreCheck = (datastore, surroundings) =>
   checks.flatMap((check) => check(datastore, surroundings));
 
@@ -50,7 +50,7 @@ const preference: DatastoreCheck = ({ preference, replicationGroups }) => {
   return [
     {
       path: ['preference'],
-      expected: `each of ${listed(members)} once, in the order of taking over`,
+      expected: `each of ${listed(members)} once, in failover order`,
       got: shown(preference),
     },
   ];
@@ -58,7 +58,7 @@ const preference: DatastoreCheck = ({ preference, replicationGroups }) => {
 
 type Accessed = Pick<Datastore, 'access' | 'replicationGroups' | 'dns'>;
 
-/** The checks for every cache, whether it has a standby or backups. */
+/** The checks that apply to every cache, whether it has a standby or backups. */
 export const checkAccess = (cache: Accessed): readonly Problem[] =>
   [secrets, encryption, record].flatMap((check) => check(cache));
 
@@ -74,57 +74,56 @@ const secrets = ({ access: { auth }, replicationGroups }: Accessed): readonly Pr
       .filter(([region, arn]) => arn.split(':')[3] !== region)
       .map(([region, arn]) => ({
         path: [...path, region],
-        expected: `a secret kept in ${region} itself, because another Region may be lost`,
+        expected: `a secret stored in ${region}, because other Regions may be down`,
         got: shown(arn),
       })),
   ];
 };
 
 /**
- * IAM authentication needs encryption in transit. https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/auth-iam.html
+ * IAM authentication requires encryption in transit.
+ * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/auth-iam.html
  */
 const encryption = ({ access: { auth, tls } }: Accessed): readonly Problem[] =>
   auth !== 'none' && 'iam' in auth && !tls
     ? [
         {
           path: ['access', 'tls'],
-          expected: 'true, because ElastiCache takes IAM authentication over TLS only',
+          expected: 'true, because ElastiCache only supports IAM authentication over TLS',
           got: 'false',
         },
       ]
     : [];
 
-/** Below `minLossLimitSeconds`, a single lost reading would be enough to ask people. */
+/** Below `minLossLimitSeconds`, a single missed check would be enough to require approval. */
 const lossLimit: DatastoreCheck = ({ policy, profile }) => {
   const min = minLossLimitSeconds[profile];
   if (policy.lossLimit >= min) return [];
   return [
     {
       path: ['policy', 'lossLimit'],
-      expected: `at least ${min} s, three times the time between two checks of profile '${profile}'`,
+      expected: `at least ${min} s, three times the check interval of profile '${profile}'`,
       got: shown(policy.lossLimit),
     },
   ];
 };
 
-/**
- * A DNS name has at most 253 characters, and the name of the epoch's record is longer than this one. RFC 1035 §2.3.4
- */
+/** A DNS name has at most 253 characters (RFC 1035 §2.3.4), and the epoch record's name is longer than `dns.record`. */
 const record = ({ dns }: Accessed): readonly Problem[] => {
   if (dns === 'none' || names.epochRecord(dns.record).length <= 253) return [];
   const max = 253 - names.epochRecord('').length;
   return [
     {
       path: ['dns', 'record'],
-      expected: `at most ${max} characters, so that ${names.epochRecord('<record>')} is still a name`,
+      expected: `at most ${max} characters, so that ${names.epochRecord('<record>')} is still a valid DNS name`,
       got: `${dns.record.length}`,
     },
   ];
 };
 
 /**
- * `auto` needs two confirmations, one of them from outside the Region that takes over. This is checked for every
- * possible pair of primary and successor.
+ * `auto` requires two confirmations, one of them from outside the Region that takes over. Every possible pair of
+ * primary and successor is checked.
  */
 const confirmations: DatastoreCheck = (datastore, { witness }) => {
   if (datastore.policy.automation !== 'auto') return [];
@@ -152,17 +151,19 @@ const gameDays: DatastoreCheck = ({ gameDays, replicationGroups }) => {
   return [{ path: ['gameDays', 'home'], expected, got: shown(gameDays.home) }];
 };
 
-/** A run needs this long beside `persistence`: to notice the outage, to wait for late evidence, and for an answer. */
+/**
+ * The time that a run needs in addition to `persistence` to detect the outage, wait for late evidence and get approval.
+ */
 const outageMarginSeconds = 180;
 
-/** A third member would go on copying the primary, and could be promoted as well. */
+/** A third member would keep replicating from the primary, and could also be promoted. */
 const outageLimit: DatastoreCheck = ({ gameDays, policy, replicationGroups }) => {
   if (gameDays?.outageLimit === undefined) return [];
   const problem = { path: ['gameDays', 'outageLimit'], got: shown(gameDays.outageLimit) };
   if (Object.keys(replicationGroups).length > 2)
     return [{ ...problem, expected: 'nothing, because a game day with an outage needs a datastore with two members' }];
   const least = policy.persistence + outageMarginSeconds;
-  const expected = `at least ${least}, which is policy.persistence and ${outageMarginSeconds} s`;
+  const expected = `at least ${least}, which is policy.persistence plus ${outageMarginSeconds} s`;
   return gameDays.outageLimit < least ? [{ ...problem, expected }] : [];
 };
 
@@ -197,7 +198,10 @@ const sameRegions = (
   return [{ path, expected: what, got: wrong.join(' and ') }];
 };
 
-/** The Regions of `replicationGroups` that `regions` does not list. None if `regions` itself is invalid. */
+/**
+ * Reports each Region in `replicationGroups` that `regions` does not list. Reports nothing if `regions` itself is
+ * invalid.
+ */
 export const unlistedRegions = (found: readonly Region[], { regions = found }: Surroundings): readonly Problem[] =>
   found
     .filter((region) => !regions.includes(region))

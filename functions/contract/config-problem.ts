@@ -1,22 +1,25 @@
 import type * as z from 'zod';
 import { shortLine } from './plain-line.ts';
 
-/** One problem of a configuration, in words for people. */
+/** A human-readable description of one problem in a configuration. */
 export interface Problem {
   readonly path: readonly PropertyKey[];
   readonly expected: string;
   readonly got: string;
 }
 
-/** `datastores.sessions.policy.lossLimit: expected …, got …`. Always one line, whatever the value contains. */
+/**
+ * Formats a problem as `datastores.sessions.policy.lossLimit: expected …, got …`. The result is always one line,
+ * whatever the value contains.
+ */
 export const problemLine = ({ path, expected, got }: Problem): string =>
   shortLine(`${path.length === 0 ? '' : `${dottedPath(path)}: `}expected ${expected}, got ${got}`, 2000);
 
-/** Everything in `input` that the schema rejects. */
+/** Lists everything in `input` that the schema rejects. */
 export const schemaProblems = (error: z.core.$ZodError, input: unknown): readonly Problem[] =>
   error.issues.flatMap((issue) => fromIssue(issue, input));
 
-/** A value as one short line. */
+/** Formats a value as one short line. */
 export const shown = (value: unknown): string => {
   if (value === undefined) return 'nothing';
   const text = textOf(value);
@@ -27,14 +30,14 @@ const textOf = (value: unknown): string => {
   try {
     return JSON.stringify(value) ?? typeof value;
   } catch {
-    // JSON cannot express the value, for example because it is cyclic or nested too deeply.
+    // The value cannot be serialised as JSON, for example because it is cyclic or nested too deeply.
     return `a ${typeof value} that cannot be shown`;
   }
 };
 
 export const listed = (words: readonly string[]): string => (words.length === 0 ? 'none' : words.join(', '));
 
-/** `clientAlarms[0].name`. A long key is cut, so that it leaves room for what is wrong. */
+/** Formats a path as `clientAlarms[0].name`. Long keys are truncated to leave room for the problem itself. */
 export const dottedPath = (path: Problem['path']): string =>
   path
     .map((key, index) =>
@@ -44,10 +47,10 @@ export const dottedPath = (path: Problem['path']): string =>
 
 const mostLines = 20;
 
-/** As many lines as people read. If there are more, a last line says how many of `what` there are. */
+/** Limits a list to a readable length. If lines are dropped, a final line reports the total number of `what`. */
 export const firstOf = (lines: readonly string[], what: string): readonly string[] =>
   lines.length > mostLines
-    ? [...lines.slice(0, mostLines), `these are the first ${mostLines} of ${lines.length} ${what}`]
+    ? [...lines.slice(0, mostLines), `showing the first ${mostLines} of ${lines.length} ${what}`]
     : lines;
 
 const fromIssue = (issue: z.core.$ZodIssue, input: unknown): readonly Problem[] => {
@@ -73,7 +76,7 @@ const fromIssue = (issue: z.core.$ZodIssue, input: unknown): readonly Problem[] 
 };
 
 /**
- * Reports only the branch of the union that the writer probably meant. That branch accepts this kind of value, has no
+ * Reports only the union branch that the user most likely intended: the one that accepts this kind of value, has no
  * unknown members if possible, and has the fewest problems.
  */
 const fromUnion = (issue: z.core.$ZodIssueInvalidUnion, input: unknown): readonly Problem[] => {
@@ -88,7 +91,7 @@ const fromUnion = (issue: z.core.$ZodIssueInvalidUnion, input: unknown): readonl
 };
 
 const expectation = (issue: z.core.$ZodIssue): string => {
-  // A schema's own words say more than the name of a type, or a list of values.
+  // A schema's custom message is more informative than a type name or a list of values.
   const isMismatch = issue.code === 'invalid_type' || issue.code === 'invalid_value';
   if (isMismatch && issue.message.startsWith('expected ')) return issue.message.replace('expected ', '');
   switch (issue.code) {
@@ -125,7 +128,7 @@ const valueAt = (value: unknown, path: readonly PropertyKey[]): unknown =>
     value,
   );
 
-/** Puts a path in front of the path of a problem. */
+/** Returns a function that prefixes a problem's path. */
 export const below =
   (...path: Problem['path']) =>
   (problem: Problem): Problem => ({ ...problem, path: [...path, ...problem.path] });

@@ -9,13 +9,13 @@ export type Named = readonly [string, Datastore];
 
 interface Held {
   readonly whole: readonly Named[];
-  /** The Regions of caches that are backed up. */
+  /** The Regions of the backed-up caches. */
   readonly backedUp: readonly Region[];
-  /** Whether the Regions of every cache are known. A mistake in a cache may hide some. */
+  /** Whether the Regions of every cache are known. An error in a cache's settings may hide some of them. */
   readonly complete: boolean;
 }
 
-/** What is wrong with the Regions of a configuration. */
+/** Finds the problems with a configuration's Regions. */
 export const checkRegions = (surroundings: Surroundings, held: Held): readonly Problem[] => [
   ...checkHomes(surroundings, held),
   ...checkPartition([...deployedTo(surroundings), ...watchedIn(held.whole)]),
@@ -28,15 +28,15 @@ const checkHomes = (
   const held = new Set([...whole.flatMap(([, { replicationGroups }]) => Object.keys(replicationGroups)), ...backedUp]);
   const idle = complete ? regions.filter((region) => !held.has(region)) : [];
   const twice = regions.filter((region, index) => regions.indexOf(region) !== index);
-  const expected = 'each Region that holds a member of some datastore, once';
+  const expected = 'each Region that has a datastore member, listed once';
   return [
-    ...(idle.length > 0 ? [{ path: ['regions'], expected, got: `${listed(idle)}, which holds none` }] : []),
+    ...(idle.length > 0 ? [{ path: ['regions'], expected, got: `${listed(idle)}, which has none` }] : []),
     ...(twice.length > 0 ? [{ path: ['regions'], expected, got: `${listed(twice)} twice` }] : []),
     ...(witness !== undefined && (regions.includes(witness) || held.has(witness))
       ? [
           {
             path: ['witness'],
-            expected: 'a Region without members, which checks them from outside',
+            expected: 'a Region without members, so that it can check them from outside',
             got: shown(witness),
           },
         ]
@@ -63,7 +63,7 @@ const watchedIn = (whole: readonly Named[]): readonly Mention[] =>
   );
 
 /**
- * Every Region must exist and be in the partition of the first one, because no account and no permission spans
+ * Every Region must exist and be in the same partition as the first, because accounts and permissions do not span
  * partitions.
  */
 const checkPartition = (mentions: readonly Mention[]): readonly Problem[] => {
@@ -72,13 +72,13 @@ const checkPartition = (mentions: readonly Mention[]): readonly Problem[] => {
   return mentions.flatMap(({ path, region }) => {
     const partition = partitionOf(region);
     if (partition === undefined)
-      return [{ path, expected: 'an AWS Region that this version knows, such as us-west-2', got: shown(region) }];
+      return [{ path, expected: 'an AWS Region that this version supports, such as us-west-2', got: shown(region) }];
     if (partition === home) return [];
-    return [{ path, expected: `a Region of the partition ${home}, like ${first?.region}`, got: shown(region) }];
+    return [{ path, expected: `a Region in the partition ${home}, like ${first?.region}`, got: shown(region) }];
   });
 };
 
-/** The id of a cache's replication group in one of its Regions. Empty for any other Region. */
+/** Returns the id of a cache's replication group in a Region, or an empty string if the cache is not in that Region. */
 export const groupIdIn = (
   { replicationGroups }: { readonly replicationGroups: Readonly<Record<string, string>> },
   region: string,

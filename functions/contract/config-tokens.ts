@@ -1,20 +1,21 @@
 import type { Problem } from './config-problem.ts';
 
 /**
- * Finds the tokens of the CDK: placeholders, such as `alarm.alarmName`, that CloudFormation fills in. The configuration
- * is part of the functions' code, where nothing fills them in. This does not ask the CDK, because gdf runs without it.
+ * Finds CDK tokens, which are placeholders such as `alarm.alarmName` that CloudFormation resolves. The configuration is
+ * bundled into the functions' code, where nothing resolves them. This does not call the CDK, because gdf runs without
+ * it.
  */
 export const tokensIn = (config: unknown): readonly Problem[] =>
   pathsOfTokens(config, []).map((path) => ({
     path,
-    expected: 'a value that is known at synthesis, such as a name that you choose and also give to the resource',
-    got: 'a token of the CDK, which has a value only during the deployment',
+    expected: 'a value that is known at synthesis, such as an explicit name that you also assign to the resource',
+    got: 'a CDK token, which is only resolved during deployment',
   }));
 
-/** How the CDK writes a token as text, as the only item of a list, and as a number. */
+/** Matches the CDK's encodings of a token: as a string, as the only item of a list, and as a number. */
 const encoded = /[$#]\{Token\[|^-1\.\d+e\+289$/;
 
-/** No setting lies deeper. The limit ends the search in a value that contains itself. */
+/** No setting is nested deeper than this. The limit also stops the search in a cyclic value. */
 const deepest = 7;
 
 type Path = Problem['path'];

@@ -10,7 +10,7 @@ import { DatastoreName, DeploymentName, Region } from './region.ts';
 export type { Access, Dns, Network } from './cache-access.ts';
 export type { ConfigInput } from './config-input.ts';
 
-/** An alarm of your application that fires when clients fail. The alarm may be in any Region. */
+/** An application alarm that fires when clients cannot use the cache. It may be in any Region. */
 const ClientAlarm = z.strictObject({
   region: Region,
   name: z
@@ -20,10 +20,10 @@ const ClientAlarm = z.strictObject({
     .regex(/^(?!arn:aws[\w-]*:cloudwatch:)/, "expected the alarm's name, not its ARN"),
 });
 
-/** A rehearsal in AWS: the primary moves away from `home` and back while everything is healthy. */
+/** A rehearsal in AWS that moves the primary away from `home` and back while everything is healthy. */
 const GameDays = z.strictObject({
   home: Region,
-  // The first game day of a rate would start during the deployment.
+  // With a rate expression, the first game day would start during deployment.
   // https://docs.aws.amazon.com/scheduler/latest/UserGuide/schedule-types.html
   schedule: z
     .string()
@@ -38,7 +38,7 @@ const GameDays = z.strictObject({
     .default(() => ({ outage: 180 })),
 });
 
-/** One Global Datastore that this project watches. */
+/** One Global Datastore that this project monitors. */
 export const Datastore = z.strictObject({
   globalReplicationGroupId: z
     .string()
@@ -60,12 +60,12 @@ export const Datastore = z.strictObject({
 });
 export type Datastore = z.infer<typeof Datastore>;
 
-/** Zod's own pattern refuses addresses that SNS takes, such as `r&d@example.com`. RFC 5322 §3.2.3 */
+/** Zod's default pattern rejects addresses that SNS accepts, such as `r&d@example.com`. See RFC 5322 §3.2.3. */
 const Address = z.email({
   pattern: /^[\w!#$%&'*+/=?^`{|}~-]+(\.[\w!#$%&'*+/=?^`{|}~-]+)*@([A-Za-z0-9][A-Za-z0-9-]*\.)+[A-Za-z][A-Za-z0-9-]+$/,
 });
 
-/** The whole configuration, with its defaults. `ConfigInput` explains each setting. */
+/** The complete configuration, with defaults applied. `ConfigInput` documents each setting. */
 export const Config = z.strictObject({
   name: DeploymentName.optional(),
   account: z.string().regex(/^\d{12}$/, 'expected a 12-digit AWS account id'),
@@ -81,10 +81,7 @@ export const Config = z.strictObject({
   runbook: z
     .string()
     .max(300)
-    .refine(
-      (value) => value === runbookPath || /^https?:\/\/[^\s#]+$/.test(value),
-      'expected the address of a page, without #',
-    )
+    .refine((value) => value === runbookPath || /^https?:\/\/[^\s#]+$/.test(value), 'expected a URL without #')
     .default(runbookPath),
   compact: z.boolean().optional(),
   tags: Tags.optional(),

@@ -1,26 +1,32 @@
 import type { Datastore } from './config.ts';
 import type { Region } from './region.ts';
 
-/** `target` takes over from `primary`. A witness is a Region that checks from outside. */
+/** A possible failover in which `target` takes over from `primary`. A witness is a Region that checks from outside. */
 export interface Succession {
   readonly target: Region;
   readonly primary: Region;
   readonly hasWitness: boolean;
 }
 
-/** Which of the three confirmations of an outage the configuration makes possible for one takeover. */
+/** The sources of outage confirmation, out of three, that the configuration provides for one failover. */
 interface Sources {
   readonly hasPath: boolean;
   readonly hasWitness: boolean;
-  /** Where the best client alarm is, seen from the target. An alarm in the primary's Region is lost with it. */
+  /**
+   * The location of the best client alarm, relative to the target Region. An alarm in the primary Region goes down with
+   * that Region.
+   */
   readonly alarm: 'outside' | 'inside' | undefined;
 }
 
-/** Whether the configuration has enough ways to confirm an outage for an automatic takeover. */
+/** Whether the configuration has enough ways to confirm an outage for an automatic failover. */
 export const canConfirm = (datastore: Datastore, succession: Succession): boolean =>
   areEnough(sourcesOf(datastore, succession));
 
-/** What to add so that all these takeovers can be automatic. Each is enough alone. Empty if one addition is too few. */
+/**
+ * Lists the additions that would each, on its own, allow all of these failovers to be automatic. Empty if no single
+ * addition is enough.
+ */
 export const waysToConfirm = (datastore: Datastore, successions: readonly Succession[]): readonly string[] =>
   additions
     .filter(({ adds }) => successions.every((each) => areEnough({ ...sourcesOf(datastore, each), ...adds })))
@@ -32,7 +38,7 @@ const additions: readonly { readonly adds: Partial<Sources>; readonly remedy: st
   { adds: { hasPath: true }, remedy: 'set reachesOthers in each network if the VPCs are peered' },
 ];
 
-/** An automatic promotion needs two confirmations, at least one of them from outside the target's Region. */
+/** An automatic promotion requires two confirmations, at least one of them from outside the target Region. */
 const areEnough = ({ hasPath, hasWitness, alarm }: Sources): boolean =>
   [hasPath, hasWitness, alarm].filter(Boolean).length >= 2 && (hasWitness || alarm === 'outside');
 

@@ -2,9 +2,9 @@ interface Field {
   readonly name: string;
   readonly min: number;
   readonly max: number;
-  /** The words that the field takes beside numbers. */
+  /** The keywords that the field accepts in addition to numbers. */
   readonly words?: RegExp;
-  /** These words, for people. */
+  /** A human-readable description of the keywords. */
   readonly or?: string;
 }
 
@@ -20,8 +20,8 @@ const fields: readonly Field[] = [
 const maxLength = 256;
 
 /**
- * What EventBridge Scheduler expects in place of this `cron(…)`. Undefined unless the expression is certainly wrong: one
- * that was deployed must stay valid. The year may be left out.
+ * Describes what EventBridge Scheduler expects instead of this `cron(…)`. Returns undefined unless the expression is
+ * definitely invalid, because an expression that is already deployed must stay valid. The year is optional.
  * https://docs.aws.amazon.com/scheduler/latest/UserGuide/schedule-types.html#cron-based
  */
 export const expectedCron = (expression: string): string | undefined => {
@@ -36,7 +36,7 @@ export const expectedCron = (expression: string): string | undefined => {
   return wrong && `${wrong.name} from ${wrong.min} to ${wrong.max}${wrong.or ? ` or ${wrong.or}` : ''}`;
 };
 
-/** The number in `/15`, `#2` or `L-3` is a distance, and no value of the field. */
+/** The number in `/15`, `#2` or `L-3` is a step or offset, not a value of the field. */
 const fits = (text: string, { min, max, words }: Field): boolean =>
   (text.replace(/(\/|#|(?<=\bL)-)\d+/gi, '').match(/\d+|\p{L}+/gu) ?? []).every((value) =>
     /\d/.test(value) ? Number(value) >= min && Number(value) <= max : words?.test(value),

@@ -9,7 +9,9 @@ import { tokensIn } from './config-tokens.ts';
 import { checkServiceCount } from './ecs-services.ts';
 import { checkTakeovers } from './takeover.ts';
 
-/** A configuration that cannot be deployed. The message has one line per problem, and people need no stack trace. */
+/**
+ * A configuration that cannot be deployed. The message has one line per problem, so users do not need a stack trace.
+ */
 export class InvalidConfig extends Error {
   override readonly name = 'InvalidConfig';
   readonly problems: readonly string[];
@@ -20,11 +22,13 @@ export class InvalidConfig extends Error {
   }
 }
 
-/** Checks a configuration and fills in its defaults. Throws one `InvalidConfig` that lists the first 20 problems. */
+/**
+ * Validates a configuration and applies its defaults. Throws a single `InvalidConfig` that lists the first 20 problems.
+ */
 export const defineConfig = (input: ConfigInput): Config => {
   const parsed = Config.safeParse(input);
   const tokens = tokensIn(input);
-  // The other checks would take a token for a misspelt value.
+  // The other checks would report a token as a misspelt value.
   const problems =
     tokens.length > 0
       ? tokens
@@ -39,7 +43,7 @@ export const defineConfig = (input: ConfigInput): Config => {
   throw invalid;
 };
 
-/** Checks each part that is valid by itself, so that an invalid part does not hide the problems of the others. */
+/** Cross-checks every part that is valid on its own, so that one invalid part does not hide problems in the others. */
 const contradictions = (input: unknown, invalid: readonly z.core.$ZodIssue[]): readonly Problem[] => {
   const surroundings: Surroundings = {
     regions: Config.shape.regions.safeParse(member(input, 'regions')).data,
@@ -52,7 +56,7 @@ const contradictions = (input: unknown, invalid: readonly z.core.$ZodIssue[]): r
     ...checkCount(backups, 'backups'),
     ...checkServiceCount([...whole, ...backups].map(([, cache]) => cache)),
   ];
-  // The other checks compare each cache with every other one, which takes long if there are thousands.
+  // The other checks compare every pair of caches, which is slow if there are thousands.
   if (tooMany.length > 0) return tooMany;
   const backedUp = backups.flatMap(([, { replicationGroups }]) => Object.keys(replicationGroups));
   const ofCaches = [
@@ -68,16 +72,19 @@ const contradictions = (input: unknown, invalid: readonly z.core.$ZodIssue[]): r
   ];
 };
 
-/** An unknown setting at the top may be a misspelt `backups`. */
+/** An unknown top-level setting may be a misspelling of `backups`. */
 const mayHideCache = (invalid: readonly z.core.$ZodIssue[]): boolean =>
   invalid.some(({ path: [setting] }) => setting === undefined || setting === 'datastores' || setting === 'backups');
 
-/** A stack has at most 500 resources. Each datastore takes nine, and this leaves room for the optional parts. */
+/**
+ * A stack can have at most 500 resources. Each datastore uses nine, and this limit leaves room for the optional
+ * resources.
+ */
 const maxDatastores = 40;
 
 /**
- * Without `compact`, the cheapest cache takes four of those resources, and a stack with caches takes 161 for itself. The
- * synthesis finds the exact limit, but takes minutes for hundreds of caches.
+ * Without `compact`, the simplest cache uses four of the 500 resources, and a stack with caches has an overhead of 161.
+ * Synthesis finds the exact limit, but takes minutes for hundreds of caches.
  */
 export const maxBackups = 84;
 
@@ -85,12 +92,12 @@ const limits = {
   datastores: {
     max: maxDatastores,
     expected: (region: string): string =>
-      `no more with a member in ${region} than fit into its stack (about 39, with game days about 35)`,
+      `no more datastores in ${region} than fit in its stack (about 39, or 35 with game days)`,
   },
   backups: {
     max: maxBackups,
     expected: (region: string): string =>
-      `no more with a cluster in ${region} than fit into its stack (about 55): put the others into a configuration with a name`,
+      `no more caches in ${region} than fit in its stack (about 55): move the rest to a separate, named deployment`,
   },
 };
 
@@ -106,7 +113,10 @@ const checkCount = (
     .map(({ region, count }) => ({ path: [setting], expected: expected(region), got: String(count) }));
 };
 
-/** Two datastores that share one of these would publish over each other, or promote each other's clusters. */
+/**
+ * Two datastores that share one of these values would overwrite each other's published endpoint or promote each other's
+ * clusters.
+ */
 const checkUnique = (whole: readonly Named[]): readonly Problem[] => [
   ...repeated(whole, { path: ['globalReplicationGroupId'], keys: (it) => [it.globalReplicationGroupId] }),
   ...repeated(whole, { path: ['dns', 'record'], keys: ({ dns }) => (dns === 'none' ? [] : [dns.record]) }),
@@ -129,8 +139,8 @@ const repeated = (
       return [
         {
           path: ['datastores', name, ...path],
-          expected: 'one that no other datastore has',
-          got: `${key}, as ${owner}`,
+          expected: 'a value that no other datastore uses',
+          got: `${key}, which ${owner} also uses`,
         },
       ];
     }),
@@ -140,7 +150,7 @@ const repeated = (
 const member = (value: unknown, key: string): unknown =>
   typeof value === 'object' && value !== null ? Reflect.get(value, key) : undefined;
 
-/** The members of a record that are valid in themselves, by name. */
+/** Returns the entries of a record that are valid on their own, with their names. */
 const wholeIn = <T>(record: unknown, schema: z.ZodType<T>): readonly (readonly [string, T])[] =>
   Object.entries(Object(record)).flatMap(([name, value]) => {
     const { data } = schema.safeParse(value);

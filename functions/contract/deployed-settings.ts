@@ -3,19 +3,25 @@ import * as z from 'zod';
 import type { Config, Datastore } from './config.ts';
 import { Automation, Profile } from './policy.ts';
 
-/** The first part of the variable `DEPLOYMENT`. It tells whether two configurations are the same. */
+/** The first part of the `DEPLOYMENT` variable. It shows whether two configurations are identical. */
 export const configurationHash = (config: Config): string =>
   createHash('sha256').update(JSON.stringify(config)).digest('hex').slice(0, 12);
 
-/** A variable of `TouchCache` that only gdf reads: the name of the deployment that protects its cache, if that has one. */
+/**
+ * A `TouchCache` environment variable that only gdf reads. It contains the name of the deployment that protects the
+ * cache, if the deployment is named.
+ */
 export const ownerVariable = 'DEPLOYMENT_NAME';
 
-/** A variable of `Reconcile` that only gdf reads: the configuration is in the zip, which gdf does not download. */
+/**
+ * A `Reconcile` environment variable that only gdf reads. The full configuration is in the zip file, which gdf does not
+ * download.
+ */
 export const settingsVariable = 'DATASTORES';
 
 /**
- * Its value, by datastore. `gameDays.outageLimit` comes third, if it is set. The value is terse, because all variables
- * of a function share 4 KB.
+ * The value of `settingsVariable`, keyed by datastore. The third element is `gameDays.outageLimit`, if set. The format
+ * is terse because a function's variables are limited to 4 KB in total.
  */
 export const DeployedSettings = z.record(z.string(), z.tuple([Automation, Profile], z.unknown()));
 export type DeployedSettings = z.infer<typeof DeployedSettings>;

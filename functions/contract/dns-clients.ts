@@ -1,21 +1,22 @@
 import * as z from 'zod';
 
-/** A name that clients resolve: `dns.record`, or the name of `dns.takeover`. */
+/** A name that clients resolve: `dns.record` or `dns.takeover.name`. */
 export const DnsName = z.strictObject({
   name: z.string(),
   /**
-   * `right`: it leads to the published primary. `following`: it was just changed. `flagged`: the flag leads it to the
-   * refuge, which is not the primary. `elsewhere`: it leads to any other host. `unresolved`: it does not exist here.
+   * `right`: the name resolves to the published primary. `following`: it has just been changed. `flagged`: the takeover
+   * flag points it to the takeover Region, which is not the primary. `elsewhere`: it resolves to some other host.
+   * `unresolved`: it does not resolve in this network.
    */
   state: z.enum(['right', 'following', 'flagged', 'elsewhere', 'unresolved']),
-  /** The last host of its chain of CNAMEs. */
+  /** The last host in the name's CNAME chain. */
   host: z.string().optional(),
-  /** Set if it leads to the refuge by the flag, and not through the record. */
+  /** Set if the name resolves to the takeover Region because of the flag, rather than through the DNS record. */
   isFlagSeen: z.literal(true).optional(),
 });
 export type DnsName = z.infer<typeof DnsName>;
 
-/** Where the clients of DNS go. A name whose lookup failed is absent. */
+/** The hosts that DNS clients resolve. A name is absent if its lookup failed. */
 export const DnsClients = z.strictObject({
   /** The endpoint of the published primary. */
   endpoint: z.string(),

@@ -12,28 +12,29 @@ const errorCodes = [
 ] as const;
 
 /**
- * What a later state must know about an error, beyond its name.
+ * Additional information about an error that a later state needs.
  *
- * - `NoLongerNeeded`: the last check before the call saw the primary come back, or a Region promoted already.
- * - `ChangeInProgress`: that check saw the Global Datastore changing.
- * - `EvidenceTooOld`: that check took too long, so another attempt may work.
- * - `OwnApiUnread`: this Region's API does not answer, so nobody sees what became of the call.
- * - `TakesWrites`: every shard here takes writes, and the API does not show this Region as the primary.
- * - `SecondSeparation`: another cluster is leaving the Global Datastore, or has left it.
- * - `FlagRaised`: the DNS record was not changed, and the flag of `dns.takeover` is raised instead.
+ * - `NoLongerNeeded`: the final check before the call found that the primary had recovered, or that a Region had
+ *   already been promoted.
+ * - `ChangeInProgress`: the final check found that the Global Datastore was being modified.
+ * - `EvidenceTooOld`: the final check took too long, so another attempt may succeed.
+ * - `OwnApiUnread`: this Region's API is not responding, so the outcome of the call is unknown.
+ * - `TakesWrites`: every local shard accepts writes, but the API does not report this Region as the primary.
+ * - `SecondSeparation`: another cluster is leaving or has left the Global Datastore.
+ * - `FlagRaised`: the DNS record was not changed, and the `dns.takeover` flag was raised instead.
  */
 export type ErrorCode = (typeof errorCodes)[number];
 
-/** Step Functions passes on only the name and the message of an error. So the code travels in front of the message. */
+/** Prefixes the message with the code, because Step Functions only passes on an error's name and message. */
 export const withCode = (code: ErrorCode | undefined, message: string): string =>
   code === undefined ? message : `[${code}] ${message}`;
 
 /**
- * The code and the message of a caught error. If a function failed, `Cause` is the JSON of its error. Any other cause
- * is the message itself.
+ * Extracts the code and message from a caught error. If a function failed, `Cause` is its error as JSON. Any other
+ * cause is the message itself.
  */
 export const parseCause = (error: CaughtError | undefined): { readonly code?: ErrorCode; readonly message: string } => {
-  // The cause of a decline is what people pasted.
+  // For a decline, the cause is the text that the operator pasted.
   const Cause = filledIn(error?.Cause) ?? 'no cause was given';
   try {
     const message = String(JSON.parse(Cause).errorMessage ?? Cause);

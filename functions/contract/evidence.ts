@@ -5,202 +5,248 @@ import { Automation } from './policy.ts';
 import { Region } from './region.ts';
 import { Guard } from './request.ts';
 
-/** What one observation says about an outage. Only `down`, a positive observation, can confirm an outage. */
+/**
+ * The result of one observation about an outage. Only `down`, which is a positive observation, can confirm an outage.
+ */
 export const Verdict = z.enum(['down', 'up', 'unknown']);
 export type Verdict = z.infer<typeof Verdict>;
 
-/** A confirmation of an outage, in addition to "no data arrives". `detail` is the sentence that people read. */
+/**
+ * A confirmation of an outage, in addition to the fact that no data is arriving. `detail` is the human-readable
+ * explanation.
+ */
 const Confirmation = z.strictObject({
   by: z.enum(['ownReach', 'primaryApi', 'clientView']),
   verdict: Verdict,
-  /** Whether it was observed from outside this Region: by the witness, or by a client alarm in another Region. */
+  /**
+   * Whether the observation was made outside this Region, either by the witness or by a client alarm in another Region.
+   */
   outside: z.boolean(),
   /**
-   * Why a test write did not pass, if that matters for what clients can do. `LoginRefused`: clients may use another
-   * login than ours. `NoSuchHost`: the published host does not exist in DNS.
-   * `FailsThere`: a delegated write reached no cache. People are told, but the verdict is `unknown`: one event
-   * in that Region may block the function, darken the API and stop replication while clients are served.
-   * `DarkHere`: the primary's API is dark from here, and no witness confirms that.
+   * The reason why a test write failed, if it affects what clients can do.
+   *
+   * - `LoginRefused`: our credentials were rejected, but clients may use different ones.
+   * - `NoSuchHost`: the published host does not exist in DNS.
+   * - `FailsThere`: a delegated write did not reach a cache. This is reported to operators, but the verdict is
+   *   `unknown`, because a single event in that Region could block the function, take down the API and stop replication
+   *   while clients can still write.
+   * - `DarkHere`: the primary Region's API is unreachable from this Region, but no witness confirms it.
    */
   code: z.enum(['WritesRefused', 'LoginRefused', 'NoSuchHost', 'FailsThere', 'DarkHere']).optional(),
   /** With `WritesRefused`: the cache's error code, such as OOM. */
   refusal: z.string().optional(),
-  /** The primary's own Region was asked to make the test write, because this network has no path to it. */
+  /** The test write was delegated to the primary Region, because this network has no path to the primary. */
   isDelegated: z.boolean().optional(),
   detail: z.string(),
 });
 export type Confirmation = z.infer<typeof Confirmation>;
 
-/** Why a Region's member may not be promoted. `NoKeys`: the cache or one of its shards is empty. */
+/**
+ * The reason why a Region's member is not eligible for promotion. `NoKeys`: the cache or one of its shards is empty.
+ */
 export const FaultCode = z.enum(['Membership', 'ShardNotReady', 'CacheDown', 'Unread', 'NoKeys']);
 export type FaultCode = z.infer<typeof FaultCode>;
 
 /**
- * Who wants the change. `automatic`: our own triggers, after an outage. `manual`: a person, after an outage. `planned`:
- * a person who moves a healthy primary.
+ * The initiator of the change. `automatic`: our own triggers, after an outage. `manual`: an operator, after an outage.
+ * `planned`: an operator who is moving a healthy primary.
  */
 export const Trigger = z.enum(['automatic', 'manual', 'planned']);
 export type Trigger = z.infer<typeof Trigger>;
 
-/** The Region that has replaced this one, by its epoch. `hearsay`: the source, unless that is the Region's own publication. */
+/**
+ * The Region that has replaced this Region, identified by its epoch. `hearsay` is the source of the evidence if it is
+ * indirect, that is, anything other than the successor's own publication.
+ */
 export const Successor = z.strictObject({
   epoch: Epoch,
   hearsay: z.enum(['acknowledgement', 'copy', 'key']).optional(),
 });
 export type Successor = z.infer<typeof Successor>;
 
-/** What a switchover assesses in addition. */
+/** The additional evidence that a switchover evaluates. */
 const Move = z.strictObject({
-  /** Member Regions that do not answer. */
+  /** The member Regions that are unreachable. */
   dark: z.array(Region),
   /**
-   * How long a write took from the primary to every shard here, in milliseconds. `late`: the write did not arrive in
-   * time. Absent: not measured.
+   * The time that a write took to replicate from the primary to every local shard, in milliseconds. `late`: the write
+   * did not arrive in time. Absent if not measured.
    */
   lag: z.union([z.number(), z.literal('late')]).optional(),
-  /** Why writes to the primary cannot be held back. */
+  /** The reason why writes to the primary cannot be paused. */
   obstacle: z.strictObject({ guard: Guard, reason: z.string() }).optional(),
   /**
-   * Why the clients of DNS could not follow, and whether the request allows that. Absent in the last check before the
-   * call, and in an earlier release.
+   * The reason why DNS clients could not follow the switchover, and whether the request allows that. Absent in the
+   * final check before the call, and in earlier releases.
    */
   dns: z.strictObject({ obstacle: z.string().optional(), isAllowed: z.boolean() }).optional(),
 });
 export type Move = z.infer<typeof Move>;
 
 /**
- * Everything that a decision assesses, as verdicts. Times are Unix times in milliseconds by this Region's clock. A
- * source that could not be read is `unknown` or absent, never `down`.
+ * All inputs to a decision, as verdicts. Times are Unix timestamps in milliseconds on this Region's clock. A source
+ * that could not be read is `unknown` or absent, never `down`.
  */
 export const Evidence = z.strictObject({
-  /** When the first read began. The age of the evidence counts from here. */
+  /** The start of the first read. The age of the evidence is measured from this time. */
   readFrom: z.number(),
-  /** When the last read ended. */
+  /** The end of the last read. */
   readAt: z.number(),
   here: Region,
   trigger: Trigger,
   override: z.array(Guard),
   automation: z.union([Automation, z.literal('unreadable')]),
-  /** Who set the switch, why and until when; or why the switch is unreadable; or that it has expired. */
+  /**
+   * Who set the automation switch, why, and until when. Alternatively, why the switch is unreadable, or that it has
+   * expired.
+   */
   switchNote: z.string().optional(),
   roles: z.strictObject({
-    /** The PRIMARY in this Region's own view, if that view has exactly one. */
+    /** The PRIMARY in this Region's view, if that view has exactly one. */
     primary: Region.optional(),
     here: z.enum(['PRIMARY', 'SECONDARY', 'unknown']),
-    /** Why the primary is not clear: for example, another Region answers but sees another primary, none or two. */
+    /**
+     * The reasons why the primary is unclear. For example, another Region responds but reports a different primary, no
+     * primary or two primaries.
+     */
     disagree: z.array(z.string()),
-    /** The primary that the request expects. Without such a request: the primary in the parameter. */
+    /** The primary that the request expects or, if the request does not specify one, the primary in the parameter. */
     expected: Region.optional(),
-    /** The primary that the request itself expects. */
+    /** The primary that the request explicitly specifies. */
     requested: Region.optional(),
-    /** With `requested`: the primary in the parameter. The test write went to the cache of that Region. */
+    /** With `requested`: the primary in the parameter. The test write was sent to that Region's cache. */
     published: Region.optional(),
   }),
   dataArriving: z.strictObject({
     verdict: z.enum(['arriving', 'stopped', 'unknown']),
-    /** When a heartbeat or the replication offset last moved on any shard. */
+    /** The last time that a heartbeat or the replication offset advanced on any shard. */
     lastMovedAt: z.number().optional(),
-    /** The data came at some time after an old check. It delays a promotion, and does not show clients served. */
+    /**
+     * The data arrived at an unknown time after an old check. This delays a promotion, but does not show that clients
+     * can write.
+     */
     isUndated: z.literal(true).optional(),
     detail: z.string(),
   }),
   /**
-   * When the current, uninterrupted series of bad checks began. In a bad check nothing moved, and the primary was
-   * not reached.
+   * The start of the current unbroken series of bad checks. A check is bad if nothing advanced and the primary could
+   * not be reached.
    */
   badSince: z.number().optional(),
   confirmations: z.array(Confirmation),
-  /** A shard of the primary took no test write, and nothing has shown since that it does. Data may arrive meanwhile. */
+  /**
+   * A shard of the primary did not accept a test write, and has not been shown to accept writes since. Data may still
+   * be arriving.
+   */
   hasUnwritableShard: z.boolean().optional(),
-  /** The configuration has too few sources for an automatic promotion, so more confirmations will not come. */
+  /**
+   * The configuration has too few confirmation sources for an automatic promotion, so no more confirmations will
+   * arrive.
+   */
   isUnconfirmable: z.boolean().optional(),
   target: z.strictObject({
-    /** What is wrong with this Region's member. Empty if the member may be promoted. */
+    /** The problems with this Region's member. Empty if the member is eligible for promotion. */
     faults: z.array(z.string()),
-    /** The code of each fault, in the same order. Absent without faults, and in what an earlier release stored. */
+    /**
+     * The code for each fault, in the same order. Absent if there are no faults, and in evidence stored by earlier
+     * releases.
+     */
     faultCodes: z.array(FaultCode).optional(),
     /**
-     * How much may be lost, in milliseconds: the delay of the last heartbeat that arrived, measured while data flowed.
-     * If heartbeats had stopped long before the primary was last reached or last served clients, the time in between is
-     * added.
+     * The maximum data loss, in milliseconds: the delay of the last heartbeat that arrived, measured while data was
+     * flowing. If heartbeats stopped long before the primary was last reached or last served clients, the time in
+     * between is added.
      */
     lossBoundMs: z.number().optional(),
-    /** The part of `lossBoundMs` in which nothing shows that the primary took writes. */
+    /** The part of `lossBoundMs` for which there is no evidence that the primary accepted writes. */
     assumedMs: z.number().optional(),
-    /** Whether the possible loss grows every second, because clients are served at this moment and no data arrives. */
+    /**
+     * Whether the possible loss is growing every second, because clients can currently write but no data is arriving.
+     */
     lossGrows: z.boolean().optional(),
     /**
-     * When the last heartbeat that arrived was written, on the shard that is furthest behind. Everything that the
-     * primary held at that time is here. The time is by the clock of the primary's Region.
+     * The time at which the last replicated heartbeat was written, on the shard that is furthest behind. All data that
+     * the primary had at that time has been replicated to this Region. Measured on the primary Region's clock.
      */
     recoveryPoint: z.number().optional(),
-    /** How much of the time after the recovery point lost nothing, because the shards behind took no writes. */
+    /**
+     * The time after the recovery point during which nothing was lost, because the lagging shards did not accept
+     * writes.
+     */
     unwritableMs: z.number().optional(),
-    /** How long no test write was tried after the first bad check. The primary may have taken writes in that time. */
+    /**
+     * The time after the first bad check during which no test write was attempted. The primary may have accepted writes
+     * then.
+     */
     untestedMs: z.number().optional(),
-    /** When the API of the primary's Region last answered, if that was after the first bad check. */
+    /** The last time that the primary Region's API responded, if that was after the first bad check. */
     primaryApiSeenAt: z.number().optional(),
   }),
-  /** A change of the Global Datastore that the API reports, and since when this run sees the change. */
+  /** A change to the Global Datastore that the API reports, and the time at which this run first observed it. */
   change: z
     .strictObject({
       status: z.string(),
       since: z.number(),
-      /** When a run called the promotion of this Region, if the change may be the effect of that call. */
+      /** The time at which a run requested this Region's promotion, if that call may have caused the change. */
       calledAt: z.number().optional(),
-      /** No further call can help: the cache here is promoted already, or its separation may have been called. */
+      /**
+       * Another call would not help, because the local cache is already promoted or its separation may have been
+       * requested.
+       */
       needsNoCall: z.boolean().optional(),
     })
     .optional(),
   /**
-   * The Region that may act automatically: the first Region of the preference that any answering Region sees as
+   * The Region that may act automatically: the first Region in `preference` that any responding Region reports as
    * SECONDARY.
    */
   preferred: Region.optional(),
   /**
-   * Why this Region need not wait for the preferred Region: that Region is dark or unfit. Absent if no reason is known.
+   * The reason why this Region does not have to wait for the preferred Region, which is unreachable or ineligible.
+   * Absent if no reason is known.
    */
   preferredUnable: z.string().optional(),
   /**
-   * The highest published epoch of this Region that its journal never accepted. Such an epoch shows that the journal
-   * was lost or restored.
+   * This Region's highest published epoch that its journal never accepted. Such an epoch shows that the journal was
+   * lost or restored.
    */
   unjournaled: Epoch.optional(),
-  /** The Region that is separated from its Global Datastore, according to the parameter of the highest epoch. */
+  /**
+   * The Region that has been separated from its Global Datastore, according to the parameter with the highest epoch.
+   */
   separated: Region.optional(),
-  /** This Region's cluster is leaving its Global Datastore or has left, and no run has separated it. */
+  /** This Region's cluster is leaving or has left its Global Datastore, although no run has separated it. */
   isLeaving: z.boolean().optional(),
-  /** Set only while ElastiCache's API or the parameter in this Region still names this Region as the primary. */
+  /** Only set while the ElastiCache API or the local parameter still reports this Region as the primary. */
   successor: Successor.optional(),
-  /** The newest published `promotedAt`. */
+  /** The latest published `promotedAt`. */
   lastPromotedAt: z.number().optional(),
   /**
-   * Who acknowledged that promotion, which ends its cooldown; or why the acknowledgement that was found has no effect.
+   * The operator who acknowledged that promotion, which ends its cooldown, or the reason why the acknowledgement has no
+   * effect.
    */
   acknowledgement: z.union([z.strictObject({ by: z.string() }), z.strictObject({ problem: z.string() })]).optional(),
   move: Move.optional(),
-  /** For pages only. Absent while the DNS record leads all its clients to the published primary. */
+  /** Only used for pages. Absent while the DNS record points all DNS clients to the published primary. */
   dns: DnsClients.optional(),
   /** The highest epoch that could be read. */
   highestEpoch: Epoch.optional(),
-  /**
-   * The lowest epoch that this Region can take if it is promoted now. An approval is bound to the counter of this epoch.
-   */
+  /** The lowest epoch that this Region can take if it is promoted now. An approval is bound to this epoch's counter. */
   proposedEpoch: Epoch.optional(),
 });
 export type Evidence = z.infer<typeof Evidence>;
 
 const Objection = z.strictObject({ guard: Guard, reason: z.string() });
-/** A guard that speaks against the promotion, and the reason in words. */
+/** A guard that blocks the promotion, with a human-readable reason. */
 export type Objection = z.infer<typeof Objection>;
 
 /**
- * What to do. `adopt`: this Region is PRIMARY already, so it is only published. `objections` lists every open
- * objection, not only the one that decided. `waived` lists the objections that an override set aside.
+ * The action to take. `adopt`: this Region is already PRIMARY, so it only needs to be published. `objections` lists
+ * every blocking guard, not only the deciding one. `waived` lists the guards that an override bypassed.
  */
 export const Decision = z.strictObject({
   action: z.enum(['promote', 'adopt', 'wait', 'ask', 'hold']),
-  /** The guard that `reason` is about, if there is one. */
+  /** The guard that `reason` refers to, if any. */
   code: Guard.optional(),
   reason: z.string(),
   objections: z.array(Objection),

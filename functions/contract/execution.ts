@@ -8,9 +8,9 @@ import { DatastoreName, Instant, Region } from './region.ts';
 import { Guard } from './request.ts';
 
 /**
- * What Step Functions reports about the running execution. A redrive keeps the ARN, so `redrive` counts the redrives;
- * it is 0 or absent before the first one. In a run, `id` is the owner of the run's claim, which is different after each
- * redrive: see `ownerOf` in state/claim.ts.
+ * The running execution, as Step Functions reports it. A redrive keeps the ARN, so `redrive` counts the redrives. It is
+ * 0 or absent before the first one. In a run, `id` is the owner of the run's claim and changes with each redrive. See
+ * `getClaimOwner` in state/claim.ts.
  */
 export const Execution = z.object({
   id: z.string().min(1),
@@ -21,8 +21,8 @@ export const Execution = z.object({
 export type Execution = z.infer<typeof Execution>;
 
 /**
- * `$$.Execution` of Step Functions. AWS documents `RedriveCount` as optional, and a JSONPath to an absent member fails
- * the run. So the workflow passes the whole context.
+ * The Step Functions `$$.Execution` object. AWS documents `RedriveCount` as optional, and a JSONPath to a missing
+ * member fails the run, so the workflow passes the whole context.
  */
 export const ExecutionContext = z.object({ RedriveCount: z.number().int().min(0).optional() });
 
@@ -32,8 +32,8 @@ export const GivenExecution = Execution.extend({ context: ExecutionContext.optio
 );
 
 /**
- * Input of the first step of every workflow. The request is checked there, so that an invalid request fails with an
- * error that has a name.
+ * Input of the first step in every workflow. That step validates the request, so that an invalid request fails with a
+ * named error.
  */
 export const OpenInput = z.strictObject({ request: z.unknown(), execution: GivenExecution });
 export type OpenInput = z.infer<typeof OpenInput>;
@@ -43,7 +43,7 @@ export const Run = z.strictObject({
   datastore: DatastoreName,
   mode: z.enum(['failover', 'dry-run', 'switchover']),
   dryRun: z.boolean().optional(),
-  /** Whether a switchover holds writes back. */
+  /** Whether a switchover pauses writes. */
   fence: z.boolean().optional(),
   allowStaleDns: z.boolean().optional(),
   trigger: Trigger,
@@ -54,12 +54,12 @@ export const Run = z.strictObject({
   execution: Execution,
   openedAt: Instant,
   /**
-   * `refused`: another run holds the datastore, so this run closes and says so. `contended`: another run holds the
-   * datastore but only waits, so this run takes over if it would promote. `none`: a dry run claims nothing.
+   * `refused`: another run holds the lock, so this run closes and reports that. `contended`: another run holds the lock
+   * but is only waiting, so this run takes over if it would promote. `none`: a dry run does not take the lock.
    */
   claim: z.enum(['held', 'refused', 'contended', 'none']),
   claimedBy: z.string().optional(),
-  /** For the workflow's Wait and Timeout fields, in seconds. */
+  /** Values for the workflow's Wait and Timeout fields, in seconds. */
   waits: z.strictObject({ poll: z.number().int(), approval: z.number().int() }),
 });
 export type Run = z.infer<typeof Run>;
@@ -68,21 +68,23 @@ export type Run = z.infer<typeof Run>;
 export const isDryRun = ({ mode, dryRun }: Pick<Run, 'mode' | 'dryRun'>): boolean =>
   mode === 'dry-run' || dryRun === true;
 
-/** One call that a dry run would make, with the value before and after the call. */
+/** A call that a dry run would send, with the value before and after the call. */
 const PlannedCall = z.strictObject({ call: z.string(), before: z.string(), after: z.string() });
 export type PlannedCall = z.infer<typeof PlannedCall>;
 
 /** Output of `AssessHealth`. */
 export const Assessment = z.strictObject({
   assessedAt: Instant,
-  /** When this run first saw a change in progress. The policy's `grace` counts from here. */
+  /**
+   * The time at which this run first observed a change in progress. The policy's `grace` is measured from this time.
+   */
   changeSince: z.number().optional(),
-  /** `close` ends the run without a change: a hold, or a dry run's plan. */
+  /** `close` ends the run without a change, either as a hold or with a dry run's plan. */
   next: z.enum(['promote', 'switch', 'wait', 'ask', 'close']),
   decision: Decision,
   evidence: Evidence,
   plan: z.array(PlannedCall).optional(),
-  /** Only in a dry run: what would keep the next failover from working. */
+  /** Dry runs only: the problems that would prevent the next failover from working. */
   readiness: z.array(Obstacle).optional(),
 });
 export type Assessment = z.infer<typeof Assessment>;
@@ -93,9 +95,9 @@ export const Promotion = z.strictObject({
   epoch: Epoch,
   from: Region,
   calledAt: Instant,
-  /** When the evidence had been read. A benchmark measures from here how long our own code takes. */
+  /** The time at which reading the evidence finished. A benchmark measures our own code's latency from this time. */
   evidenceReadAt: Instant,
-  /** For the report: the check right before the call. Absent if the step was repeated, and in an earlier release. */
+  /** The final check before the call, for the report. Absent if the step was retried, and in earlier releases. */
   lastCheck: z.strictObject({ decision: Decision, evidence: Evidence }).optional(),
   fence: Fence.optional(),
 });
@@ -111,24 +113,30 @@ export const PromotionCheck = z.strictObject({
   epoch: Epoch,
   detail: z.string(),
   visibleAt: Instant.optional(),
-  /** Set if every shard takes writes, and ElastiCache's API does not show the new roles yet. */
+  /** Set if every shard accepts writes but the ElastiCache API does not report the new roles yet. */
   isAhead: z.literal(true).optional(),
-  /** Set while a switchover waits for these roles. Its clients are led here meanwhile. */
+  /**
+   * Set while a switchover is waiting for the API to report the new roles. Clients are pointed to this Region in the
+   * meantime.
+   */
   awaitsRoles: z.literal(true).optional(),
-  /** When that wait ended with the new roles. */
+  /** The time at which the API reported the new roles and that wait ended. */
   rolesShownAt: Instant.optional(),
-  /** Not used. A run that began before an upgrade may have it. */
+  /** Unused. It may be present in a run that started before an upgrade. */
   degraded: z.string().optional(),
   /**
-   * Whether people may be asked about a separation: the promotion led to no writes, and the policy allows the question.
-   * Always set unless `done`.
+   * Whether approval for a separation may be requested, because the promotion did not restore writes and the policy
+   * allows it. Always set unless `done`.
    */
   lastResort: z.boolean().optional(),
-  /** The name of the error that made the last resort possible, or that ended the wait for the roles. */
+  /** The name of the error that enabled the last resort, or that ended the wait for the new roles. */
   failure: z.string().optional(),
-  /** This Region's cluster left its Global Datastore and takes writes on its own. */
+  /** This Region's cluster has left its Global Datastore and accepts writes as a standalone cluster. */
   separated: z.boolean().optional(),
-  /** From the note of the call, so that the outcome has it even if the answer of `PromoteRegion` was lost. */
+  /**
+   * Taken from the journal's record of the call, so that the outcome includes it even if the `PromoteRegion` response
+   * was lost.
+   */
   loss: ExpectedLoss.optional(),
   fence: Fence.optional(),
 });
@@ -149,38 +157,43 @@ export const DnsUpdated = z.strictObject({
 });
 export type DnsUpdated = z.infer<typeof DnsUpdated>;
 
-/** A failure as a branch of the workflow records it. */
+/** A failure, as recorded by a workflow branch. */
 export const Failed = z.strictObject({ failed: z.strictObject({ Error: z.string(), Cause: z.string().optional() }) });
 
-/** Output of `VerifyCutover`. `differences` make the incident `degraded`, but do not fail it. */
+/** Output of `VerifyCutover`. `differences` mark the incident as `degraded`, but do not fail it. */
 export const Verification = z.strictObject({
   verifiedAt: Instant,
   differences: z.array(z.string()),
-  /** The code of each difference, in the same order. Absent without differences, and in an earlier release. */
+  /** The code for each difference, in the same order. Absent if there are no differences, and in earlier releases. */
   differenceCodes: z.array(z.literal('RecordNotChanged')).optional(),
   fence: Fence.optional(),
 });
 export type Verification = z.infer<typeof Verification>;
 
 /**
- * Reasons for a hold that are not guards, by their names in the runbook. `PlanChanged`: the evidence changed before the
- * call. `ClaimLost`: another run took over the datastore. `ClaimRefused`: another run holds the datastore.
- * `ApprovalDeclined`: people said no. `Unanswered`: people did not answer.
+ * The reasons for a hold other than guards, named as in the runbook.
+ *
+ * - `PlanChanged`: the evidence changed before the call.
+ * - `ClaimLost`: another run took over the lock.
+ * - `ClaimRefused`: another run holds the lock.
+ * - `ApprovalDeclined`: an operator declined the approval request.
+ * - `Unanswered`: the approval request expired.
  */
 export const HoldName = z.enum(['PlanChanged', 'ClaimLost', 'ClaimRefused', 'ApprovalDeclined', 'Unanswered']);
 export type HoldName = z.infer<typeof HoldName>;
 
-/** The result of a run. The output of the execution, the event, the page and the report all contain it. */
+/** The result of a run. It appears in the execution output, the event, the page and the report. */
 export const Outcome = z.strictObject({
-  /** What happened, in one sentence for people. Only the execution's output has it. */
+  /** A one-sentence, human-readable summary. Only present in the execution output. */
   summary: z.string().optional(),
   datastore: DatastoreName,
   /**
-   * `lossy`: promoted. Acknowledged writes may be lost, for about `rpoBoundMs` if that is known. `separated`: the
-   * cluster here left its Global Datastore. Writes that the old primary still acknowledges are missing here as well.
+   * `lossy`: the Region was promoted, and acknowledged writes may be lost, covering about `rpoBoundMs` if that is
+   * known. `separated`: the local cluster left its Global Datastore, so it is also missing any writes that the old
+   * primary still acknowledges.
    *
-   * `lossless`: a switchover whose fence is proven to have held (`Fence`). Without a fence, nothing stops the writers
-   * of the old primary, so no check is known to come after their last write.
+   * `lossless`: a switchover whose fence is proven to have held (see `Fence`). Without a fence, nothing stops clients
+   * from writing to the old primary, so no check is guaranteed to follow the last write.
    */
   outcome: z.enum(['lossless', 'lossy', 'separated', 'adopted', 'held', 'planned']),
   degraded: z.array(z.string()),
@@ -188,35 +201,35 @@ export const Outcome = z.strictObject({
   region: Region,
   epoch: Epoch.optional(),
   /**
-   * Milliseconds until writes were verified. The time begins with the last check at which data still arrived, if that
-   * check is known. In a switchover, the time begins when writes were held back.
+   * The time until writes were verified, in milliseconds. It is measured from the last check at which data was still
+   * arriving, if known. For a switchover, it is measured from when writes were paused.
    */
   rtoMs: z.number().optional(),
   /**
-   * Everything that the old primary held at this time is here. Writes that it acknowledged later may be lost. The time
-   * is by the clock of the old primary's Region. Absent means unknown.
+   * All data that the old primary had at this time has been replicated to this Region. Writes that it acknowledged
+   * later may be lost. Measured on the old primary Region's clock. Absent means unknown.
    */
   recoveryPoint: Instant.optional(),
   /**
-   * How long after `recoveryPoint` the old primary may have taken writes, in milliseconds: until the first check that
-   * found it gone, or longer if it was seen to serve. Writes that nobody observed are not included. Absent means
-   * unknown, never zero.
+   * How long after `recoveryPoint` the old primary may have accepted writes, in milliseconds. This extends to the first
+   * check that found it down, or further if it was observed serving clients. Unobserved writes are not included. Absent
+   * means unknown, never zero.
    */
   rpoBoundMs: z.number().optional(),
   objections: Decision.shape.objections,
-  /** Why the run held, if the reason was not a guard. The runbook explains it under this name. */
+  /** The reason why the run was held, if it was not a guard. The runbook has a section with this name. */
   heldBy: HoldName.optional(),
-  /** The objections that an override set aside. Absent if there were none. */
+  /** The guards that an override bypassed. Absent if there were none. */
   waived: Decision.shape.waived.optional(),
-  /** Who approved the action, by the name that they gave. */
+  /** The name that the approver provided. */
   approvedBy: z.string().optional(),
-  /** What people should know about the switch: who set it and why, or that it has expired. */
+  /** A note for operators about the automation switch: who set it and why, or that it has expired. */
   switchNote: z.string().optional(),
-  /** The time of the published promotion. An acknowledgement names the promotion by this time. */
+  /** The time of the published promotion. An acknowledgement identifies the promotion by this time. */
   promotedAt: Instant.optional(),
   plan: Assessment.shape.plan,
   readiness: Assessment.shape.readiness,
-  /** The input for a new execution that overrides the hold, for a person who knows better. */
+  /** The input for a new execution that overrides the hold, for an operator who knows that the guards are wrong. */
   overrideWith: z.record(z.string(), z.unknown()).optional(),
   closedAt: Instant,
 });

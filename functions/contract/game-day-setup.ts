@@ -1,18 +1,18 @@
 import type { Datastore } from './config.ts';
 import type { Region } from './region.ts';
 
-/* These stand apart from `game-day.ts`, whose schemas `Reconcile` would otherwise load. */
+/* These definitions are separate from `game-day.ts`, so that `Reconcile` does not load that file's schemas. */
 
 /**
- * The Region that takes over on game days: the first Region of the preference that is not home. Undefined without game
- * days.
+ * Returns the Region that takes over during game days: the first Region in `preference` other than `home`. Undefined if
+ * game days are not configured.
  */
 export const awayOf = ({ gameDays, preference }: Pick<Datastore, 'gameDays' | 'preference'>): Region | undefined =>
   gameDays && preference.find((region) => region !== gameDays.home);
 
 /**
- * The journal keys under which a game day notes when a rehearsal succeeded. The finding `RehearsalOverdue` is based on
- * them.
+ * The journal keys under which a game day records when each rehearsal last succeeded. The `RehearsalOverdue` finding is
+ * based on them.
  */
 export const rehearsed = {
   gameDay: 'rehearsed game-day',

@@ -5,14 +5,14 @@ import { CacheAddress, Fence } from './fence.ts';
 import { DatastoreName, Instant, Region } from './region.ts';
 import { CaughtError } from './run-state.ts';
 
-/** The request for a game day. `{"datastore": "sessions"}` is enough. */
+/** The request that starts a game day. The minimal input is `{"datastore": "sessions"}`. */
 export const GameDayRequest = z.strictObject({
   datastore: DatastoreName,
-  /** Report whether the game day would begin, and change nothing. */
+  /** Reports whether the game day would start, without changing anything. */
   dryRun: z.boolean().optional(),
-  /** Pause writes in both Regions until a failover moves the primary. No schedule sends this. */
+  /** Pauses writes in both Regions until a failover moves the primary. Scheduled game days never set this. */
   outage: z.boolean().optional(),
-  /** How long the primary stays away from home, in minutes. @default as configured */
+  /** How long the primary stays away from the home Region, in minutes. @default as configured */
   soak: z.number().int().min(0).max(10_080).optional(),
   reason: z.string().max(500).optional(),
   requestedBy: z.string().max(200).optional(),
@@ -20,16 +20,16 @@ export const GameDayRequest = z.strictObject({
 
 /** Output of `OpenGameDay`. Every later state uses it. */
 export const GameDay = GameDayRequest.extend({
-  /** The primary belongs to `home`, and is moved to `away` for a while. */
+  /** The primary normally runs in `home` and is temporarily moved to `away`. */
   home: Region,
   away: Region,
   execution: Execution,
   openedAt: Instant,
-  /** After this time nothing is moved any more. A function that runs later only reports. */
+  /** Nothing is moved after this time. A function that runs later only reports. */
   endsAt: Instant,
-  /** Why the game day does not begin. */
+  /** The reason why the game day cannot start. */
   held: z.string().optional(),
-  /** Each move restarts ECS services, and the game day waits for them. */
+  /** Each cutover restarts ECS services, and the game day waits for them. */
   hasServices: z.literal(true).optional(),
 });
 export type GameDay = z.infer<typeof GameDay>;
@@ -38,14 +38,14 @@ export type GameDay = z.infer<typeof GameDay>;
 export const AlarmTrial = z.strictObject({
   isOver: z.boolean(),
   since: Instant,
-  /** The time from forcing the alarms until `ReceiveAlarm` had answered. Absent if it did not answer. */
+  /** The time from forcing the alarms until `ReceiveAlarm` responded. Absent if it did not respond. */
   passedMs: z.number().optional(),
 });
 export type AlarmTrial = z.infer<typeof AlarmTrial>;
 
 /**
- * How the outage of a game day ended. `Promoted`: a run called the promotion, and it is published. `NotPaused` and
- * `ReplicationWentOn`: the caches were not paused in time, or did not react as Redis does.
+ * The ways in which a game day's outage can end. `Promoted`: a run requested the promotion, and it has been published.
+ * `NotPaused` and `ReplicationWentOn`: the caches were not paused in time, or did not behave like Redis.
  */
 export const OutageEnd = z.enum([
   'Promoted',
@@ -61,28 +61,28 @@ export const OutageEnd = z.enum([
 ]);
 export type OutageEnd = z.infer<typeof OutageEnd>;
 
-/** The secondary in the outage of a game day. Times are Unix times in milliseconds. */
+/** The state of the secondary during a game day's outage. Times are Unix timestamps in milliseconds. */
 const HeldSecondary = z.strictObject({
   at: CacheAddress,
   shards: z.number().int(),
-  /** When the primary took the write at which this cache should stop. */
+  /** The time at which the primary accepted the write at which the secondary should stop. */
   pluggedAt: z.number(),
-  /** The latest time at which its pause ends, or has ended. */
+  /** The latest time at which the secondary's pause ends or ended. */
   pausedUntil: z.number(),
-  /** Whether every shard had the mark, and that write, when all of them last answered. */
+  /** Whether every shard had the marker, and the `plug` write, the last time that all shards responded. */
   isMarked: z.boolean().optional(),
   isCaughtUp: z.boolean().optional(),
-  /** Set once a renewal of its pause came late, or was not confirmed. */
+  /** Set once a renewal of the pause was late or unconfirmed. */
   mayHaveLapsed: z.boolean().optional(),
-  /** Whether a shard has answered as a primary. */
+  /** Whether any shard has reported itself as a primary. */
   isPromoted: z.boolean().optional(),
-  /** The sum of its offsets, once the pause was seen to stop replication. */
+  /** The sum of the shards' offsets, once the pause was observed to stop replication. */
   stoppedAtOffset: z.number().optional(),
-  /** Whether that sum stayed the same while it was stopped. */
+  /** Whether that sum stayed constant while replication was stopped. */
   isOffsetStill: z.boolean().optional(),
 });
 
-/** The promotion that a run called in the outage of a game day, as the journal has it. */
+/** The promotion that a run requested during a game day's outage, as recorded in the journal. */
 const NotedCall = z.strictObject({
   execution: z.string(),
   epoch: Epoch,
@@ -91,17 +91,19 @@ const NotedCall = z.strictObject({
   publishedAt: Instant.optional(),
 });
 
-/** What `HoldOutage` passes from one round to the next, once writes are paused. */
+/** The state that `HoldOutage` passes from one round to the next, once writes are paused. */
 export const HeldOutage = z.strictObject({
   fence: Fence,
   secondary: HeldSecondary,
-  /** When the first check failed, and when people were first asked. */
+  /** The times of the first failed check and of the first approval request. */
   detectedAt: Instant.optional(),
   askedAt: Instant.optional(),
   call: NotedCall.optional(),
-  /** Since when the secondary answers as a primary. */
+  /** The time since which the secondary has reported itself as a primary. */
   promotingSince: Instant.optional(),
-  /** Why the game day stopped waiting for a call. A call that comes all the same is followed. */
+  /**
+   * The reason why the game day stopped waiting for a promotion call. If a call still arrives, the game day follows it.
+   */
   givenUp: z.strictObject({ end: OutageEnd, detail: z.string() }).optional(),
 });
 export type HeldOutage = z.infer<typeof HeldOutage>;
@@ -109,24 +111,29 @@ export type HeldOutage = z.infer<typeof HeldOutage>;
 /** Output of `MoveAway`, `HoldOutage` and `MoveHome`: the result of the run that moved the primary. */
 export const Move = z.strictObject({
   isOver: z.boolean(),
-  /** The latest execution that was started for this move, and how many there were. */
+  /** The latest execution that was started for this cutover, and the number of attempts. */
   execution: z.string(),
   attempt: z.number().int(),
-  /** How many of them held because something could not be read. */
+  /** The number of attempts that were held because something could not be read. */
   unread: z.number().int().optional(),
-  /** How many of them held because the Global Datastore was changing, and when the first of these ended. */
+  /**
+   * The number of attempts that were held because the Global Datastore was being modified, and when the first of them
+   * ended.
+   */
   changing: z.strictObject({ attempts: z.number().int(), since: Instant }).optional(),
   isMoved: z.boolean().optional(),
   isLossless: z.boolean().optional(),
-  /** What the run left undone, such as the change of the DNS record. */
+  /** The steps that the run did not complete, such as updating the DNS record. */
   degraded: z.array(z.string()).optional(),
   /** How long clients could not write, in milliseconds. */
   outageMs: z.number().optional(),
   detail: z.string().optional(),
-  /** The rest is only from `HoldOutage`, but `MoveHome` too can end with `PromotedByOthers`. */
+  /**
+   * The remaining members are only set by `HoldOutage`, except that `MoveHome` can also end with `PromotedByOthers`.
+   */
   held: HeldOutage.optional(),
   end: OutageEnd.optional(),
-  /** Whether a test write passed at the end of an outage that leads to no soak. */
+  /** Whether a test write succeeded at the end of an outage that is not followed by a soak. */
   isServed: z.boolean().optional(),
 });
 export type Move = z.infer<typeof Move>;
@@ -135,28 +142,28 @@ export type Move = z.infer<typeof Move>;
 export const Soak = z.strictObject({
   isOver: z.boolean(),
   until: Instant,
-  /** Seconds until the next check. The history of an execution has room for about 2,700 checks. */
+  /** Seconds until the next check. An execution's history has room for about 2,700 checks. */
   pause: z.number().int(),
-  /** Our own test writes through the published endpoint: how many were tried, and how many failed. */
+  /** The number of test writes that were sent through the published endpoint, and the number that failed. */
   writes: z.number().int(),
   failed: z.number().int(),
-  /** Why the soak ended early. */
+  /** The reason why the soak ended early. */
   alarm: z.string().optional(),
 });
 export type Soak = z.infer<typeof Soak>;
 
-/** The wait for the ECS services after one move. */
+/** The wait for the ECS services after one cutover. */
 const Rollout = z.strictObject({
   isOver: z.boolean(),
   since: Instant,
-  /** How long it took until all of them followed. */
+  /** The time until all services had picked up the new endpoint. */
   followedMs: z.number().optional(),
-  /** The service that does not follow, and why. */
+  /** The service that has not picked up the new endpoint, and the reason. */
   detail: z.string().optional(),
 });
 export type Rollout = z.infer<typeof Rollout>;
 
-/** Output of `AwaitServices`. `isOver` is that of the last move. */
+/** Output of `AwaitServices`. `isOver` refers to the latest cutover. */
 export const Rollouts = z.strictObject({ isOver: z.boolean(), away: Rollout.optional(), home: Rollout.optional() });
 export type Rollouts = z.infer<typeof Rollouts>;
 
@@ -174,7 +181,7 @@ export type GameDayState = z.infer<typeof GameDayState>;
 export const GameDayInput = z.object({ state: GameDayState });
 export type GameDayInput = z.infer<typeof GameDayInput>;
 
-/** The input if `OpenGameDay` failed: the datastore that was requested, and the error. */
+/** The input if `OpenGameDay` failed: the requested datastore and the error. */
 export const UnopenedGameDay = z.object({
   state: z.object({ datastore: DatastoreName, error: CaughtError }),
   execution: Execution,
@@ -185,7 +192,7 @@ export type JudgeGameDayInput = z.infer<typeof JudgeGameDayInput>;
 
 const Criterion = z.strictObject({
   criterion: z.string(),
-  /** What was measured. Absent if nothing was measured: then the criterion has not passed. */
+  /** The measured value. Absent if nothing was measured, in which case the criterion has not passed. */
   value: z.string().optional(),
   limit: z.string(),
   passed: z.boolean(),
@@ -193,33 +200,36 @@ const Criterion = z.strictObject({
 export type Criterion = z.infer<typeof Criterion>;
 
 /**
- * The outage of a game day. Each phase is in milliseconds, and begins where the one before it ends. A phase that was
+ * The phases of a game day's outage, in milliseconds. Each phase begins where the previous one ends. A phase that was
  * not reached is absent.
  */
 export const OutageReport = z.strictObject({
   end: OutageEnd,
-  /** From the pause of writes until the first check failed. */
+  /** From pausing writes until the first failed check. */
   detectedMs: z.number().optional(),
-  /** Until people were asked, or else until the call. This includes the policy's `persistence`. */
+  /**
+   * Until approval was requested or, without an approval request, until the promotion call. Includes the policy's
+   * `persistence`.
+   */
   decidedMs: z.number().optional(),
-  /** Until the call, if people were asked. */
+  /** Until the promotion call, if approval was requested. */
   approvedMs: z.number().optional(),
-  /** Until the new primary took writes. */
+  /** Until the new primary accepted writes. */
   promotedMs: z.number().optional(),
   publishedMs: z.number().optional(),
-  /** Whether it is proven that every acknowledged write is there. */
+  /** Whether it is proven that no acknowledged write was lost. */
   isLossless: z.boolean(),
-  /** When the cooldown of its failover ends. Absent if there is none, or if a person has acknowledged the failover. */
+  /**
+   * The end of the failover's cooldown. Absent if there is no cooldown, or if an operator has acknowledged the
+   * failover.
+   */
   cooldownEndsAt: Instant.optional(),
 });
 export type OutageReport = z.infer<typeof OutageReport>;
 
-/**
- * The result of a game day. The output of the execution, the event, the note in the journal and the page all contain
- * it.
- */
+/** The result of a game day. It appears in the execution output, the event, the journal and the page. */
 export const GameDayReport = z.strictObject({
-  /** What happened, in one sentence for people. Only the execution's output has it. */
+  /** A one-sentence, human-readable summary. Only present in the execution output. */
   summary: z.string().optional(),
   version: z.literal(1),
   datastore: DatastoreName,
@@ -227,7 +237,7 @@ export const GameDayReport = z.strictObject({
   reason: z.string(),
   criteria: z.array(Criterion),
   outage: OutageReport.optional(),
-  /** The Region in which the primary is now, if known. */
+  /** The current primary Region, if known. */
   primary: Region.optional(),
   requestedBy: z.string().optional(),
   openedAt: Instant,

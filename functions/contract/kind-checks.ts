@@ -5,23 +5,32 @@ import { maxIdLength } from './kinds.ts';
 
 type Others = readonly (readonly [string, WithClusters])[];
 
-/** The settings that do not fit the kind of a cache. `others` are all other caches and datastores. Paths begin at the cache. */
+/**
+ * Finds the settings that do not match the kind of cache. `others` are all other caches and datastores. Paths are
+ * relative to the cache.
+ */
 export const checkKind = (cache: BackedUpCache, others: Others): readonly Problem[] => [
   ...(cache.kind === 'serverless' ? checkServerless(cache) : checkNodes(cache)),
   ...checkLengths(cache),
   ...(cache.kind === undefined ? [] : checkOwnIds(cache, others)),
 ];
 
-/** If no setting fits a serverless cache, the kind is the mistake. */
+/** If none of the settings suit a serverless cache, `kind` itself is reported as the mistake. */
 const checkServerless = (cache: BackedUpCache): readonly Problem[] => {
   const all = Object.values(cache.restore);
   return !cache.access.tls && all.length > 0 && all.every(({ subnets, subnetGroup }) => subnetGroup && !subnets)
-    ? [problem(['kind'], "'node' or nothing, because the cache has no TLS, and restore has a subnetGroup", cache.kind)]
+    ? [
+        problem(
+          ['kind'],
+          "'node' or nothing, because the cache does not use TLS and restore has a subnetGroup",
+          cache.kind,
+        ),
+      ]
     : checkServerlessSettings(cache);
 };
 
 const checkServerlessSettings = (cache: BackedUpCache): readonly Problem[] => [
-  ...(cache.access.tls ? [] : [problem(['access', 'tls'], 'true, because a serverless cache always has TLS', false)]),
+  ...(cache.access.tls ? [] : [problem(['access', 'tls'], 'true, because a serverless cache always uses TLS', false)]),
   ...(cache.clusterMode === false
     ? [problem(['clusterMode'], 'nothing, because a serverless cache always has cluster mode', false)]
     : []),
@@ -31,7 +40,12 @@ const checkServerlessSettings = (cache: BackedUpCache): readonly Problem[] => [
       .filter((setting) => settings[setting])
       .map((setting) => problem([setting], 'nothing, because a serverless cache has no nodes', settings[setting])),
     ...(needsUserGroup(cache, region) && !settings.userGroups
-      ? [problem(['userGroups'], 'the user group of the login, because a serverless cache has no AUTH token')]
+      ? [
+          problem(
+            ['userGroups'],
+            'the user group that contains the cache user, because a serverless cache has no AUTH token',
+          ),
+        ]
       : []),
   ]),
 ];
@@ -39,10 +53,13 @@ const checkServerlessSettings = (cache: BackedUpCache): readonly Problem[] => [
 const checkSubnets = ({ subnets, subnetGroup }: Restore): readonly Problem[] => {
   if (subnetGroup !== undefined)
     return [problem(['subnetGroup'], 'only subnets, because a serverless cache has no subnet group', subnetGroup)];
-  return subnets ? [] : [problem(['subnets'], 'the ids of the subnets of the restored cache')];
+  return subnets ? [] : [problem(['subnets'], 'the subnet ids for the restored cache')];
 };
 
-/** Without one, the restored cache would let everybody in. `checkUserGroups` has the other Regions of an IAM login. */
+/**
+ * Without a user group, the restored cache would be open to everyone. `checkUserGroups` covers the other Regions for
+ * IAM authentication.
+ */
 const needsUserGroup = (cache: BackedUpCache, region: string): boolean => {
   const { auth } = cache.access;
   return auth !== 'none' && ('secret' in auth || !isTestedIn(cache, region));
@@ -55,7 +72,7 @@ const checkNodes = (cache: BackedUpCache): readonly Problem[] => {
     return [problem(['kind'], "'serverless', because restore has subnets (other caches need a subnetGroup)")];
   return [
     ...(kind === 'node' && clusterMode
-      ? [problem(['clusterMode'], 'nothing, because a lone node has no cluster mode', true)]
+      ? [problem(['clusterMode'], 'nothing, because a standalone node does not support cluster mode', true)]
       : []),
     ...inEachRegion(cache, ({ subnetGroup, subnets }) => {
       if (subnets)
@@ -69,15 +86,18 @@ const checkLengths = ({ kind, home, replicationGroups }: BackedUpCache): readonl
   Object.entries(replicationGroups)
     .filter(([region, id]) => id.length > maxIdLength && !(kind === 'node' && region === home))
     .map(([region, id]) => {
-      const why = region === home ? "unless kind is 'node'" : 'because a restore creates a cluster with it';
+      const why = region === home ? "unless kind is 'node'" : 'because a restore creates a cluster with this id';
       return problem(['replicationGroups', region], `an id of up to ${maxIdLength} characters, ${why}`, id);
     });
 
-/** ElastiCache lets caches of different kinds share an id. Here the id tells which of its APIs to ask. */
+/**
+ * ElastiCache allows caches of different kinds to share an id, but this project uses the id to choose which API to
+ * call.
+ */
 const checkOwnIds = ({ replicationGroups }: BackedUpCache, others: Others): readonly Problem[] =>
   Object.entries(replicationGroups).flatMap(([region, id]) => {
     const [owner] = others.find(([, other]) => idsIn(other, region).includes(id)) ?? [];
-    const expected = `an id that ${owner} does not have in ${region}, even if the two caches differ in kind`;
+    const expected = `an id that ${owner} does not use in ${region}, even if the two caches are of different kinds`;
     return owner === undefined ? [] : [problem(['replicationGroups', region], expected, id)];
   });
 

@@ -3,16 +3,22 @@ import type { BackedUpCache, Kind } from './backups.ts';
 import type { Config } from './config.ts';
 
 /**
- * What differs between the kinds of cache under `backups`. Rules read a trait, and never ask for the kind. The calls to
- * AWS are in `functions/aws/kinds/`. A `Kind` that is undefined stands for a replication group.
+ * The differences between the kinds of cache under `backups`. Rules check a trait, never the kind itself. The AWS calls
+ * are in `functions/aws/kinds/`. An undefined `Kind` means a replication group.
  */
 
 interface Traits {
-  /** The cache runs on nodes of a type that people choose. Only such a node has a replication id, or restarts empty. */
+  /**
+   * The cache runs on nodes of a type that the user chooses. Only such nodes have a replication id or can restart
+   * empty.
+   */
   readonly hasNodes: boolean;
-  /** Nobody is known to have restored this kind from S3, so only a test in the user's account shows that it works. */
+  /**
+   * There are no known reports of restoring this kind from S3, so only a test in the user's account can show that it
+   * works.
+   */
   readonly needsProof: boolean;
-  /** What a restore creates. */
+  /** The kind of cache that a restore creates. */
   readonly restoredAs: Kind | undefined;
 }
 
@@ -23,12 +29,14 @@ export const traitsOf = ({ kind }: OfKind): Traits =>
     ? { hasNodes: false, needsProof: true, restoredAs: kind }
     : { hasNodes: true, needsProof: false, restoredAs: undefined };
 
-/** The longest id of a replication group or a serverless cache. That of a lone node may have 50 characters. */
+/**
+ * The maximum id length for a replication group or a serverless cache. A standalone node's id can have 50 characters.
+ */
 export const maxIdLength = 40;
 
 /**
- * The kind of what has this id, by the configuration. The id of a lone node leads to a replication group once the node
- * is deleted, and a restore has taken its place.
+ * Returns the kind of the cluster with this id, according to the configuration. A standalone node's id refers to a
+ * replication group once the node has been deleted and replaced by a restore.
  */
 export const kindAt = (config: Config, { region, id }: Cluster): Kind | undefined => {
   for (const [name, cache] of Object.entries({ ...config.backups })) {
@@ -40,16 +48,19 @@ export const kindAt = (config: Config, { region, id }: Cluster): Kind | undefine
   return undefined;
 };
 
-/** The kind of the snapshot that a backup of this name is made from. A lone node's is that of any other node. */
+/**
+ * Returns the kind of snapshot behind the backup with this name. A standalone node uses the same kind as any other
+ * node.
+ */
 export const kindOfBackup = ({ backups = {} }: Config, backup: string): Kind | undefined => {
   const [, cache] = Object.entries(backups).find(([name]) => name === backup.replace(/-\d{12}$/, '')) ?? [];
   return cache && traitsOf(cache).restoredAs;
 };
 
 /**
- * Whether the password in a Region's secret is tried in advance. Without a user group, a restored cluster gets it as its
- * AUTH token. Trying it takes permissions, which a full stack of an earlier release with user groups may have no room
- * for. No such stack has a cache without nodes.
+ * Whether the password in a Region's secret is tested in advance. Without a user group, it becomes the restored
+ * cluster's AUTH token. The test requires extra permissions, which may not fit in a full stack from an earlier release
+ * that uses user groups. Such stacks never contain a serverless cache.
  */
 export const isPasswordTried = (cache: BackedUpCache, region: string): boolean => {
   const [{ auth }, restore] = [cache.access, cache.restore[region]];
@@ -58,7 +69,7 @@ export const isPasswordTried = (cache: BackedUpCache, region: string): boolean =
 };
 
 /**
- * The file that says that a restore test has loaded the data of this cache. It lies beside the backups, so S3 tells the
- * other Region. No release takes it for a backup, because its name has no time.
+ * The key of the file that records that a restore test has loaded this cache's data. It is stored next to the backups,
+ * so S3 replicates it to the other Region. No release mistakes it for a backup, because its name has no timestamp.
  */
 export const proofKey = (cache: string): string => `${cache}-proof.json`;

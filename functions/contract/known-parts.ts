@@ -1,8 +1,8 @@
 import type * as z from 'zod';
 
 /**
- * Reads what a deployed function wrote. A newer version may have added members: those that this version does not know
- * are left out. Undefined if the rest does not fit either.
+ * Parses a value that a deployed function wrote, dropping any unknown members that a newer version may have added.
+ * Undefined if the remainder is invalid too.
  */
 export const knownParts = <Schema extends z.ZodType>(schema: Schema, value: unknown): z.infer<Schema> | undefined => {
   const parsed = schema.safeParse(value);

@@ -1,45 +1,54 @@
 import * as z from 'zod';
 import { Instant, Region } from './region.ts';
 
-/** What the data of a cache descends from. Unknown members are ignored, so that a Region can read a newer release's. */
+/**
+ * The origin of a cache's data. Unknown members are ignored, so that a Region can read records from a newer release.
+ */
 
 /**
- * Stands for the backup of a cluster that was created empty, in its description and in these notes. Its data counts as
- * older than every backup. So every release knows that a restore made the cluster, and passed over all earlier backups.
+ * Stands in for the backup name of a cluster that was created empty, both in its description and in these records. Its
+ * data counts as older than any backup. This lets every release recognise that a restore created the cluster and
+ * skipped all earlier backups.
  */
 export const emptyOrigin = 'nothing';
 export const emptyDataFrom = '1970-01-01T00:00:00.000Z';
 
-/** A cluster that a restore has made. */
+/** A cluster that a restore created. */
 const Restored = z.object({
   region: Region,
   backup: z.string(),
-  /** The time of that backup's data. */
+  /** The point in time that the backup captures. */
   dataFrom: Instant,
   /**
-   * Until then, the Region backed up an earlier cluster. That is when the run began. Where a spare lets two clusters
-   * stand side by side, it becomes the time of the move.
+   * Until this time, the Region backed up an earlier cluster. It is the start of the run or, if a spare lets two
+   * clusters exist side by side, the time of the cutover.
    */
   openedAt: Instant,
-  /** People named the backup while the cluster of the other Region served the clients. That one may hold damage. */
+  /**
+   * An operator chose the backup explicitly while the other Region's cluster was serving clients. That cluster's data
+   * may be damaged.
+   */
   isRollback: z.boolean().optional(),
-  /** When it got the clients. */
+  /** The time at which clients were moved to the cluster. */
   usedAt: Instant.optional(),
 });
 export type Restored = z.infer<typeof Restored>;
 
-/** The restores of one Region that got the clients. The file lies beside the backups, and S3 copies it as it does them. */
+/**
+ * The restored clusters in one Region that clients were moved to. The file is stored next to the backups and replicated
+ * with them.
+ */
 export const UsedRestores = z.array(Restored.required({ usedAt: true }));
 export type UsedRestore = z.infer<typeof UsedRestores>[number];
 
-/** A loss of keys that was paged as `DATA LOST`. It happened after `since`, and a check saw it `at` that time. */
+/** A loss of keys that was paged as `DATA LOST`. It occurred after `since` and was detected at `at`. */
 const Loss = z.object({ since: Instant, at: Instant, isFlush: z.boolean() });
 export type Loss = z.infer<typeof Loss>;
 
-/** What a shard held at a check. */
+/** The contents of a shard at the time of a check. */
 const HeldShard = z.object({
   shard: z.string(),
-  /** The id of its replication stream, or when a cache without nodes was created. */
+  /** The id of the shard's replication stream or, for a serverless cache, its creation time. */
   stream: z.string(),
   keys: z.number(),
   expiring: z.number().optional(),
@@ -47,25 +56,25 @@ const HeldShard = z.object({
 });
 export type HeldShard = z.infer<typeof HeldShard>;
 
-/** A Region's note on one of its clusters. */
+/** A Region's record of one of its clusters. */
 export const Held = z.object({
-  /** What the cluster held when clients last used it, under whichever epoch. */
+  /** The contents of the cluster when clients last used it, under any epoch. */
   shards: z.array(HeldShard).readonly(),
-  /** When that was. Absent if no key expires, so that the note of an idle cache does not change. */
+  /** The time of that check. Absent if no key expires, so that an idle cache's record does not change. */
   at: Instant.optional(),
-  /** The last losses since clients came to the cluster, the oldest first. */
+  /** The most recent losses since clients moved to the cluster, oldest first. */
   losses: z.array(Loss).readonly().optional(),
-  /** Set from the creation of a cluster until it is among the `UsedRestores`. */
+  /** Set from the creation of a cluster until it is added to `UsedRestores`. */
   restored: Restored.optional(),
 });
 export type Held = z.infer<typeof Held>;
 
-/** The file of the `UsedRestores`. No release takes it for a backup, because its name has no time. */
+/** The key of the `UsedRestores` file. No release mistakes it for a backup, because its name has no timestamp. */
 export const restoresKey = (cache: string): string => `${cache}-restores.json`;
 
 const maxLosses = 5;
 
-/** Adds a loss, unless the note has it. */
+/** Adds a loss, unless it is already recorded. */
 export const withLoss = ({ losses = [], ...held }: Held, loss: Loss): Held => ({
   ...held,
   losses: [...losses.filter(({ at }) => at !== loss.at), loss].slice(-maxLosses),

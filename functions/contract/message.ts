@@ -1,16 +1,19 @@
 import type { Advice } from './advice.ts';
 import type { Region } from './region.ts';
 
-/** A page as it is sent: its text, and what each of the optional topics gets of it. */
+/** A page that is ready to send: its text, and the content for each optional topic. */
 export interface Message {
-  /** SNS takes at most 100 printable ASCII characters. */
+  /** SNS accepts at most 100 printable ASCII characters. */
   readonly subject: string;
-  /** Paragraphs with an empty line between them. The first says who can write, and what to do. */
+  /** Paragraphs separated by blank lines. The first paragraph says whether clients can write, and what to do. */
   readonly body: string;
   readonly chat: {
-    /** The body without task tokens and links to the console. */
+    /** The body without task tokens or console links. */
     readonly body: string;
-    /** Those links. They are apart, because a chat disarms every link in the body, where people's words are too. */
+    /**
+     * The console links. They are kept separate because the chat format disables every link in the body, which also
+     * contains user input.
+     */
     readonly links?: readonly string[];
     /** Pages with the same thread belong together. */
     readonly thread: string | undefined;
@@ -18,39 +21,42 @@ export interface Message {
   readonly pager: Incidents;
 }
 
-/** What a page does to the incidents of a pager. An incident has a key: pages with the same key join it. */
+/** The effect of a page on the pager's incidents. Pages with the same dedup key are added to the same incident. */
 export interface Incidents {
-  /** The incident that wakes somebody, and who closes it. */
+  /** The incident to open, and whether a later page or an operator resolves it. */
   readonly opens?: { readonly key: string; readonly closedBy: 'page' | 'person' } | undefined;
-  /** A pager ignores a key that is not open. */
+  /** The dedup keys to resolve. A pager ignores a key that has no open incident. */
   readonly resolves: readonly string[];
 }
 
-/** What the `why` of a request or of a command says, for programs. */
+/** A machine-readable form of the `why` of a request or command. */
 export interface Terms {
   readonly purpose?: Purpose | undefined;
-  /** `if`: people must check something first. `once`: they must wait for something. */
+  /** `if`: the operator must check something first. `once`: the operator must wait for something. */
   readonly condition?: 'if' | 'once' | undefined;
   /** The condition is that this Region is not the primary. */
   readonly successor?: Region | undefined;
 }
 
-/** Set where the command itself does not show what it is for. */
+/** Set if the purpose is not evident from the command itself. */
 export type Purpose =
-  /** Restores the newest backup: as things are, after people have deleted a cluster, or once they have chosen one. */
+  /**
+   * Restores the latest backup: immediately, after an operator has deleted a cluster, or after an operator has chosen a
+   * backup.
+   */
   | 'Restore'
   | 'ReplaceCluster'
   | 'ChooseBackup'
-  /** Lets clients write again in another way. */
+  /** Restores write availability in some other way. */
   | 'EndOutage'
   /** Moves clients away from a cluster that has later writes. */
   | 'LeaveWrites'
-  /** Leads clients to the cluster that has the current data. */
+  /** Points clients to the cluster that has the current data. */
   | 'PointClients'
   /** Starts a run that will probably fail. */
   | 'TryAnyway';
 
-/** An execution that people can start, with its purpose. */
+/** An execution that an operator can start, with its purpose. */
 export interface PageRequest extends Terms {
   readonly why: string;
   readonly region: Region;
@@ -62,10 +68,10 @@ export interface PageRequest extends Terms {
 /** A command to paste, with its purpose. */
 export interface PageCommand extends Terms {
   readonly why: Advice;
-  /** The command of gdf that does the same, if there is one. */
+  /** The equivalent gdf command, if there is one. */
   readonly gdf?: Advice | undefined;
-  /** The command of the AWS CLI, which may have several lines, or an input for the console. */
+  /** An AWS CLI command, which may span several lines, or an input for the console. */
   readonly command: Advice;
-  /** Where that input goes. */
+  /** The console page on which to paste that input. */
   readonly link?: string | undefined;
 }

@@ -1,71 +1,73 @@
 import type { DatastoreName } from './region.ts';
 
 /**
- * Names that must be fixed, because people type them or another Region uses them. These are the same in every
- * deployment, so the name of a datastore or cache is unique in its account. `deployment.ts` has the other fixed names.
+ * Names that must be fixed, because users type them or other Regions refer to them. They are the same in every
+ * deployment, so datastore and cache names must be unique within an account. The other fixed names are in
+ * `deployment.ts`.
  */
 export const names = {
   /** Functions that this Region or another one invokes by name. */
   touchCache: (datastore: DatastoreName): string => `failover-TouchCache-${datastore}`,
   fenceCache: (datastore: DatastoreName): string => `failover-FenceCache-${datastore}`,
-  /** The workflows. `namesIn(config).machine` turns each into the name of its state machine. */
+  /** The workflows. `deploymentNames(config).machine` converts each to its state machine name. */
   stateMachine: 'failover',
   approval: 'failover-approval',
   gameDay: 'game-day',
   backup: 'backup',
   restore: 'restore',
 
-  /** For IAM: every parameter below, and those of one datastore. */
+  /** IAM patterns that match all of the parameters below, and the parameters of one datastore. */
   anyParameter: '/failover/*',
   parametersOf: (datastore: DatastoreName): string => `/failover/${datastore}/*`,
-  /** The published endpoint: one JSON value, see `published-endpoint.ts`. */
+  /** The published endpoint, as one JSON value. See `published-endpoint.ts`. */
   endpointParameter: (datastore: DatastoreName): string => `/failover/${datastore}/endpoint`,
-  /** A plain copy of one part of that value, such as `primary` or `port`. */
+  /** A plain-text copy of one part of that value, such as `primary` or `port`. */
   plainParameter: (datastore: DatastoreName, member: PlainMember): string => `/failover/${datastore}/${member}`,
 
   dataArrivingAlarm: (datastore: DatastoreName): string => `failover-${datastore}-data-arriving`,
   primaryReachableAlarm: (datastore: DatastoreName): string => `failover-${datastore}-primary-reachable`,
   probeRanAlarm: (datastore: DatastoreName): string => `failover-${datastore}-probe-ran`,
-  /** Composite alarm that starts the failover: no data arrives, and the primary is not known to be reachable. */
+  /** The composite alarm that starts a failover: no data is arriving, and the primary is not known to be reachable. */
   primaryDownAlarm: (datastore: DatastoreName): string => `failover-${datastore}-primary-down`,
-  /** Composite alarm that only pages: no data arrives, although the primary is reachable. */
+  /** The composite alarm that only pages: no data is arriving, although the primary is reachable. */
   replicationBrokenAlarm: (datastore: DatastoreName): string => `failover-${datastore}-replication-broken`,
 
-  /** Fires if the newest complete backup is too old, in the Region that would restore it. */
+  /** Fires in the recovery Region if the latest complete backup is too old. */
   backupAgeAlarm: (cache: string): string => `failover-${cache}-backup-age`,
 
-  /**
-   * The record that holds the epoch has a name of its own, because no other record may exist at the name of a CNAME.
-   */
+  /** The epoch's TXT record needs a separate name, because a CNAME cannot share its name with any other record. */
   epochRecord: (record: string): string => `_failover.${record}`,
 
-  /** A flag that is always raised, and the name that follows it. They prove that Route 53 sees flags. */
+  /**
+   * A flag that is always raised, and the DNS name that depends on it. Together they prove that Route 53 can detect
+   * flags.
+   */
   canaryFlag: '_canary',
   canaryRecord: (name: string): string => `_canary.${name}`,
 } as const;
 
 /**
- * Every key that this project writes to Redis. All begin with `failover:`, so that no key of a user is touched. `tag`
- * is the hash tag that puts a key on one shard.
+ * All keys that this project writes to Redis. They begin with `failover:`, so that user keys are never touched. `tag`
+ * is the hash tag that places a key on a specific shard.
  */
 export const redisKeys = {
   heartbeat: (tag: string): string => `failover:heartbeat:{${tag}}`,
   canary: (tag: string, token: string): string => `failover:canary:${token}:{${tag}}`,
-  /** The mark of a fence. Each run has a key of its own, so that it cannot take another run's mark for its own. */
+  /** A fence's marker. Each run uses a separate key, so that it cannot mistake another run's marker for its own. */
   fence: (tag: string, mark: string): string => `failover:fence:${mark}:{${tag}}`,
-  /** The published epoch, for clients. The whole cache has one, on the shard of its slot. */
+  /** The published epoch, for clients. There is one key for the whole cache, on the shard that owns its slot. */
   primary: 'failover:primary',
 } as const;
 
 /**
- * The path of the runbook in this repository. Pages are written with this path, and sent with the configured address
- * instead.
+ * The path of the runbook in this repository. Pages are composed with this path, which is replaced by the configured
+ * URL when they are sent.
  */
 export const runbookPath = 'docs/runbook.md';
 
 /**
- * What can go wrong with the orchestrator itself. If an execution ends in one of these ways, either it could page
- * nobody, or its page says why.
+ * The failure modes of the orchestrator itself. If an execution ends in one of these ways, either it could not send a
+ * page or its page explains why.
  */
 export type OperationTrouble =
   | 'executions-failed'
@@ -82,46 +84,46 @@ export type OperationTrouble =
   | 'restores-unreported'
   | 'alarms-dropped';
 
-/** The `message` of the log line that a function writes for each page. The dashboard looks for it. */
+/** The `message` of the log line that a function writes for each page. The dashboard queries it. */
 export const pagedLogLine = 'paged';
 
-/** The same for a row of the dashboard's first table. */
+/** The `message` of the log line behind each row in the dashboard's first table. */
 export const primaryLogLine = 'primary';
 
 /**
- * The fields of that line. None is ever absent or empty: the dashboard takes the latest value of each field by itself,
- * and could fill a gap from an older line.
+ * The fields of that log line. They are never absent or empty, because the dashboard takes the latest value of each
+ * field independently and could fill a gap from an older line.
  */
 export type PrimaryRow = Readonly<Record<'datastore' | 'primary' | 'state' | 'epoch' | 'doubts' | 'clients', string>>;
 
-/** The forms in which pages are sent. Each has a topic of its own, and only the first is always there. */
+/** The formats in which pages are sent. Each has a separate topic, and only the first always exists. */
 export const channels = ['plain', 'pager', 'chat'] as const;
 export type Channel = (typeof channels)[number];
 
 export const hostMembers = ['primary', 'reader', 'configuration'] as const;
 export const plainMembers = [...hostMembers, 'port'] as const;
-/** Only with `ecsServices`. An IAM token is signed for the id and the Region of the cluster that the host leads to. */
+/** Only with `ecsServices`. An IAM token is signed for the id and Region of the cluster that the host points to. */
 export const loginMembers = ['cluster-id', 'region'] as const;
-/** The host that accepts writes and its port, in one value: as a URL, and as `host:port`. Every kind of cache has both. */
+/** The writable host and its port in a single value, as a URL and as `host:port`. Every kind of cache has both. */
 export const addressMembers = ['url', 'address'] as const;
 export type PlainMember = (typeof plainMembers | typeof loginMembers | typeof addressMembers)[number];
 
-/** The metrics of this project. Their only dimension is `Datastore`, unless noted otherwise. */
+/** This project's metrics. Their only dimension is `Datastore`, unless noted otherwise. */
 export const metrics = {
   namespace: 'GlobalDatastoreFailover',
   dimension: 'Datastore',
-  /** 1 for every check of `Probe`. Missing data pages people, but starts no failover. */
+  /** 1 for every `Probe` check. Missing data triggers a page, but does not start a failover. */
   probeRan: 'ProbeRan',
-  /** 1 or 0. Published only while this Region sees itself as SECONDARY. */
+  /** 1 or 0. Only published while this Region observes itself as SECONDARY. */
   dataArriving: 'DataArriving',
-  /** 1 or 0. Published only while this Region is SECONDARY and its network can tell. */
+  /** 1 or 0. Only published while this Region is SECONDARY and its network can determine the answer. */
   primaryReachable: 'PrimaryReachable',
   /** Counts alarms that were not acted on, with the second dimension `Reason`. */
   alarmIgnored: 'AlarmIgnored',
-  /** Hours since the data of the newest complete backup, in the Region that would restore it. */
+  /** The age of the data in the latest complete backup, in hours. Published in the recovery Region. */
   backupAge: 'BackupAge',
   /** Counts failed invocations, with the dimensions `Function` and `Error` only. */
   stepFailed: 'StepFailed',
-  /** Counts differences that `Reconcile` could not settle by itself, with the second dimension `Reason`. */
+  /** Counts differences that `Reconcile` could not resolve automatically, with the second dimension `Reason`. */
   differenceFound: 'DifferenceFound',
 } as const;

@@ -4,110 +4,118 @@ import type { GameDayPause } from './journal.ts';
 import type { PageCommand, PageRequest } from './message.ts';
 import type { Region } from './region.ts';
 
-/** The words with which the subject of each kind of page begins. People's mail rules match them. */
+/** The subject prefix for each kind of page. Users' mail rules match on these. */
 export const subjectPrefixes = {
   /** An outage has begun. */
   began: 'ALARM',
   question: 'APPROVE?',
   failedOver: 'FAILED OVER',
   degraded: 'DEGRADED: FAILED OVER',
-  /** The primary was moved on purpose. */
+  /** The primary was moved in a planned switchover. */
   switchedOver: 'SWITCHED OVER',
   separated: 'SEPARATED',
   adopted: 'ADOPTED',
-  /** Nothing was changed. People must decide something, or get the answer to their request. */
+  /** Nothing was changed. An operator must make a decision, or is receiving the response to a request. */
   held: 'HELD, nothing changed',
   dryRun: 'DRY RUN, nothing changed',
   /** A run failed. */
   failed: 'HELP',
-  /** A rehearsal ended. */
+  /** A game day ended. */
   gameDay: 'GAME DAY',
-  /** A cache was restored from a backup, and clients are directed to it. */
+  /** A cache was restored from a backup, and clients have been pointed to it. */
   restored: 'RESTORED',
-  /** A person directed clients to another existing cluster, without a restore. */
+  /** An operator pointed clients to another existing cluster, without a restore. */
   ledTo: 'CLIENTS MOVED',
-  /** A cache is being restored, or waits for people. */
+  /** A cache is being restored, or is waiting for an operator. */
   restoring: 'RESTORE',
-  /** A backup failed, or is in doubt. */
+  /** A backup failed or is suspect. */
   backup: 'BACKUP',
   difference: 'DIFFERENCE',
-  /** A cache takes writes, but has lost its keys. */
+  /** A cache accepts writes, but has lost its keys. */
   emptied: 'DATA LOST',
-  /** An outage or another problem is over. */
+  /** An outage or another problem is resolved. */
   over: 'OK',
-  /** Somebody tests whether pages arrive. */
+  /** Someone is testing page delivery. */
   test: 'TEST',
 } as const;
 export type PageKind = keyof typeof subjectPrefixes;
 
-/** Takes the place of a name, in dedup keys and in the journal, for what concerns several caches. No name begins with `_`. */
+/**
+ * Used instead of a cache name, in dedup keys and in the journal, for anything that concerns several caches. Real names
+ * never begin with `_`.
+ */
 export const severalCaches = '_caches';
 
-/** What a page has to report, as data. `composePage` adds what it may claim, and `renderPage` turns it into text. */
+/**
+ * The content of a page, as data. `composePage` adds the claims that the page can support, and `renderPage` turns it
+ * into text.
+ */
 export interface Page {
   readonly kind: PageKind;
   readonly datastore: string | undefined;
-  /** The caches that the page lists, if it is about several. Such a page has no `datastore`. */
+  /** The caches that the page lists, if it covers several. Such a page has no `datastore`. */
   readonly caches?: readonly string[];
   readonly region: Region;
-  /** When the outage began that the page is about. This time identifies the outage in all its pages. */
+  /** The start of the outage that the page is about. This time identifies the outage in all of its pages. */
   readonly outage?: string | undefined;
   /** Additional text at the end of the subject. */
   readonly headline?: string | undefined;
-  /** What is known of who can write. */
+  /** The known write availability. */
   readonly clients: Verdict;
-  /** What has happened, for line 1. It never says who can write. */
+  /** A description of what happened, for line 1. It never says whether clients can write. */
   readonly summary?: string | undefined;
-  /** The one thing to do about it. Without one, line 2 follows from the other members. */
+  /** The single next step. If absent, line 2 is derived from the other members. */
   readonly todo?: Advice | undefined;
-  /** The sender's other problems that were paged, and go on. */
+  /** The sender's other problems that have been paged and are still ongoing. */
   readonly open?: readonly string[];
   readonly move?: Move | undefined;
-  /** The pause of a game day that the journal has noted, and the time of the page. */
+  /** The game day pause that is recorded in the journal, and the time of the page. */
   readonly gameDay?: { readonly pause: GameDayPause; readonly now: number } | undefined;
-  /** The error code with which the cache refuses writes, if `clients` does not have it. */
+  /** The error code with which the cache rejects writes, if `clients` does not include it. */
   readonly refusal?: string | undefined;
   /** The most important fact comes first. */
   readonly facts: readonly Advice[];
-  /** Lines that belong together, such as the evidence. They follow the facts if there is room, or else the commands. */
+  /** Related lines, such as the evidence. They follow the facts if there is room, and otherwise follow the commands. */
   readonly details?: readonly Advice[];
-  /** Execution inputs that would resolve the problem, each with the Region to start it in and its purpose. */
+  /** Execution inputs that would resolve the problem, each with its purpose and the Region in which to start it. */
   readonly requests?: readonly PageRequest[];
   readonly commands?: readonly PageCommand[];
   readonly execution?: string | undefined;
   /** The headings of the runbook sections with more details. */
   readonly about: readonly [string, ...string[]];
-  /** The trouble that begins, if a later page `ends` it. `pageOnce` sets both for the pages of an outage. */
+  /**
+   * The alert that this page opens, if a later page resolves it through `ends`. `pageOnce` sets both for outage pages.
+   */
   readonly opens?: Trouble | undefined;
   readonly ends?: readonly Trouble[];
-  /** Whether the pager wakes somebody. By default, `opens` and the kind of the page decide that. */
+  /** Whether the page opens an incident. By default, this depends on `opens` and the kind of page. */
   readonly wakes?: boolean;
-  /** Makes the key of an incident unique, if people must resolve it. Default: the name of the execution. */
+  /** Makes the dedup key unique for an incident that an operator must resolve. Defaults to the execution name. */
   readonly occasion?: string;
 }
 
-/** A move of clients to another cluster. */
+/** A cutover of clients to another cluster. */
 export interface Move {
-  /** `offered`: nothing has moved. `done`: this page reports the move. `past`: clients use `to` already. */
+  /** `offered`: nothing has moved yet. `done`: this page reports the cutover. `past`: clients already use `to`. */
   readonly stage: 'offered' | 'done' | 'past';
   readonly from?: Region | undefined;
   readonly to: Region;
-  /** `silent`: the Region `from` does not answer. `lost`: a witness confirms that. */
+  /** `silent`: the `from` Region is not responding. `lost`: a witness confirms that it is down. */
   readonly origin?: 'silent' | 'lost' | undefined;
   readonly cooldown?: Cooldown | undefined;
-  /** The switch has paused automation. */
+  /** The automation switch has paused automation. */
   readonly isPaused?: boolean;
 }
 
-/** The cooldown that a move has started. */
+/** The cooldown that a cutover started. */
 export interface Cooldown {
   readonly promotedAt: string;
   readonly cooldownSeconds: number;
 }
 
 /**
- * Something whose end a later page reports. Each has its own incident in the pager, because a page that joins an
- * acknowledged incident wakes nobody.
+ * The dedup key of an alert that a later page resolves. Each alert has a separate incident, because a page that is
+ * added to an acknowledged incident does not notify anyone.
  */
 export type Trouble = TroubleWord | `${TroubleWord}/${string}`;
 export type TroubleWord = 'ALARM' | 'APPROVE' | 'HELD' | 'HELP' | 'SEPARATE' | 'DIFFERENCE';

@@ -1,5 +1,5 @@
 /**
- * The value of a JSON text, or undefined if the text is not JSON. The parser's error is dropped, because it may quote a
+ * Parses JSON, or returns undefined if the text is not JSON. The parser's error is discarded, because it may quote a
  * secret.
  */
 export const parseJson = (text: string | undefined): unknown => {

@@ -1,18 +1,21 @@
-/** The placeholders for a name and a reason in the commands that pages offer. */
+/** The placeholders for a name and a reason in the commands that pages suggest. */
 export const unnamed = 'YOUR NAME';
 export const unexplained = 'YOUR REASON';
 
-/** What `gdf init` writes for a value that only the user knows. No configuration with it is valid. */
+/**
+ * The placeholder that `gdf init` writes for a value that only the user knows. A configuration that contains it is
+ * never valid.
+ */
 export const toFillIn = 'FILL IN';
 
-/** What is recorded of an approver who left the placeholder in. */
+/** The name that is recorded for an approver who did not replace the placeholder. */
 export const anonymous = 'somebody who gave no name';
 
-/** A name or a reason that somebody gave. Undefined if it is blank, or still a placeholder. */
+/** Returns a user-provided name or reason, or undefined if it is blank or still a placeholder. */
 export const filledIn = (text: string | undefined): string | undefined =>
   ['', unnamed, unexplained].includes(text?.trim().toUpperCase() ?? '') ? undefined : text;
 
-/** The input of a workflow without a name or a reason that was not filled in. */
+/** Removes the name and reason from a workflow input if they were not filled in. */
 export const withoutPlaceholders = <Input extends object>(input: Input): Input => {
   const rest = { ...input };
   for (const member of ['reason', 'requestedBy']) {

@@ -4,9 +4,12 @@ import { addressMembers, hostMembers, loginMembers, type PlainMember, plainMembe
 
 export type Copying = Pick<Datastore, 'plainParameters' | 'ecsServices'>;
 
-/** The plain parameters that a datastore or cache may have, in the order of writing. Functions and grants share it. */
+/**
+ * Lists the plain parameters that a datastore or cache may have, in the order in which they are written. The functions
+ * and their IAM grants share this list.
+ */
 export const copiedMembers = (cache: Copying): readonly PlainMember[] => {
-  // A change of a host starts `Restart`, which then finds the other values in place.
+  // Hosts come last, because a host change starts `Restart`, which needs the other values to be in place.
   if (hasServices(cache)) return [...addressMembers, ...loginMembers, 'port', ...hostMembers];
   return cache.plainParameters ? [...addressMembers, ...plainMembers] : [];
 };

@@ -1,10 +1,10 @@
 import * as z from 'zod';
 
 /*
- * The settings that a platform team asks for. Only the stacks read them.
+ * The settings that platform teams typically require. Only the stacks read them.
  *
- * A tag goes to resources of many services, so it must meet the rules of each: IAM's characters, keys that differ in
- * more than case, and CloudFormation's value that is not empty.
+ * A tag is applied to resources of many services, so it must satisfy all of their rules: IAM's character set, keys that
+ * are unique regardless of case, and CloudFormation's requirement for a non-empty value.
  * https://docs.aws.amazon.com/IAM/latest/UserGuide/id_tags.html
  * https://docs.aws.amazon.com/AWSCloudFormation/latest/APIReference/API_Tag.html
  */
@@ -16,12 +16,12 @@ const tagText = (maxLength: number) =>
     .max(maxLength)
     .refine(
       (text) => /^[\p{L}\p{Z}\p{N}_.:/=+@-]*$/u.test(text),
-      'expected text of letters, digits, spaces and _ . : / = + - @',
+      'expected text containing only letters, digits, spaces and _ . : / = + - @',
     );
 
 const TagKey = tagText(128).refine(
   (key) => !/^aws:/i.test(key),
-  'expected free of the prefix aws:, which AWS reserves',
+  'expected not prefixed with aws:, which is reserved by AWS',
 );
 
 const maxTags = 50;
@@ -32,17 +32,17 @@ export const Tags = z
   .refine((tags) => {
     const keys = Object.keys(tags);
     return new Set(keys.map((key) => key.toLowerCase())).size === keys.length;
-  }, 'expected keys that differ in more than case, as IAM does');
+  }, 'expected keys that are unique regardless of case, as IAM requires');
 
 /**
- * The name of a managed policy, after its path if it has one. Without an account and a partition, neither can be wrong.
- * https://docs.aws.amazon.com/IAM/latest/APIReference/API_CreatePolicy.html
+ * The name of a managed policy, preceded by its path if it has one. The account and partition are left out, so they
+ * cannot be wrong. https://docs.aws.amazon.com/IAM/latest/APIReference/API_CreatePolicy.html
  */
 export const PermissionsBoundary = z
   .string()
   .regex(
     /^([\w+=,.@-]+\/)*[\w+=,.@-]{1,128}$/,
-    "expected what follows policy/ in the ARN of a policy of this account, such as 'Boundary' or 'platform/Boundary'",
+    "expected the part after policy/ in the ARN of a policy in this account, such as 'Boundary' or 'platform/Boundary'",
   );
 
 /** https://docs.aws.amazon.com/AmazonCloudWatchLogs/latest/APIReference/API_PutRetentionPolicy.html */
@@ -54,7 +54,7 @@ export const LogRetention = z
   .number()
   .refine(
     (days) => retentionDays.some((each) => each === days),
-    `expected a number of days that CloudWatch Logs offers (${retentionDays.join(', ')})`,
+    `expected a number of days that CloudWatch Logs supports (${retentionDays.join(', ')})`,
   );
 
 export const defaultLogRetentionDays = 90;

@@ -1,26 +1,29 @@
 import * as z from 'zod';
 
 /**
- * What the orchestrator may do without people. `auto` promotes. `approve` asks people first. `observe` only decides and
- * reports. `off` does not even start.
+ * What the orchestrator may do without an operator. `auto` promotes. `approve` requests approval first. `observe` only
+ * decides and reports. `off` does not start a run.
  */
 export const Automation = z.enum(['auto', 'approve', 'observe', 'off']);
 export type Automation = z.infer<typeof Automation>;
 
-/** How often `Probe` checks the caches. This decides how soon an outage is noticed, and what the metrics cost. */
+/**
+ * How often `Probe` checks the caches. This determines how quickly an outage is detected, and how much the metrics
+ * cost.
+ */
 export const Profile = z.enum(['fast', 'economy']);
 export type Profile = z.infer<typeof Profile>;
 
 /**
- * Seconds between two checks of `Probe`, which is also the period of its metrics. `fast` needs high-resolution
- * metrics.
+ * The interval between `Probe` checks in seconds, which is also the period of its metrics. `fast` requires
+ * high-resolution metrics.
  */
 export const probeIntervalSeconds: Readonly<Record<Profile, number>> = { fast: 10, economy: 60 };
 
 /**
- * The smallest `lossLimit`, in seconds: three intervals of `Probe`. A heartbeat may be one interval old when it is
- * read, or two if the check in between is lost. A slow call or a dark primary adds to that. With a smaller limit, one
- * such fault would be enough to ask people.
+ * The minimum `lossLimit`, in seconds: three `Probe` intervals. A heartbeat may be one interval old when it is read, or
+ * two if a check was missed. A slow call or an unreachable primary adds to that. With a lower limit, a single such
+ * fault would force an approval request.
  */
 export const minLossLimitSeconds: Readonly<Record<Profile, number>> = {
   fast: 3 * probeIntervalSeconds.fast,
@@ -29,7 +32,7 @@ export const minLossLimitSeconds: Readonly<Record<Profile, number>> = {
 
 const seconds = (min: number, max: number) => z.number().int().min(min).max(max);
 
-/** When a Region is promoted, and when people are asked first. All times are seconds: see config-input.ts. */
+/** Controls when a Region is promoted, and when approval is required. All times are in seconds. See config-input.ts. */
 export const Policy = z.strictObject({
   automation: Automation.default('approve'),
   persistence: seconds(1, 3600).default(120),

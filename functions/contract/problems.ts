@@ -4,22 +4,22 @@ import { InvalidRequest } from './errors.ts';
 import { withoutPlaceholders } from './placeholders.ts';
 import { shortLine } from './plain-line.ts';
 
-/** An issue may quote all keys of the input. These limits leave room for a hint in the 4000 characters of an error. */
+/** An issue may quote every key of the input. These limits leave room for a hint within an error's 4000 characters. */
 const mostIssues = 8;
 const longestIssue = 400;
 
 /**
- * The first of zod's issues in one short line, each with its path. If the value itself is wrong, `whole` takes the place
- * of the path.
+ * Formats the first few zod issues as one short line, each with its path. If the value as a whole is invalid,
+ * `rootName` is used as the path.
  */
 export const problems = ({ issues }: z.ZodError, whole: string): string => {
   const first = issues
     .slice(0, mostIssues)
     .map(({ path, message }) => shortLine(`${toDotPath(path) || whole}: ${message}`, longestIssue));
-  return [...first, ...(issues.length > mostIssues ? [`${issues.length} problems in all`] : [])].join('; ');
+  return [...first, ...(issues.length > mostIssues ? [`${issues.length} problems in total`] : [])].join('; ');
 };
 
-/** What people asked a workflow for. Throws `InvalidRequest` with its problems, the known fields, and the hints. */
+/** Parses a workflow request. Throws `InvalidRequest` with the problems, the known fields and the hints. */
 export const parseRequest = <Schema extends z.ZodObject>(
   schema: Schema,
   input: unknown,

@@ -3,7 +3,7 @@ import type { Config, Datastore } from './config.ts';
 import { type EcsService, serviceName, servicesOf } from './ecs-services.ts';
 import type { DatastoreName, Region } from './region.ts';
 
-/** The datastores and the caches under `backups`. No two of them share a name. */
+/** Lists the datastores and the caches under `backups`. Their names are unique. */
 export const protectedCaches = ({
   datastores,
   backups,
@@ -15,7 +15,7 @@ export interface ListedService extends EcsService {
   readonly caches: readonly [DatastoreName, ...DatastoreName[]];
 }
 
-/** The services of a Region, each once. */
+/** Lists the services in a Region, without duplicates. */
 export const servicesIn = (config: Config, region: Region): readonly ListedService[] => {
   const byName = new Map<string, ListedService>();
   for (const [name, cache] of protectedCaches(config))

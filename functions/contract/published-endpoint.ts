@@ -5,9 +5,9 @@ import { DatastoreName, Instant, Region } from './region.ts';
 const host = z.string().regex(/^[a-z0-9-]+(\.[a-z0-9-]+)+$/i);
 
 /**
- * The published record: one JSON value per datastore and Region, so that no reader can mix two epochs. Without cluster
- * mode `primary` and `reader` are set, with cluster mode `configuration`. Unknown members are rejected, because a
- * reader must understand everything that it trusts.
+ * The published endpoint. It is a single JSON value per datastore and Region, so that a reader can never mix two
+ * epochs. `configuration` is set in cluster mode, and `primary` and `reader` are set otherwise. Unknown members are
+ * rejected, because a reader must understand everything that it trusts.
  */
 export const PublishedEndpoint = z
   .strictObject({
@@ -19,13 +19,13 @@ export const PublishedEndpoint = z
     configuration: host.optional(),
     port: z.number().int().min(1).max(65_535),
     tls: z.boolean(),
-    /** When this Region was promoted. Absent in the first publication, which starts no cooldown. */
+    /** The time at which this Region was promoted. Absent in the first publication, which does not start a cooldown. */
     promotedAt: Instant.optional(),
     /** Set if the primary was separated from its Global Datastore. `Reconcile` must never undo this. */
     separated: z.literal(true).optional(),
     /**
-     * Set by a person who publishes while nothing of this project runs. No journal knows such an epoch. The Region's
-     * own `Reconcile` publishes the record again, under a new epoch of its own.
+     * Set by an operator who publishes manually while none of this project's functions are running. No journal has a
+     * record of that epoch. The Region's `Reconcile` republishes the endpoint under a new epoch.
      */
     byHand: z.literal(true).optional(),
   })
@@ -33,6 +33,6 @@ export const PublishedEndpoint = z
     (value) => value.primary !== undefined || value.configuration !== undefined,
     'expected primary or configuration',
   )
-  // A Region takes only epochs with its own name, and publishes only itself. Copies keep both values.
+  // A Region only takes epochs with its own name, and only publishes itself. Copies preserve both values.
   .refine(({ epoch, primaryRegion }) => epoch.region === primaryRegion, 'expected an epoch of the primary Region');
 export type PublishedEndpoint = z.infer<typeof PublishedEndpoint>;

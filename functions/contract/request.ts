@@ -2,8 +2,8 @@ import * as z from 'zod';
 import { DatastoreName, Region } from './region.ts';
 
 /**
- * Guards of a failover, by the names that people see and may waive. The order is the order in which they are checked.
- * In a failover, `AutomationOff`, `CoolingDown` and `NotPreferred` apply to automatic runs only.
+ * The failover guards, in the order in which they are checked. Operators see and waive them by these names. In a
+ * failover, `AutomationOff`, `CoolingDown` and `NotPreferred` only apply to automatic runs.
  */
 export const guards = [
   'AutomationOff',
@@ -24,8 +24,8 @@ export const guards = [
 const Waivable = z.enum(guards);
 
 /**
- * Additional guards of a switchover. Nobody can waive them: a person who must move the primary anyway starts a
- * failover.
+ * The additional guards for a switchover. They cannot be waived: an operator who must move the primary anyway starts a
+ * failover instead.
  */
 export const switchoverGuards = [
   'AlreadyPrimary',
@@ -39,29 +39,29 @@ export const switchoverGuards = [
 export const Guard = z.enum([...guards, ...switchoverGuards]);
 export type Guard = z.infer<typeof Guard>;
 
-/** The request that starts an execution. `{"datastore": "sessions"}` is enough. */
+/** The request that starts an execution. The minimal input is `{"datastore": "sessions"}`. */
 export const FailoverRequest = z.strictObject({
   datastore: DatastoreName,
-  /** `switchover` moves the primary here while everything is well. `dry-run` is a failover with `dryRun`. */
+  /** `switchover` moves a healthy primary to this Region. `dry-run` is a failover with `dryRun` set. */
   mode: z.enum(['failover', 'dry-run', 'switchover']).default('failover'),
-  /** Report what the run would do, and change nothing. */
+  /** Reports what the run would do, without changing anything. */
   dryRun: z.boolean().optional(),
-  /** Whether a switchover holds writes back until the primary has moved, so that no write is lost. @default true */
+  /** Whether a switchover pauses writes until the primary has moved, so that no write is lost. @default true */
   fence: z.boolean().optional(),
-  /** Whether a switchover goes on although the clients of DNS could not follow it. @default false */
+  /** Whether a switchover proceeds even though DNS clients could not follow it. @default false */
   allowStaleDns: z.boolean().optional(),
   reason: z.string().max(500).optional(),
-  /** `alarm` and `reconcile` are our own triggers. For them, the rules of automatic runs apply. */
+  /** `alarm` and `reconcile` are our own triggers, and make the run automatic. */
   requestedBy: z.string().max(200).optional(),
-  /** The guards that a person waives, by name. */
+  /** The names of the guards that the operator waives. */
   override: z.array(Waivable).max(guards.length).default([]),
-  /** The run holds if another Region is primary when it looks. */
+  /** The run is held if it finds that a different Region is the primary. */
   expectedPrimary: Region.optional(),
 });
 export type FailoverRequest = z.infer<typeof FailoverRequest>;
 
-/** The `requestedBy` of the switchovers of a game day. */
+/** The `requestedBy` value for a game day's switchovers. */
 export const gameDayRequester = 'game-day';
 
-/** The `requestedBy` of our own triggers. */
+/** The `requestedBy` values for our own triggers. */
 export const automaticRequesters: readonly string[] = ['alarm', 'reconcile'];

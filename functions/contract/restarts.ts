@@ -3,35 +3,42 @@ import { Obstacle, Standing } from './journal.ts';
 import { Instant } from './region.ts';
 
 /**
- * What `Restart` remembers: one item in the journal of each Region with `ecsServices`. gdf and other Regions read it
- * too, so a member that they do not know is ignored.
+ * The state that `Restart` keeps, as one journal item in each Region with `ecsServices`. gdf and other Regions also
+ * read it, so unknown members are ignored.
  */
 
-/** Why a service does not get the new host. A reader of an earlier release only prints the reason. */
+/** The reason why a service is not picking up the new host. A reader from an earlier release only prints the reason. */
 const Stuck = z.object({ reason: z.string(), detail: z.string() });
 export type Stuck = z.infer<typeof Stuck>;
 
-/** The last restart of a service. */
+/** The latest restart of a service. */
 const Restart = z.object({
   /** The datastores and caches whose host has changed. */
   caches: z.array(z.string()).min(1),
-  /** When the last of their parameters was written. A deployment that ECS created later has the new hosts. */
+  /**
+   * The time at which the last of their parameters was written. Any ECS deployment created after this time has the new
+   * hosts.
+   */
   changedAt: Instant,
   /**
-   * `due`: ECS is to be called. `called`: the outcome of the call is not known. `rolling`: ECS replaces the tasks, and
-   * is never called again for this change. `follows`: the rollout has ended, and new tasks get the host.
+   * `due`: ECS has yet to be called. `called`: the outcome of the call is unknown. `rolling`: ECS is replacing the
+   * tasks, and is never called again for this change. `follows`: the rollout has finished, and new tasks get the new
+   * host.
    */
   state: z.enum(['due', 'called', 'rolling', 'follows']),
   /**
-   * When that state began, or people's repair of a stuck rollout. For `due`, the time until which the changes of further
-   * caches are gathered.
+   * The time at which this state began, or at which an operator repaired a stuck rollout. For `due`, the end of the
+   * window in which changes to other caches are batched.
    */
   at: Instant,
-  /** Set while it is `rolling` again, because a later task definition has lost the host: when it first ended. */
+  /**
+   * The time at which the rollout first finished. Set while the state is `rolling` again because a later task
+   * definition has dropped the host.
+   */
   followedAt: Instant.optional(),
-  /** The deployment that ECS made for the call. */
+  /** The deployment that ECS created for the call. */
   deployment: z.string().optional(),
-  /** How far the rollout is, for people. */
+  /** A human-readable description of the rollout's progress. */
   progress: z.string().optional(),
   stuck: Stuck.optional(),
 });
@@ -40,55 +47,73 @@ export type Restart = z.infer<typeof Restart>;
 const ServiceNote = z.object({
   /** Absent until a host changes. */
   restart: Restart.optional(),
-  /** The few restarts before that one, oldest first. A report is often written after the failback. */
+  /**
+   * The last few restarts before the latest one, oldest first. They are kept because a report is often written after
+   * the failback.
+   */
   earlier: z.array(Restart).optional(),
-  /** What would hinder the next restart. Absent until the service was checked. */
+  /** The problems that would hinder the next restart. Absent until the service has been checked. */
   findings: z.array(Obstacle).optional(),
-  /** When each deployment was created, by its id, as first seen. A rollback may give an old one a new date. */
+  /**
+   * The creation time of each deployment as first observed, keyed by id. A rollback may give an old deployment a new
+   * date.
+   */
   deployments: z.record(z.string(), Instant).optional(),
-  /** It is scaled to zero. */
+  /** The service is scaled to zero. */
   isIdle: z.literal(true).optional(),
-  /** For people: where its task definition has a host of the cache that is not the published one. */
+  /** A human-readable description of where the task definition contains a cache host other than the published one. */
   otherHost: z.string().optional(),
 });
 export type ServiceNote = z.infer<typeof ServiceNote>;
 
-/** A host that this Region publishes. Both times are those of Parameter Store. */
+/** A host that this Region publishes. Both times come from Parameter Store. */
 const Host = z.object({
   address: z.string(),
   /**
-   * The Region of its cluster, and the plain parameters that have its hosts. They are noted, because the parameter
-   * may be edited or unreadable when a service is judged. A note of release 0.5.0 lacks both until the next pass.
+   * The Region of the host's cluster, and the plain parameters that contain its hosts. They are recorded because the
+   * parameter may have been edited or be unreadable when a service is evaluated. A record from release 0.5.0 lacks both
+   * until the next pass.
    */
   region: z.string().optional(),
   members: z.array(z.string()).optional(),
-  /** When the last parameter of its change was written. */
+  /** The time at which the last parameter for this change was written. */
   changedAt: Instant,
-  /** When the endpoint parameter was written, as last seen. A read that shows no later time proves nothing. */
+  /** The last observed write time of the endpoint parameter. A read that does not show a later time proves nothing. */
   publishedAt: Instant,
-  /** Another Region was seen to publish another host under a higher epoch. The next publication here removes this. */
+  /**
+   * Another Region was observed publishing a different host with a higher epoch. The next local publication clears
+   * this.
+   */
   isReplaced: z.literal(true).optional(),
 });
 export type Host = z.infer<typeof Host>;
 
 export const RestartNote = z.object({
-  /** Differs each time that the setting is turned on. The hosts of an earlier time prove no change. */
+  /**
+   * Changes each time that the setting is enabled. Hosts recorded under an earlier installation do not prove a change.
+   */
   installation: z.string(),
-  /** When the pass of each minute last checked the services, to within a few minutes. */
+  /** The last time that the once-a-minute pass checked the services, accurate to a few minutes. */
   checkedAt: Instant.optional(),
-  /** By datastore or cache. */
+  /** Keyed by datastore or cache. */
   hosts: z.record(z.string(), Host),
-  /** By `serviceName`. */
+  /** Keyed by `serviceName`. */
   services: z.record(z.string(), ServiceNote),
-  /** The datastores and caches whose host has changed, until people are told that their services follow. */
+  /**
+   * The datastores and caches with a pending notification: their host has changed, and operators have not yet been told
+   * that their services picked it up.
+   */
   untold: z.array(z.string()),
-  /** The notifier's memory, by datastore or cache. */
+  /** The active alerts, keyed by datastore or cache. */
   standing: z.record(z.string(), z.array(Standing)),
 });
 export type RestartNote = z.infer<typeof RestartNote>;
 
-/** Where the journal keeps that note. No datastore has such a name. */
+/** The journal key of the restart record. No datastore can have this name. */
 export const restartKey = { datastore: '_services', item: 'restarts' } as const;
 
-/** The payload with which a game day asks `Restart` for its note. The answer is `{ note }`, and nothing is changed. */
+/**
+ * The payload with which a game day requests the record from `Restart`. The response is `{ note }`, and nothing is
+ * changed.
+ */
 export const noteRequest = { about: 'restarts' } as const;

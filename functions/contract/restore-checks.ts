@@ -3,19 +3,19 @@ import { Engine, Limits } from './manifest.ts';
 import { Instant } from './region.ts';
 
 /**
- * What is known about a restore before anybody needs it. The journal of the Region that restores keeps these items, and
- * unknown members are ignored, as in all its items.
+ * Restore readiness information that is collected in advance. These items are stored in the recovery Region's journal.
+ * As with all journal items, unknown members are ignored.
  */
 
-/** Something that people should settle before a restore. The runbook has a section for each `reason`. */
+/** A problem that should be fixed before a restore is needed. The runbook has a section for each `reason`. */
 export const RestoreFinding = z.object({
   reason: z.string(),
-  /** What it is about, such as `subnetGroup`. A subject has at most one finding. */
+  /** The subject of the finding, such as `subnetGroup`. Each subject has at most one finding. */
   subject: z.string(),
-  /** Sentences for people: what is wrong, and what to do. */
+  /** Human-readable descriptions of the problem and the fix. */
   detail: z.string(),
   todo: z.string(),
-  /** When it was first found, and when people were last paged. Only the journal has these. */
+  /** The times at which the finding was first detected and last paged. Only stored in the journal. */
   since: Instant.optional(),
   pagedAt: Instant.optional(),
 });
@@ -26,41 +26,47 @@ const Present = z
   .object({
     runs: Engine,
     nodeType: z.string(),
-    /** It has cluster mode. */
+    /** Whether cluster mode is enabled. */
     cluster: z.boolean(),
     shards: z.number(),
-    /** The most replicas in a shard. */
+    /** The highest number of replicas in any shard. */
     replicas: z.number(),
     limits: Limits,
   })
   .partial();
 export type Present = z.infer<typeof Present>;
 
-/** The last check of what a restore needs. */
+/** The latest check of the prerequisites for a restore. */
 export const RestoreCheck = z.object({
   checkedAt: Instant,
   /** The hash of the deployed settings. */
   settings: z.string(),
   findings: z.array(RestoreFinding),
-  /** For a restore after the loss of the cache's Region. It must not cost the findings if it cannot be parsed. */
+  /**
+   * Stored for a restore after the cache's Region goes down. A value that cannot be parsed must not invalidate the
+   * findings.
+   */
   present: Present.extend({ seenAt: Instant }).optional().catch(undefined),
 });
 export type RestoreCheck = z.infer<typeof RestoreCheck>;
 
-/** What a restore test measured. */
+/** The measurements from a restore test. */
 export const Measured = z.object({
-  /** From the start of the run until every shard took a write. A real restore adds warm-up and DNS. */
+  /**
+   * The time from the start of the run until every shard accepted a write. A real restore also includes warm-up and
+   * DNS.
+   */
   rtoSeconds: z.number(),
   /** The age of the backup's data at the start of the run. */
   rpoSeconds: z.number(),
-  /** False if the cluster held no key of the application, for example because all had expired. */
+  /** False if the cluster contained no application keys, for example because they had all expired. */
   isDataProven: z.boolean(),
 });
 export type Measured = z.infer<typeof Measured>;
 
 const EndedTest = z.object({ at: Instant, execution: z.string() });
 
-/** The last test that passed, and the last one that failed. */
+/** The latest test that passed, and the latest test that failed. */
 export const LastTests = z.object({
   passed: EndedTest.extend({ ...Measured.shape, settings: z.string() }).optional(),
   /** Absent once a later test has passed. */

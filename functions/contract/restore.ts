@@ -9,27 +9,30 @@ import { Instant, Region } from './region.ts';
 import { LastTests, Measured, RestoreFinding } from './restore-checks.ts';
 import { CaughtError } from './run-state.ts';
 
-/** The request for a restore. */
+/** The request that starts a restore. */
 export const RestoreRequest = z.strictObject({
   cache: CacheName,
-  /** The name of a backup. Default: the newest complete one. */
+  /** The name of a backup. Defaults to the latest complete backup. */
   backup: z.string().min(1).max(60).optional(),
-  /** Create a cluster with the settings of the newest backup, and none of its keys. */
+  /** Creates a cluster with the settings of the latest backup, but without any of its keys. */
   empty: z.boolean().optional(),
-  /** In a Region with a spare: the cluster to create, or with `existing` the one that gets the clients. */
+  /** In a Region with a spare: the cluster to create or, with `existing`, the cluster to move clients to. */
   clusterId: ClusterId.optional(),
-  /** Another node type, in case AWS has no capacity for the usual one. */
+  /** An alternative node type, in case AWS has no capacity for the usual one. */
   nodeType: NodeType.optional(),
   /**
-   * Send clients to the cluster that exists in this Region, without a restore. This is the way back home, and the way
-   * to finish a run that died.
+   * Moves clients to the existing cluster in this Region, without a restore. Use this to fail back, or to finish a run
+   * that was interrupted.
    */
   existing: z.boolean().optional(),
-  /** With `existing`: move the clients although that cluster may hold little, old or damaged data, or may refuse them. */
+  /**
+   * With `existing`: moves the clients even though the cluster may contain little, stale or damaged data, or may reject
+   * them.
+   */
   accept: z.boolean().optional(),
-  /** Create the cluster, and leave the clients where they are. */
+  /** Creates the cluster without moving the clients. */
   keepClients: z.boolean().optional(),
-  /** Restore into a cluster that is deleted afterwards, and publish nothing. */
+  /** Restores into a temporary cluster that is deleted afterwards, and does not publish anything. */
   test: z.boolean().optional(),
   dryRun: z.boolean().optional(),
   reason: z.string().max(500).optional(),
@@ -37,7 +40,7 @@ export const RestoreRequest = z.strictObject({
 });
 export type RestoreRequest = z.infer<typeof RestoreRequest>;
 
-/** The members of a request that a page offers again. */
+/** The request members that a page includes when it suggests running the request again. */
 export const Asked = z.object(
   RestoreRequest.pick({
     backup: true,
@@ -51,19 +54,22 @@ export const Asked = z.object(
   }).shape,
 );
 
-/** The cluster to which clients are led, and why it takes no writes. functions/backups/README.md has the conditions. */
+/**
+ * The cluster that clients are pointed to, and the reason why it does not accept writes. The conditions are described
+ * in functions/backups/README.md.
+ */
 export const InUse = z.strictObject({
   region: Region,
-  /** Only in a Region with a spare, and only if a parameter names the cluster. */
+  /** Only set in a Region with a spare, and only if a parameter points to the cluster. */
   id: z.string().optional(),
   condition: z.enum(['served', 'refusing', 'dead', 'unseen', 'unknown']),
   detail: z.string(),
-  /** The error code with which it refuses writes. */
+  /** The error code with which the cluster rejects writes. */
   refusal: z.string().optional(),
 });
 export type InUse = z.infer<typeof InUse>;
 
-/** The cluster that ElastiCache is asked to create. */
+/** The request to ElastiCache to create a cluster. */
 export const ClusterOrder = z.strictObject({
   replicationGroupId: z.string(),
   cache: CacheName,
@@ -73,9 +79,9 @@ export const ClusterOrder = z.strictObject({
   nodeType: z.string().optional(),
   port: z.number().int(),
   replicas: z.number().int(),
-  /** The slots of each shard. Empty without cluster mode. */
+  /** The slots of each shard. Empty with cluster mode disabled. */
   slots: z.array(z.string()),
-  /** The ARNs of the backup's files. None for an empty cluster. */
+  /** The ARNs of the backup's files. Empty for an empty cluster. */
   files: z.array(z.string()),
   tls: z.boolean(),
   subnetGroup: z.string().optional(),
@@ -85,7 +91,7 @@ export const ClusterOrder = z.strictObject({
   userGroups: z.array(z.string()).optional(),
   kmsKey: z.string().optional(),
   kept: KeptSettings.optional(),
-  /** The name of the execution, if the cluster is only a test. */
+  /** The name of the execution, if the cluster is only for a test. */
   testedBy: z.string().optional(),
 });
 export type ClusterOrder = z.infer<typeof ClusterOrder>;
@@ -96,39 +102,42 @@ export const Restoration = RestoreRequest.extend({
   execution: Execution,
   openedAt: Instant,
   replicationGroupId: z.string(),
-  /** The kind of the cluster that has that id, or will get it. Absent for a replication group. */
+  /** The kind of the cluster that has or will get this id. Absent for a replication group. */
   kind: Kind.optional(),
   next: z.enum(['create', 'publish', 'close']),
-  /** Why nothing will be done. In a dry run: why nothing would be done. */
+  /** The blockers that stop the run or, in a dry run, would stop it. */
   obstacles: z.array(z.string()),
-  /** The only obstacle is one that `accept` removes. */
+  /** The only blocker is one that `accept` overrides. */
   needsAccept: z.boolean().optional(),
-  /** The first obstacle is that the cluster in use has the id that the backup needs. */
+  /** The first blocker is that the cluster in use has the id that the restored cluster needs. */
   isInPlace: z.boolean().optional(),
-  /** An earlier restore of the cache was running when this run began. */
+  /** An earlier restore of the cache was still running when this run started. */
   isBesideRun: z.boolean().optional(),
-  /** Clients use this Region, and the other one did not answer when the run began. */
+  /** Clients use this Region, and the other Region was not responding when the run started. */
   isAlone: z.boolean().optional(),
-  /** What people should know before the restore. */
+  /** Information that operators should have before the restore. */
   notes: z.array(z.string()),
-  /** What a dry run found in the resources that a restore needs. It never holds a real run. */
+  /** The problems that a dry run found with the restore's prerequisites. They never block a real run. */
   findings: z.array(RestoreFinding).optional(),
-  /** The last test that passed. It tells how long ElastiCache may take. */
+  /** The latest test that passed. It indicates how long ElastiCache may take. */
   lastPass: LastTests.shape.passed,
-  /** The Region that serves clients now, if any. */
+  /** The Region that currently serves clients, if any. */
   servedBy: Region.optional(),
-  /** As of the start of the run. Absent for the copy of a datastore. */
+  /** As of the start of the run. Absent for a copy of a datastore. */
   inUse: InUse.optional(),
-  /** The first failed health check of the outage, if this Region has recorded one. The journal soon forgets it. */
+  /**
+   * The outage's first failed health check, if this Region has recorded one. It is copied here because the journal soon
+   * discards it.
+   */
   downSince: Instant.optional(),
-  /** Set if the DNS record does not lead its clients there. */
+  /** Set if the DNS record does not point DNS clients to the cluster in use. */
   dns: DnsClients.optional(),
-  /** Absent if the run loads no backup. */
+  /** Absent if the run does not load a backup. */
   manifest: Manifest.optional(),
-  /** With `existing`: the cluster was created empty, and these are its first clients. */
+  /** With `existing`: the cluster was created empty, and clients have not used it before. */
   isFirstUseOfEmpty: z.boolean().optional(),
   order: ClusterOrder.optional(),
-  /** The function that fills the cache before clients are sent there. */
+  /** The function that warms up the cache before clients are moved to it. */
   warmUp: z.string().optional(),
 });
 export type Restoration = z.infer<typeof Restoration>;
@@ -139,17 +148,17 @@ export const ClusterCheck = z.strictObject({
   detail: z.string(),
   keys: z.number().int().optional(),
   toldAt: Instant.optional(),
-  /** What ElastiCache has not given the cluster, as a note for people. */
+  /** A note for operators about what ElastiCache did not apply to the cluster. */
   lacks: z.string().optional(),
-  /** The first hour is over, so the workflow checks less often. */
+  /** The first hour has passed, so the workflow checks less often. */
   isLate: z.boolean().optional(),
-  /** When the cluster was first seen as available, if it cannot be read yet. */
+  /** The time at which the cluster was first observed as available, if it cannot be read yet. */
   availableAt: Instant.optional(),
-  /** For the test of a kind that needs a proof: what AWS has shown so far, as notes for people. */
+  /** For a test of a cache kind that needs proof of restore: notes for operators about what AWS has reported so far. */
   seen: z.array(z.string()).optional(),
   /** Set when a test has passed. */
   measured: Measured.optional(),
-  /** Set when a test ends without a result, because another run needs the place. */
+  /** Set when a test ends without a result because it must make way for another run. */
   hasYielded: z.boolean().optional(),
 });
 export type ClusterCheck = z.infer<typeof ClusterCheck>;
@@ -158,14 +167,16 @@ export type ClusterCheck = z.infer<typeof ClusterCheck>;
 export const WarmedUp = z.strictObject({ isOver: z.boolean(), since: Instant });
 export type WarmedUp = z.infer<typeof WarmedUp>;
 
-/** Output of `PublishCache`. `held` is set if the home Region serves clients: then a person has to decide. */
+/**
+ * Output of `PublishCache`. `held` is set if the home Region is serving clients, in which case an operator must decide.
+ */
 export const CachePublished = z.strictObject({
   held: z.string().optional(),
-  /** With `held`: clients are not known to be served where they stay. */
+  /** With `held`: there is no proof that clients can write to the cluster that they remain on. */
   isDown: z.boolean().optional(),
-  /** With `held`: the error code with which that cluster refuses writes. */
+  /** With `held`: the error code with which that cluster rejects writes. */
   refusal: z.string().optional(),
-  /** With `held`: what each cluster holds. */
+  /** With `held`: the contents of each cluster. */
   notes: z.array(z.string()).optional(),
   record: PublishedEndpoint.optional(),
   degraded: z.array(z.string()),
@@ -174,7 +185,7 @@ export type CachePublished = z.infer<typeof CachePublished>;
 
 export const RestoreState = z.object({
   restore: Restoration,
-  /** What `CreateCluster` said. Each check overwrites `cluster`. */
+  /** The output of `CreateCluster`, which is kept separately because each check overwrites `cluster`. */
   created: ClusterCheck.optional(),
   cluster: ClusterCheck.optional(),
   warm: WarmedUp.optional(),
@@ -196,14 +207,14 @@ export const CloseRestoreInput = z.strictObject({
 });
 export type CloseRestoreInput = z.infer<typeof CloseRestoreInput>;
 
-/** The result of a restore: the output of the execution, and the detail of the event. */
+/** The result of a restore, used as the execution output and the event detail. */
 export const RestoreReport = z.strictObject({
-  /** What happened, in one sentence for people. Only the execution's output has it. */
+  /** A one-sentence, human-readable summary. Only present in the execution output. */
   summary: z.string().optional(),
   cache: CacheName,
-  /** What was requested, besides the cache. The page of a dry run offers the same request without `dryRun`. */
+  /** The request options other than the cache. A dry run's page suggests the same request without `dryRun`. */
   asked: Asked.optional(),
-  /** Only a test ends as `passed` or `yielded`. */
+  /** Only a test can end as `passed` or `yielded`. */
   outcome: z.enum(['restored', 'published', 'held', 'planned', 'failed', 'passed', 'yielded']),
   reason: z.string(),
   region: Region,
@@ -213,28 +224,28 @@ export const RestoreReport = z.strictObject({
   backup: z.string().optional(),
   dataFrom: Instant.optional(),
   keys: z.number().int().optional(),
-  /** The node type of the cluster that was ordered. */
+  /** The node type that was requested for the cluster. */
   nodeType: z.string().optional(),
   endpoint: z.string().optional(),
-  /** The Region that served clients when the run began, if any. */
+  /** The Region that was serving clients when the run started, if any. */
   servedBy: Region.optional(),
-  /** As of the start of the run. Absent for the copy of a datastore. */
+  /** As of the start of the run. Absent for a copy of a datastore. */
   inUse: InUse.optional(),
-  /** Set if the DNS record did not lead its clients there. */
+  /** Set if the DNS record did not point DNS clients to the cluster in use. */
   dns: DnsClients.optional(),
   obstacles: z.array(z.string()),
-  /** The only obstacle is one that `accept` removes. */
+  /** The only blocker is one that `accept` overrides. */
   needsAccept: z.boolean().optional(),
-  /** The first obstacle is that the cluster in use has the id that the backup needs. */
+  /** The first blocker is that the cluster in use has the id that the restored cluster needs. */
   isInPlace: z.boolean().optional(),
-  /** An earlier restore of the cache was running when this run began. */
+  /** An earlier restore of the cache was still running when this run started. */
   isBesideRun: z.boolean().optional(),
-  /** Clients use this Region, and the other one did not answer when the run began. */
+  /** Clients use this Region, and the other Region was not responding when the run started. */
   isAlone: z.boolean().optional(),
-  /** The restored cluster lacks so many keys that AWS may not have loaded the backup. */
+  /** The restored cluster is missing so many keys that AWS may not have loaded the backup. */
   isShort: z.boolean().optional(),
   notes: z.array(z.string()),
-  /** Of a dry run. Those that would make the restore fail are among the `obstacles` too. */
+  /** The findings of a dry run. Those that would make the restore fail are also listed as blockers in `obstacles`. */
   findings: z.array(RestoreFinding).optional(),
   measured: Measured.optional(),
   degraded: z.array(z.string()),

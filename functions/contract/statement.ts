@@ -1,4 +1,6 @@
-/** Something that a page says besides its verdict, and that a rule of the search checks against the truth. */
+/**
+ * A claim that a page makes in addition to its verdict. The sandbox's checkers verify it against what really happened.
+ */
 export interface Statement {
   readonly code: StatementCode;
   readonly value?: number | string | undefined;
@@ -7,44 +9,47 @@ export interface Statement {
 type StatementCode =
   /** The value is the code of the next step. */
   | 'Step'
-  /** Milliseconds: of lost writes, of those that an approval gives up, and in which clients could not write. */
+  /**
+   * Durations in milliseconds: of lost writes, of the loss that an approval allows, and of the time in which clients
+   * could not write.
+   */
   | 'LostLastMs'
   | 'AllowedLossMs'
   | 'WaitedMs'
-  /** Unix time in milliseconds. The writes before it are kept, and later ones may be lost. */
+  /** A Unix timestamp in milliseconds. Writes before it are preserved, and later writes may be lost. */
   | 'ArrivedBefore'
   | 'LostSince'
   | 'DataFrom'
   /** Some writes may be lost. */
   | 'MayLose'
-  /** The size of the loss is unknown, or only expected. */
+  /** The size of the loss is unknown or only an estimate. */
   | 'LossOpen'
-  /** Old data is lost too. */
+  /** Older data is also lost. */
   | 'AllLost'
-  /** Why keys are gone is not known. */
+  /** The reason why keys are missing is unknown. */
   | 'CauseOpen'
-  /** The loss may be far smaller than its figure. */
+  /** The actual loss may be much smaller than the reported figure. */
   | 'Overestimate'
-  /** A replaced cluster may take writes, which are lost. */
+  /** A replaced cluster may accept writes, which will be lost. */
   | 'StrayWrites'
   | 'RestartClients'
-  /** The listed ECS services of the page's Region have no task left without this `host:port`. */
+  /** Every task of the listed ECS services in the page's Region has this `host:port`. */
   | 'ServicesFollow'
-  /** None of them has tasks. */
+  /** None of the listed services has any tasks. */
   | 'NoTasks'
-  /** The value is the name of an ECS service whose restart does not end. */
+  /** The value is the name of an ECS service whose restart is stuck. */
   | 'ServiceStuck'
-  /** The primary has moved, although the kind of the page does not say so. */
+  /** The primary has moved, although the kind of page does not imply that. */
   | 'Moved'
-  /** `Reconcile` has finished what a run began. */
+  /** `Reconcile` has finished what a run started. */
   | 'RunEnded'
-  /** The cache may serve clients behind a cut link. */
+  /** The cache may be serving clients on the other side of a network partition. */
   | 'MayBeCutLink'
-  /** The value is a Region that may have replaced this one. */
+  /** The value is a Region that may have replaced this Region. */
   | 'MayBePrimary'
-  /** Applications follow a move only if they reach the other Region. */
+  /** Applications can only follow a cutover if they can reach the other Region. */
   | 'NeedsPath'
   /** A check has found that a restore would fail. */
   | 'WouldFail'
-  /** gdf sees that the cache has its data, and the run does not. */
+  /** gdf can see that the cache has its data, but the run cannot. */
   | 'SeenByGdf';

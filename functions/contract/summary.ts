@@ -1,6 +1,6 @@
 /**
- * The output of a workflow, with one sentence in front that says what happened. The console shows a run that stopped
- * as "Succeeded", and a phone shows only the first lines of its output.
+ * Puts a one-sentence summary at the start of a workflow's output. The console shows a held run as "Succeeded", and a
+ * phone only shows the first lines of the output.
  */
 export const withSummary = <Output extends { readonly reason: string }>(
   summary: string,

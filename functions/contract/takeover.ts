@@ -4,7 +4,7 @@ import { listed, type Problem, shown } from './config-problem.ts';
 import { names } from './names.ts';
 
 /**
- * The Region of Route 53's control plane in the partition `aws`.
+ * The Region of the Route 53 control plane in the `aws` partition.
  * https://docs.aws.amazon.com/whitepapers/latest/aws-fault-isolation-boundaries/global-services.html
  */
 export const route53Region = 'us-east-1';
@@ -18,13 +18,13 @@ type Caches = readonly (readonly [name: string, cache: Cache])[];
 export const takeoverOf = ({ dns }: Pick<Cache, 'dns'>): Takeover | undefined =>
   dns === 'none' ? undefined : dns.takeover;
 
-/** The takeover of a datastore, if that Region is its refuge. */
+/** Returns a datastore's takeover settings if `region` is its takeover Region. */
 export const takeoverIn = (datastore: Pick<Cache, 'dns'>, region: string): Takeover | undefined => {
   const takeover = takeoverOf(datastore);
   return takeover?.region === region ? takeover : undefined;
 };
 
-/** All problems of `dns.takeover` in a configuration. */
+/** Finds all problems with `dns.takeover` in a configuration. */
 export const checkTakeovers = (datastores: Caches, backups: Caches): readonly Problem[] => [
   ...datastores.flatMap(([name, datastore]) => {
     const takeover = takeoverOf(datastore);
@@ -46,11 +46,11 @@ export const checkTakeovers = (datastores: Caches, backups: Caches): readonly Pr
     .map(([name]) => ({
       path: ['backups', name, 'dns', 'takeover'],
       expected: 'none, because the endpoint of a restored cluster is not known in advance',
-      got: 'one',
+      got: 'a takeover',
     })),
 ];
 
-/** A DNS name has at most 253 characters, and the canary's name is longer than this one. RFC 1035 §2.3.4 */
+/** A DNS name has at most 253 characters (RFC 1035 §2.3.4), and the canary's name is longer than the takeover name. */
 const maxNameLength = 253 - names.canaryRecord('').length;
 
 const expectedName = (
@@ -59,7 +59,7 @@ const expectedName = (
 ): string | undefined => {
   if (name.length > maxNameLength) return `at most ${maxNameLength} characters`;
   const record = dns === 'none' ? '' : dns.record;
-  if (name === record) return 'another name than dns.record, because this name leads to that record';
+  if (name === record) return 'a different name from dns.record, because this name points to that record';
   if (name.split('.').at(-1) !== record.split('.').at(-1)) return `a name in the hosted zone of ${record}`;
   const [owner] =
     others.find(([, other]) => other.dns !== 'none' && [other.dns.record, other.dns.takeover?.name].includes(name)) ??
@@ -70,13 +70,13 @@ const expectedName = (
 const expectedRegion = ({ region }: Takeover, { replicationGroups }: Cache): string | undefined => {
   const refuges = Object.keys(replicationGroups).filter((member) => member !== route53Region);
   if (!refuges.includes(region)) return `a member Region other than ${route53Region} (${listed(refuges)})`;
-  // The addresses of the health checkers, and the place of the control plane, differ in other partitions.
-  return (partitionOf(region) ?? 'aws') === 'aws' ? undefined : 'a Region of the partition aws';
+  // In other partitions, the health checkers' addresses and the control plane's location are different.
+  return (partitionOf(region) ?? 'aws') === 'aws' ? undefined : 'a Region in the aws partition';
 };
 
 /**
- * Refuses only what is certainly wrong. The refuge compares the rest with what ElastiCache reports.
- * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/Endpoints.html
+ * Only rejects values that are definitely wrong. The takeover Region later compares the value with what ElastiCache
+ * reports. https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/Endpoints.html
  */
 const expectedEndpoint = ({ region, endpoint }: Takeover, { replicationGroups }: Cache): string | undefined => {
   const id = replicationGroups[region];
@@ -86,5 +86,5 @@ const expectedEndpoint = ({ region, endpoint }: Takeover, { replicationGroups }:
     id !== undefined && !labels.includes(id) && Object.values(replicationGroups).some((each) => labels.includes(each));
   return endpoint.endsWith('.cache.amazonaws.com') && !isReader && !isOfOther
     ? undefined
-    : `the primary endpoint of the cluster in ${region}, or with cluster mode its configuration endpoint`;
+    : `the primary endpoint of the cluster in ${region}, or its configuration endpoint in cluster mode`;
 };

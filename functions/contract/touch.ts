@@ -3,11 +3,11 @@ import { Cluster } from './backup-clusters.ts';
 import { Epoch } from './epoch.ts';
 import { Region } from './region.ts';
 
-/** The login of one cache, which the caller reads and passes in the invocation. Never logged. */
+/** The credentials for one cache, which the caller reads and passes in the invocation. Never logged. */
 const Credentials = z.strictObject({ username: z.string().optional(), password: z.string() });
 export type Credentials = z.infer<typeof Credentials>;
 
-/** A cache to connect to, by the address that its clients use. */
+/** A cache to connect to, at the address that its clients use. */
 export const Target = z.strictObject({
   host: z.string().min(1),
   port: z.number().int().min(1).max(65_535),
@@ -19,15 +19,15 @@ export const Target = z.strictObject({
 export type Target = z.infer<typeof Target>;
 
 /**
- * What `TouchCache` is asked to do. All parts run at once, each waits for at most 2 s. Every part is optional,
- * and the answer has only the parts that were asked for.
+ * A request to `TouchCache`. All parts run concurrently, and each waits for at most 2 s. Every part is optional, and
+ * the response only contains the requested parts.
  */
 export const TouchRequest = z.strictObject({
   datastore: z.string(),
   /**
-   * This Region's own cache. Every shard is read. `beat` also writes the heartbeat, `canary` writes a key that expires,
-   * and `count` reports how many keys expire. `announce` reports the key that names the primary, and with an epoch
-   * raises the key to that epoch first.
+   * The local cache. Every shard is read. `beat` also writes the heartbeat, `canary` writes an expiring key, and
+   * `count` reports how many keys expire. `announce` reports the key that identifies the primary and, if given an
+   * epoch, first raises the key to that epoch.
    */
   local: z
     .strictObject({
@@ -38,76 +38,82 @@ export const TouchRequest = z.strictObject({
       announce: z.union([z.literal('read'), Epoch]).optional(),
     })
     .optional(),
-  /** The published primary. A canary is written through the endpoint that clients use. */
+  /** The published primary. A canary key is written through the endpoint that clients use. */
   remote: z.strictObject({ target: Target }).optional(),
   /**
-   * A host outside the primary Region. If this host does not answer, a failure to reach the primary from this network
-   * proves nothing. A restore test tries the reader port of a serverless cache this way.
+   * A host outside the primary Region. If this host does not respond, failing to reach the primary from this network
+   * proves nothing. A restore test also uses this to check a serverless cache's reader port.
    */
   control: z.strictObject({ host: z.string(), port: z.number().int() }).optional(),
-  /** Names to resolve in this network, where private hosted zones answer. */
+  /** Names to resolve from inside this network, where private hosted zones apply. */
   resolve: z.array(z.string()).optional(),
 });
 export type TouchRequest = z.infer<typeof TouchRequest>;
 
 /**
- * Asks which spares a Region knows. Earlier releases reject new members of a request and of an answer. They accept this
- * request, and never send it.
+ * Builds the request for the spares that a Region knows about. It uses no new members, because earlier releases reject
+ * them in both requests and responses. Earlier releases accept this request, but never send it.
  */
 export const sparesRequest = (cache: string): TouchRequest => ({ datastore: `spares of ${cache}` });
 
 /**
- * `alive`: the cache answered, even if it refused. `unreachable`: no name, no connection, no TLS, or no answer in time.
- * `unknown`: nothing can be concluded.
+ * `alive`: the cache responded, even if with an error. `unreachable`: DNS, the connection or TLS failed, or the
+ * response timed out. `unknown`: no conclusion is possible.
  */
 export const Reach = z.enum(['alive', 'unreachable', 'unknown']);
 export type Reach = z.infer<typeof Reach>;
 
 /**
- * Why the time ended before every shard was done. `working`: the function itself was too slow, which says nothing about
- * the cache. `waiting`: the answers came too slowly.
+ * The reason why time ran out before every shard was done. `working`: the function itself was too slow, which says
+ * nothing about the cache. `waiting`: the responses were too slow.
  */
 export const CutShort = z.enum(['working', 'waiting']);
 export type CutShort = z.infer<typeof CutShort>;
 
-/** Without an `epoch`, the key is missing, holds something else, or cannot be read. */
+/** If `epoch` is absent, the key is missing, contains something else, or cannot be read. */
 export const Announcement = z.strictObject({ epoch: Epoch.optional(), refusal: z.string().optional() });
 export type Announcement = z.infer<typeof Announcement>;
 
 /** One shard, as its node in this Region reports it. */
 export const ShardReading = z.strictObject({
-  /** A hash tag whose keys belong to this shard. Without cluster mode there is one shard, which holds all keys. */
+  /** A hash tag whose keys belong to this shard. With cluster mode disabled, a single shard contains all keys. */
   shard: z.string(),
   role: z.enum(['master', 'slave', 'unknown']),
-  /** The last heartbeat that arrived: when it was written, by the clock of the primary's Region, and its number. */
+  /** The last heartbeat that arrived: its write time on the primary Region's clock, and its sequence number. */
   heartbeat: z.strictObject({ writtenAt: z.number(), count: z.number().int() }).optional(),
   /** The id of the replication stream, and the position up to which this node has applied it. */
   offset: z.strictObject({ stream: z.string(), position: z.number() }).optional(),
-  /** This node is receiving all data of its primary anew (full resync). */
+  /** This node is receiving a full copy of its primary's data (full resync). */
   copying: z.boolean().optional(),
-  /** Set if this node is a replica that has not heard from its primary lately. */
+  /** Set if this node is a replica that has not heard from its primary recently. */
   silent: z.boolean().optional(),
-  /** A shard that is all but empty leaves out the key that names the primary. A serverless cache leaves out the heartbeat. */
+  /**
+   * The key count. A nearly empty shard excludes the key that identifies the primary. A serverless cache excludes the
+   * heartbeat.
+   */
   keys: z.number().int().optional(),
-  /** Set if the shard holds two keys, and ElastiCache's own timestamp is seen not to be one of them. */
+  /** Set if the shard contains two keys and ElastiCache's timestamp key is confirmed not to be one of them. */
   lacksTimestamp: z.boolean().optional(),
-  /** How many of the keys expire, and their average time to live. */
+  /** The number of keys that expire, and their average time to live. */
   expiring: z.number().int().optional(),
   averageTtlMs: z.number().int().optional(),
   /** Whether the canary was written and read back. Absent if no canary was requested. */
   wrote: z.boolean().optional(),
   /** Whether the heartbeat was written. Absent if no heartbeat was requested. */
   beat: z.boolean().optional(),
-  /** What the key that names the primary holds. Only the shard of that key reports it, and only if asked. */
+  /**
+   * The value of the key that identifies the primary. Only reported on request, and only by the shard that owns the
+   * key.
+   */
   announcement: Announcement.optional(),
-  /** The error code of a refused command, such as READONLY or LOADING. */
+  /** The error code of a rejected command, such as READONLY or LOADING. */
   refusal: z.string().optional(),
 });
 export type ShardReading = z.infer<typeof ShardReading>;
 
 /**
- * What a name resolves to in this network, where private hosted zones answer. `absent` is a positive answer: there is
- * no such record.
+ * The result of resolving a name from inside this network, where private hosted zones apply. `absent` is a definite
+ * answer that the record does not exist.
  */
 export const Resolved = z.strictObject({
   name: z.string(),
@@ -117,14 +123,14 @@ export const Resolved = z.strictObject({
 });
 export type Resolved = z.infer<typeof Resolved>;
 
-/** What `TouchCache` found. */
+/** The response from `TouchCache`. */
 export const TouchAnswer = z.strictObject({
-  /** When the reading ended, by the function's clock, as Unix time in milliseconds. */
+  /** The time at which the reads finished, as a Unix timestamp in milliseconds on the function's clock. */
   seenAt: z.number(),
   local: z
     .strictObject({
       reach: Reach,
-      /** The error code, if the cache refused to list its shards. Then no shard is in the answer. */
+      /** The error code if the cache rejected the request to list its shards. The response then contains no shards. */
       refusal: z.string().optional(),
       detail: z.string().optional(),
       cutShort: CutShort.optional(),
@@ -134,31 +140,34 @@ export const TouchAnswer = z.strictObject({
   remote: z
     .strictObject({
       reach: Reach,
-      /** Whether every shard took the write. */
+      /** Whether every shard accepted the write. */
       wrote: z.boolean(),
-      /** The error code of a refused command. READONLY means that the published primary is no longer the primary. */
+      /** The error code of a rejected command. READONLY means that the published primary is no longer the primary. */
       refusal: z.string().optional(),
-      /** The published host, or that of a shard, does not exist in DNS. */
+      /** The published host, or a shard's host, does not exist in DNS. */
       code: z.literal('NoSuchHost').optional(),
       detail: z.string().optional(),
       cutShort: CutShort.optional(),
-      /** The shards that are seen to take no writes, while the cache as a whole answers. Earlier releases omit it. */
+      /**
+       * The shards that were observed not to accept writes while the cache as a whole responds. Earlier releases omit
+       * this.
+       */
       unwritable: z.array(z.string()).optional(),
-      /** Set by the caller, if it has no path to the primary: the primary's own Region was asked to make the write. */
+      /** Set by the caller if it has no path to the primary and delegated the write to the primary Region. */
       delegatedTo: Region.optional(),
     })
     .optional(),
   control: z.strictObject({ reach: Reach }).optional(),
   names: z.array(Resolved).optional(),
   /**
-   * As in `About`. Only the answer to a request for no names has it. Every release accepts that request, and no release
-   * that would reject this member sends it to another Region.
+   * The same as in `RegionInfo`. Only present in the response to a request with an empty list of names. Every release
+   * accepts that request, and the releases that would reject this member never send it to another Region.
    */
   datesMoves: z.boolean().optional(),
-  /** Only in the answer to `sparesRequest`. */
+  /** Only present in the response to `sparesRequest`. */
   spares: z.array(Cluster).optional(),
 });
 export type TouchAnswer = z.infer<typeof TouchAnswer>;
 
-/** What became of a test write through a published endpoint. */
+/** The result of a test write through a published endpoint. */
 export type TestWrite = NonNullable<TouchAnswer['remote']>;

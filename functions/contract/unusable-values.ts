@@ -5,22 +5,25 @@ import { expectedCron } from './cron.ts';
 
 type Cache = Pick<Datastore, 'access' | 'network' | 'replicationGroups'>;
 
-/** The values of a cache that AWS refuses, or with which no function could reach it. Paths begin at the cache. */
+/**
+ * Finds the values in a cache's settings that AWS would reject, or that would keep the functions from reaching the
+ * cache. Paths are relative to the cache.
+ */
 export const checkValues = (cache: Cache): readonly Problem[] =>
   [groupIds, networkSizes, authority].flatMap((check) => check(cache));
 
-/** The problem of a schedule at this path, if it has one. */
+/** Reports the problem with the schedule at this path, if any. */
 export const checkSchedule = (path: Problem['path'], schedule: string | undefined): readonly Problem[] => {
   const expected = schedule && expectedCron(schedule);
   return expected ? [{ path, expected, got: shown(schedule) }] : [];
 };
 
 /**
- * No cluster has such an id, and no restore could create one.
+ * Rejects an id that no cluster can have and no restore could create.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_CreateReplicationGroup.html
  */
 export const checkGroupId = (path: Problem['path'], id: string): readonly Problem[] => {
-  const expected = 'an id without two hyphens in a row or one at its end, which ElastiCache refuses';
+  const expected = 'an id without consecutive or trailing hyphens, which ElastiCache rejects';
   return /--|-$/.test(id) ? [{ path, expected, got: shown(id) }] : [];
 };
 
@@ -34,18 +37,23 @@ const networkSizes = ({ network }: Cache): readonly Problem[] =>
   Object.entries(network).flatMap(([region, ids]) =>
     (['subnets', 'securityGroups'] as const).flatMap((setting) => {
       const [count, most] = [ids[setting]?.length ?? 0, mostOfAFunction[setting]];
-      const expected = `at most ${most} of them, because Lambda takes no more`;
+      const expected = `at most ${most} of them, which is the Lambda limit`;
       return count > most ? [{ path: ['network', region, setting], expected, got: String(count) }] : [];
     }),
   );
 
-/** `ca` replaces the usual authorities, so without a certificate in it the functions trust none. Only TLS reads it. */
+/**
+ * `ca` replaces the default certificate authorities, so if it contains no certificate, the functions trust none. It is
+ * only used with TLS.
+ */
 const authority = ({ access: { tls, ca } }: Cache): readonly Problem[] => {
   if (!tls || !ca || holdsCertificate(ca)) return [];
   const expected =
-    "a certificate as PEM text, with its line breaks and without indentation, such as readFileSync('ca.pem', 'utf8')";
-  // PEM text is not quoted, because it may be a private key.
-  return [{ path: ['access', 'ca'], expected, got: ca.includes('-----') ? 'text without a readable one' : shown(ca) }];
+    "a certificate in PEM format, with line breaks and without indentation, such as readFileSync('ca.pem', 'utf8')";
+  // PEM text is never quoted, because it may be a private key.
+  return [
+    { path: ['access', 'ca'], expected, got: ca.includes('-----') ? 'text without a readable certificate' : shown(ca) },
+  ];
 };
 
 const holdsCertificate = (pem: string): boolean => {

@@ -2,13 +2,13 @@ import * as z from 'zod';
 import { Region } from './region.ts';
 
 /**
- * An observer's verdict on the ElastiCache API of another Region. The observer asks the same API of its own Region at
- * the same time. `dark`: no connection, no TLS, no name, no answer in time, or 5xx. `unknown`: the observer's own API
- * did not answer either.
+ * An observer's verdict on another Region's ElastiCache API. The observer calls the same API in its own Region at the
+ * same time. `dark`: unreachable, because DNS, the connection or TLS failed, the call timed out, or it returned a 5xx.
+ * `unknown`: the observer's own API did not respond either.
  */
 const ApiVerdict = z.enum(['alive', 'dark', 'unknown']);
 
-/** What `Witness` is asked: does the API of this Region answer, and how does it see the member there? */
+/** A request to `Witness` to check whether a Region's API responds, and what it reports about the member there. */
 export const WitnessRequest = z.strictObject({ region: Region, replicationGroupId: z.string().min(1) });
 export type WitnessRequest = z.infer<typeof WitnessRequest>;
 
@@ -16,7 +16,7 @@ export const WitnessAnswer = z.strictObject({
   seenAt: z.number(),
   region: Region,
   api: ApiVerdict,
-  /** The member's status as its own Region reports it, if that Region answers. */
+  /** The member's status as reported by its own Region, if that Region responds. */
   status: z.string().optional(),
   detail: z.string(),
 });
