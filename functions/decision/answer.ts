@@ -8,25 +8,28 @@ import { timeOf } from '../shared/time.ts';
 import { notTwoPeople } from '../state/principal.ts';
 import { isOpenRequest, needsSecondPerson } from './approval.ts';
 
-/* The rules for an answer, in gdf and in the console. The run checks an approval again before it acts. */
+/*
+ * The rules for answering an approval request, shared by gdf and the console workflow. The run validates an approval
+ * again before it acts.
+ */
 
-/** What a person answers. */
+/** An operator's answer to an approval request. */
 interface Answer {
   readonly by: string;
   readonly decline?: boolean | undefined;
   readonly reason?: string | undefined;
 }
 
-/** Whether the journal has a request for approval that an answer would still count for. */
+/** Whether the journal contains an approval request for which an answer would still count. */
 export const isOpenQuestion = ({ approval: request, claim }: Incident, now: number): boolean =>
   isOpenRequest(request, now) &&
-  // While another run that only waits has the claim, an approval counts for a promotion, but not for a separation.
+  // While another waiting run holds the claim, an approval still counts for a promotion, but not for a separation.
   claim?.yielding === true &&
   (claim.owner === request.owner || request.asked.action === 'promote');
 
 /**
- * The open request with this id. Throws `InvalidRequest` if there is none. The message never has the id of another
- * request, because people must read its page first.
+ * Returns the open request with this id. Throws `InvalidRequest` if there is none. The message never reveals another
+ * request's id, because the operator must read that request's page first.
  */
 export const requestNamed = (
   incident: Incident,
@@ -40,27 +43,29 @@ export const requestNamed = (
   }
   throw new InvalidRequest(
     request && isOpen
-      ? `This is not the id of the open request. Use the line in the page APPROVE? that ${region} sent about ${datastore} at ${timeOf(request.askedAt)}.`
-      : `No run in ${region} asks for approval of ${datastore} now. Check the Region, and read the newest page.`,
+      ? `This is not the id of the open request. Use the line in the APPROVE? page that ${region} sent about ${datastore} at ${timeOf(request.askedAt)}.`
+      : `No run in ${region} is currently requesting approval for ${datastore}. Check the Region and read the latest page.`,
   );
 };
 
 const whyClosed = ({ usedAt, declinedAt, expiresAt }: ApprovalRequest, now: number): string => {
-  if (usedAt) return `The request was approved already, and its run went on at ${timeOf(usedAt)}.`;
-  if (declinedAt) return `The request was declined already, at ${timeOf(declinedAt)}.`;
+  if (usedAt) return `The request has already been approved, and its run continued at ${timeOf(usedAt)}.`;
+  if (declinedAt) return `The request was already declined at ${timeOf(declinedAt)}.`;
   return Date.parse(expiresAt) <= now
-    ? `The request ended at ${timeOf(expiresAt)}. Read the newest page.`
-    : 'The request takes no answer now: it has one already, or another run has taken over. Read the newest page.';
+    ? `The request expired at ${timeOf(expiresAt)}. Read the latest page.`
+    : 'The request can no longer be answered: it has already been answered, or another run has taken over. Read the latest page.';
 };
 
-/** Why this person cannot approve. The run would reject such an approval, and the request would be used up. */
+/**
+ * Returns the reason why this person cannot approve. The run would reject the approval, which would use up the request.
+ */
 export const whyNotSecondPerson = (
   { run, asked }: { readonly run: Pick<Run, 'trigger' | 'requestedBy'>; readonly asked: Asked },
   { by, decline }: Answer,
 ): string | undefined =>
   !decline && needsSecondPerson(run, asked.action) ? notTwoPeople(run.requestedBy, by) : undefined;
 
-/** An answer as the waiting run takes it. An approval repeats the question. */
+/** Converts an answer to the format that the waiting run expects. An approval repeats the terms of the request. */
 export const taskAnswerOf = (asked: Asked, { by, decline, reason: typed }: Answer): TaskAnswer => {
   const reason = filledIn(typed);
   return decline

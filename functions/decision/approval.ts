@@ -12,14 +12,15 @@ import { notTwoPeople, principalOf, unnamed } from '../state/principal.ts';
 import { reportedLoss } from './data-loss.ts';
 import { dataLosingGuards } from './guards.ts';
 
-/** What people decide about: every open objection, and every waiver that may lose data. */
+/** Lists what an approver is asked to accept: every blocking guard, and every waiver that may lose data. */
 export const askedAbout = (decision: Decision): readonly Objection[] => [
   ...decision.objections,
   ...decision.waived.filter(({ guard }) => dataLosingGuards.includes(guard)),
 ];
 
 /**
- * The promotion of this Region as one assessment proposes it: the next epoch, the guards to waive, and the loss bound.
+ * Builds the approval terms for promoting this Region from one assessment: the next epoch, the guards to waive and the
+ * loss bound.
  */
 export const promotionProposed = (
   datastore: string,
@@ -37,8 +38,8 @@ export const promotionProposed = (
 };
 
 /**
- * The proposal to separate this Region, under the epoch of the promotion that led to no writes. The proposal waives no
- * guard: `separationDoubt` can still stop the call.
+ * Builds the approval terms for separating this Region, under the epoch of the promotion that did not restore writes.
+ * No guard is waived, so `findSeparationBlocker` can still stop the call.
  */
 export const separationProposed = (
   datastore: string,
@@ -53,14 +54,14 @@ export const separationProposed = (
 });
 
 /**
- * The proposal with the loss that an approval allows: the reported loss, plus the loss that the policy accepts without
- * asking. The margin is needed because each assessment measures a slightly different loss. If the old primary may take
- * writes until it is demoted, the loss is `unknown`, and people are told so.
+ * Sets the loss that an approval allows: the reported loss plus the loss that the policy accepts without approval. The
+ * margin is needed because each assessment measures a slightly different loss. If the old primary may accept writes
+ * until it is demoted, the loss is `unknown`, and the approver is told so.
  */
 export const withLossMargin = (proposed: Asked, { lossLimit }: Pick<Policy, 'lossLimit'>): Asked =>
   proposed.lossBoundMs === 'unknown' ? proposed : { ...proposed, lossBoundMs: proposed.lossBoundMs + lossLimit * 1000 };
 
-/** The request for approval as the journal stores it. */
+/** Builds the approval request that is stored in the journal. */
 export const requestOf = (
   asked: Asked,
   { owner, now, seconds }: { owner: string; now: Date; seconds: number },
@@ -72,34 +73,36 @@ export const requestOf = (
 });
 
 /**
- * Whether somebody other than the run's requester must approve it. A manual run asks only about possible data loss, so
- * two people must agree. Anybody with the permission to answer can approve an automatic run. A manual run that waives
- * no such loss needs no name, and may ask about a separation all the same. Then anybody who gives a name can approve
- * that.
+ * Whether someone other than the run's requester must approve it. A manual run only requests approval for possible data
+ * loss, so two people must agree. Anyone with permission to answer can approve an automatic run. A manual run that does
+ * not waive any such loss does not need a named requester, but may still request a separation. Anyone who gives a name
+ * can approve that.
  */
 export const needsSecondPerson = (
   { trigger, requestedBy }: Pick<Run, 'trigger' | 'requestedBy'>,
   action: ApprovedAction,
 ): boolean => trigger === 'manual' && (action === 'promote' || !('problem' in principalOf(requestedBy)));
 
-/** The lowest epoch that the promotion can take. An approval is bound to it, because it does not depend on the time. */
+/**
+ * Returns the lowest epoch that the promotion can take. An approval is bound to this epoch because it does not depend
+ * on the time.
+ */
 const proposedEpoch = ({ proposedEpoch, highestEpoch, here }: Evidence): Epoch =>
   proposedEpoch ?? nextEpoch(highestEpoch, here);
 
 interface Occasion {
   readonly run: Run;
-  /** The request as the journal holds it now. */
+  /** The request as currently stored in the journal. */
   readonly request: ApprovalRequest | undefined;
-  /** The change that is about to be made, according to the assessment right before it. */
+  /** The change that is about to be made, according to the final assessment. */
   readonly doing: Asked;
   readonly now: Date;
 }
 
 /**
- * Checks an approval right before the change, and returns the request that the approval answers. The request must
- * belong to this run, be open, not be expired, and cover exactly the change that is about to be made. Throws
- * `InvalidRequest` if the answer is wrong, and `PlanChanged` if the situation has changed. In both cases nothing was
- * changed yet.
+ * Validates an approval immediately before the change, and returns the request that it answers. The request must belong
+ * to this run, be open and unexpired, and cover exactly the change that is about to be made. Throws `InvalidRequest` if
+ * the answer is invalid, or `PlanChanged` if the situation has changed. In both cases, nothing has been changed yet.
  */
 export const coveredBy = (answer: Approval, { run, request, doing, now }: Occasion): ApprovalRequest => {
   const who = needsSecondPerson(run, doing.action)
@@ -107,10 +110,12 @@ export const coveredBy = (answer: Approval, { run, request, doing, now }: Occasi
     : whyUnnamed(answer);
   if (who) throw new InvalidRequest(`approval: ${who}`);
   if (request?.owner !== run.execution.id || request.declinedAt)
-    throw new PlanChanged('no request for approval of this run is open any more');
-  if (request.usedAt) throw new PlanChanged(`the approval was used at ${timeOf(request.usedAt)}: it counts once`);
+    throw new PlanChanged('this run no longer has an open approval request');
+  if (request.usedAt)
+    throw new PlanChanged(`the approval was already used at ${timeOf(request.usedAt)} and is only valid once`);
   const wrong = difference(answer, request.asked);
-  if (wrong) throw new InvalidRequest(`approval: ${wrong}; repeat the JSON in the page as it is, with your name`);
+  if (wrong)
+    throw new InvalidRequest(`approval: ${wrong}; send the JSON from the page unchanged, except for your name`);
   if (now.getTime() > Date.parse(request.expiresAt))
     throw new PlanChanged(`the approval expired at ${timeOf(request.expiresAt)}`);
   const moved = whyOutdated(request.asked, doing);
@@ -120,7 +125,7 @@ export const coveredBy = (answer: Approval, { run, request, doing, now }: Occasi
 
 /**
  * A promotion may be approved with the placeholder instead of a name, because clients are waiting. A separation cannot
- * be undone, so its approval needs a person's name.
+ * be undone, so its approval requires a real name.
  */
 const whyUnnamed = ({ action, approvedBy }: Approval): string | undefined => {
   if (action === 'promote' && approvedBy === unnamed) return undefined;
@@ -130,12 +135,12 @@ const whyUnnamed = ({ action, approvedBy }: Approval): string | undefined => {
 
 const members = ['action', 'datastore', 'target', 'epoch', 'lossBoundMs'] as const;
 
-/** The first field in which the answer differs from the request. */
+/** Describes the first field in which the answer differs from the request. */
 const difference = (answer: Asked, asked: Asked): string | undefined => {
   const other = members.find((member) => answer[member] !== asked[member]);
-  if (other) return `${other}: ${answer[other]} was approved, ${asked[other]} was asked`;
+  if (other) return `${other}: ${answer[other]} was approved, but ${asked[other]} was requested`;
   if (sameGuards(answer, asked)) return undefined;
-  return `waives: [${answer.waives.join(', ')}] was approved, [${asked.waives.join(', ')}] was asked`;
+  return `waives: [${answer.waives.join(', ')}] was approved, but [${asked.waives.join(', ')}] was requested`;
 };
 
 const sameGuards = (a: Pick<Asked, 'waives'>, b: Pick<Asked, 'waives'>): boolean =>
@@ -148,21 +153,21 @@ const whyOutdated = (asked: Asked, doing: Asked): string | undefined => {
   if (asked.lossBoundMs === 'unknown') return undefined;
   if (doing.lossBoundMs !== 'unknown' && doing.lossBoundMs <= asked.lossBoundMs) return undefined;
   const now = doing.lossBoundMs === 'unknown' ? 'unknown' : inSeconds(doing.lossBoundMs);
-  return `the approval allows a loss of at most ${inSeconds(asked.lossBoundMs)}, and it is ${now} now`;
+  return `the approval allows a loss of at most ${inSeconds(asked.lossBoundMs)}, but the possible loss is now ${now}`;
 };
 
-/** Whether a request for approval can still be answered. */
+/** Whether an approval request can still be answered. */
 export const isOpenRequest = (request: ApprovalRequest | undefined, now: number): request is ApprovalRequest =>
   request !== undefined && !request.usedAt && !request.declinedAt && Date.parse(request.expiresAt) > now;
 
 /**
- * Whether a request to separate is open. Meanwhile no other automatic run may promote: it would repeat the promotion
- * that has just failed, and make the answer void.
+ * Whether a separation request is open. While it is, no other automatic run may promote, because that would repeat the
+ * promotion that just failed and invalidate the approval.
  */
 export const isSeparationAsked = (request: ApprovalRequest | undefined, now: Date): boolean =>
   isOpenRequest(request, now.getTime()) && request.asked.action === 'separate';
 
-/** Whether people declined a separation so recently that they are not asked again yet. */
+/** Whether a separation was declined so recently that approval should not be requested again yet. */
 export const wasSeparationDeclined = (
   request: ApprovalRequest | undefined,
   { seconds, now }: { seconds: number; now: Date },
@@ -172,8 +177,8 @@ export const wasSeparationDeclined = (
   now.getTime() - Date.parse(request.declinedAt) < seconds * 1000;
 
 /**
- * Turns `ask` into `hold` if people declined the same question recently. They are asked again after the time that an
- * answer may take, in a new outage, or as soon as other guards speak against the change. A manual run always asks.
+ * Turns `ask` into `hold` if the same request was declined recently. Approval is requested again after the approval
+ * timeout, in a new outage, or as soon as the set of blocking guards changes. A manual run always requests approval.
  */
 export const afterDecline = (
   decision: Decision,
@@ -192,7 +197,7 @@ export const afterDecline = (
   const again = new Date(Date.parse(request.declinedAt) + seconds * 1000);
   const sameQuestion = asks.action === request.asked.action && sameGuards(asks, request.asked);
   if (now.getTime() >= again.getTime() || !sameQuestion) return decision;
-  const until = `You are asked again from ${timeOf(again.getTime())}, or sooner if the evidence changes`;
+  const until = `Approval will be requested again after ${timeOf(again.getTime())}, or sooner if the evidence changes`;
   return {
     ...decision,
     action: 'hold',
@@ -201,8 +206,8 @@ export const afterDecline = (
 };
 
 /**
- * Parses the answer to a request for approval. Throws `InvalidRequest` if the answer is not the JSON of the command in
- * the page, so that whoever answered learns what is missing.
+ * Parses the answer to an approval request. Throws `InvalidRequest` if it is not the JSON from the command in the page,
+ * so that the approver can see what is missing.
  */
 export const parseApproval = (answer: unknown): Approval => {
   const parsed = Approval.safeParse(answer);

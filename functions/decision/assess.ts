@@ -22,13 +22,13 @@ import {
   isEveryShardWritable,
 } from './replication.ts';
 
-/** The context of an assessment: the trigger, the waived guards, and the expected primary. */
+/** The context of an assessment: the trigger, the waived guards and the expected primary. */
 export type AssessmentContext = Pick<Run, 'trigger' | 'override' | 'expectedPrimary'> & {
-  /** For a switchover: the result of the fence's trial, and whether the clients of DNS could follow. */
+  /** For a switchover: the result of the fence trial, and whether DNS clients could follow. */
   readonly trial?: Omit<Move, 'dark'> | undefined;
-  /** The first instant at which this run saw the datastore changing. */
+  /** The time at which this run first observed the datastore being modified. */
   readonly changeSince?: number | undefined;
-  /** When this run's series of bad checks began, according to its previous assessment. */
+  /** The start of this run's series of bad checks, according to its previous assessment. */
   readonly badSince?: number | undefined;
 };
 
@@ -81,19 +81,21 @@ export const assess = (observation: Observation, context: AssessmentContext): Ev
 };
 
 /**
- * When the cooldown began. Only the parameters have that time. If none can be read, the last published epoch stands in,
- * because the clock dates a move. That may have been a switchover, so this errs towards a cooldown (N8).
+ * Returns the start of the cooldown, which only the parameters record. If none can be read, the time is derived from
+ * the last published epoch, whose counter comes from the clock. That epoch may belong to a switchover, so this errs
+ * towards a cooldown (N8).
  */
 const lastPromotion = (observation: Observation): number | undefined => {
   if (highestPublished(observation)) return newestPromotion(observation);
   const epoch = journaledEpoch(observation);
-  // A later time comes from a false epoch, and would keep the cooldown from ever ending.
+  // A time in the future comes from a bogus epoch, and would make the cooldown last forever.
   return epoch && timeOfMove(epoch) <= observation.readAt ? timeOfMove(epoch) : undefined;
 };
 
 /**
- * The promotion of this Region that is still under way. If the Global Datastore was changing before the call, that change
- * is not the promotion, unless the cache here is promoted. `Reconcile` closes a call that had no effect.
+ * Finds a promotion of this Region that is still in progress. If the Global Datastore was already being modified before
+ * the call, that change is not the promotion, unless the local cache has been promoted. `Reconcile` closes a call that
+ * had no effect.
  */
 const openCall = (observation: Observation): { readonly calledAt: number; readonly needsNoCall?: true } | undefined => {
   const { incident, memory, readAt } = observation;
@@ -104,7 +106,10 @@ const openCall = (observation: Observation): { readonly calledAt: number; readon
   return calledAt <= (memory?.changingSince ?? calledAt) ? { calledAt } : undefined;
 };
 
-/** The evidence of an outage, and what a promotion would lose. `before`: when this run's series of bad checks began. */
+/**
+ * Collects the evidence of an outage and the loss that a promotion would cause. `before` is the start of this run's
+ * series of bad checks.
+ */
 const assessOutage = (
   observation: Observation,
   { roles, before }: { readonly roles: Evidence['roles']; readonly before: number | undefined },
@@ -115,8 +120,8 @@ const assessOutage = (
   const data = dataArriving(observation, roles);
   const clients = assessClientAlarms(observation);
   const write = valueIfAnswered(observation.touch)?.remote;
-  // A write inside the primary's Region passes even if nobody outside reaches that Region. So beside failing clients it
-  // does not end an outage. But the loss has no bound, and only people may decide.
+  // A write from inside the primary Region succeeds even if nothing outside can reach that Region, so it does not end
+  // an outage while clients are failing. However, the loss is then unbounded, and only an operator may decide.
   const isDisputed =
     write?.wrote && write.delegatedTo !== undefined && clients.verdict === 'down' && data.verdict === 'stopped';
   const badSince = isDisputed ? data.lastMovedAt : badSinceOf(observation, before);
@@ -131,8 +136,8 @@ const assessOutage = (
 };
 
 /**
- * Member Regions whose API does not answer. A Region that was taken out of the Global Datastore, and that nobody sees
- * as a member any more, does not count: its API will never show the group again.
+ * Lists the member Regions whose API is not responding. A Region that was removed from the Global Datastore, and is no
+ * longer reported as a member anywhere, does not count, because its API will never return the group again.
  */
 export const darkMembers = ({ groups }: Observation): Region[] => {
   const views = [...groups.values()].flatMap((result) => valueIfAnswered(result) ?? []);
@@ -148,18 +153,22 @@ const dataArriving = (observation: Observation, roles: Evidence['roles']): Evide
   return copyArriving(observation) ?? (isOwn ? discountLocalWrites(data, observation.here) : data);
 };
 
-/** A cluster that left its Global Datastore receives no data of a primary. Whatever moves there are its own writes. */
+/**
+ * A cluster that has left its Global Datastore does not receive data from a primary. Any changes on it are its own
+ * writes.
+ */
 const nothingArrives = (here: Region): Evidence['dataArriving'] => ({
   verdict: 'unknown',
-  detail: `the cluster of ${here} belongs to no Global Datastore`,
+  detail: `the cluster in ${here} does not belong to a Global Datastore`,
 });
 
 /**
- * The status of a change in progress, as any Region that answers reports it, this Region first. The witness also sees
- * changes of the primary's own cluster. A snapshot is no reason to wait for the primary, and does not count.
+ * Returns the status of a change in progress, as reported by any responding Region, starting with this one. The witness
+ * also reports changes to the primary's cluster. A snapshot does not count, because it is not a reason to wait for the
+ * primary.
  *
- * A failover within the primary Region changes no status: AWS shows `available` meanwhile. Only `persistence` gives it
- * time. https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/AutoFailover.html
+ * A failover within the primary Region does not change any status: AWS keeps reporting `available`. Only `persistence`
+ * gives it time to complete. https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/AutoFailover.html
  */
 const changeInProgress = ({ here, groups, witness }: Observation, primary: Region | undefined): string | undefined => {
   const seenByWitness = primary === undefined ? undefined : valueIfAnswered(witness.get(primary))?.status;

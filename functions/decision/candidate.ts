@@ -10,8 +10,8 @@ import type { GroupView } from '../views.ts';
 import { lossBound, recoveryPoint, unwritableMs } from './loss-bound.ts';
 
 /**
- * This Region's member as the target of a promotion, and the loss to expect. `faults`: what is wrong with the member,
- * in words. If there are none, the member may be promoted.
+ * Evaluates this Region's member as a promotion target, and estimates the data loss. `faults` describes what is wrong
+ * with the member. If there are no faults, it is eligible for promotion.
  */
 export const assessCandidate = (observation: Observation): Evidence['target'] => {
   const faults = [...membershipFaults(observation), ...shardFaults(observation)];
@@ -39,15 +39,15 @@ interface Fault {
 
 const fault = (code: FaultCode, detail: string): Fault => ({ code, detail });
 
-/** A shard takes reads and writes in each of these states, also while a snapshot of it is made. */
+/** A shard serves reads and writes in all of these states, even while a snapshot is being taken. */
 const working: readonly string[] = ['available', 'modifying', 'snapshotting'];
 
 const membershipFaults = (observation: Observation): Fault[] => {
   const { here, groups, member, datastore } = observation;
   const inGroup = memberIn(valueIfAnswered(groups.get(here)), observation);
   const own = valueIfAnswered(member);
-  if (!inGroup) return [fault('Membership', `${here} is not a member by its own view`)];
-  if (!own) return [fault('Unread', `the replication group of ${here} cannot be read`)];
+  if (!inGroup) return [fault('Membership', `${here} does not report itself as a member`)];
+  if (!own) return [fault('Unread', `the replication group in ${here} cannot be read`)];
   const faults: string[] = [];
   if (inGroup.role !== 'SECONDARY') faults.push(`its role is ${inGroup.role}`);
   if (inGroup.status !== 'associated') faults.push(`its membership is ${inGroup.status}`);
@@ -63,34 +63,35 @@ const membershipFaults = (observation: Observation): Fault[] => {
 const shardFaults = ({ member, touch }: Observation): Fault[] => {
   const expected = valueIfAnswered(member)?.shards.length;
   const shards = localShards(touch);
-  if (valueIfAnswered(touch)?.local?.reach === 'unreachable') return [fault('CacheDown', 'its cache does not answer')];
+  if (valueIfAnswered(touch)?.local?.reach === 'unreachable')
+    return [fault('CacheDown', 'its cache is not responding')];
   const refusesUs = ownLoginRefusal(touch);
   if (shards.length === 0) return [fault('Unread', `its cache ${refusesUs ?? 'could not be read'}`)];
   const faults = shards.flatMap(({ shard, refusal, copying }) => {
-    // Until the copy is complete, the shard holds old data.
+    // Until the copy is complete, the shard contains stale data.
     if (copying) return [fault('ShardNotReady', `shard ${shard} is receiving a full copy`)];
     return refusal === 'LOADING' ? [fault('ShardNotReady', `shard ${shard} is loading`)] : [];
   });
   if (expected !== undefined && shards.length < expected)
-    faults.push(fault('Unread', `${shards.length} of ${expected} shards answered`));
+    faults.push(fault('Unread', `${shards.length} of ${expected} shards responded`));
   return [...faults, ...keyFaults(shards, refusesUs && `, because the cache ${refusesUs}`)];
 };
 
 /**
- * Two keys on a shard are no data: our heartbeat, and ElastiCache's timestamp unless it is seen to be absent. A canary
- * key is deleted as soon as it was read.
+ * Two keys on a shard are not client data: our heartbeat, and ElastiCache's timestamp unless it is confirmed absent. A
+ * canary key is deleted as soon as it has been read.
  */
 const holdsNoData = ({ keys, lacksTimestamp }: ShardReading): boolean =>
   keys !== undefined && keys <= (lacksTimestamp ? 1 : 2);
 
-/** The shortest time between two heartbeats of `Probe`. */
+/** The shortest time between two `Probe` heartbeats. */
 const minBeatMs = 5000;
 
 /**
- * Evidence that a new primary has lost its keys since its promotion was called. Undefined if it has not. A new primary
- * deletes expired keys, which a replica keeps. So few keys prove nothing as long as the heartbeat's count has
- * continued. A node that came back empty has no heartbeat, or one whose count began again at one. A number of keys that
- * could not be read proves nothing.
+ * Returns evidence that a new primary has lost its keys since its promotion was requested, or undefined if there is
+ * none. A new primary deletes the expired keys that a replica retains, so a low key count proves nothing as long as the
+ * heartbeat count has continued. A node that came back empty has no heartbeat, or a heartbeat count that restarted at
+ * one. A key count that could not be read proves nothing.
  */
 export const lostKeys = (
   shards: readonly ShardReading[],
@@ -102,14 +103,14 @@ export const lostKeys = (
 };
 
 /**
- * Promoting an empty target would lose all data. Our own keys do not count as data. Each shard holds at least a
- * heartbeat, so a shard without any key has lost its keys.
+ * Promoting an empty target would lose all data. Our own keys do not count as data. Every shard contains at least a
+ * heartbeat, so a shard with no keys at all has lost its keys.
  */
 const keyFaults = (shards: readonly ShardReading[], because = ''): Fault[] => {
-  if (shards.every(holdsNoData)) return [fault('NoKeys', 'it holds no keys of clients')];
+  if (shards.every(holdsNoData)) return [fault('NoKeys', 'it contains no client keys')];
   return shards.flatMap(({ shard, keys }) => {
     if (keys === undefined) return [fault('Unread', `the number of keys on shard ${shard} is unknown${because}`)];
-    return keys === 0 ? [fault('NoKeys', `shard ${shard} holds no keys`)] : [];
+    return keys === 0 ? [fault('NoKeys', `shard ${shard} contains no keys`)] : [];
   });
 };
 
@@ -117,8 +118,8 @@ const memberOf = (view: GroupView | undefined, region: Region) =>
   view?.members.find((member) => member.region === region);
 
 /**
- * The Region that may take over automatically: the first Region of the preference that any answering Region sees as
- * SECONDARY. If views differ, several Regions may have to wait, but never is more than one entitled to act.
+ * Returns the Region that may take over automatically: the first Region in `preference` that any responding Region
+ * reports as SECONDARY. If the views differ, several Regions may have to wait, but at most one is ever entitled to act.
  */
 export const preferredTarget = ({
   groups,
@@ -129,9 +130,10 @@ export const preferredTarget = ({
 };
 
 /**
- * Why the preferred Region cannot take over: its membership is not `associated`, it has said so itself, or it is dark. In
- * any other case it first gets its time. A broken link, for example, proves nothing about the Region behind it. But
- * without a witness nothing can tell the two apart, so people must.
+ * Returns the reason why the preferred Region cannot take over: its membership is not `associated`, it has reported
+ * itself ineligible, or it is unreachable. In any other case, it is given time to act first. A broken link, for
+ * example, proves nothing about the Region behind it. Without a witness the two cases are indistinguishable, so an
+ * operator must check.
  */
 export const whyUnable = (observation: Observation, preferred: Region): string | undefined => {
   const { here, groups, witness, hasWitness, memory, readAt } = observation;
@@ -142,22 +144,24 @@ export const whyUnable = (observation: Observation, preferred: Region): string |
   const known = lastingInability(memory, { region: preferred, now: readAt });
   if (known !== undefined || result?.outcome !== 'dark') return known;
   if (hasWitness === false)
-    return 'it does not answer here. No witness is configured, so check that it is not only cut off';
+    return 'it is unreachable from this Region. No witness is configured, so check that this is not just a network partition';
   const isDark = valueIfAnswered(witness.get(preferred))?.api === 'dark';
-  return isDark ? 'neither this Region nor the witness gets an answer from it' : undefined;
+  return isDark ? 'it is unreachable from both this Region and the witness' : undefined;
 };
 
 type Noted = Pick<ReconcileMemory, 'inabilities'> | undefined;
 type Asked = { readonly region: Region; readonly now: number };
 
-/** `Reconcile` renews its note in every pass, and passes are less than two minutes apart. An older note says nothing about the present. */
+/**
+ * `Reconcile` refreshes its record on every pass, and passes are less than two minutes apart. An older record is stale.
+ */
 const maxAgeMs = 150_000;
 
-/** What `Reconcile` has lately noted against a Region. */
+/** Returns a reason for a Region's ineligibility that `Reconcile` has recorded recently. */
 export const freshInability = (memory: Noted, { region, now }: Asked): Inability | undefined =>
   memory?.inabilities?.find((noted) => noted.region === region && Math.abs(now - noted.seenAt) <= maxAgeMs);
 
-/** Why a Region cannot take over, if that was seen lately and has lasted. */
+/** Returns the reason why a Region cannot take over, if it was observed recently and has persisted. */
 export const lastingInability = (memory: Noted, asked: Asked): string | undefined => {
   const noted = freshInability(memory, asked);
   return noted && noted.seenAt >= noted.countsFrom ? noted.detail : undefined;

@@ -5,7 +5,7 @@ import type { AlarmPoint, AlarmView } from '../views.ts';
 
 type AlarmReadings = Pick<Observation, 'clientAlarms' | 'readAt'>;
 
-/** The alarms that have this verdict now, and their data after `since`. */
+/** Selects the alarms that currently have this verdict, and their data after `since`. */
 interface Window {
   readonly since: number;
   readonly verdict: 'down' | 'up';
@@ -14,8 +14,8 @@ interface Window {
 export const noClientAlarm = 'no client alarm is configured';
 
 /**
- * Whether clients fail, according to the configured client alarms. One alarm that is `down` is enough. An alarm in
- * another Region comes first, because it is a confirmation from outside.
+ * Evaluates the configured client alarms to determine whether clients are failing. One alarm that is `down` is enough.
+ * An alarm in another Region takes priority, because it is a confirmation from outside.
  */
 export const assessClientAlarms = ({ clientAlarms, here, readAt }: Observation): Confirmation => {
   const seen = clientAlarms.map(({ region, alarm, children }) => ({
@@ -37,16 +37,20 @@ export const assessClientAlarms = ({ clientAlarms, here, readAt }: Observation):
 };
 
 /**
- * Until when clients were served after `since`, according to the alarms that have this verdict now: until the last good
- * period before the first breach, or until the end of a later series of good periods. A single good period proves
- * nothing, because in an outage too there are minutes in which nobody writes. Undefined if no such alarm shows it.
+ * Returns the latest time after `since` at which clients could write, according to the alarms that currently have this
+ * verdict. That is the last good period before the first breach, or the end of a later series of good periods. A single
+ * good period proves nothing, because even an outage has minutes without any writes. Undefined if no such alarm shows a
+ * time.
  */
 export const servedAfter = (facts: AlarmReadings, window: Window): number | undefined => {
   const times = alarmsSaying(window.verdict, facts).flatMap((alarm) => lastFine(alarm, window) ?? []);
   return times.length > 0 ? Math.max(...times) : undefined;
 };
 
-/** When clients began to fail after `since`: the first breach in the data of the alarms that are `down`. */
+/**
+ * Returns the time after `since` at which clients began to fail: the first breach in the data of the alarms that are
+ * `down`.
+ */
 export const failedFrom = (facts: AlarmReadings, since: number): number | undefined => {
   const times = alarmsSaying('down', facts).flatMap(
     ({ recent }) =>
@@ -57,15 +61,17 @@ export const failedFrom = (facts: AlarmReadings, since: number): number | undefi
   return times.length > 0 ? Math.min(...times) : undefined;
 };
 
-/** An alarm's newest value, unless it is older than three periods and than 3 minutes. Data may come that late. */
+/**
+ * Returns an alarm's latest value, unless it is older than both three periods and 3 minutes. Data can arrive that late.
+ */
 export const freshPoint = ({ recent: [newest], periodSeconds = 60 }: AlarmView, now: number): AlarmPoint | undefined =>
   newest && now - newest.at.getTime() <= Math.max(3 * periodSeconds, 180) * 1000 ? newest : undefined;
 
 type Assessed = Pick<Confirmation, 'verdict' | 'detail'>;
 
 /**
- * A composite alarm has no data of its own. It counts as `down` only together with an alarm in its rule whose own data
- * shows `down`.
+ * A composite alarm has no data of its own. It only counts as `down` if the data of an alarm in its rule also shows
+ * `down`.
  */
 const assessComposite = ({ state }: AlarmView, children: readonly AlarmView[], readAt: number): Assessed => {
   const down = children.find((child) => child.kind === 'metric' && assessAlarm(child, readAt).verdict === 'down');
@@ -73,17 +79,18 @@ const assessComposite = ({ state }: AlarmView, children: readonly AlarmView[], r
   return { verdict: 'unknown', detail: `is in ${state}, but no alarm in its rule has fresh data beyond its threshold` };
 };
 
-/** A state can be forced. So ALARM counts only with fresh data that breaches the alarm's own threshold. */
+/** An alarm state can be forced, so ALARM only counts if fresh data breaches the alarm's threshold. */
 const assessAlarm = (alarm: AlarmView | undefined, readAt: number, children: readonly AlarmView[] = []): Assessed => {
   if (!alarm) return { verdict: 'unknown', detail: 'cannot be read' };
-  // Its state can be forced, and it may be OK only because failing clients log nothing. No data tells which.
+  // A log alarm's state can be forced, and it may be OK only because failing clients log nothing. There is no data to
+  // check it against.
   if (alarm.kind === 'log') return { verdict: 'unknown', detail: 'is a log alarm, whose data cannot be verified' };
   if (alarm.state === 'OK') return { verdict: 'up', detail: 'is OK' };
   if (alarm.kind === 'composite') return assessComposite(alarm, children, readAt);
   const newest = freshPoint(alarm, readAt);
   if (alarm.state !== 'ALARM' || !newest)
     return { verdict: 'unknown', detail: `is in ${alarm.state}, without fresh data` };
-  // Only CloudWatch knows whether a value is outside the band of anomaly detection.
+  // Only CloudWatch can determine whether a value is outside an anomaly detection band.
   if (newest.breaches === undefined)
     return { verdict: 'unknown', detail: 'is in ALARM, but its anomaly band cannot be verified' };
   return newest.breaches
@@ -92,8 +99,8 @@ const assessAlarm = (alarm: AlarmView | undefined, readAt: number, children: rea
 };
 
 /**
- * The alarms with data of their own that have this verdict now. They are configured alarms, or alarms in the rule of a
- * composite alarm that has the verdict too.
+ * Lists the alarms that have their own data and currently have this verdict. These are configured alarms, or alarms in
+ * the rule of a composite alarm with the same verdict.
  */
 const alarmsSaying = (verdict: Confirmation['verdict'], { clientAlarms, readAt }: AlarmReadings): AlarmView[] =>
   clientAlarms
@@ -103,13 +110,13 @@ const alarmsSaying = (verdict: Confirmation['verdict'], { clientAlarms, readAt }
     })
     .flatMap((alarm) => (alarm && assessAlarm(alarm, readAt).verdict === verdict ? alarm : []));
 
-/** The data after `since`, the oldest first. */
+/** Returns the data points after `since`, oldest first. */
 const pointsSince = (recent: readonly AlarmPoint[], since: number): readonly AlarmPoint[] =>
   recent.filter(({ at }) => at.getTime() > since).toReversed();
 
 /**
- * The start of the last period after `since` that shows that clients were served: a good period before the first
- * breach, or one that ends a later series of good periods.
+ * Returns the start of the last period after `since` that shows that clients could write: a good period before the
+ * first breach, or the last in a later series of good periods.
  */
 const lastFine = (alarm: AlarmView, { since, verdict }: Window): number | undefined => {
   const points = pointsSince(alarm.recent, since);
@@ -120,9 +127,9 @@ const lastFine = (alarm: AlarmView, { since, verdict }: Window): number | undefi
   return points[points.findLastIndex(isInStreak)]?.at.getTime();
 };
 
-/** During an outage there may be minutes in which nobody writes, for example at night. */
+/** An outage may include minutes without any writes, for example at night. */
 const quietSeconds = 600;
 
-/** How many good periods in a row, after a breach, show that clients could write again. */
+/** The number of consecutive good periods after a breach that show that clients could write again. */
 const recoveredPeriods = ({ periodSeconds = 60 }: AlarmView, verdict: Window['verdict']): number =>
   verdict === 'up' ? 3 : Math.max(3, Math.ceil(quietSeconds / periodSeconds));

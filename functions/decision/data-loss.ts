@@ -6,16 +6,16 @@ import { verdictOf } from './confirmations.ts';
 type LossEvidence = Pick<Evidence, 'badSince' | 'confirmations' | 'target'>;
 
 /**
- * The loss that pages report, in milliseconds: how long after the recovery point the old primary may have taken writes.
- * The time ends with the first bad check, or later if the primary may have served clients since. The question to
- * people, the last check of their approval, and the outcome all use this one measure.
+ * Returns the loss that pages report, in milliseconds: how long after the recovery point the old primary may have
+ * accepted writes. The period ends at the first bad check, or later if the primary may have served clients since. The
+ * approval request, the final check of the approval and the outcome all use this measure.
  *
- * Undefined means unknown. That is the case if no check was bad, or unless the primary is seen to be gone: it may
- * take writes until it is demoted. It is also the case if this Region made no checks for a long time, for example
- * because it was down itself, or if its cache lost keys or shows no recovery point.
+ * Undefined means unknown. The loss is unknown if no check was bad, or if the primary is not confirmed to be down,
+ * because it may then accept writes until it is demoted. It is also unknown if this Region ran no checks for a long
+ * time, for example because it was down itself, or if its cache has lost keys or has no recovery point.
  *
- * The guard `LossAboveLimit` uses `lossBoundMs` instead, which ends at the last check that saw data arrive. It may be
- * close to zero although seconds of writes are lost.
+ * The `LossAboveLimit` guard uses `lossBoundMs` instead, which ends at the last check that observed data arriving. That
+ * value can be close to zero even though seconds of writes are lost.
  */
 export const reportedLoss = (evidence: LossEvidence): number | undefined => {
   const { badSince, target } = evidence;
@@ -27,7 +27,7 @@ export const reportedLoss = (evidence: LossEvidence): number | undefined => {
   return untilGoneMs > lossBoundMs + maxUnseenMs ? undefined : Math.max(lossBoundMs, untilGoneMs);
 };
 
-/** The loss to report for a promotion that is called now. */
+/** Returns the loss to report for a promotion that is requested now. */
 export const expectedLoss = (evidence: Evidence): ExpectedLoss => {
   const boundMs = reportedLoss(evidence);
   const { recoveryPoint } = evidence.target;
@@ -39,20 +39,21 @@ export const expectedLoss = (evidence: Evidence): ExpectedLoss => {
 };
 
 /**
- * When the API of the primary's Region last answered while no data arrived. `Reconcile` remembers this from minute to
- * minute. Undefined while data arrives.
+ * Returns the last time that the primary Region's API responded while no data was arriving. `Reconcile` carries this
+ * over from pass to pass. Undefined while data is arriving.
  */
 export const rememberPrimaryApi = (evidence: Evidence, before: number | undefined): number | undefined => {
   if (evidence.badSince === undefined) return undefined;
   return verdictOf(evidence, 'primaryApi') === 'up' ? evidence.readFrom : before;
 };
 
-/** Two passes of `Reconcile` are at most this far apart. */
+/** The maximum time between two `Reconcile` passes. */
 const betweenPassesMs = 120_000;
 
 /**
- * Until when the old primary may have served clients although no data arrived: its Region answered until then. A client
- * alarm knows better, and is part of `lossBoundMs`. A failed test write does not, because only the link may be cut.
+ * Returns the time until which the old primary may have served clients although no data was arriving, based on when its
+ * Region last responded. A client alarm is better evidence, and is already included in `lossBoundMs`. A failed test
+ * write is not, because it may only indicate a network partition.
  */
 const mayHaveServedUntil = ({ confirmations, target }: LossEvidence, badSince: number): number | undefined => {
   const seenAt = target.primaryApiSeenAt;
@@ -61,8 +62,8 @@ const mayHaveServedUntil = ({ confirmations, target }: LossEvidence, badSince: n
 };
 
 /**
- * Whether more than a minute of the reported loss is only assumed. That happens if heartbeats stopped before the data
- * did, or if this Region checked late.
+ * Whether more than a minute of the reported loss is assumed rather than observed. This happens if heartbeats stopped
+ * before the data did, or if this Region's check was late.
  */
 export const isOverestimate = (evidence: Evidence): boolean => {
   const { lossBoundMs = 0, assumedMs = 0 } = evidence.target;
@@ -70,21 +71,22 @@ export const isOverestimate = (evidence: Evidence): boolean => {
 };
 
 /**
- * The fault by which the target, or a shard of it, has lost its keys. The replication lag does not show such a loss.
+ * Returns the fault that shows that the target, or one of its shards, has lost its keys. Replication lag does not
+ * reveal this kind of loss.
  */
 export const keysGone = ({ faults, faultCodes }: Evidence['target']): string | undefined =>
   faults.find((_, index) => faultCodes?.[index] === 'NoKeys');
 
 /**
- * The longest unobserved time with which the reported loss is still valid. It applies to the time between the last
+ * The longest unobserved period for which the reported loss is still valid. It applies to the time between the last
  * heartbeat and the first bad check, and to the duration of the promotion.
  */
 export const maxUnseenMs = 5 * minuteMs;
 
 /**
- * Whether the old primary is seen to serve nobody: a client alarm is `down`, or the witness confirms that its Region is
- * dark and no test write is answered. A failed test write alone may be a cut link. A client alarm that has not changed
- * yet proves little, because it needs minutes.
+ * Whether the old primary is confirmed not to be serving clients: either a client alarm is `down`, or the witness
+ * confirms that its Region is unreachable and no test write gets a response. A failed test write alone may be a network
+ * partition. A client alarm that has not fired yet proves little, because alarms take minutes.
  */
 const isSeenGone = (evidence: Pick<Evidence, 'confirmations'>): boolean =>
   verdictOf(evidence, 'clientView') === 'down' ||

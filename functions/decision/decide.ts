@@ -19,7 +19,7 @@ type Consequence = 'hold' | 'wait' | 'ask';
 const consequence = (guard: Guard, evidence: Evidence, policy: Policy, now: number): Consequence => {
   const { waitWhile, holdWhile, otherwise } = guardTable[guard];
   if (waitWhile?.(evidence, policy, now)) return 'wait';
-  // A manual request names the guards that it waives. Every other guard holds the run, and the page shows how to waive
+  // A manual request lists the guards that it waives. Any other guard blocks the run, and the page shows how to waive
   // it.
   if (evidence.trigger === 'manual' || otherwise === 'hold' || holdWhile?.(evidence, policy, now)) return 'hold';
   return otherwise === 'ask' || evidence.automation === 'approve' ? 'ask' : 'hold';
@@ -28,10 +28,12 @@ const consequence = (guard: Guard, evidence: Evidence, policy: Policy, now: numb
 const severity: readonly Consequence[] = ['hold', 'wait', 'ask'];
 
 /**
- * Decides whether the evidence justifies promoting this Region. Pure and total: no I/O, no clock of its own.
+ * Decides whether the evidence justifies promoting this Region. Pure and total: it performs no I/O and does not read
+ * the clock.
  *
- * Any open doubt prevents a promotion, because a needless failover can lose acknowledged writes, and a late failover
- * only costs time. Invariant: replacing a "down" in the evidence by "unknown" never turns a hold into a promotion.
+ * Any uncertainty prevents a promotion, because an unnecessary failover can lose acknowledged writes, whereas a late
+ * failover only costs time. Invariant: replacing a "down" in the evidence with "unknown" never turns a hold into a
+ * promotion.
  */
 export const decide = (evidence: Evidence, policy: Policy, now: number): Decision => {
   if (evidence.trigger === 'planned') return decideSwitchover(evidence, policy, now);
@@ -52,31 +54,38 @@ export const decide = (evidence: Evidence, policy: Policy, now: number): Decisio
 
 const whyPromote = (waived: readonly Objection[]): string =>
   waived.length === 0
-    ? 'no data arrives, the outage is confirmed, and all checks passed'
+    ? 'no data is arriving, the outage is confirmed, and all checks passed'
     : `the request overrides ${waived.map(({ guard }) => guard).join(' and ')}, and all other checks passed`;
 
-/** A switchover moves a healthy primary, so there is no hurry: a single objection holds it. */
+/** A switchover moves a healthy primary and is not urgent, so any guard blocks it. */
 const decideSwitchover = (evidence: Evidence, policy: Policy, now: number): Decision => {
   const all = objections(evidence, policy, now);
   const already = all.find(({ guard }) => guard === 'AlreadyPrimary');
   if (already) return { action: 'hold', ...because(already), objections: [already], waived: [] };
   const stranding = strandsClients(evidence);
-  // It comes last, because the first objection is the cause of the hold, and an outage matters more.
+  // The DNS blocker comes last, because the first blocker is reported as the cause of the hold, and an outage matters
+  // more.
   const [open, waived] = evidence.move?.dns?.isAllowed ? [all, stranding] : [[...all, ...stranding], []];
   const [first] = open;
   if (first) return { action: 'hold', ...because(first), objections: open, waived };
-  const reason = `clients can write, data arrives, and all ${waived.length > 0 ? 'other ' : ''}checks passed`;
+  const reason = `clients can write, data is arriving, and all ${waived.length > 0 ? 'other ' : ''}checks passed`;
   return { action: 'promote', reason, objections: [], waived };
 };
 
-/** Whether a switchover holds only because the clients of DNS could not follow. Then `allowStaleDns` lets it go on. */
+/**
+ * Whether a switchover is held only because DNS clients could not follow. In that case, `allowStaleDns` lets it
+ * proceed.
+ */
 export const isHeldOnlyByDns = ({ decision, evidence }: Pick<Assessment, 'decision' | 'evidence'>): boolean =>
   evidence.trigger === 'planned' &&
   decision.code === 'TargetUnfit' &&
   decision.objections.length === 1 &&
   evidence.target.faults.length === 0;
 
-/** Why people must approve a promotion even though no objection is open. Undefined if no approval is needed. */
+/**
+ * Returns the reason why a promotion requires approval even though no guard blocks it. Undefined if no approval is
+ * needed.
+ */
 export const questionFirst = (evidence: Evidence, waived: readonly Objection[]): string | undefined => {
   const losing = waived.find(({ guard }) => dataLosingGuards.includes(guard));
   if (losing) return `the override of ${losing.guard} may lose data: ${losing.reason}`;
@@ -90,16 +99,16 @@ const isWaived = (guard: Guard, { trigger, override }: Evidence): boolean =>
 
 const because = ({ guard, reason }: Objection) => ({ code: guard, reason: `${guard}: ${reason}` });
 
-/** This Region already sees itself as PRIMARY. Nothing is promoted; at most, this Region is published. */
+/** This Region already reports itself as PRIMARY. Nothing is promoted, and at most this Region is published. */
 const decideAdoption = (evidence: Evidence, policy: Policy, now: number): Decision => {
   const { here, trigger } = evidence;
   const all = adoptionObjections(evidence);
-  // The objections are reported here too, because a manual run would have to waive them.
+  // The blocking guards are reported here too, because a manual run would have to waive them.
   if (trigger === 'automatic')
     return {
       action: 'hold',
       code: 'AlreadyPrimary',
-      reason: `${here} is the primary already; Reconcile publishes it`,
+      reason: `${here} is already the primary; Reconcile will publish it`,
       objections: all,
       waived: [],
     };
@@ -107,7 +116,7 @@ const decideAdoption = (evidence: Evidence, policy: Policy, now: number): Decisi
   const open = all.filter(({ guard }) => !isWaived(guard, evidence));
   const [first] = open;
   if (!first)
-    return { action: 'adopt', reason: `${here} is the primary already: publish and verify it`, objections: [], waived };
+    return { action: 'adopt', reason: `${here} is already the primary: publish and verify it`, objections: [], waived };
   const action = guardTable[first.guard].waitWhile?.(evidence, policy, now) ? 'wait' : 'hold';
   return { action, ...because(first), objections: open, waived };
 };
@@ -117,16 +126,16 @@ const adoptionObjections = (evidence: Evidence): Objection[] => {
   const moving = whyMoving(evidence);
   const separated = whySeparated(evidence);
   const found: Objection[] = [];
-  // Another Region may be taking over. Until the change ends, nobody knows which Region will be the primary.
+  // Another Region may be taking over. Until the change completes, it is unknown which Region will be the primary.
   if (moving !== undefined) found.push({ guard: 'ChangeInProgress', reason: moving });
-  // If the separated Region is PRIMARY again, people have rebuilt the Global Datastore with it. Any other Region has
-  // older data.
+  // If the separated Region is PRIMARY again, an operator has rebuilt the Global Datastore from it. Any other Region
+  // has older data.
   if (separated !== undefined && evidence.separated !== here) found.push({ guard: 'Separated', reason: separated });
   const contested = whyContested(evidence);
   if (contested !== undefined)
     found.push({
       guard: 'RolesUnclear',
-      reason: `${here} may not be the primary any more: ${roles.disagree.join('; ') || contested}`,
+      reason: `${here} may no longer be the primary: ${roles.disagree.join('; ') || contested}`,
     });
   if (roles.requested !== undefined && roles.requested !== here)
     found.push({ guard: 'UnexpectedPrimary', reason: `the primary is ${here}, but ${roles.requested} was expected` });
@@ -134,16 +143,16 @@ const adoptionObjections = (evidence: Evidence): Objection[] => {
   if (evidence.target.faultCodes?.includes('CacheDown'))
     found.push({
       guard: 'TargetUnfit',
-      reason: `${here} is the primary, and its cache does not answer: repair it, or fail over to another Region`,
+      reason: `${here} is the primary, but its cache is not responding: repair it or fail over to another Region`,
     });
   if (unjournaled) found.push({ guard: 'JournalBehind', reason: journalBehindBy(unjournaled) });
   return found;
 };
 
 /**
- * The next step of the workflow after an assessment. A dry run and a hold close the run without a change.
- * `isAlmostPersistent`: no approval is needed, and the outage only has to last some seconds longer. `PromoteRegion`
- * waits for these seconds and then reads everything again.
+ * Returns the workflow's next step after an assessment. A dry run or a hold closes the run without a change.
+ * `isAlmostPersistent` means that no approval is needed and the outage only has to last a few seconds longer.
+ * `PromoteRegion` waits out those seconds and then reads everything again.
  */
 export const afterAssessment = (
   decision: Decision,
@@ -153,7 +162,7 @@ export const afterAssessment = (
   const { mode, claim } = run;
   if (isDryRun(run)) return 'close';
   if (mode === 'switchover') return decision.action === 'promote' ? 'switch' : 'close';
-  // Another run already waits or asks people. This run is needed only if it would promote.
+  // Another run is already waiting or requesting approval. This run is only needed if it would promote.
   if (claim === 'contended' && decision.action !== 'promote') return 'close';
   switch (decision.action) {
     case 'promote':
@@ -174,9 +183,9 @@ export const afterAssessment = (
 const endsByTime: readonly Guard[] = ['NotPersistent', 'DataStillArriving'];
 
 /**
- * The decision of the second assessment, after people approved the first one. The approval covers only the guards that
- * people were asked about (`known`). Any other objection still holds the run. The same applies to a waiver that may
- * lose data, even if the run's requester gave it in advance, because people must approve such a waiver.
+ * Returns the decision for the second assessment, after the first was approved. The approval only covers the guards in
+ * the approval request (`approved`). Any other guard still blocks the run. So does any other waiver that may lose data,
+ * even if the requester specified it in advance, because such a waiver requires approval.
  */
 export const afterApproval = (second: Decision, known: readonly Guard[]): Decision => {
   if (second.action !== 'ask') return second;
@@ -186,7 +195,7 @@ export const afterApproval = (second: Decision, known: readonly Guard[]): Decisi
         ...second,
         action: 'hold',
         code: fresh.guard,
-        reason: `this was found only after the approval. ${fresh.guard}: ${fresh.reason}`,
+        reason: `this was detected after the approval. ${fresh.guard}: ${fresh.reason}`,
       }
     : { ...second, action: 'promote', reason: `approved, although ${second.reason}` };
 };

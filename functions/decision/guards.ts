@@ -8,29 +8,30 @@ import { describeSuccessor } from '../state/successor.ts';
 import { lacksOnlyUnconfigured } from './confirmations.ts';
 import { reportedLoss } from './data-loss.ts';
 
-/** Returns why a guard objects to the promotion, or undefined if it does not. */
+/** Returns the reason why a guard blocks the promotion, or undefined if it does not. */
 type GuardCheck = (evidence: Evidence, policy: Policy, now: number) => string | undefined;
 
 const automationOff: GuardCheck = (evidence) => {
   const { automation, switchNote } = evidence;
   const because = switchNote === undefined ? '' : ` (${switchNote})`;
-  // A game day of release 0.1.0 in another Region matches the first five words.
+  // Do not change the first five words: a game day from release 0.1.0 in another Region matches on them.
   if (automation === 'unreadable') return `the switch cannot be read, which counts as off${because}`;
   return automation === 'off' || automation === 'observe' ? `automation is set to ${automation}${because}` : undefined;
 };
 
 export const whySeparated = ({ separated }: Evidence): string | undefined =>
-  separated && `${separated} is separated from its Global Datastore, until you rebuild that and publish it again`;
+  separated &&
+  `${separated} is separated from its Global Datastore until you rebuild the Global Datastore and publish it again`;
 
 export const whyMoving = ({ change, here }: Evidence): string | undefined => {
-  const call = change?.calledAt && `, and the promotion of ${here} was called at ${timeOf(change.calledAt)}`;
+  const call = change?.calledAt && `, and the promotion of ${here} was requested at ${timeOf(change.calledAt)}`;
   return change && `the Global Datastore is ${change.status}${call ?? ''}`;
 };
 
 export const whyContested = ({ roles, here, successor }: Evidence): string | undefined => {
-  if (roles.primary === undefined) return `${here} does not see exactly one PRIMARY`;
-  if (roles.here === 'unknown') return `${here} does not see its own role`;
-  if (roles.disagree.length > 0) return `other Regions see it differently: ${roles.disagree.join('; ')}`;
+  if (roles.primary === undefined) return `${here} does not report exactly one PRIMARY`;
+  if (roles.here === 'unknown') return `${here} cannot determine its own role`;
+  if (roles.disagree.length > 0) return `other Regions disagree: ${roles.disagree.join('; ')}`;
   return successor?.hearsay && roles.here === 'PRIMARY' ? describeSuccessor(successor) : undefined;
 };
 
@@ -48,7 +49,7 @@ const coolingDown: GuardCheck = (evidence, policy, now) => {
   if (since >= policy.cooldown * 1000 || (acknowledgement && 'by' in acknowledgement)) return undefined;
   const ignored = acknowledgement ? `; the acknowledgement ${acknowledgement.problem}` : '';
   const rest = durationOf(policy.cooldown * 1000 - since);
-  const next = evidence.automation === 'approve' ? 'asks for approval' : 'promotes by itself';
+  const next = evidence.automation === 'approve' ? 'will request approval' : 'will promote automatically';
   return `the last promotion was ${durationOf(since)} ago, and no run ${next} for another ${rest}${ignored}`;
 };
 
@@ -60,11 +61,11 @@ const dataUnknown: GuardCheck = ({ dataArriving }) =>
 
 const sources: Readonly<Record<Confirmation['by'], string>> = {
   ownReach: 'a failed test write',
-  primaryApi: 'a silent ElastiCache API',
+  primaryApi: 'an unresponsive ElastiCache API',
   clientView: 'a client alarm',
 };
 
-/** The sources that confirm the outage, in words. */
+/** Describes the sources that confirm the outage. */
 export const confirmedBy = ({ confirmations }: Pick<Evidence, 'confirmations'>): readonly string[] =>
   confirmations.filter(({ verdict }) => verdict === 'down').map(({ by }) => sources[by]);
 
@@ -72,28 +73,28 @@ const tooFewConfirmations: GuardCheck = (evidence) => {
   const down = evidence.confirmations.filter(({ verdict }) => verdict === 'down');
   if (down.length >= 2 && down.some(({ outside }) => outside)) return undefined;
   const found = down.length > 0 ? ` (${confirmedBy(evidence).join(', ')})` : '';
-  const cause = lacksOnlyUnconfigured(evidence) ? ', and no other is configured' : '';
+  const cause = lacksOnlyUnconfigured(evidence) ? ', and no other source is configured' : '';
   return down.length < 2
     ? `the outage has ${down.length} of 2 confirmations${found}${cause}`
     : `no confirmation comes from outside this Region${found}${cause}`;
 };
 
 const notPersistent: GuardCheck = ({ badSince }, policy, now) => {
-  if (badSince === undefined) return 'the last check from this Region did not find the whole primary lost';
+  if (badSince === undefined) return 'the last check from this Region did not find the primary completely down';
   const held = now - badSince;
   return held < policy.persistence * 1000
-    ? `checks have failed for only ${Math.floor(held / 1000)} s of ${policy.persistence} s`
+    ? `checks have been failing for only ${Math.floor(held / 1000)} s of the required ${policy.persistence} s`
     : undefined;
 };
 
 const notPreferred: GuardCheck = (evidence, policy, now) => {
   const { preferred, preferredUnable, here, badSince } = evidence;
   if (preferred === here) return undefined;
-  if (preferred === undefined) return 'no Region of the preference is a SECONDARY';
+  if (preferred === undefined) return 'no Region in the preference list is a SECONDARY';
   if (preferredUnable) return `${preferred} should take over first, but cannot: ${preferredUnable}`;
   const turnMs = preferredTurnMs(policy);
   return badSince !== undefined && now - badSince >= turnMs
-    ? `${preferred} should take over first, but has not within ${durationOf(turnMs)}. It may be waiting for approval`
+    ? `${preferred} should take over first, but has not done so within ${durationOf(turnMs)}. It may be waiting for approval`
     : `${preferred} should take over first`;
 };
 
@@ -101,59 +102,59 @@ const journalBehind: GuardCheck = ({ unjournaled }) => unjournaled && journalBeh
 
 const lossAboveLimit: GuardCheck = (evidence, { lossLimit }) => {
   const { lossBoundMs, lossGrows } = evidence.target;
-  if (lossBoundMs === undefined) return 'how much could be lost is unknown';
+  if (lossBoundMs === undefined) return 'the possible data loss is unknown';
   if (lossBoundMs <= lossLimit * 1000)
-    return lossGrows ? 'the primary still takes writes, and they do not arrive here' : undefined;
-  // Pages show this reason beside the reported loss, which is never smaller than the bound.
+    return lossGrows ? 'the primary is still accepting writes that are not replicated to this Region' : undefined;
+  // Pages show this reason next to the reported loss, which is never smaller than the bound.
   const reported = reportedLoss(evidence);
   const loss = reported === undefined ? `${Math.floor(lossBoundMs / 1000)} s or more` : `up to ${inSeconds(reported)}`;
   return `${loss} of writes could be lost, and lossLimit is ${lossLimit} s`;
 };
 
 const alreadyPrimary: GuardCheck = ({ roles, here }) =>
-  roles.here === 'PRIMARY' ? `${here} is the primary already` : undefined;
+  roles.here === 'PRIMARY' ? `${here} is already the primary` : undefined;
 
 /**
- * A switchover is for a primary that takes writes; otherwise a failover is needed. If the trial mark of the fence
- * arrived here, the primary works, whatever `Probe` remembers: its last check may be older than the last change of
- * the primary.
+ * A switchover requires a primary that accepts writes. Otherwise a failover is needed. If the fence's trial marker was
+ * replicated to this Region, the primary is working regardless of what `Probe` has recorded, because its last check may
+ * predate the last change of primary.
  */
 const outageInProgress: GuardCheck = ({ badSince, dataArriving, move, roles }) => {
   const dark = move?.dark.find((region) => region === roles.primary) ?? move?.dark[0];
-  if (dark !== undefined) return `${dark} does not answer`;
+  if (dark !== undefined) return `${dark} is not responding`;
   const isStopped = typeof move?.lag !== 'number' && (badSince !== undefined || dataArriving.verdict === 'stopped');
-  return isStopped ? `a switchover needs replication from ${roles.primary}, and ${dataArriving.detail}` : undefined;
+  return isStopped ? `a switchover needs replication from ${roles.primary}, but ${dataArriving.detail}` : undefined;
 };
 
 /**
- * The highest replication lag for a switchover. Clients wait until the last writes have arrived, and a cache that is
- * far behind may never catch up.
+ * The maximum replication lag for a switchover. Clients wait until the last writes have been replicated, and a cache
+ * that is far behind may never catch up.
  */
 export const maxLagMs = 5000;
 
 const lagTooHigh: GuardCheck = ({ move }) =>
-  move?.lag === 'late' ? `a write did not arrive here within ${inSeconds(maxLagMs)}` : undefined;
+  move?.lag === 'late' ? `a write was not replicated to this Region within ${inSeconds(maxLagMs)}` : undefined;
 
 /**
- * A Region to which the clients of DNS cannot follow is no fit target for a switchover. This has no guard of its own,
- * because gdf 0.2.0 cannot read an outcome that names an unknown guard.
+ * A Region that DNS clients cannot follow to is not an eligible switchover target. This does not have a separate guard,
+ * because gdf 0.2.0 cannot read an outcome that contains an unknown guard.
  */
 export const strandsClients = ({ move }: Evidence): Objection[] =>
   move?.dns?.obstacle === undefined ? [] : [{ guard: 'TargetUnfit', reason: move.dns.obstacle }];
 
-/** Each obstacle to the fence is a guard with its own name, so that people find its section in the runbook. */
+/** Each fence blocker is a separately named guard, so that operators can find its section in the runbook. */
 const obstacle =
   (name: Guard): GuardCheck =>
   ({ move }) =>
     move?.obstacle?.guard === name ? move.obstacle.reason : undefined;
 
 /**
- * What an automatic run does if waiting does not help. `ask where the policy asks people`: ask if the automation mode
- * is `approve`, otherwise hold.
+ * The action that an automatic run takes if waiting does not help. `ask where the policy asks people` requests approval
+ * if the automation mode is `approve`, and holds the run otherwise.
  */
 type Consequence = 'hold' | 'ask' | 'ask where the policy asks people';
 
-/** The triggers of the runs to which a guard applies. */
+/** The sets of triggers that a guard can apply to. */
 const triggerSets = {
   everybody: ['automatic', 'manual', 'planned'],
   failovers: ['automatic', 'manual'],
@@ -162,7 +163,7 @@ const triggerSets = {
   switchovers: ['planned'],
 } as const satisfies Readonly<Record<string, readonly Trigger[]>>;
 
-/** Whether a guard applies to runs with that trigger. */
+/** Whether a guard applies to runs with this trigger. */
 export const appliesTo = (guard: Guard, trigger: Trigger): boolean => {
   const triggers: readonly Trigger[] = triggerSets[guardTable[guard].appliesTo];
   return triggers.includes(trigger);
@@ -173,33 +174,32 @@ interface GuardRow {
   readonly appliesTo: keyof typeof triggerSets;
   readonly otherwise: Consequence;
   /**
-   * While this is true, a run waits, because the reason is expected to disappear by itself. Every such wait is limited.
+   * While this is true, the run waits, because the cause is expected to clear on its own. Every such wait has a time
+   * limit.
    */
   readonly waitWhile?: (evidence: Evidence, policy: Policy, now: number) => boolean;
-  /** While this is true, a run holds instead of asking, because no answer could help. */
+  /** While this is true, the run is held instead of requesting approval, because an approval would not help. */
   readonly holdWhile?: (evidence: Evidence, policy: Policy, now: number) => boolean;
   /** Waiving the guard may lose acknowledged writes, so a second person must approve the run. */
   readonly losesData?: true;
 }
 
-/** The latest check was bad. The outage only has to last long enough. */
+/** The latest check was bad, so the outage only has to last long enough. */
 const isBad: GuardRow['waitWhile'] = ({ badSince }) => badSince !== undefined;
 
-/** How long after the persistence data may still count as arriving: two intervals of `Probe` in the slower profile. */
+/** How long after `persistence` data may still count as arriving: two `Probe` intervals in the slower profile. */
 const quietMs = 120_000;
 
 const mayStillStop: GuardRow['waitWhile'] = ({ badSince }, { persistence }, now) =>
   badSince !== undefined && now - badSince < persistence * 1000 + quietMs;
 
-/**
- * Client alarms are expected within a minute after the persistence, and a cache that is loading may be ready by then.
- */
+/** Client alarms are expected within a minute after `persistence`, and a cache that is loading may be ready by then. */
 const lateEvidenceMs = minuteMs;
 
 const mayBeConfirmed: GuardRow['waitWhile'] = ({ badSince, trigger }, { persistence }, now) =>
   trigger === 'automatic' && badSince !== undefined && now - badSince < persistence * 1000 + lateEvidenceMs;
 
-/** People are asked at once if no second confirmation can come. */
+/** If a second confirmation can never arrive, approval is requested immediately. */
 const mayGetSecond: GuardRow['waitWhile'] = (evidence, policy, now) =>
   !(evidence.isUnconfirmable && evidence.automation === 'approve') && mayBeConfirmed(evidence, policy, now);
 
@@ -207,9 +207,9 @@ const isWithinGrace: GuardRow['waitWhile'] = ({ change }, { grace }, now) =>
   change !== undefined && now - change.since < grace * 1000;
 
 /**
- * Nobody is asked to approve a promotion that is under way. But only a run that has called one may ask about a
- * separation. So if the policy allows that, people are asked again once the promotion is overdue, unless no call
- * can help.
+ * Approval is not requested for a promotion that is already in progress. However, only a run that has requested a
+ * promotion may request a separation. If the policy allows separation, approval is therefore requested again once the
+ * promotion is overdue, unless another call cannot help.
  */
 const isAwaited: GuardRow['holdWhile'] = ({ change }, { separation, promotion }, now) =>
   change?.needsNoCall === true ||
@@ -221,7 +221,7 @@ const isPreferredsTurn: GuardRow['waitWhile'] = ({ preferred, preferredUnable, b
   badSince !== undefined &&
   now - badSince < preferredTurnMs(policy);
 
-/** All guards. docs/runbook.md has a section with the same name for each. */
+/** All guards. docs/runbook.md has a section named after each one. */
 export const guardTable: Readonly<Record<Guard, GuardRow>> = {
   AutomationOff: { check: automationOff, appliesTo: 'switched', otherwise: 'hold' },
   Separated: { check: whySeparated, appliesTo: 'everybody', otherwise: 'hold' },
@@ -269,7 +269,7 @@ export const guardTable: Readonly<Record<Guard, GuardRow>> = {
   CacheFull: { check: obstacle('CacheFull'), appliesTo: 'switchovers', otherwise: 'hold' },
 };
 
-/** Everything that speaks against promoting this Region now. Pure and total. `now` is in milliseconds. */
+/** Lists every guard that currently blocks promoting this Region. Pure and total. `now` is in milliseconds. */
 export const objections = (evidence: Evidence, policy: Policy, now: number): Objection[] =>
   [...guards, ...switchoverGuards].flatMap((guard) => {
     const reason = appliesTo(guard, evidence.trigger) ? guardTable[guard].check(evidence, policy, now) : undefined;

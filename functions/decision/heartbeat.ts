@@ -5,39 +5,42 @@ import type { ShardReading } from '../contract/touch.ts';
 import { isIdleGrowth } from '../shared/replication-info.ts';
 import { minuteMs } from '../shared/time.ts';
 
-/** Checks count as regular if at most this many intervals lie between two of them. */
+/** Checks count as regular if they are at most this many intervals apart. */
 const maxMissed = 2;
 
-/** The time between two checks of `Probe`. It starts once a minute, and makes one or more checks in each run. */
+/**
+ * Returns the time between two `Probe` checks. `Probe` is invoked once a minute and performs one or more checks per
+ * invocation.
+ */
 export const probeIntervalMs = ({ profile }: Pick<Datastore, 'profile'>): number =>
   probeIntervalSeconds[profile] * 1000;
 
-/** The longest time between two checks if one run of `Probe` was lost. */
+/** Returns the longest time between two checks if one `Probe` invocation was missed. */
 export const lostRunMs = (intervalMs: number): number => minuteMs + maxMissed * intervalMs;
 
-/** Whether a node loads a full copy. Meanwhile it shows an offset, but no key. */
+/** Whether a node is loading a full copy. While loading, it reports an offset but no keys. */
 export const isLoading = ({ refusal }: Pick<ShardReading, 'refusal'>): boolean => refusal === 'LOADING';
 
-/** What `Probe` remembers of a shard. */
+/** Returns the state that `Probe` has stored for a shard. */
 export const memoryOf = (probe: ProbeMemory | undefined, { shard }: ShardReading): ShardMemory | undefined =>
   probe?.shards.find((memory) => memory.shard === shard);
 
-/** When `Probe` last saw the heartbeat or the offset of a shard move. 0 if it never did. */
+/** Returns the last time that `Probe` observed a shard's heartbeat or offset advance, or 0 if it never has. */
 export const shardMovedAt = ({ heartbeatMovedAt = 0, offsetMovedAt = 0 }: ShardMemory): number =>
   Math.max(heartbeatMovedAt, offsetMovedAt);
 
-/** The same for the shard that moved last. */
+/** Returns the last time that any shard's heartbeat or offset advanced. */
 export const lastMovedAt = ({ shards }: ProbeMemory): number => Math.max(0, ...shards.map(shardMovedAt));
 
 /**
- * The age of a heartbeat when it arrived, in milliseconds. Only the check that first sees the new heartbeat measures
- * the age. Clock skew never makes the age negative.
+ * Returns the age of a heartbeat when it arrived, in milliseconds. Only the first check that sees the new heartbeat
+ * measures its age. Clock skew never makes the age negative.
  *
- * After a pause between checks, a heartbeat seems as old as the pause, even if it arrived quickly. With several
- * checks per run, one lost run is a pause of many intervals. If heartbeats arrived until the pause began, the delay
- * that was measured then still applies. After a longer pause nobody knows whether data kept arriving, so the full age
- * counts. With one check per run the full age always counts: a lost run adds only one interval, and every loss limit
- * has room for that (`minLossLimitSeconds`).
+ * After a gap between checks, a heartbeat appears to be as old as the gap, even if it arrived quickly. With several
+ * checks per invocation, one missed invocation is a gap of many intervals. If heartbeats were arriving until the gap
+ * began, the delay measured at that time still applies. After a longer gap, it is unknown whether data kept arriving,
+ * so the full age counts. With one check per invocation, the full age always counts: a missed invocation only adds one
+ * interval, and every loss limit allows for that (`minLossLimitSeconds`).
  */
 const heartbeatDelay = (
   before: ProbeMemory | undefined,
@@ -53,17 +56,20 @@ const heartbeatDelay = (
   const lastReadAt = memory.readAt ?? lookedAt;
   const pauseMs = at - lastReadAt;
   if (pauseMs <= missedMs) return age;
-  // No check saw the heartbeat arrive, and the primary was reached or found bad during the pause. Writes after the
-  // heartbeat may be lost, but only until that moment.
+  // No check observed the heartbeat arriving, but the primary was reached or found to be down during the gap. Writes
+  // after the heartbeat may be lost, but only up to that moment.
   const endedAt = Math.max(primaryReachedAt > lastReadAt ? primaryReachedAt + intervalMs : 0, badSince);
   if (endedAt > lastReadAt) return Math.min(age, Math.max(lastDelayMs, endedAt - writtenAt));
-  // The `Probe` in the primary's Region writes the heartbeats, and may have lost a run as well.
+  // The heartbeats are written by `Probe` in the primary Region, which may also have missed an invocation.
   const wasFlowing = lastReadAt - (memory.heartbeatMovedAt ?? 0) <= lostRunMs(intervalMs);
   const lostOneRun = intervalMs < minuteMs && pauseMs <= lostRunMs(intervalMs);
   return wasFlowing && lostOneRun ? Math.min(age, lastDelayMs) : age;
 };
 
-/** The delay of the heartbeats that a check finds, on the slowest shard. Without a new heartbeat, the last delay stays. */
+/**
+ * Records the delay of the heartbeats that a check finds, on the slowest shard. Without a new heartbeat, the previous
+ * delay is kept.
+ */
 export const rememberDelay = (
   before: ProbeMemory,
   shards: readonly ShardReading[],
@@ -79,16 +85,16 @@ export const rememberDelay = (
   return { lastDelayMs: delayMs, ...(isAssumed && { assumedDelayMs: Math.min(delayMs, pauseMs) }) };
 };
 
-/** Whether the heartbeat of a shard has moved since it was remembered. */
+/** Whether a shard's heartbeat has advanced since it was last recorded. */
 const heartbeatAdvanced = ({ heartbeatCount }: ShardMemory, { heartbeat }: ShardReading): boolean =>
   heartbeat !== undefined && heartbeatCount !== undefined && heartbeat.count !== heartbeatCount;
 
 /**
- * Whether the replication offset of a shard has moved since it was remembered. An offset of another stream proves
- * nothing, because positions cannot be compared after a promotion or a restart.
+ * Whether a shard's replication offset has advanced since it was last recorded. An offset from a different stream
+ * proves nothing, because positions are not comparable after a promotion or restart.
  *
- * A node may move its offset by itself. So timestamps and PINGs count only if it is seen to hear from a primary. On an
- * old primary the same goes for all other bytes, because clients may still write there.
+ * A node can advance its own offset, so timestamps and PINGs only count if the node is known to be hearing from a
+ * primary. On an old primary, the same applies to all other bytes, because clients may still be writing to it.
  */
 const hasAdvanced = (memory: ShardMemory, reading: ShardReading, now: number): boolean => {
   if (reading.offset === undefined || memory.position === undefined || reading.offset.stream !== memory.stream)
@@ -99,13 +105,13 @@ const hasAdvanced = (memory: ShardMemory, reading: ShardReading, now: number): b
   return bytes > 0 && (hearsPrimary || !mayBeOwn);
 };
 
-/** Whether the heartbeat or the offset of a shard has moved between its memory and a check at `now`. */
+/** Whether a shard's heartbeat or offset has advanced between the stored state and a check at `now`. */
 export const hasMoved = (memory: ShardMemory, reading: ShardReading, now: number): boolean =>
   heartbeatAdvanced(memory, reading) || hasAdvanced(memory, reading, now);
 
 /**
- * Whether data arrived after `since`. If the shard was last read before `since`, the data may have arrived before it,
- * and does not count.
+ * Whether data arrived after `since`. If the shard was last read before `since`, the data may have arrived earlier and
+ * does not count.
  */
 export const cameSince = (
   memory: ShardMemory,
@@ -114,13 +120,16 @@ export const cameSince = (
 ): boolean => hasMoved(memory, reading, now) && (memory.readAt ?? since) >= since;
 
 /**
- * Whether a node takes writes itself. `role:master` shows that, unless the node said so while it copied a primary. A
- * promotion begins another stream, so that exception ends with it.
+ * Whether a node accepts writes. `role:master` shows this, unless the node also reported that role while replicating
+ * from a primary. A promotion starts a new stream, which ends that exception.
  */
 export const isWritable = (memory: ShardMemory | undefined, { role, offset, wrote }: ShardReading): boolean =>
   wrote === true || (role === 'master' && (offset === undefined || offset.stream !== memory?.copiedAsMaster));
 
-/** What to remember of a shard after a check at `now`. The first check stores values, but no movement. */
+/**
+ * Returns the state to store for a shard after a check at `now`. The first check stores values, but does not record any
+ * progress.
+ */
 export const rememberShard = (memory: ShardMemory | undefined, reading: ShardReading, now: number): ShardMemory => {
   const { keys = 0, heartbeat, offset } = reading;
   return {
@@ -138,9 +147,9 @@ export const rememberShard = (memory: ShardMemory | undefined, reading: ShardRea
 };
 
 /**
- * Notes a loss of keys, which shows as a heartbeat whose count begins again. The count continues after a promotion.
- * A flush keeps the replication stream, and a restart begins another. Only the primary's own node proves a flush:
- * AWS does not say that a secondary's stream ends with that of its primary.
+ * Detects a loss of keys, which shows up as a heartbeat count that restarts. The count continues across a promotion. A
+ * flush keeps the replication stream, whereas a restart starts a new one. Only the primary's own node can prove a
+ * flush, because AWS does not document that a secondary's stream ends when its primary's stream does.
  */
 const lossOfKeys = (
   memory: ShardMemory,
@@ -149,18 +158,18 @@ const lossOfKeys = (
 ): Pick<ShardMemory, 'emptiedAt' | 'flushedAt'> => {
   const { heartbeatCount = 0, heartbeatStream = memory.stream } = memory;
   const isSameStream = offset?.stream === heartbeatStream;
-  // Right after a flush, the count is too low to fall by half.
+  // Immediately after a flush, the count is too low to drop by half.
   const isRestartedEarly = heartbeat?.count === 1 && memory.flushedAt !== undefined && offset && !isSameStream;
   if (!heartbeat || (heartbeat.count >= heartbeatCount / 2 && !isRestartedEarly)) return {};
-  // A full cache may evict the heartbeat alone. It keeps about its number of keys.
+  // A full cache may evict just the heartbeat. Its key count then stays about the same.
   if (isSameStream && Math.abs(keys - (memory.keys ?? 0)) < keys / 10) return {};
   if (!isSameStream || memory.heartbeatStream === undefined) return { emptiedAt: now };
   return memory.isWritable ? { flushedAt: now } : { flushedAt: now, emptiedAt: now };
 };
 
 /**
- * Like `rememberShard`, and also what the role of its node means. `isCopy`: this Region was SECONDARY at this check
- * and at the one before, so a new heartbeat came from another Region.
+ * Like `rememberShard`, but also records what the node's role implies. `isCopy` means that this Region was SECONDARY at
+ * both this check and the previous one, so a new heartbeat must have come from another Region.
  */
 export const rememberNode = (
   memory: ShardMemory | undefined,

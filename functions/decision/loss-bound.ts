@@ -7,11 +7,11 @@ import { lostRunMs, memoryOf, probeIntervalMs } from './heartbeat.ts';
 import { quietWindowMs } from './replication.ts';
 
 /**
- * When the newest heartbeat that has arrived here was written, on the shard that is furthest behind. As Unix time in
- * milliseconds, by the clock of the primary's Region. Undefined if the heartbeat of a shard is unknown.
+ * Returns the write time of the latest replicated heartbeat on the shard that is furthest behind, as a Unix timestamp
+ * in milliseconds on the primary Region's clock. Undefined if any shard's heartbeat is unknown.
  *
- * A heartbeat is a write of the primary, and the writes of a shard arrive in order. So every write before the heartbeat
- * has arrived too. A heartbeat that seems to come from the future proves nothing.
+ * A heartbeat is a write to the primary, and a shard's writes are replicated in order, so every write before the
+ * heartbeat has also arrived. A heartbeat with a future timestamp proves nothing.
  */
 export const recoveryPoint = (observation: Observation): number | undefined => {
   const { member, touch, readAt } = observation;
@@ -24,8 +24,8 @@ export const recoveryPoint = (observation: Observation): number | undefined => {
 };
 
 /**
- * Whether a shard may still hold a heartbeat from when this Region was the primary. That one has not arrived from
- * anywhere, so it says nothing about the writes of today's primary, which may have taken some at the same time.
+ * Whether a shard may still contain a heartbeat from when this Region was the primary. That heartbeat was not
+ * replicated, so it says nothing about the current primary, which may have been accepting writes at the same time.
  */
 const hasOwnHeartbeat = ({ touch, probe, incident }: Observation): boolean =>
   localShards(touch).some((shard) => {
@@ -36,10 +36,13 @@ const hasOwnHeartbeat = ({ touch, probe, incident }: Observation): boolean =>
     );
   });
 
-/** A run writes the new primary's first heartbeat within this time after its publication. */
+/** A run writes the new primary's first heartbeat within this time after publishing it. */
 const cutoverMs = 120_000;
 
-/** A promotion may be taken back before `Probe` has written a heartbeat here. */
+/**
+ * Whether a heartbeat was written by the run itself. A promotion may be reversed before `Probe` has written a heartbeat
+ * in this Region.
+ */
 const isOfCutover = (writtenAt: number, intent: Intent | undefined): boolean =>
   intent?.publishedAt !== undefined &&
   intent.kind === 'promote' &&
@@ -47,8 +50,8 @@ const isOfCutover = (writtenAt: number, intent: Intent | undefined): boolean =>
   writtenAt <= Date.parse(intent.publishedAt) + cutoverMs;
 
 /**
- * How much of the time after the recovery point lost nothing. Each shard loses what it took after its own last
- * heartbeat, and it took nothing while every test write to it failed.
+ * Returns the time after the recovery point during which nothing was lost. Each shard loses the writes that it accepted
+ * after its last heartbeat, and it accepted none while every test write to it was failing.
  */
 export const unwritableMs = (observation: Observation): number => {
   const point = recoveryPoint(observation);
@@ -64,30 +67,31 @@ const hasHeartbeat = (shard: ShardMemory): shard is ShardMemory & { heartbeatMov
 const withoutWritesMs = (shard: ShardMemory | undefined): number =>
   shard?.unwritable ? shard.unwritable.to - shard.unwritable.from : 0;
 
-/** How long nothing moves in an outage before the outage is believed, in milliseconds. */
+/** How long replication must be stalled before it counts as an outage, in milliseconds. */
 const stallWindowMs = ({ datastore }: Pick<Observation, 'datastore'>): number =>
   Math.max(datastore.policy.persistence * 1000, quietWindowMs(datastore));
 
 /**
- * The possible loss, in milliseconds. `grows`: the loss grows with time, because clients are still served and nothing
- * arrives.
+ * The possible loss, in milliseconds. `grows` means that the loss increases over time, because clients can still write
+ * but nothing is being replicated.
  */
 interface Loss {
   readonly boundMs: number;
   readonly grows: boolean;
-  /** The time after the first bad check in which nothing watched the primary. */
+  /** The time after the first bad check during which the primary was not monitored. */
   readonly untestedMs?: number;
-  /** The part of `boundMs` in which nothing shows that the primary took writes. */
+  /** The part of `boundMs` for which there is no evidence that the primary accepted writes. */
   readonly assumedMs?: number;
 }
 
 /**
- * The largest loss to expect: the delay of the last heartbeat that arrived. Heartbeats may have stopped long before the
- * primary was last reached, served clients, or was found gone. Then the time in between is added, because the primary
- * may have taken writes during it. The time in which a shard took no test write does not count for that shard.
+ * Returns the maximum expected loss, which is the delay of the last heartbeat that arrived. If heartbeats stopped long
+ * before the primary was last reached, last served clients or was found to be down, the time in between is added,
+ * because the primary may have accepted writes then. Time during which a shard did not accept test writes does not
+ * count for that shard.
  *
- * A measurement counts only for the time that it covers. So the loss is unknown if `Probe` has not read a shard
- * lately, or tried no test write for long while no client alarm shows the outage.
+ * A measurement only counts for the time that it covers. The loss is therefore unknown if `Probe` has not read a shard
+ * recently, or has not attempted a test write for a long time while no client alarm shows the outage.
  */
 export const lossBound = (observation: Observation): Loss | undefined => {
   const { probe, touch, readAt } = observation;
@@ -95,21 +99,21 @@ export const lossBound = (observation: Observation): Loss | undefined => {
     return undefined;
   if (hasOwnHeartbeat(observation)) return undefined;
   const oneRunMs = lostRunMs(probeIntervalMs(observation.datastore));
-  // The `Probe` in the primary's Region writes the heartbeats, and may lose one run. A moving offset then shows that
-  // data still arrived. After more than one lost run, nobody knows how late the data arrived.
+  // The heartbeats are written by `Probe` in the primary Region, which may miss one invocation. An advancing offset
+  // then shows that data was still arriving. After more than one missed invocation, the delay of that data is unknown.
   const movedAt = Math.min(
     ...probe.shards.map((shard) => {
       const { heartbeatMovedAt, offsetMovedAt = 0 } = shard;
       return Math.max(heartbeatMovedAt, Math.min(offsetMovedAt, heartbeatMovedAt + oneRunMs)) + withoutWritesMs(shard);
     }),
   );
-  // While some shards took no write, the others were reached.
+  // While some shards were not accepting writes, the other shards were reachable.
   const partlyAt = probe.shards.map(({ unwritable }) => unwritable?.to ?? 0);
   const wroteAt = valueIfAnswered(touch)?.remote?.wrote ? readAt : (probe.primaryReachedAt ?? movedAt);
   const reachedAt = Math.max(wroteAt, ...partlyAt);
   const reachedMs = beyond(stallWindowMs(observation), reachedAt - movedAt);
-  // If this Region made no checks for a while, for example because it was down itself, the primary may have served
-  // clients until they failed or until it was found gone.
+  // If this Region ran no checks for a while, for example because it was down itself, the primary may have served
+  // clients until they started failing or until it was found to be down.
   const pauseMs = Math.max(stallWindowMs(observation), oneRunMs);
   const failedAt = failedFrom(observation, movedAt);
   const goneAt = Math.min(probe.badSince ?? readAt, failedAt ?? Number.POSITIVE_INFINITY);
@@ -118,7 +122,7 @@ export const lossBound = (observation: Observation): Loss | undefined => {
   if (isStale || untestedMs > pauseMs) return undefined;
   const unseenMs = beyond(pauseMs, goneAt + untestedMs - movedAt);
   const served = servedMs(observation, movedAt);
-  // `lastDelayMs` is of the shards whose heartbeat arrived last. Another shard may be much further behind.
+  // `lastDelayMs` comes from the shards whose heartbeat arrived last. Another shard may be much further behind.
   const delayMs = Math.max(
     probe.lastDelayMs,
     beyond(probe.lastDelayMs + oneRunMs, largestDelayMs(observation, goneAt)),
@@ -133,7 +137,10 @@ export const lossBound = (observation: Observation): Loss | undefined => {
   };
 };
 
-/** How old the heartbeat of the shard that is furthest behind was when it arrived, or when the primary was gone. */
+/**
+ * Returns the age of the heartbeat on the shard that is furthest behind, at the time that it arrived or that the
+ * primary went down.
+ */
 const largestDelayMs = ({ probe, touch }: Observation, goneAt: number): number =>
   Math.max(
     0,
@@ -143,16 +150,16 @@ const largestDelayMs = ({ probe, touch }: Observation, goneAt: number): number =
     }),
   );
 
-/** Returns `ms` if it is above the limit, otherwise 0: a shorter time is normal in any outage. */
+/** Returns `ms` if it exceeds the limit, or 0 otherwise, because shorter times are normal in any outage. */
 const beyond = (limitMs: number, ms: number): number => (ms > limitMs ? ms : 0);
 
-/** In an outage, a client alarm changes its state within this time. */
+/** In an outage, a client alarm changes state within this time. */
 const alarmLateMs = 180_000;
 
 /**
- * How long clients were served after data had stopped. Clients notice an outage late, because they wait for answers,
- * and some write rarely. So the time counts only above the stall window and the policy's `lossLimit`. For an alarm that
- * is still OK, the limit is three minutes higher.
+ * Returns how long clients could still write after replication had stopped. Clients notice an outage late, because they
+ * wait for responses and some rarely write. The time therefore only counts if it exceeds both the stall window and the
+ * policy's `lossLimit`. For an alarm that is still OK, the limit is three minutes higher.
  */
 const servedMs = (observation: Observation, since: number): { beforeMs: number; nowMs: number } => {
   const clientsLateMs = Math.max(stallWindowMs(observation), observation.datastore.policy.lossLimit * 1000);

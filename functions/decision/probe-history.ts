@@ -15,21 +15,24 @@ import {
 } from './heartbeat.ts';
 
 /*
- * `badSince` is when the outage began, as far as this Region can tell. `persistence` and the loss count from it.
+ * `badSince` is the start of the outage, as far as this Region can tell. `persistence` and the loss are measured from
+ * it.
  *
- * A check is good if it has a sign of the primary: data arrived, or the primary may serve clients by its answer to the
- * test write. A check is bad if it read every shard here and has no such sign, or if a path that was open leads to no
- * primary any more. Any other check is blind.
+ * A check is good if it finds evidence that the primary is alive: data arrived, or the response to the test write shows
+ * that the primary may be serving clients. A check is bad if it reads every local shard and finds no such evidence, or
+ * if a previously working path no longer reaches a primary. Any other check is inconclusive.
  *
- * Invariants, which test/functions/decision/true-loss.test.ts holds against a world that knows the truth:
+ * Invariants, which test/functions/decision/true-loss.test.ts verifies against a simulation that knows the truth:
  *
- * 1. `badSince` is the time of a bad check, and later than every good check.
- * 2. A blind check neither begins nor ends a series: the next complete check shows what arrived meanwhile.
- * 3. A long time without checks ends the series, and a memory that old counts as none.
- * 4. `untestedMs` is the part of the series in which no test write was tried. It is unknown, never zero.
+ * 1. `badSince` is the time of a bad check, and is later than every good check.
+ * 2. An inconclusive check neither starts nor ends a series. The next complete check shows what arrived in the
+ *    meantime.
+ * 3. A long time without checks ends the series, and stored state that old is ignored.
+ * 4. `untestedMs` is the part of the series in which no test write was attempted. The loss in that time is unknown,
+ *    never zero.
  */
 
-/** What `Probe` remembers after a check. Pure. */
+/** Returns the state that `Probe` stores after a check. Pure. */
 export const rememberCheck = (
   stored: ProbeMemory | undefined,
   check: {
@@ -37,7 +40,7 @@ export const rememberCheck = (
     readonly role: ProbeMemory['role'];
     readonly answer: TouchAnswer | undefined;
     readonly at: number;
-    /** The time between two checks, according to the profile. */
+    /** The check interval, according to the profile. */
     readonly intervalMs: number;
   },
 ): ProbeMemory => {
@@ -71,7 +74,9 @@ export const rememberCheck = (
   };
 };
 
-/** Marks the shards of a Region that has just lost the role PRIMARY, and unmarks those of one that has it. */
+/**
+ * Marks the shards of a Region that has just lost the PRIMARY role, and clears the mark if the Region has that role.
+ */
 const withRole = (probe: ProbeMemory, role: ProbeMemory['role']): ProbeMemory => ({
   ...probe,
   shards: probe.shards.map(({ wasPrimary = probe.role === 'PRIMARY', ...shard }) => ({
@@ -86,24 +91,25 @@ const nodeAfter = (
   { role, at }: { readonly role: ProbeMemory['role']; readonly at: number },
 ): ShardMemory => {
   const memory = memoryOf(before, shard);
-  // If the last check did not read an old primary, its own last heartbeat may look new.
+  // If the previous check did not read an old primary, the last heartbeat that it wrote itself may look new.
   const mayBeOwn = memory?.wasPrimary && memory.readAt !== before?.lookedAt;
   const isCopy = role === 'SECONDARY' && before?.role === 'SECONDARY' && !mayBeOwn;
   return rememberNode(memory, shard, { now: at, isCopy });
 };
 
-/** The silence of another Region that was asked to make the write is a result too. */
+/** A delegated write counts as attempted even if the other Region did not respond. */
 const wasTried = (write: TestWrite | undefined): boolean =>
   write !== undefined && (write.reach !== 'unknown' || write.delegatedTo !== undefined);
 
-/** Whether the primary took the test write, or answered in a way that says nothing against its clients' writes. */
+/** Whether the primary accepted the test write, or responded in a way that does not rule out its clients' writes. */
 const mayServe = (write: TestWrite | undefined): boolean =>
   write !== undefined &&
   (write.wrote || isLoginRefusal(write.refusal) || (write.reach === 'alive' && write.cutShort === 'working'));
 
 /**
- * Notes the series of checks in which a shard of the primary took no test write. It ends if the shard may have taken
- * one, and begins anew if a heartbeat arrived or the checks paused. A check that reached no shard changes nothing.
+ * Tracks the series of checks in which a shard of the primary did not accept a test write. The series ends if the shard
+ * may have accepted one, and restarts if a heartbeat arrived or there was a gap in the checks. A check that did not
+ * reach any shard changes nothing.
  */
 const withTestWrite = (
   { unwritable: before, ...shard }: ShardMemory,
@@ -117,15 +123,15 @@ const withTestWrite = (
   return { ...shard, unwritable: { from, to: at } };
 };
 
-/** Whether the primary answered the test write of the last check, even if it did not take it. */
+/** Whether the primary responded to the last check's test write, even if it did not accept the write. */
 export const hasReached = (probe: ProbeMemory): boolean =>
   probe.primaryReachedAt === probe.lookedAt || wasRefused(probe);
 
-/** Whether the last check saw a shard of the primary take no test write. */
+/** Whether the last check found a shard of the primary that did not accept the test write. */
 export const wasRefused = ({ shards, lookedAt }: ProbeMemory): boolean =>
   shards.some(({ unwritable }) => unwritable?.to === lookedAt);
 
-/** Whether a shard of the primary took no test write, and nothing has shown since that it does. */
+/** Whether a shard of the primary did not accept a test write, and has not been shown to accept writes since. */
 export const hasUnwritableShard = (probe: ProbeMemory | undefined): boolean =>
   probe?.shards.some(({ unwritable }) => unwritable !== undefined) ?? false;
 
@@ -146,32 +152,32 @@ const verdictOf = (
 };
 
 /**
- * The longest pause, added to the interval of `Probe`, within one series of checks. EventBridge Scheduler starts
- * `Probe` at any second of its minute, so two minutes may lie between two starts. A pause hides nothing: a replication
- * offset that did not move proves that nothing arrived meanwhile.
+ * The longest gap, beyond the `Probe` interval, within one series of checks. EventBridge Scheduler may start `Probe` at
+ * any second of a minute, so two starts can be two minutes apart. A gap cannot hide anything: an unchanged replication
+ * offset proves that nothing arrived in the meantime.
  */
 const maxCheckGapMs = 120_000;
 
-/** Whether two checks are close enough to belong to one series. */
+/** Whether two checks are close enough to belong to the same series. */
 const isSameStreak = (apartMs: number, intervalMs: number): boolean => apartMs <= intervalMs + maxCheckGapMs;
 
 type ProbeReading = Pick<Observation, 'datastore' | 'probe' | 'readAt'>;
 
-/** The memory of `Probe`, if its last check is recent. Otherwise nobody saw what has happened since. */
+/** Returns the state of `Probe` if its last check is recent. Otherwise it is unknown what has happened since. */
 const liveProbe = ({ datastore, probe, readAt }: ProbeReading) =>
   probe && isSameStreak(readAt - probe.lookedAt, probeIntervalMs(datastore)) ? probe : undefined;
 
 /**
- * Whether the primary took writes from here until everything stopped. If data went on arriving after the last of these
- * writes, then only this network's path to the primary was lost, or removed, and that is no sign of an outage.
+ * Whether the primary accepted writes from this Region until everything stopped. If data kept arriving after the last
+ * of those writes, only this network's path to the primary was lost or removed, which is not evidence of an outage.
  */
 export const wasPathOpen = ({ primaryReachedAt, stoppedSince, lookedAt }: ProbeMemory, intervalMs: number): boolean =>
   primaryReachedAt !== undefined && isSameStreak((stoppedSince ?? lookedAt) - primaryReachedAt, intervalMs);
 
 /**
- * When the current, uninterrupted series of bad checks began, as Unix time in milliseconds. The series is that of
- * `Probe`, or that of the run itself (`before`), which reads more often. Undefined if this check shows that data
- * arrived, or that the primary may serve clients.
+ * Returns the start of the current unbroken series of bad checks, as a Unix timestamp in milliseconds. The series comes
+ * from `Probe` or from the run itself (`before`), which checks more often. Undefined if this check shows that data
+ * arrived or that the primary may be serving clients.
  */
 export const badSinceOf = (
   observation: ProbeReading & Pick<Observation, 'readFrom' | 'touch'>,
@@ -188,8 +194,8 @@ export const badSinceOf = (
   if (isMoving) return undefined;
   const lastSign = Math.max(probe.primaryReachedAt ?? 0, lastMovedAt(probe));
   const own = before !== undefined && before >= lastSign ? before : undefined;
-  // The primary was reached before, and cannot be reached now. That makes this check bad, even if `Probe` has had no
-  // bad check yet.
+  // The primary was reachable before but is not now. That makes this check bad, even if `Probe` has not had a bad check
+  // yet.
   const intervalMs = probeIntervalMs(observation.datastore);
   const isCutOff = wasPathOpen(probe, intervalMs) && shards.length > 0 && seen?.remote?.reach === 'unreachable';
   return earliest(probe.badSince, own) ?? (isCutOff ? observation.readFrom : undefined);
@@ -199,9 +205,9 @@ const earliest = (one: number | undefined, other: number | undefined): number | 
   one === undefined || other === undefined ? (one ?? other) : Math.min(one, other);
 
 /**
- * Whether something was seen at most a day before everything stopped, or before now if nothing has stopped. Counting
- * from now would make the evidence of a long outage expire. `stoppedSince` comes first, because `badSince` can begin
- * anew during an outage, for example after a pause between checks.
+ * Whether something was observed at most a day before everything stopped, or before now if nothing has stopped.
+ * Measuring from now would make the evidence expire during a long outage. `stoppedSince` takes priority, because
+ * `badSince` can restart during an outage, for example after a gap between checks.
  */
 export const isWithinDay = (at: number | undefined, facts: ProbeReading): at is number => {
   const probe = liveProbe(facts);

@@ -6,23 +6,24 @@ import { onlyPrimary } from '../state/roles.ts';
 import type { CallResult, GroupView } from '../views.ts';
 
 /*
- * A promoted cache may take writes long before ElastiCache's API shows the new roles. While the old Region is lost, the
- * API may never show them. So a promotion is done when every shard here has taken a write, and the API either names
- * this Region or only lags behind this Region's own call. The cache is then "ahead" of the API.
+ * A promoted cache may accept writes long before the ElastiCache API reports the new roles. While the old Region is
+ * down, the API may never report them. A promotion is therefore complete when every local shard has accepted a write,
+ * and the API either reports this Region as the primary or is merely lagging behind this Region's call. In the second
+ * case, the cache is said to be "ahead" of the API.
  */
 
 /** The longest time that a promotion may take (`policy.promotion`). */
 export const maxPromotionMs = hourMs;
 
-/** The intent of a Region's journal, unless that Region has copied a higher epoch since. */
+/** Returns the intent in a Region's journal, unless the Region has since copied a higher epoch. */
 export const newestIntent = ({ intent, epoch }: Incident): Intent | undefined =>
   sameEpoch(intent?.epoch, epoch) ? intent : undefined;
 
-/** Whether a promotion was called, and is neither seen to be done nor to have had no effect. */
+/** Whether a promotion was requested, and is not yet known to have completed or to have had no effect. */
 export const isCallOpen = (intent: Intent | undefined): intent is Intent =>
   intent !== undefined && isPromotion(intent) && !intent.verifiedAt && !intent.publishedAt && !intent.refusedAt;
 
-/** Whether a separation may have been called within the last hour, and has been neither refused nor published. */
+/** Whether a separation may have been requested within the last hour, and has been neither rejected nor published. */
 export const isSeparating = (
   intent: Intent | undefined,
   now: number,
@@ -32,15 +33,15 @@ export const isSeparating = (
   intent.publishedAt === undefined &&
   now - Date.parse(intent.separateCalledAt) < hourMs;
 
-/** Whether the cache was seen to be ahead of the API, and the API was not seen to catch up. */
+/** Whether the cache was observed to be ahead of the API, and the API has not been observed to catch up. */
 export const awaitsRoles = (intent: Intent | undefined): intent is Intent & { readonly aheadAt: string } =>
   intent?.aheadAt !== undefined && intent.rolesShownAt === undefined;
 
 /**
- * Whether a view that still names the replaced Region may only lag behind this intent's call.
+ * Whether a view that still reports the replaced Region as the primary may simply be lagging behind this intent's call.
  *
- * With a third member, people may promote that one at the same time, and the writes here would be lost. A cluster that
- * is being separated takes writes too, and is published only as separated.
+ * With a third member, an operator could promote that member at the same time, and the local writes would be lost. A
+ * cluster that is being separated also accepts writes, but must only be published as separated.
  */
 export const mayLag = (view: GroupView | undefined, intent: Intent | undefined, now: number): intent is Intent => {
   if (!view || !intent || intent.from === intent.to) return false;
@@ -50,18 +51,23 @@ export const mayLag = (view: GroupView | undefined, intent: Intent | undefined, 
   return isCalled && !isLeaving && isPair && view.status === 'modifying' && onlyPrimary(view) === intent.from;
 };
 
-/** What is known beside a view. `takesWrites`: every shard of the intent's Region has just taken a write. */
+/**
+ * The context for interpreting a view. `takesWrites` means that every shard in the intent's Region has just accepted a
+ * write.
+ */
 interface Beside {
   readonly intent: Intent | undefined;
   readonly takesWrites: boolean;
   readonly now: number;
 }
 
-/** Whether the intent's Region is the primary, although this view does not show it yet. */
+/** Whether the intent's Region is the primary, although this view does not report that yet. */
 export const isAhead = (view: GroupView | undefined, { intent, takesWrites, now }: Beside): boolean =>
   mayLag(view, intent, now) && (takesWrites || awaitsRoles(intent));
 
-/** A view with the roles that are true. Every judgement of a Region about its own promotion reads the roles so. */
+/**
+ * Returns a view with the actual roles. A Region always reads the roles this way when it evaluates its own promotion.
+ */
 export const withTrueRoles = (group: CallResult<GroupView>, beside: Beside): CallResult<GroupView> => {
   const view = valueIfAnswered(group);
   if (!view || !isAhead(view, beside)) return group;
@@ -72,9 +78,9 @@ export const withTrueRoles = (group: CallResult<GroupView>, beside: Beside): Cal
   return { outcome: 'answered', value: { ...view, members } };
 };
 
-/** Whether ElastiCache has ended the change with another primary, after the cache here was ahead. */
+/** Whether ElastiCache completed the change with a different primary, after the local cache was ahead of the API. */
 export const isUndone = (view: GroupView | undefined, intent: Intent | undefined): boolean =>
   awaitsRoles(intent) && view?.status === 'available' && onlyPrimary(view) === intent.from;
 
 export const describeUndone = ({ from, to }: Intent): string =>
-  `${to} took writes and was published, but ElastiCache has ended the change with ${from} as the primary`;
+  `${to} accepted writes and was published, but ElastiCache completed the change with ${from} as the primary`;

@@ -16,29 +16,26 @@ import type { CallResult, GroupView } from '../views.ts';
 type Otherwise = Exclude<Decision['action'], 'promote'>;
 
 const findings: Readonly<Record<Otherwise, string>> = {
-  hold: 'ruled the promotion out',
-  wait: 'found it too early to promote',
-  ask: 'found that the promotion needs an approval',
-  adopt: 'found the promotion done',
+  hold: 'ruled out the promotion',
+  wait: 'found that it is too early to promote',
+  ask: 'found that the promotion requires approval',
+  adopt: 'found that the promotion had already completed',
 };
 
-/** The error with which a run stops, if the check right before the promotion call does not confirm its decision. */
+/** Builds the error that stops a run if the final check before the promotion call does not confirm its decision. */
 export const planChanged = (action: Otherwise, { code, reason }: Pick<Decision, 'code' | 'reason'>): PlanChanged => {
   const isNeedless = action === 'hold' && needless.some((guard) => guard === code);
   const found = isNeedless ? 'NoLongerNeeded' : code === 'ChangeInProgress' ? code : undefined;
-  return new PlanChanged(withCode(found, `the last check before the call ${findings[action]}. ${sentenceOf(reason)}`));
+  return new PlanChanged(withCode(found, `the final check before the call ${findings[action]}. ${sentenceOf(reason)}`));
 };
 
-/** Guards that show that the primary is back, or that somebody else has promoted this Region. */
+/** The guards that show that the primary has recovered, or that someone else has promoted this Region. */
 const needless: readonly Guard[] = ['DataStillArriving', 'NotPersistent', 'AlreadyPrimary'];
 
-/** The greatest age of evidence at the moment of a call, counted from the start of its first read. */
+/** The maximum age of the evidence at the time of a call, measured from the start of its first read. */
 const evidenceLimitMs = 20_000;
 
-/**
- * Returns `now`, the time of a call that is based on `evidence`. Throws `PlanChanged` if the evidence is too old by
- * then.
- */
+/** Returns `now` as the time of a call that is based on `evidence`. Throws `PlanChanged` if the evidence is too old. */
 export const nowIfFresh = ({ readFrom }: Pick<Evidence, 'readFrom'>, now: Date): Date => {
   const age = now.getTime() - readFrom;
   if (age <= evidenceLimitMs) return now;
@@ -46,7 +43,9 @@ export const nowIfFresh = ({ readFrom }: Pick<Evidence, 'readFrom'>, now: Date):
   throw new PlanChanged(withCode('EvidenceTooOld', message));
 };
 
-/** What a rival Region reports about the group, and what it publishes. `from` is the primary to be replaced. */
+/**
+ * What a competing Region reports about the group, and what it publishes. `from` is the primary that is being replaced.
+ */
 export interface RivalReport {
   readonly rival: Region;
   readonly from: Region;
@@ -55,15 +54,17 @@ export interface RivalReport {
 }
 
 /**
- * The Regions that could take over instead of this one: all members except this Region and the primary to be replaced.
+ * Lists the Regions that could take over instead of this one: all members except this Region and the primary that is
+ * being replaced.
  */
 export const rivalsOf = ({ here, datastore }: Pick<Observation, 'here' | 'datastore'>, from: Region): Region[] =>
   Object.keys(datastore.replicationGroups).filter((region) => region !== here && region !== from);
 
 /**
- * Why this Region must not be promoted after all: since the evidence was read, the rival Region sees another primary or
- * a change in progress, or publishes a higher epoch. What the evidence already showed does not count again: it was
- * assessed, or waived by a person. A Region that does not answer proves nothing.
+ * Returns the reason why this Region must not be promoted after all: since the evidence was read, the competing Region
+ * has started reporting a different primary or a change in progress, or has published a higher epoch. Anything that the
+ * evidence already showed is not counted again, because it was assessed or waived by an operator. A Region that does
+ * not respond proves nothing.
  */
 export const overtakenBy = (
   observation: Observation,
@@ -73,12 +74,12 @@ export const overtakenBy = (
   const before = valueIfAnswered(observation.groups.get(rival));
   const primary = view && onlyPrimary(view);
   if (view && primary !== from && !(before && onlyPrimary(before) === primary))
-    return `${rival} sees ${primary ?? 'no single Region'} as PRIMARY by now`;
+    return `${rival} now reports ${primary ?? 'no single Region'} as PRIMARY`;
   if (view && view.status !== 'available' && before?.status !== view.status)
-    return `${rival} sees the datastore ${view.status} by now`;
+    return `${rival} now reports the datastore as ${view.status}`;
   const epoch = valueIfAnswered(published)?.epoch;
   return epoch && isAbove(epoch, epochToOutrank(observation))
-    ? `${rival} publishes epoch ${formatEpoch(epoch)} by now`
+    ? `${rival} now publishes epoch ${formatEpoch(epoch)}`
     : undefined;
 };
 

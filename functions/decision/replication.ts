@@ -10,21 +10,22 @@ import { localShards, ownLoginRefusal } from '../state/own-region.ts';
 import { hasMoved, isLoading, isWritable, memoryOf, probeIntervalMs } from './heartbeat.ts';
 import { isWithinDay } from './probe-history.ts';
 
-/** A replication lag below this value shows that data arrives, if no better evidence exists. */
+/** A replication lag below this value shows that data is arriving, if there is no better evidence. */
 const lowLagSeconds = 5;
 
 type DataArriving = Evidence['dataArriving'];
 
 /**
- * How long nothing may move before data counts as stopped, in milliseconds. On an idle cache, only heartbeats move. The
- * policy's `persistence` is checked separately, from the first bad check on.
+ * How long replication must be idle before data counts as stopped, in milliseconds. On an idle cache, only heartbeats
+ * advance. The policy's `persistence` is checked separately, starting from the first bad check.
  */
 export const quietWindowMs = (datastore: Pick<Datastore, 'profile'>): number => 2 * probeIntervalMs(datastore);
 
 /**
- * Whether data still arrives from the primary. `stopped` needs proof on every shard: the shard can be read now, its
- * heartbeat moved within a day before the outage, its offset was ever seen to move, and neither has moved within the
- * window. With less proof the verdict is `unknown`, because a heartbeat alone also stops if only its writer fails.
+ * Evaluates whether data is still arriving from the primary. `stopped` requires proof on every shard: the shard can be
+ * read now, its heartbeat advanced within a day before the outage, its offset has been observed to advance at some
+ * point, and neither has advanced within the window. With less proof the verdict is `unknown`, because the heartbeat
+ * also stops if only its writer fails.
  */
 export const assessReplication = (
   observation: Pick<Observation, 'datastore' | 'probe' | 'readAt' | 'replicationLag' | 'touch'>,
@@ -34,9 +35,9 @@ export const assessReplication = (
   const refusesUs = ownLoginRefusal(observation.touch);
   const refused = refusesUs && `this Region's cache ${refusesUs}`;
   if (shards.length === 0) return unknown(refused ?? "this Region's cache could not be read");
-  if (!probe) return unknown('the last check of Probe cannot be read');
+  if (!probe) return unknown('the last Probe check cannot be read');
 
-  // If nothing was ever seen to move, this is `-Infinity`: longer ago than anything.
+  // If nothing was ever observed to advance, this is `-Infinity`, which is earlier than any time.
   const lastMovedAt = Math.max(...shards.flatMap((shard) => movesOf(shard, probe, readAt)));
   const windowMs = quietWindowMs(observation.datastore);
   if (readAt - lastMovedAt <= windowMs) {
@@ -46,8 +47,8 @@ export const assessReplication = (
         ...arriving,
         detail: `the last data arrived ${Math.max(0, Math.round((readAt - lastMovedAt) / 1000))} s ago`,
       };
-    // Beside an old check, nobody knows when the data came. It counts as new, which delays a promotion.
-    const detail = `Probe has made no check for ${durationOf(readAt - probe.lookedAt)}, and data arrived at some time since then`;
+    // If the last check is old, it is unknown when the data arrived. It is treated as new, which delays a promotion.
+    const detail = `Probe has not run a check for ${durationOf(readAt - probe.lookedAt)}, and data arrived at some point since then`;
     return { ...arriving, isUndated: true, detail };
   }
 
@@ -64,15 +65,18 @@ export const assessReplication = (
 const unknown = (detail: string): DataArriving => ({ verdict: 'unknown', detail });
 
 /**
- * During a full resync neither the heartbeat nor the offset moves, and yet the primary lives. Undefined if no shard is
- * being copied.
+ * During a full resync, neither the heartbeat nor the offset advances, although the primary is alive. Undefined if no
+ * shard is resyncing.
  */
 export const copyArriving = ({ touch }: Pick<Observation, 'touch'>): DataArriving | undefined =>
   valueIfAnswered(touch)?.local?.shards.some(({ copying }) => copying)
     ? { verdict: 'arriving', detail: 'a full copy of the primary is arriving' }
     : undefined;
 
-/** What `Probe` remembers of the shards that load now. A cluster that loads may refuse to list any shard. */
+/**
+ * Returns the stored `Probe` state of the shards that are currently loading. A cluster that is loading may reject the
+ * request to list its shards.
+ */
 export const loadingShards = (touch: Observation['touch'], probe: ProbeMemory): readonly ShardMemory[] => {
   const local = valueIfAnswered(touch)?.local;
   if (local && isLoading(local)) return probe.shards;
@@ -80,8 +84,8 @@ export const loadingShards = (touch: Observation['touch'], probe: ProbeMemory): 
 };
 
 /**
- * Whether heartbeats had stopped when this cache began to load a full copy. For the alarm, that stop lasts until the
- * copy can be read. It is no evidence for a promotion.
+ * Whether heartbeats had already stopped when this cache began loading a full copy. For the alarm, they count as
+ * stopped until the copy can be read. This is not evidence for a promotion.
  */
 export const isLoadingAfterStop = ({
   datastore,
@@ -94,24 +98,24 @@ export const isLoadingAfterStop = ({
     ({ readAt = 0, heartbeatMovedAt = readAt }) => readAt - heartbeatMovedAt > quietWindowMs(datastore),
   );
 
-/** Whether a node of this Region takes writes itself, whatever role ElastiCache shows. */
+/** Whether any node in this Region accepts writes, regardless of the role that ElastiCache reports. */
 export const hasWritableNode = ({ touch, probe }: Pick<Observation, 'touch' | 'probe'>): boolean =>
   localShards(touch).some((shard) => isWritable(memoryOf(probe, shard), shard));
 
-/** The same for every shard. */
+/** Whether every shard in this Region accepts writes, regardless of the role that ElastiCache reports. */
 export const isEveryShardWritable = ({ touch, probe }: Pick<Observation, 'touch' | 'probe'>): boolean =>
   hasWritableNode({ touch, probe }) && localShards(touch).every((shard) => isWritable(memoryOf(probe, shard), shard));
 
 /**
- * The verdict for a Region that has a writable node and is not shown as PRIMARY, as during its promotion. Its own
- * writes move its offsets, so what moves there is no sign of a primary elsewhere.
+ * Adjusts the verdict for a Region that has a writable node but is not reported as PRIMARY, for example during its
+ * promotion. Its own writes advance its offsets, so progress there is not evidence of a primary elsewhere.
  */
 export const discountLocalWrites = (data: DataArriving, here: Region): DataArriving =>
   data.verdict === 'arriving'
-    ? unknown(`a node in ${here} acts as a primary, so what moves there may be its own writes`)
+    ? unknown(`a node in ${here} is acting as a primary, so its changes may be local writes`)
     : data;
 
-/** When the shard's heartbeat and offset last moved, this check included. */
+/** Returns the last times that the shard's heartbeat and offset advanced, including this check. */
 const movesOf = (shard: ShardReading, probe: ProbeMemory, readAt: number): number[] => {
   const memory = memoryOf(probe, shard);
   if (!memory) return [];
@@ -126,18 +130,26 @@ const doubtAbout = (
   const memory = memoryOf(facts.probe, shard);
   if (!shard.heartbeat || !memory) return `no heartbeat can be read on shard ${shard.shard}`;
   if (!isWithinDay(memory.heartbeatMovedAt, facts))
-    return `the heartbeat on shard ${shard.shard} has not moved within a day`;
-  return isOffsetKnown(shard, facts.probe) ? undefined : `the offset on shard ${shard.shard} was never seen to move`;
+    return `the heartbeat on shard ${shard.shard} has not advanced in the last day`;
+  return isOffsetKnown(shard, facts.probe)
+    ? undefined
+    : `the offset on shard ${shard.shard} has never been observed to advance`;
 };
 
-/** Whether a shard's replication offset can be read now, and was ever seen to move. Otherwise it proves nothing. */
+/**
+ * Whether a shard's replication offset can be read now and has ever been observed to advance. Otherwise it proves
+ * nothing.
+ */
 export const isOffsetKnown = (shard: ShardReading, probe: ProbeMemory | undefined): boolean =>
   shard.offset !== undefined && memoryOf(probe, shard)?.offsetMovedAt !== undefined;
 
-/** The most that `PromoteRegion` itself waits for an outage to last long enough. */
+/** The longest time that `PromoteRegion` itself waits for an outage to last long enough. */
 export const maxMissingMs = 10_000;
 
-/** How much longer the outage must last before it counts, in milliseconds. Infinite if the latest check was not bad. */
+/**
+ * Returns how much longer the outage must last before it counts, in milliseconds. Infinite if the latest check was not
+ * bad.
+ */
 export const missingMs = (
   { badSince, dataArriving }: Evidence,
   datastore: Pick<Datastore, 'policy' | 'profile'>,
