@@ -8,8 +8,8 @@ import { datastoresIn } from '../state/observation.ts';
 const state = z.object({ value: z.string(), timestamp: z.string() });
 
 /**
- * The event that CloudWatch sends to a Lambda function which is an alarm's action. The event is only a hint: everything
- * in it is read back. Unknown members are allowed, because AWS may add some.
+ * The event that CloudWatch sends to a Lambda alarm action. It is only a hint: everything in it is read back from
+ * CloudWatch. Unknown members are allowed, because AWS may add more.
  * https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/alarms-and-actions-Lambda.html
  */
 const AlarmEvent = z.object({
@@ -21,7 +21,7 @@ const AlarmEvent = z.object({
   alarmData: z.object({ alarmName: z.string(), state }),
 });
 
-/** Why an alarm was ignored. The metric `AlarmIgnored` has this reason as a dimension. */
+/** The reason why an alarm was ignored. It is a dimension of the `AlarmIgnored` metric. */
 export type IgnoredBecause =
   | 'Unparsable'
   | 'OtherAccount'
@@ -31,7 +31,7 @@ export type IgnoredBecause =
   | 'SwitchedOff'
   | 'NotConfirmed';
 
-/** The result of checking an alarm event alone, before the alarm's state and data are read back from CloudWatch. */
+/** The result of validating an alarm event, before the alarm's state and data are read back from CloudWatch. */
 type Trigger =
   | { readonly datastore: string; readonly since: Date }
   | { readonly ignored: IgnoredBecause; readonly detail: string };
@@ -40,38 +40,40 @@ const ignored = (because: IgnoredBecause, detail: string): Trigger => ({ ignored
 
 /**
  * The format of CloudWatch's timestamps. The year must have four digits, because the timestamp becomes part of an
- * execution's name. https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/alarms-and-actions-Lambda.html
+ * execution name. https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/alarms-and-actions-Lambda.html
  */
 const instant = /^[12]\d{3}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d{1,9})?(?:Z|[+-]\d\d:?\d\d)$/;
 
 /**
- * Finds the datastore that an alarm event belongs to. Only our own "primary down" alarms of this account and Region
- * count. The event's names are only compared with the configured ones, and never used to build a name.
+ * Finds the datastore that an alarm event belongs to. Only our own "primary down" alarms in this account and Region
+ * count. Names from the event are only compared with configured names, and are never used to build a name.
  */
 export const triggerOf = (event: unknown, { config, region }: { config: Config; region: string }): Trigger => {
   const parsed = AlarmEvent.safeParse(event);
-  if (!parsed.success) return ignored('Unparsable', 'it is no alarm event of CloudWatch');
+  if (!parsed.success) return ignored('Unparsable', 'it is not a CloudWatch alarm event');
   const { accountId, alarmArn, alarmData } = parsed.data;
   if (accountId !== config.account) return ignored('OtherAccount', 'it comes from another account');
   if (parsed.data.region !== region) return ignored('OtherRegion', 'it comes from another Region');
 
   const found = datastoresIn(config, region).find(([name]) => names.primaryDownAlarm(name) === alarmData.alarmName);
-  if (!found) return ignored('UnknownAlarm', 'no configured datastore has an alarm of that name');
+  if (!found) return ignored('UnknownAlarm', 'no configured datastore has an alarm with that name');
   const [datastore] = found;
   const rest = /^arn:aws[\w-]*:(.*)/s.exec(alarmArn)?.[1];
   if (rest !== `cloudwatch:${region}:${config.account}:alarm:${names.primaryDownAlarm(datastore)}`)
-    return ignored('UnknownAlarm', 'its ARN is not that of our alarm');
+    return ignored('UnknownAlarm', 'its ARN does not match our alarm');
   if (alarmData.state.value !== 'ALARM') return ignored('NotInAlarm', 'its state is not ALARM');
   const since = new Date(instant.test(alarmData.state.timestamp) ? alarmData.state.timestamp : Number.NaN);
-  return Number.isNaN(since.getTime()) ? ignored('Unparsable', 'its timestamp is none') : { datastore, since };
+  return Number.isNaN(since.getTime()) ? ignored('Unparsable', 'its timestamp is invalid') : { datastore, since };
 };
 
-/** Whether the condition of the composite alarm "primary down" holds, according to its child alarms and their data. */
+/**
+ * Whether the condition of the "primary down" composite alarm is true, according to its child alarms and their data.
+ */
 type Predicate = { readonly holds: boolean; readonly detail: string };
 
 /**
- * `ALARM(data-arriving) AND NOT OK(primary-reachable)`, evaluated from the states of the child alarms and from their
- * newest data. A state alone is no proof, because it can be forced.
+ * Evaluates `ALARM(data-arriving) AND NOT OK(primary-reachable)` from the child alarms' states and latest data. A state
+ * alone is not proof, because it can be forced.
  */
 export const primaryDown = (datastore: string, alarms: readonly AlarmView[], now: number): Predicate => {
   const find = (name: string) => alarms.find((alarm) => alarm.name === name);
@@ -79,12 +81,12 @@ export const primaryDown = (datastore: string, alarms: readonly AlarmView[], now
   const reach = find(names.primaryReachableAlarm(datastore));
   const no = (detail: string): Predicate => ({ holds: false, detail });
 
-  if (data?.state !== 'ALARM') return no(`${names.dataArrivingAlarm(datastore)} is ${data?.state ?? 'not there'}`);
+  if (data?.state !== 'ALARM') return no(`${names.dataArrivingAlarm(datastore)} is ${data?.state ?? 'missing'}`);
   const arriving = freshPoint(data, now)?.value;
-  if (arriving === undefined) return no('no fresh data says whether data arrives');
-  if (arriving !== 0) return no('the newest data says that data arrives');
-  if (!reach) return no(`${names.primaryReachableAlarm(datastore)} is not there`);
+  if (arriving === undefined) return no('no recent datapoint shows whether data is arriving');
+  if (arriving !== 0) return no('the latest datapoint shows that data is arriving');
+  if (!reach) return no(`${names.primaryReachableAlarm(datastore)} is missing`);
   if (reach.state === 'OK') return no(`${names.primaryReachableAlarm(datastore)} is OK`);
-  if (freshPoint(reach, now)?.value === 1) return no('the newest data says that the primary is reachable');
-  return { holds: true, detail: 'no data arrives, and the primary is not known to be reachable' };
+  if (freshPoint(reach, now)?.value === 1) return no('the latest datapoint shows that the primary is reachable');
+  return { holds: true, detail: 'no data is arriving, and the primary is not known to be reachable' };
 };

@@ -8,19 +8,19 @@ import { whoCanWrite } from './availability.ts';
 import { signsSeen } from './signs.ts';
 import { type Situation, situationOf } from './situation.ts';
 
-/** The evidence for a decision, and where DNS leads its clients, which only pages and reports read. */
+/** Builds the evidence for a decision and adds the hosts that DNS clients resolve, which only pages and reports use. */
 export const assessWithDns = (observation: Observation, context: AssessmentContext): Evidence => {
   const dns = dnsClientsIn(observation);
   return { ...assess(observation, context), ...(dns && { dns }) };
 };
 
-/** What one pass of `Reconcile` found, assessed as for an automatic failover run. */
+/** The findings of one `Reconcile` pass, assessed in the same way as for an automatic failover run. */
 export interface Assessed {
   readonly evidence: Evidence;
   readonly situation: Situation;
 }
 
-/** Assesses an observation outside a failover run. `memory` is what `Reconcile` remembers. Pure and total. */
+/** Assesses an observation outside a failover run. `memory` is the stored state of `Reconcile`. Pure and total. */
 export const assessObservation = (observation: Observation, memory: ReconcileMemory | undefined): Assessed => {
   const evidence = assessWithDns(
     { ...observation, memory },

@@ -6,23 +6,34 @@ import { describeSuccessor } from '../state/successor.ts';
 
 export type { Availability };
 
-/** What an observer in the Region `here` knows of the cluster to which clients are led. Any sign may be missing. */
+/**
+ * The signals that an observer in Region `here` has about the cluster that clients are pointed to. Any signal may be
+ * missing.
+ */
 export interface Signs {
   readonly here: Region;
-  /** The Region of that cluster, or a word for it. */
+  /** The cluster's Region, or a phrase that stands in for it. */
   readonly primary: string;
   readonly write?: Write | undefined;
-  /** Whether its writes are replicated to `here`. */
+  /** Whether the cluster's writes are being replicated to `here`. */
   readonly data?: { readonly verdict: 'arriving' | 'stopped' | 'unknown'; readonly detail: string } | undefined;
-  /** ElastiCache's API in its Region. `dark` needs a second observer outside `here`. */
+  /**
+   * The state of the ElastiCache API in the cluster's Region. `dark` (unreachable) requires a second observer outside
+   * `here`.
+   */
   readonly api?: 'answers' | 'unread' | 'darkHere' | 'dark' | undefined;
   /** The client alarms. `failingHere`: only an alarm in this Region is in ALARM. */
   readonly clients?: 'fine' | 'failingHere' | 'failing' | undefined;
-  /** Why nothing but a write shows what clients can do, for example because the roles are changing. */
+  /**
+   * The reason why only a test write can show whether clients can write, for example because the roles are changing.
+   */
   readonly unclear?: string | undefined;
-  /** Why clients may be served by another cluster, although this one takes no writes. */
+  /** The reason why another cluster may be serving clients, although this cluster does not accept writes. */
   readonly elsewhere?: string | undefined;
-  /** The Region that has replaced `here`, or may have. Then a write that passes in `here` serves nobody. */
+  /**
+   * The Region that has replaced, or may have replaced, `here`. A successful write in `here` then does not count as
+   * availability.
+   */
   readonly successor?: Successor | undefined;
   readonly misled?: readonly Region[] | undefined;
   readonly isHighestMisleading?: boolean;
@@ -31,12 +42,14 @@ export interface Signs {
 }
 
 /**
- * A test write.
+ * The result of a test write.
  *
- * - `passed`: every shard took it. `passedThere`: the same, but the primary's Region made it for `here`.
- * - `refused`: the cluster answered and did not take it, or its own Region finds that it takes none.
- * - `cutOff`: it found no cluster, over a network path that is known to work.
- * - `inconclusive`: it did not pass, and the fault may be ours. People are told, and nothing follows from it.
+ * - `passed`: every shard accepted it.
+ * - `passedThere`: every shard accepted it, but it was sent by the primary Region on behalf of `here`.
+ * - `refused`: the cluster responded but did not accept it, or the cluster's Region finds that it does not accept
+ *   writes.
+ * - `cutOff`: it did not reach a cluster, over a network path that is known to work.
+ * - `inconclusive`: it failed, but the fault may be ours. This is reported to operators, and no conclusion is drawn.
  */
 export interface Write {
   readonly outcome: 'passed' | 'passedThere' | 'refused' | 'cutOff' | 'inconclusive';
@@ -45,18 +58,19 @@ export interface Write {
 }
 
 /**
- * The one judge of who can write: for runs, `Reconcile`, restores and `gdf`. Pure and total.
+ * Determines whether clients can write. This is the single source of that answer for runs, `Reconcile`, restores and
+ * `gdf`. Pure and total.
  *
- * Invariant: without one of its signs, the answer is never more certain, unless that sign contradicted another. A
- * refusal contradicts arriving data, an alarm in ALARM a write made there, an alarm that is OK a dark API, and a
- * successor a write here.
+ * Invariant: removing a signal never makes the answer more certain, unless that signal contradicted another. The
+ * contradictions are a rejected write with arriving data, an alarm in ALARM with a delegated write, an OK alarm with an
+ * unreachable API, and a successor with a local write.
  */
 export const whoCanWrite = (signs: Signs): Availability => {
   const found = byWrite(signs) ?? byData(signs) ?? { state: 'unknown', detail: whatWasSeen(signs) };
   const { here, primary, successor, misled = [], isHighestMisleading, dns, isDnsUnknown, elsewhere } = signs;
   if (found.state === 'served' && successor && primary === here) {
     const fate = successor.hearsay ? 'may be lost' : 'will be lost';
-    return { state: 'unknown', detail: `${describeSuccessor(successor)}, so what they write to ${here} ${fate}` };
+    return { state: 'unknown', detail: `${describeSuccessor(successor)}, so their writes to ${here} ${fate}` };
   }
   if (found.state === 'unserved' && elsewhere !== undefined)
     return { state: 'unknown', detail: `${found.detail}, but ${elsewhere}` };
@@ -88,9 +102,10 @@ const byData = (signs: Signs): Availability | undefined => {
   const isStopped = data?.verdict === 'stopped';
   const isCutOff = write?.outcome === 'cutOff';
   const isDark = api === 'dark' || api === 'darkHere';
-  const cause = isCutOff || isDark ? `${here} gets no answer from ${primary}` : alarmed;
+  const cause = isCutOff || isDark ? `${here} gets no response from ${primary}` : alarmed;
   const gone = { state: 'unserved', detail: data ? `${cause}, and ${data.detail}` : cause } as const;
-  // From here, a cut link looks like a lost primary. Only an observer outside this Region can tell them apart.
+  // From this Region, a network partition looks the same as a failed primary. Only an outside observer can tell them
+  // apart.
   if (isStopped && (clients === 'failing' || (api === 'dark' && (isCutOff || clients !== 'fine')))) return gone;
   return (isCutOff && (isStopped || isDark)) || (isStopped && clients === 'failingHere')
     ? { ...gone, where: here }
@@ -101,7 +116,7 @@ const alarmed = 'a client alarm is in ALARM';
 
 const areFailing = ({ clients }: Signs): boolean => clients === 'failing' || clients === 'failingHere';
 
-/** Data counts as arriving for two intervals of `Probe`. The primary may have been lost within that time. */
+/** Data counts as arriving for two `Probe` intervals, so the primary may have failed within that time. */
 const servedByData = (signs: Signs): Availability => ({
   state: 'served',
   detail: `data arrived from ${signs.primary}, but ${doubtAbout(signs)}`,
@@ -110,17 +125,17 @@ const servedByData = (signs: Signs): Availability => ({
 
 const doubtAbout = (signs: Signs): string => {
   const { write, api = 'answers' } = signs;
-  if (write?.outcome === 'cutOff') return 'a test write to it fails now';
-  if (api !== 'answers') return 'its ElastiCache API cannot be read now';
+  if (write?.outcome === 'cutOff') return 'a test write to it is now failing';
+  if (api !== 'answers') return 'its ElastiCache API cannot currently be read';
   if (areFailing(signs)) return alarmed;
-  return write?.detail ?? 'no test write confirms that now';
+  return write?.detail ?? 'no current test write confirms this';
 };
 
 const whatWasSeen = (signs: Signs): string => {
   const { here, primary, write, data, api } = signs;
   if (write?.outcome === 'passedThere') return `${write.detail}, but ${alarmed}`;
   const isDark = api === 'dark' || api === 'darkHere';
-  const first = write?.detail ?? (isDark ? `${here} gets no answer from ${primary}` : undefined);
-  if (first === undefined) return data?.detail ?? `nothing is known of ${primary}`;
+  const first = write?.detail ?? (isDark ? `${here} gets no response from ${primary}` : undefined);
+  if (first === undefined) return data?.detail ?? `nothing is known about ${primary}`;
   return data ? `${first}, and ${data.detail}` : first;
 };

@@ -2,24 +2,30 @@ import type { ProbeMemory } from '../contract/journal.ts';
 import { minuteMs } from '../shared/time.ts';
 
 /**
- * What starts a check. `queue`: the message for the time `dueAt`. `fallback`: `Probe` sleeps between checks, because
- * the queue does not deliver. `probe`: any other check, such as the one of `economy`, or the second one after a bad one.
+ * The trigger of a check. `queue`: the message for the time `dueAt`. `fallback`: `Probe` is sleeping between checks,
+ * because the queue is not delivering. `probe`: any other check, such as the single check in `economy` or the recheck
+ * after a bad one.
  */
 export type Timer = { readonly by: 'queue'; readonly dueAt: number } | { readonly by: 'fallback' | 'probe' };
 
-/** A later message is dropped: the next one is due by then. So a backlog makes no burst of checks. */
+/**
+ * A message that is later than this is dropped, because the next one is already due. This keeps a backlog from causing
+ * a burst of checks.
+ */
 const maxLateMs = 10_000;
 
-/** One interval of `fast` until the next message is due, and one for its check to end. */
+/** One `fast` interval until the next message is due, plus one for its check to finish. */
 const maxSilenceMs = 20_000;
 
-/** The first invocation after a deployment or an outage of the Region finds no message yet. That is no fault. */
+/**
+ * The first invocation after a deployment or a Regional outage does not find any messages yet, which is not a fault.
+ */
 const lastingSilenceMs = 5 * minuteMs;
 
 /**
- * The checks that the invocation for `scheduledAt` queues: those of the minute after it. EventBridge Scheduler starts
- * a function at any second of its minute, so only the next minute is certain to lie ahead. Times that have passed are
- * left out, and so are those that only a wrong clock explains.
+ * Lists the checks that the invocation for `scheduledAt` queues, which are those for the following minute. EventBridge
+ * Scheduler may start a function at any second of its minute, so only the next minute is guaranteed to be in the
+ * future. Times that have passed are omitted, as are times that only a wrong clock could explain.
  */
 export const checksToQueue = (
   scheduledAt: number,
@@ -33,8 +39,8 @@ export const checksToQueue = (
 export const isOnTime = (dueAt: number, now: number): boolean => Math.abs(now - dueAt) <= maxLateMs;
 
 /**
- * Whether this message, or the next one, was handled already. SQS delivers at least once, and in any order. A check
- * right after another one would see no data move, and take that for a bad sign.
+ * Whether this message or the next one has already been handled. SQS delivers at least once and in any order. A check
+ * immediately after another would not see any data advance, and would count as bad.
  */
 export const isRepeated = (memory: ProbeMemory | undefined, timer: Timer): boolean => {
   if (timer.by !== 'queue' || memory?.queueDueAt === undefined) return false;
@@ -42,11 +48,11 @@ export const isRepeated = (memory: ProbeMemory | undefined, timer: Timer): boole
   return aheadMs >= 0 && aheadMs <= maxLateMs;
 };
 
-/** Whether the queue has started a check just now. `lookedAt` cannot tell, because the fallback renews it too. */
+/** Whether the queue has just started a check. `lookedAt` cannot show this, because the fallback also updates it. */
 export const isQueueDelivering = (memory: ProbeMemory | undefined, now: number): boolean =>
   memory?.queueDueAt !== undefined && Math.abs(now - memory.queueDueAt) <= maxSilenceMs;
 
-/** What to remember of the queue after a check at `at`. */
+/** Returns the queue state to store after a check at `at`. */
 export const rememberTimer = (
   before: ProbeMemory | undefined,
   { timer, at }: { readonly timer: Timer; readonly at: number },
@@ -58,7 +64,7 @@ export const rememberTimer = (
   };
 };
 
-/** Since when `Probe` has made up for the queue, if that lasts. */
+/** Returns the time since which `Probe` has been standing in for the queue, if that has persisted. */
 export const lastingFallbackSince = (memory: ProbeMemory | undefined): number | undefined =>
   memory?.queueSilentSince !== undefined && memory.lookedAt - memory.queueSilentSince >= lastingSilenceMs
     ? memory.queueSilentSince

@@ -8,11 +8,12 @@ import { memberIn } from '../state/roles.ts';
 import type { MemberView } from '../views.ts';
 
 /*
- * ElastiCache's API may show an old primary as SECONDARY while its nodes still take writes. Their demotion discards
- * those writes. `role:master` is only a suspicion, because a true secondary may say that too. A test write decides.
+ * The ElastiCache API may report an old primary as SECONDARY while its nodes still accept writes. Those writes are
+ * discarded when the nodes are demoted. `role:master` is not conclusive, because a real secondary may also report it,
+ * so a test write decides.
  */
 
-/** What the nodes of a cluster say. A shard that is missing, paused or full proves nothing. */
+/** Evaluates what a cluster's nodes report. A shard that is missing, paused or full proves nothing. */
 export const demotionOf = (shards: readonly ShardReading[], member: MemberView | undefined): Demotion => {
   const writable = shards.flatMap(({ shard, wrote }) => (wrote ? shard : []));
   const replicas = shards.filter(({ role, refusal }) => role === 'slave' || refusal === 'READONLY');
@@ -20,8 +21,8 @@ export const demotionOf = (shards: readonly ShardReading[], member: MemberView |
 };
 
 /**
- * Whether a node of this secondary may still be a primary. A secondary that is being promoted takes writes too, and
- * keeps them. So during a change only a node counts that was the primary before.
+ * Whether a node of this secondary may still be a primary. A secondary that is being promoted also accepts writes, but
+ * keeps them. During a change, a node therefore only counts if it was previously the primary.
  */
 export const mayBeUndemoted = (
   observation: Pick<Observation, 'here' | 'datastore' | 'groups' | 'probe' | 'touch'>,
@@ -37,11 +38,11 @@ export const mayBeUndemoted = (
   });
 };
 
-/** The Region that a failover has replaced, until people are told that it follows. */
+/** Returns the Region that a failover replaced, until operators have been notified that it follows the new primary. */
 export const awaitedRegion = ({ incident: { outage } }: Pick<Observation, 'incident'>): Region | undefined =>
   outage?.told.at(-1)?.topic === 'over' ? outage.replaced : undefined;
 
-/** That Region, once it sees itself as SECONDARY and publishes this Region as the primary. */
+/** Returns the replaced Region once it reports itself as SECONDARY and publishes this Region as the primary. */
 export const returnedRegion = (
   observation: Pick<Observation, 'here' | 'groups' | 'published' | 'incident'>,
 ): Region | undefined => {

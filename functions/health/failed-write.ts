@@ -7,13 +7,16 @@ import { answerTo } from './signs.ts';
 
 interface Check {
   readonly role: ProbeMemory['role'];
-  /** The Region whose cache was written to: a primary's own, or the one in a secondary's parameter. */
+  /**
+   * The Region whose cache was written to: the local Region for a primary, or the Region in the parameter for a
+   * secondary.
+   */
   readonly to: Region | undefined;
 }
 
 /**
- * What `Probe` stores of a write that the primary did not take, so that gdf gives the verdict and the step of the
- * pages. A slow function and the silence of another Region show nothing. Pure.
+ * Builds the record that `Probe` stores for a write that the primary did not accept, so that gdf shows the same verdict
+ * and next step as the pages. A slow function or an unresponsive Region proves nothing. Pure.
  */
 export const failedWriteOf = (answer: TouchAnswer | undefined, { role, to }: Check): ProbeMemory['failedWrite'] => {
   if (!answer || to === undefined) return undefined;

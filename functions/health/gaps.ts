@@ -5,26 +5,26 @@ import type { TouchAnswer } from '../contract/touch.ts';
 import { minuteMs } from '../shared/time.ts';
 
 /*
- * An outage that is shorter than `persistence` is forgotten at its end, and `Reconcile` may not see it at all. So `Probe`
- * remembers each as a gap, and their sum is judged.
+ * An outage that is shorter than `persistence` is forgotten when it ends, and `Reconcile` may not observe it at all.
+ * `Probe` therefore records each one as a gap, and the total is evaluated.
  */
 
 const windowMs = 15 * minuteMs;
 const minGaps = 3;
 const minTotalMs = 2 * minuteMs;
-/** The checks miss much of a short gap. So this many are enough, whatever their sum. */
+/** The checks miss much of a short gap, so this many gaps are enough regardless of their total length. */
 const manyGaps = 8;
 const maxGaps = 2 * manyGaps;
 
 interface Check {
-  /** What `Probe` remembers after this check. */
+  /** The state that `Probe` stores after this check. */
   readonly memory: ProbeMemory;
   readonly answer: TouchAnswer | undefined;
   /** Undefined if the roles could not be read. */
   readonly primary: Region | undefined;
 }
 
-/** The gaps after a check. A new primary begins without any. Pure. */
+/** Updates the gaps after a check. A new primary starts with no gaps. Pure. */
 export const rememberGaps = (before: Gaps | undefined, check: Check): { readonly gaps?: Gaps } => {
   const { primary = before?.primary, memory } = check;
   const at = memory.lookedAt;
@@ -37,7 +37,7 @@ export const rememberGaps = (before: Gaps | undefined, check: Check): { readonly
   return primary === undefined || times.length === 0 ? {} : { gaps: { primary, times: times.slice(-maxGaps) } };
 };
 
-/** The primary's own Region judges by its heartbeat, and a secondary by its test write and the data that arrives. */
+/** The primary Region evaluates its heartbeat. A secondary evaluates its test write and the data that arrives. */
 const failureIn = ({ memory, answer }: Check): Pick<Gap, 'shard'> | undefined => {
   const { local, remote } = answer ?? {};
   const isOwn = memory.role === 'PRIMARY';
@@ -48,20 +48,23 @@ const failureIn = ({ memory, answer }: Check): Pick<Gap, 'shard'> | undefined =>
   return failed.length < memory.shards.length ? { shard: failed[0] } : {};
 };
 
-/** Whether the same keys were out of reach often and for long. Maintenance fails each shard over once, and is not that. */
+/**
+ * Whether the same keys were unavailable often and for a long time. Maintenance, which fails over each shard once, does
+ * not qualify.
+ */
 export const isFlapping = (times: readonly Gap[]): boolean =>
   times.some(({ shard }) => {
     const same = times.filter((gap) => gap.shard === undefined || gap.shard === shard);
     return same.length >= (totalMs(same) >= minTotalMs ? minGaps : manyGaps);
   });
 
-/** A gap that lasts does not count yet: it may become an outage with its own page. */
+/** An ongoing gap does not count yet, because it may become an outage with its own page. */
 export const totalMs = (times: readonly Gap[]): number =>
   times.reduce((sum, { from, to = from }) => sum + to - from, 0);
 
-/** When the last gap ended. 0 if none has. */
+/** Returns the end of the last gap, or 0 if no gap has ended. */
 export const lastGapEnd = (gaps: Gaps | undefined): number =>
   Math.max(0, ...(gaps?.times ?? []).map(({ to = 0 }) => to));
 
-/** When a primary that has failed more than once was last seen to return. Otherwise 0. */
+/** Returns the last time that a primary that has failed more than once was observed to recover. Otherwise 0. */
 export const returnedAt = (gaps: Gaps | undefined): number => (gaps && gaps.times.length > 1 ? lastGapEnd(gaps) : 0);

@@ -12,15 +12,15 @@ import { highestOf, highestPublished, isGarbled, isHostOf, refutedValue } from '
 import { primaryIn, staleViewMs, standsAlone } from '../state/roles.ts';
 import type { Signs, Write } from './availability.ts';
 
-/** The primary in this Region's parameter, if that was read. */
+/** Returns the primary in this Region's parameter, if the parameter was read. */
 export const publishedIn = ({ requested, published, expected }: Evidence['roles']): Region | undefined =>
   requested === undefined ? expected : published;
 
-/** The signs in the evidence of one assessment, which is all that the later steps of a run have. */
+/** Derives the signals from the evidence of one assessment, which is all that a run's later steps have. */
 export const signsOf = (evidence: Evidence): Signs => {
   const { here, roles } = evidence;
   const published = publishedIn(roles);
-  // Other Regions may lead their clients correctly.
+  // Other Regions may still point their clients to the right primary.
   return roles.primary !== undefined && published !== undefined && published !== roles.primary
     ? {
         here,
@@ -31,8 +31,9 @@ export const signsOf = (evidence: Evidence): Signs => {
 };
 
 /**
- * The test write follows this Region's parameter, and clients follow the highest epoch. If that names another Region, a
- * write that passed says nothing about them. A primary that knows its successor has a sentence of its own.
+ * The test write follows this Region's parameter, whereas clients follow the highest epoch. If that epoch belongs to
+ * another Region, a successful write says nothing about those clients. A primary that knows about its successor is
+ * described separately.
  */
 const behindNewerEpoch = (evidence: Evidence): Signs | undefined => {
   const { here, roles, confirmations, successor } = evidence;
@@ -41,11 +42,18 @@ const behindNewerEpoch = (evidence: Evidence): Signs | undefined => {
   const hasPassed = verdictOf({ confirmations }, 'ownReach') === 'up';
   const isReplaced = successor !== undefined && roles.primary === here;
   return hasPassed && published !== undefined && newer !== undefined && !isReplaced
-    ? { here, primary: published, unclear: `${published} takes writes, but ${newer} is published at a higher epoch` }
+    ? {
+        here,
+        primary: published,
+        unclear: `${published} accepts writes, but ${newer} is published with a higher epoch`,
+      }
     : undefined;
 };
 
-/** The Region of the highest epoch, unless that is `primary`. This Region's own epoch may only have been accepted. */
+/**
+ * Returns the Region with the highest epoch, unless that is `primary`. This Region is excluded, because its epoch may
+ * have been accepted but not published.
+ */
 const publishedSince = ({ here, highestEpoch }: Evidence, primary: Region | undefined): Region | undefined =>
   highestEpoch?.region === here || highestEpoch?.region === primary ? undefined : highestEpoch?.region;
 
@@ -54,8 +62,8 @@ const signsOfPrimary = (evidence: Evidence): Signs => {
   const primary = roles.primary ?? 'the primary';
   const of = (source: Confirmation['by']) => confirmations.find(({ by }) => by === source);
   const known = { here, primary, write: writeIn(of('ownReach'), evidence), elsewhere: mayBeElsewhere(evidence) };
-  // What moves in the primary's own Region is no data that arrives.
-  if (roles.here === 'PRIMARY') return { ...known, unclear: `${here} is the primary, and no write was tried` };
+  // Changes in the primary Region itself are not replicated data.
+  if (roles.here === 'PRIMARY') return { ...known, unclear: `${here} is the primary, and no write was attempted` };
   return {
     ...known,
     data: dataIn(evidence),
@@ -64,7 +72,10 @@ const signsOfPrimary = (evidence: Evidence): Signs => {
   };
 };
 
-/** A full cache, or one with a lost shard, still sends data. So silence after a refused write is no good news. */
+/**
+ * A cache that is full or has lost a shard still sends data, so after a rejected write, the absence of further errors
+ * is not good news.
+ */
 export const dataIn = ({
   dataArriving: data,
   badSince,
@@ -76,9 +87,10 @@ export const dataIn = ({
   if (badSince !== undefined) return { ...data, verdict: 'stopped' };
   if (data.isUndated) return { ...data, verdict: 'unknown' };
   if (data.verdict !== 'arriving') return data;
-  if (hasUnwritableShard) return { verdict: 'unknown', detail: 'a shard took no write when it was last reached' };
+  if (hasUnwritableShard)
+    return { verdict: 'unknown', detail: 'a shard did not accept writes when it was last reached' };
   return change?.status === 'modifying'
-    ? { verdict: 'unknown', detail: 'the data that arrives may come from a Region that is taking over' }
+    ? { verdict: 'unknown', detail: 'the arriving data may come from a Region that is taking over' }
     : data;
 };
 
@@ -89,18 +101,18 @@ const writeIn = (seen: Confirmation | undefined, { roles, badSince, dataArriving
   if (code === 'WritesRefused') return { outcome: 'refused', detail, refusal };
   if (code === 'NoSuchHost') return { outcome: 'inconclusive', detail: 'the published host does not resolve' };
   if (code === 'FailsThere') {
-    const failure = `a test write in ${primary} itself fails`;
-    // While data arrives, clients write, and only our function there is locked out.
+    const failure = `test writes from within ${primary} are failing`;
+    // While data is arriving, clients are writing, and only our function in that Region is blocked.
     return badSince === undefined
       ? { outcome: 'inconclusive', detail: failure }
       : { outcome: 'refused', detail: `${failure}, and ${dataArriving.detail}` };
   }
   if (code === 'LoginRefused') return { outcome: 'inconclusive', detail };
-  if (verdict === 'down') return { outcome: 'cutOff', detail: `a test write to ${primary} fails` };
+  if (verdict === 'down') return { outcome: 'cutOff', detail: `test writes to ${primary} are failing` };
   if (verdict === 'unknown') return undefined;
-  if (isDelegated) return { outcome: 'passedThere', detail: `a test write to ${primary} passed` };
+  if (isDelegated) return { outcome: 'passedThere', detail: `a test write to ${primary} succeeded` };
   return badSince === undefined
-    ? { outcome: 'passed', detail: `a test write to ${primary} passed` }
+    ? { outcome: 'passed', detail: `a test write to ${primary} succeeded` }
     : { outcome: 'inconclusive', detail };
 };
 
@@ -116,15 +128,18 @@ const clientsIn = (seen: Confirmation | undefined): Signs['clients'] => {
 
 const mayBeElsewhere = (evidence: Evidence): string | undefined => {
   const { here, roles, dataArriving } = evidence;
-  if (roles.primary === undefined) return `${here} cannot see whether another Region has taken over`;
-  // The test write used this Region's parameter, which follows a new primary only once ElastiCache shows the roles.
+  if (roles.primary === undefined) return `${here} cannot determine whether another Region has taken over`;
+  // The test write used this Region's parameter, which only follows a new primary once ElastiCache reports the new
+  // roles.
   const newer = roles.requested === undefined ? publishedSince(evidence, roles.primary) : undefined;
-  if (newer !== undefined) return `${newer} has published itself since`;
+  if (newer !== undefined) return `${newer} has since published itself`;
   const isOtherLive = roles.requested !== undefined && dataArriving.verdict === 'arriving' && !isShardLost(evidence);
-  return isOtherLive ? 'a Region that sends data may serve clients' : undefined;
+  return isOtherLive ? 'a Region that is sending data may be serving clients' : undefined;
 };
 
-/** The signs in a whole observation, about the cluster to which the parameter with the highest epoch leads clients. */
+/**
+ * Derives the signals from a complete observation, for the cluster that the parameter with the highest epoch points to.
+ */
 export const signsSeen = (observation: Observation, evidence: Evidence): Signs => {
   const published = highestPublished(observation)?.primaryRegion;
   const signs = ofPublished(observation, { evidence, published });
@@ -144,8 +159,8 @@ interface PublishedEvidence {
 }
 
 /**
- * Regions that lead their clients elsewhere, and this Region if it publishes no parameter. Another Region without a
- * parameter may not be deployed yet.
+ * Lists the Regions that point their clients elsewhere, including this Region if it has no parameter. Another Region
+ * without a parameter may simply not be deployed yet.
  */
 const misledBy = ({ published: parameters, here }: Observation, published: Region | undefined): readonly Region[] =>
   [...parameters].flatMap(([region, result]) => {
@@ -162,17 +177,17 @@ const isHighestRefuted = ({ published }: Observation): boolean => {
 };
 
 /**
- * The primary's Region, if its own parameter is missing or unreadable and the other parameters name another Region.
- * Clients may have got the right endpoint from that parameter before.
+ * Returns the primary Region if its parameter is missing or unreadable while the other parameters point to another
+ * Region. Clients may have read the right endpoint from that parameter earlier.
  */
 const unreadPrimary = (
   { published: parameters, here }: Observation,
   { evidence, published }: PublishedEvidence,
 ): Region | undefined => {
   const { primary } = evidence.roles;
-  // After a separation, clients do not belong to the primary of what remains.
+  // After a separation, clients should not use the primary of the remaining Global Datastore.
   if (primary === undefined || primary === published || evidence.separated !== undefined) return undefined;
-  // While nothing is published yet, nobody is led elsewhere. The primary's own Region tells people what is missing.
+  // Until something is published, no client is pointed elsewhere. The primary Region itself reports what is missing.
   if (published === undefined && primary !== here && parameters.get(primary)?.outcome === 'answered') return undefined;
   return valueIfAnswered(parameters.get(primary)) === undefined ? primary : undefined;
 };
@@ -186,25 +201,28 @@ const ofPublished = (observation: Observation, seen: PublishedEvidence): Signs =
   const write = isBehind ? writeToHighest : valueIfAnswered(observation.touch)?.remote;
   const promoted = hasTakenOver(observation, evidence) ? here : promotedSincePublication(observation, evidence);
   if (published !== undefined && published !== here && write?.wrote && promoted !== undefined) {
-    const unclear = `${promoted} is the primary and is not published, so what they write to ${published} may be lost`;
+    const unclear = `${promoted} is the primary but has not been published, so their writes to ${published} may be lost`;
     return { here, primary: published, unclear };
   }
-  // This Region's view of the roles may be stale. A write to the published primary is newer evidence.
+  // This Region's view of the roles may be stale. A write to the published primary is more recent evidence.
   if (unread !== undefined && !write?.wrote) {
-    const unclear = `ElastiCache here shows ${unread} as the primary, and its parameter is missing, not valid or cannot be read`;
+    const unclear = `ElastiCache in this Region reports ${unread} as the primary, but its parameter is missing, invalid or unreadable`;
     return { here, primary: unread, unclear };
   }
   if (published === here) return ofOwnCache(observation, evidence);
   return isBehind ? ofNewerParameter(observation, { evidence, published }) : ofOtherRegion(observation, seen);
 };
 
-/** Whether this Region is the primary, and nothing says that it was replaced. An old primary may still take writes. */
+/**
+ * Whether this Region is the primary, with no evidence that it was replaced. An old primary may still accept writes.
+ */
 const hasTakenOver = (observation: Observation, { roles, successor, separated }: Evidence): boolean =>
   roles.here === 'PRIMARY' && takesWrites(observation) && successor === undefined && separated === undefined;
 
 /**
- * Another Region that is the primary in its own view and in this one, although its parameter has the highest epoch and
- * names the published Region. It had followed that Region, so it was promoted later, unless both views only lag.
+ * Finds another Region that both it and this Region report as the primary, although its parameter has the highest epoch
+ * and points to the published Region. It had been following that Region, so it must have been promoted later, unless
+ * both views are merely lagging.
  */
 const promotedSincePublication = (observation: Observation, { roles, separated }: Evidence): Region | undefined => {
   const { here, groups, published, readAt } = observation;
@@ -217,18 +235,18 @@ const promotedSincePublication = (observation: Observation, { roles, separated }
   return isConfirmed && hadFollowed && !mayLag && separated === undefined ? primary : undefined;
 };
 
-/** Clients are led to this Region. */
+/** Derives the signals when clients are pointed to this Region. */
 const ofOwnCache = (observation: Observation, { here, roles }: Evidence): Signs => {
   const remote = valueIfAnswered(observation.touch)?.remote;
   const own = { here, primary: here };
   if (takesWrites(observation) || remote?.wrote)
-    return { ...own, write: { outcome: 'passed', detail: `a test write passed on every shard of ${here}` } };
+    return { ...own, write: { outcome: 'passed', detail: `a test write succeeded on every shard in ${here}` } };
   if (remote === undefined && roles.here === 'SECONDARY' && hasWritableNode(observation)) {
-    const unclear = `ElastiCache shows ${here} as a secondary, its nodes are not demoted yet, and no write was tried`;
+    const unclear = `ElastiCache reports ${here} as a secondary, its nodes have not been demoted yet, and no write was attempted`;
     return { ...own, unclear };
   }
   if (roles.here === 'SECONDARY') {
-    const detail = `the parameter points to ${here}, which is a secondary now`;
+    const detail = `the parameter points to ${here}, which is now a secondary`;
     return { ...own, write: { outcome: 'refused', detail }, elsewhere: whereRecordLeads(observation) };
   }
   if (untriedWrites(observation) !== undefined) return { ...own, unclear: noWrites(observation) };
@@ -240,8 +258,8 @@ const ofOwnCache = (observation: Observation, { here, roles }: Evidence): Signs 
 };
 
 /**
- * The parameter with the highest epoch names another primary than this Region's own. The usual test write used the own
- * parameter, so it proves nothing about the clients of that primary.
+ * Derives the signals when the parameter with the highest epoch points to a different primary from the local parameter.
+ * The usual test write used the local parameter, so it proves nothing about that primary's clients.
  */
 const ofNewerParameter = (
   observation: Observation,
@@ -250,7 +268,7 @@ const ofNewerParameter = (
   const { here, groups, writeToHighest } = observation;
   const { roles, badSince, dataArriving } = evidence;
   const ownPrimary = valueIfAnswered(observation.published.get(here))?.primaryRegion;
-  const behind = ownPrimary === undefined ? '' : `, though the parameter in ${here} still points to ${ownPrimary}`;
+  const behind = ownPrimary === undefined ? '' : `, although the parameter in ${here} still points to ${ownPrimary}`;
   const signs = {
     here,
     primary: published,
@@ -265,7 +283,7 @@ const ofNewerParameter = (
   return { ...signs, data: dataIn(evidence), api: groups.get(published)?.outcome === 'dark' ? 'darkHere' : 'answers' };
 };
 
-/** This Region's own parameter leads clients to another Region, or nothing is published. */
+/** Derives the signals when the local parameter points to another Region, or nothing is published. */
 const ofOtherRegion = (observation: Observation, { evidence, published }: PublishedEvidence): Signs => {
   const { here, touch, groups } = observation;
   const { roles } = evidence;
@@ -274,31 +292,38 @@ const ofOtherRegion = (observation: Observation, { evidence, published }: Publis
   const signs = signsOf(evidence);
   const write = answerTo(remote, primary);
   if (write) return { ...signs, write, elsewhere: whereRecordLeads(observation) };
-  // During a promotion, the role that ElastiCache shows and the role of the nodes change at different times.
+  // During a promotion, the role that ElastiCache reports and the nodes' actual role change at different times.
   if (roles.here !== 'PRIMARY' && hasWritableNode(observation) && !standsAlone(observation))
-    return { here, primary, unclear: `${here} is becoming the primary, and ElastiCache does not show it yet` };
-  // This Region has taken over, and its clients are still led to a Region that it cannot reach.
+    return { here, primary, unclear: `${here} is becoming the primary, but ElastiCache does not report that yet` };
+  // This Region has taken over, but its clients are still pointed to a Region that it cannot reach.
   if (roles.here === 'PRIMARY' && isCutOff(remote) && groups.get(primary)?.outcome === 'dark')
-    return { here, primary, write: { outcome: 'cutOff', detail: `a test write to ${primary} fails` }, api: 'darkHere' };
+    return {
+      here,
+      primary,
+      write: { outcome: 'cutOff', detail: `test writes to ${primary} are failing` },
+      api: 'darkHere',
+    };
   return signs;
 };
 
-/** Whether a write over this network's own path found no cache. */
+/** Whether a write over this network's own path failed to reach a cache. */
 export const isCutOff = (write: TestWrite | undefined): boolean =>
   write?.reach === 'unreachable' && write.delegatedTo === undefined;
 
 /**
- * A test write that the cluster in `primary` took or refused. A refused login of ours does not count, because clients
- * may use another one.
+ * Converts a test write that the cluster in `primary` accepted or rejected. An authentication failure does not count,
+ * because clients may use different credentials.
  */
 export const answerTo = (write: TestWrite | undefined, primary: Region): Write | undefined => {
   const { wrote, refusal, detail, delegatedTo } = write ?? {};
-  if (wrote) return { outcome: delegatedTo ? 'passedThere' : 'passed', detail: `a test write to ${primary} passed` };
+  if (wrote) return { outcome: delegatedTo ? 'passedThere' : 'passed', detail: `a test write to ${primary} succeeded` };
   if (isLoginRefusal(refusal) || refusal === undefined) return undefined;
-  return { outcome: 'refused', detail: `${primary} answers ${describeRefusal({ refusal, detail })}`, refusal };
+  return { outcome: 'refused', detail: `${primary} responds with ${describeRefusal({ refusal, detail })}`, refusal };
 };
 
-/** Says where the DNS record leads, if that is not where the parameters lead. Its clients may be served there. */
+/**
+ * Describes where the DNS record points, if that differs from the parameters. DNS clients may be able to write there.
+ */
 const whereRecordLeads = (observation: Observation): string | undefined => {
   const { dns } = observation.datastore;
   const found =

@@ -7,28 +7,28 @@ import { publishedIn } from './signs.ts';
 
 type SituationName = 'separated' | 'moving' | 'contested' | 'unpublished' | 'served' | 'unserved';
 
-/** What is true of a datastore now, as one Region sees it. */
+/** The current state of a datastore, as one Region observes it. */
 export interface Situation {
   readonly name: SituationName;
-  /** The reason for the situation, in words. */
+  /** A human-readable reason for the situation. */
   readonly detail: string;
   readonly availability: Availability;
 }
 
-/** The facts of one assessment on which the situation depends. */
+/** The facts from one assessment that determine the situation. */
 interface SituationInput {
   readonly evidence: Evidence;
-  /** The Region to which clients are led. */
+  /** The Region that clients are pointed to. */
   readonly published: Region | undefined;
   readonly availability: Availability;
 }
 
-/** Why a situation applies. Undefined if it does not. */
+/** Returns the reason why a situation applies, or undefined if it does not. */
 type Row = (facts: SituationInput) => string | undefined;
 
 /**
- * The first row that applies is the situation. The first three rows depend on the evidence alone, and each of them is
- * also a guard against a promotion. So a run and `Reconcile` never judge the same checks differently.
+ * The first rule that applies determines the situation. The first three rules depend only on the evidence, and each is
+ * also a promotion guard, so a run and `Reconcile` never evaluate the same checks differently.
  */
 export const situations = {
   separated: ({ evidence }: SituationInput): string | undefined => whySeparated(evidence),
@@ -52,12 +52,15 @@ export const situationOf = (facts: SituationInput): Situation => {
 };
 
 /**
- * The situation for the last steps of a run, which have only its evidence. That names the published Region only if this
- * Region's parameter was read. Otherwise `unpublished` cannot be told.
+ * Determines the situation for a run's final steps, which only have its evidence. The evidence only identifies the
+ * published Region if the local parameter was read. Otherwise `unpublished` cannot be detected.
  */
 export const situationIn = (evidence: Evidence, availability: Availability): Situation =>
   situationOf({ evidence, availability, published: publishedIn(evidence.roles) ?? evidence.roles.primary });
 
-/** The situation, for a page. Its first two lines say that of `served` and `unserved`. */
+/**
+ * Formats the situation for a page. `served` and `unserved` are omitted, because the page's first two lines already
+ * cover them.
+ */
 export const situationLines = ({ name, detail }: Situation): string[] =>
   name === 'served' || name === 'unserved' ? [] : [`Situation: ${name} (${detail}).`];

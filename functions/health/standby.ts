@@ -6,8 +6,8 @@ import { ownLoginRefusal } from '../state/own-region.ts';
 import { highestPublished } from '../state/published-parameter.ts';
 
 /**
- * The Regions that do not answer this published primary. A Region that was replaced does not count for a day: people
- * know that it is away, and hear when it is back.
+ * Lists the Regions that are unreachable from this published primary. A Region that was replaced is excluded for a day,
+ * because operators know that it is down and are notified when it recovers.
  */
 export const standbysAway = (observation: Observation): Region[] => {
   const { here, groups, incident, readAt } = observation;
@@ -19,24 +19,30 @@ export const standbysAway = (observation: Observation): Region[] => {
   );
 };
 
-/** Whether no other Region answers here. */
+/** Whether all other Regions are unreachable from this Region. */
 export const isAlone = ({ here, groups }: Observation): boolean =>
   [...groups].every(([region, { outcome }]) => region === here || outcome === 'dark');
 
-/** Why no other Region could take over from this primary. Undefined if one could, or if people know. */
+/**
+ * Returns the reason why no other Region could take over from this primary. Undefined if one could, or if operators
+ * already know.
+ */
 export const noStandby = (observation: Observation): string | undefined => {
   const { here } = observation;
   const away = standbysAway(observation);
   return isAlone(observation) && away.length > 0
-    ? `${here} gets no answer from ElastiCache in ${away.join(' and ')}`
+    ? `${here} gets no response from ElastiCache in ${away.join(' and ')}`
     : undefined;
 };
 
-/** Why the cache of this secondary Region cannot be read. Undefined if it can, or if no read was tried. */
+/**
+ * Returns the reason why this secondary Region's cache cannot be read. Undefined if it can be read, or if no read was
+ * attempted.
+ */
 export const standbyDown = ({ here, touch }: Pick<Observation, 'here' | 'touch'>): string | undefined => {
   const local = valueIfAnswered(touch)?.local;
   if (local === undefined) return undefined;
-  if (local.reach === 'unreachable') return `the cache in ${here} does not answer: ${local.detail ?? local.reach}`;
+  if (local.reach === 'unreachable') return `the cache in ${here} is not responding: ${local.detail ?? local.reach}`;
   const refusesUs = ownLoginRefusal(touch);
   return refusesUs && `the cache in ${here} ${refusesUs}`;
 };

@@ -27,28 +27,29 @@ import { isStandalone, memberIn, onlyPrimary } from '../../state/roles.ts';
 import type { CheckedParameter } from '../../state/targets.ts';
 import { withDemotions } from './read-demotions.ts';
 
-/** The ports through which evidence is read. Reading changes nothing, except for a canary key that expires. */
+/** The ports that are used to read evidence. Reading changes nothing, except for an expiring canary key. */
 export type EvidencePorts = Pick<
   Ports,
   'clock' | 'functions' | 'journal' | 'monitoring' | 'parameters' | 'secrets' | 'topology'
 >;
 
 export interface Scope extends Subject {
-  /** Absent if there is no witness to ask. */
+  /** Absent if there is no witness. */
   readonly witnessRegion?: Region | undefined;
   /**
-   * `outage`: reads everything that a decision assesses. `publication`: reads only what is needed to agree on the
-   * endpoints, and writes a canary to every shard if this Region is PRIMARY. This happens every minute, so it asks
-   * the witness and the client alarms only once data has stopped, and makes only the writes that it needs.
-   * `dns`: resolves the names, and connects to no cache, so that the caller needs no login.
+   * - `outage`: reads everything that a decision evaluates.
+   * - `publication`: reads only what is needed to agree on the endpoints, and writes a canary to every shard if this
+   *   Region is PRIMARY. This runs every minute, so it only queries the witness and the client alarms once data has
+   *   stopped, and only sends the writes that it needs.
+   * - `dns`: resolves the names without connecting to a cache, so the caller does not need credentials.
    */
   readonly purpose: 'outage' | 'publication' | 'dns';
-  /** A move on purpose has time, and must not take a Region that throttles a read for a lost one. */
+  /** A planned cutover has time to retry, and must not mistake a Region that throttles a read for one that is down. */
   readonly isPlanned?: boolean;
 }
 
 /**
- * Reads every source at once, each with its own deadline, and returns the result of each. Throws only if this Region's
+ * Reads all sources concurrently, each with its own timeout, and returns every result. Throws only if this Region's
  * journal cannot be read, because no decision is possible without it.
  */
 export const observeDatastore = async (ports: EvidencePorts, scope: Scope): Promise<Observation> => {
@@ -80,7 +81,7 @@ export const observeDatastore = async (ports: EvidencePorts, scope: Scope): Prom
     purpose === 'publication' ? undefined : journal.readReconcile(name),
     noted,
     parameters.readSwitch(here, name),
-    // Read together with each Region's endpoint parameter, so a lost Region costs no more time.
+    // Read together with each Region's endpoint parameter, so that a Region that is down costs no extra time.
     byRegion(members, (region) => parameters.readAcknowledgement(region, name)),
   ]);
   const { groups, ahead } = trueRoles({ here, groups: views, member: own, touch: touched, incident }, clock.now());
@@ -92,8 +93,8 @@ export const observeDatastore = async (ports: EvidencePorts, scope: Scope): Prom
   const observers = outside ?? (isStandby && hasStopped(facts) ? await askOutside(ports, scope) : undefined);
   const separatedMembers = purpose === 'publication' && (await readSeparated(ports, { here, datastore, published }));
   const epochs = { here, published, recordEpoch: recordEpochOf(touched, datastore) };
-  // The journal and the parameters are read at the same time. In between, an epoch may have been accepted and published.
-  // Only a later reading of the journal can tell.
+  // The journal and the parameters are read concurrently, so an epoch may have been accepted and published in between.
+  // Only a second read of the journal can rule that out.
   const isBehind = unjournaledEpoch({ ...epochs, incident }) !== undefined;
   const journaled = isBehind ? await journal.readIncident(name) : incident;
   const readAt = clock.now();
@@ -121,12 +122,12 @@ export const observeDatastore = async (ports: EvidencePorts, scope: Scope): Prom
     acknowledged,
     replicationLag,
   };
-  // `Reconcile` judges the parameters itself, once it has read its memory.
+  // `Reconcile` validates the parameters itself, after it has read its stored state.
   if (purpose === 'publication') return withDemotions(ports, observation);
   return judgeParameters(ports, observation, { remembered: memory?.reported });
 };
 
-/** The views with this Region as PRIMARY, if its cache is ahead of them. */
+/** Returns the views with this Region as PRIMARY, if its cache is ahead of the API. */
 const trueRoles = (
   read: Pick<Observation, 'here' | 'groups' | 'member' | 'touch' | 'incident'>,
   now: Date,
@@ -143,7 +144,7 @@ const trueRoles = (
 const hasStopped = (facts: Parameters<typeof assessReplication>[0] & Pick<Observation, 'readFrom'>): boolean =>
   badSinceOf(facts, undefined) !== undefined || assessReplication(facts).verdict === 'stopped';
 
-/** Asks the observers outside this Region's network: the witness and the client alarms. */
+/** Queries the observers outside this Region's network: the witness and the client alarms. */
 const askOutside = async (ports: EvidencePorts, { here, datastore, witnessRegion }: Scope) => {
   const hasWitness = witnessRegion !== undefined;
   const others = hasWitness ? Object.keys(datastore.replicationGroups).filter((region) => region !== here) : [];
@@ -163,7 +164,7 @@ interface Own {
   readonly incident: Promise<Incident>;
 }
 
-/** Reads this Region's cache, and writes through the primary that is published here, as clients do. */
+/** Reads this Region's cache, and writes through the locally published primary endpoint as clients do. */
 const touch = async (
   ports: EvidencePorts,
   { here, name, datastore, purpose }: Scope,
@@ -191,7 +192,7 @@ const touch = async (
   });
 };
 
-/** The epoch beside the DNS record, among the names that `TouchCache` has resolved. */
+/** Extracts the epoch in DNS from the names that `TouchCache` resolved. */
 export const recordEpochOf = (touch: CallResult<TouchAnswer>, { dns }: Datastore): Observation['recordEpoch'] => {
   if (dns === 'none') return { outcome: 'answered', value: undefined };
   const found = valueIfAnswered(touch)?.names?.find(({ name }) => name === names.epochRecord(dns.record));
@@ -199,7 +200,7 @@ export const recordEpochOf = (touch: CallResult<TouchAnswer>, { dns }: Datastore
   return { outcome: 'answered', value: found.txt.flatMap((text) => parseEpoch(text) ?? [])[0] };
 };
 
-/** Reads everything that a decision to promote this Region assesses. */
+/** Reads everything that a decision to promote this Region evaluates. */
 export const observeOutage = (
   ports: EvidencePorts,
   { config, region }: Settings,
@@ -215,8 +216,8 @@ export const observeOutage = (
   });
 
 /**
- * Reads the alarms that the user configured, with their data. A composite alarm has no data, so the alarms in its rule
- * are read too. CloudWatch requires that they are in the same Region.
+ * Reads the user's configured alarms and their data. A composite alarm has no data, so the alarms in its rule are also
+ * read. CloudWatch requires those to be in the same Region.
  */
 export const readClientAlarms = (
   { monitoring }: Pick<Ports, 'monitoring'>,

@@ -30,25 +30,25 @@ type CheckPorts = Pick<
 /** A datastore that `Probe` checks. */
 export type Checked = Subject & Pick<Config, 'fewerWakes'>;
 
-/** The result of a check, for a caller that may have to start a run. */
+/** The result of a check, for a caller that may need to start a run. */
 interface CheckResult {
-  /** When the current, uninterrupted series of bad checks began. Undefined if there is none. */
+  /** The start of the current unbroken series of bad checks. Undefined if there is none. */
   readonly badSince: number | undefined;
-  /** The published primary was not reached, although it answered the test write of the check before. */
+  /** The published primary could not be reached, although it responded to the previous check's test write. */
   readonly isCutOff: boolean;
 }
 
 /**
- * One check of `Probe`. While this Region is PRIMARY, the check writes the heartbeat. While this Region is
- * SECONDARY, it reads whether data arrives and whether the primary is reachable. The result is stored in the
- * journal and published as metrics. `ProbeRan` is counted last, and only if the check saw something, because a blind
- * observer is as good as none. With `fewerWakes`, a blind check counts too while people have an incident for its cause.
+ * Performs one `Probe` check. While this Region is PRIMARY, the check writes the heartbeat. While it is SECONDARY, the
+ * check reads whether data is arriving and whether the primary is reachable. The result is stored in the journal and
+ * published as metrics. `ProbeRan` is counted last, and only if the check was not blind, because a blind observer is no
+ * better than none. With `fewerWakes`, a blind check also counts while an incident is open for its cause.
  */
 export const checkOnce = async (ports: CheckPorts, subject: Checked, timer: Timer): Promise<CheckResult> => {
   const { topology, journal, meter, clock } = ports;
   const { here, name, datastore } = subject;
-  // The heartbeat is written even if the journal fails. Without a heartbeat, the other Regions would assume that writes
-  // are lost.
+  // The heartbeat is written even if the journal fails. Without it, the other Regions would assume that writes are
+  // being lost.
   const remembered = attemptOrUnknown(() => journal.readProbe(name));
   const [group, member] = await Promise.all([
     readRoles(ports, subject),
@@ -89,14 +89,14 @@ export const checkOnce = async (ports: CheckPorts, subject: Checked, timer: Time
   const facts = { here, datastore, touch: touched, probe: memory, readAt, replicationLag: undefined };
   const dimensions = { [metrics.dimension]: name };
   const { verdict, isDelegated } = assessTestWrite(facts);
-  // Silence confirms no outage. But without a datapoint `primary-reachable` would stay OK, and a lost Region would page
-  // `replication-broken`.
+  // A missing response does not confirm an outage. However, without a datapoint `primary-reachable` would stay OK, and
+  // a Region that is down would page as `replication-broken`.
   const reach = isDelegated && verdict === 'unknown' ? 'down' : verdict;
   const highResolution = intervalMs < 60_000;
   if (role === 'SECONDARY') {
     const data = isLoadingAfterStop(facts) ? 'down' : verdicts[assessReplication(facts).verdict];
-    // After an outage, `replication-broken` would page if the alarm on the primary recovered before the alarm on the
-    // data. Data may be seen one check later, and an alarm without datapoints recovers with its first good one.
+    // After an outage, `replication-broken` would page if the primary's alarm recovered before the data alarm. Data may
+    // be observed one check later, and an alarm without datapoints recovers on its first good one.
     const isRecovering = memoryBefore.value?.badSince !== undefined && reach === 'up';
     const values = [
       ...metricOf(metrics.dataArriving, data),
@@ -108,7 +108,7 @@ export const checkOnce = async (ports: CheckPorts, subject: Checked, timer: Time
   if (blind !== undefined) ports.log.warn('check saw nothing', { datastore: name, reason: blind });
   if (blind === undefined || (subject.fewerWakes && (await isBlindnessKnown(ports, name))))
     meter.count(metrics.probeRan, dimensions);
-  // Without a good datapoint after the bad ones, CloudWatch raises `primary-down` minutes after the promotion.
+  // Without a good datapoint after the bad ones, CloudWatch would raise `primary-down` minutes after the promotion.
   if (role === 'PRIMARY' && memoryBefore.value?.role === 'SECONDARY' && blind === undefined)
     meter.record([{ name: metrics.dataArriving, value: 1, highResolution }], dimensions);
   await announceIfLost(ports, subject, { member: own, touch: touched });
@@ -116,7 +116,7 @@ export const checkOnce = async (ports: CheckPorts, subject: Checked, timer: Time
   return { badSince: memory.badSince, isCutOff: role === 'SECONDARY' && reach === 'down' && wasReached };
 };
 
-/** What cannot be read counts as unknown to people. */
+/** If the journal cannot be read, operators are assumed not to know. */
 const isBlindnessKnown = async ({ journal }: CheckPorts, name: string): Promise<boolean> => {
   const [incident, memory] = await Promise.all([
     attemptOrUnknown(() => journal.readIncident(name)),
@@ -125,7 +125,10 @@ const isBlindnessKnown = async ({ journal }: CheckPorts, name: string): Promise<
   return hasWokenForBlindness(valueIfAnswered(incident)?.outage, valueIfAnswered(memory)?.standing);
 };
 
-/** A cache that is ahead of the API is the primary, and needs heartbeats. Only then is the intent read. */
+/**
+ * A cache that is ahead of the API is the primary and needs heartbeats. The intent is only read if that may be the
+ * case.
+ */
 const readRoles = async (
   { clock, journal, topology }: CheckPorts,
   { here, name, datastore }: Subject,
@@ -137,7 +140,9 @@ const readRoles = async (
   return withTrueRoles(group, { intent, takesWrites: false, now: clock.now().getTime() });
 };
 
-/** A cluster that left its Global Datastore takes writes on its own, so it is treated like a primary. */
+/**
+ * A cluster that has left its Global Datastore accepts writes as a standalone cluster, so it is treated as a primary.
+ */
 const roleOf = (role: string | undefined, own: MemberView | undefined): ProbeMemory['role'] => {
   if (role === 'PRIMARY' || role === 'SECONDARY') return role;
   return own && isStandalone(own) ? 'PRIMARY' : 'unknown';
@@ -145,7 +150,7 @@ const roleOf = (role: string | undefined, own: MemberView | undefined): ProbeMem
 
 const verdicts = { arriving: 'up', stopped: 'down', unknown: 'unknown' } as const;
 
-/** An unknown value publishes no datapoint, because a zero would look like a measurement. */
+/** An unknown value does not publish a datapoint, because a zero would look like a measurement. */
 const metricOf = (name: string, verdict: Verdict) =>
   verdict === 'unknown' ? [] : [{ name, value: verdict === 'up' ? 1 : 0 }];
 
@@ -169,11 +174,12 @@ const touch = async (
 };
 
 /**
- * Writes the heartbeat while ElastiCache's API fails, if this Region publishes itself as the primary. A Region may lose
- * its API minutes before its cache. Without heartbeats those minutes would count as lost writes, and `LossAboveLimit`
- * would stop the automatic failover.
+ * Writes the heartbeat while the ElastiCache API is failing, if this Region publishes itself as the primary. A Region
+ * may lose its API minutes before its cache. Without heartbeats, those minutes would count as lost writes, and
+ * `LossAboveLimit` would block the automatic failover.
  *
- * The parameter may be stale: a replica refuses the write. For the same reason, the answer is not used as evidence.
+ * The parameter may be stale, in which case a replica rejects the write. For the same reason, the response is not used
+ * as evidence.
  */
 const beatIfPublished = async (ports: CheckPorts, subject: Subject, member: CallResult<MemberView>): Promise<void> => {
   const { here, name } = subject;

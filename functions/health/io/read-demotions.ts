@@ -11,7 +11,7 @@ import { demotionOf, mayBeUndemoted, returnedRegion } from '../demotion.ts';
 
 type Used = Pick<Ports, 'functions' | 'secrets' | 'topology'>;
 
-/** Adds what the nodes of old primaries say. In calm times there are none, and no call is made. Never rejects. */
+/** Adds what the nodes of old primaries report. Normally there are none, and no call is sent. Never rejects. */
 export const withDemotions = async (ports: Used, observation: Observation): Promise<Observation> => {
   const regions = [mayBeUndemoted(observation) ? observation.here : [], returnedRegion(observation) ?? []].flat();
   const demotions = await byRegion(regions, (region) => attemptOrUnknown(() => askNodes(ports, observation, region)));
@@ -34,7 +34,7 @@ const askNodes = async (
     const answer = await functions.touch(name, { datastore: name, local: { target, beat: false, canary } }, there);
     return answer.local?.shards ?? [];
   };
-  // ElastiCache closes a connection that writes to a replica, so the roles are read without a write first.
+  // ElastiCache closes a connection that writes to a replica, so the roles are first read without a write.
   const shards = await read({ canary: false });
   return demotionOf(shards.every(({ role }) => role === 'slave') ? shards : await read({ canary: true }), member);
 };

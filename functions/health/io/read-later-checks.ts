@@ -2,7 +2,10 @@ import type { Ports } from '../../ports.ts';
 import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
 import type { LaterChecks } from '../signs-at-close.ts';
 
-/** For the last page of a run that has waited. Never rejects: the page must be sent also while the journal fails. */
+/**
+ * Reads the checks for the final page of a run that has waited. Never rejects, because the page must be sent even if
+ * the journal is failing.
+ */
 export const readLaterChecks = async (journal: Ports['journal'], datastore: string): Promise<LaterChecks> => {
   const [probe, incident] = await Promise.all([
     attemptOrUnknown(() => journal.readProbe(datastore)),
