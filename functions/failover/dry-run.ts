@@ -15,7 +15,7 @@ import { announcementIn } from '../state/own-region.ts';
 import { canonical, isEncrypted, publishedOf } from '../state/published-parameter.ts';
 import { primaryIn } from '../state/roles.ts';
 
-/** Each call that a run would make now to promote this Region, with the value before and after. */
+/** Lists each call that a run would send now to promote this Region, with the value before and after. */
 export const planCalls = (
   observation: Observation,
   record: PlannedDns,
@@ -32,17 +32,20 @@ export const planCalls = (
   ...plannedFlag(observation),
 ];
 
-/** People must know in advance that clients will wait. AWS promises no duration: see docs/measurements.md#promotion. */
+/**
+ * Operators must know in advance that clients will have to wait. AWS does not guarantee a duration. See
+ * docs/measurements.md#promotion.
+ */
 const holdingBack = (observation: Observation, isFenced: boolean): PlannedCall[] => {
   const { here, name, datastore } = observation;
   const primary = primaryIn(observation.groups.get(here)) ?? 'the primary Region';
   return [
     {
       call: `lambda:Invoke ${names.fenceCache(name)} in ${primary}`,
-      before: 'clients write',
+      before: 'clients can write',
       after: isFenced
-        ? `their writes wait until ${here} is the primary, and on shared connections their reads too. That can take a minute or two, and the limit is ${datastore.policy.freeze} s. No acknowledged write is lost. A waiting write may fail, and the client must repeat it`
-        : 'nothing: the request has "fence": false, and what has not arrived when the primary moves is lost',
+        ? `writes are paused until ${here} is the primary, as are reads on shared connections. This can take a minute or two, up to a limit of ${datastore.policy.freeze} s. No acknowledged write is lost. A paused write may fail, in which case the client must retry it`
+        : 'nothing: the request has "fence": false, so writes that have not been replicated when the primary moves are lost',
     },
   ];
 };
@@ -60,7 +63,7 @@ const promotion = ({ here, groups, datastore }: Observation): PlannedCall[] => {
 };
 
 /**
- * Listed only if the policy allows separation. A separation is never the plan, only a possibility after a failed
+ * Only listed if the policy allows separation. A separation is never planned: it is only an option after a failed
  * promotion.
  */
 const lastResort = ({ here, groups, datastore }: Observation): PlannedCall[] => {
@@ -69,15 +72,15 @@ const lastResort = ({ here, groups, datastore }: Observation): PlannedCall[] => 
   return [
     {
       call: `elasticache:DisassociateGlobalReplicationGroup ${globalReplicationGroupId} in ${here}`,
-      before: `only if the promotion leads to no writes within ${policy.promotion} s, and an approver then allows exactly this`,
-      after: `${replicationGroups[here]} on its own, published as separated; it cannot be undone`,
+      before: `only if the promotion does not restore writes within ${policy.promotion} s, and an approver explicitly allows it`,
+      after: `${replicationGroups[here]} as a standalone cluster, published as separated; this cannot be undone`,
     },
   ];
 };
 
 /**
- * The parameter that a failover would publish now, without the time of the call. Throws if a failover could not publish
- * one.
+ * Returns the parameter that a failover would publish now, without the time of the call. Throws if a failover could not
+ * publish one.
  */
 export const plannedParameter = (
   observation: Observation,
@@ -99,7 +102,7 @@ const publication = (observation: Observation, { mode, override }: Pick<Run, 'mo
       call: `ssm:PutParameter ${names.endpointParameter(name)} in ${here}`,
       before: !before ? 'absent' : before.outcome === 'answered' ? shown(before.value) : before.detail,
       after: isEncrypted(before)
-        ? 'nothing: delete the parameter, and it is written again as a String'
+        ? 'nothing: delete the parameter so that it is recreated as a String'
         : planned(() => {
             const parameter = canonical(plannedParameter(observation, { member, override }));
             return mode === 'switchover' ? parameter : `${parameter} with promotedAt set to the time of the call`;
@@ -108,7 +111,7 @@ const publication = (observation: Observation, { mode, override }: Pick<Run, 'mo
   ];
 };
 
-/** Only with `announcePrimary` is the key read. */
+/** The key is only read if `announcePrimary` is set. */
 const announcement = (observation: Observation, override: Run['override']): PlannedCall[] => {
   const [found, member] = [announcementIn(observation.touch), valueIfAnswered(observation.member)];
   if (!found || !member) return [];
@@ -148,15 +151,17 @@ const dnsRecord = ({ datastore: { dns }, member }: Observation, record: PlannedD
   ];
 };
 
-/** What would become of the flag after a run here, for a dry run. Only the refuge raises it, or deletes it. */
+/**
+ * Plans what a run in this Region would do to the takeover flag. Only the takeover Region raises or deletes the flag.
+ */
 export const plannedFlag = (observation: Observation): PlannedCall[] => {
   const { here, name, datastore, member } = observation;
   const takeover = takeoverOf(datastore);
   if (!takeover || member.outcome !== 'answered') return [];
   const isSeen = dnsClientsIn(observation)?.takeover?.isFlagSeen;
-  const before = `${takeover.name} ${isSeen ? `points to ${takeover.region}, by the flag` : 'follows the DNS record'}`;
+  const before = `${takeover.name} ${isSeen ? `points to ${takeover.region} because of the takeover flag` : 'follows the DNS record'}`;
   const flag = `the flag ${name} in ${takeover.region}`;
-  const deleted = `${takeover.name} follows the DNS record, once Reconcile in ${takeover.region} has seen the new roles`;
+  const deleted = `${takeover.name} follows the DNS record once Reconcile in ${takeover.region} has detected the new roles`;
   if (takeover.region !== here) return isSeen ? [{ call: `s3:DeleteObject ${flag}`, before, after: deleted }] : [];
   const wrong = wrongEndpoint(takeover, member.value);
   const after = `only if the DNS record cannot be changed: ${takeover.name} points to ${takeover.endpoint}`;

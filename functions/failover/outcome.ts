@@ -9,7 +9,7 @@ import { expectedLoss, maxUnseenMs } from '../decision/data-loss.ts';
 import { describeCaught } from '../shared/errors.ts';
 import { overrideOf, overrideOfSwitchover } from './override.ts';
 
-/** The outcome of a run that did not fail. Pure: the same state always gives the same outcome. */
+/** Builds the outcome of a run that did not fail. Pure: the same state always produces the same outcome. */
 export const outcomeOf = (state: RunState, { region, closedAt }: { region: string; closedAt: string }): Outcome => {
   const { run, assessment, check, verification } = state;
   const base = {
@@ -17,7 +17,7 @@ export const outcomeOf = (state: RunState, { region, closedAt }: { region: strin
     region,
     closedAt,
     degraded: verification?.differences ?? [],
-    // If the run waited and then went on, its objections no longer applied.
+    // If the run waited and then proceeded, its guards no longer applied.
     objections: verification && assessment?.decision.action === 'wait' ? [] : (assessment?.decision.objections ?? []),
     ...byPeople(state),
   };
@@ -40,7 +40,10 @@ export const outcomeOf = (state: RunState, { region, closedAt }: { region: strin
   };
 };
 
-/** What people contributed: waivers, an approval and the switch, with names as people gave them. */
+/**
+ * Collects the operators' input: waivers, the approval and the automation switch, with names exactly as they were
+ * entered.
+ */
 const byPeople = ({ assessment, approval, promotion, publication, check, separationApproval }: RunState) => {
   const waived = assessment?.decision.waived ?? [];
   const switchNote = assessment?.evidence.switchNote;
@@ -59,8 +62,9 @@ const byPeople = ({ assessment, approval, promotion, publication, check, separat
 type Base = Pick<Outcome, 'datastore' | 'region' | 'closedAt' | 'degraded' | 'objections' | 'epoch' | 'promotedAt'>;
 
 /**
- * When the clients of this Region's parameter could write again. That is before the run's verification if a switchover
- * went on to wait for ElastiCache's API, or if `Reconcile` published while people were asked about a separation.
+ * Returns the time at which clients that read this Region's parameter could write again. This precedes the run's
+ * verification if a switchover kept waiting for the ElastiCache API, or if `Reconcile` published while a separation
+ * request was open.
  */
 export const servedAtOf = (state: Partial<RunState>): string | undefined => {
   if (state.separationError) return state.check?.visibleAt;
@@ -69,8 +73,8 @@ export const servedAtOf = (state: Partial<RunState>): string | undefined => {
 };
 
 /**
- * The outcome of a switchover. The interruption began when the fence was raised, or without a fence when ElastiCache
- * was called.
+ * Builds the outcome of a switchover. The interruption began when the fence was raised or, without a fence, when
+ * ElastiCache was called.
  */
 const switchedOver = (state: RunState, base: Base): Outcome => {
   const { run, promotion, verification } = state;
@@ -78,14 +82,14 @@ const switchedOver = (state: RunState, base: Base): Outcome => {
   const fence = verification?.fence;
   const since = fence?.raisedAt ?? promotion?.calledAt;
   const from = promotion?.from ?? fence?.region ?? 'the old primary';
-  const doubt = run.fence === false ? 'the request asked for no pause of writes' : whyUnproven(fence);
+  const doubt = run.fence === false ? 'the request specified that writes should not be paused' : whyUnproven(fence);
   const point = doubt === undefined || fence?.isMarkLost ? undefined : lossAtCall(state).recoveryPoint;
   return {
     ...base,
     outcome: doubt === undefined ? 'lossless' : 'lossy',
     reason: doubt ?? `all writes that ${from} acknowledged have reached ${base.region}`,
     ...(point !== undefined && { recoveryPoint: new Date(point).toISOString() }),
-    // Without a fence, or with a broken one, nobody knows for how long clients could not write.
+    // If there was no fence or it broke, it is unknown how long clients could not write.
     ...(since !== undefined &&
       servedAt !== undefined &&
       run.fence !== false &&
@@ -93,12 +97,13 @@ const switchedOver = (state: RunState, base: Base): Outcome => {
   };
 };
 
-/** Whether a promotion took so long that the old primary may have served clients unseen. */
+/** Whether a promotion took so long that the old primary may have served clients unobserved. */
 export const isLate = (calledAt: string, doneAt: number): boolean => doneAt - Date.parse(calledAt) > maxUnseenMs;
 
 /**
- * Whether a finished switchover has a sign of lost writes. It is `lossy` as well if it only lacks a proof, which may be
- * so every time in some accounts. Whoever asks for no pause accepts the loss of the last seconds, but not of minutes.
+ * Whether a completed switchover shows evidence of lost writes. A switchover is also `lossy` if it merely lacks proof,
+ * which in some accounts may happen every time. An operator who disables the fence accepts losing the last few seconds,
+ * but not minutes.
  */
 export const hasSignOfLoss = ({ run, promotion, verification }: RunState): boolean => {
   if (run.mode !== 'switchover' || !verification) return false;
@@ -109,13 +114,13 @@ export const hasSignOfLoss = ({ run, promotion, verification }: RunState): boole
   return Boolean(hasLapsed || isMarkLost || brokenBy === 'Replaced' || (areRolesTrue && wasOpen));
 };
 
-/** The longest time between two checks of `Probe` in normal operation. */
+/** The longest time between two `Probe` checks in normal operation. */
 const apartMs = 120_000;
 
 /**
- * When the outage began: at the last check at which data moved. If replication had stopped well before the outage,
- * the first bad check is closer to the truth. A primary that refuses writes may still send data, so the evidence does
- * not date that outage.
+ * Returns the start of the outage, which is the last check at which data advanced. If replication stopped well before
+ * the outage, the first bad check is more accurate. A primary that rejects writes may still send data, so the evidence
+ * cannot date that kind of outage.
  */
 const lastServedAt = ({ badSince, dataArriving: { lastMovedAt }, confirmations }: Evidence): number | undefined => {
   if (badSince === undefined)
@@ -123,7 +128,9 @@ const lastServedAt = ({ badSince, dataArriving: { lastMovedAt }, confirmations }
   return lastMovedAt === undefined || badSince - lastMovedAt > apartMs ? badSince : lastMovedAt;
 };
 
-/** The loss as of the last check before the call. A run that began before an upgrade has only its assessment. */
+/**
+ * Returns the loss as of the final check before the call. A run that started before an upgrade only has its assessment.
+ */
 export const lossAtCall = ({ check, assessment }: RunState): ExpectedLoss =>
   check?.loss ?? (assessment ? expectedLoss(assessment.evidence) : {});
 
@@ -133,20 +140,20 @@ const promoted = (state: RunState, base: Base): Outcome => {
     return {
       ...base,
       outcome: 'adopted',
-      reason: `${base.region} was the primary already; it is published and verified`,
+      reason: `${base.region} was already the primary; it has been published and verified`,
     };
   if (run.mode === 'switchover') return switchedOver(state, base);
   const evidence = assessment?.evidence;
   const firstSign = evidence && lastServedAt(evidence);
-  // If the answer to the call was lost, the parameter still has its time.
+  // If the response to the call was lost, the parameter still has its time.
   const calledAt = promotion?.calledAt ?? base.promotedAt;
-  // After a late promotion the loss is unknown: an old primary that came back meanwhile took writes until it was
-  // demoted.
+  // After a slow promotion, the loss is unknown: an old primary that recovered in the meantime accepted writes until it
+  // was demoted.
   const isUnbounded = verification && calledAt !== undefined && isLate(calledAt, Date.parse(verification.verifiedAt));
   const { boundMs, recoveryPoint: point } = lossAtCall(state);
   const bound = isUnbounded ? undefined : boundMs;
-  // If data was seen to arrive only long after it was written, this Region made no checks in between. Then nobody knows
-  // since when clients could not write. If no arrival is remembered, the first bad check takes its place.
+  // If data was only observed long after it was written, this Region ran no checks in between, so it is unknown when
+  // clients stopped being able to write. If no arrival was recorded, the first bad check is used instead.
   const movedAt = evidence?.dataArriving.lastMovedAt ?? firstSign;
   const isUnseen = movedAt !== undefined && point !== undefined && movedAt - point > maxUnseenMs;
   const servedAt = servedAtOf(state);
@@ -162,29 +169,37 @@ const promoted = (state: RunState, base: Base): Outcome => {
 
 const holdReason = ({ run, assessment, unapproved, stopped }: RunState): string => {
   if (stopped) return describeCaught(stopped);
-  if (unapproved?.Error === 'States.Timeout') return 'nobody answered the request for approval in time';
+  if (unapproved?.Error === 'States.Timeout') return 'the approval request was not answered in time';
   if (unapproved) return `the request was declined: ${filledIn(unapproved.Cause) ?? 'no reason was given'}`;
-  if (run.claim === 'refused') return `another run holds the datastore: ${run.claimedBy ?? 'unknown'}`;
+  if (run.claim === 'refused') return `another run holds the lock: ${run.claimedBy ?? 'unknown'}`;
   return assessment?.decision.reason ?? 'nothing was assessed';
 };
 
-/** The reason for the hold, if it is not a guard. In the workflow, only failures with these names end as a hold. */
+/**
+ * Returns the reason for the hold, if it is not a guard. In the workflow, only errors with these names end as a hold.
+ */
 const holdName = ({ run, unapproved, stopped }: RunState): HoldName | undefined => {
   if (stopped) return HoldName.safeParse(stopped.Error).data;
   if (unapproved) return unapproved.Error === 'States.Timeout' ? 'Unanswered' : 'ApprovalDeclined';
   return run.claim === 'refused' ? 'ClaimRefused' : undefined;
 };
 
-/** The execution input that would override the hold. */
+/** Builds the execution input that would override the hold. */
 const overrideFor = ({ run, assessment, stopped }: RunState): Record<string, unknown> | undefined => {
-  // Another run has taken over and is at work, so there is nothing to override.
+  // Another run has taken over and is in progress, so there is nothing to override.
   if (!assessment || stopped?.Error === 'ClaimLost') return undefined;
   if (run.mode === 'switchover') return overrideOfSwitchover({ run, assessment });
   return overrideOf({ datastore: run.datastore, ...assessment });
 };
 
-/** Why it is not proven that every write that the old primary acknowledged is here. Undefined if it is proven. */
+/**
+ * Returns the reason why it cannot be proven that every write acknowledged by the old primary was replicated. Undefined
+ * if it is proven.
+ */
 export const whyUnproven = (fence: Fence | undefined): string | undefined => {
-  if (!fence) return 'it is not known how long writes were paused';
-  return fence.broken ?? (fence.demotedAt === undefined ? `${fence.region} was not seen as a replica yet` : undefined);
+  if (!fence) return 'it is unknown how long writes were paused';
+  return (
+    fence.broken ??
+    (fence.demotedAt === undefined ? `${fence.region} has not yet been observed as a replica` : undefined)
+  );
 };

@@ -5,8 +5,8 @@ import { isHeldOnlyByDns } from '../decision/decide.ts';
 import { appliesTo, dataLosingGuards } from '../decision/guards.ts';
 
 /**
- * The execution input with which a person can override the hold. If the override may lose data, a second person must
- * approve the run.
+ * Builds the execution input with which an operator can override the hold. If the override may lose data, a second
+ * person must approve the run.
  */
 export const overrideOf = ({
   datastore,
@@ -25,7 +25,10 @@ export const overrideOf = ({
   };
 };
 
-/** The input of a switchover that goes on without the clients of DNS. Undefined unless only they held this one. */
+/**
+ * Builds the input for a switchover that proceeds without the DNS clients. Undefined unless they were the only reason
+ * for the hold.
+ */
 export const overrideOfSwitchover = ({
   run: { datastore, mode, fence, reason },
   assessment,
@@ -41,7 +44,7 @@ export const overrideOfSwitchover = ({
       }
     : undefined;
 
-/** Whether a run with this override would first ask people to approve a possible loss of data. */
+/** Whether a run with this override would first request approval for possible data loss. */
 export const overrideLosesData = (override: Readonly<Record<string, unknown>> | undefined): boolean => {
   const named = override?.override;
   return Array.isArray(named) && dataLosingGuards.some((guard) => named.includes(guard));

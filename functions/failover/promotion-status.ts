@@ -25,10 +25,10 @@ import { isStandalone, onlyPrimary, primaryIn } from '../state/roles.ts';
 type Progress =
   | { readonly state: 'done'; readonly detail: string; readonly separated?: true; readonly isAhead?: true }
   | { readonly state: 'pending'; readonly detail: string; readonly code?: ErrorCode }
-  /** Another Region was promoted meanwhile. */
+  /** Another Region was promoted in the meantime. */
   | { readonly state: 'elsewhere'; readonly detail: string };
 
-/** What was read about the effect of a noted call. */
+/** The observed effect of a recorded call. */
 export interface PromotionObservation {
   readonly intent: Intent;
   readonly group: CallResult<GroupView>;
@@ -38,34 +38,36 @@ export interface PromotionObservation {
 }
 
 /**
- * The progress of a promotion. It is done when every shard has taken a test write and this Region's API names this
- * Region as PRIMARY, or only lags behind (decision/promoted.ts). A separation is done when that API shows the cluster in
- * no Global Datastore. The group stays `modifying` for some minutes. This neither delays nor degrades the result.
+ * Evaluates the progress of a promotion. It is done when every shard has accepted a test write and this Region's API
+ * either reports this Region as PRIMARY or is merely lagging (see decision/promoted.ts). A separation is done when the
+ * API reports that the cluster is not in any Global Datastore. The group stays `modifying` for a few minutes, which
+ * neither delays nor degrades the result.
  */
 export const promotionProgress = ({ intent, group, member, touch, readAt }: PromotionObservation): Progress => {
   const view = valueIfAnswered(group);
   const own = valueIfAnswered(member);
   if (own && isStandalone(own)) return alone(intent, own, touch);
   const primary = view && onlyPrimary(view);
-  if (!view || !own) return { state: 'pending', code: 'OwnApiUnread', detail: "this Region's own API does not answer" };
+  if (!view || !own) return { state: 'pending', code: 'OwnApiUnread', detail: "this Region's API is not responding" };
   // If the roles were unclear at the time of the call, `from` is unknown and equals `to`. Any other primary may then be
   // the old one.
   const fromKnown = !isPromotion(intent) || intent.from !== intent.to;
   if (fromKnown && primary !== undefined && primary !== intent.to && primary !== intent.from)
-    return { state: 'elsewhere', detail: `${primary} is the primary now` };
+    return { state: 'elsewhere', detail: `${primary} is now the primary` };
   const doubt = writeDoubt(own, touch);
   if (doubt === undefined && isAhead(view, { intent, takesWrites: true, now: readAt }))
     return {
       state: 'done',
       isAhead: true,
-      detail: `every shard of ${intent.to} takes writes. ${stillChanging(view)}`,
+      detail: `every shard in ${intent.to} accepts writes. ${stillChanging(view)}`,
     };
   if (primary !== intent.to) {
     const roles = `the primary is ${primary ?? 'unclear'}, and the Global Datastore is ${view.status}`;
-    // People who read only the roles would separate a cluster that is promoted.
+    // An operator who only saw the roles might separate a cluster that has already been promoted.
     if (doubt === undefined)
-      return { state: 'pending', code: 'TakesWrites', detail: `${roles}; ${intent.to} takes writes already` };
-    // A replica refuses every write. Why a promoted node does may be what people must correct.
+      return { state: 'pending', code: 'TakesWrites', detail: `${roles}; ${intent.to} already accepts writes` };
+    // A replica rejects every write. If a promoted node rejects writes, the reason may be what the operator needs to
+    // fix.
     const isRefusing = localShards(touch).some(
       ({ role, refusal = 'READONLY' }) => role === 'master' && refusal !== 'READONLY',
     );
@@ -74,31 +76,33 @@ export const promotionProgress = ({ intent, group, member, touch, readAt }: Prom
 
   if (doubt !== undefined) return { state: 'pending', detail: doubt };
   const settling = view.status === 'available' ? '' : `. ${stillChanging(view)}`;
-  return { state: 'done', detail: `${intent.to} is PRIMARY and every shard takes writes${settling}` };
+  return { state: 'done', detail: `${intent.to} is PRIMARY and every shard accepts writes${settling}` };
 };
 
 const stillChanging = ({ status }: GroupView): string =>
-  `The Global Datastore is still ${status}, which is normal for some minutes`;
+  `The Global Datastore is still ${status}, which is normal for a few minutes`;
 
-/** A cluster that left its Global Datastore may be published only if this run called for that. */
+/** A cluster that has left its Global Datastore may only be published if this run requested the separation. */
 const alone = ({ to, separateCalledAt }: Intent, own: MemberView, touch: CallResult<TouchAnswer>): Progress => {
-  if (!separateCalledAt) return { state: 'pending', detail: `${to} left its Global Datastore, and not by this run` };
+  if (!separateCalledAt)
+    return { state: 'pending', detail: `${to} left its Global Datastore, but not because of this run` };
   const doubt = writeDoubt(own, touch);
   return doubt === undefined
-    ? { state: 'done', detail: `${to} left its Global Datastore and every shard takes writes`, separated: true }
+    ? { state: 'done', detail: `${to} left its Global Datastore and every shard accepts writes`, separated: true }
     : { state: 'pending', detail: doubt };
 };
 
-/** Why it is not proven that every shard takes writes. Undefined if it is. */
+/** Returns the reason why it cannot be proven that every shard accepts writes. Undefined if it is proven. */
 const writeDoubt = (own: MemberView, touch: CallResult<TouchAnswer>): string | undefined => {
   const shards = localShards(touch);
   const [refused] = shards.filter(({ wrote }) => wrote !== true);
-  if (shards.length < Math.max(1, own.shards.length)) return `${shards.length} of ${own.shards.length} shards answered`;
+  if (shards.length < Math.max(1, own.shards.length))
+    return `${shards.length} of ${own.shards.length} shards responded`;
   const detail = valueIfAnswered(touch)?.local?.detail;
-  return refused && `shard ${refused.shard} takes no write: ${whyFailed({ ...refused, detail })}`;
+  return refused && `shard ${refused.shard} does not accept writes: ${whyFailed({ ...refused, detail })}`;
 };
 
-/** If a noted call shows no effect after this time, it was never sent or was refused. */
+/** If a recorded call has had no visible effect after this time, it was never sent or was rejected. */
 const effectShowsWithinMs = 90_000;
 
 interface Waiting {
@@ -112,8 +116,8 @@ interface Waiting {
 }
 
 /**
- * Why it is useless to wait any longer for the change that was called, as the failure to report. Undefined while the
- * change may still happen.
+ * Returns the failure to report if there is no point in waiting any longer for the requested change. Undefined while
+ * the change may still happen.
  */
 export const whyOver = (waiting: Waiting): Error | undefined => {
   const { state, intent, progress } = waiting;
@@ -138,7 +142,10 @@ const promotionOver = ({ state: { promotionError }, intent, progress, group, now
   return new Failure(late(sinceMs, progress));
 };
 
-/** Whether the call was never sent or was refused: the time for an effect is over, and the group is as before. */
+/**
+ * Whether the call was never sent or was rejected: the time for it to take effect has passed, and the group is
+ * unchanged.
+ */
 export const hadNoEffect = (group: CallResult<GroupView>, intent: Intent, now: number): boolean =>
   intent.from !== intent.to && isUnchanged(group, intent) && now - Date.parse(intent.calledAt) > effectShowsWithinMs;
 
@@ -159,10 +166,10 @@ const isUnchanged = (group: CallResult<GroupView>, { from }: Intent): boolean =>
   valueIfAnswered(group)?.status === 'available' && primaryIn(group) === from;
 
 const noEffect = (calledAt: string): string =>
-  `the call at ${timeOf(calledAt)} shows no effect: the Global Datastore has not changed`;
+  `the call at ${timeOf(calledAt)} has had no effect: the Global Datastore has not changed`;
 const late = (sinceMs: number, progress: Progress): string =>
   ending(`${Math.round(sinceMs / 1000)} s after the call:`, progress);
 
-/** The message of a failure that ends with the progress, and has its code. */
+/** Builds a failure message that ends with the progress detail and carries its code. */
 const ending = (text: string, progress: Progress): string =>
   withCode('code' in progress ? progress.code : undefined, `${text} ${progress.detail}`);

@@ -13,7 +13,7 @@ import { isStandalone, memberIn, onlyPrimary } from '../state/roles.ts';
 
 interface Failed {
   readonly failure: Error;
-  /** The code of the promotion's progress. */
+  /** The code from the promotion's progress. */
   readonly code?: ErrorCode | undefined;
   readonly state: RunState;
   readonly intent: Intent;
@@ -22,14 +22,15 @@ interface Failed {
 }
 
 /**
- * Whether to ask people about a separation after a failed promotion. The policy must allow the question, and this run
- * must not have asked it before. The promotion must have timed out, or have been refused while the primary Region was
- * dark. And this Region's cluster must be a SECONDARY that can leave, and that does not take writes yet.
+ * Whether to request approval for a separation after a failed promotion. The policy must allow it, and this run must
+ * not have requested it before. The promotion must have timed out, or have been rejected while the primary Region was
+ * unreachable. Finally, this Region's cluster must be a SECONDARY that can leave and does not accept writes yet.
  */
 export const mayAskForSeparation = ({ failure, code, state, intent, datastore, group }: Failed): boolean => {
   if (datastore.policy.separation !== 'approve' || intent.kind !== 'promote' || code === 'TakesWrites') return false;
   if (intent.separateCalledAt || state.separation || state.separationError) return false;
-  // Only our role lacks a permission. People can still promote the Region, which keeps the Global Datastore whole.
+  // Only our role is missing a permission. An operator can still promote the Region, which keeps the Global Datastore
+  // intact.
   if (isDenial(state.promotionError?.Error)) return false;
   const isStuck =
     failure instanceof PromotionTimedOut || (failure instanceof PromotionRefused && primaryWasDark(state));
@@ -45,8 +46,9 @@ const canLeave = (view: GroupView | undefined, at: Pick<Observation, 'here' | 'd
 };
 
 /**
- * Why no second cluster may be separated: another secondary is leaving the Global Datastore, or has left it. It may
- * take writes on its own before it is published, and a second separated cluster would take its clients away.
+ * Returns the reason why a second cluster must not be separated: another secondary is leaving or has left the Global
+ * Datastore. That cluster may accept writes before it is published, and a second separated cluster would take its
+ * clients away.
  */
 export const secondSeparationDoubt = (
   view: GroupView | undefined,
@@ -54,17 +56,17 @@ export const secondSeparationDoubt = (
 ): string | undefined => {
   const left = Object.keys(datastore.replicationGroups).find((region) => {
     const member = view?.members.find((each) => each.region === region);
-    // A secondary that is just being added takes no writes.
+    // A secondary that is still being added does not accept writes.
     const isWhole = member?.role === 'PRIMARY' || /^associat(ed|ing)$/.test(member?.status ?? '');
     return region !== here && !isWhole;
   });
-  return left && `${left} is leaving the Global Datastore, or has left it: it may take writes by now`;
+  return left && `${left} is leaving or has left the Global Datastore, and may already be accepting writes`;
 };
 
 /**
- * Why this Region must not be separated now, even though people approved it. Undefined if the call may be made. Two
- * clusters that take writes (split brain) are the worst outcome, so any sign of a live primary prevents the call,
- * whatever this run waives.
+ * Returns the reason why this Region must not be separated now, despite the approval. Undefined if the call may be
+ * sent. Two clusters that accept writes (split brain) is the worst possible outcome, so any evidence of a live primary
+ * blocks the call, regardless of waivers.
  */
 export const separationDoubt = (
   observation: Observation,
@@ -76,23 +78,23 @@ export const separationDoubt = (
   const view = valueIfAnswered(groups.get(here));
   const { roles, dataArriving, target, override } = evidence;
   if (datastore.policy.separation !== 'approve') return 'the policy does not allow separation';
-  if (own && isStandalone(own)) return `${here} belongs to no Global Datastore any more`;
+  if (own && isStandalone(own)) return `${here} no longer belongs to a Global Datastore`;
   if (!own || !view) return `${here} cannot read its own cluster and its group`;
-  if (roles.here === 'PRIMARY') return `${here} is PRIMARY by now`;
-  if (!canLeave(view, observation)) return `${here} is no associated SECONDARY`;
-  if (published.get(here)?.outcome !== 'answered') return `what is published in ${here} cannot be read`;
+  if (roles.here === 'PRIMARY') return `${here} is now PRIMARY`;
+  if (!canLeave(view, observation)) return `${here} is not an associated SECONDARY`;
+  if (published.get(here)?.outcome !== 'answered') return `the published endpoint in ${here} cannot be read`;
   const { highestEpoch } = evidence;
   if (highestEpoch && compareEpochs(highestEpoch, intent.epoch) > 0)
-    return `epoch ${formatEpoch(highestEpoch)} is readable by now, which is newer than ${formatEpoch(intent.epoch)}`;
+    return `epoch ${formatEpoch(highestEpoch)} has since appeared, which is newer than ${formatEpoch(intent.epoch)}`;
   const primary = onlyPrimary(view);
-  if (primary !== intent.from) return `the primary is ${primary ?? 'unclear'}, and was ${intent.from}`;
+  if (primary !== intent.from) return `the primary is ${primary ?? 'unclear'}, but was ${intent.from}`;
   const second = secondSeparationDoubt(view, observation);
   if (second !== undefined) return second;
-  if (roles.disagree.length > 0) return `other Regions see it differently: ${roles.disagree.join('; ')}`;
-  // ElastiCache refused the promotion while the primary Region was dark, and may accept it now.
+  if (roles.disagree.length > 0) return `other Regions disagree: ${roles.disagree.join('; ')}`;
+  // ElastiCache rejected the promotion while the primary Region was unreachable, and may accept it now.
   const isBack = valueIfAnswered(groups.get(intent.from)) !== undefined;
-  if (failure === 'PromotionRefused' && isBack) return `the API of ${intent.from} answers again: promote instead`;
-  if (valueIfAnswered(touch)?.remote?.wrote) return 'the published primary takes writes from here';
+  if (failure === 'PromotionRefused' && isBack) return `the API in ${intent.from} is responding again: promote instead`;
+  if (valueIfAnswered(touch)?.remote?.wrote) return 'the published primary accepts writes from this Region';
   if (dataArriving.verdict === 'arriving') return dataArriving.detail;
   if (dataArriving.verdict === 'unknown' && !override.includes('DataUnknown')) return dataArriving.detail;
   if (target.faults.length > 0 && !override.includes('TargetUnfit')) return target.faults.join('; ');

@@ -8,7 +8,7 @@ import { pingBytes } from '../shared/replication-info.ts';
 const pingEveryMs = 1000;
 
 /**
- * The first safe version. In earlier versions, a pause of writes may also block other commands, or never end.
+ * The first safe version. In earlier versions, pausing writes may also block other commands or never end.
  * https://raw.githubusercontent.com/redis/redis/6.2/00-RELEASENOTES
  */
 const firstRedis = [6, 2, 6] as const;
@@ -21,30 +21,37 @@ const isOld = (engine: string): boolean => {
   return difference < 0;
 };
 
-/** Why writes to a primary cannot be paused, according to the answers of its nodes. Undefined if they can. */
+/**
+ * Returns the reason why writes to a primary cannot be paused, based on its nodes' responses. Undefined if they can.
+ */
 export const obstacleIn = (result: CallResult<FenceAnswer>): Move['obstacle'] => {
   if (result.outcome !== 'answered') return { guard: 'FenceUnavailable', reason: result.detail };
   const { shards, detail } = result.value;
   const [old] = shards.filter(({ engine }) => engine !== undefined && isOld(engine));
-  if (old) return { guard: 'EngineTooOld', reason: `${old.engine} cannot pause writes safely: 6.2.6 and later can` };
+  if (old)
+    return {
+      guard: 'EngineTooOld',
+      reason: `${old.engine} cannot pause writes safely: version 6.2.6 or later is required`,
+    };
   const [refused] = shards.filter(({ marked }) => !marked);
   if (refused) return refusedBy(refused, detail);
   return shards.length === 0 || detail !== undefined
-    ? { guard: 'FenceUnavailable', reason: detail ?? 'no shard of the primary answered' }
+    ? { guard: 'FenceUnavailable', reason: detail ?? 'no shard of the primary responded' }
     : undefined;
 };
 
 const refusedBy = ({ shard, refusal }: FencedShard, detail: string | undefined): NonNullable<Move['obstacle']> => {
-  if (refusal === 'OOM') return { guard: 'CacheFull', reason: `shard ${shard} is full and takes no writes` };
+  if (refusal === 'OOM') return { guard: 'CacheFull', reason: `shard ${shard} is full and does not accept writes` };
   const why = whyFailed({ refusal, detail });
-  if (refusal === 'NOPERM') return { guard: 'FenceForbidden', reason: `the login may not pause clients: ${why}` };
+  if (refusal === 'NOPERM')
+    return { guard: 'FenceForbidden', reason: `the cache user does not have permission to pause clients: ${why}` };
   return { guard: 'FenceUnavailable', reason: `shard ${shard} of the primary cannot pause clients: ${why}` };
 };
 
 /**
- * The state of a fence after an attempt to renew it until `until`. Any sign that a write may have passed marks the
- * fence as broken for good: a node's process restarted or was replaced, its count of changes is not what it was, or the
- * fence had expired on a shard before the renewal.
+ * Returns the state of a fence after an attempt to renew it until `until`. Any evidence that a write may have got
+ * through marks the fence as permanently broken: a node's process restarted or was replaced, its change count differs,
+ * or the fence expired on a shard before the renewal.
  */
 export const afterRenewal = (
   fence: Fence,
@@ -53,23 +60,23 @@ export const afterRenewal = (
 ): Fence => {
   const ended =
     fence.demotedAt === undefined && now.getTime() > fence.until
-      ? { broken: 'the pause of writes may have ended after its last confirmed renewal' }
+      ? { broken: 'the write pause may have ended after its last confirmed renewal' }
       : undefined;
   const lapse = ended && ({ hasLapsed: true } as const);
   if (result.outcome !== 'answered') return { ...broken(fence, ended), ...lapse };
   const { shards } = result.value;
   const why = fence.shards.map((held) => whyBroken(held, { shards, fence, now })).find((each) => each !== undefined);
   const roles = fence.shards.map(({ shard }) => roleOf(shard, shards));
-  // Writes after the end of a lease say nothing against the count.
+  // Writes after the lease has expired do not mean that the count is at fault.
   const breach = why?.brokenBy === 'Count' ? (ended ?? why) : (why ?? ended);
   const { demotedAt, ...rest } = broken(fence, breach);
   const since = demotedAt ?? (roles.every((role) => role === 'slave') ? now.toISOString() : undefined);
   return {
     ...rest,
     ...lapse,
-    // On a shard that did not answer, nothing was held back for longer.
+    // The pause was not extended on a shard that did not respond.
     until: roles.includes('unknown') ? fence.until : until,
-    // After a failover within its Region, the old node is a replica as well, and another one takes writes.
+    // After a failover within its Region, the old node is also a replica, but another node accepts writes.
     ...(since !== undefined && !roles.includes('master') && { demotedAt: since }),
   };
 };
@@ -87,37 +94,40 @@ const whyBroken = (
   { shards, fence, now }: { shards: readonly FencedShard[]; fence: Fence; now: Date },
 ): Breach | undefined => {
   const found = shards.find(({ shard }) => shard === held.shard);
-  // A node that did not answer may answer at the next renewal.
+  // A node that did not respond may respond at the next renewal.
   if (found === undefined || found.role === 'unknown') return undefined;
   if (found.process !== held.process)
     return {
-      broken: `the old primary's node of shard ${held.shard} restarted, or was replaced, during the pause of writes`,
+      broken: `the old primary's node for shard ${held.shard} restarted or was replaced while writes were paused`,
       brokenBy: found.role === 'master' ? 'Replaced' : 'Restarted',
     };
   // A replica follows the new primary's stream, so its changes and its position prove nothing.
   if (found.role === 'slave') return undefined;
   if (found.refusal !== undefined)
-    return { broken: `shard ${held.shard} of the old primary answered ${found.refusal} during the pause of writes` };
+    return {
+      broken: `shard ${held.shard} of the old primary responded with ${found.refusal} while writes were paused`,
+    };
   const before = fence.changes?.[held.shard];
   if (before && found.changes) return whyChanged(held.shard, { before, after: found.changes });
-  // Without the count, only a stream of nothing but PINGs is a proof. Writes could hide among ElastiCache's timestamps.
+  // Without the count, the only proof is a stream that contains nothing but PINGs. Writes could hide among
+  // ElastiCache's timestamps.
   const grown = (found.position ?? Number.NaN) - held.position;
   const pings = 1 + Math.floor((now.getTime() - Date.parse(fence.raisedAt)) / pingEveryMs);
   return grown % pingBytes === 0 && grown >= 0 && grown <= pings * pingBytes
     ? undefined
     : {
-        broken: `it is not known whether the old primary took writes on shard ${held.shard}: FenceCache in ${fence.region} gave no count of them (deploy this version there)`,
+        broken: `it is unknown whether the old primary accepted writes on shard ${held.shard}: FenceCache in ${fence.region} did not report a write count (deploy this version there)`,
         brokenBy: 'Count',
       };
 };
 
-/** A snapshot that ends lowers the count, by an amount that could hide writes. */
+/** A completed snapshot lowers the count by an amount that could hide writes. */
 const whyChanged = (shard: string, { before, after }: { before: Changes; after: Changes }): Breach | undefined => {
   if (after.count > before.count)
-    return { broken: `the old primary took writes on shard ${shard} during the pause`, brokenBy: 'Count' };
+    return { broken: `the old primary accepted writes on shard ${shard} during the pause`, brokenBy: 'Count' };
   return after.count === before.count && after.savedAt === before.savedAt
     ? undefined
     : {
-        broken: `a snapshot of shard ${shard} ended during the pause of writes, so the old primary's count of writes proves nothing`,
+        broken: `a snapshot of shard ${shard} completed while writes were paused, so the old primary's write count proves nothing`,
       };
 };

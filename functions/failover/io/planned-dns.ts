@@ -12,8 +12,8 @@ import { hostsOf, publishedHosts } from '../../state/published-parameter.ts';
 import { plannedParameter } from '../dry-run.ts';
 
 /**
- * What a run would find at Route 53. A real failover never asks, because the control plane may be in the Region that is
- * lost.
+ * Reads what a run would find in Route 53. A real failover never does this, because the control plane may be in the
+ * Region that is down.
  */
 export const plannedDns = (ports: Pick<Ports, 'records'>, observation: Observation): Promise<PlannedDns> =>
   attempt(async () => {
@@ -32,7 +32,7 @@ export const plannedDns = (ports: Pick<Ports, 'records'>, observation: Observati
 
 type RefugePorts = Pick<Ports, 'clock' | 'functions' | 'parameters'>;
 
-/** Why the clients of DNS could not follow a move to this Region. Changes nothing, and never rejects. */
+/** Returns the reason why DNS clients could not follow a cutover to this Region. Changes nothing and never rejects. */
 export const readDnsObstacle = async (
   ports: RefugePorts,
   { observation, planned }: { readonly observation: Observation; readonly planned: Promise<PlannedDns> },
@@ -49,7 +49,10 @@ export const readDnsObstacle = async (
   return whyClientsCannotFollow({ here, dns, endpoint: normalizeHost(endpoint), resolved, record, refuge });
 };
 
-/** The adapters repeat no call to another Region, because a failover must not wait for one. A planned move has time. */
+/**
+ * The adapters never retry a call to another Region, because a failover must not wait for one. A planned cutover has
+ * time, so it retries here.
+ */
 const readRefuge = async (ports: RefugePorts, observation: Observation, refuge: Region): Promise<Refuge> => {
   const { clock, functions, parameters } = ports;
   const { here, name, datastore } = observation;

@@ -28,21 +28,22 @@ interface Decided {
   readonly owner: string;
   readonly observation: Observation;
   readonly evidence: Evidence;
-  /** The request that people approved. This promotion uses it up. */
+  /** The request that was approved. This promotion consumes it. */
   readonly approval?: ApprovalRequest | undefined;
-  /** The fence that holds writes back during the call. */
+  /** The fence that pauses writes during the call. */
   readonly fence?: Fence;
 }
 
 /**
- * Accepts the epoch and notes the call in one conditional write, then calls ElastiCache once. An adoption calls
- * nothing. Throws `ClaimLost` or `PlanChanged` if this run may no longer promote. Then nothing was called.
+ * Accepts the epoch and records the call in one conditional write, then calls ElastiCache once. An adoption does not
+ * call ElastiCache. Throws `ClaimLost` or `PlanChanged` if this run may no longer promote, in which case no call was
+ * sent.
  */
 export const promoteOnce = async (ports: Used, decided: Decided): Promise<Intent> => {
   const { kind, owner, observation, evidence, approval, fence } = decided;
   const { here, name } = observation;
   const from = evidence.roles.primary ?? here;
-  if (!(await claimExclusively(ports, decided))) throw new ClaimLost(`another run took ${name} over`);
+  if (!(await claimExclusively(ports, decided))) throw new ClaimLost(`another run took over ${name}`);
   if (kind !== 'adopt') {
     stopWhileSeparating(decided, ports.clock.now());
     await stopIfOvertaken(ports, { observation, from });
@@ -65,16 +66,16 @@ export const promoteOnce = async (ports: Used, decided: Decided): Promise<Intent
   if (!(await ports.journal.accept(name, intent, approval)))
     throw new ClaimLost(`epoch ${epoch.counter} of ${name} was taken by another run`);
   if (!isPromotion(intent)) return intent;
-  // Noting the call may have taken so long that the evidence is too old. `CheckPromotion` then finds out that the noted
-  // call had no effect.
+  // Recording the call may have taken so long that the evidence is now too old. `CheckPromotion` will then find that
+  // the recorded call had no effect.
   nowIfFresh(evidence, ports.clock.now());
   await callOnce(ports, { observation, epoch });
   return intent;
 };
 
 /**
- * While people were asked, another run could take the claim. If that run only waits, the run that people approved takes
- * the claim back. `accept` checks that no newer request has replaced the approved one.
+ * Another run may have taken the claim while this run was waiting for approval. If that run is only waiting, the
+ * approved run takes the claim back. `accept` checks that no newer request has replaced the approved one.
  */
 const claimExclusively = ({ journal, clock }: Used, { observation, owner, approval }: Decided): Promise<boolean> => {
   const { name, incident } = observation;
@@ -85,21 +86,22 @@ const claimExclusively = ({ journal, clock }: Used, { observation, owner, approv
 };
 
 /**
- * No run may promote this Region while it is being separated, whatever the run waives. The note of the promotion would
- * replace the note of the separation, and then nobody would publish the separated cluster. After an hour, people
- * decide. The member's status proves nothing: ElastiCache may show `associated` until the cluster has left.
+ * No run may promote this Region while it is being separated, regardless of waivers. The promotion's journal record
+ * would overwrite the separation's, and the separated cluster would never be published. After an hour, the decision is
+ * left to an operator. The member's status proves nothing, because ElastiCache may report `associated` until the
+ * cluster has left.
  */
 const stopWhileSeparating = ({ observation: { here, incident }, evidence: { change } }: Decided, now: Date): void => {
   const { intent } = incident;
   if (change && isSeparating(intent, now.getTime()) && intent.to === here)
     throw new PlanChanged(
-      `${here} may be leaving its Global Datastore: that was called at ${timeOf(intent.separateCalledAt)}, and no run promotes it within an hour`,
+      `${here} may be leaving its Global Datastore: the separation was requested at ${timeOf(intent.separateCalledAt)}, and no run will promote it for an hour after that`,
     );
 };
 
 /**
- * A call that ElastiCache refuses or throttles had no effect, and is noted so. After a throttled one the workflow tries
- * again, after another check and under a new epoch. After any other failure, `CheckPromotion` reads the result.
+ * A call that ElastiCache rejects or throttles had no effect, and is recorded as such. The workflow retries a throttled
+ * call after another check and with a new epoch. After any other failure, `CheckPromotion` reads the result.
  */
 const callOnce = async (
   { topology, journal, clock }: Used,
@@ -112,7 +114,7 @@ const callOnce = async (
     if (!(error instanceof Error) || !isRefusal({ Error: error.name })) throw error;
     const note = () => journal.noteProgress(name, epoch, { refusedAt: clock.now().toISOString() });
     if (!provesSafeToRepeat(error.name)) {
-      // If the journal fails too, people must still learn of the refusal.
+      // Operators must learn about the rejection even if the journal write also fails.
       await attempt(note);
       throw error;
     }
@@ -121,7 +123,7 @@ const callOnce = async (
   }
 };
 
-/** The output of the workflow's state for a noted call. */
+/** Builds the workflow state's output for a recorded call. */
 export const promotionOf = (intent: Intent, readAt: number): Promotion => {
   const { kind, epoch, from, calledAt } = intent;
   const fence = fenceOf(intent);
@@ -136,9 +138,10 @@ export const promotionOf = (intent: Intent, readAt: number): Promotion => {
 };
 
 /**
- * The last check of the other Regions that could take over, right before the epoch is accepted. While people answer
- * in this Region, a person may promote another one, or the preferred Region may promote itself. Throws `PlanChanged` if
- * another Region was faster. A dark Region costs its own short deadline. With two members, there is no Region to ask.
+ * Checks the other Regions that could take over one last time, immediately before the epoch is accepted. While this
+ * Region waits for approval, an operator may promote another Region, or the preferred Region may promote itself. Throws
+ * `PlanChanged` if another Region was faster. An unreachable Region only costs one short timeout. With two members,
+ * there is no other Region to check.
  */
 const stopIfOvertaken = async (
   ports: Pick<Ports, 'topology' | 'parameters'>,

@@ -3,9 +3,9 @@ import { executionName } from '../../state/claim.ts';
 import { canonical } from '../../state/published-parameter.ts';
 
 /**
- * Starts the run that watches an outage. The name of the run contains the time at which the outage began, so that
- * several starts for the same outage make one run. `requestedBy` is always `reconcile`, which every version treats as
- * an automatic trigger. An older version would take a new word for a person.
+ * Starts the run that handles an outage. The run's name contains the outage's start time, so several starts for the
+ * same outage produce a single run. `requestedBy` is always `reconcile`, which every version treats as an automatic
+ * trigger. An older version would mistake any new value for an operator's name.
  */
 export const startRun = async (
   { executions }: Pick<Ports, 'executions'>,

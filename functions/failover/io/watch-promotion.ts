@@ -16,17 +16,18 @@ interface Watch {
 }
 
 /**
- * How long one step of the workflow keeps reading, and the time between two test writes. A switchover renews its fence
- * after each step.
+ * How long one workflow step keeps polling, and the interval between test writes. A switchover renews its fence after
+ * each step.
  */
 const paces = { failover: { stepMs: 4000, writeMs: 500 }, switchover: { stepMs: 2000, writeMs: 200 } } as const;
 
-/** The time between two reads of the API while a switchover waits for it. */
+/** The interval between API reads while a switchover is waiting for the API. */
 const switchoverReadMs = 500;
 
 /**
- * Reads the result of a noted call until `isOver`, or for some seconds. The cache is asked often, because clients wait.
- * ElastiCache's API is asked once, and again only when the cache takes writes: many datastores share its rate limit.
+ * Polls the result of a recorded call until `isOver`, or for a few seconds. The cache is polled frequently, because
+ * clients are waiting. The ElastiCache API is read once, and again only when the cache accepts writes, because many
+ * datastores share its rate limit.
  */
 export const watchPromotion = async (ports: Used, watch: Watch): Promise<PromotionObservation> => {
   const { clock } = ports;
@@ -54,7 +55,7 @@ export const watchPromotion = async (ports: Used, watch: Watch): Promise<Promoti
   }
 };
 
-/** The roles in this Region's view, and whether every shard here takes a write. */
+/** Reads the roles in this Region's view, and checks whether every local shard accepts a write. */
 const observe = async (ports: Used, { subject, intent }: Watch): Promise<PromotionObservation> => {
   const { here, datastore } = subject;
   const reading = ports.topology.readMember(here, groupIdIn(datastore, here));

@@ -14,15 +14,17 @@ import { afterRenewal, obstacleIn } from '../fence.ts';
 
 export type FencePorts = Pick<Ports, 'clock' | 'functions' | 'secrets'>;
 
-/** If functions start slowly and leave less time than this, the fence might end before the run's next check. */
+/** If slow function starts leave less time than this, the fence might expire before the run's next check. */
 const untilNextCheckMs = 10_000;
 
-/** A fence ends by itself then, whatever happens to the run. Each check of the run renews it. */
+/**
+ * Returns the time at which a fence expires, regardless of what happens to the run. Each of the run's checks renews it.
+ */
 export const leaseEnd = ({ clock }: FencePorts): number => clock.now().getTime() + maxLeaseMs;
 
 type Order = Omit<FenceRequest, 'datastore' | 'target'> & { readonly region: Region; readonly at: CacheAddress };
 
-/** Never rejects. If `FenceCache` gives no answer, the detail names the function and says why. */
+/** Invokes `FenceCache`. Never rejects: if the function does not respond, the detail identifies it and explains why. */
 export const askFence = async (
   { functions, secrets }: FencePorts,
   { name, datastore }: Subject,
@@ -38,26 +40,26 @@ export const askFence = async (
   }
 };
 
-/** What Lambda answers for a function that it has deactivated, and now wakes. */
+/** The errors that Lambda returns for an inactive function that it is reactivating. */
 const waking: readonly string[] = ['ResourceNotReadyException', 'CodeArtifactUserPendingException'];
 
 const whyUnanswered = (region: Region, error: unknown): string => {
   const { name, message } = error instanceof Error ? error : new Error(String(error));
   return waking.includes(name)
-    ? `FenceCache in ${region} was idle, and Lambda is waking it: that takes a minute or more`
+    ? `FenceCache in ${region} was inactive, and Lambda is reactivating it: this takes a minute or more`
     : `FenceCache in ${region}: ${message}`;
 };
 
 const addressOf = ({ host, port, tls, cluster }: Target): CacheAddress => ({ host, port, tls, cluster });
 
 interface Sought {
-  /** This Region's own cache, and how many shards it has. */
+  /** The local cache and its number of shards. */
   readonly at: CacheAddress;
   readonly shards: number;
   readonly mark: string;
 }
 
-/** Whether the mark is on every shard of the given cache in this Region. Unknown unless every shard answered. */
+/** Whether the marker is on every shard of the given cache in this Region. Unknown unless every shard responded. */
 const findMark = async (
   ports: FencePorts,
   subject: Subject,
@@ -66,7 +68,7 @@ const findMark = async (
   const { here } = subject;
   const result = await askFence(ports, subject, { region: here, at, act: 'find', mark, until: 0 });
   if (result.outcome !== 'answered') return result;
-  const { shards: found, detail = `${found.length} of ${shards} shards answered` } = result.value;
+  const { shards: found, detail = `${found.length} of ${shards} shards responded` } = result.value;
   return found.length < Math.max(1, shards)
     ? { outcome: 'unknown', detail: `FenceCache cannot read the cache in ${here}: ${detail}` }
     : { outcome: 'answered', value: found.every(({ marked }) => marked) };
@@ -75,8 +77,8 @@ const findMark = async (
 type Trial = Pick<Move, 'lag' | 'obstacle'>;
 
 /**
- * How long a mark takes to arrive on every shard here, in milliseconds. It is `late` only if it was seen to be missing
- * after the time that a switchover may wait. If the cache cannot be read, that is an obstacle.
+ * Measures how long a marker takes to reach every local shard, in milliseconds. It is only `late` if it was confirmed
+ * missing after the time that a switchover may wait. A cache that cannot be read is a blocker.
  */
 const lagOf = async (ports: FencePorts, subject: Subject, sought: Sought): Promise<Trial> => {
   const { clock } = ports;
@@ -93,10 +95,10 @@ const lagOf = async (ports: FencePorts, subject: Subject, sought: Sought): Promi
   }
 };
 
-/** What must be read before a fence is raised. */
+/** The data that must be read before a fence is raised. */
 export type FenceSubject = Subject & Pick<Observation, 'member' | 'ownParameter'>;
 
-/** The address of the primary for its clients, and this Region's own cluster. Undefined if either is unknown. */
+/** Returns the address that clients use for the primary, and the local cluster. Undefined if either is unknown. */
 export const endsOf = ({ member, ownParameter: parameter, datastore }: FenceSubject) => {
   const login = { access: datastore.access, credentials: undefined };
   const own = valueIfAnswered(member);
@@ -109,7 +111,10 @@ export const endsOf = ({ member, ownParameter: parameter, datastore }: FenceSubj
   };
 };
 
-/** Whether writes to the primary could be held back, and how long a write takes to arrive here. Holds nothing back. */
+/**
+ * Tests whether writes to the primary could be paused, and how long a write takes to replicate to this Region. Does not
+ * pause anything.
+ */
 export const tryFence = async (
   ports: FencePorts,
   { observation, execution }: { observation: FenceSubject; execution: string },
@@ -125,15 +130,15 @@ export const tryFence = async (
 };
 
 /**
- * Holds writes to the primary back, and resolves once every write that the primary acknowledged is here. Throws
- * `PlanChanged` if that is not possible. Then nothing is held back any more.
+ * Pauses writes to the primary, and resolves once every write that it acknowledged has been replicated to this Region.
+ * If that is not possible, resumes writes and throws `PlanChanged`.
  */
 export const raiseFence = async (
   ports: FencePorts,
   { observation, mark }: { observation: FenceSubject; mark: string },
 ): Promise<Fence> => {
   const ends = endsOf(observation);
-  if (!ends) throw new PlanChanged('it is not known any more where the primary is reached');
+  if (!ends) throw new PlanChanged('the address of the primary is no longer known');
   const { primary, copy } = ends;
   const raisedAt = ports.clock.now().toISOString();
   const until = leaseEnd(ports);
@@ -152,7 +157,7 @@ export const raiseFence = async (
   throw new PlanChanged(
     obstacle
       ? `the switchover stopped before its call. ${obstacle.guard}: ${obstacle.reason}`
-      : `LagTooHigh: the last write of ${primary.region} did not arrive within ${maxLagMs / 1000} s`,
+      : `LagTooHigh: the last write from ${primary.region} did not arrive within ${maxLagMs / 1000} s`,
   );
 };
 
@@ -161,7 +166,7 @@ const unidentified = {
   reason: 'a node of the primary does not report its process and its replication offset',
 } as const;
 
-/** The state of the nodes behind a new fence. Each renewal is compared with it. */
+/** Records the state of the nodes when a fence is raised. Each renewal is compared with this baseline. */
 const startOf = (found: readonly FencedShard[]): Pick<Fence, 'shards' | 'changes'> => {
   const counts = found.flatMap(({ shard, changes }) => (changes ? [[shard, changes] as const] : []));
   return {
@@ -172,7 +177,7 @@ const startOf = (found: readonly FencedShard[]): Pick<Fence, 'shards' | 'changes
   };
 };
 
-/** Holds writes back for longer. If the old primary is a replica by now, its waiting clients are released instead. */
+/** Extends the write pause. If the old primary has become a replica, its waiting clients are released instead. */
 export const renewFence = async (ports: FencePorts, subject: Subject, fence: Fence): Promise<Fence> => {
   const { region, at, mark, changes } = fence;
   const until = leaseEnd(ports);
@@ -187,15 +192,15 @@ export const renewFence = async (ports: FencePorts, subject: Subject, fence: Fen
   return afterRenewal(fence, result, { now: ports.clock.now(), until });
 };
 
-/** Lets writes through again. If no node answers, the fence ends by itself. */
+/** Resumes writes. If no node responds, the fence expires on its own. */
 export const lowerFence = async (ports: FencePorts, subject: Subject, fence: Fence): Promise<void> => {
   const { region, at, mark } = fence;
   await askFence(ports, subject, { region, at, mark, act: 'lower', until: 0 });
 };
 
 /**
- * At the end of a switchover: checks whether the mark is on every shard of the new primary. While a shard does not
- * answer, it asks again until `end`.
+ * Checks at the end of a switchover that the marker is on every shard of the new primary. Retries until `end` while any
+ * shard is not responding.
  */
 export const proveFence = async (
   ports: FencePorts,
@@ -204,7 +209,7 @@ export const proveFence = async (
 ): Promise<Fence> => {
   if (fence.broken !== undefined) return fence;
   const target = publishedTarget(asReported(parameter), { access: subject.datastore.access, credentials: undefined });
-  if (!target) return { ...fence, broken: 'it is not known where the new primary is reached' };
+  if (!target) return { ...fence, broken: 'the address of the new primary is unknown' };
   const sought = { at: addressOf(target), shards: fence.shards.length, mark: fence.mark };
   let isHere = valueIfAnswered(await findMark(ports, subject, sought));
   while (isHere === undefined && ports.clock.now().getTime() < end) {
@@ -215,7 +220,7 @@ export const proveFence = async (
   const broken = isHere === undefined ? 'could not be checked' : 'was not found';
   return {
     ...fence,
-    broken: `the last write of the old primary ${broken} on the new one`,
+    broken: `the old primary's last write ${broken} on the new primary`,
     ...(isHere === false && { isMarkLost: true }),
   };
 };

@@ -23,13 +23,13 @@ interface Behind {
   readonly call: () => Promise<Intent>;
 }
 
-/** The time between two renewals of the fence while ElastiCache has not answered. */
+/** The interval between fence renewals while waiting for ElastiCache to respond. */
 const renewEveryMs = 5000;
 
 /**
- * Makes the call, and renews the fence in the meantime. If the call had no effect, writes are let through again at
- * once, and the error is thrown. If the answer was lost, the primary may be moving. Then writes keep waiting, and
- * `CheckPromotion` reads the result.
+ * Sends the call while renewing the fence. If the call had no effect, writes are resumed immediately and the error is
+ * rethrown. If the response was lost, the primary may be moving, so writes stay paused and `CheckPromotion` reads the
+ * result.
  */
 export const behindFence = async (ports: Used, { subject, raised, call }: Behind): Promise<Called> => {
   let fence = raised;
@@ -46,7 +46,10 @@ export const behindFence = async (ports: Used, { subject, raised, call }: Behind
   } catch (error) {
     const intent = wasWithoutEffect(error) ? undefined : await notedCall(ports, subject, fence);
     if (intent) {
-      ports.log.warn('what ElastiCache answered is not known', { datastore: subject.name, error: String(error) });
+      ports.log.warn('the result of the ElastiCache call is unknown', {
+        datastore: subject.name,
+        error: String(error),
+      });
       return { intent, fence };
     }
     await lowerFence(ports, subject, fence);
@@ -56,28 +59,29 @@ export const behindFence = async (ports: Used, { subject, raised, call }: Behind
   }
 };
 
-/** The call is noted before it is made. So without a note there was no call. */
+/** The call is recorded before it is sent, so no record means no call. */
 const notedCall = async ({ journal }: Used, { name }: Subject, { mark }: Fence): Promise<Intent | undefined> => {
   const { intent } = await journal.readIncident(name);
   return intent?.fence?.mark === mark ? intent : undefined;
 };
 
-/** Publishing takes less time than this, and then `VerifyCutover` renews the fence. */
+/** Publishing takes less time than this, after which `VerifyCutover` renews the fence. */
 const publishingMs = 8000;
 
 interface Moving {
   readonly state: RunState;
   readonly observed: PromotionObservation;
-  /** `failed`: the promotion had no effect in time, so there is nothing to wait for. */
+  /** `failed`: the promotion did not take effect in time, so there is nothing to wait for. */
   readonly stage: 'moving' | 'moved' | 'failed';
   readonly subject: Subject;
 }
 
 /**
- * Keeps the fence of a switchover up until the primary has moved. If `SwitchOver` died, the journal has its fence.
+ * Maintains a switchover's fence until the primary has moved. If `SwitchOver` crashed, the fence is read from the
+ * journal.
  *
- * The fence is lowered after the policy's time (`freeze`), or if the promotion failed, but only while all shards here
- * are replicas. Once a shard here is a primary, writes that the old primary takes would be lost.
+ * The fence is lowered after the policy's `freeze` time or if the promotion failed, but only while all local shards are
+ * replicas. Once a local shard is a primary, any writes that the old primary accepted would be lost.
  */
 export const maintainFence = async (
   ports: FencePorts,
@@ -87,7 +91,7 @@ export const maintainFence = async (
   if (!known || known.loweredAt !== undefined) return known;
   const fence: Fence = { ...known, ...(isReplica(observed.touch) && { areRolesTrue: true }) };
   const now = ports.clock.now().getTime();
-  // Clients are about to be led here, and should not wait for a renewal as well.
+  // Clients are about to be pointed to this Region, and should not also have to wait for a renewal.
   if (stage === 'moved' && (fence.demotedAt !== undefined || fence.until - now > publishingMs)) return fence;
   const heldMs = now - Date.parse(fence.raisedAt);
   const isOver = stage === 'failed' || heldMs > subject.datastore.policy.freeze * 1000;
@@ -98,11 +102,11 @@ export const maintainFence = async (
     ...fence,
     loweredAt,
     hasLapsed: true,
-    broken: `writes were let through again after ${Math.round(heldMs / 1000)} s`,
+    broken: `writes were resumed after ${Math.round(heldMs / 1000)} s`,
   };
 };
 
-/** Whether every shard here is a replica. */
+/** Whether every local shard is a replica. */
 const isReplica = (touch: CallResult<TouchAnswer>): boolean => {
   const shards = localShards(touch);
   return shards.length > 0 && shards.every(({ role }) => role === 'slave');
