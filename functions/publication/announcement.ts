@@ -6,10 +6,11 @@ import { compareEpochs, epochAbove, formatEpoch, timeOfMove } from '../shared/ep
 import { hourMs } from '../shared/time.ts';
 
 /**
- * The epoch that the key must get, if any. Clients follow the highest epoch that they have seen, so the key never gets a
- * lower one. A key from a backup or from a mistake may name another Region under a higher epoch than the published one.
- * Only a still higher epoch brings its clients back, and only a caller that knows the primary for certain may write it.
- * If no counter is left, the key keeps the last one, and only its Region changes. Restarted clients then follow.
+ * Returns the epoch to write to the key, if any. Clients follow the highest epoch that they have seen, so the key is
+ * never lowered. A key that came from a backup or a mistake may point to another Region with a higher epoch than the
+ * published one. Only an even higher epoch brings its clients back, and only a caller that is certain of the primary
+ * may write it. If the counter is exhausted, the key keeps the maximum counter and only its Region changes. Clients
+ * then follow after a restart.
  */
 export const nextAnnouncement = (
   { epoch: found }: Announcement,
@@ -21,12 +22,15 @@ export const nextAnnouncement = (
   return epochAbove(found, region) ?? { counter: highestCounter, region };
 };
 
-/** Whether no clock has dated an epoch, so that moves do not outrank it. The clocks of Regions differ by far less. */
+/**
+ * Whether an epoch is too far ahead to have come from a clock, so that cutovers will not outrank it. Clock skew between
+ * Regions is far smaller.
+ */
 export const isAheadOfClock = (epoch: Epoch, now: number): boolean => timeOfMove(epoch) > now + hourMs;
 
 /**
- * The problem of a key that names the primary under an epoch which somebody made up. Clients write, but one of them may
- * miss the next move. Only people can end that, because every client must forget the epoch.
+ * Reports a key that points to the primary with a fabricated epoch. Clients can write, but some may miss the next
+ * cutover. Only an operator can fix this, because every client must forget the epoch.
  */
 export const falseEpochIn = (
   { epoch }: Announcement,
@@ -38,19 +42,21 @@ export const falseEpochIn = (
   return {
     reason: 'PrimaryNotAnnounced',
     of: 'false epoch',
-    detail: `the key ${redisKeys.primary} holds "${formatEpoch(epoch)}" instead of "${formatEpoch(published)}", because somebody wrote a false epoch`,
-    todo: 'Once all Regions answer, set the key as the runbook shows. Then restart its clients, and each proxy without its epoch file.',
-    facts: isLast ? ['No higher epoch is left. If clients of the key cannot write, restart them now.'] : [],
+    detail: `the key ${redisKeys.primary} contains "${formatEpoch(epoch)}" instead of "${formatEpoch(published)}", because someone wrote a false epoch`,
+    todo: 'Once all Regions are responding, set the key as described in the runbook. Then restart the clients that follow it, and restart each proxy without its epoch file.',
+    facts: isLast
+      ? ['No higher epoch is available. If clients that follow the key cannot write, restart them now.']
+      : [],
     isDaily: true,
     afterMs: 0,
   };
 };
 
-/** Why the key does not lead clients to the published primary. Undefined if it does. */
+/** Returns the reason why the key does not point clients to the published primary. Undefined if it does. */
 export const whyUnannounced = ({ epoch, refusal }: Announcement, published: Epoch): string | undefined => {
   if (epoch?.region === published.region && compareEpochs(epoch, published) >= 0) return undefined;
   const order = epoch && compareEpochs(epoch, published) > 0 ? 'higher' : 'lower';
-  const holds = epoch ? `holds the ${order} epoch "${formatEpoch(epoch)}"` : 'holds no epoch';
-  const refused = refusal === undefined ? '' : ` (the cache answers ${refusal})`;
+  const holds = epoch ? `contains the ${order} epoch "${formatEpoch(epoch)}"` : 'contains no epoch';
+  const refused = refusal === undefined ? '' : ` (the cache responds with ${refusal})`;
   return `the key ${redisKeys.primary} ${holds} instead of "${formatEpoch(published)}"${refused}`;
 };

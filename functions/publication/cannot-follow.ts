@@ -7,14 +7,14 @@ import { valueIfAnswered } from '../shared/call-result.ts';
 import { normalizeHost } from '../shared/host.ts';
 import { describeSwitch, type InForce, mayAct } from '../state/automation-switch.ts';
 
-/** The DNS record in Route 53: where it points, and what would prevent a run from changing it. */
+/** The DNS record in Route 53: its current target, and anything that would prevent a run from changing it. */
 export type PlannedDns = CallResult<{ readonly target: string | undefined; readonly obstacle: string | undefined }>;
 
-/** What is known of DNS before the primary moves to this Region. */
+/** The state of DNS before the primary moves to this Region. */
 export interface DnsFacts {
   readonly here: Region;
   readonly dns: Exclude<Dns, 'none'>;
-  /** The host to which DNS must lead clients after the move. */
+  /** The host that DNS must point clients to after the cutover. */
   readonly endpoint: string;
   readonly resolved: readonly Resolved[];
   readonly record: PlannedDns;
@@ -22,25 +22,26 @@ export interface DnsFacts {
   readonly refuge?: Refuge | undefined;
 }
 
-/** What decides whether the refuge can raise or delete its flag. */
+/** The state that determines whether the takeover Region can raise or delete its flag. */
 export interface Refuge {
   readonly inForce: InForce;
   readonly findings: CallResult<readonly Obstacle[]>;
 }
 
 /**
- * Why the clients of DNS could not follow a move to this Region. Undefined if they could, or if their name leads here
- * already. With `dns.takeover`, clients use its name, so the record matters only as a way for that name. Pure.
+ * Returns the reason why DNS clients could not follow a cutover to this Region. Undefined if they could, or if their
+ * name already points here. With `dns.takeover`, clients use the takeover name, so the DNS record only matters as a
+ * route for that name. Pure.
  */
 export const whyClientsCannotFollow = (facts: DnsFacts): string | undefined => {
   const { here, dns, refuge } = facts;
   const why = dns.takeover && refuge ? whyNameStays(facts, { ...dns.takeover, ...refuge }) : whyRecordStays(facts);
-  return why && `the clients of ${dns.takeover?.name ?? dns.record} could not follow to ${here}: ${why}`;
+  return why && `clients that use ${dns.takeover?.name ?? dns.record} could not follow the primary to ${here}: ${why}`;
 };
 
 const whyRecordStays = (facts: DnsFacts): string | undefined => {
   const { dns, record, endpoint } = facts;
-  // A resolver may still hold an older value, so Route 53's own answer comes first.
+  // A resolver may still have an old value cached, so the value from Route 53 takes priority.
   const host = valueIfAnswered(record)?.target ?? hostOf(dns.record, facts);
   if (host !== undefined && normalizeHost(host) === endpoint) return undefined;
   return record.outcome === 'answered'
@@ -61,10 +62,10 @@ const whyNameStays = (facts: DnsFacts, takeover: Takeover & Refuge): string | un
     return byRecord && byFlag && `${byRecord}, and the flag would not work (${byFlag})`;
   }
   if (byRecord !== undefined || host === dns.record) return byRecord;
-  // If the name did not resolve, the flag may be raised. Only `Reconcile` in the refuge deletes it.
+  // If the name did not resolve, the flag may be raised. Only `Reconcile` in the takeover Region deletes it.
   const stays = mayAct(takeover.inForce.automation)
     ? flagFault(takeover, ['FlagUnwritable'])
-    : `its switch is ${describeSwitch(takeover.inForce)}`;
+    : `its automation switch is ${describeSwitch(takeover.inForce)}`;
   return (
     stays && `the flag ${isFlagSeen ? 'is' : 'may be'} raised, and ${takeover.region} could not delete it: ${stays}`
   );
@@ -73,7 +74,7 @@ const whyNameStays = (facts: DnsFacts, takeover: Takeover & Refuge): string | un
 const flagFault = ({ findings }: Refuge, reasons: readonly string[]): string | undefined =>
   findings.outcome === 'answered'
     ? findings.value.find(({ reason }) => reasons.includes(reason))?.detail
-    : `Reconcile does not answer there (${findings.detail})`;
+    : `Reconcile is not responding in that Region (${findings.detail})`;
 
 const hostOf = (name: string, { resolved }: DnsFacts): string | undefined =>
   resolved.find((each) => each.name === name)?.cname;

@@ -12,21 +12,24 @@ import { targetOf } from '../state/published-parameter.ts';
 
 type Configured = Pick<Datastore, 'dns'>;
 
-/** The names that an observation resolves. */
+/** Lists the names that an observation resolves. */
 export const namesToResolve = ({ dns }: Configured): readonly string[] | undefined =>
   dns === 'none'
     ? undefined
     : [dns.record, names.epochRecord(dns.record), ...(dns.takeover ? [dns.takeover.name] : [])];
 
-/** Where DNS leads its clients, as it resolves here. Undefined while the record leads them all to the published primary. */
+/**
+ * Returns the hosts that DNS clients resolve in this network. Undefined while the DNS record points all of them to the
+ * published primary.
+ */
 export const dnsClientsIn = (observation: Observation): DnsClients | undefined => {
-  // Pages advise pointing clients to this endpoint.
+  // Pages recommend pointing clients to this endpoint.
   const published = highestCredible(observation);
   const resolved = valueIfAnswered(observation.touch)?.names ?? [];
   return published && dnsClientsOf(observation.datastore, { resolved, endpoint: targetOf(published) });
 };
 
-/** The same for given answers of a resolver. `endpoint` is that of the published primary. */
+/** Like `observeDnsClients`, but from the given DNS lookups. `endpoint` is the published primary's endpoint. */
 export const dnsClientsOf = (
   { dns }: Configured,
   { resolved, endpoint }: { readonly resolved: readonly Resolved[]; readonly endpoint: string },
@@ -47,7 +50,7 @@ export const dnsClientsOf = (
   return { endpoint, record, takeover: byFlag(first, first.state === 'right') };
 };
 
-/** Where DNS leads its clients after a run has published this Region. */
+/** Returns the hosts that DNS clients resolve after a run has published this Region. */
 export const dnsClientsAfter = (
   { publication, promotion, assessment }: Pick<RunState, 'publication' | 'promotion' | 'assessment'>,
   { dns }: Configured,
@@ -56,7 +59,7 @@ export const dnsClientsAfter = (
   if (dns === 'none' || !parameters || !change || !('record' in parameters)) return undefined;
   const endpoint = targetOf(parameters.record);
   const { dns: before, roles, here } = assessment?.evidence ?? {};
-  // After a move back, a record that never followed is right again.
+  // After a failback, a DNS record that never followed the failover is correct again.
   const wasRight = before?.record
     ? before.record.host === endpoint
     : promotion?.outcome === 'already-primary' && roles !== undefined && roles.expected === here;
@@ -72,7 +75,9 @@ export const dnsClientsAfter = (
   return unlessUsual({ endpoint, record, takeover: isFlagRaised ? following(takeover) : takeover });
 };
 
-/** The same clients after a pass of `Reconcile` has changed the record, or has just raised or deleted the flag. */
+/**
+ * Updates the DNS clients after a `Reconcile` pass has changed the DNS record, or has just raised or deleted the flag.
+ */
 export const dnsClientsFollowing = (
   { endpoint, record, takeover }: DnsClients,
   done: { readonly isRecordChanged: boolean; readonly flag: 'raised' | 'removed' | undefined },
@@ -83,7 +88,7 @@ export const dnsClientsFollowing = (
   return { endpoint, record: after, takeover: takeover && follows ? following(takeover) : takeover };
 };
 
-/** Whether the clients of a name do not reach the primary, and nothing was just done about it. */
+/** Whether the clients that use a name do not reach the primary, and no fix has just been applied. */
 export const isStranded = (name: DnsName | undefined): boolean =>
   name !== undefined && name.state !== 'right' && name.state !== 'following';
 

@@ -1,22 +1,22 @@
 import type { DnsClients, DnsName } from '../contract/dns-clients.ts';
 import { isStranded } from './dns-clients.ts';
 
-/** Whether some clients of DNS do not reach the primary. */
+/** Whether any DNS clients do not reach the primary. */
 export const areAnyStranded = (dns: DnsClients | undefined): dns is DnsClients => namesOf(dns).some(isStranded);
 
-/** What to do for the clients of DNS that do not reach the primary. Undefined if there are none. */
+/** Returns the task for DNS clients that do not reach the primary. Undefined if there are none. */
 export const dnsTodo = (dns: DnsClients | undefined): string | undefined =>
   areAnyStranded(dns) ? strandedTodo(dns) : undefined;
 
-/** The same, for a caller that knows of such clients. */
+/** Like `dnsTodo`, for a caller that already knows that some DNS clients are stranded. */
 export const strandedTodo = (dns: DnsClients): string => {
   const { record, takeover, endpoint } = dns;
   if (takeover?.state === 'flagged' && !isStranded(record))
-    return 'Wait three minutes: Reconcile deletes the flag. If it cannot, the next page has the command.';
+    return 'Wait three minutes: Reconcile will delete the takeover flag. If it cannot, the next page will include the command.';
   if (record && takeover && !isStranded(takeover))
     return `If any client still uses ${record.name}, point it to ${takeover.name}.`;
   const stranded = namesOf(dns).filter(isStranded);
-  return `Point the clients of ${stranded.map(({ name }) => name).join(' and of ')} to ${endpoint}, if they cannot wait for DNS.`;
+  return `Point the clients that use ${stranded.map(({ name }) => name).join(' and ')} to ${endpoint} if they cannot wait for DNS.`;
 };
 
 const namesOf = (dns: DnsClients | undefined): readonly DnsName[] =>

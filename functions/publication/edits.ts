@@ -11,15 +11,21 @@ import { timeOf } from '../shared/time.ts';
 import type { PublishedResult } from '../state/observation.ts';
 import { isEncrypted, isGarbled, refutedValue } from '../state/published-parameter.ts';
 
-/** What people are told of an edited parameter. A repair does not reach the clients that have read it. All pure. */
+/**
+ * Reports edited parameters to operators, because a repair does not reach clients that have already read the value.
+ * Everything here is pure.
+ */
 
-/** What was found in this Region's endpoint parameter, and in its plain parameters. */
+/** The edits that were found in this Region's endpoint parameter and plain parameters. */
 export interface Edits {
   readonly endpoint: string | undefined;
   readonly plain: string | undefined;
 }
 
-/** The problems of a pass. A repaired edit is found only once, so it stays a problem until its page is sent. */
+/**
+ * Returns the edit problems for a pass. A repaired edit is only detected once, so it remains a problem until it has
+ * been paged.
+ */
 export const editProblems = (
   { endpoint, plain }: Edits,
   { cache, standing = [] }: { readonly cache: Copying; readonly standing: readonly Standing[] | undefined },
@@ -30,12 +36,12 @@ export const editProblems = (
   };
   return [
     ...problem({ reason: 'ParameterEdited' }, endpoint),
-    // A task reads the plain parameters once, and keeps the values for as long as it runs.
+    // An ECS task reads the plain parameters once and keeps the values for its lifetime.
     ...problem({ reason: 'ParameterEdited', of: 'plain', wakes: hasServices(cache) }, plain),
   ];
 };
 
-/** Describes this Region's endpoint parameter if it is garbled or refuted, or if `isWrong` holds for its value. */
+/** Describes this Region's endpoint parameter if it is garbled or refuted, or if `isWrong` is true for its value. */
 export const endpointEdit = (
   name: string,
   own: PublishedResult | undefined,
@@ -52,12 +58,12 @@ export const endpointEdit = (
   const hosts = [primary, configuration].filter((host) => host !== undefined).join(' and ');
   const value = `${hosts}:${port}${reader === undefined ? '' : ` (reader: ${reader})`}`;
   const claim = `${separated ? 'separated cluster' : 'primary'} in ${primaryRegion}`;
-  return `${names.endpointParameter(name)} was set to ${value}, and ElastiCache has reported no ${claim} with these endpoints`;
+  return `${names.endpointParameter(name)} was set to ${value}, but ElastiCache has not reported a ${claim} with these endpoints`;
 };
 
 /**
- * Whether a value has a host outside ElastiCache, which shows an edit without a call to any API. A host that is `known` to
- * be real must pass this test first, because AWS does not promise the form of its names.
+ * Whether a value contains a host outside ElastiCache, which reveals an edit without any API call. A host that is
+ * `known` to be real must match the expected format first, because AWS does not guarantee the format of its host names.
  */
 export const hasForeignHost = (parameter: PublishedEndpoint, known: string | undefined): boolean =>
   known !== undefined &&
@@ -71,8 +77,9 @@ export interface DifferingCopy {
 }
 
 /**
- * Describes the hosts, ports and URLs that were edited. A publication writes its plain parameters after the endpoint
- * parameter. So one that differs and is older has only not followed yet, and one that is newer was written by others.
+ * Describes the hosts, ports and URLs that were edited. A publication writes the plain parameters after the endpoint
+ * parameter. A differing parameter that is older has therefore simply not been updated yet, whereas a newer one was
+ * written by someone else.
  */
 export const plainEdit = (
   copies: readonly DifferingCopy[],
@@ -87,6 +94,9 @@ export const plainEdit = (
   return edits.join('; ') || undefined;
 };
 
-/** A port, or a host with at most a scheme and a port. Any other text may hold a password, or a command for the reader. */
+/**
+ * Whether a value is a port, or a host with an optional scheme and port. Any other text could contain a password, or a
+ * command aimed at the reader.
+ */
 const isPrintable = (value: string): boolean =>
   value.length <= 253 && /^(\d+|(rediss?:\/\/)?[a-z0-9-]+(\.[a-z0-9-]+)+(:\d{1,5})?)$/i.test(value);

@@ -15,30 +15,37 @@ import { dnsDiffers } from './dns-change.ts';
 import { isStranded } from './dns-clients.ts';
 
 /*
- * While the flag is raised, Route 53 leads the name of `dns.takeover` to the refuge, whatever the DNS record says. So
- * it is raised only while the refuge is the published primary and the record has not followed.
+ * While the takeover flag is raised, Route 53 points the `dns.takeover` name to the takeover Region, regardless of the
+ * DNS record. The flag is therefore only raised while the takeover Region is the published primary and the DNS record
+ * has not been updated.
  */
 
-/** What a pass of `Reconcile` found, and did about the publication. */
+/** What a `Reconcile` pass found, and what it did about the publication. */
 export interface FlagInput {
   readonly observation: Observation;
-  /** The publication that the pass accepts. `published`: it just published this Region. Undefined if it holds. */
+  /**
+   * The publication that the pass accepts. `published`: the pass has just published this Region. Undefined if the pass
+   * is held.
+   */
   readonly accepted: PublishedEndpoint | 'published' | undefined;
   readonly hasChangeFailed: boolean;
 }
 
-/** Route 53 "generally" applies a change within a minute. After this time, an accepted change counts as failed. */
+/**
+ * Route 53 "generally" applies a change within a minute. An accepted change that has not appeared after this time
+ * counts as failed.
+ */
 const propagatesWithinMs = 2 * minuteMs;
-/** Resolvers may hold the old record for 300 s after Route 53 has applied the change. */
+/** Resolvers may cache the old DNS record for 300 s after Route 53 has applied the change. */
 const oldRecordCachedMs = 6 * minuteMs;
 
-/** Whether this Region, the refuge, is the published primary, and the DNS record did not follow. */
+/** Whether this Region, the takeover Region, is the published primary while the DNS record has not been updated. */
 export const needsFlag = ({ observation, accepted, hasChangeFailed }: FlagInput): boolean => {
   const { here, recordEpoch, incident, readAt } = observation;
   if (recordEpoch.outcome !== 'answered' || accepted === undefined) return false;
   if (accepted === 'published') return hasChangeFailed;
   if (accepted.primaryRegion !== here || !isConfirmed(observation, accepted) || !takesWrites(observation)) return false;
-  // Without an epoch beside it, the record may be right, in a zone that this network does not resolve.
+  // If there is no epoch record, the DNS record may be correct but in a zone that this network does not resolve.
   if (recordEpoch.value === undefined) return hasChangeFailed;
   if (compareEpochs(recordEpoch.value, accepted.epoch) >= 0) return false;
   const publishedAt = sameEpoch(incident.intent?.epoch, accepted.epoch) ? incident.intent?.publishedAt : undefined;
@@ -48,7 +55,7 @@ export const needsFlag = ({ observation, accepted, hasChangeFailed }: FlagInput)
 /** Whether a flag that was last written at this time must be deleted. */
 export const isFlagObsolete = ({ observation, accepted }: FlagInput, writtenAt: Date): boolean => {
   const { here, readFrom } = observation;
-  // Whoever raised it after the observation began knows more than this pass.
+  // A flag that was raised after the observation began is based on newer information than this pass has.
   if (accepted === 'published' || writtenAt.getTime() >= readFrom) return false;
   if (accepted && accepted.primaryRegion !== here) return true;
   const own = accepted ?? publishedHere(observation);
@@ -59,7 +66,10 @@ export const isFlagObsolete = ({ observation, accepted }: FlagInput, writtenAt: 
   return hasFollowed && readFrom - writtenAt.getTime() >= oldRecordCachedMs;
 };
 
-/** Why the flag would lead clients to the wrong host. Undefined if `endpoint` is what ElastiCache reports. */
+/**
+ * Returns the reason why the flag would point clients to the wrong host. Undefined if `endpoint` matches what
+ * ElastiCache reports.
+ */
 export const wrongEndpoint = (
   { endpoint }: Takeover,
   reported: Pick<PublishedEndpoint, 'primary' | 'configuration'>,
@@ -67,21 +77,21 @@ export const wrongEndpoint = (
   const host = hostsOf(reported).at(-1)?.toLowerCase();
   return host === endpoint
     ? undefined
-    : `dns.takeover.endpoint is ${endpoint}, and ElastiCache reports ${host ?? 'no endpoint'}`;
+    : `dns.takeover.endpoint is ${endpoint}, but ElastiCache reports ${host ?? 'no endpoint'}`;
 };
 
-/** The AWS CLI command that raises or deletes a datastore's flag. */
+/** Builds the AWS CLI command that raises or deletes a datastore's flag. */
 const flagCommand = (
   verb: 'put' | 'delete',
   { bucket, region, datastore }: Readonly<Record<'bucket' | 'region' | 'datastore', string>>,
 ): Advice => aws(`s3api ${verb}-object --region ${region} --bucket ${bucket} --key ${datastore}`);
 
-/** What a pass of the refuge did with the flag. */
+/** What a pass in the takeover Region did with the flag. */
 export type FlagOutcome =
   | { readonly kind: 'untouched' | 'raised' | 'renewed' | 'removed' }
   | { readonly kind: 'not-raised' | 'not-removed'; readonly why: string };
 
-/** The name does not exist until its stack is deployed, which comes last. */
+/** The name does not exist until its stack is deployed, and that stack is deployed last. */
 const deployedWithinMs = 10 * minuteMs;
 
 interface FlagPass {
@@ -90,7 +100,10 @@ interface FlagPass {
   readonly flag: FlagOutcome;
 }
 
-/** What the primary's Region must page about `dns.takeover`. A name that only follows a wrong record is not its cause. */
+/**
+ * Returns the `dns.takeover` problem that the primary Region must page, if any. A name that merely follows a wrong DNS
+ * record is not reported, because it is not the cause.
+ */
 export const flagDifference = (
   { observation, accepted }: FlagInput,
   { deployment, dns, flag }: FlagPass,
@@ -109,7 +122,7 @@ export const flagDifference = (
     detail: `${name} should point to ${dns.endpoint}: ${cause}`,
   });
   if (state === 'flagged') return { ...found(`the flag points it to ${refuge}`), commands: remove };
-  if (flag.kind === 'renewed') return found('the flag is raised, and Route 53 does not follow it');
+  if (flag.kind === 'renewed') return found('the flag is raised, but Route 53 is not acting on it');
   if (flag.kind === 'not-raised')
     return {
       ...found(`the flag could not be raised: ${flag.why}`),

@@ -17,21 +17,24 @@ export interface Copy {
   readonly value: string;
 }
 
-/** How the plain parameters compare with the endpoint parameter. */
+/** The result of comparing the plain parameters with the endpoint parameter. */
 export interface Copies {
-  /** A publication stopped between the two, they were configured only recently, or somebody edited one. */
+  /**
+   * A publication was interrupted between the two, the plain parameters were only recently configured, or someone
+   * edited one.
+   */
   readonly differ: boolean;
-  /** Set if nothing differs but `url` or `address`, which have not had their values yet. That is so after an upgrade. */
+  /** Set if only `url` or `address` differ, because they have never been written. This is the case after an upgrade. */
   readonly addsAddresses?: true | undefined;
   readonly edit?: string | undefined;
 }
 
-/** The plain parameters of a publication, except `url` and `address`. */
+/** Lists a publication's plain parameters, except `url` and `address`. */
 export const copiesOf = (copied: Copied): Copy[] => copiesWhere(copied, (member) => !isAddress(member));
 
 /**
- * `url` and `address`. A publication of 0.5.0 lacks them, and a user may have a SecureString of either name. So they are
- * written before the others, and nothing waits for them.
+ * Lists `url` and `address`. A publication from 0.5.0 does not have them, and a user may have a SecureString with
+ * either name, so they are written before the others and nothing waits for them.
  */
 export const addressCopiesOf = (copied: Copied): Copy[] => copiesWhere(copied, isAddress);
 
@@ -49,6 +52,6 @@ const valueOfMember = (member: PlainMember, { datastore, parameter }: Copied): s
   if (member === 'url') return `${parameter.tls ? 'rediss' : 'redis'}://${address}`;
   if (member === 'region') return parameter.primaryRegion;
   if (member !== 'cluster-id') return parameter[member];
-  // A Region that was deployed later may know one member more.
+  // A Region that was deployed more recently may know about an additional member.
   return parameter.primaryRegion in datastore.replicationGroups ? clusterNamedBy(datastore, parameter).id : undefined;
 };

@@ -13,17 +13,20 @@ import { principalOf, unnamed } from './principal.ts';
 import { highestPublished, newestPromotion, unreadParameters } from './published-parameter.ts';
 
 /**
- * An acknowledgement is about one promotion, and names it by its time. A switchover or another publication takes a new
- * epoch and keeps that time, so the acknowledgement still counts. A later promotion has another time.
+ * An acknowledgement applies to one promotion, which it identifies by time. A switchover or another publication takes a
+ * new epoch but keeps that time, so the acknowledgement still counts. A later promotion has a different time.
  *
- * People may write it in any member Region. Each Region reads all of them, and remembers what it last read in a Region
- * that does not answer.
+ * An operator may write it in any member Region. Each Region reads all of them, and falls back to the last value that
+ * it read if a Region is not responding.
  */
 
 type Known = Pick<Observation, 'here' | 'acknowledged' | 'memory' | 'published' | 'recordEpoch'>;
 type Problem = { readonly problem: string };
 
-/** Who acknowledged the last promotion in any Region. If nobody did: why an acknowledgement that was found does not count. */
+/**
+ * Returns who acknowledged the last promotion in any Region or, if no one did, why an existing acknowledgement does not
+ * count.
+ */
 export const assessAcknowledgement = (known: Known): Evidence['acknowledgement'] => {
   const { here, acknowledged } = known;
   const regions = new Set([here, ...acknowledged.keys()]);
@@ -36,14 +39,14 @@ export const assessAcknowledgement = (known: Known): Evidence['acknowledgement']
   return verdicts.find((verdict) => 'by' in verdict) ?? verdicts[0];
 };
 
-/** The acknowledgements of the other Regions, as they were last read. One that people have deleted is forgotten. */
+/** Returns the other Regions' acknowledgements as last read. An acknowledgement that was deleted is dropped. */
 export const rememberAcknowledgements = (known: Known): NonNullable<ReconcileMemory['acknowledgements']> =>
   [...known.acknowledged.keys()].flatMap((readIn) => {
     const given = readIn === known.here ? undefined : givenIn(known, readIn);
     return given === undefined || 'problem' in given ? [] : { readIn, given };
   });
 
-/** The epochs that people have acknowledged in any Region. */
+/** Lists the epochs that have been acknowledged in any Region. */
 export const acknowledgedEpochs = (known: Known): Epoch[] =>
   [...known.acknowledged.keys()].flatMap((region) => {
     const given = givenIn(known, region);
@@ -51,9 +54,9 @@ export const acknowledgedEpochs = (known: Known): Epoch[] =>
   });
 
 /**
- * What is wrong with this Region's acknowledgement, whose author believes that the cooldown is over. Undefined if that
- * of any Region counts, or if it is of an earlier epoch: then it is out of date, and no mistake. A later epoch
- * of a Region whose parameter cannot be read may be news.
+ * Describes what is wrong with this Region's acknowledgement, whose author believes that the cooldown has ended.
+ * Undefined if any Region's acknowledgement counts, or if this one is for an earlier epoch and is therefore outdated
+ * rather than wrong. A later epoch from a Region whose parameter cannot be read may be correct.
  */
 export const mistakenAcknowledgement = (known: Known, assessed: Evidence['acknowledgement']): string | undefined => {
   const read = valueIfAnswered(known.acknowledged.get(known.here));
@@ -70,7 +73,7 @@ export const mistakenAcknowledgement = (known: Known, assessed: Evidence['acknow
   return `${assessed.problem}; ${remedy}`;
 };
 
-/** Whether a parameter acknowledges the promotion of that time. */
+/** Whether a parameter acknowledges the promotion at the given time. */
 export const acknowledges = (parameter: Parameter | undefined, promotedAt: string): boolean => {
   const given = parameter && acknowledgementOf(parameter);
   return given !== undefined && 'by' in given && isSameTime(given.promotedAt, promotedAt);
@@ -85,23 +88,25 @@ const givenIn = ({ here, acknowledged, memory }: Known, region: Region): Acknowl
 };
 
 const judge = (given: Acknowledgement, known: Known): { readonly by: string } | Problem => {
-  const names = `names epoch ${formatEpoch(epochOf(given))}`;
+  const names = `specifies epoch ${formatEpoch(epochOf(given))}`;
   const parameter = highestPublished(known);
-  // A higher epoch beside the DNS record may be that of a later promotion.
+  // A higher epoch in DNS may belong to a later promotion.
   const highest = highestEpoch(publishedEpochs(known));
   if (highest === undefined || parameter === undefined || compareEpochs(parameter.epoch, highest) !== 0)
-    return { problem: `${names}, and the newest epoch is not published yet` };
+    return { problem: `${names}, but the latest epoch has not been published yet` };
   if (compareEpochs(epochOf(given), parameter.epoch) > 0)
     return { problem: `${names}, which is higher than the published ${formatEpoch(parameter.epoch)}` };
   const { promotedAt } = parameter;
   if (promotedAt && isSameTime(given.promotedAt, promotedAt) && Date.parse(promotedAt) === newestPromotion(known))
     return { by: given.by };
-  return { problem: `names a promotion at ${given.promotedAt}, and the last was at ${promotedAt ?? 'no known time'}` };
+  return {
+    problem: `specifies a promotion at ${given.promotedAt}, but the last promotion was at ${promotedAt ?? 'an unknown time'}`,
+  };
 };
 
 const epochOf = ({ epoch, region }: Acknowledgement) => ({ counter: epoch, region });
 
-/** People may leave out the milliseconds. */
+/** Operators may omit the milliseconds. */
 const isSameTime = (given: string, promotedAt: string): boolean => {
   const known = Date.parse(promotedAt);
   return Date.parse(given) === (given.includes('.') ? known : known - (known % 1000));

@@ -5,27 +5,27 @@ import type { CallResult, Parameter } from '../ports.ts';
 import { dateOf, dayMs } from '../shared/time.ts';
 import type { Observation } from './observation.ts';
 
-/** From the most careful to the most permissive. */
+/** Ordered from the most restrictive to the most permissive. */
 const order: readonly Automation[] = ['off', 'observe', 'approve', 'auto'];
 
-/** A switch with a later end is treated as a mistake. */
+/** A switch that expires later than this is treated as a mistake. */
 export const maxSwitchDays = 30;
 
-/** The automation mode that is in force, and a note for people about the switch behind it. */
+/** The effective automation mode, with a note for operators about the automation switch. */
 export interface InForce {
   readonly automation: Automation | 'unreadable';
   /**
-   * Who set the switch, why and until when; or why the switch is unreadable; or that the switch has no effect. Absent
-   * if there is nothing to report.
+   * Who set the switch, why, and until when. Alternatively, why it is unreadable, or that it has no effect. Absent if
+   * there is nothing to report.
    */
   readonly note?: string;
 }
 
 /**
- * The automation mode that is in force. The switch in Parameter Store can only restrict the configured mode, because
- * only the configuration is checked for whether `auto` is possible. Without a switch, or after its `until`, the
- * configured mode applies. A switch that cannot be read or understood is `unreadable`, and then no automatic run may
- * act.
+ * Returns the effective automation mode. The automation switch in Parameter Store can only restrict the configured
+ * mode, because only the configuration is validated for whether `auto` is possible. Without a switch, or after its
+ * `until`, the configured mode applies. A switch that cannot be read or parsed is `unreadable`, and no automatic run
+ * may act.
  */
 export const automationInForce = (
   configured: Automation,
@@ -41,39 +41,42 @@ export const automationInForce = (
     return { automation: 'unreadable', note: `until: ${asked.until} is more than ${maxSwitchDays} days away` };
   const note = noteOf(asked);
   if (left !== undefined && left <= 0)
-    return { automation: configured, note: `the switch to ${asked.automation}${note} is over: as configured` };
+    return {
+      automation: configured,
+      note: `the switch to ${asked.automation}${note} has expired: the configured mode applies`,
+    };
   if (order.indexOf(asked.automation) > order.indexOf(configured))
     return {
       automation: configured,
-      note: `the switch to ${asked.automation}${note}: it allows no more than configured`,
+      note: `the switch to ${asked.automation}${note}: it cannot allow more than the configured mode`,
     };
   return { automation: asked.automation, ...(note && { note: note.slice(2) }) };
 };
 
-/** Parses the switch. The result is a text if the switch is invalid, and says why. */
+/** Parses the automation switch. If it is invalid, returns a string that explains why. */
 export const switchOf = (text: string): Switch | string => {
   const mode = Automation.safeParse(text.toLowerCase());
   if (mode.success) return { automation: mode.data };
-  if (!text.startsWith('{')) return `"${text.slice(0, 40)}" is none of ${order.join(', ')}`;
+  if (!text.startsWith('{')) return `"${text.slice(0, 40)}" is not one of ${order.join(', ')}`;
   try {
     const parsed = Switch.safeParse(JSON.parse(text));
     if (parsed.success) return parsed.data;
     return problems(parsed.error, 'the value');
   } catch {
-    return 'the value: it begins like JSON and is none';
+    return 'the value: it starts like JSON but is not valid JSON';
   }
 };
 
 const noteOf = ({ reason, by, until }: Switch): string =>
   [by && `by ${by}`, until && `until ${dateOf(until)}`, reason].flatMap((part) => (part ? `, ${part}` : [])).join('');
 
-/** The mode in force as text for people, for example `off (by ada, until 2026-11-24 10:00:00 UTC, maintenance)`. */
+/** Describes the effective mode, for example `off (by ada, until 2026-11-24 10:00:00 UTC, maintenance)`. */
 export const describeSwitch = ({ automation, note }: InForce): string => {
   const suffix = note === undefined ? '' : ` (${note})`;
   return automation === 'unreadable' ? `unreadable${suffix}, which counts as off` : `${automation}${suffix}`;
 };
 
-/** The mode in force according to an observation. */
+/** Returns the effective mode from an observation. */
 export const inForceOf = ({ automation, switchNote }: Pick<Observation, 'automation' | 'switchNote'>): InForce => ({
   automation,
   ...(switchNote !== undefined && { note: switchNote }),

@@ -7,51 +7,52 @@ import type { Policy } from '../contract/policy.ts';
 import { ageOf, dateOf, minuteMs } from '../shared/time.ts';
 
 /**
- * What is known of a claim's owner. `dead`: it is proven that the owner can change nothing any more. The claim's age
- * proves that only beyond the owner's longest run time. `ended`: the execution is over, but its last function may still
- * run for up to a minute.
+ * The known state of a claim's owner. `dead`: the owner is proven to be unable to make any more changes. The claim's
+ * age only proves this once it exceeds the owner's maximum run time. `ended`: the execution has finished, but its last
+ * function may keep running for up to a minute.
  */
 export type OwnerState = 'alive' | 'ended' | 'dead' | 'unknown';
 
-/** Whether the owner's run is over, even if its last function may still be active. */
+/** Whether the owner's run has finished, even if its last function may still be running. */
 export const isRunOver = (state: OwnerState): boolean => state === 'ended' || state === 'dead';
 
-/** Separates an execution's ARN from the number of its redrive. Names of executions cannot contain this character. */
+/** Separates an execution ARN from its redrive number. Execution names cannot contain this character. */
 const redriveMark = '#';
 
 /**
- * The owner of a claim: the execution's ARN, followed by the number of the redrive if there was one. A redrive keeps
- * the ARN, so the ARN alone would let a redriven execution use the claim of its earlier attempt.
+ * Returns the owner id for a claim: the execution ARN, followed by the redrive number if there is one. A redrive keeps
+ * the ARN, so the ARN alone would let a redriven execution use its earlier attempt's claim.
  */
 export const ownerOf = ({ id, redrive = 0 }: Pick<Execution, 'id' | 'redrive'>): string =>
   redrive === 0 ? id : `${id}${redriveMark}${redrive}`;
 
-/** The owner of a claim that an invocation of `Reconcile` takes. */
+/** Returns the owner id for a claim that a `Reconcile` invocation takes. */
 export const reconcileOwner = (requestId: string): string => `reconcile/${requestId}`;
 
 export const isReconcile = (owner: string): boolean => owner.startsWith(reconcileOwner(''));
 
-/** The ARN of the execution behind an owner. */
+/** Extracts the execution ARN from an owner id. */
 export const executionArnOf = (owner: string): string => owner.split(redriveMark, 1).join();
 
 /**
- * Whether a claim belongs to an earlier attempt of the same execution, before a redrive. Only `OpenIncident` can find
- * such a claim: an execution is redriven from that state only if no attempt got further. So the earlier attempt can
- * have changed nothing but this claim.
+ * Whether a claim belongs to an earlier attempt of the same execution, before a redrive. Only `OpenIncident` can
+ * encounter such a claim, because an execution is only redriven from that state if no attempt got further. The earlier
+ * attempt therefore cannot have changed anything but this claim.
  */
 const isEarlierDrive = (found: string, owner: string): boolean =>
   found !== owner && executionArnOf(found) === executionArnOf(owner);
 
 /**
- * What a run may do about the claim that it found. `contended`: the owner only waits, and this run may take the claim
- * once it would promote.
+ * What a run may do with the claim that it found. `contended`: the owner is only waiting, and this run may take the
+ * claim once it would promote.
  */
 export type ClaimStep = 'take' | 'refused' | 'contended';
 
 /**
- * A run may take a claim that is free, its own (also from before a redrive), or owned by a dead run. A yielding claim,
- * whose owner only waits, goes to a manual run at once, and to an automatic run as soon as that run would promote. If
- * its question `isMoot`, it goes to any run. Any other claim is refused.
+ * A run may take a claim that is free, its own (including from before a redrive) or owned by a dead run. A yielding
+ * claim, whose owner is only waiting, goes to a manual run immediately, and to an automatic run as soon as that run
+ * would promote. If the owner's approval request is obsolete (`isMoot`), the claim goes to any run. Any other claim is
+ * refused.
  */
 export const claimStep = (
   found: Claim | undefined,
@@ -59,17 +60,17 @@ export const claimStep = (
 ): ClaimStep => {
   if (!found || found.owner === owner || isEarlierDrive(found.owner, owner) || ownerState === 'dead') return 'take';
   if (isMoot) return 'take';
-  // Even a yielding claim means that a run is handling an outage. A switchover must not start meanwhile.
+  // Even a yielding claim means that a run is handling an outage, and a switchover must not start during that time.
   if (!found.yielding || trigger === 'planned') return 'refused';
   return trigger === 'manual' ? 'take' : 'contended';
 };
 
-/** An assessment takes seconds, even if every source runs into its deadline. */
+/** An assessment only takes seconds, even if every source times out. */
 const firstAssessmentMs = 30_000;
 
 /**
  * Whether an automatic run has only just taken the claim, and may still stop or yield. `Reconcile` starts such runs
- * throughout an outage, and one that stops pages nobody. So it must not turn an operator's run away.
+ * throughout an outage, and one that stops does not send a page, so it must not turn away an operator's run.
  */
 export const isUndecided = ({ claim, intent }: Incident, now: Date): boolean =>
   claim !== undefined &&
@@ -79,71 +80,71 @@ export const isUndecided = ({ claim, intent }: Incident, now: Date): boolean =>
   ageOf(claim.since, now.getTime()) < firstAssessmentMs;
 
 /**
- * Whether the claim belongs to a question whose outage is over. Such a question waits until it expires, and must not
- * block other runs meanwhile.
+ * Whether the claim belongs to an approval request whose outage has ended. Such a request stays open until it expires,
+ * and must not block other runs in the meantime.
  */
 export const isQuestionMoot = ({ claim, approval }: Incident): boolean =>
   claim?.yielding === true && approval?.owner === claim.owner && (claim.mootAt ?? '') > approval.askedAt;
 
 /**
- * The longest time that a function can still run after its execution stopped. For `Reconcile`, which has no execution,
- * this is the longest run time.
+ * The longest time that a function can keep running after its execution has stopped. For `Reconcile`, which has no
+ * execution, this is the maximum run time.
  */
 export const maxAfterlifeMs = minuteMs;
 
 /**
- * The `TimeoutSeconds` of state-machines/failover.asl.json: no execution runs longer. Step Functions deletes an
- * execution 90 days after its end. So if Step Functions does not know an execution, and its claim is older than this,
- * the owner is dead.
+ * The `TimeoutSeconds` in state-machines/failover.asl.json, which no execution can exceed. Step Functions deletes an
+ * execution 90 days after it ends. If Step Functions has no record of an execution and its claim is older than this,
+ * the owner is therefore dead.
  */
 export const maxExecutionMs = 180_000_000;
 
-/** Added to the times that a run may wait for the preferred Region, for people and for its promotion. */
+/** Added to the time that a run may wait for the preferred Region, for approval and for its promotion. */
 const slackMs = 10 * minuteMs;
 
-/** Whether a claim is older than any run needs. People are then asked to check its owner. */
+/** Whether a claim is older than any run should need. Operators are then asked to check its owner. */
 export const isOverdue = ({ since }: Pick<Claim, 'since'>, { policy, now }: { policy: Policy; now: Date }): boolean => {
-  // If the policy allows separation, a run may ask people twice, and wait twice for a change to take effect.
+  // If the policy allows separation, a run may request approval twice and wait twice for a change to take effect.
   const rounds = policy.separation === 'approve' ? 2 : 1;
   const heldMs = now.getTime() - Date.parse(since);
-  // A claim cannot begin in the future. People must check who wrote such a time.
+  // A claim cannot start in the future. An operator must check who wrote such a time.
   const neededMs = preferredTurnMs(policy) + rounds * (policy.approval + policy.promotion) * 1000;
   return heldMs < -maxAfterlifeMs || heldMs > neededMs + slackMs;
 };
 
 /**
- * How long the preferred Region has to take over, counted from the first failed check. The time covers the persistence
- * of the outage, the grace for a change in progress, and the promotion. Other Regions ask people only after this time,
- * or as soon as the preferred Region is seen to be unable.
+ * How long the preferred Region has to take over, measured from the first failed check. It covers the outage's
+ * persistence, the grace period for a change in progress, and the promotion. Other Regions only request approval after
+ * this time, or as soon as the preferred Region is found to be ineligible.
  */
 export const preferredTurnMs = ({ persistence, grace, promotion }: Policy): number =>
   (persistence + grace + promotion) * 1000;
 
-/** The run as `OpenIncident` opened it, and the number of redrives of its execution by now. */
+/** The run as `OpenIncident` opened it, and the current redrive count of its execution. */
 interface Drive {
   readonly run: Pick<Run, 'datastore' | 'execution'>;
   readonly redrive: number | undefined;
 }
 
 /**
- * Whether the execution was redriven after `OpenIncident` opened the run. A redrive continues where the run ended,
- * minutes or days later, under the same ARN. The run's claim, evidence and approval are stale by then.
+ * Whether the execution was redriven after `OpenIncident` opened the run. A redrive resumes where the run ended,
+ * minutes or days later and under the same ARN. By then, the run's claim, evidence and approval are stale.
  */
 export const isRedriven = ({ run, redrive = 0 }: Drive): boolean => redrive !== (run.execution.redrive ?? 0);
 
-/** Stops a redriven run before its next change. A new run or `Reconcile` does what is left. */
+/** Stops a redriven run before its next change. A new run or `Reconcile` completes the remaining work. */
 export const stopIfRedriven = (drive: Drive): void => {
   const { datastore, execution } = drive.run;
   if (isRedriven(drive))
     throw new ClaimLost(
-      `this execution was redriven (${drive.redrive ?? 0}): its facts on ${datastore} are from ${dateOf(execution.startedAt)}. Start a new one`,
+      `this execution was redriven (${drive.redrive ?? 0}): its evidence about ${datastore} is from ${dateOf(execution.startedAt)}. Start a new one`,
     );
 };
 
 /**
- * An execution's name consists of the datastore and the time when the outage began. Repeated triggers for the same
- * outage therefore start only one execution: Step Functions rejects a name that was used in the last 90 days. `attempt`
- * numbers the executions that `Reconcile` starts for the same outage.
+ * An execution name consists of the datastore and the outage's start time. Repeated triggers for the same outage
+ * therefore start only one execution, because Step Functions rejects a name that was used in the last 90 days.
+ * `attempt` numbers the executions that `Reconcile` starts for the same outage.
  */
 export const executionName = (datastore: string, since: Date, attempt?: number): string => {
   const stamp = since.toISOString().replace(/[-:.]/g, '');
@@ -152,5 +153,5 @@ export const executionName = (datastore: string, since: Date, attempt?: number):
 
 const isAutomaticName = (name: string): boolean => /-\d{8}T\d{9}Z(-r\d+)?$/.test(name);
 
-/** The claim of an owner that begins to work now. */
+/** Creates the claim for an owner that starts working now. */
 export const newClaim = (owner: string, now: Date): Claim => ({ owner, since: now.toISOString(), yielding: false });

@@ -9,16 +9,16 @@ import { hasOtherEndpoints, isReported } from './reported-endpoints.ts';
 import { isStandalone, memberIn } from './roles.ts';
 
 /**
- * Which endpoint parameters of a datastore somebody has edited. A value that ElastiCache refutes counts as garbled, so no
- * decision reads its host, its Region or its `separated`. Only its epoch still counts: clients keep the highest one that
- * they have seen, so the next publication must outrank it. All of this file is pure.
+ * Determines which of a datastore's endpoint parameters have been edited. A value that ElastiCache contradicts counts
+ * as garbled, so no decision uses its host, Region or `separated`. Only its epoch still counts: clients keep the
+ * highest epoch that they have seen, so the next publication must outrank it. Everything here is pure.
  */
 
-/** What was read to judge the parameters that name a Region. */
+/** The data that was read to validate the parameters that point to a Region. */
 export interface Sources {
-  /** The members as ElastiCache has just described them. `reported` has their endpoints. */
+  /** The members as ElastiCache has just described them. Their endpoints are in `reported`. */
   readonly members: ReadonlyMap<Region, MemberView>;
-  /** The earlier versions of the own parameter of each Region in `suspectSeparations`. */
+  /** The earlier versions of the local parameter in each Region from `suspectSeparations`. */
   readonly earlier?: ReadonlyMap<Region, readonly PublishedEndpoint[]>;
 }
 
@@ -33,7 +33,7 @@ export const withRefuted = (observation: Observation, sources: Sources): Observa
   ),
 });
 
-/** The Regions that a suspect value calls separated, and whose own parameter can be read. */
+/** Lists the Regions that a suspect value marks as separated, and whose own parameter can be read. */
 export const suspectSeparations = (observation: Observation): readonly Region[] => {
   const values = [...observation.published.values()].flatMap((result) => valueIfAnswered(result) ?? []);
   const named = values.filter((each) => each.separated && isSuspect(observation, each));
@@ -43,14 +43,15 @@ export const suspectSeparations = (observation: Observation): readonly Region[] 
 };
 
 /**
- * Whether a parameter names other endpoints than ElastiCache has reported for its Region. Such a value is never passed
- * on. But while that Region does not answer it is not refuted, because the endpoints may have changed.
+ * Whether a parameter contains different endpoints from those that ElastiCache has reported for its Region. Such a
+ * value is never passed on. However, it is not refuted while that Region is not responding, because the endpoints may
+ * have changed.
  */
 export const isSuspect = (observation: Observation, parameter: PublishedEndpoint): boolean =>
   hasOtherEndpoints(parameter, observation.reported) ||
   (namesNoMember(observation, parameter) && !isReported(parameter, observation.reported));
 
-/** The value with the highest epoch among those that are not suspect. */
+/** Returns the value with the highest epoch among those that are not suspect. */
 export const highestCredible = (observation: Observation): PublishedEndpoint | undefined =>
   highestOf(
     [...observation.published.values()].map(valueIfAnswered).filter((each) => each && !isSuspect(observation, each)),
@@ -58,14 +59,17 @@ export const highestCredible = (observation: Observation): PublishedEndpoint | u
 
 const contradicts = (observation: Observation, parameter: PublishedEndpoint, sources: Sources): boolean => {
   const member = sources.members.get(parameter.primaryRegion);
-  // A published separation stays, whatever the hosts are. Without it, the old primary would publish itself again.
+  // A published separation is kept regardless of the hosts. Without it, the old primary would publish itself again.
   if (parameter.separated && member && isStandalone(member))
     return isSuspect(observation, parameter) && wasNeverSeparated(observation, parameter.primaryRegion, sources);
   const isDescribed = hostsOf(member).length > 0 || namesNoMember(observation, parameter);
   return (isDescribed && isSuspect(observation, parameter)) || isDisowned(observation, parameter);
 };
 
-/** Whether a Region's own parameter shows that no separation was published. People may have separated its cluster by hand. */
+/**
+ * Whether a Region's own parameter shows that no separation was published. An operator may have separated its cluster
+ * manually.
+ */
 const wasNeverSeparated = ({ published, reported }: Observation, region: Region, { earlier }: Sources): boolean => {
   const versions = [valueIfAnswered(published.get(region)) ?? [], earlier?.get(region) ?? []].flat();
   const real = versions.filter((each) => isReported(each, reported));
@@ -73,8 +77,9 @@ const wasNeverSeparated = ({ published, reported }: Observation, region: Region,
 };
 
 /**
- * Whether a parameter claims a promotion or a separation that both the named Region's own parameter and its API deny.
- * The API alone proves nothing, because it may lag. Neither does the parameter, because it may be the edited one.
+ * Whether a parameter claims a promotion or separation that both the Region's own parameter and its API contradict. The
+ * API alone proves nothing, because it may be lagging. Neither does the parameter alone, because it may be the one that
+ * was edited.
  */
 const isDisowned = ({ published, groups, datastore }: Observation, parameter: PublishedEndpoint): boolean => {
   const { primaryRegion: named, epoch, separated } = parameter;
@@ -85,7 +90,10 @@ const isDisowned = ({ published, groups, datastore }: Observation, parameter: Pu
   return separated ? order >= 0 && role !== undefined : order > 0 && role === 'SECONDARY';
 };
 
-/** The configuration alone does not show that: another Region may be deployed with one member more. */
+/**
+ * The configuration alone cannot show that a Region is not a member, because another Region may be deployed with an
+ * additional member.
+ */
 const namesNoMember = (
   { here, groups, datastore }: Observation,
   { primaryRegion: named }: PublishedEndpoint,

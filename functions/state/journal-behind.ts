@@ -4,7 +4,7 @@ import { compareEpochs, formatEpoch, highestEpoch } from '../shared/epoch.ts';
 import type { Observation } from './observation.ts';
 import { refutedValue } from './published-parameter.ts';
 
-/** All published epochs that could be read: those of every Region's parameter, and the one beside the DNS record. */
+/** Lists all published epochs that could be read, from every Region's parameter and from DNS. */
 export const publishedEpochs = ({
   published,
   recordEpoch,
@@ -14,22 +14,23 @@ export const publishedEpochs = ({
 ];
 
 /**
- * Whether nothing was ever published under the datastore's name: every Region answers and has no parameter, and the
- * journal knows no epoch. An epoch beside the DNS record is then of another name, for example if the datastore was renamed.
+ * Whether nothing has ever been published under the datastore's name: every Region responds without a parameter, and
+ * the journal has no epoch. An epoch in DNS then belongs to a different name, for example because the datastore was
+ * renamed.
  */
 export const isNewName = ({ incident, published }: Pick<Observation, 'incident' | 'published'>): boolean =>
   incident.epoch === undefined &&
   [...published.values()].every((result) => result.outcome === 'answered' && result.value === undefined);
 
 /**
- * The highest published epoch of this Region that its journal never accepted. An epoch is accepted in the journal
- * before it is published, and the journal never forgets one. So such a journal was lost, or restored from a backup, and
- * does not show what this Region has begun since.
+ * Returns this Region's highest published epoch that its journal never accepted. An epoch is accepted in the journal
+ * before it is published, and the journal never forgets one. Such a journal was therefore lost or restored from a
+ * backup, and does not show what this Region has started since.
  *
- * Epochs of other Regions prove nothing: a Region that has just joined, or has not copied them yet, does not know them.
- * Epochs that a person published by hand prove nothing either, here or beside the DNS record.
+ * Other Regions' epochs prove nothing, because a Region that has just joined or has not copied them yet does not know
+ * them. Neither do epochs that an operator published manually, whether in the parameter or in DNS.
  *
- * The result is valid only if the journal was read after the published epochs.
+ * The result is only valid if the journal was read after the published epochs.
  */
 export const unjournaledEpoch = (
   observation: Pick<Observation, 'here' | 'incident' | 'published' | 'recordEpoch'>,
@@ -49,21 +50,26 @@ export const unjournaledEpoch = (
   return isKnown ? undefined : own;
 };
 
-/** The reason for the guard `JournalBehind`, as text for people. */
+/** Describes the reason for the `JournalBehind` guard. */
 export const journalBehindBy = (unjournaled: Epoch): string =>
-  `epoch ${formatEpoch(unjournaled)} is published, but the journal does not have it. The journal was lost or restored, or somebody wrote that epoch`;
+  `epoch ${formatEpoch(unjournaled)} is published, but is missing from the journal. Either the journal was lost or restored, or someone else wrote that epoch`;
 
-/** The highest published epoch that the journal knows. This Region may have accepted one that it never published. */
+/**
+ * Returns the highest published epoch in the journal. This Region may have accepted an epoch that it never published.
+ */
 export const journaledEpoch = ({ here, incident: { epoch, intent } }: Observation): Epoch | undefined => {
   if (epoch?.region !== here) return epoch;
   return intent?.publishedAt === undefined ? undefined : intent.epoch;
 };
 
-/** The highest epoch that can be read: in the journal, in every Region's parameter, and beside the DNS record. */
+/** Returns the highest epoch that can be read from the journal, any Region's parameter or DNS. */
 export const highestReadEpoch = (observation: Pick<Observation, 'incident' | 'recordEpoch' | 'published'>) =>
   highestEpoch([observation.incident.epoch, ...publishedEpochs(observation)]);
 
-/** The same, or that of a refuted value if it is higher. A new epoch must outrank it, because clients may have seen it. */
+/**
+ * Like `highestReadEpoch`, but includes refuted values. A new epoch must also outrank those, because clients may have
+ * seen them.
+ */
 export const epochToOutrank = (
   observation: Pick<Observation, 'incident' | 'recordEpoch' | 'published'>,
 ): Epoch | undefined =>

@@ -5,12 +5,14 @@ import type { Region } from '../contract/region.ts';
 import { isEndpointOf } from '../shared/host.ts';
 import { hostsOf } from './published-parameter.ts';
 
-/** A parameter names only a Region and hosts, so the host tells a spare from the first cluster. */
+/** A parameter only contains a Region and hosts, so the host is used to distinguish a spare from the first cluster. */
 
-/** The cluster that `replicationGroups` names in a Region. */
+/** Returns the cluster that `replicationGroups` specifies for a Region. */
 export const firstIn = (cache: WithClusters, region: Region): Cluster => ({ region, id: groupIdIn(cache, region) });
 
-/** The cluster to which a parameter leads. A host that is not the spare's counts as one of the first cluster. */
+/**
+ * Returns the cluster that a parameter points to. Any host other than the spare's is attributed to the first cluster.
+ */
 export const clusterNamedBy = (
   cache: WithClusters,
   parameter: Pick<PublishedEndpoint, 'primaryRegion' | 'primary' | 'configuration'>,

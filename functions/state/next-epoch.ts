@@ -9,15 +9,16 @@ import { doAllDate } from './releases.ts';
 import { primaryIn } from './roles.ts';
 import { wasDemoted } from './successor.ts';
 
-/** What the choice of an epoch reads. */
+/** The inputs for choosing an epoch. */
 export type EpochFacts = Pick<
   Observation,
   'here' | 'readAt' | 'groups' | 'published' | 'recordEpoch' | 'incident' | 'memory'
 >;
 
 /**
- * The epoch that a run takes for this Region. Whoever overrides `RolesUnclear` declares this Region the primary, whatever
- * clients have seen, so that run is a move too. Throws `PlanChanged` if no epoch is left.
+ * Chooses the epoch that a run takes for this Region. Overriding `RolesUnclear` declares this Region the primary
+ * regardless of what clients have seen, so that run also counts as a cutover. Throws `PlanChanged` if the counter is
+ * exhausted.
  */
 export const epochOfRun = (facts: EpochFacts, override: readonly Guard[]): Epoch => {
   const isPromotion = primaryIn(facts.groups.get(facts.here)) !== facts.here;
@@ -25,7 +26,10 @@ export const epochOfRun = (facts: EpochFacts, override: readonly Guard[]): Epoch
   return choose(facts, { highest: epochToOutrank(facts), isMove, unread: rivals(facts) });
 };
 
-/** The epoch under which `Reconcile` publishes a Region that it finds to be the primary. Throws like `epochOfRun`. */
+/**
+ * Chooses the epoch with which `Reconcile` publishes a Region that it finds to be the primary. Throws like
+ * `chooseRunEpoch`.
+ */
 export const epochOfPass = (facts: EpochFacts): Epoch => {
   const highest = highestEpoch([epochToOutrank(facts), facts.memory?.secondaryAtEpoch]);
   return choose(facts, { highest, isMove: hasMovedHere(facts), unread: unreadParameters(facts) });
@@ -43,7 +47,7 @@ const choose = (facts: EpochFacts, { highest, isMove, unread }: Choice): Epoch =
   return epochOfMove(highest, { region, unread, at: doAllDate(memory, rivals(facts)) ? readAt : undefined });
 };
 
-/** Whether this Region, which is PRIMARY, became so after the last publication that it knows of. */
+/** Whether this Region, which is PRIMARY, became the primary after the last publication that it knows of. */
 const hasMovedHere = (facts: EpochFacts): boolean => {
   const { epoch, intent } = facts.incident;
   // No client has seen an epoch that this Region has only accepted.

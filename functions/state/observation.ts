@@ -10,7 +10,9 @@ import type { WitnessAnswer } from '../contract/witness.ts';
 import type { AlarmView, CallResult, GroupView, MemberView, Parameter } from '../ports.ts';
 import type { CheckedParameter } from './targets.ts';
 
-/** A parameter as it was read. `garbled`: it holds text that cannot be parsed, or a value that is `refuted`. */
+/**
+ * The result of reading a parameter. `garbled`: it contains text that cannot be parsed, or a value that is `refuted`.
+ */
 export type PublishedResult =
   | CallResult<PublishedEndpoint | undefined>
   | {
@@ -21,43 +23,52 @@ export type PublishedResult =
       readonly refuted?: PublishedEndpoint;
     };
 
-/** All inputs of one assessment, as they were read. Each read may have failed by itself. */
+/** All inputs to one assessment, as they were read. Each read may have failed independently. */
 export interface Observation extends Subject {
-  /** When the first read began, by the same clock as `readAt`. Nothing in here is older. */
+  /** The start of the first read, on the same clock as `readAt`. Nothing in the observation is older. */
   readonly readFrom: number;
-  /** When the last read ended, as Unix time in milliseconds by this Region's clock. */
+  /** The end of the last read, as a Unix timestamp in milliseconds on this Region's clock. */
   readonly readAt: number;
-  /** The group, as the API of each member Region reports it. While `ahead` is set, a lagging view has the true roles. */
+  /**
+   * The group, as each member Region's API reports it. While `ahead` is set, lagging views are corrected to the actual
+   * roles.
+   */
   readonly groups: ReadonlyMap<Region, CallResult<GroupView>>;
   /**
-   * Set while the promoted cache here takes writes, and the API still names the Region `from`. A new intent for this
-   * Region takes both members over.
+   * Set while the promoted local cache accepts writes but the API still reports Region `from` as the primary. A new
+   * intent for this Region inherits both members.
    */
   readonly ahead?: { readonly from: Region; readonly aheadAt: string } | undefined;
-  /** This Region's own member. */
+  /** The local member. */
   readonly member: CallResult<MemberView>;
-  /** The clusters of other Regions that are published as separated, as the APIs of their own Regions report them. */
+  /** The clusters in other Regions that are published as separated, as reported by their own Regions' APIs. */
   readonly separatedMembers?: ReadonlyMap<Region, CallResult<MemberView>>;
-  /** Whether a witness Region is configured. Absent if neither it nor the client alarms were asked. */
+  /** Whether a witness Region is configured. Absent if neither the witness nor the client alarms were queried. */
   readonly hasWitness?: boolean;
   readonly witnessRegion?: Region | undefined;
   /** What the witness reports about each other member Region. */
   readonly witness: ReadonlyMap<Region, CallResult<WitnessAnswer>>;
   readonly touch: CallResult<TouchAnswer>;
-  /** A test write through the endpoint of the highest epoch, if this Region's parameter leads clients elsewhere. */
+  /** A test write through the endpoint with the highest epoch, if the local parameter points somewhere else. */
   readonly writeToHighest?: TouchAnswer['remote'];
-  /** The nodes of old primaries that the API shows as SECONDARY. Read only for a publication, and only in doubt. */
+  /**
+   * The nodes of old primaries that the API reports as SECONDARY. Only read for a publication, and only if their
+   * demotion is uncertain.
+   */
   readonly demotions?: ReadonlyMap<Region, CallResult<Demotion>>;
   readonly probe: ProbeMemory | undefined;
-  /** The parameter of each member Region. If `answered` without a value, there is none. */
+  /** Each member Region's parameter. `answered` without a value means that it does not exist. */
   readonly published: ReadonlyMap<Region, PublishedResult>;
-  /** The endpoints that ElastiCache has reported for the members, now or to an earlier pass of `Reconcile`. */
+  /** The endpoints that ElastiCache has reported for the members, either now or in an earlier `Reconcile` pass. */
   readonly reported?: readonly ReportedEndpoints[] | undefined;
-  /** This Region's parameter, checked against ElastiCache. Only this one may be connected to. */
+  /** The local parameter, verified against ElastiCache. This is the only parameter that may be connected to. */
   readonly ownParameter?: CheckedParameter | undefined;
-  /** The epoch beside the DNS record, as it resolves here. If `answered` without a value, there is none. */
+  /** The epoch in DNS, as resolved in this network. `answered` without a value means that there is none. */
   readonly recordEpoch: CallResult<Epoch | undefined>;
-  /** What `Reconcile` remembers: this Region's role, and obstacles to the next failover. Read only for a decision. */
+  /**
+   * The stored state of `Reconcile`, including this Region's role and the blockers for the next failover. Only read for
+   * a decision.
+   */
   readonly memory?:
     | (RoleMemory &
         Pick<
@@ -71,21 +82,21 @@ export interface Observation extends Subject {
           | 'datingSeenAt'
         >)
     | undefined;
-  /** The content of this Region's journal: the claim, the intent, and the highest epoch that was accepted. */
+  /** The contents of this Region's journal: the claim, the intent and the highest accepted epoch. */
   readonly incident: Incident;
   readonly automation: Automation | 'unreadable';
-  /** A note for people about the switch behind `automation`. */
+  /** A note for operators about the automation switch that determines `automation`. */
   readonly switchNote?: string | undefined;
-  /** The parameter of each member Region with a person's acknowledgement of the last promotion. */
+  /** Each member Region's parameter with an operator's acknowledgement of the last promotion. */
   readonly acknowledged: ReadonlyMap<Region, CallResult<Parameter | undefined>>;
   readonly clientAlarms: readonly ClientAlarm[];
-  /** GlobalDatastoreReplicationLag in seconds. Read only if the replication offset of a shard is unknown. */
+  /** GlobalDatastoreReplicationLag in seconds. Only read if a shard's replication offset is unknown. */
   readonly replicationLag: CallResult<number | undefined> | undefined;
 }
 
-/** What the nodes of an old primary say themselves. */
+/** The state that an old primary's nodes report. */
 export interface Demotion {
-  /** The shards that took a test write. */
+  /** The shards that accepted a test write. */
   readonly writable: readonly string[];
   /** Every shard is a replica. */
   readonly isDone: boolean;
@@ -100,23 +111,23 @@ export interface ClientAlarm {
 }
 
 /**
- * The configured datastore with that name. The name comes from outside, so inherited members such as `constructor` must
- * not match.
+ * Returns the configured datastore with this name. The name is untrusted input, so inherited members such as
+ * `constructor` must not match.
  */
 export const datastoreOf = ({ datastores }: Config, name: string): Datastore => {
   const datastore = Object.hasOwn(datastores, name) ? datastores[name] : undefined;
   if (!datastore)
     throw new UnknownDatastore(
-      `no datastore is called ${JSON.stringify(name)}; configured: ${Object.keys(datastores).join(', ')}`,
+      `there is no datastore named ${JSON.stringify(name)}; configured: ${Object.keys(datastores).join(', ')}`,
     );
   return datastore;
 };
 
-/** The datastores that have a member in a Region, with their names. */
+/** Lists the datastores that have a member in a Region, with their names. */
 export const datastoresIn = ({ datastores }: Config, region: string): [string, Datastore][] =>
   Object.entries(datastores).filter(([, { replicationGroups }]) => Object.hasOwn(replicationGroups, region));
 
-/** A datastore, as this Region's configuration names it. */
+/** A datastore from the configuration, together with the Region that is working on it. */
 export interface Subject {
   readonly here: Region;
   /** The datastore's name in the configuration. */

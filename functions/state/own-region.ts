@@ -11,7 +11,7 @@ import { highestReadEpoch } from './journal-behind.ts';
 import type { Observation } from './observation.ts';
 import { isStandalone, primaryIn, standsAlone } from './roles.ts';
 
-/** The intent in this Region's journal, if it is for this Region and no higher epoch can be read. */
+/** Returns the intent in this Region's journal, if it is for this Region and no higher epoch can be read. */
 export const ownIntent = (observation: Observation): Intent | undefined => {
   const { intent } = observation.incident;
   const highest = highestReadEpoch(observation);
@@ -19,19 +19,19 @@ export const ownIntent = (observation: Observation): Intent | undefined => {
   return isNewest && intent.to === observation.here && isPossible(intent, observation) ? intent : undefined;
 };
 
-/** Clocks within one Region differ by less than this. */
+/** The maximum clock skew within one Region. */
 const skewWithinRegionMs = minuteMs;
 
 /**
- * Whether our own code can have written this intent: its time is not in the future, and only a run notes a promotion.
- * Any other intent was written by somebody else, and is no reason to publish this Region.
+ * Whether our own code could have written this intent: its time is not in the future, and only a run records a
+ * promotion. Any other intent was written by someone else, and is not a reason to publish this Region.
  */
 const isPossible = (intent: Intent, { readAt }: Observation): boolean =>
   Date.parse(intent.calledAt) <= readAt + skewWithinRegionMs && !(isPromotion(intent) && isReconcile(intent.owner));
 
 /**
- * Whether the API of the Region that a parameter names confirms it: that Region is the only PRIMARY, or the parameter
- * says `separated` and its cluster belongs to no Global Datastore.
+ * Whether a parameter is confirmed by the API in the Region that it points to. Either that Region is the only PRIMARY,
+ * or the parameter is marked `separated` and its cluster does not belong to a Global Datastore.
  */
 export const isConfirmed = (observation: Observation, { primaryRegion, separated }: PublishedEndpoint): boolean => {
   const { here, groups, member, separatedMembers } = observation;
@@ -48,15 +48,21 @@ export const takesWrites = ({ member, touch }: Pick<Observation, 'member' | 'tou
   return shards.length >= Math.max(1, own.shards.length) && shards.every(({ wrote }) => wrote === true);
 };
 
-/** What `TouchCache` read of this Region's shards. Empty if it gave no result. */
+/** Returns the readings of this Region's shards from `TouchCache`. Empty if it did not return a result. */
 export const localShards = (touch: Observation['touch']): readonly ShardReading[] =>
   valueIfAnswered(touch)?.local?.shards ?? [];
 
-/** What the key that names the primary holds in this Region's cache. Undefined if its shard was not asked, or not read. */
+/**
+ * Returns the value of the key that identifies the primary in this Region's cache. Undefined if it was not requested or
+ * its shard could not be read.
+ */
 export const announcementIn = (touch: Observation['touch']): Announcement | undefined =>
   localShards(touch).find(({ announcement }) => announcement !== undefined)?.announcement;
 
-/** How this Region's cache refuses our login or one of our commands, to follow its name. Undefined if it does not. */
+/**
+ * Describes how this Region's cache rejects our credentials or one of our commands. The text follows the cache's name.
+ * Undefined if it does not reject them.
+ */
 export const ownLoginRefusal = (touch: Observation['touch']): string | undefined => {
   const { refusal: atEntry, shards = [], detail } = valueIfAnswered(touch)?.local ?? {};
   return describeLoginRefusal({
@@ -65,7 +71,7 @@ export const ownLoginRefusal = (touch: Observation['touch']): string | undefined
   });
 };
 
-/** Why it is unknown whether this Region's shards take writes. Undefined if it is known. */
+/** Returns the reason why it is unknown whether this Region's shards accept writes. Undefined if it is known. */
 export const untriedWrites = ({ touch, member }: Pick<Observation, 'touch' | 'member'>): string | undefined => {
   if (touch.outcome !== 'answered') return `TouchCache: ${touch.detail}`;
   const { shards = [], cutShort, detail } = touch.value.local ?? {};
@@ -75,20 +81,20 @@ export const untriedWrites = ({ touch, member }: Pick<Observation, 'touch' | 'me
   return member.outcome === 'answered' ? undefined : `the cluster cannot be read: ${member.detail}`;
 };
 
-/** Why this Region, as a primary, is not shown to take writes. */
+/** Describes why this Region, as a primary, has not been shown to accept writes. */
 export const noWrites = (observation: Observation): string => {
   const { here, member } = observation;
-  const what = standsAlone({ member }) ? 'on its own' : 'PRIMARY';
+  const what = standsAlone({ member }) ? 'standalone' : 'PRIMARY';
   const untried = untriedWrites(observation);
-  if (untried !== undefined) return `${here} is ${what}, and no write was tried: ${untried}`;
+  if (untried !== undefined) return `${here} is ${what}, and no write was attempted: ${untried}`;
   const [refusal, detail] = [ownRefusal(observation), valueIfAnswered(observation.touch)?.local?.detail];
-  return `${here} is ${what} but ${refusal ? `answers ${describeRefusal({ refusal, detail })}` : 'not every shard takes writes'}`;
+  return `${here} is ${what} but ${refusal ? `responds with ${describeRefusal({ refusal, detail })}` : 'not every shard accepts writes'}`;
 };
 
-/** The error code with which a shard of this Region refused a command. */
+/** Returns the error code with which a local shard rejected a command. */
 export const ownRefusal = ({ touch }: Pick<Observation, 'touch'>): string | undefined =>
   refusalIn(valueIfAnswered(touch)?.local);
 
-/** A cache may refuse even the list of its shards. */
+/** A cache may even reject the request to list its shards. */
 export const refusalIn = (local: TouchAnswer['local']): string | undefined =>
   local?.refusal ?? local?.shards.find(({ refusal }) => refusal !== undefined)?.refusal;

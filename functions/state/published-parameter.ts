@@ -11,11 +11,11 @@ import { compareEpochs } from '../shared/epoch.ts';
 import { normalizeHost } from '../shared/host.ts';
 import type { Observation, PublishedResult } from './observation.ts';
 
-/** The parameter with the highest epoch among all Regions. */
+/** Returns the parameter with the highest epoch across all Regions. */
 export const highestPublished = ({ published }: Pick<Observation, 'published'>): PublishedEndpoint | undefined =>
   highestOf([...published.values()].map(valueIfAnswered));
 
-/** The newest `promotedAt` that any Region publishes, as Unix time in milliseconds. */
+/** Returns the latest `promotedAt` that any Region publishes, as a Unix timestamp in milliseconds. */
 export const newestPromotion = ({ published }: Pick<Observation, 'published'>): number | undefined => {
   const times = [...published.values()]
     .flatMap((result) => valueIfAnswered(result)?.promotedAt ?? [])
@@ -23,17 +23,17 @@ export const newestPromotion = ({ published }: Pick<Observation, 'published'>): 
   return times.length > 0 ? Math.max(...times) : undefined;
 };
 
-/** What this Region publishes. Undefined if its parameter is missing, garbled or could not be read. */
+/** Returns the endpoint that this Region publishes. Undefined if its parameter is missing, garbled or unreadable. */
 export const publishedHere = ({ here, published }: Observation): PublishedEndpoint | undefined =>
   valueIfAnswered(published.get(here));
 
-/** Whether the parameter holds text that cannot be parsed, such as a person's edit. Such text may be replaced. */
+/** Whether the parameter contains text that cannot be parsed, such as a manual edit. Such text may be replaced. */
 export const isGarbled = (result: PublishedResult | undefined): boolean => result !== undefined && 'garbled' in result;
 
-/** A value that ElastiCache contradicts. See edited-parameter.ts. */
+/** Marks a value that ElastiCache contradicts. See edited-parameter.ts. */
 export const refuted = (parameter: PublishedEndpoint): PublishedResult => ({
   outcome: 'unknown',
-  detail: 'the parameter names a primary that ElastiCache has not reported',
+  detail: 'the parameter points to a primary that ElastiCache has not reported',
   garbled: true,
   refuted: parameter,
 });
@@ -41,13 +41,13 @@ export const refuted = (parameter: PublishedEndpoint): PublishedResult => ({
 export const refutedValue = (result: PublishedResult | undefined): PublishedEndpoint | undefined =>
   result !== undefined && 'refuted' in result ? result.refuted : undefined;
 
-/** Whether somebody turned the parameter into a SecureString. It cannot be written until somebody deletes it. */
+/** Whether someone has turned the parameter into a SecureString. It cannot be written until it is deleted. */
 export const isEncrypted = (result: PublishedResult | undefined): boolean =>
   result !== undefined && 'isEncrypted' in result;
 
 /**
- * Parses the parameter of a datastore. Invalid text is `unknown`, never "nothing is published". A value that names
- * another datastore is `unknown` too, because a copy of it would be written to the parameter of that other datastore.
+ * Parses a datastore's parameter. Invalid text is `unknown`, never "nothing is published". A value for a different
+ * datastore is also `unknown`, because a copy of it would be written to that datastore's parameter.
  */
 export const parsePublished = (result: CallResult<Parameter | undefined>, datastore: string): PublishedResult => {
   if (result.outcome !== 'answered') return result;
@@ -57,12 +57,12 @@ export const parsePublished = (result: CallResult<Parameter | undefined>, datast
   const parsed = PublishedEndpoint.safeParse(parseJson(result.value.value));
   return parsed.success && parsed.data.datastore === datastore
     ? { outcome: 'answered', value: parsed.data }
-    : { outcome: 'unknown', detail: `the parameter holds no valid endpoint of ${datastore}`, garbled: true };
+    : { outcome: 'unknown', detail: `the parameter does not contain a valid endpoint for ${datastore}`, garbled: true };
 };
 
 /**
- * Builds what is published for this Region's member. The endpoints come only from ElastiCache. Throws `PublicationFailed` if
- * ElastiCache names no valid ones.
+ * Builds the value to publish for this Region's member. The endpoints only ever come from ElastiCache. Throws
+ * `PublicationFailed` if ElastiCache does not report valid endpoints.
  */
 export const publishedOf = (
   member: MemberView,
@@ -87,52 +87,52 @@ export const publishedOf = (
   });
   if (parsed.success) return parsed.data;
   throw new PublicationFailed(
-    `ElastiCache names no endpoint of ${facts.region} that can be published: ${problems(parsed.error, 'the value')}`,
+    `ElastiCache does not report a publishable endpoint in ${facts.region}: ${problems(parsed.error, 'the value')}`,
   );
 };
 
-/** What a new publication takes over from the last one. */
+/** The members that a new publication inherits from the previous one. */
 export type Previous = Pick<PublishedEndpoint, 'primaryRegion' | 'promotedAt' | 'separated' | 'byHand'>;
 
 /**
- * When a Region was promoted, for the cooldown. Publishing the same primary again keeps the time. The first publication
- * has no time. A time that a person published by hand is not trusted.
+ * Returns the promotion time to publish, which starts the cooldown. Republishing the same primary keeps the time, and
+ * the first publication has none. A manually published time is not trusted.
  */
 export const promotionTime = ({ kind, to, calledAt }: Intent, previous: Previous | undefined): string | undefined => {
   if (kind === 'first') return undefined;
-  // A switchover starts no cooldown, and leaves the cooldown of the last failover unchanged.
+  // A switchover does not start a cooldown, and leaves the last failover's cooldown unchanged.
   if (kind === 'switchover') return previous?.promotedAt;
   const isSame = kind === 'adopt' && previous?.primaryRegion === to && !previous.byHand;
-  // A time in the future was written by somebody else, and would extend the cooldown until then.
+  // A time in the future was written by someone else, and would extend the cooldown until then.
   return isSame && !(previous.promotedAt !== undefined && previous.promotedAt > calledAt)
     ? previous.promotedAt
     : calledAt;
 };
 
-/** The endpoints that any Region publishes, as far as they could be read. */
+/** Lists the endpoints that any Region publishes, as far as they could be read. */
 export const publishedHosts = ({ published }: Pick<Observation, 'published'>): string[] => [
   ...new Set([...published.values()].flatMap((result) => hostsOf(valueIfAnswered(result)))),
 ];
 
 /**
- * The other Regions, each of which may take an epoch. They count whether they answer or not: people approve an epoch by
- * its number, and that number must not change if a Region answers when people are asked, but not when the promotion
- * follows.
+ * Lists the other Regions, each of which may take an epoch. They count whether or not they respond. An operator
+ * approves an epoch by its number, which must not change if a Region responds at the time of the approval request but
+ * not at the time of the promotion.
  */
 export const rivals = ({ here, published }: Pick<Observation, 'here' | 'published'>): Region[] =>
   [...published.keys()].filter((region) => region !== here);
 
-/** The Regions whose parameter could not be read. */
+/** Lists the Regions whose parameter could not be read. */
 export const unreadParameters = ({ published }: Pick<Observation, 'published'>): Region[] =>
   [...published].flatMap(([region, { outcome }]) => (outcome === 'answered' ? [] : [region]));
 
-/** How many published endpoints are remembered. */
+/** The number of published endpoints that are stored. */
 const maxHosts = 6;
 
 /**
- * The published endpoints to remember, the newest last. They show that an existing DNS record is ours. An intent knows
- * only the endpoints that could be read when it was accepted. Without this memory, one failed read could therefore
- * block changes of the DNS record for good.
+ * Returns the published endpoints to store, oldest first. They show that an existing DNS record is ours. An intent only
+ * contains the endpoints that could be read when it was accepted, so without this list, one failed read could
+ * permanently block changes to the DNS record.
  */
 export const rememberHosts = (
   before: readonly string[] | undefined,
@@ -142,20 +142,20 @@ export const rememberHosts = (
   return [...(before ?? []).filter((host) => !read.includes(host)), ...read].slice(-maxHosts);
 };
 
-/** The endpoints to which a parameter leads its clients. */
+/** Lists the endpoints that a parameter points clients to. */
 export const hostsOf = (parameter: Pick<PublishedEndpoint, 'primary' | 'configuration'> | undefined): string[] =>
   [parameter?.primary, parameter?.configuration].flatMap((host) => host ?? []);
 
-/** Whether a host is one of these endpoints. */
+/** Whether a host is one of the parameter's endpoints. */
 export const isHostOf = (parameter: PublishedEndpoint | undefined, host = ''): boolean =>
   hostsOf(parameter).map(normalizeHost).includes(normalizeHost(host));
 
-/** The endpoint to which a parameter leads its clients, as text for people. */
+/** Returns the endpoint that a parameter points clients to, for use in messages. */
 export const targetOf = (parameter: PublishedEndpoint): string => hostsOf(parameter).at(-1) ?? 'no known endpoint';
 
 /**
- * Whether a parameter has the endpoints that ElastiCache reports for its cluster now. The reader endpoint may be missing,
- * because a person who writes the parameter need not give one.
+ * Whether a parameter contains the endpoints that ElastiCache currently reports for its cluster. The reader endpoint
+ * may be missing, because it is optional in a manually written parameter.
  */
 export const namesEndpointsOf = (
   parameter: PublishedEndpoint,
@@ -164,7 +164,7 @@ export const namesEndpointsOf = (
 ): boolean => {
   const same = (host: string | undefined, real: string | undefined): boolean =>
     host?.toLowerCase() === real?.toLowerCase();
-  // Without the encryption that is configured, clients would send their passwords in the clear.
+  // Without the configured encryption, clients would send their passwords in clear text.
   if (parameter.port !== member.port || parameter.tls !== tls) return false;
   if (parameter.reader !== undefined && !same(parameter.reader, member.reader)) return false;
   return member.cluster
@@ -172,17 +172,17 @@ export const namesEndpointsOf = (
     : parameter.configuration === undefined && same(parameter.primary, member.primary);
 };
 
-/** The value with the highest epoch among those that could be read. */
+/** Returns the value with the highest epoch among those that could be read. */
 export const highestOf = (parameters: readonly (PublishedEndpoint | undefined)[]): PublishedEndpoint | undefined =>
   parameters.reduce<PublishedEndpoint | undefined>(
     (high, parameter) => (parameter && (!high || compareEpochs(parameter.epoch, high.epoch) > 0) ? parameter : high),
     undefined,
   );
 
-/** Whether two published values are equal, whatever the order of their members. */
+/** Whether two published values are equal, regardless of member order. */
 export const samePublished = (a: PublishedEndpoint, b: PublishedEndpoint): boolean => canonical(a) === canonical(b);
 
-/** JSON with sorted members, so that equal values are equal text. */
+/** Serialises to JSON with sorted members, so that equal values produce equal text. */
 export const canonical = (value: unknown): string =>
   JSON.stringify(value, (_, member) =>
     member !== null && typeof member === 'object' && !Array.isArray(member)

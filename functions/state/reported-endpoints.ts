@@ -5,14 +5,18 @@ import type { MemberView } from '../ports.ts';
 import { canonical, hostsOf, namesEndpointsOf } from './published-parameter.ts';
 
 /**
- * People can write the endpoint parameter, so its hosts are passed on only if ElastiCache has reported them (N23).
- * `Reconcile` remembers each member's endpoints while all is well, so that no publication waits for an API that is down.
+ * Users can write the endpoint parameter, so its hosts are only passed on if ElastiCache has reported them (N23).
+ * `Reconcile` stores each member's endpoints while everything is healthy, so that a publication never waits for an API
+ * that is down.
  */
 
-/** After a change of endpoints, such as for TLS, a parameter with the previous ones is out of date, and not edited. */
+/**
+ * After the endpoints change, for example for TLS, a parameter with the previous endpoints is outdated rather than
+ * edited.
+ */
 const keptPerRegion = 2;
 
-/** The endpoints to remember after these members were read, the newest of each Region last. */
+/** Returns the endpoints to store after reading these members, oldest first within each Region. */
 export const rememberEndpoints = (
   before: readonly ReportedEndpoints[],
   members: ReadonlyMap<Region, MemberView>,
@@ -24,7 +28,7 @@ export const rememberEndpoints = (
     return [...known.filter((each) => each.region !== region), ...ofRegion];
   }, before);
 
-/** Whether ElastiCache has reported all hosts and the port of a parameter, for the Region that it names. */
+/** Whether ElastiCache has reported all of a parameter's hosts and its port for the Region that it points to. */
 export const isReported = (parameter: PublishedEndpoint, reported: readonly ReportedEndpoints[] = []): boolean =>
   reported.some(
     (each) =>
@@ -32,7 +36,7 @@ export const isReported = (parameter: PublishedEndpoint, reported: readonly Repo
       namesEndpointsOf(parameter, { ...each, cluster: each.configuration !== undefined }, parameter.tls),
   );
 
-/** The opposite, but false while nothing was reported for that Region. */
+/** The opposite of `isReported`, except that it is false until something has been reported for that Region. */
 export const hasOtherEndpoints = (parameter: PublishedEndpoint, reported: readonly ReportedEndpoints[] = []): boolean =>
   reported.some(({ region }) => region === parameter.primaryRegion) && !isReported(parameter, reported);
 

@@ -11,12 +11,15 @@ import { highestPublished, publishedHere, rivals } from './published-parameter.t
 import { memberIn } from './roles.ts';
 
 /*
- * A replaced primary may go on taking writes, and ElastiCache discards them when that cache next reaches its successor.
- * The successor's own publication proves the replacement. Anything else is hearsay: people may have written it, so it
- * pages them, and never keeps clients from a primary that may be healthy.
+ * A replaced primary may keep accepting writes, which ElastiCache discards when that cache next reaches its successor.
+ * The successor's own publication proves the replacement. Anything else is indirect evidence that a user may have
+ * written, so it triggers a page but never keeps clients away from a primary that may be healthy.
  */
 
-/** The Region that has replaced this one as the primary, or may have. Undefined for a Region that was never published. */
+/**
+ * Finds the Region that has replaced, or may have replaced, this Region as the primary. Undefined if this Region was
+ * never published.
+ */
 export const successorOf = (observation: Observation): Successor | undefined => {
   const { here, incident } = observation;
   const wasPublished = publishedHere(observation)?.primaryRegion === here || incident.intent?.publishedAt !== undefined;
@@ -26,11 +29,11 @@ export const successorOf = (observation: Observation): Successor | undefined => 
   return candidates.find((each) => mayHaveReplaced(observation, each.epoch));
 };
 
-/** Whether this Region was a secondary after it had published itself under that epoch. */
+/** Whether this Region was a secondary after it published itself with this epoch. */
 export const wasDemoted = (memory: RoleMemory | undefined, own: Epoch | undefined): boolean =>
   own !== undefined && sameEpoch(memory?.demotedUnder, own);
 
-/** Whether the Region that an epoch names is seen to have published that epoch. */
+/** Whether an epoch's Region is confirmed to have published that epoch. */
 export const isOwnPublication = (observation: Observation, epoch: Epoch): boolean =>
   ownPublications(observation).some((each) => sameEpoch(each, epoch));
 
@@ -40,11 +43,14 @@ const sources: Readonly<Record<NonNullable<Successor['hearsay']>, string>> = {
   key: 'the key failover:primary',
 };
 
-/** What is known of the successor, for people. */
+/** Describes the successor for operators. */
 export const describeSuccessor = ({ epoch: { region }, hearsay: source }: Successor): string =>
-  source === undefined ? `${region} has taken over` : `${sources[source]} says that ${region} has taken over`;
+  source === undefined ? `${region} has taken over` : `${sources[source]} indicates that ${region} has taken over`;
 
-/** The epochs that come from the Region which they name. The journal notes a copy only after it has read the original. */
+/**
+ * Lists the epochs that come directly from their own Region. The journal only records a copy after reading the
+ * original.
+ */
 const ownPublications = ({ here, published, recordEpoch, incident }: Observation): (Epoch | undefined)[] => [
   valueIfAnswered(recordEpoch),
   incident.epoch?.region === here ? incident.epoch : undefined,
@@ -54,7 +60,10 @@ const ownPublications = ({ here, published, recordEpoch, incident }: Observation
   }),
 ];
 
-/** News of a later epoch, for a Region that publishes itself. The parameter of the named Region settles it, if it is read. */
+/**
+ * Lists indirect evidence of a later epoch, for a Region that publishes itself. If the other Region's parameter can be
+ * read, it is authoritative.
+ */
 const hearsay = (observation: Observation): Successor[] => {
   const { here, published, touch, memory, incident } = observation;
   const own = publishedHere(observation)?.epoch;
@@ -73,13 +82,15 @@ const hearsay = (observation: Observation): Successor[] => {
 
 const mayHaveReplaced = (observation: Observation, epoch: Epoch): boolean => {
   const { here, memory } = observation;
-  // A Region that people have promoted in the console has no epoch yet.
+  // A Region that an operator promoted in the console has no epoch yet.
   const wasSecondary = memory?.secondaryAtEpoch !== undefined && compareEpochs(memory.secondaryAtEpoch, epoch) >= 0;
   if (wasSecondary && ownRoleOf(observation, here) === 'PRIMARY') return false;
   return rivals(observation).includes(epoch.region) && !isDeniedBy(observation, epoch.region);
 };
 
-/** Whether a Region's own API calls it a secondary. During the change that promotes it, its cache may be ahead of the API. */
+/**
+ * Whether a Region's own API reports it as a secondary. While it is being promoted, its cache may be ahead of the API.
+ */
 const isDeniedBy = (observation: Observation, region: Region): boolean => {
   const own = publishedHere(observation)?.epoch;
   const isChanging = valueIfAnswered(observation.groups.get(region))?.status === 'modifying';

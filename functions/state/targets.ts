@@ -8,44 +8,56 @@ interface Login {
   readonly credentials: Credentials | undefined;
 }
 
-/** A cluster's endpoints, as ElastiCache reports them or as a parameter names them. */
+/** A cluster's endpoints, as reported by ElastiCache or specified in a parameter. */
 type Endpoints = Pick<PublishedEndpoint, 'configuration' | 'primary' | 'port'>;
 
-/** A parameter with the reason not to connect to its endpoint. Without a doubt, ElastiCache reported it. */
+/**
+ * A parameter with the result of verifying it. `doubt` is the reason not to connect to its endpoint, and is undefined
+ * if ElastiCache reported that endpoint.
+ */
 export type CheckedParameter = PublishedEndpoint & { readonly doubt: string | undefined };
 
-/** A parameter that the caller built from ElastiCache's answer, or has compared with it. */
+/**
+ * Marks a parameter as verified, because the caller built it from ElastiCache's response or compared it with that
+ * response.
+ */
 export const asReported = (parameter: PublishedEndpoint): CheckedParameter => ({ ...parameter, doubt: undefined });
 
-/** Compares a parameter with what ElastiCache reports of the cluster that it names. */
+/** Compares a parameter with what ElastiCache reports for the cluster that it points to. */
 export const checkedAgainst = (parameter: PublishedEndpoint, member: CallResult<MemberView>): CheckedParameter => {
-  const named = `the parameter names ${addressOf(parameter)}`;
+  const named = `the parameter points to ${addressOf(parameter)}`;
   if (member.outcome !== 'answered')
-    return { ...parameter, doubt: `${named}, and ElastiCache in ${parameter.primaryRegion} could not confirm that` };
+    return { ...parameter, doubt: `${named}, but ElastiCache in ${parameter.primaryRegion} could not confirm that` };
   if (addressOf(member.value) === addressOf(parameter)) return asReported(parameter);
-  return { ...parameter, doubt: `${named}, which is not the cluster of ${parameter.primaryRegion}` };
+  return { ...parameter, doubt: `${named}, which is not the cluster in ${parameter.primaryRegion}` };
 };
 
-/** The host and port that clients write to. Undefined while ElastiCache reports no endpoint. */
+/** Returns the host and port that clients write to. Undefined while ElastiCache does not report an endpoint. */
 export const addressOf = ({ configuration, primary, port }: Endpoints): string | undefined => {
   const host = configuration ?? primary;
   return host && `${host.toLowerCase()}:${port}`;
 };
 
-/** How to connect to this Region's own cache. Undefined while ElastiCache reports no endpoint for it. */
+/** Builds the connection target for the local cache. Undefined while ElastiCache does not report an endpoint for it. */
 export const localTarget = (member: MemberView, login: Login): Target | undefined => {
   const host = member.cluster ? member.configuration : member.primary;
   return host === undefined ? undefined : { host, port: member.port, cluster: member.cluster, ...withLogin(login) };
 };
 
-/** How to connect to the published primary, through the endpoint that its clients use. Undefined if it is in doubt. */
+/**
+ * Builds the connection target for the published primary, using the same endpoint as its clients. Undefined if the
+ * parameter is unverified.
+ */
 export const publishedTarget = (parameter: CheckedParameter, login: Login): Target | undefined => {
   const host = parameter.configuration ?? parameter.primary;
   if (host === undefined || parameter.doubt !== undefined) return undefined;
   return { host, port: parameter.port, cluster: parameter.configuration !== undefined, ...withLogin(login) };
 };
 
-/** TLS comes from the configuration: a parameter that says `tls: false` must not send the password in the clear. */
+/**
+ * The TLS setting comes from the configuration, so that a parameter with `tls: false` cannot cause the password to be
+ * sent in clear text.
+ */
 const withLogin = ({ access, credentials }: Login) => ({
   tls: access.tls,
   ...(access.ca && { ca: access.ca }),

@@ -16,24 +16,24 @@ import { nextAnnouncement } from '../announcement.ts';
 type AnnouncePorts = Pick<Ports, 'functions' | 'log' | 'secrets'>;
 
 interface Order {
-  /** How to reach this Region's cache. */
+  /** The connection details for this Region's cache. */
   readonly cache: Pick<TouchOrder, 'member' | 'ownParameter'>;
   readonly found: Announcement;
   readonly published: Epoch;
   readonly isCertain: boolean;
 }
 
-/** What the key holds afterwards. `awaited`: the Regions because of which the key was not created. */
+/** The key's value afterwards. `awaited` lists the Regions that prevented the key from being created. */
 interface Announced {
   readonly announcement: Announcement;
   readonly awaited: readonly Region[];
 }
 
 /**
- * Makes the key in this Region's cache name the published primary. Never rejects.
+ * Points the key in this Region's cache to the published primary. Never rejects.
  *
- * The key is not created while another Region answers that it does not announce. That Region would leave the key behind
- * in a failover, and before 0.3.0 it would take an emptied cache with the key for a cache with data.
+ * The key is not created while another Region reports that it does not announce. That Region would not update the key
+ * in a failover and, before 0.3.0, would mistake an emptied cache that contains the key for a cache with data.
  */
 export const announce = async (ports: AnnouncePorts, subject: Subject, order: Order): Promise<Announced> => {
   const { here, name, datastore } = subject;
@@ -52,7 +52,9 @@ const regionsNotAnnouncing = async ({ functions }: AnnouncePorts, { here, name, 
   return others.filter((_, index) => answers[index] && valueIfAnswered(answers[index]) === false);
 };
 
-/** Announces a parameter that this Region has just published. Never rejects: `Probe` and `Reconcile` try again. */
+/**
+ * Announces a parameter that this Region has just published. Never rejects, because `Probe` and `Reconcile` will retry.
+ */
 export const announcePublication = async (
   ports: AnnouncePorts,
   { here, name, datastore }: Subject,
@@ -66,8 +68,8 @@ export const announcePublication = async (
 };
 
 /**
- * Repairs the key after a heartbeat, if the key does not name this Region and the parameter does. While the key names
- * this Region, a health check makes no further call. Never rejects.
+ * Repairs the key after a heartbeat if the parameter points to this Region but the key does not. While the key points
+ * to this Region, a health check sends no extra calls. Never rejects.
  */
 export const announceIfLost = async (
   ports: AnnouncePorts & Pick<Ports, 'parameters'>,
@@ -78,7 +80,8 @@ export const announceIfLost = async (
   const found = announcementIn(touch);
   if (!found || found.epoch?.region === here || !localShards(touch).some(({ beat }) => beat)) return;
   const parameter = valueIfAnswered(await readPublishedIn(ports, { region: here, name }));
-  // An edit must not move the clients of the key to a cluster that has only left its Global Datastore.
+  // An edited parameter must not move the clients that follow the key to a cluster that has merely left its Global
+  // Datastore.
   if (parameter?.epoch.region === here && member && namesEndpointsOf(parameter, member, parameter.tls))
     await announce(ports, subject, { cache: { member }, found, published: parameter.epoch, isCertain: false });
 };

@@ -6,12 +6,13 @@ import { attempt, attemptOrUnknown, valueIfAnswered } from '../../shared/call-re
 import type { Observation } from '../../state/observation.ts';
 import { wrongEndpoint } from '../flag.ts';
 
-/** A dry run has no `flags`: it changes nothing, and its function carries no client of S3. */
+/** A dry run has no `flags` port, because it changes nothing and its function does not bundle an S3 client. */
 type CanaryPorts = Pick<Ports, 'functions'> & Partial<Pick<Ports, 'flags'>>;
 
 /**
- * Whether a flag would move clients to this Region, if it is the refuge. To Route 53 a blocked bucket looks like a
- * bucket without flags, so only a flag that is always raised can show that. Never rejects.
+ * Checks whether a flag would move clients to this Region, if it is the takeover Region. Route 53 cannot distinguish a
+ * blocked bucket from a bucket without flags, so this can only be tested with a flag that is always raised. Never
+ * rejects.
  */
 export const checkTakeover = async (
   ports: CanaryPorts,
@@ -27,16 +28,20 @@ export const checkTakeover = async (
   const touched = await attemptOrUnknown(() => ports.functions.touch(name, { datastore: name, resolve: [canary] }));
   const { outcome = 'unknown', cname } = valueIfAnswered(touched)?.names?.[0] ?? {};
   const unseen = (found: string): readonly Finding[] => [
-    { reason: 'FlagUnseen', detail: `${canary} should point to ${takeover.endpoint}, and ${found}` },
+    { reason: 'FlagUnseen', detail: `${canary} should point to ${takeover.endpoint}, but ${found}` },
   ];
-  // The stack creates this name last. Until then it may roll back, which cannot delete a bucket with a flag in it.
+  // The stack creates this name last. Until then the stack may roll back, and a rollback cannot delete a bucket that
+  // contains a flag.
   if (outcome !== 'unknown' && cname === undefined) return unseen(`does not exist in ${here}`);
   const unwritable = await writeCanary(cname === undefined ? undefined : ports.flags, observation);
   if (unwritable !== undefined) return [{ reason: 'FlagUnwritable', detail: unwritable }];
   return cname === undefined || cname.toLowerCase() === takeover.endpoint ? [] : unseen(`points to ${cname}`);
 };
 
-/** Why the canary cannot be written. Without `flags`, this repeats what `Reconcile` found last. */
+/**
+ * Writes the canary flag and returns the reason if that fails. Without `flags`, returns the last finding from
+ * `Reconcile`.
+ */
 const writeCanary = async (flags: CanaryPorts['flags'], { memory }: Observation): Promise<string | undefined> => {
   if (!flags) return memory?.obstacles?.find(({ reason }) => reason === 'FlagUnwritable')?.detail;
   const written = await attempt(() => flags.raise(names.canaryFlag));

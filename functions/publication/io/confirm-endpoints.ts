@@ -6,36 +6,36 @@ import type { Ports } from '../../ports.ts';
 import { dateOf } from '../../shared/time.ts';
 import { namesEndpointsOf, targetOf } from '../../state/published-parameter.ts';
 
-/** The clocks of two Regions differ by less than this. */
+/** The maximum clock skew between two Regions. */
 const skewBetweenRegionsMs = 300_000;
 
 /**
- * Refuses another Region's parameter unless it names the endpoints that ElastiCache in that Region reports for that very
- * cluster. Otherwise anybody who can write one parameter could lead the clients of every Region to a host of their own
- * (N23).
+ * Rejects another Region's parameter unless it contains the endpoints that ElastiCache in that Region reports for that
+ * exact cluster. Otherwise, anyone who can write one parameter could point the clients in every Region to their own
+ * host (N23).
  */
 export const confirmEndpoints = async (
   { clock, topology }: Pick<Ports, 'clock' | 'topology'>,
   { datastore, parameter }: { readonly datastore: Datastore; readonly parameter: PublishedEndpoint },
 ): Promise<void> => {
   const { primaryRegion, promotedAt } = parameter;
-  // Such a time would keep the automation of every Region in its cooldown until then.
+  // A future time would keep automation in cooldown in every Region until then.
   if (promotedAt !== undefined && Date.parse(promotedAt) > clock.now().getTime() + skewBetweenRegionsMs)
     throw new PublicationFailed(
-      `the parameter of ${primaryRegion} says that it was promoted at ${dateOf(promotedAt)}, in the future`,
+      `the parameter in ${primaryRegion} has a promotion time of ${dateOf(promotedAt)}, which is in the future`,
     );
   const result = await topology.readMember(primaryRegion, groupIdIn(datastore, primaryRegion));
   if (result.outcome !== 'answered')
     throw new PublicationFailed(
-      `the endpoints of ${primaryRegion} could not be read to confirm its parameter: ${result.detail}`,
+      `the endpoints in ${primaryRegion} could not be read to confirm its parameter: ${result.detail}`,
     );
-  // When TLS is turned on, the Regions are deployed one after the other. So a parameter with TLS may be right before this
+  // When TLS is enabled, the Regions are deployed one at a time, so a parameter with TLS may be correct before this
   // Region is deployed.
   if (namesEndpointsOf(parameter, result.value, datastore.access.tls || parameter.tls)) return;
   const isPlain = datastore.access.tls && !parameter.tls;
   throw new PublicationFailed(
     isPlain
-      ? `the parameter of ${primaryRegion} names ${targetOf(parameter)} without TLS, which failover.config.ts asks for: deploy all Regions, or find out who wrote it`
-      : `the parameter of ${primaryRegion} names ${targetOf(parameter)}, but ElastiCache there does not. Either the Regions are deployed with different ids, or somebody wrote it by hand`,
+      ? `the parameter in ${primaryRegion} points to ${targetOf(parameter)} without TLS, but failover.config.ts requires TLS: deploy all Regions, or find out who wrote it`
+      : `the parameter in ${primaryRegion} points to ${targetOf(parameter)}, but ElastiCache in that Region does not report this endpoint. Either the Regions are deployed with different ids, or someone edited the parameter`,
   );
 };

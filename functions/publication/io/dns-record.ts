@@ -14,16 +14,19 @@ import { dnsChange, isTooLong } from '../dns-change.ts';
 interface Wanted {
   readonly datastore: Pick<Datastore, 'dns'>;
   readonly parameter: PublishedEndpoint;
-  /** Endpoints of members, besides those in `parameter`. A DNS record that names one of them is recognised as ours. */
+  /**
+   * Member endpoints in addition to those in `parameter`. A DNS record that points to one of them is recognised as
+   * ours.
+   */
   readonly known: readonly string[];
-  /** Reads more such endpoints. Called only after a conflict, because it asks other Regions. */
+  /** Reads more member endpoints. Only called after a conflict, because it queries other Regions. */
   readonly readMore?: () => Promise<readonly string[]>;
 }
 
 /**
- * Changes the DNS record and the epoch beside it to what `parameter` says, in one batch. Repeating it is harmless,
- * because a record that is right already is left alone. If Route 53 refuses the batch, the record is read and judged
- * once more: our own earlier attempt may have changed it, while its answer was lost.
+ * Updates the DNS record and its epoch record to match `parameter`, in one batch. Idempotent, because a record that is
+ * already correct is left alone. If Route 53 rejects the batch, the record is read and evaluated once more, because our
+ * own earlier attempt may have changed it even though the response was lost.
  */
 export const changeDnsRecord = async (ports: Pick<Ports, 'records'>, wanted: Wanted): Promise<DnsUpdated> => {
   try {
@@ -37,7 +40,7 @@ export const changeDnsRecord = async (ports: Pick<Ports, 'records'>, wanted: Wan
   }
 };
 
-/** Names the right target, for people who correct the DNS record by hand. */
+/** Describes the correct target, for operators who fix the DNS record manually. */
 const expectedTarget = ({ datastore: { dns }, parameter }: Omit<Wanted, 'known'>): string =>
   `${dns === 'none' ? 'the record' : dns.record} should point to ${targetOf(parameter)}`;
 
@@ -58,16 +61,16 @@ const readAndChange = async ({ records }: Pick<Ports, 'records'>, wanted: Wanted
   }
 };
 
-/** The DNS record as it is now, and the change that it needs. */
+/** The current state of the DNS record, and the change that it needs. */
 interface DnsRecordState {
-  /** Where the DNS record leads. Undefined if there is none. */
+  /** The DNS record's target. Undefined if the record does not exist. */
   readonly target: string | undefined;
   /** The TTL is so long that clients would follow a failover too late. */
   readonly isTtlTooLong: boolean;
   readonly change: DnsChange;
 }
 
-/** Reads the DNS record and the epoch beside it from Route 53. Undefined if no record is configured. */
+/** Reads the DNS record and its epoch record from Route 53. Undefined if no DNS record is configured. */
 export const readDnsRecord = async (
   { records }: Pick<Ports, 'records'>,
   { datastore: { dns }, parameter, known, readMore }: Wanted,
@@ -88,7 +91,10 @@ export const readDnsRecord = async (
   };
 };
 
-/** The endpoints of all members that answer. People may point the DNS record to a member that was never published. */
+/**
+ * Reads the endpoints of all members that respond, because an operator may point the DNS record to a member that was
+ * never published.
+ */
 export const readMemberHosts = async (
   { topology }: Pick<Ports, 'topology'>,
   { here, member, datastore }: Observation,
@@ -98,7 +104,7 @@ export const readMemberHosts = async (
   return [member, ...members].flatMap((result) => hostsOf(valueIfAnswered(result)));
 };
 
-/** Why a failover could not change the DNS record: it is not ours to change, or it is protected. */
+/** Returns the reason why a failover could not change the DNS record: it is not ours to change, or it is protected. */
 export const obstacleTo = async (
   { records }: Pick<Ports, 'records'>,
   { datastore: { dns } }: Pick<Wanted, 'datastore'>,
@@ -107,13 +113,13 @@ export const obstacleTo = async (
   if (change.kind === 'conflict') return change.detail;
   if (dns === 'none') return undefined;
   const ours = [dns.record, names.epochRecord(dns.record)];
-  // Perhaps not every partition supports protections, so protections that cannot be read are no obstacle.
+  // Not every partition may support protections, so protections that cannot be read are not a blocker.
   const locked = valueIfAnswered(await attempt(() => records.protected(dns.zone, dns.record))) ?? [];
   const found = ours.filter((name) => locked.includes(name));
-  return found.length === 0 ? undefined : `${found.join(' and ')}: Route 53 protects it from changes`;
+  return found.length === 0 ? undefined : `${found.join(' and ')}: protected from changes in Route 53`;
 };
 
-/** The endpoint was published, but the DNS record did not follow. Only clients that read Parameter Store move. */
+/** The endpoint was published, but the DNS record was not updated. Only clients that read Parameter Store will move. */
 export class RecordNotChanged extends Error {
   override readonly name = 'RecordNotChanged';
 

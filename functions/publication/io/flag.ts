@@ -12,15 +12,16 @@ import { type FlagInput, type FlagOutcome, isFlagObsolete, needsFlag, wrongEndpo
 
 interface FailedChange extends Subject {
   readonly error: unknown;
-  /** What the run publishes, with the endpoints that ElastiCache just reported. */
+  /** The parameter that the run publishes, with the endpoints that ElastiCache has just reported. */
   readonly parameter: PublishedEndpoint;
-  /** Throws if the run may change nothing any more. */
+  /** Throws if the run is no longer allowed to make changes. */
   readonly mayChange: () => Promise<void>;
 }
 
 /**
- * Raises the flag in place of a run's failed change of the DNS record, if this Region is the refuge. Returns the error
- * for the workflow: it keeps its name, which decides about retries, and says what became of the flag. Never rejects.
+ * Raises the flag as a fallback when a run fails to change the DNS record, if this Region is the takeover Region.
+ * Returns the error for the workflow, which keeps its name (retries depend on it) and also reports the result for the
+ * flag. Never rejects.
  */
 export const raiseFlagInstead = async (
   { flags }: Pick<Ports, 'flags'>,
@@ -32,16 +33,16 @@ export const raiseFlagInstead = async (
   const failure = plainMessage(error.message).replace(/\.$/, '');
   const message =
     why === undefined
-      ? withCode('FlagRaised', `${failure}. The flag of ${takeover.name} is raised`)
-      : `${failure}. The flag of ${takeover.name} was not raised: ${why}`;
+      ? withCode('FlagRaised', `${failure}. The takeover flag for ${takeover.name} was raised`)
+      : `${failure}. The takeover flag for ${takeover.name} was not raised: ${why}`;
   return Object.assign(new Error(message, { cause: error }), { name: error.name });
 };
 
 /**
- * Raises or deletes the flag for a pass of `Reconcile`, if this Region is the refuge. Never rejects.
+ * Raises or deletes the flag during a `Reconcile` pass, if this Region is the takeover Region. Never rejects.
  *
- * This takes no claim, because a run would wait for that claim while S3 hangs. Each pass corrects what an earlier one
- * did on an observation that was out of date.
+ * This does not take the claim, because a run would have to wait for the claim if S3 hung. Instead, each pass corrects
+ * whatever an earlier pass did based on an outdated observation.
  */
 export const reconcileFlag = async (
   ports: Pick<Ports, 'clock' | 'flags' | 'parameters'>,
@@ -57,7 +58,7 @@ export const reconcileFlag = async (
   const writtenAt = valueIfAnswered(await attempt(() => flags.read(name)));
   if (needsFlag(input)) {
     if (wrongEndpoint(takeover, valueIfAnswered(observation.member) ?? {})) return { kind: 'untouched' };
-    // A raised flag is written again, because the time until it is deleted counts from its last write.
+    // A raised flag is rewritten, because the time until it is deleted is measured from its last write.
     const why = await change(flags.raise);
     if (writtenAt !== undefined) return { kind: 'renewed' };
     return why === undefined ? { kind: 'raised' } : { kind: 'not-raised', why };

@@ -6,11 +6,11 @@ import { attempt } from '../../shared/call-result.ts';
 import type { Subject } from '../../state/observation.ts';
 
 /**
- * Starts `Reconcile` in these Regions now, and returns those that were reached. A nudge that fails is only logged,
- * because `Reconcile` runs every minute anyway.
+ * Starts `Reconcile` in these Regions immediately, and returns the Regions that were reached. A failed nudge is only
+ * logged, because `Reconcile` runs every minute anyway.
  *
- * With `datastore`, only that one gets a pass. If a whole Region is lost, the run of each of its datastores nudges the
- * others.
+ * With `datastore`, the pass only covers that datastore. If a whole Region goes down, each datastore's run nudges the
+ * other Regions separately.
  */
 export const nudge = async (
   { functions, log }: Pick<Ports, 'functions' | 'log'>,
@@ -26,9 +26,9 @@ export const nudge = async (
 };
 
 /**
- * The other member Regions, which should copy the new parameter now. If the API of the old primary's Region was just found
- * dark, that Region is left out: nothing may delay the way to verified writes, and the Region copies the parameter when it
- * is back.
+ * Lists the other member Regions, which should now copy the new parameter. The old primary's Region is omitted if its
+ * API was just found to be unreachable, because nothing may delay verifying writes. That Region copies the parameter
+ * when it recovers.
  */
 export const regionsToNudge = (
   { here, datastore }: Omit<Subject, 'name'>,

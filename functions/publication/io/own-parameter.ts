@@ -11,15 +11,15 @@ import { isStandalone, onlyPrimary } from '../../state/roles.ts';
 
 interface Publication extends Subject {
   readonly intent: Intent;
-  /** What is published now, as far as it could be read. */
+  /** The current publication, as far as it could be read. */
   readonly previous: Previous | undefined;
 }
 
 /**
- * What this Region publishes under an intent's epoch, with endpoints that are read from ElastiCache now. Throws unless
- * this Region is the only PRIMARY in its own view at this moment, or ahead of that view, because only reality is published. A cluster that has
- * left its Global Datastore is published as separated, but only if the separation was called under this intent, or is
- * published already.
+ * Builds the parameter that this Region publishes under an intent's epoch, with endpoints freshly read from
+ * ElastiCache. Throws unless this Region is currently the only PRIMARY in its own view, or is ahead of that view,
+ * because only the actual state is published. A cluster that has left its Global Datastore is published as separated,
+ * but only if the separation was requested under this intent or is already published.
  */
 export const buildOwnParameter = async (
   { clock, topology }: Pick<Ports, 'clock' | 'topology'>,
@@ -47,14 +47,14 @@ export const buildOwnParameter = async (
 };
 
 /**
- * A view that names the old primary, or none, may be stale. `PublicationFailed` lets the caller read it again. A view
- * that names a third Region is not stale.
+ * A view that reports the old primary, or no primary, may be stale, so `PublicationFailed` lets the caller read it
+ * again. A view that reports a third Region is not stale.
  */
 const refuseUnlessPrimary = (here: Region, group: CallResult<GroupView>, { from }: Pick<Intent, 'from'>): void => {
   if (group.outcome !== 'answered') throw new PublicationFailed(`the roles could not be read: ${group.detail}`);
   const primary = onlyPrimary(group.value);
   if (primary === here) return;
   if (primary === undefined || primary === from)
-    throw new PublicationFailed(`${here} sees ${primary ?? 'no single Region'} as PRIMARY at this moment`);
-  throw new AnotherRegionPromoted(`${primary} is the primary now`);
+    throw new PublicationFailed(`${here} currently reports ${primary ?? 'no single Region'} as PRIMARY`);
+  throw new AnotherRegionPromoted(`${primary} is now the primary`);
 };

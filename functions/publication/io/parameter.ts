@@ -22,24 +22,31 @@ import { addressCopiesOf, type Copied, type Copies, type Copy, copiesOf } from '
 
 interface Publication extends Copied, Pick<Copies, 'addsAddresses'> {
   readonly here: Region;
-  /** If the value is published already, a plain parameter that was edited since is left to the check that pages it. */
+  /**
+   * If the value is already published, a plain parameter that has been edited since is left for the check that pages
+   * it.
+   */
   readonly leavesEdits?: true;
 }
 
 type PublishPorts = Pick<Ports, 'journal' | 'parameters' | 'topology'>;
 
-/** How often the parameter is read and written, if another writer interferes each time. */
+/** The number of attempts to read and write the parameter, if another writer interferes each time. */
 const maxAttempts = 3;
 
-/** Our write may have replaced versions that it had not seen. At most this many of them are checked, newest first. */
+/**
+ * Our write may have replaced versions that it had not read. At most this many of them are checked, starting with the
+ * latest.
+ */
 const maxUnseen = 10;
 
 /**
- * Writes this Region's parameter, and returns its version. Repeating it is harmless.
+ * Writes this Region's parameter and returns its version. Idempotent.
  *
  * Parameter Store has no compare-and-set. Instead, the version that a write returns must directly follow the version
- * that was read. Otherwise there was another writer. The versions of that writer are read, and one of a higher
- * epoch is written again. So a higher epoch with real endpoints is never overwritten, or is restored at once.
+ * that was read. Otherwise there was another writer, so that writer's versions are read, and any with a higher epoch is
+ * written again. As a result, a higher epoch with real endpoints is either never overwritten or is restored
+ * immediately.
  */
 export const publishParameter = async (ports: PublishPorts, publication: Publication): Promise<number> => {
   try {
@@ -47,7 +54,7 @@ export const publishParameter = async (ports: PublishPorts, publication: Publica
   } catch (error) {
     const Failure = [PublicationFailed, ParameterEncrypted].find((each) => error instanceof each);
     if (!Failure || !(error instanceof Error)) throw error;
-    // The page contains this message, and people who point clients there by hand need the endpoint.
+    // This message appears in the page, and operators need the endpoint to point clients to it manually.
     throw new Failure(`${error.message}; the endpoint is ${targetOf(publication.parameter)}`, { cause: error });
   }
 };
@@ -72,10 +79,10 @@ const readAndWrite = async (ports: PublishPorts, publication: Publication): Prom
     }
     await restoreHigher(ports, { ...publication, unseen: { from: before + 1, to: version - 1 } });
   }
-  throw new PublicationFailed(`${name} was written by others ${maxAttempts} times in a row`);
+  throw new PublicationFailed(`${name} was changed by another writer ${maxAttempts} times in a row`);
 };
 
-/** If our write replaced an unseen version of a higher epoch, that version is written again, unless it is forged. */
+/** If our write replaced an unread version with a higher epoch, writes that version again unless it is forged. */
 const restoreHigher = async (
   ports: PublishPorts,
   { unseen, ...publication }: Publication & { unseen: { from: number; to: number } },
@@ -96,7 +103,7 @@ const restoreHigher = async (
   throw superseded(highest, parameter);
 };
 
-/** Whether ElastiCache has reported the endpoints of a value. It is asked last, because its API may be down. */
+/** Whether ElastiCache has reported the endpoints in a value. The API is queried last, because it may be down. */
 const hasRealEndpoints = async (
   { journal, topology }: PublishPorts,
   value: PublishedEndpoint,
@@ -117,22 +124,22 @@ const superseded = (published: PublishedEndpoint, parameter: PublishedEndpoint):
     `epoch ${formatEpoch(published.epoch)} is published, which is newer than ${formatEpoch(parameter.epoch)}`,
   );
 
-/** What is published, if anything. Throws if it cannot be read, or has a higher epoch. */
+/** Returns the published value, if any. Throws if it cannot be read or has a higher epoch. */
 const currentVersion = (
   read: CallResult<Parameter | undefined>,
   parameter: PublishedEndpoint,
 ): { parameter: PublishedEndpoint; version: number } | undefined => {
   const parsed = parsePublished(read, parameter.datastore);
   if (read.outcome !== 'answered') throw new PublicationFailed(`the parameter could not be read: ${read.detail}`);
-  // Garbled text, such as a person's edit, has no epoch to respect, and is replaced.
+  // Garbled text, such as a manual edit, has no epoch to respect and is replaced.
   if (parsed.outcome !== 'answered' || !parsed.value || !read.value) return undefined;
   if (compareEpochs(parsed.value.epoch, parameter.epoch) > 0) throw superseded(parsed.value, parameter);
   return { parameter: parsed.value, version: read.value.version };
 };
 
 /**
- * Writes a parameter of this Region and returns its new version. Throws `ParameterEncrypted`, or `PublicationFailed`
- * with the message of Parameter Store.
+ * Writes a parameter in this Region and returns its new version. Throws `ParameterEncrypted`, or `PublicationFailed`
+ * with the message from Parameter Store.
  */
 const writeParameter = async (
   parameters: Pick<Ports['parameters'], 'write'>,
@@ -143,16 +150,17 @@ const writeParameter = async (
     return await parameters.write(name, value);
   } catch (cause) {
     const isOtherType = cause instanceof Error && cause.name === 'HierarchyTypeMismatchException';
-    if (isOtherType) throw new ParameterEncrypted(`${name} is no String any more: delete it`, { cause });
+    if (isOtherType) throw new ParameterEncrypted(`${name} is no longer a String: delete it`, { cause });
     throw new PublicationFailed(`${name} could not be written: ${describeError(cause)}`, { cause });
   }
 };
 
 /**
- * Call this after `publishParameter`: the copies may lag, but never run ahead. Repeating it is harmless.
+ * Writes the plain parameters. Call this after `publishParameter`, so that the copies may lag but are never ahead.
+ * Idempotent.
  *
- * With `ecsServices`, a copy that has its value is not written again, so its date says when the value changed. Without
- * that setting, not every function that publishes may read the copies.
+ * With `ecsServices`, a copy that already has the right value is not rewritten, so its timestamp shows when the value
+ * changed. Without that setting, some publishing functions do not have permission to read the copies.
  */
 export const writePlainCopies = async (
   parameters: Ports['parameters'],
@@ -171,15 +179,18 @@ export const writePlainCopies = async (
     try {
       await writeParameter(parameters, copy.name, copy.value);
     } catch (error) {
-      // A user's own SecureString of that name must not keep the hosts from being written.
+      // A user's SecureString with the same name must not prevent the hosts from being written.
       const isUsers = error instanceof ParameterEncrypted && addresses.includes(copy);
-      // After an upgrade, all caches write in the same second. The next pass writes what is left.
+      // After an upgrade, all caches write in the same second. The next pass writes whatever remains.
       if (!isUsers && !(addsAddresses && isThrottled(Object(error).cause))) throw error;
     }
   }
 };
 
-/** Compares the plain parameters with `parameter`. One that cannot be read is no difference. Changes nothing. */
+/**
+ * Compares the plain parameters with `parameter`, without changing anything. A parameter that cannot be read does not
+ * count as a difference.
+ */
 export const compareCopies = async (
   parameters: Ports['parameters'],
   {
@@ -196,7 +207,7 @@ export const compareCopies = async (
   ]);
   const differing = compared.filter((each) => each !== undefined);
   if (differing.length === 0) return { differ: false };
-  // The plain parameters may be those of a publication that has replaced `parameter` since it was read.
+  // The plain parameters may belong to a publication that has replaced `parameter` since it was read.
   const endpoint = await read(names.endpointParameter(parameter.datastore));
   const current = valueIfAnswered(parsePublished(endpoint, parameter.datastore));
   if (!current || !samePublished(current, parameter)) return { differ: false };
@@ -208,7 +219,7 @@ export const compareCopies = async (
 
 type Read = (name: string) => Promise<CallResult<Parameter | undefined>>;
 
-/** `isNew`: the parameter has not had its value yet. */
+/** `isNew`: the parameter has never had the expected value. */
 type Compared = (DifferingCopy & { readonly isNew?: boolean }) | undefined;
 
 const compareCopy = async (read: Read, { name, value }: Copy): Promise<Compared> => {
@@ -216,12 +227,12 @@ const compareCopy = async (read: Read, { name, value }: Copy): Promise<Compared>
   return result.outcome === 'answered' && result.value?.value !== value ? { name, found: result.value } : undefined;
 };
 
-/** One call reads ten names. */
+/** One call can read ten names. */
 const maxEarlier = 10;
 
 /**
- * A user may have had a parameter of this name before the upgrade. So another value is an edit only if an earlier
- * version had ours. A SecureString is left to its owner.
+ * The user may have had a parameter with this name before the upgrade, so a different value only counts as an edit if
+ * an earlier version had our value. A SecureString is left alone.
  */
 const compareAddress = async (read: Read, copy: Copy): Promise<Compared> => {
   const differing = await compareCopy(read, copy);
@@ -230,6 +241,6 @@ const compareAddress = async (read: Read, copy: Copy): Promise<Compared> => {
   const versions = Array.from({ length: Math.min(maxEarlier, last) }, (_, index) => last - index);
   const earlier = await Promise.all(versions.map((version) => read(`${copy.name}:${version}`)));
   if (earlier.some((each) => valueIfAnswered(each)?.value === copy.value)) return differing;
-  // A repair would hide an edit that the unread versions show.
+  // A repair could hide an edit that only the unread versions would reveal.
   return earlier.every(({ outcome }) => outcome === 'answered') ? { ...differing, isNew: true } : undefined;
 };

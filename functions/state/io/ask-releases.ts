@@ -10,8 +10,8 @@ interface Asking extends Pick<Observation, 'here' | 'published'> {
 }
 
 /**
- * Asks the other Regions whether they date their moves, and returns what to remember. A Region that does not answer
- * keeps its last answer, and a dark one is not asked. Never rejects.
+ * Asks the other Regions whether they derive cutover epochs from the clock, and returns the state to store. The
+ * previous answer is kept for a Region that does not respond, and an unreachable Region is not queried. Never rejects.
  */
 export const askReleases = async (
   isDatingIn: (region: Region) => Promise<boolean>,

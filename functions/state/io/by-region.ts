@@ -1,6 +1,6 @@
 import type { Region } from '../../contract/region.ts';
 
-/** Reads from all these Regions at once. */
+/** Reads from all of these Regions concurrently. */
 export const byRegion = async <T>(
   regions: readonly Region[],
   read: (region: Region) => Promise<T>,

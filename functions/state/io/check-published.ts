@@ -10,16 +10,16 @@ interface Published {
   readonly name: string;
   readonly datastore: Pick<Datastore, 'replicationGroups'>;
   readonly parameter: PublishedEndpoint;
-  /** The cluster that the parameter names, if the caller reads it anyway. */
+  /** The cluster that the parameter points to, if the caller is reading it anyway. */
   readonly member?: Promise<CallResult<MemberView>> | undefined;
-  /** Store what ElastiCache reports, for the time when its Region is dark. */
+  /** Stores what ElastiCache reports, in case its Region becomes unreachable. */
   readonly remember?: boolean;
 }
 
 /**
- * Checks that a parameter names the address that ElastiCache reported for its cluster. People can write it, and
- * the host in it would get the cache's password (N28). ElastiCache is asked only if the journal knows another address,
- * or none. Never throws.
+ * Checks that a parameter contains the address that ElastiCache reported for its cluster. Users can write the
+ * parameter, and its host would receive the cache's password (N28). ElastiCache is only queried if the journal has a
+ * different address or none. Never throws.
  */
 export const checkPublished = async (
   ports: Pick<Ports, 'journal' | 'topology'>,
@@ -27,9 +27,9 @@ export const checkPublished = async (
 ): Promise<CheckedParameter> => {
   const region = parameter.primaryRegion;
   const id = datastore.replicationGroups[region];
-  // The name of a Region from a parameter becomes part of a host name, to which the SDK sends a signed request.
+  // A Region name from a parameter becomes part of the host name that the SDK sends a signed request to.
   if (id === undefined)
-    return { ...parameter, doubt: `the parameter names ${region}, which has no cluster of ${name}` };
+    return { ...parameter, doubt: `the parameter points to ${region}, which has no cluster for ${name}` };
   const stored = await attemptOrUnknown(() => ports.journal.readAddress(name, region));
   if (valueIfAnswered(stored) === addressOf(parameter)) return { ...parameter, doubt: undefined };
   const result = await (member ?? ports.topology.readMember(region, id));
@@ -43,7 +43,7 @@ interface Reported {
   readonly member: MemberView | undefined;
 }
 
-/** Stores the address of a cluster, if it is new. A failure is left to the next check. */
+/** Stores a cluster's address if it is new. After a failure, the next check retries. */
 export const rememberAddress = async (ports: Pick<Ports, 'journal'>, reported: Reported): Promise<void> => {
   const stored = await attemptOrUnknown(() => ports.journal.readAddress(reported.name, reported.region));
   await storeAddress(ports, { ...reported, stored });

@@ -4,9 +4,9 @@ import type { OwnerState } from '../claim.ts';
 import { executionArnOf, isReconcile, maxAfterlifeMs, maxExecutionMs } from '../claim.ts';
 
 /**
- * Whether the owner of a claim still works. An execution is dead in two cases. Either Step Functions says that it
- * ended, and its last function can no longer run. Or Step Functions does not know it, and no execution lasts that long.
- * `Reconcile` has no execution, but Lambda ends it after its timeout at the latest.
+ * Determines whether a claim's owner is still running. An execution is dead in two cases: Step Functions reports that
+ * it ended long enough ago that its last function cannot still be running, or Step Functions has no record of it and
+ * the claim is older than any execution can be. `Reconcile` has no execution, but Lambda stops it at its timeout.
  */
 export const ownerState = async (
   { executions, clock }: Pick<Ports, 'executions' | 'clock'>,
@@ -17,8 +17,9 @@ export const ownerState = async (
   const now = clock.now().getTime();
   if (isReconcile(claim.owner)) return now - Date.parse(claim.since) > maxAfterlifeMs ? 'dead' : 'alive';
   const status = await executions.status(executionArnOf(claim.owner));
-  // A run notes its call while it runs, and Step Functions knows a run for 90 days after its end. So somebody else wrote
-  // a note whose run is unknown, or had ended before. `Reconcile` publishes nothing for it, and pages people.
+  // A run records its call while it is running, and Step Functions keeps a run for 90 days after it ends. A record
+  // whose run is unknown or had already ended was therefore written by someone else. `Reconcile` does not publish
+  // anything for it, and sends a page.
   if (what === 'call' && status.state === 'gone') return 'unknown';
   if (what === 'call' && status.state === 'ended' && Date.parse(claim.since) - status.at.getTime() > maxAfterlifeMs)
     return 'unknown';
@@ -28,9 +29,9 @@ export const ownerState = async (
 };
 
 /**
- * The same for callers that run again within a minute. If the call fails, the result is `unknown` and the error is
- * logged, so that nothing else fails. `OpenIncident` does not use this: it fails and is retried, because one throttled
- * call must not lead to a refused run.
+ * Like `ownerState`, for callers that run again within a minute. If the call fails, the error is logged and the result
+ * is `unknown`, so that nothing else fails. `OpenIncident` does not use this. It fails and is retried instead, because
+ * one throttled call must not cause a run to be refused.
  */
 export const ownerStateOrUnknown = async (
   ports: Pick<Ports, 'executions' | 'clock' | 'log'>,
@@ -40,7 +41,7 @@ export const ownerStateOrUnknown = async (
   try {
     return await ownerState(ports, claim, what);
   } catch (error) {
-    ports.log.warn('the owner of a claim cannot be seen', { owner: claim?.owner, error: String(error) });
+    ports.log.warn('could not determine the state of the claim owner', { owner: claim?.owner, error: String(error) });
     return 'unknown';
   }
 };

@@ -5,10 +5,10 @@ import type { Ports } from '../../ports.ts';
 import { valueIfAnswered } from '../../shared/call-result.ts';
 import { parsePublished } from '../published-parameter.ts';
 
-/** How many earlier versions are read. A cache moves seldom, and each move makes one version. */
+/** The number of earlier versions to read. A cache rarely moves, and each cutover creates one version. */
 const maxVersions = 5;
 
-/** The values that a Region's parameter held before its present one, as far as they can be read. */
+/** Returns the values that a Region's parameter had before its current value, as far as they can be read. */
 export const earlierParameters = async (
   { parameters }: Pick<Ports, 'parameters'>,
   region: Region,

@@ -1,4 +1,7 @@
-/** Works on all datastores or caches at once. A failure of one never stops the others: it rejects only after all are done. */
+/**
+ * Processes all datastores or caches concurrently. One failure never stops the others: this only rejects after all have
+ * finished.
+ */
 export const forEvery = async <Settings, Result>(
   all: readonly (readonly [string, Settings])[],
   work: (name: string, settings: Settings) => Promise<Result>,

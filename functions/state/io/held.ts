@@ -3,7 +3,7 @@ import { parseJson } from '../../contract/parse-json.ts';
 import type { Journal } from '../../ports.ts';
 import { canonical } from '../published-parameter.ts';
 
-/** A cluster of a cache under `backups` in this Region: the spare with that id, or else the first one. */
+/** Identifies a local cluster of a cache under `backups`: the spare with this id, or otherwise the first cluster. */
 export interface Holder {
   readonly cache: string;
   readonly spare?: string | undefined;
@@ -14,11 +14,11 @@ const keyOf = ({ spare }: Holder): string => (spare === undefined ? 'shards held
 export const isHeldNoted = async (journal: Journal, holder: Holder): Promise<boolean> =>
   (await journal.readNote(holder.cache, keyOf(holder))) !== undefined;
 
-/** This Region's note on a cluster. */
+/** Reads this Region's record of a cluster. */
 export const readHeld = async (journal: Journal, holder: Holder): Promise<Held> =>
   Held.safeParse(parseJson(await journal.readNote(holder.cache, keyOf(holder)))).data ?? { shards: [] };
 
-/** Changes the note on a cluster. Writes nothing if it stays the same, or if `change` rejects. */
+/** Updates the record of a cluster. Writes nothing if the record is unchanged or `change` rejects. */
 export const changeHeld = async (
   journal: Journal,
   holder: Holder,

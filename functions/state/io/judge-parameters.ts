@@ -11,13 +11,14 @@ import { earlierParameters } from './earlier-parameters.ts';
 
 interface Memory {
   readonly remembered: readonly ReportedEndpoints[] | undefined;
-  /** The caller stores the endpoints, so a Region whose endpoints are not known yet is asked too. */
+  /** The caller stores the endpoints, so Regions whose endpoints are not known yet are also queried. */
   readonly remembers?: true;
 }
 
 /**
- * Adds the endpoints that ElastiCache has reported, and marks the parameters that it refutes. Another Region is asked
- * only if a parameter names other endpoints than it has reported. Changes nothing, and never throws.
+ * Adds the endpoints that ElastiCache has reported, and marks the parameters that it contradicts. Another Region is
+ * only queried if a parameter contains different endpoints from those that it has reported. Changes nothing and never
+ * throws.
  */
 export const judgeParameters = async (
   ports: Pick<Ports, 'parameters' | 'topology'>,
@@ -29,7 +30,7 @@ export const judgeParameters = async (
   const isInQuestion = (region: Region): boolean =>
     parameters.some((each) => each.primaryRegion === region && hasOtherEndpoints(each, remembered)) ||
     (remembers === true && !remembered.some((each) => each.region === region));
-  // A Region that did not answer would cost a second timeout.
+  // A Region that did not respond would cost a second timeout.
   const asked = [...groups].flatMap(([region, { outcome }]) =>
     region !== here && !separatedMembers.has(region) && outcome !== 'dark' && isInQuestion(region) ? region : [],
   );

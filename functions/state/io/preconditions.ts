@@ -8,9 +8,9 @@ import { automationInForce, describeSwitch, mayAct } from '../automation-switch.
 import type { Subject } from '../observation.ts';
 
 /**
- * Reads the switch, and stops an automatic run that may not change anything any more. A run that a person started goes
- * on. If Parameter Store does not answer, this throws `PublicationFailed`, and the step is retried, because the problem
- * may be over in a second.
+ * Reads the automation switch, and stops an automatic run that is no longer allowed to make changes. A run that an
+ * operator started continues. If Parameter Store does not respond, this throws `PublicationFailed` so that the step is
+ * retried, because the problem may be brief.
  */
 export const stopIfSwitchedOff = async (
   ports: Pick<Ports, 'parameters' | 'clock'>,
@@ -19,11 +19,11 @@ export const stopIfSwitchedOff = async (
   if (run.trigger !== 'automatic') return;
   const read = await ports.parameters.readSwitch(here, run.datastore);
   if (read.outcome !== 'answered')
-    throw new PublicationFailed(`the switch of ${run.datastore} could not be read: ${read.detail}`);
+    throw new PublicationFailed(`the automation switch for ${run.datastore} could not be read: ${read.detail}`);
   throwIfOff(read, { name: run.datastore, datastore, now: ports.clock.now() });
 };
 
-/** Reads the switch, and throws `SwitchedOff` if nothing may be changed without people. */
+/** Reads the automation switch, and throws `SwitchedOff` if automatic changes are not allowed. */
 export const stopWhileOff = async (
   { parameters, clock }: Pick<Ports, 'parameters' | 'clock'>,
   { here, name, datastore }: Subject,
@@ -37,18 +37,19 @@ const throwIfOff = (
   { name, datastore, now }: { name: string; datastore: Datastore; now: Date },
 ): void => {
   const inForce = automationInForce(datastore.policy.automation, { read, now });
-  if (!mayAct(inForce.automation)) throw new SwitchedOff(`the switch of ${name} is ${describeSwitch(inForce)}`);
+  if (!mayAct(inForce.automation))
+    throw new SwitchedOff(`the automation switch for ${name} is ${describeSwitch(inForce)}`);
 };
 
 /**
- * This run's own intent. Throws `ClaimLost` if the run no longer holds the datastore, so that a stale run stops before
+ * Returns this run's intent. Throws `ClaimLost` if the run no longer holds the lock, so that a stale run stops before
  * its next change.
  */
 export const heldIntent = ({ datastore, intent, claim }: Incident, { execution }: Run): Intent => {
   if (intent?.owner === execution.id && claim?.owner === execution.id) return intent;
-  throw new ClaimLost(`${claim?.owner ?? 'nobody'} holds ${datastore} now`);
+  throw new ClaimLost(`${claim?.owner ?? 'no run'} now holds the lock on ${datastore}`);
 };
 
-/** The same from the journal as it is now. */
+/** Like `requireOwnIntent`, but reads the current journal first. */
 export const readHeldIntent = async ({ journal }: Pick<Ports, 'journal'>, run: Run): Promise<Intent> =>
   heldIntent(await journal.readIncident(run.datastore), run);

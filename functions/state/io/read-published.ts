@@ -8,15 +8,15 @@ import type { Observation, PublishedResult } from '../observation.ts';
 import { parsePublished } from '../published-parameter.ts';
 import { byRegion } from './by-region.ts';
 
-/** Reads what one Region publishes. */
+/** Reads the endpoint that one Region publishes. */
 export const readPublishedIn = async (
   { parameters }: Pick<Ports, 'parameters'>,
   { region, name }: { region: Region; name: string },
 ): Promise<PublishedResult> => parsePublished(await parameters.read(region, names.endpointParameter(name)), name);
 
 /**
- * Reads the parameter in every member Region at once. A dark Region costs no more than its own deadline. `own`
- * is the read of this Region's parameter, if the caller has begun it already.
+ * Reads the parameter in every member Region concurrently. An unreachable Region costs no more than its timeout. `own`
+ * is the read of the local parameter, if the caller has already started it.
  */
 export const readPublished = async (
   ports: Pick<Ports, 'parameters'>,
@@ -30,8 +30,8 @@ export const readPublished = async (
 };
 
 /**
- * Reads the clusters of other Regions that any parameter calls separated. Each is read in its own Region,
- * because only that Region can confirm that the cluster stands alone. Without such a parameter, nothing is read.
+ * Reads the clusters in other Regions that any parameter marks as separated. Each is read in its own Region, because
+ * only that Region can confirm that the cluster is standalone. If no parameter marks a separation, nothing is read.
  */
 export const readSeparated = async (
   { topology }: Pick<Ports, 'topology'>,

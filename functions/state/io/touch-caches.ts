@@ -10,37 +10,37 @@ import { localTarget, publishedTarget } from '../targets.ts';
 
 type TouchPorts = Pick<Ports, 'functions' | 'secrets'>;
 
-/** What to touch. A part that is left out is not touched, and is not in the answer. */
+/** The options for a `TouchCache` call. An omitted part is skipped and does not appear in the response. */
 export interface TouchOrder {
   readonly here: Region;
   readonly name: string;
   readonly datastore: Pick<Datastore, 'access' | 'network' | 'announcePrimary'>;
-  /** This Region's own member: every shard of it is read. */
+  /** The local member. Every shard is read. */
   readonly member?: MemberView | undefined;
-  /** A parameter that names this Region as the primary. Its endpoint takes the place of a missing `member`. */
+  /** A parameter that points to this Region as the primary. Its endpoint is used if `member` is missing. */
   readonly ownParameter?: CheckedParameter;
-  /** Write this Region's heartbeat. */
+  /** Writes this Region's heartbeat. */
   readonly beat?: boolean;
-  /** Write and read back a key that expires, on every shard of this Region's own cache. */
+  /** Writes and reads back an expiring key on every shard of the local cache. */
   readonly canary?: boolean;
-  /** Count the keys that expire, too. */
+  /** Also counts the keys that expire. */
   readonly count?: boolean;
-  /** Raise the key that names the primary to this epoch. With `announcePrimary` the key is always read. */
+  /** Raises the key that identifies the primary to this epoch. With `announcePrimary`, the key is always read. */
   readonly announce?: Epoch;
-  /** What is published. A key that expires is written through its primary, as clients would do. */
+  /** The published endpoint. An expiring key is written through its primary, as a client would. */
   readonly parameter?: CheckedParameter | undefined;
-  /** Have the primary's own Region make that write, even if this network has a path to it. */
+  /** Delegates that write to the primary Region, even if this network has a path to it. */
   readonly delegate?: boolean;
   readonly resolve?: readonly string[];
 }
 
 /**
- * Lets `TouchCache` do what is asked for. If the function fails or a secret cannot be read, the result is `unknown`.
- * A parameter in doubt gets no connection: its write is `unknown`, with the doubt as the reason. If this network has no
- * path to the published primary, the `TouchCache` of the primary's own Region makes the write.
+ * Invokes `TouchCache`. If the function fails or a secret cannot be read, the result is `unknown`. No connection is
+ * made to an unverified parameter: its write is `unknown`, with the verification failure as the reason. If this network
+ * has no path to the published primary, the write is delegated to `TouchCache` in the primary Region.
  *
- * A kept login is trusted only while all is well. After any flaw the secret is read, and a login that has changed is
- * tried at once. So bad news never rests on an old password.
+ * Cached credentials are only trusted while everything succeeds. After any failure, the secret is read again, and
+ * changed credentials are tried immediately. A failure is therefore never caused by an outdated password.
  */
 export const touchCaches = (ports: TouchPorts, order: TouchOrder): Promise<CallResult<TouchAnswer>> =>
   attemptOrUnknown(async () => {
@@ -51,7 +51,7 @@ export const touchCaches = (ports: TouchPorts, order: TouchOrder): Promise<CallR
     return first && isDeepStrictEqual(login, kept) ? first : touchWith(ports, order, login);
   });
 
-/** Every cache that was touched has answered, and has refused nothing. */
+/** Whether every cache in the request responded without rejecting anything. */
 const isFlawless = ({ local, remote }: TouchAnswer): boolean =>
   (local === undefined || (local.reach === 'alive' && [local, ...local.shards].every(({ refusal }) => !refusal))) &&
   (remote === undefined || remote.wrote);
@@ -64,7 +64,7 @@ const touchWith = async (
   const { access } = datastore;
   const own = { access, credentials };
   const local = member ? localTarget(member, own) : ownParameter && publishedTarget(ownParameter, own);
-  // An IAM token is valid for one cache only. Any other login is the same for all caches, and is read only once.
+  // An IAM token is only valid for one cache. Other credentials are the same for all caches, and are only read once.
   const isSigned = access.auth !== 'none' && 'iam' in access.auth;
   const remote =
     parameter &&
@@ -92,24 +92,27 @@ const touchWith = async (
   ]);
   if (delegated) return { ...answer, remote: delegated };
   if (parameter?.doubt === undefined) return answer;
-  return { ...answer, remote: { reach: 'unknown', wrote: false, detail: `no write was tried: ${parameter.doubt}` } };
+  return {
+    ...answer,
+    remote: { reach: 'unknown', wrote: false, detail: `no write was attempted: ${parameter.doubt}` },
+  };
 };
 
-/** Whether the functions of one Region can connect to the cache of another. */
+/** Whether the functions in one Region can connect to the cache in another. */
 export const hasPath = ({ network }: TouchOrder['datastore'], { from, to }: { from: Region; to: Region }): boolean =>
   from === to || network[from]?.reachesOthers === true;
 
 /**
- * Has another Region make a test write. Silence says nothing about its cache. That Region may run an earlier release,
- * which rejects any member of a request that it does not know.
+ * Delegates a test write to another Region. A missing response says nothing about its cache. That Region may run an
+ * earlier release, which rejects any unknown request member.
  */
 const writeThere = async (
   functions: Ports['functions'],
   { name, there, target }: { name: string; there: Region; target: Target },
 ): Promise<TestWrite> => {
   const result = await attempt(() => functions.touch(name, { datastore: name, remote: { target } }, there));
-  const why = result.outcome === 'answered' ? 'its answer names no write' : result.detail;
-  const detail = `TouchCache in ${there} ${result.outcome === 'dark' ? 'does not answer' : `gave no result: ${why}`}`;
+  const why = result.outcome === 'answered' ? 'its response contains no write result' : result.detail;
+  const detail = `TouchCache in ${there} ${result.outcome === 'dark' ? 'is not responding' : `did not return a result: ${why}`}`;
   const silent = { reach: 'unknown', wrote: false, detail } as const;
   return { ...(valueIfAnswered(result)?.remote ?? silent), delegatedTo: there };
 };
